@@ -5,29 +5,29 @@
 /* MARK: Rings */
 
 static inline void *ring_item(const struct line_ring *ring, int32_t index, size_t size) {
-  return (uint8_t *)ring->items + (size_t)((ring->oldest + index) & ring->mask) * size;
+  return (uint8_t *)ring->items + (size_t)(uint32_t)((ring->oldest + index) & (ring->capacity - 1)) * size;
 }
 
 /* Doubles the places of a ring. */
-static void ring_grow(struct line_ring *ring, size_t size) {
-  const int32_t capacity = ring->items ? (ring->mask + 1) * 2 : 16;
+__attribute__((cold)) static void ring_grow(struct line_ring *ring, size_t size) {
+  const int32_t capacity = ring->items ? ring->capacity * 2 : 16;
   uint8_t *items = calloc((size_t)capacity, size);
   if (!items) abort();
   for (int32_t i = 0; i < ring->count; i++) memcpy(items + (size_t)i * size, ring_item(ring, i, size), size);
   free(ring->items);
   ring->items = items;
-  ring->mask = capacity - 1;
+  ring->capacity = capacity;
   ring->oldest = 0;
 }
 
 /* The place of a new last item. */
 static inline void *ring_append(struct line_ring *ring, size_t size) {
-  if (!ring->items || ring->count > ring->mask) ring_grow(ring, size);
+  if (ring->count == ring->capacity) ring_grow(ring, size);
   return ring_item(ring, ring->count++, size);
 }
 
 static inline void ring_remove_first(struct line_ring *ring) {
-  ring->oldest = (ring->oldest + 1) & ring->mask;
+  ring->oldest = (ring->oldest + 1) & (ring->capacity - 1);
   ring->count--;
 }
 
@@ -50,11 +50,12 @@ enum {
 };
 
 static const int64_t longest_step = (int64_t)1 << 40;
+/* Stands for no time: it is far from every real one, and no distance to it overflows. */
+static const int64_t NEVER = INT64_MIN / 2;
 
 void line_clock_begin(struct line_clock *clock) {
-  *clock = (struct line_clock){.kept = {INT64_MIN, INT64_MIN, INT64_MIN}, .epoch = -1, .until = INT64_MIN};
+  *clock = (struct line_clock){.kept = {NEVER, NEVER, NEVER}, .epoch = -1, .until = NEVER, .last_given = NEVER};
   line_clock_restart(clock);
-  clock->last_given = INT64_MIN;
 }
 
 void line_clock_restart(struct line_clock *clock) {
@@ -64,13 +65,9 @@ void line_clock_restart(struct line_clock *clock) {
   clock->calm_step = SHORTEST_CALM_STEP;
 }
 
-static inline int64_t distance(int64_t one, int64_t other) {
-  int64_t moved;
-  if (other == INT64_MIN || __builtin_sub_overflow(one > other ? one : other, one > other ? other : one, &moved)) return INT64_MAX;
-  return moved;
-}
+static inline int64_t distance(int64_t one, int64_t other) { return llabs(one - other); }
 
-/* By how much the times of a line differ from those kept last, at most; INT64_MAX if there are none. */
+/* By how much the times of a line differ from those kept last, at most. */
 static inline int64_t moved(const struct line_clock *clock, const struct line_reading *reading) {
   const struct line_time *own = &reading->own, *outer = &reading->outer;
   const int64_t inside = own->kind == TIME_NONE ? 0 : distance(own->milliseconds, clock->kept[own->kind]);
@@ -81,12 +78,11 @@ static inline int64_t moved(const struct line_clock *clock, const struct line_re
 /* A window may be without end. */
 static inline int64_t later(int64_t time, int64_t window) { return (int64_t)((uint64_t)time + (uint64_t)window); }
 
-static inline bool has_time(const struct line_reading *reading) {
-  return reading->own.kind != TIME_NONE || reading->outer.kind != TIME_NONE;
-}
+static inline bool has_time(const struct line_reading *reading) { return (reading->own.kind | reading->outer.kind) != TIME_NONE; }
 
+/* 0 if there is none. */
 static inline int64_t time_of(const struct line_reading *reading) {
-  return reading->own.kind != TIME_NONE ? reading->own.milliseconds : reading->outer.kind != TIME_NONE ? reading->outer.milliseconds : 0;
+  return (reading->own.kind != TIME_NONE ? reading->own : reading->outer).milliseconds;
 }
 
 /* Notes a longer pause; true if it is longer than usual or long by itself, so that those on either side are to be kept. */
@@ -108,17 +104,20 @@ static struct line_reading *give(struct line_clock *clock, struct line_calm *cal
   return given;
 }
 
-static void give_all(struct line_clock *clock, struct line_calm *calm) {
+__attribute__((cold)) static void give_all(struct line_clock *clock, struct line_calm *calm) {
   for (int32_t i = 0; i < clock->waiting.count; i++) give(clock, calm, ring_item(&clock->waiting, i, sizeof(struct line_reading)));
   clock->waiting.count = 0;
+}
+
+static inline bool is_recent(const struct line_calm *calm, int64_t time, int64_t now) {
+  return (uint64_t)(now - time) <= (uint64_t)calm->window;
 }
 
 /* Lets go of those that have waited for long enough, but for one now and then. */
 __attribute__((always_inline)) static inline void let_go(struct line_clock *clock, struct line_calm *calm, int64_t time) {
   while (clock->waiting.count > 0) {
     const struct line_reading *first = ring_item(&clock->waiting, 0, sizeof *first);
-    const int64_t age = time - time_of(first);
-    if (age <= calm->window && age >= 0 && clock->waiting.count <= MOST_READINGS) return;
+    if (is_recent(calm, time_of(first), time) && clock->waiting.count <= MOST_READINGS) return;
     if (first->is_edge || distance(time_of(first), clock->last_given) >= clock->calm_step) {
       give(clock, calm, first);
       if (++clock->calm % CALM_GENERATION == 0 && clock->calm_step < longest_step) clock->calm_step *= 2;
@@ -163,25 +162,29 @@ __attribute__((always_inline)) static inline void keep(
   if (!is_given) let_go(clock, calm, time);
 }
 
+/* Keeps the first look at a clock, or those on either side of a pause. */
+__attribute__((noinline)) static void keep_gap(
+  struct line_clock *clock, struct line_calm *calm, const struct line_reading *reading, int64_t pause
+) {
+  const bool is_first = clock->latest.number == 0, is_edge = is_first || !calm->is_calming || is_silence(clock, pause);
+  if (!has_time(&clock->latest)) clock->first = *reading;
+  if (!is_first && !clock->is_kept) keep(clock, calm, &clock->latest, is_edge);
+  if (is_edge && clock->waiting.count > 0) {
+    ((struct line_reading *)ring_item(&clock->waiting, clock->waiting.count - 1, sizeof *reading))->is_edge = true;
+  }
+  keep(clock, calm, reading, is_edge);
+}
+
 void line_clock_note(struct line_clock *clock, struct line_calm *calm, const struct line_reading *reading) {
-  const struct line_reading *latest = &clock->latest;
-  const bool is_first = latest->number == 0;
-  if (!has_time(reading) && !is_first) return;
-  const int64_t distance = moved(clock, reading);
-  if (!has_time(latest)) clock->first = *reading;
-  if (is_first) {
-    keep(clock, calm, reading, true);
-  } else if (distance >= GAP && distance >= clock->step) {
-    const bool is_edge = !calm->is_calming || is_silence(clock, distance);
-    if (!clock->is_kept) keep(clock, calm, latest, is_edge);
-    if (is_edge && clock->waiting.count > 0) {
-      ((struct line_reading *)ring_item(&clock->waiting, clock->waiting.count - 1, sizeof *reading))->is_edge = true;
-    }
-    keep(clock, calm, reading, is_edge);
-  } else if (distance >= (reading->arrival == latest->arrival + 1 ? clock->step : clock->short_step)) {
+  const int64_t pause = moved(clock, reading);
+  if (clock->latest.number == 0 || (pause >= GAP && pause >= clock->step)) {
+    keep_gap(clock, calm, reading, pause);
+  } else if (pause >= (reading->arrival == clock->latest.arrival + 1 ? clock->step : clock->short_step)) {
     keep(clock, calm, reading, false);
-  } else {
+  } else if (has_time(reading)) {
     clock->is_kept = false;
+  } else {
+    return;
   }
   clock->latest = *reading;
 }
@@ -212,23 +215,26 @@ static uint64_t text_hash(struct line_text text) {
   return hash;
 }
 
+/* Searches all lanes, and makes a new one if there is room. */
+__attribute__((noinline)) static struct line_lane *lane_search(struct line_calm *calm, int32_t **latest, struct line_lane wanted) {
+  if (!*latest && !(*latest = calloc((size_t)calm->slot_count, sizeof **latest))) abort();
+  if (!calm->lanes && !(calm->lanes = malloc(MOST_LANES * sizeof *calm->lanes))) abort();
+  struct line_lane *lane = calm->lanes, *end = lane + calm->lane_count;
+  while (lane < end && (lane->source != wanted.source || lane->slot != wanted.slot || lane->text != wanted.text)) lane++;
+  if (lane == calm->lanes + MOST_LANES) return NULL;
+  if (lane == end) calm->lanes[calm->lane_count++] = wanted;
+  (*latest)[wanted.slot] = (int32_t)(lane - calm->lanes) + 1;
+  return lane;
+}
+
 struct line_lane *line_lane_find(
   struct line_calm *calm, int32_t **latest, int32_t source, enum line_routine routine, int32_t slot, struct line_text message
 ) {
-  if (!*latest && !(*latest = calloc((size_t)calm->slot_count, sizeof **latest))) abort();
   const uint64_t text = routine == ROUTINE_REPEATING ? text_hash(message) : 0;
-  int32_t *number = *latest + slot;
-  if (*number > 0 && calm->lanes[*number - 1].text == text) return calm->lanes + *number - 1;
-  if (!calm->lanes && !(calm->lanes = malloc(MOST_LANES * sizeof *calm->lanes))) abort();
-  struct line_lane *lane = calm->lanes, *end = lane + calm->lane_count;
-  while (lane < end && (lane->source != source || lane->slot != slot || lane->text != text)) lane++;
-  if (lane == calm->lanes + MOST_LANES) return NULL;
-  if (lane == end) {
-    *lane = (struct line_lane){source, slot, routine, text, .epoch = -1, .until = INT64_MIN, .last = INT64_MIN, .second = INT64_MIN};
-    calm->lane_count++;
-  }
-  *number = (int32_t)(lane - calm->lanes) + 1;
-  return lane;
+  const int32_t number = *latest ? (*latest)[slot] : 0;
+  if (number > 0 && calm->lanes[number - 1].text == text) return calm->lanes + number - 1;
+  const struct line_lane wanted = {source, slot, routine, text, .epoch = -1, .until = NEVER, .last = NEVER, .second = NEVER};
+  return lane_search(calm, latest, wanted);
 }
 
 /* The time since a lane's last line; a clock that prints no date begins anew at midnight. */
@@ -242,7 +248,7 @@ static inline bool has_rhythm(const struct line_lane *lane) {
 
 /* Whether a pause is longer than usual, or the clock was set; far below what counts as a silence. */
 static inline bool breaks_rhythm(const struct line_lane *lane, const struct line_reading *reading) {
-  if (!has_rhythm(lane) || lane->last == INT64_MIN) return has_rhythm(lane);
+  if (!has_rhythm(lane) || lane->last == NEVER) return has_rhythm(lane);
   // By the step of the printed digits, a pause may seem longer than it was.
   const int64_t digit = (reading->own.kind != TIME_NONE ? reading->own : reading->outer).resolution;
   const int64_t pause = pause_before(lane, time_of(reading));
@@ -255,7 +261,7 @@ static inline bool is_burst(const struct line_lane *lane, int64_t time) {
 }
 
 static inline void follow_rhythm(struct line_lane *lane, int64_t time) {
-  if (has_rhythm(lane) && lane->last != INT64_MIN) {
+  if (has_rhythm(lane) && lane->last != NEVER) {
     const int64_t pause = pause_before(lane, time), usual = lane->rhythm, change = usual >= 16 ? usual / 8 : 1;
     if (usual == 0) lane->rhythm = pause > 0 ? pause : 0;
     else if (pause > usual) lane->rhythm += change;
@@ -294,11 +300,12 @@ bool line_lane_hold(
   *held = (struct held_line){time, reading->number, reading->arrival, reading->outer, head, (uint32_t)length};
   uint8_t *target = (uint8_t *)(held + 1);
   // Whole blocks take fewer steps than a copy to the byte.
+#pragma clang loop unroll(disable)
   for (size_t i = 0; i < length; i += TEXT_PADDING) memcpy(target + i, text.start + i, TEXT_PADDING);
   target[length] = 0;
   while (lane->waiting.count > calm->count) {
-    const int64_t first = line_lane_line(lane, 0)->time, age = time - first;
-    if (age <= calm->window && age >= 0 && lane->waiting.count < MOST_HELD_LINES) break;
+    const int64_t first = line_lane_line(lane, 0)->time;
+    if (is_recent(calm, first, time) && lane->waiting.count < MOST_HELD_LINES) break;
     if (lane->folded++ == 0) lane->folded_from = first;
     ring_remove_first(&lane->waiting);
   }

@@ -50,9 +50,11 @@ __attribute__((always_inline)) static inline bool has_frame(
   int64_t number, struct line_record *record
 ) {
   const uint32_t start = cut.start + frame->before;
-  if (start > cut.end || !is_same(texts + frame->text, bytes + cut.start, frame->before)) return false;
+  const uint8_t *own = texts + frame->text, *p = bytes + cut.start;
+  if (!USUALLY(start <= cut.end && (row_bits((byte_row)(row_of(own) == row_of(p))) | frame->ignored) == 0xFFFF)) return false;
+  if (!USUALLY(frame->before <= 16) && !is_same(own + 16, p + 16, frame->before - 16)) return false;
   *record = (struct line_record){start, cut.end - start, frame->source, frame->program, number, {0}};
-  if (frame->time == TIME_NOWHERE) return bytes[(size_t)start + 10] != 'T' || start + 10 >= cut.end;
+  if (USUALLY(frame->time == TIME_NOWHERE)) return USUALLY(bytes[(size_t)start + 10] != 'T') || start + 10 >= cut.end;
   return frame->time == TIME_BEFORE ? skip_time(minute, bytes, cut.end, record) : end_text(frame, minute, texts, bytes + start, record);
 }
 

@@ -367,7 +367,7 @@ bool head_match(
   struct head_fit *fit, struct head_field *fields
 ) {
   const struct layout_step *first = table_items(tables, steps);
-  *fit = (struct head_fit){.time = {.resolution = 1000, .missing = 2}, .pid = -1, .level = -1, .usual = -1};
+  *fit = (struct head_fit){.time = {.resolution = 1000, .missing = 2}, .pid = -1, .level = -1};
   // 1972 is a leap year, so that the 29th of February is a day.
   const struct head_date date = {.year = 1972, .month = 1, .day = 1};
   struct head_matcher m = {tables, component, first + steps.count, text, minute, fit, fields, date, .budget = 4096};

@@ -43,7 +43,7 @@ static bool has_rival(
   return false;
 }
 
-bool line_has_head(
+int32_t line_latest_head(
   const struct parser_tables *tables, const head_function *functions, int32_t named, struct line_text line, struct line_source *source,
   struct head_fit *fit
 ) {
@@ -51,50 +51,75 @@ bool line_has_head(
     const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + source->heads[i];
     if (named >= 0 && named != head->component) continue;
     // Records in JSON or columns are taken apart elsewhere.
-    if (head->steps.count == 0) return false;
+    if (head->steps.count == 0) break;
     const head_function function = functions && head->function >= 0 ? functions[head->function] : NULL;
-    if (!function || !function(line.start, &source->minute, fit)) {
+    int32_t usual = function ? function(line.start, &source->minute, fit) : HEAD_UNFIT;
+    if (usual == HEAD_UNFIT) {
       if (!head_match(tables, head->steps, head->component, line, &source->minute, fit, NULL)) continue;
-      if (fit->is_weak) return false;
+      if (fit->is_weak) break;
+      usual = MESSAGE_UNUSUAL;
     }
-    if (has_rival(tables, head, line, &source->minute, fit->message)) return false;
+    if (has_rival(tables, head, line, &source->minute, fit->message)) break;
     line_source_remember(source, source->heads[i]);
     const struct table_group *group = (const struct table_group *)table_items(tables, tables->groups) + head->component;
     source->first_slot = group->first_slot;
-    if (!group->is_bundled) fit->usual = -1;
     if (group->is_bundled && head->rivals.count == 0) source->function = function;
-    return true;
+    return group->is_bundled ? usual : MESSAGE_UNUSUAL;
   }
-  return false;
+  return HEAD_UNFIT;
 }
 
 /* MARK: Lines */
 
-/* The slot of the message of a line with its source's latest head; `is_alarming`: whether Swift has to see it if there is none. */
-__attribute__((noinline)) static int32_t slot_of(
-  const struct line_parsers *parsers, const struct line_source *source, const struct head_fit *fit, const uint8_t *end, bool *is_alarming
-) {
-  const struct table_head *head = (const struct table_head *)table_items(parsers->tables, parsers->tables->heads) + source->heads[0];
-  const struct table_group *group = (const struct table_group *)table_items(parsers->tables, parsers->tables->groups) + head->component;
-  const uint64_t level = (uint64_t)1 << (fit->level & 63);
-  *is_alarming = (group->error_levels & level) || fit->message == end;
-  return message_find(parsers, group, (struct line_text){fit->message, end}, level, (uint64_t)1 << head->index);
-}
+/* What `line_run` was given, and what it has come to. */
+struct line_run {
+  struct line_parsers parsers;
+  const head_function *functions;
+  struct line_calm *calm;
+  const int32_t *programs;
+  size_t program_count;
+  const uint8_t *bytes;
+  int64_t arrival;
+  struct line_found found;
+};
 
-/* Lets a routine line wait and notes its clocks, or only does that for noise; false if Swift has to see the line. */
+/* Counts a line that is no usual noise, or lets it wait; false if Swift has to see it. `usual`: what its source's function has told. */
 __attribute__((noinline)) static bool settles(
-  struct line_calm *calm, struct line_source *source, const struct line_record *record, int64_t arrival, const uint8_t *start,
-  const struct head_fit *fit, int32_t slot, enum line_routine routine
+  struct line_run *run, struct line_source *source, const struct line_record *record, int32_t usual, struct head_fit *fit
 ) {
-  const struct line_reading reading = {fit->time, record->outer, record->number, arrival, record->source};
+  const struct parser_tables *tables = run->parsers.tables;
+  const struct line_text line = {run->bytes + record->start, run->bytes + record->start + record->length};
+  if (usual == HEAD_UNFIT) {
+    const int32_t named = (uint32_t)record->program < run->program_count ? run->programs[record->program] : -1;
+    if (source->is_awaited || (usual = line_latest_head(tables, run->functions, named, line, source, fit)) == HEAD_UNFIT) return false;
+    source->program = record->program;
+  }
+  const struct line_text message = {fit->message, line.end};
+  int32_t slot = source->first_slot + usual;
+  bool is_alarming = false;
+  if (usual == MESSAGE_UNUSUAL) {
+    const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + source->heads[0];
+    const struct table_group *group = (const struct table_group *)table_items(tables, tables->groups) + head->component;
+    const uint64_t level = (uint64_t)1 << (fit->level & 63);
+    is_alarming = (group->error_levels & level) || message.start == message.end;
+    slot = message_find(&run->parsers, group, message, level, (uint64_t)1 << head->index);
+  }
+  const bool is_known = slot != NO_MESSAGE;
+  const enum line_routine routine = is_known ? table_message_at(tables, slot)->routine : is_alarming ? ROUTINE_NEVER : ROUTINE_NOISE;
+  const struct line_reading reading = {fit->time, record->outer, record->number, run->arrival, record->source};
   if (routine != ROUTINE_NOISE) {
-    if (routine == ROUTINE_NEVER || calm->allowance > 0 || record->length > LONGEST_HELD_LINE) return false;
-    const uint8_t *end = start + record->length;
-    struct line_lane *lane = line_lane_find(calm, &source->lanes, record->source, routine, slot, (struct line_text){fit->message, end});
-    if (!lane || !line_lane_hold(calm, lane, (struct line_text){start, end}, source->heads[0], &reading)) return false;
+    const bool may_wait = routine != ROUTINE_NEVER && run->calm->allowance <= 0 && record->length <= LONGEST_HELD_LINE;
+    struct line_lane *lane = may_wait ? line_lane_find(run->calm, &source->lanes, record->source, routine, slot, message) : NULL;
+    if (!lane || !line_lane_hold(run->calm, lane, line, source->heads[0], &reading)) {
+      run->found = (struct line_found){.head = source->heads[0], .slot = slot};
+      return false;
+    }
     source->events++;
   }
-  line_clock_note(&source->clock, calm, &reading);
+  line_clock_note(&source->clock, run->calm, &reading);
+  source->lines++;
+  source->recognized_lines += is_known;
+  source->is_record_recognized = is_known;
   return true;
 }
 
@@ -102,36 +127,33 @@ struct line_found line_run(
   struct line_parsers parsers, const head_function *functions, struct line_calm *calm, struct line_source *sources, const int32_t *programs,
   const uint8_t *bytes, const struct line_record *lines, struct line_counts counts, int64_t first_arrival, size_t index
 ) {
-  const struct parser_tables *tables = parsers.tables;
-  const struct table_message *messages = table_items(tables, tables->messages);
-  const struct line_record *record = lines + index;
-  for (int64_t arrival = first_arrival + (int64_t)index; record < lines + counts.lines; record++, arrival++) {
-    const size_t start = record->start, end = start + record->length;
-    if ((uint32_t)record->source >= counts.sources || record->length - 1 >= LONGEST_LINE) break;
-    if (!line_is_readable(bytes, counts.bytes, start, end) || bytes[end - 1] <= ' ') break;
-    const struct line_text line = {bytes + start, bytes + end};
-    __builtin_prefetch(line.end + 256);
-    __builtin_prefetch(line.end + 320);
-    struct line_source *source = sources + record->source;
-
+  struct line_run run = {parsers, counts.functions > 0 ? functions : NULL, calm, programs, counts.programs, bytes};
+  run.found = (struct line_found){.head = -1, .slot = NO_MESSAGE};
+  const struct table_message *messages = table_message_at(parsers.tables, 0);
+  const struct line_record *record = lines + index, *last = lines + counts.lines;
+  for (int64_t arrival = first_arrival + (int64_t)index; record < last; record++, arrival++) {
+    const size_t end = (size_t)record->start + record->length;
+    if ((uint32_t)record->source >= counts.sources || record->length - 1 >= LONGEST_LINE || end + TEXT_PADDING > counts.bytes) break;
+    // A line feed follows, and no blank stands before it.
+    if ((uint16_t)(word_of(bytes + end - 1) - ('\n' << 8 | '!')) > 0xFF - '!') break;
+    __builtin_prefetch(bytes + end + 256);
+    __builtin_prefetch(bytes + end + 320);
+    struct line_source *source = sources + (uint32_t)record->source;
     struct head_fit fit;
-    if (!USUALLY(source->function && source->program == record->program && source->function(line.start, &source->minute, &fit))) {
-      const int32_t named = (uint32_t)record->program < counts.programs ? programs[record->program] : -1;
-      if (source->is_awaited || !line_has_head(tables, counts.functions > 0 ? functions : NULL, named, line, source, &fit)) break;
-      source->program = record->program;
+    const bool is_compiled = USUALLY(source->function && source->program == record->program);
+    const int32_t usual = is_compiled ? source->function(bytes + record->start, &source->minute, &fit) : HEAD_UNFIT;
+    if (USUALLY(usual >= 0 && messages[source->first_slot + usual].routine == ROUTINE_NOISE)) {
+      if (!line_clock_pass(&source->clock, fit.time, record, arrival)) {
+        line_clock_note(&source->clock, calm, &(struct line_reading){fit.time, record->outer, record->number, arrival, record->source});
+      }
+      source->lines++;
+      source->recognized_lines++;
+      source->is_record_recognized = true;
+      continue;
     }
-
-    bool is_alarming = false;
-    const int32_t slot = USUALLY(fit.usual >= 0) ? source->first_slot + fit.usual : slot_of(&parsers, source, &fit, line.end, &is_alarming);
-    const bool is_known = slot != NO_MESSAGE;
-    const enum line_routine routine = is_known ? messages[slot].routine : is_alarming ? ROUTINE_NEVER : ROUTINE_NOISE;
-    const bool has_passed = routine == ROUTINE_NOISE && line_clock_pass(&source->clock, fit.time, record, arrival);
-    if (!has_passed && !settles(calm, source, record, arrival, line.start, &fit, slot, routine)) {
-      return (struct line_found){(size_t)(record - lines), source->heads[0], slot};
-    }
-    source->lines++;
-    source->recognized_lines += is_known;
-    source->is_record_recognized = is_known;
+    run.arrival = arrival;
+    if (!settles(&run, source, record, usual, &fit)) break;
   }
-  return (struct line_found){(size_t)(record - lines), -1, NO_MESSAGE};
+  run.found.index = (size_t)(record - lines);
+  return run.found;
 }

@@ -28,21 +28,21 @@ final class CompiledHeadTests {
     withExtendedLifetime(PaddedText(line + [0x0A] + line)) { both in
       let text = both.text.part(0..<line.count)
       var (quick, thorough) = (head_fit(), head_fit())
-      let isTaken = Self.catalogue.functions[Int(head.function)]?(text.start, &minute, &quick) == true
+      let answer = Self.catalogue.functions[Int(head.function)]?(text.start, &minute, &quick)
       let fits = Self.catalogue.tables.lend {
         head_match($0, head.steps, head.component, text, &minute, &thorough, nil)
       }
-      guard isTaken else { return false }
+      guard let usual = answer, usual != HEAD_UNFIT else { return false }
       let isSame =
         fits && !thorough.is_weak && quick.message == thorough.message && quick.level == thorough.level
         && Stamp(quick.time) == Stamp(thorough.time)
       if !isSame { Issue.record("function \(head.function) misreads \(text.string())") }
-      guard isSame, quick.usual >= 0, let start = quick.message else { return true }
+      guard isSame, usual >= 0, let start = quick.message else { return true }
       let group: table_group = Self.catalogue.tables.item(Int(head.component), of: Self.catalogue.tables.lists.groups)
       let (level, bit) = (UInt64(1) << (quick.level & 63), UInt64(1) << head.index)
       let message = LineText(start: start, end: text.end)
       let slot = everyPattern.first(of: Int(head.component), claiming: message, level: level, head: bit)
-      if slot != group.first_slot + quick.usual { Issue.record("the message of \(text.string()) is mistaken") }
+      if slot != group.first_slot + usual { Issue.record("the message of \(text.string()) is mistaken") }
       usualCount += 1
       return true
     }

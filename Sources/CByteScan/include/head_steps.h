@@ -12,18 +12,25 @@ struct head_cursor {
   const uint8_t *p;
   const struct line_minute *minute;
   struct head_fit *fit;
+  int32_t level;
 };
 
-/* Whether a head certainly fits a line; of `fit`, only time, level, message and `usual` are written. */
-typedef bool (*head_function)(const uint8_t *start, const struct line_minute *minute, struct head_fit *fit);
+/* What a compiled head tells instead of the position of a message in its group. */
+enum { HEAD_UNFIT = -2, MESSAGE_UNUSUAL = -1 };
+
+/* Tells the message of a line that the head certainly fits; of `fit`, only time, level and message are written. */
+typedef int32_t (*head_function)(const uint8_t *start, const struct line_minute *minute, struct head_fit *fit);
 
 #define HEAD_STEP static inline __attribute__((always_inline))
 #define USUALLY(condition) __builtin_expect(condition, true)
 
 HEAD_STEP struct head_cursor head_begin(const uint8_t *start, const struct line_minute *minute, struct head_fit *fit) {
-  fit->time = (struct line_time){.resolution = 1000, .missing = 2};
-  fit->level = -1;
-  return (struct head_cursor){start, minute, fit};
+  return (struct head_cursor){start, minute, fit, -1};
+}
+
+HEAD_STEP bool head_untimed(struct head_cursor *c) {
+  c->fit->time = (struct line_time){.resolution = 1000, .missing = 2};
+  return true;
 }
 
 HEAD_STEP bool head_take(struct head_cursor *c, bool fits, size_t length) {
@@ -109,7 +116,7 @@ HEAD_STEP bool head_pid(struct head_cursor *c) {
 /* A level word of up to sixteen bytes; the next step has to see to it that no letter follows. */
 HEAD_STEP bool head_is_level(struct head_cursor *c, uint64_t word, uint64_t rest, int length, int32_t level) {
   if (length <= 8 ? !has_word(c->p, word, length) : word_of(c->p) != word || !has_word(c->p + 8, rest, length - 8)) return false;
-  c->fit->level = level;
+  c->level = level;
   return head_take(c, true, (size_t)length);
 }
 
@@ -145,8 +152,8 @@ HEAD_STEP bool head_skip_to_level(struct head_cursor *c) {
 }
 
 /* The message, which is all that is left. */
-HEAD_STEP bool head_message(struct head_cursor *c, int32_t usual) {
-  c->fit->usual = usual;
+HEAD_STEP bool head_message(struct head_cursor *c) {
+  c->fit->level = c->level;
   c->fit->message = c->p;
   return true;
 }

@@ -10,8 +10,8 @@
 /* Places that are used again, the oldest first. */
 struct line_ring {
   void *items;
-  /* The number of places, a power of two, less one. */
-  int32_t mask;
+  /* A power of two. */
+  int32_t capacity;
   int32_t oldest;
   int32_t count;
 };
@@ -35,7 +35,7 @@ struct line_reading {
 struct line_clock {
   /* The last one, whose number is 0 before the first line. */
   struct line_reading latest;
-  /* The last times kept, by the kind of the time, and at TIME_NONE those of the collector; INT64_MIN if there is none. */
+  /* The last times kept, by the kind of the time, and at TIME_NONE those of the collector. */
   int64_t kept[3];
   /* By how much a clock has to move until a time is kept, and by how much if another source spoke in between. */
   int64_t step;
@@ -89,7 +89,7 @@ struct line_lane {
   int64_t epoch;
   int64_t remaining;
   int64_t until;
-  /* The last time and the one before, INT64_MIN if there is none, and the usual pause. */
+  /* The last time and the one before, and the usual pause. */
   int64_t last;
   int64_t second;
   int64_t rhythm;

@@ -14,6 +14,8 @@ struct line_frame {
   /* Where all bytes are: those before the text, those between it and a time behind it, and those behind that. */
   uint32_t text;
   uint32_t before;
+  /* A bit for each of the first sixteen bytes of a line that stands behind them. */
+  uint32_t ignored;
   /* 0 if the text goes on to the line's end. */
   uint32_t between;
   uint32_t behind;

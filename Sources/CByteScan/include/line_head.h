@@ -61,8 +61,6 @@ struct head_fit {
   const uint8_t *message;
   /* The position of the level word in its component, or -1. */
   int32_t level;
-  /* The message's position among those of its group if a compiled head has told it, too; else -1. */
-  int32_t usual;
   /* Whether a level word was passed over before the one that fitted: another head may fit better. */
   bool is_weak;
   uint8_t field_count;

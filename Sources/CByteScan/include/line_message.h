@@ -13,10 +13,13 @@ struct line_parsers {
   void *patterns;
 };
 
+static inline const struct table_message *table_message_at(const struct parser_tables *tables, int32_t slot) {
+  return (const struct table_message *)table_items(tables, tables->messages) + slot;
+}
+
 /* `level` and `head` are one bit each, or all of them for a line without a head. */
 static inline bool message_accepts(const struct parser_tables *tables, int32_t slot, uint64_t level, uint64_t head) {
-  const struct table_message *message = (const struct table_message *)table_items(tables, tables->messages) + slot;
-  return (message->levels & level) && (message->heads & head);
+  return (table_message_at(tables, slot)->levels & level) && (table_message_at(tables, slot)->heads & head);
 }
 
 /* The slot of the first message of a group that claims a text, or NO_MESSAGE. */

@@ -52,8 +52,8 @@ struct line_found line_run(
   const uint8_t *bytes, const struct line_record *lines, struct line_counts counts, int64_t first_arrival, size_t index
 );
 
-/* Whether one of the source's latest heads certainly is that of a line; it is the first one then. `named`: a component, or -1. */
-bool line_has_head(
+/* Answers as a `head_function` does for the source's latest heads, and puts the one that fits first. `named`: a component, or -1. */
+int32_t line_latest_head(
   const struct parser_tables *tables, const head_function *functions, int32_t named, struct line_text line, struct line_source *source,
   struct head_fit *fit
 );

@@ -58,7 +58,8 @@ public struct LineExplainer: ~Copyable {
   private mutating func underLatestHead(_ line: LineText, named: Int) -> Recognition? {
     var fit = head_fit()
     guard !recognizer.isExhaustive,
-      recognizer.catalogue.tables.lend(to: { line_has_head($0, nil, Int32(named), line, &source, &fit) })
+      recognizer.catalogue.tables.lend(to: { line_latest_head($0, nil, Int32(named), line, &source, &fit) })
+        != HEAD_UNFIT
     else { return nil }
     return recognizer.fitted(Int(source.heads.0), line, &source)
   }

@@ -64,6 +64,7 @@ struct LineFrames: Sendable {
     if isMoved || frames.count == Self.most { self = LineFrames() }
     var frame = line_frame()
     (frame.text, frame.before) = (UInt32(texts.count) - UInt32(TEXT_PADDING), UInt32(around[0].count))
+    frame.ignored = 0xFFFF << frame.before & 0xFFFF
     texts.insert(contentsOf: around.joined().map { bytes[$0] }, at: Int(frame.text))
     if around.count > 1 { (frame.between, frame.behind) = (UInt32(around[1].count), UInt32(around[2].count)) }
     let place = time.isEmpty ? TIME_NOWHERE : around.count > 1 ? TIME_BEHIND : TIME_BEFORE

@@ -13,9 +13,9 @@ extension ParserCatalogue {
         return """
           {
             @inline(never) func fits(_ start: UnsafePointer<UInt8>?, _ minute: UnsafePointer<line_minute>?,
-              _ fit: UnsafeMutablePointer<head_fit>?) -> Bool {
+              _ fit: UnsafeMutablePointer<head_fit>?) -> Int32 {
               var c = head_begin(start, minute, fit)
-              return \(condition) && head_message(&c, usual\(number)(c.p, c.fit.pointee.level, \(index)))
+              return \(condition) ? usual\(number)(c.p, c.level, \(index)) : Int32(HEAD_UNFIT)
             }
             return fits($0, $1, $2)
           }
@@ -27,7 +27,7 @@ extension ParserCatalogue {
 
   private static func condition(for steps: [LayoutStep], _ levels: [LevelWord]) -> String? {
     // Literals and the blanks between them are compared together.
-    var (conditions, text): ([String], [UInt8]) = ([], [])
+    var (conditions, text): ([String], [UInt8]) = (steps.contains { $0.isTime } ? [] : ["head_untimed(&c)"], [])
     for (index, step) in steps.enumerated() {
       text += step.bytes
       if step.is(LAYOUT_ZONE), index > 0, steps[index - 1].is(LAYOUT_DATE_TIME, LAYOUT_CLOCK) {
@@ -44,7 +44,7 @@ extension ParserCatalogue {
       }
       if step.takes_blanks { text.append(.blank) }
     }
-    return conditions.isEmpty ? nil : conditions.joined(separator: " && ")
+    return steps.isEmpty ? nil : conditions.joined(separator: " && ")
   }
 
   private static func condition(at index: Int, of steps: [LayoutStep], _ levels: [LevelWord]) -> String? {
@@ -63,7 +63,7 @@ extension ParserCatalogue {
       return levels.allSatisfy { $0.word.utf8.first.map { $0.isCapital || $0 >= 0x80 } == true }
         ? "head_skip_to_level(&c)" : nil
     case LAYOUT_SKIP: return stop.map { "head_skip_to(&c, \($0))" }
-    case LAYOUT_MESSAGE: return "true"
+    case LAYOUT_MESSAGE: return "head_message(&c)"
     default: return nil
     }
   }

@@ -3,7 +3,7 @@ import CByteScan
 extension ParserCatalogue {
   /// For each component a Swift function `usual0`, `usual1` … that knows its noise and routine by how they begin.
   ///
-  /// It is given a message, its level and its head, and tells the position in the group; -1 leaves it to the tables.
+  /// It is given a message, its level and its head, and tells the position in the group or leaves it to the tables.
   public var messageFunctions: String {
     components.indices.map { number in
       let group: table_group = tables.item(number, of: tables.lists.groups)
@@ -29,7 +29,7 @@ extension ParserCatalogue {
           switch UInt32(truncatingIfNeeded: word_of(p)) {
         \(body.joined())  default: break
           }
-          return -1
+          return Int32(MESSAGE_UNUSUAL)
         }
         """
     }.joined(separator: "\n")
