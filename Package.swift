@@ -52,9 +52,11 @@ let package = Package(
     // MARK: From bytes to report, in the direction that data flows
     .target(name: "JSON", swiftSettings: settings),
     .target(name: "Model", dependencies: ["JSON", "CByteScan", "CZstd"], swiftSettings: optimized),
+    // SwiftPM compiles what a plugin's tool needs two more times, so this is apart from Reading.
+    .target(name: "Parsers", dependencies: ["Model", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: optimized),
     .target(
       name: "Reading",
-      dependencies: ["Model", "CByteScan", "CLoading", "CPCRE2", "CYAML", "CZlib", "CZstd"],
+      dependencies: ["Model", "Parsers", "CByteScan", "CLoading", "CZlib", "CZstd"],
       swiftSettings: optimized
     ),
     .target(
@@ -102,7 +104,7 @@ let package = Package(
       ],
       swiftSettings: settings
     ),
-    .executableTarget(name: "ParserCompiler", dependencies: ["Model", "Reading"], swiftSettings: settings),
+    .executableTarget(name: "ParserCompiler", dependencies: ["Parsers"], swiftSettings: settings),
     .plugin(
       name: "BundleParsersPlugin",
       capability: .buildTool(),
@@ -171,10 +173,10 @@ let package = Package(
     ),
     .testTarget(
       name: "ParsingTests",
-      dependencies: ["Reading", "Model"],
+      dependencies: ["Parsers", "Reading", "Model"],
       swiftSettings: settings
     ),
-    .testTarget(name: "PatternsTests", dependencies: ["Reading"], swiftSettings: settings),
+    .testTarget(name: "PatternsTests", dependencies: ["Parsers"], swiftSettings: settings),
     .testTarget(name: "PostgresTests", dependencies: ["Servers"], swiftSettings: settings),
     .testTarget(
       name: "ProbingTests",
@@ -201,7 +203,7 @@ let package = Package(
     .testTarget(
       name: "StoresTests",
       dependencies: [
-        "failscope", "Stores", "Model", "Reading", "TestSupport",
+        "failscope", "Stores", "Model", "Parsers", "Reading", "TestSupport",
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       exclude: ["Servers"],

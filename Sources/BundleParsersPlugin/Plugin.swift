@@ -15,7 +15,7 @@ struct BundleParsersPlugin: BuildToolPlugin {
       .buildCommand(
         displayName: "Compiling parsers",
         executable: try context.tool(named: "ParserCompiler").url,
-        arguments: [directory.path] + vocabulary.map(\.path) + [output.path],
+        arguments: ([output] + vocabulary + files).map(\.path),
         inputFiles: [directory] + files + vocabulary,
         outputFiles: [output]
       )

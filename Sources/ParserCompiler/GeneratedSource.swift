@@ -1,4 +1,4 @@
-import Reading
+import Parsers
 
 /// The Swift file that carries the bundled parsers into the binary.
 func generatedSource(_ catalogue: ParserCatalogue, _ files: [ParserFile], events: String, fields: String) -> String {

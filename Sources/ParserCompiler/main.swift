@@ -1,21 +1,17 @@
-import Reading
+import Parsers
 
-/// Compiles the parser files of a directory, and the vocabulary from two files of the model.
+/// Compiles parser files, and the vocabulary from two files of the model.
 ///
-/// A mistake in a file stops the build with its place and reason.
+/// A mistake in a file stops the build with its place and reason; the tests try the examples.
 let arguments = CommandLine.arguments
-guard arguments.count == 5 else {
-  exit(saying: ["usage: ParserCompiler DIRECTORY EVENTS.swift FIELDS.swift OUTPUT.swift"])
+guard arguments.count > 4 else {
+  exit(saying: ["usage: ParserCompiler OUTPUT.swift EVENTS.swift FIELDS.swift PARSER.yaml..."])
 }
 
-let (files, unreadable) = ParserFile.all(in: arguments[1])
-guard !files.isEmpty || !unreadable.isEmpty else {
-  exit(saying: ["\(arguments[1]): error: the directory has no parser files"])
-}
-let mistakes = unreadable + ParserCheck.check(files)
+let files = ParserFile.inOrder(arguments[4...]).map { ParserFile(name: $0, text: text(of: $0)) }
+var catalogue = ParserCatalogue()
+let mistakes = catalogue.load(files)
 guard mistakes.isEmpty else { exit(saying: mistakes.map(\.description)) }
 
-var catalogue = ParserCatalogue()
-_ = catalogue.load(files)
 let vocabularies = arguments[2...3].map { vocabulary(in: text(of: $0)) }
-save(generatedSource(catalogue, files, events: vocabularies[0], fields: vocabularies[1]), to: arguments[4])
+save(generatedSource(catalogue, files, events: vocabularies[0], fields: vocabularies[1]), to: arguments[1])

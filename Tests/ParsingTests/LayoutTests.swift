@@ -1,4 +1,5 @@
 import Model
+@testable import Parsers
 @testable import Reading
 import Testing
 

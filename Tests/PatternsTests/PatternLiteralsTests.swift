@@ -1,4 +1,4 @@
-@testable import Reading
+@testable import Parsers
 import Testing
 
 /// What is found of one pattern.

@@ -3,6 +3,7 @@ import Foundation
 import Testing
 import TestSupport
 
+@testable import Parsers
 @testable import Reading
 @testable import Stores
 

@@ -57,9 +57,6 @@ extension Span<UInt8> {
 }
 
 extension [UInt8] {
-  /// Up to eight bytes from a place on as a number, the first one lowest.
-  func word(from place: Int) -> UInt64 { dropFirst(place).prefix(8).reversed().reduce(0) { $0 << 8 | UInt64($1) } }
-
   /// Whether some bytes stand anywhere in these; `contains` takes a hundred times as long.
   func holds(_ part: [UInt8]) -> Bool {
     indices.contains { self[$0] == part[0] && self[$0...].starts(with: part) }
@@ -78,28 +75,4 @@ extension [UInt8] {
     }
     return lines
   }
-}
-
-extension UInt8 {
-  static let blank = UInt8(ascii: " ")
-  static let tab = UInt8(ascii: "\t")
-  static let colon = UInt8(ascii: ":")
-  static let quote = UInt8(ascii: "\"")
-  static let backslash = UInt8(ascii: "\\")
-
-  var hexDigit: Int? { Character(Unicode.Scalar(self)).hexDigitValue }
-
-  @inline(__always) var isDigit: Bool { self &- 0x30 < 10 }
-
-  var isCapital: Bool { self &- 0x41 < 26 }
-
-  var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }
-
-  @inline(__always) var isBlank: Bool { self == 0x20 || self == 0x09 }
-
-  /// Whether the byte is an ASCII letter or an underscore.
-  @inline(__always) var isLetterByte: Bool { (self | 0x20) &- 0x61 < 26 || self == 0x5F }
-
-  /// Whether the byte may stand in a container's, host's or program's name.
-  var isNameByte: Bool { isLetterByte || isDigit || self == 0x2D || self == 0x2E }
 }

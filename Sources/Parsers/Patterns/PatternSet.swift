@@ -7,7 +7,7 @@ import CPCRE2
 /// (https://www.pcre.org/current/doc/html/pcre2api.html).
 ///
 /// The set owns C memory and is used by one task at a time, hence a noncopyable value.
-struct PatternSet: ~Copyable {
+public struct PatternSet: ~Copyable {
   private(set) var sources: [String] = []
   /// The compiled patterns; nil for those that are malformed or were not needed yet.
   private var codes: [OpaquePointer?] = []
@@ -25,7 +25,7 @@ struct PatternSet: ~Copyable {
     | UInt32(PCRE2_NEVER_UCP) | UInt32(PCRE2_NEVER_BACKSLASH_C)
 
   /// `isNative`: whether patterns are translated to machine code; without, PCRE2 interprets them.
-  init(isNative: Bool = true) {
+  public init(isNative: Bool = true) {
     self.isNative = isNative
     compileContext = pcre2_compile_context_create_8(nil)
     matchContext = pcre2_match_context_create_8(nil)
@@ -49,14 +49,14 @@ struct PatternSet: ~Copyable {
   }
 
   /// Adds a pattern without looking at it, and returns its index.
-  mutating func add(_ pattern: String) -> Int {
+  public mutating func add(_ pattern: String) -> Int {
     sources.append(pattern)
     codes.append(nil)
     return sources.count - 1
   }
 
   /// Matches a pattern against the beginning of `text`; one that does not compile matches nothing.
-  mutating func match(_ index: Int, in text: Span<UInt8>) -> MatchOutcome {
+  public mutating func match(_ index: Int, in text: Span<UInt8>) -> MatchOutcome {
     matched = nil
     guard let code = codes[index] ?? (try? code(index)) else { return .unmatched }
     let status = status(of: code, text)
@@ -79,7 +79,7 @@ struct PatternSet: ~Copyable {
   }
 
   /// The bytes that a group of the last successful match captured, as offsets into its text; nil if it took no part.
-  func capture(_ group: Int) -> Range<Int>? {
+  public func capture(_ group: Int) -> Range<Int>? {
     guard matched != nil, group >= 0, group <= Self.maximumCaptures,
       let offsets = pcre2_get_ovector_pointer_8(matchData)
     else { return nil }
@@ -89,7 +89,7 @@ struct PatternSet: ~Copyable {
   }
 
   /// The named groups of a pattern, in the order of their names; empty if it does not compile.
-  mutating func captures(of index: Int) -> [(name: String, group: Int)] {
+  public mutating func captures(of index: Int) -> [(name: String, group: Int)] {
     guard let code = try? code(index) else { return [] }
     var count: UInt32 = 0
     var entrySize: UInt32 = 0
@@ -150,7 +150,7 @@ struct PatternSet: ~Copyable {
   }
 }
 
-enum MatchOutcome {
+public enum MatchOutcome {
   case matched
   case unmatched
   /// The limits were reached first; the line counts as unmatched.

@@ -6,6 +6,10 @@ public struct ParserLocation: Hashable, Sendable {
   public var line = 0
   /// 1-based; 0 where only the line is known.
   public var column = 0
+
+  public init(file: String, line: Int = 0, column: Int = 0) {
+    (self.file, self.line, self.column) = (file, line, column)
+  }
 }
 
 /// Something wrong with a parser file, for its author to read.
@@ -16,10 +20,8 @@ public struct ParserDiagnostic: Error, Hashable, Sendable, CustomStringConvertib
   /// What to do about it, where the reason does not say it all.
   public var help: String?
 
-  init(_ location: ParserLocation, _ reason: String, help: String? = nil) {
-    self.location = location
-    self.reason = reason
-    self.help = help
+  public init(_ location: ParserLocation, _ reason: String, help: String? = nil) {
+    (self.location, self.reason, self.help) = (location, reason, help)
   }
 
   /// The form that compilers use: `file:line:column: error: reason`, and the help on a line of its own.

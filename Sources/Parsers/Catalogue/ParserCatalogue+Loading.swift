@@ -27,12 +27,6 @@ extension ParserCatalogue {
     return diagnostics
   }
 
-  /// Loads the files of a directory, and returns what is wrong with it and them.
-  public mutating func load(directory: String) -> [ParserDiagnostic] {
-    let (files, unreadable) = ParserFile.all(in: directory)
-    return unreadable + load(files)
-  }
-
   /// Where a component is, which is added if it is new and has a role.
   private mutating func index(of name: String, _ role: ComponentRole?) -> Int? {
     if let index = components.firstIndex(where: { $0.component.name == name }) { return index }

@@ -90,7 +90,7 @@ extension HeadDefinition.Shape {
   var steps: [LayoutStep] { if case .layout(let layout) = self { layout.steps } else { [] } }
 
   /// The layout of a record's time, if the head gives one.
-  var timeLayout: Layout? {
+  public var timeLayout: Layout? {
     switch self {
     case .layout: nil
     case .json(let shape): shape.timeLayout

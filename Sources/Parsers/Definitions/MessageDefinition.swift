@@ -33,7 +33,7 @@ public struct MessageDefinition: Sendable {
   public var nearMisses: [String] = []
 
   /// The texts anywhere in a line by which it finds the pattern, if no beginning is known.
-  var inside: [String] { pattern == nil || !literals.prefixes.isEmpty ? [] : contains }
+  public var inside: [String] { pattern == nil || !literals.prefixes.isEmpty ? [] : contains }
 }
 
 /// A line as printed, and what must come out of it.

@@ -52,14 +52,17 @@ struct PackedReader: Sendable {
   }
 
   private mutating func number() -> Int {
-    var cursor = LineCursor(at: position, end: text.utf8.count)
-    defer { position = cursor.at + 1 }
-    return cursor.number(upTo: 12, text.utf8.span) ?? 0
+    let bytes = text.utf8.span
+    var value = 0
+    while bytes[position].isDigit { (value, position) = (value * 10 + Int(bytes[position] - 0x30), position + 1) }
+    position += 1
+    return value
   }
 
   private mutating func next() -> String {
     let length = number()
     defer { position += length }
-    return text.utf8.span.text(position..<position + length)
+    let bytes = text.utf8.span.extracting(position..<position + length)
+    return bytes.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
   }
 }

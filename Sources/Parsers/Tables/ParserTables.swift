@@ -1,25 +1,27 @@
-import CByteScan
+public import CByteScan
 
 /// The block of memory by which lines are read; `parser_tables.h` describes it.
-struct ParserTables: Sendable {
-  let words: [UInt64]
+public struct ParserTables: Sendable {
+  @usableFromInline let words: [UInt64]
 
-  var lists: parser_tables { item(0, of: table_list()) }
+  @inlinable public var lists: parser_tables { item(0, of: table_list()) }
 
-  func head(_ number: Int) -> table_head { item(number, of: lists.heads) }
+  @inlinable public func head(_ number: Int) -> table_head { item(number, of: lists.heads) }
 
-  func message(_ slot: Int32) -> table_message { item(Int(slot), of: lists.messages) }
+  @inlinable public func message(_ slot: Int32) -> table_message { item(Int(slot), of: lists.messages) }
 
-  func item<Item: BitwiseCopyable>(_ index: Int, of list: table_list) -> Item {
+  @inlinable public func item<Item: BitwiseCopyable>(_ index: Int, of list: table_list) -> Item {
     words.withUnsafeBytes {
       $0.load(fromByteOffset: Int(list.offset) + index * MemoryLayout<Item>.stride, as: Item.self)
     }
   }
 
-  func items<Item: BitwiseCopyable>(of list: table_list) -> [Item] { (0..<Int(list.count)).map { item($0, of: list) } }
+  @inlinable public func items<Item: BitwiseCopyable>(of list: table_list) -> [Item] {
+    (0..<Int(list.count)).map { item($0, of: list) }
+  }
 
   /// Lets C code read the block.
-  func lend<Result>(to body: (UnsafePointer<parser_tables>?) -> Result) -> Result {
+  @inlinable public func lend<Result>(to body: (UnsafePointer<parser_tables>?) -> Result) -> Result {
     words.withUnsafeBytes { body($0.baseAddress?.assumingMemoryBound(to: parser_tables.self)) }
   }
 }

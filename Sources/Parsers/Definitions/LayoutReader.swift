@@ -1,5 +1,5 @@
 import CByteScan
-import Model
+public import Model
 
 /// Reads the text of a layout into the steps by which it is matched.
 struct LayoutReader {
@@ -153,7 +153,7 @@ struct LayoutReader {
 
 extension Field {
   /// All fields by number.
-  static let inOrder = allCases
+  public static let inOrder = allCases
 
   var ordinal: Int { Self.inOrder.firstIndex(of: self) ?? 0 }
 }

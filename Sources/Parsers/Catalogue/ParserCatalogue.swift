@@ -1,4 +1,4 @@
-import CByteScan
+public import CByteScan
 public import Model
 
 /// All components with their heads and messages, in the order in which they are tried.
@@ -6,8 +6,8 @@ public struct ParserCatalogue: Sendable {
   /// The components in the order of their files; a user's files may add components and messages in front.
   public internal(set) var components: [CatalogueComponent] = []
   /// What lines are read with, made of the components; and the functions that the build has made of its heads.
-  var tables: ParserTables
-  var functions: [head_function?] = []
+  public internal(set) var tables: ParserTables
+  public internal(set) var functions: [head_function?] = []
 
   /// An empty catalogue, which recognises nothing.
   public init() { tables = TableWriter.tables(of: []) }
@@ -35,7 +35,7 @@ public struct ParserCatalogue: Sendable {
   /// The position of the component that a name such as `postgresql@15-main` or `pgbouncer-2025-08-10` means, or -1.
   ///
   /// The whole name counts first, then its first word that is a program.
-  func component(ofProgram name: String) -> Int {
+  public func component(ofProgram name: String) -> Int {
     let name = name.lowercased()
     let words = [name[...]] + name.split { !$0.isLetter && !$0.isNumber }
     return words.lazy.compactMap { word in components.firstIndex { $0.programs.contains { $0.lowercased() == word } } }

@@ -1,0 +1,24 @@
+extension UInt8 {
+  @inlinable public static var blank: UInt8 { UInt8(ascii: " ") }
+  @inlinable public static var tab: UInt8 { UInt8(ascii: "\t") }
+  @inlinable public static var colon: UInt8 { UInt8(ascii: ":") }
+  @inlinable public static var quote: UInt8 { UInt8(ascii: "\"") }
+  @inlinable public static var backslash: UInt8 { UInt8(ascii: "\\") }
+
+  public var hexDigit: Int? { Character(Unicode.Scalar(self)).hexDigitValue }
+  @inlinable public var isDigit: Bool { self &- 0x30 < 10 }
+  @inlinable public var isCapital: Bool { self &- 0x41 < 26 }
+  @inlinable public var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }
+  @inlinable public var isBlank: Bool { self == .blank || self == .tab }
+
+  /// Whether the byte is an ASCII letter or an underscore.
+  @inlinable public var isLetterByte: Bool { isLetter || self == 0x5F }
+
+  /// Whether the byte may stand in a container's, host's or program's name.
+  @inlinable public var isNameByte: Bool { isLetterByte || isDigit || self == 0x2D || self == 0x2E }
+}
+
+extension [UInt8] {
+  /// Up to eight bytes from a place on as a number, the first one lowest.
+  func word(from place: Int) -> UInt64 { dropFirst(place).prefix(8).reversed().reduce(0) { $0 << 8 | UInt64($1) } }
+}
