@@ -79,6 +79,13 @@ extension FindingDetectors {
       See salvage_diverged_writes, writes_lost
     """
 
+  var clientFindings: [Finding] {
+    [
+      readOnlyWrites, slowProxyDetection, noServerAvailable, proxyMissedPrimary, poolerStuck, writesLost, sequenceGap,
+      rowCountChanged,
+    ].compactMap(\.self) + flappingServers
+  }
+
   var readOnlyWrites: Finding? {
     let refusals = facts.refusedWrites
     guard let first = refusals.first else { return nil }

@@ -19,19 +19,10 @@ struct FindingDetectors {
   }
 
   private var all: [Finding] {
-    let single = [
-      leaderLost, dualPrimary, noPromotableMember, clusterPaused, promotionStalled, promotionFailed, timelineSwitch,
-      timelineSkipped, replicaCreationFailed, bootstrapFailed, waitingForLeader, patroniStartFailed, patroniKilled,
-      watchdogUnavailable, postgresStalled, uncleanStop, crashRestart, standbyAhead, commitsWaiting, diskFull,
-      connectionsExhausted, poolExhausted, nameResolutionFailed, demotedWithoutStore, failsafeActive, storeQuorumLost,
-      storeUnreachable, storeSlow, storeMemberLost, readOnlyWrites, slowProxyDetection, noServerAvailable,
-      proxyMissedPrimary, poolerStuck, writesLost, sequenceGap, rowCountChanged,
-    ]
-    let several = [
-      timelineSplits, rewinds, rebuiltMembers, stuckRecoveries, failedStarts, damagedData, removedWAL, foreignData,
-      laggingReplicas, brokenReplication, flappingServers,
-    ]
-    return single.compactMap { $0 } + several.joined()
+    [
+      leadershipFindings, promotionFindings, recoveryFindings, agentFindings, serverFindings, replicationFindings,
+      resourceFindings, storeFindings, clientFindings,
+    ].flatMap(\.self)
   }
 }
 

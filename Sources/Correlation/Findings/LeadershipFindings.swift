@@ -34,6 +34,8 @@ extension FindingDetectors {
       See resume_cluster, primary_outage
     """
 
+  var leadershipFindings: [Finding] { [leaderLost, dualPrimary, noPromotableMember, clusterPaused].compactMap(\.self) }
+
   var leaderLost: Finding? {
     guard let old = facts.oldPrimary, [.failover, .splitBrain, .primaryOutage].contains(facts.kind) else { return nil }
     let signs = LossSigns(of: old, facts: facts)

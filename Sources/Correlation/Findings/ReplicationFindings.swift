@@ -49,6 +49,10 @@ extension FindingDetectors {
       See restart_member, disable_strict_mode, enable_synchronous_mode
     """
 
+  var replicationFindings: [Finding] {
+    [standbyAhead, commitsWaiting].compactMap(\.self) + removedWAL + foreignData + laggingReplicas + brokenReplication
+  }
+
   var removedWAL: [Finding] {
     let lines = facts.of(.replicationWALMissing, .replicationSlotLost)
     let lost = facts.draft.lostMembers

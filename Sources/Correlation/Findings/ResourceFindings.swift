@@ -36,6 +36,10 @@ extension FindingDetectors {
       See fix_dns, promotion_stalled
     """
 
+  var resourceFindings: [Finding] {
+    [diskFull, connectionsExhausted, poolExhausted, nameResolutionFailed].compactMap(\.self)
+  }
+
   var diskFull: Finding? {
     let lines = facts.of(.faultDiskFull)
     guard let first = lines.first else { return nil }
