@@ -66,7 +66,8 @@ enum RemedyEffect: Sendable {
 /// All remedies, in the order in which an operator would carry them out; the last one is advised if no other helps.
 let remedyDefinitions: [any RemedyDefinition.Type] = [
   FenceOldPrimary.self, SalvageDivergedWrites.self, RestartProxy.self, StartPooler.self, RestoreDCS.self,
-  FreeDiskSpace.self, RestartMember.self, DisableStrictMode.self, ResumeCluster.self, RestartPatroni.self,
+  FreeDiskSpace.self, VacuumDatabases.self, RestartMember.self, DisableStrictMode.self, ResumeCluster.self,
+  RestartPatroni.self,
   ReinitMember.self, RewindMember.self, RebuildDataDirectory.self, PromoteManually.self, RemoveDCSState.self,
   RestoreFromBackup.self, FixConfiguration.self, CheckCloneSource.self, FixNetwork.self, FixDNS.self,
   RestoreDCSMember.self,

@@ -20,6 +20,14 @@ extension FindingDetectors {
       What to do next: End idle sessions and use a pooler. Add up the pool sizes of all poolers and applications, and
       keep the sum below max_connections.
       See saturation, add_connection_headroom
+    transaction_wraparound: Transaction IDs ran out, or soon will
+      PostgreSQL refuses every write when a table has not been vacuumed for two billion transactions. It warns some
+      millions of transactions before. Reading still works, so Patroni does not notice.
+      Why it happens: Autovacuum is off or too slow, or a long transaction, a prepared one or a replication slot keeps
+      it from freeing old transaction IDs.
+      In the logs: `database is not accepting commands`, and before that `must be vacuumed within`.
+      What to do next: End what keeps old transactions alive, then run VACUUM. A failover does not help.
+      See vacuum_databases, saturation
     pool_exhausted: All connections of the pooler were in use
       Clients reached the pooler and waited for one of its connections to the server, until the pooler sent them away.
       Why it happens: Long or idle transactions hold the connections, sessions are pooled instead of transactions, or
@@ -37,7 +45,7 @@ extension FindingDetectors {
     """
 
   var resourceFindings: [Finding] {
-    [diskFull, connectionsExhausted, poolExhausted, nameResolutionFailed].compactMap(\.self)
+    [diskFull, connectionsExhausted, transactionWraparound, poolExhausted, nameResolutionFailed].compactMap(\.self)
   }
 
   var diskFull: Finding? {
@@ -56,6 +64,14 @@ extension FindingDetectors {
     let place = slots.isEmpty ? "the pooler" : first.member ?? "the server"
     return facts.finding(.connectionsExhausted, .critical, member: first.member, by: lines.ends) {
       "Connection slots ran out on \(place): \(lines.refusedConnections)."
+    }
+  }
+
+  var transactionWraparound: Finding? {
+    let lines = facts.of(.faultOther).filter { $0.reason == "wraparound" }
+    guard let first = lines.first else { return nil }
+    return facts.finding(.transactionWraparound, .critical, member: first.member, by: lines.ends) {
+      "\(Unnamed.name(first.member) ?? "the primary") refused writes, as its transaction IDs were used up."
     }
   }
 
