@@ -24,6 +24,8 @@ struct IncidentOutlook: Hashable, Sendable {
   var startErrors: [String: String] = [:]
   /// Whether the pooler sent clients away that had waited for a server connection, and for no other reason.
   var hasOnlyWaits: Bool = false
+  /// The error with which writes were answered, if that is all that went wrong.
+  var refusal: Refusal.Reason?
 
   var codes: Set<FindingCode> { Set(findings.map(\.code)) }
 }
@@ -44,7 +46,8 @@ extension IncidentOutlook {
       exitCodes: Self.exitCodes(facts),
       standbysWithoutWAL: Self.standbysWithoutWAL(facts, findings),
       startErrors: Self.startErrors(facts),
-      hasOnlyWaits: Self.hasOnlyWaits(facts)
+      hasOnlyWaits: Self.hasOnlyWaits(facts),
+      refusal: facts.refusal?.reason
     )
   }
 

@@ -52,9 +52,9 @@ struct RootCauseReader {
       member: Unnamed.name(facts.subject),
       confidence: 0,
       explanation: copy == nil
-        ? "The log does not show the cause."
+        ? facts.refusal?.explanation ?? "The log does not show the cause."
         : "Copying the data failed: \(copy?[.error]?.prefix(200) ?? "the error of pg_basebackup says why").",
-      evidence: copy.map { [facts.observations.evidence($0)] } ?? [],
+      evidence: (copy ?? facts.refusal?.lines.first).map { [facts.observations.evidence($0)] } ?? [],
       contributing: contributing(to: .unknown),
       alternatives: ranked.prefix(4).map {
         AlternativeCause(code: $0.code, confidence: $0.confidence, rejectedBecause: "Too little evidence.")
@@ -63,7 +63,8 @@ struct RootCauseReader {
   }
 
   private var hypotheses: [Hypothesis] {
-    switch facts.kind {
+    if let cause = facts.refusal?.hypothesis(about: facts.subject) { return [cause] }
+    return switch facts.kind {
     case .failover, .switchover, .splitBrain, .primaryOutage, .dcsOutage:
       operatorCauses + primaryCauses + storeCauses + resourceCauses + [networkDegraded]
         // If only clients complain, the fault may lie before the primary.

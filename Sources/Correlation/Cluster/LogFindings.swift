@@ -54,7 +54,8 @@ struct LogFindings {
   }
 
   func findings() -> [Finding] {
-    skewedClocks + missingSources + truncatedLogs + store + killedAgents + [standbyLeader].compactMap { $0 }
+    skewedClocks + missingSources + truncatedLogs + store + killedAgents
+      + [standbyLeader, nearWraparound].compactMap { $0 }
       + rebuiltMembers + listedTroubles
   }
 
@@ -225,6 +226,18 @@ struct LogFindings {
     guard let term = observations.leadership.terms.last, term.isStandbyLeader else { return nil }
     return observations.finding(.standbyLeader, .info, member: term.member, by: [term.began]) {
       "\(term.member) is the leader of a standby cluster, which does not accept writes by design."
+    }
+  }
+
+  private var nearWraparound: Finding? {
+    let warnings = observations.occurrences.of(.faultOther).filter { $0.reason == "wraparound_near" }
+    // Each new transaction is warned, so that later writes without a warning prove that it is over.
+    guard let last = warnings.last, observations.wraparounds.isEmpty,
+      observations.clients.writesSucceeded.last.map({ $0.at.seconds(since: last.at) < 60 }) ?? true
+    else { return nil }
+    return observations.finding(.transactionWraparound, .warning, member: Unnamed.name(last.member), by: warnings.ends)
+    {
+      "\(Unnamed.name(last.member) ?? "the primary") will soon refuse all writes: \(last[.error]?.prefix(200) ?? "")."
     }
   }
 

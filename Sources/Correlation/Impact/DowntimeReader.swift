@@ -67,8 +67,9 @@ struct OpenWait {
   let facts: IncidentFacts
 
   var waitingFor: String {
-    switch facts.kind {
-    case .routingOutage: "the proxy to find a working server"
+    if let refusal = facts.refusal { return refusal.waitingFor }
+    return switch facts.kind {
+    case .routingOutage: facts.draft.isShownByProxy ? "the proxy to find a working server" : "a connection that works"
     case .poolerOutage: "the pooler"
     case .saturation: "free disk space or connections"
     case .replicaOutage where !facts.lackOfStandbys.isEmpty: "a synchronous standby"
@@ -79,6 +80,7 @@ struct OpenWait {
 
   var explanation: String {
     let end = "The log does not show the end of this wait."
+    if facts.refusal != nil { return end }
     if isFull { return "PostgreSQL cannot write because the disk is full. \(end)" }
     if isPaused { return "The cluster is paused, so \(facts.agentName) promotes no standby. \(end)" }
     if let member = primary { return "\(member) accepts writes, but no client has written since. \(end)" }

@@ -119,7 +119,8 @@ struct ImpactReader {
     case .poolerOutage:
       facts.draft.disturbances.flatMap(\.evidence).contains { !["wait_timeout", "too_many"].contains($0.reason ?? "") }
     case .dcsOutage: facts.draft.has(.primaryInterruption)
-    case .replicaOutage, .bootstrapFailure, .saturation: false
+    case .saturation: facts.refusal?.reason == .transactionIDs
+    case .replicaOutage, .bootstrapFailure: false
     }
   }
 

@@ -22,6 +22,7 @@ public struct Disturbance: Hashable, Sendable {
     case poolExhausted
     case connectionsExhausted
     case diskFull
+    case transactionIDsExhausted
     /// File descriptors ran out, so no file can be opened and no connection accepted.
     case descriptorsExhausted
     case bootstrapFailure

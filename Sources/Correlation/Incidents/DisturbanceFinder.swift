@@ -15,6 +15,7 @@ struct DisturbanceFinder {
       + routing() + proxyRestarts() + poolerDowns() + lostEntrances()
       + groups(.connectionsExhausted, of: observations.occurrences.of(.faultConnectionsExhausted))
       + groups(.diskFull, of: observations.occurrences.of(.faultDiskFull))
+      + groups(.transactionIDsExhausted, of: observations.wraparounds)
       + groups(.descriptorsExhausted, of: observations.occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
       + BootstrapFailureFinder(observations: observations).failures()

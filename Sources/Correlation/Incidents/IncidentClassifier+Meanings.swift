@@ -88,14 +88,15 @@ extension IncidentClassifier {
       connections at once.
       See pooler_stuck, tune_pooler, pooler_restart
     saturation: A resource ran out while the primary was running
-      Connection slots, disk space or file descriptors ran out, so clients failed although the primary was running.
+      Connection slots, disk space, memory, transaction IDs or file descriptors ran out, so clients failed although the
+      primary was running.
       Why it happens: A burst of connections or a connection leak, WAL kept for an unused replication slot, failing
       archiving, or growing data.
       In the logs: `sorry, too many clients already`, `remaining connection slots are reserved`, or `No space left on
       device`.
       What to do next: Free the resource first, then find out what used it up. Patroni does not fail over in this case:
       it keeps the lock as long as it reaches PostgreSQL.
-      See connections_exhausted, disk_full, free_disk_space
+      See connections_exhausted, disk_full, transaction_wraparound, free_disk_space
     """
 }
 

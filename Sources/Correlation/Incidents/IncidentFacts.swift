@@ -19,6 +19,8 @@ public struct IncidentFacts: Sendable {
   public let end: Instant?
   /// From the start until service and redundancy are restored, a little extended for late lines.
   public let window: Window
+  /// The error with which writes were answered, if that is all that went wrong.
+  public let refusal: Refusal?
   let writeOutages: [ClientOutage]
   let readOutages: [ClientOutage]
 
@@ -36,7 +38,8 @@ public struct IncidentFacts: Sendable {
     writeOutages = reader.outages(of: .write)
     readOutages = reader.outages(of: .read)
     milestones = reader.milestones()
-    kind = IncidentClassifier(draft: draft, observations: observations, milestones: milestones).kind
+    refusal = Refusal(draft, observations)
+    kind = refusal?.kind ?? IncidentClassifier(draft: draft, observations: observations, milestones: milestones).kind
     let outcome = IncidentOutcome(draft: draft, milestones: milestones, kind: kind, observations: observations)
     status = outcome.status
     end = outcome.end

@@ -37,6 +37,9 @@ extension Observations {
     }
   }
 
+  /// The lines in which servers refuse writes because their transaction IDs are used up.
+  var wraparounds: [Occurrence] { occurrences.of(.faultOther).filter { $0.reason == "wraparound" } }
+
   private static let doubtful: [EventKind] = [
     // The lock is gone, or its holder gives it up.
     .leaderLost, .leaderReleased, .leaderDemoting, .leaderDemoted, .leaderRenewFailed, .candidateRefused,

@@ -38,6 +38,10 @@ enum ServiceAtEnd: Hashable {
       self = observations.closedEntrance == nil ? .works : .unknown
     } else if let routing = observations.proxies.withoutServer.last, routing.window.to == nil {
       self = .fails
+    } else if let refusal = observations.wraparounds.last, refusal.index > good?.index ?? -1,
+      observations.lastAt.seconds(since: refusal.at) <= Self.reach
+    {
+      self = .fails
     } else if isAtWork {
       self = Self.isWaiting(observations) || observations.closedEntrance != nil ? .unknown : .works
     } else if let term = observations.leadership.terms.last, Self.hasNewStream(since: term, observations) {

@@ -38,7 +38,8 @@ struct IncidentWords {
 
   /// The title without the length of the outage.
   private var head: String {
-    switch facts.kind {
+    if let refusal = facts.refusal { return refusal.title(primary: Unnamed.name(facts.subject)) }
+    return switch facts.kind {
     case .failover: "Failover" + move
     case .switchover: "Switchover" + move
     case .splitBrain: "Two primaries" + (bothPrimaries.map { ": \($0)" } ?? "")
@@ -58,7 +59,8 @@ struct IncidentWords {
 
   /// What failed and when, as a sentence; `when` begins with a blank or is empty.
   private func opening(_ when: String) -> String {
-    switch facts.kind {
+    if facts.refusal != nil { return "\(head)\(when)." }
+    return switch facts.kind {
     case .failover, .switchover, .replicaOutage: "\(head) began\(when)."
     case .splitBrain: "The incident began\(when); \(bothPrimaries ?? "two members") were primary at the same time."
     case .primaryOutage where rootCause.code == .diskFull: "The disk was full\(place)\(when)."

@@ -82,7 +82,7 @@ struct CurrentWait: Hashable, Sendable {
     case .diskFull, .postgresStalled, .dataDirectoryLost, .dataCorruption, .systemIDMismatch, .networkDegraded,
       .operatorSwitchover, .operatorFailover, .healthCheckFailure, .proxyRestart, .proxyMisrouting, .poolerRestart,
       .connectionsExhausted, .replicaLag, .walRemoved, .timelineDivergence, .authenticationFailure,
-      .configurationError, .unknown:
+      .configurationError, .transactionWraparound, .unknown:
       return openSegment(incident) ?? CurrentWait("a writable primary", since: since)
     }
   }

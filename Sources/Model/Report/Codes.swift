@@ -57,6 +57,7 @@ public enum RootCauseCode: String, Codable, CaseIterable, Hashable, Sendable {
   case proxyMisrouting = "proxy_misrouting"
   case poolerRestart = "pooler_restart"
   case connectionsExhausted = "connections_exhausted"
+  case transactionWraparound = "transaction_wraparound"
   case replicaLag = "replica_lag"
   case walRemoved = "wal_removed"
   case timelineDivergence = "timeline_divergence"

@@ -1,3 +1,4 @@
+import Correlation
 import Model
 
 enum InspectCluster: SingleRemedy {
@@ -25,6 +26,7 @@ enum InspectCluster: SingleRemedy {
     }
     let isLeaderless = advice.incident.kind == nil && advice.has(.leaderLost)
     guard isLeaderless || advice.incident.kind != nil && !advice.isOver, isHelpless else { return nil }
+    if let step = advice.incident.refusal.flatMap({ answer(to: $0, in: advice) }) { return step }
     let running = advice.context.members.filter { member in
       member.name == advice.context.leader || !member.condition.isStopped && member.condition != .unreachable
     }
@@ -42,6 +44,59 @@ enum InspectCluster: SingleRemedy {
       verify: ["the list shows a running Leader; a server that refuses the query is down or in recovery"],
       answers: isLeaderless ? [.leaderLost] : []
     )
+  }
+
+  /// Where to look if a server answers writes with an error: the list of members would show nothing wrong.
+  private static func answer(to refusal: Refusal.Reason, in advice: Advice) -> Remedy? {
+    let (name, leader) = (advice.leaderName, advice.context.member(advice.context.leader ?? ""))
+    func step(_ summary: String, _ command: String) -> Remedy {
+      Remedy(
+        code: code,
+        urgency: .now,
+        summary: summary,
+        commands: [command],
+        verify: ["a write succeeds"],
+        answers: []
+      )
+    }
+    let kernel =
+      "sudo dmesg --ctime --level err,crit,alert,emerg  # on the host of \(advice.commands.name(advice.context.leader))"
+    switch refusal {
+    case .storage, .corruption:
+      return step(
+        "Check the disk of \(name). If it fails, switch over to a standby; do not rebuild any from \(name).",
+        kernel
+      )
+    case .memory:
+      return step(
+        "Find out which processes hold the memory of \(name).",
+        leader.runtime.runningHere("ps -eo rss,pid,args --sort=-rss")
+      )
+    case .readOnly:
+      let query =
+        "SELECT source, sourcefile, setting FROM pg_settings WHERE name = $$default_transaction_read_only$$ "
+        + "UNION ALL SELECT setrole::regrole::text, datname, setconfig::text "
+        + "FROM pg_db_role_setting LEFT JOIN pg_database d ON d.oid = setdatabase"
+      return step(
+        "Find out where default_transaction_read_only is set on \(name).",
+        advice.commands.psql(query, on: leader)
+      )
+    case .login:
+      let query = "SELECT line_number, database, user_name, address, auth_method, error FROM pg_hba_file_rules"
+      return step(
+        "Check the client's user and password, and pg_hba.conf on \(name).",
+        advice.commands.psql(query, on: leader)
+      )
+    case .other:
+      let query =
+        "SELECT pid, state, wait_event, pg_blocking_pids(pid), now() - xact_start AS age, left(query, 60) "
+        + "FROM pg_stat_activity WHERE xact_start IS NOT NULL ORDER BY xact_start LIMIT 10"
+      return step(
+        "Follow the clients' error, and look at what runs on \(name).",
+        advice.commands.psql(query, on: leader)
+      )
+    case .transactionIDs: return nil
+    }
   }
 
   static func check(_ question: Question) -> Decision {

@@ -75,7 +75,8 @@ enum Answers {
 
   /// What to say if the clients in the log could always write: others may have met what the servers report.
   private static func withoutOutage(_ incident: Incident) -> String {
-    let harm = incident.findings.first { [.diskFull, .crashRestart, .connectionsExhausted].contains($0.code) }
+    let harms: Set<FindingCode> = [.diskFull, .crashRestart, .connectionsExhausted, .transactionWraparound]
+    let harm = incident.findings.first { harms.contains($0.code) }
     guard let harm, ![.replicaOutage, .bootstrapFailure].contains(incident.kind) else {
       return "No client in the log shows a write outage."
     }

@@ -9,6 +9,10 @@ struct WaitList {
 
   /// Each wait comes after those that it depends on.
   var all: [Wait] {
+    let fault = Wait(.fault, after: [], until: milestones.faultAt, "the fault") { "" }
+    if let refusal = facts.refusal {
+      return [fault, Wait(.recovery, after: [.fault], until: outage.to, refusal.waitingFor) { refusal.explanation }]
+    }
     let specific: [Wait?] =
       switch facts.kind {
       case .failover, .switchover, .splitBrain: failover + traffic(after: .election)
@@ -19,7 +23,6 @@ struct WaitList {
       case .replicaOutage: [standby]
       case .bootstrapFailure: []
       }
-    let fault = Wait(.fault, after: [], until: milestones.faultAt, "the fault") { "" }
     let waits = (specific.isEmpty ? [] : [fault]) + specific.compactMap { $0 }
     return waits + clients(after: waits)
   }

@@ -1,0 +1,122 @@
+import Model
+
+/// Why writes failed although nothing was down: a server answered them with an error.
+///
+/// Only a server that was reached can send such an error, so neither a proxy nor the network is to blame.
+public struct Refusal: Hashable, Sendable {
+  public enum Reason: Hashable, Sendable {
+    case transactionIDs, memory, storage, corruption, login
+    /// The leader itself, not a standby that was reached by mistake.
+    case readOnly
+    /// An error that says nothing about the cluster, such as one of a statement.
+    case other
+  }
+
+  public let reason: Reason
+  /// The lines with the error, in time order.
+  let lines: [Occurrence]
+
+  /// What PostgreSQL's errors say, in lower case; the first that fits counts.
+  private static let errors: [(reason: Reason, phrases: [StaticString])] = [
+    (.transactionIDs, ["to avoid wraparound"]), (.memory, ["out of memory", "out of shared memory"]),
+    (.storage, ["read-only file system", "input/output error"]),
+    (.corruption, ["invalid page in block", "missing chunk number", "could not read block"]),
+    (.login, ["authentication failed", "no pg_hba.conf entry"]),
+  ]
+  /// What errors say that may have arisen on the way to the server, or because it was not ready.
+  private static let ofConnections: [StaticString] = [
+    "connect", "closed", "terminat", "timeout expired", "timed out", "wait_timeout", "query_timeout", "login", "eof",
+    "reset", "pipe", "socket", "ssl", "host", "route", "conn crashed", "server", "database system", "i/o",
+  ]
+
+  /// Nil if anything else went wrong, or if most of the errors are about connections.
+  init?(_ draft: IncidentDraft, _ observations: Observations) {
+    guard draft.disturbances.allSatisfy({ $0.kind == .client || $0.kind == .transactionIDsExhausted }) else {
+      return nil
+    }
+    if draft.has(.transactionIDsExhausted) {
+      (reason, lines) = (.transactionIDs, draft.all(.transactionIDsExhausted).flatMap(\.evidence))
+      return
+    }
+    let window = Window(from: draft.start, to: draft.serviceEnd)
+    let refusing = Set(observations.occurrences.of(.serverRefusedWrite, in: window).compactMap(\.member))
+    let leader = observations.leadership.leader(at: draft.start)
+    let isReadOnly = leader.map { refusing == [$0] && observations.serverState(of: $0, at: draft.start).isWritable }
+    let failures = observations.occurrences.of(.clientWriteFailed, in: window)
+    let groups = Dictionary(grouping: failures) { Self.reason(of: $0, isLeaderReadOnly: isReadOnly ?? false) }
+    guard let most = groups.first(where: { $0.value.count * 2 > failures.count }), let reason = most.key else {
+      return nil
+    }
+    // Statements also time out on a primary that hangs.
+    let primary = leader.map { PrimaryAttestation(leader: $0, window: window, observations: observations) }
+    guard reason != .other || primary?.isWell == true else { return nil }
+    (self.reason, lines) = (reason, most.value)
+  }
+
+  private static func reason(of failure: Occurrence, isLeaderReadOnly: Bool) -> Reason? {
+    if failure.reason == "read_only" { return isLeaderReadOnly ? .readOnly : nil }
+    guard let error = failure[.error]?.prefix(300).lowercased() else { return nil }
+    if let known = errors.first(where: { $0.phrases.contains { error.holds($0) } }) { return known.reason }
+    return ofConnections.contains { error.holds($0) } ? nil : .other
+  }
+
+  /// Nil where the error does not tell it: a pooler may refuse a login, too.
+  var kind: IncidentKind? {
+    switch reason {
+    case .transactionIDs, .memory: .saturation
+    case .storage, .corruption, .readOnly: .primaryOutage
+    case .login, .other: nil
+    }
+  }
+
+  /// The incident's title; `primary` is the name of the primary if a line tells it.
+  func title(primary: String?) -> String {
+    switch reason {
+    case .login: "Clients' logins were refused"
+    case .other: "Clients got errors"
+    case .transactionIDs, .memory, .storage, .corruption, .readOnly:
+      "\(primary.map { "Primary \($0)" } ?? "The primary") refused writes"
+    }
+  }
+
+  /// Completes "waiting for …".
+  var waitingFor: String {
+    switch reason {
+    case .transactionIDs: "VACUUM to free transaction IDs"
+    case .login: "clients' logins to be accepted"
+    case .other: "the error to end"
+    case .memory, .storage, .corruption, .readOnly: "the primary to accept writes again"
+    }
+  }
+
+  var explanation: String {
+    let error = lines.first?[.error]?.prefix(200) ?? ""
+    return switch reason {
+    case .transactionIDs: "PostgreSQL had used up its transaction IDs, as old tables had not been vacuumed."
+    case .memory: "PostgreSQL ran out of memory: \(error)."
+    case .storage: "The disk or its file system failed: \(error)."
+    case .corruption: "A file of the database is damaged: \(error)."
+    case .login: "The login failed: \(error)."
+    case .readOnly: "The leader itself refused writes as read-only, as it does with default_transaction_read_only."
+    case .other: "The log does not show the cause. Clients got this error: \(error)."
+    }
+  }
+
+  /// Nil if the error names no cause that is known here.
+  func hypothesis(about member: String?) -> Hypothesis? {
+    let code: RootCauseCode? =
+      switch reason {
+      case .transactionIDs: .transactionWraparound
+      case .memory: .outOfMemory
+      case .storage, .corruption: .dataCorruption
+      case .login: .authenticationFailure
+      case .readOnly: .configurationError
+      case .other: nil
+      }
+    return code.map { code in
+      var cause = Hypothesis(code, member: member, component: reason == .storage ? "host" : "postgresql")
+      cause.support(reason == .readOnly ? 0.6 : 0.9, by: lines.ends) { explanation }
+      return cause
+    }
+  }
+}
