@@ -62,7 +62,7 @@ struct ImpactReader {
   /// A member that only reads about the change in the DCS later shows neither.
   private var showsBothEnds: Bool {
     guard let change = facts.change else { return true }
-    let signs: Set<EventKind> = [.replicationBroken, .replicationTerminated, .proxyServerDown, .runtimeExited]
+    let signs: Set<EventKind> = [.replicationBroken, .replicationTerminated, .proxyServerDown, .proxySessionEnded, .runtimeExited]
     let isWitnessed =
       facts.observations.isLogging(change.oldPrimary) || change.faultEvidence.contains { signs.contains($0.kind) }
     return isWitnessed && change.faultAt < change.acquiredAt

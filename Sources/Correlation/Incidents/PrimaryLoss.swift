@@ -13,6 +13,11 @@ struct PrimaryLoss {
     let earliest = max(start, healthy?.at ?? end - reach)
     let window = Window(from: earliest, to: end)
     let signs = Self.signs(of: member, in: window, observations: observations)
+    // Such a line comes when the proxy gives up, which may be after the failover.
+    if signs.isEmpty, healthy == nil, let attempt = Self.failedAttempt(to: member, in: window, observations) {
+      (at, evidence) = (attempt.began, [attempt.by])
+      return
+    }
     evidence = Array(signs.prefix(6))
     let rhythm = agent?.rhythm ?? 10
     let renewed = observations.lastRenewal(by: member, upTo: end) ?? start
@@ -30,6 +35,20 @@ struct PrimaryLoss {
     case (nil, nil):
       at = end
     }
+  }
+
+  /// The first connection that a proxy began to open to the member in the window, and that the member never accepted.
+  private static func failedAttempt(to member: String, in window: Window, _ observations: Observations)
+    -> (began: Instant, by: Occurrence)?
+  {
+    let sessions = observations.occurrences.of(.proxySessionEnded, in: Window(from: window.from, to: window.to.map { $0 + 60 }))
+    let attempts = sessions.compactMap { line -> (began: Instant, by: Occurrence)? in
+      guard ["SC", "sC"].contains(line[.termination] ?? ""), let milliseconds = line.integer(.durationMilliseconds),
+        line[.server].flatMap({ observations.directory.canonical($0) }) == member
+      else { return nil }
+      return (line.latest.advanced(bySeconds: -Double(milliseconds) / 1000), line)
+    }
+    return attempts.filter { window.contains($0.began) }.min { $0.began < $1.began }
   }
 
   /// Lines in which a leader's own agent gives up the lead.
