@@ -116,6 +116,25 @@ struct PieceTests {
     #expect(found.verdict.headline.contains("2 separate logs"))
   }
 
+  @Test("A client is the witness of a cluster only if its time fits no other one", arguments: [1, 5])
+  func clientOfTwoClusters(minuteOfOther: Int) throws {
+    let folder = try ScratchDirectory()
+    for (leader, standby, minute) in [("otter", "heron", minuteOfOther), ("stoat", "finch", 5)] {
+      for (name, words) in [
+        (leader, "the leader with the lock"), (standby, "a secondary, and following a leader (\(leader))"),
+      ] {
+        let beats = (10..<50).map { "2026-05-12 10:0\(minute):\($0),100 INFO: no action. I am (\(name)), \(words)\n" }
+        _ = try folder.write(beats.joined(), to: "\(name).log")
+      }
+    }
+    let writes = (10..<50).map { second in
+      "[10:05:\(second)] " + (20..<35 ~= second ? "WRITE ERROR: timeout expired\n" : "WRITE: ID=\(second), Data='x'\n")
+    }
+    _ = try folder.write(writes.joined(), to: "monitor.log")
+    let found = try report([folder.path(".")])
+    #expect(found.incidents.map(\.oldPrimary) == [minuteOfOther == 5 ? nil : "stoat"])
+  }
+
   @Test("The first column of a table that counts its rows names no server", arguments: [true, false])
   func numberedRows(isMarkdown: Bool) throws {
     let texts = [

@@ -3,7 +3,8 @@ import Reading
 
 /// Tells inputs apart that are not of one story: logs of different clusters, or of one cluster on different days.
 ///
-/// What was saved together stays together; a file in which no agent speaks goes with what it lies next to.
+/// What was saved together stays together; a file in which no agent speaks goes with what it lies next to, at its
+/// time. A client that may be of several stories is of none.
 struct SeparateLogs {
   /// The inputs of each story, the earliest first; one group of all if nothing speaks against it.
   let groups: [Set<Int>]
@@ -29,15 +30,25 @@ struct SeparateLogs {
       return
     }
     var groups = found.map { Set($0.flatMap(\.inputs)) }
+    let clients = Set(classified.events.lazy.filter { $0.role == .client }.map(\.source.index))
     for input in inputs.subtracting(groups.joined()).sorted() {
-      let path = sources.first { $0.input == input }?.path ?? ""
+      let own = sources.indices.filter { sources[$0].input == input }
+      let path = sources[own[0]].path
       let folder = Self.folder(of: path)
       let depths = found.map { group in
         group.map { zip($0.folder, folder).prefix { $0 == $1 }.count }.max() ?? 0
       }
       let nearest = depths.indices.filter { depths[$0] == depths.max() }
       let named = nearest.first { group in found[group].contains { $0.speakers.contains { path.contains($0) } } }
-      groups[named ?? nearest.first ?? 0].insert(input)
+      let stamps = own.filter(classified.tallies.indices.contains).flatMap { classified.tallies[$0].stamps }
+      let during = nearest.filter { group in found[group].contains { stamps.contains(where: $0.covers) } }
+      let fitting = named.map { [$0] } ?? (during.isEmpty ? nearest : during)
+      if fitting.count > 1, own.contains(where: clients.contains) {
+        // Its writes would prove that the wrong cluster works.
+        groups.append([input])
+      } else {
+        groups[fitting[0]].insert(input)
+      }
     }
     self.groups = groups
   }
@@ -70,6 +81,13 @@ struct SeparateLogs {
       }
       // One member cannot say two things at once: the same stretch fetched twice has the same lines.
       return distance <= SeparateLogs.pause && (distance > 0 || !lines.isDisjoint(with: other.lines))
+    }
+
+    /// Whether a printed time lies in it, or nearly; one without a date may be of any day.
+    func covers(_ stamp: Stamp) -> Bool {
+      let (day, distance): (Int64, Int64) = (86_400_000, stamp.milliseconds - span.lowerBound + SeparateLogs.pause)
+      let since = stamp.missing == .nothing ? distance : (distance % day + day) % day
+      return since >= 0 && since <= span.upperBound - span.lowerBound + 2 * SeparateLogs.pause
     }
 
     /// Every member that it tells of.
@@ -127,9 +145,7 @@ struct SeparateLogs {
     var captures: [Capture] = []
     var captureOfInput: [Int: Int] = [:]
     for (index, source) in sources.enumerated() where index < classified.tallies.count {
-      let times = [classified.tallies[index].first, classified.tallies[index].last].compactMap { reading in
-        (reading?.stamp ?? reading?.outer).flatMap { $0.missing == .nothing ? $0.milliseconds : nil }
-      }
+      let times = classified.tallies[index].stamps.filter { $0.missing == .nothing }.map(\.milliseconds)
       guard let from = times.min(), let to = times.max() else { continue }
       let (folder, isMerged) = (folder(of: source.path), merged[source.input] != nil)
       let capture = Capture(inputs: [source.input], folder: folder, isMerged: isMerged, span: from...to)
@@ -152,6 +168,11 @@ struct SeparateLogs {
     let sorted = folders.sorted { $0.key.lexicographicallyPrecedes($1.key) }
     return captures.filter(\.isMerged) + sorted.flatMap { clusters(in: $0.value) }
   }
+}
+
+extension SourceTally {
+  /// The first and the last time, as printed.
+  fileprivate var stamps: [Stamp] { [first, last].compactMap { $0?.stamp ?? $0?.outer } }
 }
 
 extension ReportMaterial {
