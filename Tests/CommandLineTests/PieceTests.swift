@@ -158,6 +158,12 @@ struct PieceTests {
     #expect(found.incidents.first?.startedAt.isDated == true)
   }
 
+  @Test("One heartbeat speaks for its moment alone")
+  func oneHeartbeat() throws {
+    let found = try report([], input: "2026-05-12 10:00:00,100 INFO: no action. I am (pg1), the leader with the lock\n")
+    #expect(found.verdict.headline == "pg1 was working as the leader at this moment; the log shows no other time.")
+  }
+
   @Test("A night without log lines is no outage")
   func silence() throws {
     let beats = { (day: Int) in

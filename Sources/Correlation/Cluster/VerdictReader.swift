@@ -116,6 +116,10 @@ struct VerdictReader {
       let span = "from \(hole.lowerBound.timeOfDay) to \(hole.upperBound.timeOfDay)"
       return Verdict(.healthy, "The log shows no incident, and the primary is working; there are no lines \(span).")
     }
+    let isMoment = observations.lastAt.seconds(since: observations.firstAt) < 1
+    if isMoment, let leader {
+      return Verdict(.healthy, "\(leader) was working as the leader at this moment; the log shows no other time.")
+    }
     let proof = leader.map { "\($0) was the leader throughout" } ?? "writes work at the end of the log"
     let early = observations.directory.members.first(where: observations.endsEarly).flatMap { member in
       observations.lastLine(of: member).map { "; the log of \(member) ends at \($0.timeOfDay)" }
