@@ -47,14 +47,17 @@ struct RootCauseReader {
   private func unknown(_ ranked: [Hypothesis]) -> RootCause {
     // The words of a tool that failed fit no code.
     let copy = facts.subject.flatMap { member in facts.of(.cloneFailed, member: member).first { $0.role == .server } }
+    let failures = facts.draft.disturbances.flatMap(\.evidence).filter { $0[.error] != nil }
+    let error = facts.draft.isClientsOnly ? facts.refusal?.lines.first ?? failures.first : nil
+    let quotation = error?[.error].map { " Clients got this error: \($0.prefix(200))." } ?? ""
     return RootCause(
       code: .unknown,
       member: Unnamed.name(facts.subject),
       confidence: 0,
       explanation: copy == nil
-        ? facts.refusal?.explanation ?? "The log does not show the cause."
+        ? "The log does not show the cause." + quotation
         : "Copying the data failed: \(copy?[.error]?.prefix(200) ?? "the error of pg_basebackup says why").",
-      evidence: (copy ?? facts.refusal?.lines.first).map { [facts.observations.evidence($0)] } ?? [],
+      evidence: (copy ?? error).map { [facts.observations.evidence($0)] } ?? [],
       contributing: contributing(to: .unknown),
       alternatives: ranked.prefix(4).map {
         AlternativeCause(code: $0.code, confidence: $0.confidence, rejectedBecause: "Too little evidence.")
@@ -68,7 +71,7 @@ struct RootCauseReader {
     case .failover, .switchover, .splitBrain, .primaryOutage, .dcsOutage:
       operatorCauses + primaryCauses + storeCauses + resourceCauses + [networkDegraded]
         // If only clients complain, the fault may lie before the primary.
-        + (facts.draft.disturbances.allSatisfy { $0.kind == .client } ? programCauses : [])
+        + (facts.draft.isClientsOnly ? programCauses : [])
     case .replicaOutage: replicaCauses + startCauses + replicaLossCauses + resourceCauses
     // Patroni exits when a bootstrap fails, and its container stops; causes of a stopped container would only mislead.
     case .bootstrapFailure: replicaCauses + startCauses + resourceCauses

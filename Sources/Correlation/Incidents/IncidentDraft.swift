@@ -29,6 +29,9 @@ public struct IncidentDraft: Hashable, Sendable {
   /// Whether it affects only replicas.
   var isReplicaOnly: Bool { disturbances.allSatisfy(\.isReplicas) }
 
+  /// Whether only the lines of clients show it.
+  var isClientsOnly: Bool { disturbances.allSatisfy { $0.kind == .client } }
+
   /// Members that failed in this incident.
   public var lostMembers: [String] {
     var members: [String] = []

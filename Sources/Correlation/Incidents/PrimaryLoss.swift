@@ -41,10 +41,13 @@ struct PrimaryLoss {
   private static func failedAttempt(to member: String, in window: Window, _ observations: Observations)
     -> (began: Instant, by: Occurrence)?
   {
-    let sessions = observations.occurrences.of(.proxySessionEnded, in: Window(from: window.from, to: window.to.map { $0 + 60 }))
+    let sessions = observations.occurrences.of(
+      .proxySessionEnded,
+      in: Window(from: window.from, to: window.to.map { $0 + 60 })
+    )
     let attempts = sessions.compactMap { line -> (began: Instant, by: Occurrence)? in
       guard ["SC", "sC"].contains(line[.termination] ?? ""), let milliseconds = line.integer(.durationMilliseconds),
-        line[.server].flatMap({ observations.directory.canonical($0) }) == member
+        0...60_000 ~= milliseconds, line[.server].flatMap({ observations.directory.canonical($0) }) == member
       else { return nil }
       return (line.latest.advanced(bySeconds: -Double(milliseconds) / 1000), line)
     }

@@ -5,7 +5,7 @@ import Model
 /// Only a server that was reached can send such an error, so neither a proxy nor the network is to blame.
 public struct Refusal: Hashable, Sendable {
   public enum Reason: Hashable, Sendable {
-    case transactionIDs, memory, storage, corruption, login
+    case transactionIDs, memory, descriptors, connections, diskSpace, storage, corruption, login
     /// The leader itself, not a standby that was reached by mistake.
     case readOnly
     /// An error that says nothing about the cluster, such as one of a statement.
@@ -18,10 +18,13 @@ public struct Refusal: Hashable, Sendable {
 
   /// What PostgreSQL's errors say, in lower case; the first that fits counts.
   private static let errors: [(reason: Reason, phrases: [StaticString])] = [
-    (.transactionIDs, ["to avoid wraparound"]), (.memory, ["out of memory", "out of shared memory"]),
+    (.transactionIDs, ["to avoid wraparound"]),
+    (.memory, ["out of memory", "out of shared memory", "cannot allocate memory"]),
+    (.descriptors, ["too many open files"]), (.connections, ["too many clients", "remaining connection slots"]),
+    (.diskSpace, ["no space left on device"]),
     (.storage, ["read-only file system", "input/output error"]),
     (.corruption, ["invalid page in block", "missing chunk number", "could not read block"]),
-    (.login, ["authentication failed", "no pg_hba.conf entry"]),
+    (.login, ["authentication failed", "no pg_hba.conf entry", "fatal:  role \"", "fatal:  database \""]),
   ]
   /// What errors say that may have arisen on the way to the server, or because it was not ready.
   private static let ofConnections: [StaticString] = [
@@ -31,11 +34,16 @@ public struct Refusal: Hashable, Sendable {
 
   /// Nil if anything else went wrong, or if most of the errors are about connections.
   init?(_ draft: IncidentDraft, _ observations: Observations) {
-    guard draft.disturbances.allSatisfy({ $0.kind == .client || $0.kind == .transactionIDsExhausted }) else {
-      return nil
-    }
-    if draft.has(.transactionIDsExhausted) {
-      (reason, lines) = (.transactionIDs, draft.all(.transactionIDsExhausted).flatMap(\.evidence))
+    let shortages = draft.disturbances.filter { $0.kind != .client }
+    if let first = shortages.first {
+      let kinds: [Disturbance.Kind: Reason] = [
+        .transactionIDsExhausted: .transactionIDs, .descriptorsExhausted: .descriptors,
+      ]
+      let lines = shortages.flatMap(\.evidence)
+      guard let reason = kinds[first.kind], shortages.allSatisfy({ $0.kind == first.kind }),
+        lines.allSatisfy({ $0.role == .server }), first.member.map(observations.isStandby) != true
+      else { return nil }
+      (self.reason, self.lines) = (reason, lines)
       return
     }
     let window = Window(from: draft.start, to: draft.serviceEnd)
@@ -63,7 +71,7 @@ public struct Refusal: Hashable, Sendable {
   /// Nil where the error does not tell it: a pooler may refuse a login, too.
   var kind: IncidentKind? {
     switch reason {
-    case .transactionIDs, .memory: .saturation
+    case .transactionIDs, .memory, .descriptors, .connections, .diskSpace: .saturation
     case .storage, .corruption, .readOnly: .primaryOutage
     case .login, .other: nil
     }
@@ -74,7 +82,8 @@ public struct Refusal: Hashable, Sendable {
     switch reason {
     case .login: "Clients' logins were refused"
     case .other: "Clients got errors"
-    case .transactionIDs, .memory, .storage, .corruption, .readOnly:
+    case .connections: "Connections exhausted"
+    case .transactionIDs, .memory, .descriptors, .diskSpace, .storage, .corruption, .readOnly:
       "\(primary.map { "Primary \($0)" } ?? "The primary") refused writes"
     }
   }
@@ -85,7 +94,9 @@ public struct Refusal: Hashable, Sendable {
     case .transactionIDs: "VACUUM to free transaction IDs"
     case .login: "clients' logins to be accepted"
     case .other: "the error to end"
-    case .memory, .storage, .corruption, .readOnly: "the primary to accept writes again"
+    case .connections: "free connection slots"
+    case .diskSpace: "free disk space"
+    case .memory, .descriptors, .storage, .corruption, .readOnly: "the primary to accept writes again"
     }
   }
 
@@ -94,11 +105,14 @@ public struct Refusal: Hashable, Sendable {
     return switch reason {
     case .transactionIDs: "PostgreSQL had used up its transaction IDs, as old tables had not been vacuumed."
     case .memory: "PostgreSQL ran out of memory: \(error)."
+    case .descriptors: "PostgreSQL could not open any more files."
+    case .connections: "Connection slots ran out."
+    case .diskSpace: "The disk was full."
     case .storage: "The disk or its file system failed: \(error)."
     case .corruption: "A file of the database is damaged: \(error)."
     case .login: "The login failed: \(error)."
     case .readOnly: "The leader itself refused writes as read-only, as it does with default_transaction_read_only."
-    case .other: "The log does not show the cause. Clients got this error: \(error)."
+    case .other: "Clients got this error: \(error)."
     }
   }
 
@@ -108,6 +122,8 @@ public struct Refusal: Hashable, Sendable {
       switch reason {
       case .transactionIDs: .transactionWraparound
       case .memory: .outOfMemory
+      case .descriptors, .connections: .connectionsExhausted
+      case .diskSpace: .diskFull
       case .storage, .corruption: .dataCorruption
       case .login: .authenticationFailure
       case .readOnly: .configurationError

@@ -38,7 +38,7 @@ struct IncidentWords {
 
   /// The title without the length of the outage.
   private var head: String {
-    if let refusal = facts.refusal { return refusal.title(primary: Unnamed.name(facts.subject)) }
+    if let answered { return answered }
     return switch facts.kind {
     case .failover: "Failover" + move
     case .switchover: "Switchover" + move
@@ -57,9 +57,16 @@ struct IncidentWords {
     }
   }
 
+  /// The title where clients are not known to have missed the primary: it answered them, or they only read.
+  private var answered: String? {
+    if let refusal = facts.refusal { return refusal.title(primary: Unnamed.name(facts.subject)) }
+    let isReadsOnly = facts.draft.isClientsOnly && facts.writeOutages.isEmpty && !facts.readOutages.isEmpty
+    return isReadsOnly ? "Clients' reads failed" : nil
+  }
+
   /// What failed and when, as a sentence; `when` begins with a blank or is empty.
   private func opening(_ when: String) -> String {
-    if facts.refusal != nil { return "\(head)\(when)." }
+    if let answered { return "\(answered)\(when)." }
     return switch facts.kind {
     case .failover, .switchover, .replicaOutage: "\(head) began\(when)."
     case .splitBrain: "The incident began\(when); \(bothPrimaries ?? "two members") were primary at the same time."

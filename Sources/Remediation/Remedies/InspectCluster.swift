@@ -6,7 +6,7 @@ enum InspectCluster: SingleRemedy {
   static let meanings: Glossary = """
     inspect_cluster: Check the current state of the cluster
       What it does: Lists the members and asks each server whether it is primary, how far it has replayed, and since
-      when it runs.
+      when it runs. If a server answers writes with an error, it looks for the reason of that error instead.
       Why it helps: Writes still fail at the end of the log, and the log does not show what would help. That depends on
       the current state of the cluster.
       When to do it: Writes still fail, and no other remedy brings them back: a server is recovering, Patroni is acting,
@@ -72,6 +72,14 @@ enum InspectCluster: SingleRemedy {
         "Find out which processes hold the memory of \(name).",
         leader.runtime.runningHere("ps -eo rss,pid,args --sort=-rss")
       )
+    case .descriptors:
+      return step("Raise the limit of open files on \(name).", leader.runtime.runningHere("cat /proc/sys/fs/file-nr"))
+    case .diskSpace:
+      let command = leader.runtime.runningHere("df -h \(leader.dataDirectoryWord)")
+      return step("Free space on \(name), but never delete files from pg_wal yourself.", command)
+    case .connections:
+      let query = "SELECT usename, client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1, 2, 3 ORDER BY 4 DESC"
+      return step("Find out which clients hold the connections of \(name).", advice.commands.psql(query, on: leader))
     case .readOnly:
       let query =
         "SELECT source, sourcefile, setting FROM pg_settings WHERE name = $$default_transaction_read_only$$ "
