@@ -5,10 +5,11 @@ struct ImpactReader {
   let facts: IncidentFacts
 
   func impact() -> Impact {
-    let writes = windows(facts.writeOutages)
+    let seen = windows(facts.writeOutages)
+    let writes = seen.isEmpty ? unobservedWriteOutages : seen
     let reads = windows(facts.readOutages)
     return Impact(
-      writeOutage: longest(writes) ?? unobservedWriteOutage,
+      writeOutage: longest(writes),
       otherWriteOutages: allButLongest(writes),
       readOutage: longest(reads),
       otherReadOutages: allButLongest(reads),
@@ -62,7 +63,9 @@ struct ImpactReader {
   /// A member that only reads about the change in the DCS later shows neither.
   private var showsBothEnds: Bool {
     guard let change = facts.change else { return true }
-    let signs: Set<EventKind> = [.replicationBroken, .replicationTerminated, .proxyServerDown, .proxySessionEnded, .runtimeExited]
+    let signs: Set<EventKind> = [
+      .replicationBroken, .replicationTerminated, .proxyServerDown, .proxySessionEnded, .runtimeExited,
+    ]
     let isWitnessed =
       facts.observations.isLogging(change.oldPrimary) || change.faultEvidence.contains { signs.contains($0.kind) }
     return isWitnessed && change.faultAt < change.acquiredAt
@@ -71,18 +74,38 @@ struct ImpactReader {
   }
 
   /// Without client lines, the lines of servers and proxies have to show when writes did not work.
-  private var unobservedWriteOutage: ImpactWindow? {
-    guard !facts.hasClients, affectsWrites, showsBothEnds, let fault = lossOfWrites, fault.isDated else { return nil }
+  private var unobservedWriteOutages: [ImpactWindow] {
+    guard !facts.hasClients, affectsWrites, showsBothEnds, let fault = lossOfWrites, fault.isDated else { return [] }
     let back = [facts.milestones.writableAt, facts.milestones.routedAt].compactMap { $0 }.max()
     let end = facts.status == .ongoing ? nil : back ?? facts.draft.serviceEnd
     // If the new primary accepted writes before the old one stopped, there was no time without writes.
-    if let end, end < fault { return nil }
+    if let end, end < fault { return [] }
     let hasServerLog = facts.newPrimary.flatMap { facts.servers[$0] }?.hasServerLog == true
     let observer: Observer =
       facts.kind == .routingOutage ? .proxy : hasServerLog ? .server : facts.hasAgents ? .cluster : .proxy
     let doubt = isLossUnseen ? 0.0 : 1
-    let minimum = end.map { max(0, $0.seconds(since: fault) - doubt) } ?? facts.lastAt.seconds(since: fault)
-    return window(Window(from: fault, to: end), minimum, nil, by: observer)
+    return withoutWork(in: Window(from: fault, to: end)).map { span in
+      let minimum = span.seconds.map { max(0, $0 - doubt) } ?? facts.lastAt.seconds(since: span.from)
+      return window(span, minimum, nil, by: observer)
+    }
+  }
+
+  /// The span without the times in which the primary was back for some seconds before it failed again.
+  private func withoutWork(in span: Window) -> [Window] {
+    let stops = facts.draft.all(.primaryInterruption).map(\.window)
+    // Other trouble may have kept clients from the primary in between.
+    guard facts.draft.disturbances.allSatisfy({ $0.kind == .primaryInterruption || $0.isReplicas }) else {
+      return [span]
+    }
+    var (parts, back) = ([span], span.from)
+    for (stop, next) in zip(stops, stops.dropFirst()) {
+      guard let end = stop.to else { break }
+      back = max(back, end)
+      guard back > span.from, next.from.seconds(since: back) >= 5, span.contains(next.from) else { continue }
+      parts[parts.count - 1].to = back
+      parts.append(Window(from: next.from, to: span.to))
+    }
+    return parts
   }
 
   /// Whether the primary was already lost when the log began: neither the first sign of the loss nor a line before it

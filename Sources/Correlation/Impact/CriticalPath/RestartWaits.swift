@@ -36,7 +36,10 @@ extension WaitList {
     }
     func wait(_ goal: String, _ explanation: () -> String) -> Wait {
       let waitingFor = "PostgreSQL on \(member) to \(goal) again"
-      return Wait(.recovery, after: [.fault, .notice], until: milestones.writableAt, waitingFor, explanation)
+      // The outage may be that of an earlier crash.
+      let isEarlier = outage.to.map { end in milestones.writableAt.map { $0 > end + 1 } ?? true } ?? false
+      let end = (isEarlier ? lastEnd(of: .primaryInterruption) : nil) ?? milestones.writableAt
+      return Wait(.recovery, after: [.fault, .notice], until: end, waitingFor, explanation)
     }
     if isStalled { return wait("answer") { "PostgreSQL was running but did not answer." } }
     let hasStart = facts.subject.map { subject in

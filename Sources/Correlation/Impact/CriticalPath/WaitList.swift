@@ -136,7 +136,7 @@ extension WaitList {
   }
 
   /// When the last disturbance of a kind ended; later ones cannot have prolonged the outage.
-  private func lastEnd(of kind: Disturbance.Kind) -> Instant? {
+  func lastEnd(of kind: Disturbance.Kind) -> Instant? {
     let resolution = 1.0
     return facts.draft.all(kind).compactMap(\.window.to).filter { end in
       outage.to.map { end <= $0 + resolution } ?? true
