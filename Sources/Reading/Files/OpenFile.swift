@@ -1,3 +1,5 @@
+// The compiler may take `stat` from libarchive's header, which includes it.
+import CLoading
 import Glibc
 
 /// Something that gives bytes, portion by portion: a file, one in an archive, or what undoes a compression.
