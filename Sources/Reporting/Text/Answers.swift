@@ -140,7 +140,8 @@ enum Answers {
   private static func recovery(of incident: Incident, isLast: Bool) -> String {
     let marks = incident.milestones
     var parts: [String] = []
-    let writable = marks.clientRecoveredAt ?? incident.impact.writeOutage?.to ?? marks.writableAt
+    let ends = ([incident.impact.writeOutage?.to] + incident.impact.otherWriteOutages.map(\.to)).compactMap(\.self)
+    let writable = marks.clientRecoveredAt ?? ends.max() ?? marks.writableAt
     if let outage = incident.impact.writeOutage, outage.to != nil, let writable {
       parts.append("Writes \(isLast ? "have worked since" : "worked again at") \(incident.timeText(writable)).")
     }
