@@ -13,8 +13,9 @@ struct PrimaryLoss {
     let earliest = max(start, healthy?.at ?? end - reach)
     let window = Window(from: earliest, to: end)
     let signs = Self.signs(of: member, in: window, observations: observations)
-    // Such a line comes when the proxy gives up, which may be after the failover.
-    if signs.isEmpty, healthy == nil, let attempt = Self.failedAttempt(to: member, in: window, observations) {
+    // A proxy logs an attempt when it gives up, so that it may have begun before the log did.
+    let attempts = start > observations.firstAt ? window : Window(from: end - reach, to: end)
+    if signs.isEmpty, healthy == nil, let attempt = Self.failedAttempt(to: member, in: attempts, observations) {
       (at, evidence) = (attempt.began, [attempt.by])
       return
     }
