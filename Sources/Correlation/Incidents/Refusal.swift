@@ -78,13 +78,13 @@ public struct Refusal: Hashable, Sendable {
   }
 
   /// The incident's title; `primary` is the name of the primary if a line tells it.
-  func title(primary: String?) -> String {
+  func title(primary: String?, isFailing: Bool) -> String {
     switch reason {
     case .login: "Clients' logins were refused"
     case .other: "Clients got errors"
     case .connections: "Connections exhausted"
     case .transactionIDs, .memory, .descriptors, .diskSpace, .storage, .corruption, .readOnly:
-      "\(primary.map { "Primary \($0)" } ?? "The primary") refused writes"
+      "\(primary.map { "Primary \($0)" } ?? "The primary") \(isFailing ? "refuses" : "refused") writes"
     }
   }
 

@@ -14,7 +14,8 @@ struct IncidentWords {
       impact.writeOutage.map { window in
         // Both ends may be in the same second of a log without fractions.
         window.duration.map { $0 >= 0.05 ? ", \(Self.length(of: window)) without writes" : "" }
-          ?? (isFailing && !head.hasPrefix("Writes fail") ? ", writes still fail" : "")
+          ?? (isFailing && !head.hasPrefix("Writes fail") && !head.hasSuffix("refuses writes")
+            ? ", writes still fail" : "")
       } ?? ""
     return head + promotion + outage
   }
@@ -38,7 +39,7 @@ struct IncidentWords {
 
   /// The title without the length of the outage.
   private var head: String {
-    if let answered { return answered }
+    if let answered = answered(isFailing: isFailing) { return answered }
     return switch facts.kind {
     case .failover: "Failover" + move
     case .switchover: "Switchover" + move
@@ -58,15 +59,15 @@ struct IncidentWords {
   }
 
   /// The title where clients are not known to have missed the primary: it answered them, or they only read.
-  private var answered: String? {
-    if let refusal = facts.refusal { return refusal.title(primary: Unnamed.name(facts.subject)) }
+  private func answered(isFailing: Bool) -> String? {
+    if let refusal = facts.refusal { return refusal.title(primary: Unnamed.name(facts.subject), isFailing: isFailing) }
     let isReadsOnly = facts.draft.isClientsOnly && facts.writeOutages.isEmpty && !facts.readOutages.isEmpty
     return isReadsOnly ? "Clients' reads failed" : nil
   }
 
   /// What failed and when, as a sentence; `when` begins with a blank or is empty.
   private func opening(_ when: String) -> String {
-    if let answered { return "\(answered)\(when)." }
+    if let answered = answered(isFailing: false) { return "\(answered)\(when)." }
     return switch facts.kind {
     case .failover, .switchover, .replicaOutage: "\(head) began\(when)."
     case .splitBrain: "The incident began\(when); \(bothPrimaries ?? "two members") were primary at the same time."
