@@ -259,6 +259,7 @@ struct RemedyTests {
     let words: Set = [
       "SELECT", "FROM", "WHERE", "GROUP", "ORDER", "LIMIT", "SHOW", "CASE", "WHEN", "THEN", "ELSE", "LIKE", "DESC",
       "RELOAD", "INT", "ANY", "AND", "BY", "AS", "END", "OPTIONS", "REST", "API", "IP", "DCS", "PGDATA", "NOT",
+      "UNION", "ALL", "NULLS", "LAST",
     ]
     for runtime in [Runtime.host, Runtime.container, Runtime.composeService, Runtime.pod] {
       var sample = ClusterSample(condition: condition, runtime: runtime)

@@ -25,10 +25,11 @@ public struct Refusal: Hashable, Sendable {
     (.storage, ["read-only file system", "input/output error"]),
     (.corruption, ["invalid page in block", "missing chunk number", "could not read block"]),
     (.login, ["authentication failed", "no pg_hba.conf entry", "fatal:  role \"", "fatal:  database \""]),
+    (.other, ["canceling statement"]),
   ]
   /// What errors say that may have arisen on the way to the server, or because it was not ready.
   private static let ofConnections: [StaticString] = [
-    "connect", "closed", "terminat", "timeout expired", "timed out", "wait_timeout", "query_timeout", "login", "eof",
+    "connect", "closed", "terminat", "timeout", "timed out", "login", "eof",
     "reset", "pipe", "socket", "ssl", "host", "route", "conn crashed", "server", "database system", "i/o",
   ]
 
