@@ -80,23 +80,38 @@ struct ImpactReader {
     let end = facts.status == .ongoing ? nil : back ?? facts.draft.serviceEnd
     // If the new primary accepted writes before the old one stopped, there was no time without writes.
     if let end, end < fault { return [] }
-    let hasServerLog = facts.newPrimary.flatMap { facts.servers[$0] }?.hasServerLog == true
-    let observer: Observer =
-      facts.kind == .routingOutage ? .proxy : hasServerLog ? .server : facts.hasAgents ? .cluster : .proxy
     let doubt = isLossUnseen ? 0.0 : 1
     return withoutWork(in: Window(from: fault, to: end)).map { span in
-      let minimum = span.seconds.map { max(0, $0 - doubt) } ?? facts.lastAt.seconds(since: span.from)
+      let minimum =
+        span.seconds.map { max(0, $0 - (lossDoubt(at: span.from) ?? doubt)) } ?? facts.lastAt.seconds(since: span.from)
       return window(span, minimum, nil, by: observer)
     }
   }
 
-  /// The span without the times in which the primary was back for some seconds before it failed again.
-  private func withoutWork(in span: Window) -> [Window] {
-    let stops = facts.draft.all(.primaryInterruption).map(\.window)
-    // Other trouble may have kept clients from the primary in between.
-    guard facts.draft.disturbances.allSatisfy({ $0.kind == .primaryInterruption || $0.isReplicas }) else {
-      return [span]
+  /// Whose lines show the outage if no client's do.
+  private var observer: Observer {
+    if facts.kind == .routingOutage { return .proxy }
+    if facts.refusal != nil || facts.newPrimary.flatMap({ facts.servers[$0] })?.hasServerLog == true { return .server }
+    if facts.hasAgents { return .cluster }
+    return facts.proxies.transitions.isEmpty && facts.servers.values.contains(where: \.hasServerLog) ? .server : .proxy
+  }
+
+  /// How much longer the primary may have worked if its loss is dated by its last heartbeat, in seconds.
+  private func lossDoubt(at loss: Instant) -> Double? {
+    guard let agent = facts.oldPrimary.flatMap({ facts.agents[$0] }), agent.heartbeats.last(upTo: loss)?.at == loss
+    else {
+      return nil
     }
+    return agent.rhythm ?? 10
+  }
+
+  /// The span without the times in which all was back for some seconds before something failed again.
+  private func withoutWork(in span: Window) -> [Window] {
+    let troubles = facts.draft.disturbances.filter { !$0.isReplicas }
+    let stops = troubles.map(\.window)
+    // After other trouble, no line tells when clients had their way again.
+    let ended: [Disturbance.Kind] = [.primaryInterruption, .routing, .proxyRestart, .poolerDown]
+    guard troubles.allSatisfy({ ended.contains($0.kind) }) else { return [span] }
     var (parts, back) = ([span], span.from)
     for (stop, next) in zip(stops, stops.dropFirst()) {
       guard let end = stop.to else { break }

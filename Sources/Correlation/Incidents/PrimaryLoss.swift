@@ -12,7 +12,8 @@ struct PrimaryLoss {
     let healthy = agent?.heartbeats.within(Window(from: start, to: end)).last { $0[.role] == "leader" }
     let earliest = max(start, healthy?.at ?? end - reach)
     let window = Window(from: earliest, to: end)
-    let signs = Self.signs(of: member, in: window, observations: observations)
+    var signs = Self.signs(of: member, in: window, observations: observations)
+    if healthy == nil { signs = Self.sinceLastWork(signs, of: member, in: window, observations.occurrences) }
     // A proxy logs an attempt when it gives up, so that it may have begun before the log did.
     let attempts = start > observations.firstAt ? window : Window(from: end - reach, to: end)
     if signs.isEmpty, healthy == nil, let attempt = Self.failedAttempt(to: member, in: attempts, observations) {
@@ -36,6 +37,23 @@ struct PrimaryLoss {
     case (nil, nil):
       at = end
     }
+  }
+
+  /// The signs without those of earlier trouble, after which the server started or fed a standby, and all was quiet.
+  private static func sinceLastWork(
+    _ signs: [Occurrence],
+    of member: String,
+    in window: Window,
+    _ occurrences: Occurrences
+  )
+    -> [Occurrence]
+  {
+    let work = occurrences.of(.serverReady, .replicationStreaming, in: window).last { line in
+      let isOwn = line.member == member
+      guard line.kind == .serverReady ? isOwn : !isOwn && !line.isSaidByUpstream else { return false }
+      return signs.after(index: line.index).first.map { $0.at.seconds(since: line.at) >= 10 } ?? false
+    }
+    return work.map { Array(signs.after(index: $0.index)) } ?? signs
   }
 
   /// The first connection that a proxy began to open to the member in the window, and that the member never accepted.

@@ -13,7 +13,7 @@ struct IncidentWords {
     let outage =
       impact.writeOutage.map { window in
         // Both ends may be in the same second of a log without fractions.
-        window.duration.map { $0 >= 0.05 ? ", \(Self.length(of: window)) without writes" : "" }
+        window.statedDuration.map { $0 >= 0.05 ? ", \(Self.length(of: window)) without writes" : "" }
           ?? (isFailing && !head.hasPrefix("Writes fail") && !head.hasSuffix("refuses writes")
             ? ", writes still fail" : "")
       } ?? ""
@@ -210,7 +210,7 @@ struct IncidentWords {
         ? "Writes have not worked since \(outage.from.timeOfDay)\(failed)."
         : "Writes stopped at \(outage.from.timeOfDay)\(failed); the log does not show when they worked again."
     }
-    let start = outage.isOpenAtStart ? "until" : "from \(outage.from.timeOfDay) to"
+    let start = outage.isOpenAtStart || outage.isStartVague ? "until" : "from \(outage.from.timeOfDay) to"
     return "Writes did not work for \(Self.length(of: outage)), \(start) \(to.timeOfDay)\(failed)."
   }
 
@@ -249,7 +249,7 @@ struct IncidentWords {
 
   /// The length of an outage that is over: `36.3 s`, `13 min 25 s`, or `at least 36.3 s` if clients may have met more.
   private static func length(of outage: ImpactWindow) -> String {
-    let seconds = outage.duration ?? 0
+    let seconds = outage.statedDuration ?? 0
     return (outage.maximum == nil ? "at least " : "") + (seconds < 59.95 ? tenthsText(seconds) : durationText(seconds))
   }
 }

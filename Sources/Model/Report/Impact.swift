@@ -83,6 +83,12 @@ public struct ImpactWindow: Codable, Hashable, Sendable {
   /// Whether it had begun before the log did, so that `duration` is only the part that the log shows.
   public var isOpenAtStart: Bool { maximum == nil && minimum == duration && duration.map { $0 > 0 } ?? false }
 
+  /// Whether it may have begun seconds after `from`, which is only the last sign of life then.
+  public var isStartVague: Bool { maximum == nil && (duration ?? 0) - (minimum ?? .infinity) > 1.5 }
+
+  /// The length as reports tell it: where no maximum is known, that which the log proves.
+  public var statedDuration: Double? { isStartVague ? minimum : duration }
+
   private enum CodingKeys: String, CodingKey {
     case from, to
     case duration = "duration_s"

@@ -57,6 +57,7 @@ enum Answers {
     let start = incident.timeText(window.from)
     let span = window.to.map(incident.timeText).map { end in
       if window.isOpenAtStart { return "from the beginning of the log to \(end)" }
+      if window.isStartVague { return "from some time after \(start) to \(end)" }
       // A silence of the whole log hides the end.
       let isVague = (window.duration ?? 0) - (window.minimum ?? .infinity) > 60
       let span = start == end ? "at \(start)" : "from \(start) to \(isVague ? "some time before " : "")\(end)"
@@ -105,7 +106,9 @@ enum Answers {
       && members.allSatisfy { $0.stateAtEnd != .unknown && (!$0.stateAtEnd.isFine || isLeader($0)) }
     guard out.isEmpty else { return "\(words): \(listText(out))\(hasNoStandby ? ", so there is no standby" : "")." }
     let idle = members.filter { $0.roleAtEnd == .replica && $0.stateAtEnd == .running }.map(\.name)
-    return words + (idle.isEmpty ? "." : ": the log does not show \(listText(idle)) streaming again.")
+    return words
+      + (idle.isEmpty || words.hasSuffix("replicates again")
+        ? "." : ": the log does not show \(listText(idle)) streaming again.")
   }
 
   /// The waits that took a fifth of the time or more, and why one of them is not over.

@@ -26,7 +26,7 @@ extension ImpactWindow {
   }
 
   /// The length, or how long it lasted at least.
-  var lengthText: String { durationText(maximum == nil ? nil : duration, atLeast: duration ?? minimum) }
+  var lengthText: String { durationText(maximum == nil ? nil : duration, atLeast: statedDuration ?? minimum) }
 
   /// Beginning and end, who saw it, and the bounds of its length.
   var spanCell: String {
