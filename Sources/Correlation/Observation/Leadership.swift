@@ -45,6 +45,8 @@ public struct Leadership: Sendable {
   private let isProxyAlone: Bool
   /// Members whose server has replicated from another one.
   private var standbys: Set<String> = []
+  /// Members whose server has said that it accepts writes.
+  private var writable: Set<String> = []
   /// Members that received a promote request and do not accept writes yet.
   private var promoting: Set<String> = []
   /// Members whose data is a copy that has not run yet, and looks like that of a crashed primary.
@@ -164,6 +166,7 @@ public struct Leadership: Sendable {
       }
     case .serverReady:
       applyPromotedServer(occurrence)
+      if let member = occurrence.member { writable.insert(member) }
     case .serverStartFailed:
       withdrawPromotion(of: occurrence.member)
     case .agentHeartbeat, .agentLockOwner, .rewindStarted, .cloneStarted, .cloneFailed:
@@ -339,10 +342,10 @@ public struct Leadership: Sendable {
   }
 
   /// The member that led before a standby was promoted: the one that it replicated from, the only other one that stopped
-  /// as a primary, or the only other one at all.
+  /// or started as a primary, or the only other one at all.
   private func formerLeader(besides member: String) -> String {
     if let upstream = lastUpstream, upstream != member { return upstream }
-    let others = [formerPrimaries, listed].map { $0.subtracting([member]) }
+    let others = [formerPrimaries, writable.subtracting(standbys), listed].map { $0.subtracting([member]) }
     return others.first { $0.count == 1 }?.first ?? Unnamed.formerPrimary
   }
 
