@@ -110,7 +110,7 @@ struct ImpactReader {
     let troubles = facts.draft.disturbances.filter { !$0.isReplicas }
     let stops = troubles.map(\.window)
     // After other trouble, no line tells when clients had their way again.
-    let ended: [Disturbance.Kind] = [.primaryInterruption, .routing, .proxyRestart, .poolerDown]
+    let ended: [Disturbance.Kind] = [.primaryInterruption, .routing, .proxyRestart, .poolerDown, .poolerFailing]
     guard troubles.allSatisfy({ ended.contains($0.kind) }) else { return [span] }
     var (parts, back) = ([span], span.from)
     for (stop, next) in zip(stops, stops.dropFirst()) {

@@ -13,7 +13,7 @@ struct PrimaryLoss {
     let earliest = max(start, healthy?.at ?? end - reach)
     let window = Window(from: earliest, to: end)
     var signs = Self.signs(of: member, in: window, observations: observations)
-    if healthy == nil { signs = Self.sinceLastWork(signs, of: member, in: window, observations.occurrences) }
+    if healthy == nil { signs = Self.sinceLastWork(signs, of: member, in: window, observations) }
     // A proxy logs an attempt when it gives up, so that it may have begun before the log did.
     let attempts = start > observations.firstAt ? window : Window(from: end - reach, to: end)
     if signs.isEmpty, healthy == nil, let attempt = Self.failedAttempt(to: member, in: attempts, observations) {
@@ -39,21 +39,25 @@ struct PrimaryLoss {
     }
   }
 
-  /// The signs without those of earlier trouble, after which the server started or fed a standby, and all was quiet.
+  /// The signs without those of earlier trouble: after it the server started, fed a standby or was marked UP, and then
+  /// all was quiet.
   private static func sinceLastWork(
     _ signs: [Occurrence],
     of member: String,
     in window: Window,
-    _ occurrences: Occurrences
+    _ observations: Observations
   )
     -> [Occurrence]
   {
-    let work = occurrences.of(.serverReady, .replicationStreaming, in: window).last { line in
-      let isOwn = line.member == member
-      guard line.kind == .serverReady ? isOwn : !isOwn && !line.isSaidByUpstream else { return false }
-      return signs.after(index: line.index).first.map { $0.at.seconds(since: line.at) >= 10 } ?? false
+    let (occurrences, proxies) = (observations.occurrences, observations.proxies)
+    let work =
+      occurrences.of(.serverReady, member: member, in: window)
+      + occurrences.of(.replicationStreaming, in: window).filter { $0.member != member && !$0.isSaidByUpstream }
+      + proxies.transitions.within(window).filter { $0.isUp && proxies.isForWrites($0, to: member) }.map(\.by)
+    let lasting = work.filter { line in
+      signs.after(index: line.index).first.map { $0.at.seconds(since: line.at) >= 10 } ?? false
     }
-    return work.map { Array(signs.after(index: $0.index)) } ?? signs
+    return lasting.map(\.index).max().map { Array(signs.after(index: $0)) } ?? signs
   }
 
   /// The first connection that a proxy began to open to the member in the window, and that the member never accepted.
