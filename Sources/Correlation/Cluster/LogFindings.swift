@@ -231,13 +231,13 @@ struct LogFindings {
 
   private var nearWraparound: Finding? {
     let warnings = observations.occurrences.of(.faultOther).filter { $0.reason == "wraparound_near" }
-    // Each new transaction is warned, so that later writes without a warning prove that it is over.
+    // Every write gets the warning, so that later ones without it prove that it is over.
     guard let last = warnings.last, observations.wraparounds.isEmpty,
       observations.clients.writesSucceeded.last.map({ $0.at.seconds(since: last.at) < 60 }) ?? true
     else { return nil }
-    return observations.finding(.transactionWraparound, .warning, member: Unnamed.name(last.member), by: warnings.ends)
-    {
-      "\(Unnamed.name(last.member) ?? "the primary") will soon refuse all writes: \(last[.error]?.prefix(200) ?? "")."
+    let member = Unnamed.name(last.member)
+    return observations.finding(.transactionWraparound, .warning, member: member, by: warnings.ends) {
+      "\(member ?? "the primary") will soon refuse all writes: \(last[.error]?.prefix(200) ?? "")."
     }
   }
 

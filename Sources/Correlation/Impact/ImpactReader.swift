@@ -157,7 +157,8 @@ struct ImpactReader {
     case .poolerOutage:
       facts.draft.disturbances.flatMap(\.evidence).contains { !["wait_timeout", "too_many"].contains($0.reason ?? "") }
     case .dcsOutage: facts.draft.has(.primaryInterruption)
-    case .saturation: facts.refusal?.reason == .transactionIDs
+    // The last refusal is not the end of it.
+    case .saturation: facts.refusal?.reason == .transactionIDs && facts.status == .ongoing
     case .replicaOutage, .bootstrapFailure: false
     }
   }

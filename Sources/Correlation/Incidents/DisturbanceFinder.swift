@@ -399,6 +399,13 @@ struct DisturbanceFinder {
 
   /// Whether a problem may not be over: the log ends with it, or nothing shows that the primary serves clients again.
   private func isOpen(_ found: Disturbance) -> Bool {
+    if found.kind == .transactionIDsExhausted, let end = found.window.to {
+      // Only a client's write shows its end, and without one it would swallow every later incident.
+      let changes = [
+        observations.leadership.terms.last?.from, found.member.flatMap { observations.servers[$0]?.spans.last?.from },
+      ]
+      if changes.contains(where: { $0 ?? end > end }) { return false }
+    }
     if let member = found.member, !observations.isStandby(member), observations.harm(to: member) != nil { return true }
     guard let end = found.window.to else { return true }
     let age = observations.lastAt.seconds(since: end)

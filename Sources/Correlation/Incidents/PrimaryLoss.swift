@@ -46,9 +46,7 @@ struct PrimaryLoss {
     of member: String,
     in window: Window,
     _ observations: Observations
-  )
-    -> [Occurrence]
-  {
+  ) -> [Occurrence] {
     let (occurrences, proxies) = (observations.occurrences, observations.proxies)
     let work =
       occurrences.of(.serverReady, member: member, in: window)

@@ -29,8 +29,8 @@ public struct Refusal: Hashable, Sendable {
   ]
   /// What errors say that may have arisen on the way to the server, or because it was not ready.
   private static let ofConnections: [StaticString] = [
-    "connect", "closed", "terminat", "timeout", "timed out", "login", "eof",
-    "reset", "pipe", "socket", "ssl", "host", "route", "conn crashed", "server", "database system", "i/o",
+    "connect", "closed", "terminat", "timeout", "timed out", "login", "eof", "reset", "pipe", "socket", "ssl", "host",
+    "route", "conn crashed", "server", "database system", "i/o",
   ]
 
   /// Nil if anything else went wrong, or if most of the errors are about connections.
@@ -42,7 +42,8 @@ public struct Refusal: Hashable, Sendable {
       ]
       let lines = shortages.flatMap(\.evidence)
       guard let reason = kinds[first.kind], shortages.allSatisfy({ $0.kind == first.kind }),
-        lines.allSatisfy({ $0.role == .server }), first.member.map(observations.isStandby) != true
+        lines.allSatisfy({ $0.role == .server }),
+        first.member.map({ observations.serverState(of: $0, at: first.start) }) != .recovery
       else { return nil }
       (self.reason, self.lines) = (reason, lines)
       return
