@@ -116,7 +116,9 @@ enum Answers {
     let total = incident.downtime.reduce(0) { $0 + ($1.duration ?? 0) }
     let waits = incident.downtime.compactMap { segment in
       guard let duration = segment.duration else { return "waiting for \(segment.waitingFor). \(segment.explanation)" }
-      return total >= 5 && duration >= total / 5 ? "\(durationText(duration)) waiting for \(segment.waitingFor)" : nil
+      let isVague = incident.impact.writeOutage.map { $0.isStartVague && $0.from == segment.from } ?? false
+      let length = (isVague ? "up to " : "") + durationText(duration)
+      return total >= 5 && duration >= total / 5 ? "\(length) waiting for \(segment.waitingFor)" : nil
     }
     return waits.joined(separator: "; ").capitalised
   }
