@@ -26,7 +26,10 @@ enum InspectCluster: SingleRemedy {
     }
     let isLeaderless = advice.incident.kind == nil && advice.has(.leaderLost)
     guard isLeaderless || advice.incident.kind != nil && !advice.isOver, isHelpless else { return nil }
-    if let step = advice.incident.refusal.flatMap({ answer(to: $0, in: advice) }) { return step }
+    if let (summary, command) = advice.incident.refusal.flatMap({ answer(to: $0, in: advice) }) {
+      let verify = ["a write succeeds"]
+      return Remedy(code: code, urgency: .now, summary: summary, commands: [command], verify: verify, answers: [])
+    }
     let running = advice.context.members.filter { member in
       member.name == advice.context.leader || !member.condition.isStopped && member.condition != .unreachable
     }
@@ -47,62 +50,40 @@ enum InspectCluster: SingleRemedy {
   }
 
   /// Where to look if a server answers writes with an error: the list of members would show nothing wrong.
-  private static func answer(to refusal: Refusal.Reason, in advice: Advice) -> Remedy? {
+  private static func answer(to refusal: Refusal.Reason, in advice: Advice) -> (summary: String, command: String)? {
     let (name, leader) = (advice.leaderName, advice.context.member(advice.context.leader ?? ""))
-    func step(_ summary: String, _ command: String) -> Remedy {
-      Remedy(
-        code: code,
-        urgency: .now,
-        summary: summary,
-        commands: [command],
-        verify: ["a write succeeds"],
-        answers: []
-      )
-    }
-    let kernel =
-      "sudo dmesg --ctime --level err,crit,alert,emerg  # on the host of \(advice.commands.name(advice.context.leader))"
+    func psql(_ query: String) -> String { advice.commands.psql(query, on: leader) }
+    let shell = leader.runtime.runningHere
     switch refusal {
     case .storage, .corruption:
-      return step(
-        "Check the disk of \(name). If it fails, switch over to a standby; do not rebuild any from \(name).",
-        kernel
+      let kernel =
+        "sudo dmesg --ctime --level err,crit,alert,emerg  # on the host of \(advice.commands.name(leader.name))"
+      return (
+        "Check the disk of \(name). If it fails, switch over to a standby; do not rebuild any from \(name).", kernel
       )
     case .memory:
-      return step(
-        "Find out which processes hold the memory of \(name).",
-        leader.runtime.runningHere("ps -eo rss,pid,args --sort=-rss")
-      )
-    case .descriptors:
-      return step("Raise the limit of open files on \(name).", leader.runtime.runningHere("cat /proc/sys/fs/file-nr"))
+      return ("Find out which processes hold the memory of \(name).", shell("ps -eo rss,pid,args --sort=-rss"))
+    case .descriptors: return ("Raise the limit of open files on \(name).", shell("cat /proc/sys/fs/file-nr"))
     case .diskSpace:
-      let command = leader.runtime.runningHere("df -h \(leader.dataDirectoryWord)")
-      return step("Free space on \(name), but never delete files from pg_wal yourself.", command)
+      let command = shell("df -h \(leader.dataDirectoryWord)")
+      return ("Free space on \(name), but never delete files from pg_wal yourself.", command)
     case .connections:
       let query = "SELECT usename, client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1, 2, 3 ORDER BY 4 DESC"
-      return step("Find out which clients hold the connections of \(name).", advice.commands.psql(query, on: leader))
+      return ("Find out which clients hold the connections of \(name).", psql(query))
     case .readOnly:
       let query =
         "SELECT source, sourcefile, setting FROM pg_settings WHERE name = $$default_transaction_read_only$$ "
         + "UNION ALL SELECT setrole::regrole::text, datname, setconfig::text "
         + "FROM pg_db_role_setting LEFT JOIN pg_database d ON d.oid = setdatabase"
-      return step(
-        "Find out where default_transaction_read_only is set on \(name).",
-        advice.commands.psql(query, on: leader)
-      )
+      return ("Find out where default_transaction_read_only is set on \(name).", psql(query))
     case .login:
       let query = "SELECT line_number, database, user_name, address, auth_method, error FROM pg_hba_file_rules"
-      return step(
-        "Check the client's user and password, and pg_hba.conf on \(name).",
-        advice.commands.psql(query, on: leader)
-      )
+      return ("Check the client's user and password, and pg_hba.conf on \(name).", psql(query))
     case .other:
       let query =
         "SELECT pid, state, wait_event, pg_blocking_pids(pid), now() - xact_start AS age, left(query, 60) "
         + "FROM pg_stat_activity WHERE xact_start IS NOT NULL ORDER BY xact_start LIMIT 10"
-      return step(
-        "Follow the clients' error, and look at what runs on \(name).",
-        advice.commands.psql(query, on: leader)
-      )
+      return ("Look up the clients' error, and see what runs on \(name).", psql(query))
     case .transactionIDs: return nil
     }
   }
