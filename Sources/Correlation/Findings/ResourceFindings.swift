@@ -68,7 +68,8 @@ extension FindingDetectors {
   }
 
   var transactionWraparound: Finding? {
-    let lines = facts.draft.all(.transactionIDsExhausted).flatMap(\.evidence)
+    let refusals = facts.refusal?.reason == .transactionIDs ? facts.refusal?.lines : nil
+    let lines = refusals ?? facts.draft.all(.transactionIDsExhausted).flatMap(\.evidence)
     guard let first = lines.first else { return nil }
     return facts.finding(.transactionWraparound, .critical, member: first.member, by: lines.ends) {
       "\(Unnamed.name(first.member) ?? "the primary") refused writes, as its transaction IDs were used up."

@@ -16,16 +16,21 @@ public struct Refusal: Hashable, Sendable {
   /// The lines with the error, in time order.
   let lines: [Occurrence]
 
-  /// What PostgreSQL's errors say, in lower case; the first that fits counts.
-  private static let errors: [(reason: Reason, phrases: [StaticString])] = [
-    (.transactionIDs, ["to avoid wraparound"]),
-    (.memory, ["out of memory", "out of shared memory", "cannot allocate memory"]),
-    (.descriptors, ["too many open files"]), (.connections, ["too many clients", "remaining connection slots"]),
-    (.diskSpace, ["no space left on device"]),
-    (.storage, ["read-only file system", "input/output error"]),
+  /// How PostgreSQL's errors begin, in lower case; farther on they may quote a client's data.
+  private static let beginnings: [(reason: Reason, texts: [String])] = [
+    (.transactionIDs, ["database is not accepting commands"]), (.memory, ["out of memory"]),
+    (.connections, ["sorry, too many clients", "remaining connection slots"]),
     (.corruption, ["invalid page in block", "missing chunk number", "could not read block"]),
-    (.login, ["authentication failed", "no pg_hba.conf entry", "fatal:  role \"", "fatal:  database \""]),
-    (.other, ["canceling statement"]),
+    (.login, ["password authentication failed", "no pg_hba.conf entry"]), (.other, ["canceling statement"]),
+  ]
+  /// How the errors begin that end with the words of the server's operating system, and these words.
+  private static let ofSystem = ["open file", "read ", "write ", "extend file", "fsync ", "fork "].map {
+    "could not " + $0
+  }
+  private static let systemErrors: [(reason: Reason, text: StaticString)] = [
+    (.memory, ": cannot allocate memory"), (.descriptors, ": too many open files"),
+    (.diskSpace, ": no space left on device"), (.storage, ": read-only file system"),
+    (.storage, ": input/output error"),
   ]
   /// What errors say that may have arisen on the way to the server, or because it was not ready.
   private static let ofConnections: [StaticString] = [
@@ -66,7 +71,16 @@ public struct Refusal: Hashable, Sendable {
   private static func reason(of failure: Occurrence, isLeaderReadOnly: Bool) -> Reason? {
     if failure.reason == "read_only" { return isLeaderReadOnly ? .readOnly : nil }
     guard let error = failure[.error]?.prefix(300).lowercased() else { return nil }
-    if let known = errors.first(where: { $0.phrases.contains { error.holds($0) } }) { return known.reason }
+    // libpq puts its own words and the level in front.
+    var message = error[...]
+    if error.hasPrefix("connection to server"), let end = error.firstRange(of: " failed: ") {
+      message = error[end.upperBound...]
+    }
+    message = message.trimmingPrefix("fatal:").trimmingPrefix("error:").drop { $0 == " " }
+    if ofSystem.contains(where: message.hasPrefix), let known = systemErrors.first(where: { error.holds($0.text) }) {
+      return known.reason
+    }
+    if let known = beginnings.first(where: { $0.texts.contains(where: message.hasPrefix) }) { return known.reason }
     return ofConnections.contains { error.holds($0) } ? nil : .other
   }
 
@@ -85,7 +99,8 @@ public struct Refusal: Hashable, Sendable {
     case .login: "Clients' logins were refused"
     case .other: "Clients got errors"
     case .connections: "Connections exhausted"
-    case .transactionIDs, .memory, .descriptors, .diskSpace, .storage, .corruption, .readOnly:
+    case .descriptors: "Too many open files" + (primary.map { " on \($0)" } ?? "")
+    case .transactionIDs, .memory, .diskSpace, .storage, .corruption, .readOnly:
       "\(primary.map { "Primary \($0)" } ?? "The primary") \(isFailing ? "refuses" : "refused") writes"
     }
   }
