@@ -1,29 +1,24 @@
 import Model
 import Reading
 
-/// Analyses files, directories and standard input from beginning to end.
 public struct BatchAnalysis: Sendable {
   private let options: AnalysisOptions
 
   public init(options: AnalysisOptions) { self.options = options }
 
-  /// Reads every path in order and reports on all of it.
-  ///
-  /// A path is a file, a directory, or `-` for standard input. What cannot be read is told in the result's complaints;
-  /// everything else is analysed.
+  /// A path is a file, a directory, or `-`; an unreadable one becomes a complaint, and the rest is analysed.
   public func run(paths: [String], progress: (AnalysisProgress) -> Void = { _ in }) -> AnalysisResult {
     var catalogue = ParserCatalogue.bundled
-    // The files of the last directory are tried first.
     let mistakes = options.parserDirectories.flatMap { catalogue.load(directory: $0) }
     let plan = InputPlan(paths: paths)
-    // Only in one input without a chosen time is it known soon what happens near a line, and is the latest told last.
+    // Only a single unfiltered input delivers lines near each other in time together, and the latest ones last.
     let isInOrder = plan.inputs.count == 1 && options.since == nil && options.until == nil
     var analysis = Analysis(
       catalogue: catalogue,
       options: options,
       folding: options.keepsRoutine ? .none : isInOrder ? .inOrder : .outOfOrder,
       window: isInOrder && !options.keepsRoutine ? options.window : nil,
-      cutsInBackground: options.threads > 1
+      compactsInBackground: options.threads > 1
     )
     var reader = LineReader(plan: plan, readsAhead: options.threads > 1 && plan.isLarge)
     while let batch = reader.next() {

@@ -2,7 +2,6 @@ import Correlation
 import Model
 import Reading
 
-/// Describes what was read, for the report's `input`.
 struct InputDescription {
   let material: ReportMaterial
   let components: [Component]
@@ -64,7 +63,7 @@ struct InputDescription {
     return omissions
   }
 
-  /// Lines that say that something is wrong and that no parser knows: shown, never swallowed.
+  /// Error lines that no parser knows, which must not go unreported.
   private var unrecognizedErrors: [String] {
     let total = tallies.reduce(0) { $0 + $1.unrecognizedErrors }
     guard total > 0 else { return [] }

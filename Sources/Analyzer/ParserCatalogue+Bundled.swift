@@ -2,7 +2,6 @@ import BundledParsers
 public import Reading
 
 extension ParserCatalogue {
-  /// The parsers that come with the program.
   public static var bundled: ParserCatalogue {
     ParserCatalogue(
       definitions: BundledParsers.definitions,

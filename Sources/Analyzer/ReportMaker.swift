@@ -3,16 +3,13 @@ public import Model
 public import Reading
 import Remediation
 
-/// What a report is made of, whether one fold took it in or several did.
+/// The input of a report, from one classifier or several.
 public struct ReportMaterial: Sendable {
-  /// Events, looks at the clocks, and counts.
   public var classified: Classified
-  /// What events, readings and tallies refer to by index.
   public var sources: [Source]
   public var bytes: Int
-  /// What was wrong with the input, one line each.
+  /// Errors in the input, one line each.
   public var complaints: [String]
-  /// How many inputs could not be read whole.
   public var unread = 0
 
   public init(classified: Classified, sources: [Source], bytes: Int, complaints: [String] = []) {
@@ -23,7 +20,7 @@ public struct ReportMaterial: Sendable {
   }
 }
 
-/// Turns what was read into a report: a pure function of the material.
+/// A pure function from the material to a report.
 public struct ReportMaker: Sendable {
   private let options: AnalysisOptions
   private let catalogue: ParserCatalogue
@@ -35,7 +32,6 @@ public struct ReportMaker: Sendable {
     components = catalogue.components.map(\.component)
   }
 
-  /// The report on a log, and the events that are held in the order of time.
   public func result(of material: ReportMaterial, after history: History = History(window: nil)) -> AnalysisResult {
     var result = part(of: material, after: history)
     result.report = history.completed(by: result)
@@ -44,15 +40,13 @@ public struct ReportMaker: Sendable {
     return result
   }
 
-  /// Searches for events to discard; nil if there is nothing to discard yet.
-  ///
-  /// `present` is the current time if lines arrive as they are written; nil if an older part of the log may follow.
+  /// Chooses the events to discard; see `EventCut.init`.
   public func cut(of material: ReportMaterial, after history: History, present: Instant? = nil) -> EventCut? {
     let result = part(of: material, after: history, goesOn: true)
     return EventCut(result, of: material.classified.events, window: history.window ?? .max / 2, present: present)
   }
 
-  /// The result for the lines after those that `history` knows; they are the last ones unless the log goes on.
+  /// Analyses the lines after those in `history`; `goesOn` says that more lines follow.
   private func part(of material: ReportMaterial, after history: History, goesOn: Bool = false) -> AnalysisResult {
     let groups = SeparateLogs(material.classified, sources: material.sources).groups
     if groups.count > 1 {
@@ -62,7 +56,7 @@ public struct ReportMaker: Sendable {
     correlation.earlier = history.context
     correlation.goesOn = goesOn
     var heard = material
-    heard.classified = material.classified.withoutEchoes
+    heard.classified = material.classified.withoutDuplicates
     let chronology = windowed(
       Correlation.chronology(
         of: heard.classified.events,
@@ -81,10 +75,10 @@ public struct ReportMaker: Sendable {
     )
   }
 
-  /// So long without a line from anybody, nothing is known of the cluster, in seconds.
+  /// After so many seconds without any line, the state of the cluster is unknown.
   private static let longSilence = 3600.0
 
-  /// The report on one stretch of time, and when members came back in it that earlier parts had lost.
+  /// Analyses one period without a long silence.
   private func report(on chronology: Chronology, _ material: ReportMaterial, _ correlation: CorrelationOptions)
     -> AnalysisResult
   {
@@ -121,7 +115,7 @@ public struct ReportMaker: Sendable {
     return AnalysisResult(report: report, events: [], sources: [], complaints: [], returns: log.returns)
   }
 
-  /// The report on stretches of one log between which nobody spoke.
+  /// Merges the reports on periods of one log that are separated by long silences.
   private static func continued(_ parts: [AnalysisResult]) -> Report {
     guard var whole = parts.first?.report, parts.count > 1 else { return parts[0].report }
     var silences: [(from: Instant, to: Instant)] = []
@@ -146,7 +140,7 @@ public struct ReportMaker: Sendable {
     return whole
   }
 
-  /// One report on logs that are not of one story, which are read one after the other.
+  /// Merges the reports on logs of different clusters or days.
   private func joined(_ parts: [AnalysisResult], of material: ReportMaterial) -> AnalysisResult {
     var whole = parts[0].report
     for part in parts.dropFirst() {
@@ -193,7 +187,7 @@ public struct ReportMaker: Sendable {
     return incidents
   }
 
-  /// What to do about findings that belong to no incident, where no incident's advice has it and the coverage does not say it.
+  /// Advice for findings outside incidents, unless an incident's advice or the coverage already has it.
   private func remedies(of findings: [Finding], besides incidents: [Incident], _ context: AdviceContext) -> [Remedy] {
     let said = Set(incidents.flatMap(\.remediation).map(\.code))
     return Remediation.remedies(forTopLevel: findings, context: context).filter { remedy in
@@ -201,7 +195,7 @@ public struct ReportMaker: Sendable {
     }
   }
 
-  /// Whether a finding on the log as a whole bears on each incident: on what can be said of it, or on the next one.
+  /// Whether a finding on the whole log limits what is known of each incident, or threatens the next one.
   private static func concernsEachIncident(_ finding: Finding) -> Bool {
     [.missingSource, .truncatedLog, .clockSkew, .dcsMemberLost, .dcsSingleMember].contains(finding.code)
   }
@@ -219,7 +213,6 @@ public struct ReportMaker: Sendable {
     }
   }
 
-  /// The chronology without what lies outside the span that the user asked for.
   private func windowed(_ chronology: Chronology) -> Chronology {
     guard options.since != nil || options.until != nil else { return chronology }
     var result = chronology

@@ -1,22 +1,20 @@
 #include "head_steps.h"
 
-/* A date whose parts are printed one by one. */
 struct head_date {
   int16_t year, month, day;
   bool has_year, has_month, has_day;
 };
 
-/* A text whose head is looked for, and what was found so far. */
 struct head_matcher {
   const struct parser_tables *tables;
   int32_t component;
   const struct layout_step *last;
   struct line_text text;
-  struct line_minute *minute;
+  struct time_cache *minute;
   struct head_fit *fit;
   struct head_field *fields;
   struct head_date date;
-  /* How many more attempts all `{skip}` of the line may make. */
+  /* The attempts left for all `{skip}` of the line, which limits backtracking. */
   int32_t budget;
 };
 
@@ -24,7 +22,7 @@ static bool run_steps(struct head_matcher *m, const struct layout_step *step, co
 
 /* MARK: Times */
 
-/* A decimal number of so many digits, or -1; the caller sees to it that they lie inside the line. */
+/* -1 unless all are digits; the caller ensures that they are readable. */
 static inline int number(const uint8_t *p, int digits) {
   int value = 0;
   for (int i = 0; i < digits; i++) {
@@ -43,7 +41,6 @@ static int64_t day_number(int year, int month, int day) {
   return (int64_t)era * 146097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year - 719468;
 }
 
-/* Whether there is such a date. */
 static bool is_date(int year, int month, int day) {
   static const uint8_t lengths[12] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
   if (month < 1 || month > 12 || day < 1) return false;
@@ -51,7 +48,7 @@ static bool is_date(int year, int month, int day) {
   return day <= lengths[month - 1] + (month == 2 && is_leap);
 }
 
-bool line_minute_read(struct line_minute *minute, const uint8_t *p) {
+bool time_cache_read(struct time_cache *minute, const uint8_t *p) {
   const int year = number(p, 4), month = number(p + 5, 2), day = number(p + 8, 2);
   const int hour = number(p + 11, 2), minutes = number(p + 14, 2);
   if (p[4] != p[7] || p[13] != ':' || year < 0 || hour < 0 || hour > 23 || minutes < 0 || minutes > 59) return false;
@@ -61,7 +58,7 @@ bool line_minute_read(struct line_minute *minute, const uint8_t *p) {
   return true;
 }
 
-/* Any number of digits, of which the first is known to be there. */
+/* The first digit is known to be there. */
 static const uint8_t *fraction(struct head_fit *fit, const uint8_t *p) {
   static const uint8_t weights[] = {0, 100, 10, 1};
   int value = 0, digits = 0;
@@ -73,7 +70,6 @@ static const uint8_t *fraction(struct head_fit *fit, const uint8_t *p) {
   return p;
 }
 
-/* The fraction that a step may have behind its part of a time. */
 static const uint8_t *marked_fraction(struct head_fit *fit, const struct layout_step *step, const uint8_t *p) {
   if (step->fraction_mark == 0) return p;
   if (*p == step->fraction_mark && is_digit(p[1])) return fraction(fit, p + 1);
@@ -82,7 +78,7 @@ static const uint8_t *marked_fraction(struct head_fit *fit, const struct layout_
 
 static const uint8_t *date_time(struct head_matcher *m, const struct layout_step *step, const uint8_t *p) {
   if (p[4] != step->number || p[10] != step->text || p[16] != ':') return NULL;
-  if (!line_minute_is(m->minute, p) && !line_minute_read(m->minute, p)) return NULL;
+  if (!time_cache_has(m->minute, p) && !time_cache_read(m->minute, p)) return NULL;
   const int second = number(p + 17, 2);
   if (second < 0 || second > 60) return NULL;
   m->fit->time = (struct line_time){.milliseconds = m->minute->milliseconds + second * 1000, .resolution = 1000, .kind = TIME_UNZONED};
@@ -127,7 +123,6 @@ static const uint8_t *loose_day(struct head_matcher *m, const uint8_t *p) {
   return p;
 }
 
-/* A part of a time that stands by itself. */
 static const uint8_t *time_part(struct head_matcher *m, const struct layout_step *step, const uint8_t *p) {
   static const int most[] = {[LAYOUT_HOUR] = 23, [LAYOUT_MINUTE] = 59, [LAYOUT_SECOND] = 60};
   static const int lengths[] = {[LAYOUT_HOUR] = 3600000, [LAYOUT_MINUTE] = 60000, [LAYOUT_SECOND] = 1000};
@@ -153,7 +148,7 @@ static const uint8_t *time_part(struct head_matcher *m, const struct layout_step
   }
 }
 
-/* Adds a date that was printed part by part; false if there is no such day. */
+/* Adds a date that was printed in separate parts; false if there is no such day. */
 static bool finish_date(const struct head_date *date, struct line_time *time) {
   if (!date->has_year && !date->has_month && !date->has_day) return true;
   if (!is_date(date->year, date->month, date->day)) return false;
@@ -214,16 +209,16 @@ static const uint8_t *read_zone(struct line_time *time, const uint8_t *p) {
   return p + length;
 }
 
-/* Reads a zone, and makes it the source's current one if its bytes and the next one tell all of it. */
+/* Caches a zone that fits into a word together with the byte that ends it. */
 static const uint8_t *zone(struct head_matcher *m, const uint8_t *p) {
-  struct line_minute *minute = m->minute;
+  struct time_cache *minute = m->minute;
   struct line_time found = {.kind = minute->zone_kind, .zone_offset = minute->zone_offset};
   const uint8_t *end = p + minute->zone_length;
-  if (end == p || (word_of(p) ^ minute->zone_text) << minute->zone_rest != 0) {
+  if (end == p || (load_word(p) ^ minute->zone_text) << minute->zone_rest != 0) {
     found = (struct line_time){.kind = TIME_UNZONED};
     end = read_zone(&found, p);
     if (end && end - p < 8 && !is_digit(*end) && (*end != ':' || is_letter(*p))) {
-      minute->zone_text = word_of(p);
+      minute->zone_text = load_word(p);
       minute->zone_length = (uint8_t)(end - p);
       minute->zone_rest = (uint8_t)(56 - minute->zone_length * 8);
       minute->zone_kind = found.kind;
@@ -242,7 +237,8 @@ const struct table_literal *head_level(const struct parser_tables *tables, int32
   const struct table_literal *level = table_items(tables, group->levels);
   for (const struct table_literal *last = level + group->levels.count; level < last; level++) {
     const uint8_t *word = table_items(tables, level->text), *end = text.start + level->text.count;
-    if (*word == *text.start && end <= text.end && is_same(word, text.start, (size_t)level->text.count) && !is_letter(*end)) return level;
+    if (*word != *text.start || end > text.end) continue;
+    if (bytes_equal(word, text.start, (size_t)level->text.count) && !is_letter(*end)) return level;
   }
   return NULL;
 }
@@ -253,14 +249,12 @@ static const uint8_t *level(struct head_matcher *m, const uint8_t *p) {
   return found ? p + found->text.count : NULL;
 }
 
-/* A process id of ten digits at most. */
 static const uint8_t *pid(struct head_fit *fit, const uint8_t *start) {
   const uint8_t *p = start;
   for (fit->pid = 0; is_digit(*p) && p - start < 10; p++) fit->pid = fit->pid * 10 + (*p - '0');
   return p == start ? NULL : p;
 }
 
-/* Where a literal stands first, beginning before `limit`; else `limit`. */
 static const uint8_t *literal_place(const struct layout_step *step, const uint8_t *p, const uint8_t *limit) {
   for (; p < limit; p++) {
     p += byte_find(p, (size_t)(limit - p), (uint8_t)step->text, (uint8_t)step->text);
@@ -269,19 +263,18 @@ static const uint8_t *literal_place(const struct layout_step *step, const uint8_
   return limit;
 }
 
-/* The first blank or tab from p on, or the end. */
 static const uint8_t *blank_place(const uint8_t *p, const uint8_t *end) {
   return p < end ? p + byte_find(p, (size_t)(end - p), ' ', '\t') : end;
 }
 
 /* MARK: Skipped text */
 
-/* The next place from p on where a step could fit, or the end. */
+/* The next position from p on where a step could match, or the end. */
 static const uint8_t *candidate(const struct head_matcher *m, const struct layout_step *step, const uint8_t *p, const uint8_t *start) {
   const uint8_t *end = m->text.end;
   if (step->kind == LAYOUT_LITERAL) return literal_place(step, p, end);
   if (step->kind == LAYOUT_BLANKS) return blank_place(p, end);
-  // No other word may run into a level word.
+  // A level word counts only at the start of a word.
   while (step->kind == LAYOUT_LEVEL && p < end) {
     if ((p == start || !is_word(p[-1])) && head_level(m->tables, m->component, (struct line_text){p, end})) break;
     p++;
@@ -300,7 +293,7 @@ static void take_pid(struct head_fit *fit, const uint8_t *start, const uint8_t *
   }
 }
 
-/* Finds the shortest text behind which the steps from one on fit. */
+/* Finds the shortest text after which the remaining steps match. */
 static bool skip(struct head_matcher *m, const struct layout_step *step, const uint8_t *start) {
   if (step >= m->last) return false;
   const struct head_fit before = *m->fit;
@@ -323,7 +316,6 @@ static bool skip(struct head_matcher *m, const struct layout_step *step, const u
 
 /* MARK: Steps */
 
-/* One or more blanks or tabs, or the end of the line. */
 static const uint8_t *blanks(const uint8_t *p, const uint8_t *end) {
   const uint8_t *start = p;
   while (p < end && is_blank(*p)) p++;
@@ -363,7 +355,7 @@ static bool run_steps(struct head_matcher *m, const struct layout_step *step, co
 }
 
 bool head_match(
-  const struct parser_tables *tables, struct table_list steps, int32_t component, struct line_text text, struct line_minute *minute,
+  const struct parser_tables *tables, struct table_list steps, int32_t component, struct line_text text, struct time_cache *minute,
   struct head_fit *fit, struct head_field *fields
 ) {
   const struct layout_step *first = table_items(tables, steps);

@@ -11,14 +11,13 @@ extension UInt8 {
   @inlinable public var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }
   @inlinable public var isBlank: Bool { self == .blank || self == .tab }
 
-  /// Whether the byte is an ASCII letter or an underscore.
   @inlinable public var isLetterByte: Bool { isLetter || self == 0x5F }
 
-  /// Whether the byte may stand in a container's, host's or program's name.
+  /// The bytes of names of containers, hosts and programs.
   @inlinable public var isNameByte: Bool { isLetterByte || isDigit || self == 0x2D || self == 0x2E }
 }
 
 extension [UInt8] {
-  /// Up to eight bytes from a place on as a number, the first one lowest.
+  /// Up to eight bytes as a little-endian number.
   func word(from place: Int) -> UInt64 { dropFirst(place).prefix(8).reversed().reduce(0) { $0 << 8 | UInt64($1) } }
 }

@@ -23,7 +23,7 @@ final class CompiledHeadTests {
   private var usualCount = 0
 
   /// Whether the function takes the line; `minute` is what the source's lines before have left.
-  private func compare(_ line: [UInt8], _ head: table_head, _ minute: inout line_minute) -> Bool {
+  private func compare(_ line: [UInt8], _ head: table_head, _ minute: inout time_cache) -> Bool {
     // The next line stands right behind, and must not be taken for the rest of this one.
     withExtendedLifetime(PaddedText(line + [0x0A] + line)) { both in
       let text = both.text.part(0..<line.count)
@@ -32,7 +32,7 @@ final class CompiledHeadTests {
       let fits = Self.catalogue.tables.lend {
         head_match($0, head.steps, head.component, text, &minute, &thorough, nil)
       }
-      guard let usual = answer, usual != HEAD_UNFIT else { return false }
+      guard let usual = answer, usual != HEAD_MISMATCH else { return false }
       let isSame =
         fits && !thorough.is_weak && quick.message == thorough.message && quick.level == thorough.level
         && Stamp(quick.time) == Stamp(thorough.time)
@@ -57,7 +57,7 @@ final class CompiledHeadTests {
     let bytes = Array(" \t09:.,-+[]/@AZTaz_\u{1}".utf8) + [0xD0, 0xFF]
     var (used, damagedTaken) = (0, 0)
     for head in Self.heads {
-      var minute = line_minute()
+      var minute = time_cache()
       // The first look tells the minute and the zone.
       let taken = Self.examples.filter { compare($0, head, &minute) || compare($0, head, &minute) }
       used += taken.isEmpty ? 0 : 1
@@ -94,7 +94,7 @@ final class CompiledHeadTests {
       return component.component.name == found?.component
         && component.heads[Int(head.index)].definition.id == found?.head
     }
-    var minute = line_minute()
+    var minute = time_cache()
     #expect(own.contains { compare(Array(line.utf8), $0, &minute) || compare(Array(line.utf8), $0, &minute) })
     #expect(usualCount > 0 || line.contains("no action"))
   }

@@ -50,7 +50,7 @@ struct HistoryTests {
     _ texts: [String],
     window: Int?,
     wholeIncidents: Int = 100,
-    cutsInBackground: Bool = false,
+    compactsInBackground: Bool = false,
     portion: Int = .max
   ) throws -> (result: AnalysisResult, held: Int) {
     var scanner = InputScanner(input: .standardInput)
@@ -60,7 +60,7 @@ struct HistoryTests {
       options: AnalysisOptions(),
       window: window,
       wholeIncidents: wholeIncidents,
-      cutsInBackground: cutsInBackground
+      compactsInBackground: compactsInBackground
     )
     var held = 0
     func note(_ count: Int) { held = max(held, count) }
@@ -136,10 +136,10 @@ struct HistoryTests {
   }
 
   @Test("it makes no difference whether another thread finds out what is over")
-  func cutsInBackground() throws {
+  func compactsInBackground() throws {
     let texts = try (0..<16).map(Self.failover)
     let (alone, heldAlone) = try Self.analysis(texts, window: 1500)
-    let (aside, heldAside) = try Self.analysis(texts, window: 1500, cutsInBackground: true)
+    let (aside, heldAside) = try Self.analysis(texts, window: 1500, compactsInBackground: true)
     #expect(aside.report == alone.report)
     #expect(aside.events == alone.events)
     #expect(heldAside == heldAlone)

@@ -28,7 +28,7 @@ struct LineBufferTests {
       buffer.append(Array(portion))
       guard var block = buffer.take(isDue: true) else { continue }
       block.clean()
-      found += block.cuts.map { Array(block.bytes[$0.range]) }
+      found += block.lines.map { Array(block.bytes[$0.range]) }
     }
     #expect(found.count == lines.count)
     #expect(zip(found, lines).allSatisfy { $0 == $1 })

@@ -28,7 +28,7 @@ struct EchoTests {
   private static func heard(_ events: [Event]) -> [Int] {
     var classified = Classified()
     classified.events = events
-    return classified.withoutEchoes.events.map(\.line)
+    return classified.withoutDuplicates.events.map(\.line)
   }
 
   private static let undated = "INFO:patroni.ha:Lock owner: pg1; I am pg1"

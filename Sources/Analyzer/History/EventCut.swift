@@ -2,10 +2,10 @@ import Correlation
 import Model
 public import Reading
 
-/// Chooses the events of a long log that are discarded; the rest is analyzed as a log that begins at the cut.
+/// Chooses the events of a long log to discard; the rest is analyzed as a log that begins at the cut.
 ///
-/// The cut must not change what the report says about an incident, so it lies outside the times in which one is busy.
-/// Of an incident that does not end, only what it repeats is discarded.
+/// The cut lies outside incidents, so that it does not change their reports. Of an incident that does not end, only
+/// repeated messages are discarded.
 public struct EventCut: Sendable {
   /// The analysis of all events, without them.
   private(set) var result: AnalysisResult
@@ -13,55 +13,51 @@ public struct EventCut: Sendable {
   ///
   /// It is later than the cut, so that the first incident of the rest is reported with what came before it.
   private(set) var boundary = Instant(milliseconds: .min / 2)
-  /// Where and when the discarded events were, but for repetitions.
+  /// Without the repeated messages.
   private(set) var discarded: [EventPlace] = []
-  /// Whether each event stays, in the order in which they are held.
-  private var isLeft: [Bool]
-  /// What was discarded just before an event that stays.
+  /// By position in the event array.
+  private var isKept: [Bool]
+  /// The repetitions that were discarded just before a kept event, by its position.
   private var folded: [Int: FoldedRun] = [:]
 
   /// The number of events that always stay: fewer do not reliably show the members' roles.
-  private static let leastLeft = 500
+  private static let fewestKept = 500
 
   /// Nil if there is nothing to discard yet.
   ///
-  /// - Parameters:
-  ///   - result: the analysis of all events.
-  ///   - events: the events as they are held.
-  ///   - window: how many should be held.
-  ///   - present: the current time if lines arrive as they are written; nil if an older part of the log may follow.
+  /// `present` is the current time for a live log, and nil if an older part of the log may follow.
   init?(_ result: AnalysisResult, of events: [Event], window: Int, present: Instant?) {
     let order = TimeOrder(result, of: events, present: present)
-    let fewest = min(Self.leastLeft, window / 2)
+    let fewest = min(Self.fewestKept, window / 2)
     let latest = order.end - min(max(order.end / 8, fewest), order.end / 2)
     let incidents = result.report.incidents
     let quiet = order.place(of: incidents.quietInstant(before: order.instant(at: latest)))
-    // To discard less than a quarter would not be worth the next search.
-    let isWorthIt = quiet > 0 && quiet >= order.end / 4
-    guard present != nil || order.isSettled(before: isWorthIt ? quiet : latest) else { return nil }
+    // Discarding less than a quarter would bring the next compaction too soon.
+    let isWorthwhile = quiet > 0 && quiet >= order.end / 4
+    guard present != nil || order.isSettled(before: isWorthwhile ? quiet : latest) else { return nil }
 
     self.result = result
     self.result.events = []
-    isLeft = order.places.map { $0 != nil }
+    isKept = order.places.map { $0 != nil }
     let opening = min(quiet + window / 8, latest)
-    if isWorthIt || !thinOut(events, order, opening..<latest, to: window / 4) {
-      let first = isWorthIt ? quiet : latest
-      for position in isLeft.indices where order.places[position].map({ $0 < first }) ?? false {
-        isLeft[position] = false
+    if isWorthwhile || !thinOut(events, order, opening..<latest, to: window / 4) {
+      let first = isWorthwhile ? quiet : latest
+      for position in isKept.indices where order.places[position].map({ $0 < first }) ?? false {
+        isKept[position] = false
       }
-      // Half of the rest only shows what came before the first incident that is reported from it.
+      // The first half of the kept events only serves as context for the incidents after it.
       let middle = order.instant(at: order.end - (order.end - latest) / 2)
       boundary = max(order.instant(at: first), incidents.quietInstant(before: middle))
       discarded = result.events[..<first].map { EventPlace($0) }
     }
-    // Events with a date in the future go with those that came after them: otherwise they would stay for ever.
-    let last = isLeft.lastIndex(of: false) ?? 0
-    for position in 0..<last where order.places[position].map({ $0 >= order.end }) ?? false { isLeft[position] = false }
+    // Events dated in the future are discarded by arrival, or they would stay forever.
+    let last = isKept.lastIndex(of: false) ?? 0
+    for position in 0..<last where order.places[position].map({ $0 >= order.end }) ?? false { isKept[position] = false }
   }
 
   // MARK: - Repetitions
 
-  private struct Saying: Hashable {
+  private struct MessageKey: Hashable {
     let source: SourceID
     let message: String
 
@@ -71,51 +67,49 @@ public struct EventCut: Sendable {
     }
   }
 
-  /// Discards what sources repeat between two places, but for the first and last times; false if too much is left.
+  /// Discards the repetitions of each message in a span, except the first and last ones; false if too many remain.
   private mutating func thinOut(_ events: [Event], _ order: TimeOrder, _ span: Range<Int>, to most: Int) -> Bool {
     let isInside = order.places.map { $0.map(span.contains) ?? false }
-    let counts = events.indices.filter { isInside[$0] }.reduce(into: [:]) { $0[Saying(events[$1]), default: 0] += 1 }
+    let counts = events.indices.filter { isInside[$0] }.reduce(into: [:]) {
+      $0[MessageKey(events[$1]), default: 0] += 1
+    }
     guard counts.count * 2 <= most else { return false }
     var enough = most / 2
     while enough > 1, counts.values.reduce(0, { $0 + min($1, enough * 2) }) > most { enough /= 2 }
-    var seen: [Saying: Int] = [:]
-    var runs: [Saying: FoldedRun] = [:]
-    for position in events.indices where isLeft[position] {
-      let (event, saying) = (events[position], Saying(events[position]))
+    var seen: [MessageKey: Int] = [:]
+    var runs: [MessageKey: FoldedRun] = [:]
+    for position in events.indices where isKept[position] {
+      let (event, key) = (events[position], MessageKey(events[position]))
       let time = (event.stamp ?? event.outer)?.milliseconds ?? 0
-      let number = seen[saying] ?? 0
-      if isInside[position] { seen[saying] = number + 1 }
+      let number = seen[key] ?? 0
+      if isInside[position] { seen[key] = number + 1 }
       let before = event.folded ?? FoldedRun(count: 0, milliseconds: 0)
-      if isInside[position], number >= enough, number < counts[saying, default: 0] - enough {
-        isLeft[position] = false
-        // Until the end of the run is known, it has the time of its beginning.
-        runs[saying, default: FoldedRun(count: 0, milliseconds: time - before.milliseconds)].count += before.count + 1
-      } else if let run = runs.removeValue(forKey: saying) {
+      if isInside[position], number >= enough, number < counts[key, default: 0] - enough {
+        isKept[position] = false
+        // `milliseconds` holds the run's start until its end is known.
+        runs[key, default: FoldedRun(count: 0, milliseconds: time - before.milliseconds)].count += before.count + 1
+      } else if let run = runs.removeValue(forKey: key) {
         folded[position] = FoldedRun(count: run.count + before.count, milliseconds: max(0, time - run.milliseconds))
       }
     }
     return true
   }
 
-  // MARK: - Discarding
-
-  /// Removes elements that stand for the events in `range`, as far as those are discarded; what has come since stays.
+  /// Removes the elements of discarded events, which are those at `range`; later elements stay.
   public func shorten<Element>(_ elements: inout [Element], range: Range<Int>) {
-    // Moved to their new places, not copied: a copy looks at each event's shared parts.
+    // Swapping avoids the reference counting of a copy.
     var next = 0
-    for position in elements.indices where position >= range.count || isLeft[range.lowerBound + position] {
+    for position in elements.indices where position >= range.count || isKept[range.lowerBound + position] {
       elements.swapAt(next, position)
       next += 1
     }
     elements.removeSubrange(next...)
   }
 
-  /// Discards events, and the looks at clocks that belong to them.
-  ///
-  /// `range` are the positions of those that were held when the search began; returns the first line of what is left.
+  /// Removes the discarded events and their clock readings, and returns the first arrival that is left.
   @discardableResult
   public func shorten(_ classified: inout Classified, range: Range<Int>) -> Int {
-    let repetitions = folded.isEmpty ? nil : range.first { !isLeft[$0] }
+    let repetitions = folded.isEmpty ? nil : range.first { !isKept[$0] }
     if let repetitions { classified.thinReadings(after: classified.events[repetitions - range.lowerBound].arrival) }
     for (position, run) in folded where range.contains(position) {
       let event = classified.events[position - range.lowerBound]
@@ -127,13 +121,13 @@ public struct EventCut: Sendable {
     let since = classified.events.count - range.count
     shorten(&classified.events, range: range)
     let first = classified.events.dropLast(since).lazy.map(\.arrival).min() ?? 0
-    classified.forgetReadings(before: first)
+    classified.dropReadings(before: first)
     return first
   }
 }
 
 extension Classified {
-  /// Lets go of every other look at a source's clock in the older half of those after a line.
+  /// Drops every second reading of each source in the older half of those after a line.
   fileprivate mutating func thinReadings(after arrival: Int) {
     let first = readings.firstIndex { $0.arrival > arrival } ?? readings.count
     let old = first..<(first + readings.count) / 2

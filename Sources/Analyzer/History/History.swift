@@ -1,49 +1,45 @@
 public import Model
 import Correlation
 
-/// What is known of discarded events: their incidents as they were reported, and the cluster.
-///
-/// `analyze` and `tail` forget in the same way: when it is due, they search for an `EventCut`, discard its events, and
-/// add it here.
+/// The incidents and the cluster as they were reported before their events were discarded.
 public struct History: Sendable {
-  /// Incidents that began before this instant are in here.
+  /// It holds the incidents that began before this instant.
   public private(set) var boundary = Instant(milliseconds: .min / 2)
 
   private var incidents: [Incident] = []
   /// The report on the discarded part, without its incidents; nil if nothing was discarded.
   private var frame: Report?
 
-  /// Where and when the discarded events were, if that is to be remembered.
+  /// Empty without `keepsSightings`.
   private(set) var sightings: [EventPlace] = []
   private let keepsSightings: Bool
 
   /// How many events are held before old ones are discarded; nil for all.
   let window: Int?
-  /// So many incidents, the latest, keep all their evidence.
+  /// The number of latest incidents that keep all their evidence.
   private let wholeIncidents: Int
-  /// The number of earlier incidents that are not in here any more.
+  /// The number of incidents that `retire` has removed.
   private var retired = 0
-  /// The number of events at which the next search is worth it.
-  private var nextSearch: Int
+  /// A number of events.
+  private var nextCompaction: Int
 
   public init(window: Int?, wholeIncidents: Int = 50, keepsSightings: Bool = false) {
     self.window = window
     self.wholeIncidents = wholeIncidents
     self.keepsSightings = keepsSightings
-    nextSearch = window ?? .max
+    nextCompaction = window ?? .max
   }
 
-  /// Whether there were events that are not held any more.
+  /// False once events were discarded.
   var isEmpty: Bool { frame == nil && incidents.isEmpty && retired == 0 }
 
-  /// Whether so many events are held that some should be discarded.
-  public func isDue(events count: Int) -> Bool { count >= nextSearch }
+  public func isDue(events count: Int) -> Bool { count >= nextCompaction }
 
-  /// Takes in what the discarded events have shown; nil if there was nothing to discard.
+  /// `cut` is nil if there was nothing to discard.
   public mutating func add(_ cut: EventCut?, eventsLeft count: Int) {
     let (next, limit) = (max(window ?? 0, count * 2), (window ?? 0) * 2)
-    // A live log waits when twice the window is held, so that something must be discarded by then.
-    nextSearch = count < limit ? min(next, limit) : next
+    // A live log blocks at twice the window, so the next compaction must come before that.
+    nextCompaction = count < limit ? min(next, limit) : next
     if keepsSightings { sightings += cut?.discarded ?? [] }
     guard let cut, cut.boundary > boundary else { return }
     settle(by: cut.result)
@@ -52,13 +48,12 @@ public struct History: Sendable {
     boundary = cut.boundary
     part.incidents = []
     frame = frame.map { part.following($0) } ?? part
-    for index in 0..<shortened { incidents[index] = incidents[index].inShort }
+    for index in 0..<shortened { incidents[index] = incidents[index].shortened }
   }
 
-  /// So many of the first incidents are shortened.
   private var shortened: Int { max(0, incidents.count - wholeIncidents) }
 
-  /// Takes out the first incidents beyond a number, as far as they are over: nothing can be new about them.
+  /// Removes the oldest resolved incidents beyond a count, as no later line can change them.
   public mutating func retire(beyond count: Int) -> [Incident] {
     let first = incidents.prefix(max(0, incidents.count - count))
     let old = first.filter { $0.status == .resolved }
@@ -67,9 +62,9 @@ public struct History: Sendable {
     return old
   }
 
-  /// Takes the incidents of an earlier run whose beginning the events of this one do not show.
+  /// Adds the incidents of an earlier run that began before this run's events.
   ///
-  /// `retired` is the number of those that it has taken out, and `latest` when the last of them began.
+  /// `retired` is the number of incidents that run had removed, and `latest` when the last of them began.
   public mutating func restore(_ earlier: [Incident], since beginning: Instant?, retired: Int, latest: Instant?) {
     self.retired = retired
     guard let beginning else {
@@ -77,7 +72,7 @@ public struct History: Sendable {
       return
     }
     let old = earlier.filter { $0.startedAt < beginning }
-    // What the first lines show may be the rest of an incident that lasted then.
+    // The first lines may show the rest of a restored incident.
     let isCutInTwo = old.contains { incident in incident.endedAt.map { $0 >= beginning } ?? true }
     let marks = [
       old.isEmpty ? nil : beginning.advanced(bySeconds: isCutInTwo ? 30 : 0), latest?.advanced(bySeconds: 30),
@@ -86,17 +81,17 @@ public struct History: Sendable {
     incidents = earlier.filter { $0.startedAt < boundary }
   }
 
-  /// Ends the incidents that are over, as later lines have shown.
+  /// Ends the incidents that later lines show to be over.
   private mutating func settle(by result: AnalysisResult) {
     var later = result
-    // Whoever was back for a moment only is still out.
+    // A member that returned and was lost again is still out.
     for loss in result.report.incidents.filter({ $0.startedAt < boundary }).flatMap(\.losses) {
       later.returns[loss.member] = nil
     }
     for index in incidents.indices where incidents[index].status != .resolved { incidents[index].end(by: later) }
   }
 
-  /// The incidents of a further part that are not in here, where they may last.
+  /// The incidents of a later part that are not continuations of known ones.
   private func news(in report: Report) -> [Incident] {
     let missing = Set(incidents.flatMap(\.losses).map(\.member))
     return report.incidents.filter { incident in
@@ -105,7 +100,7 @@ public struct History: Sendable {
     }
   }
 
-  /// What the analysis of a further part has to know.
+  /// What the analysis of a later part needs from the earlier ones.
   var context: CorrelationContext? {
     guard !isEmpty else { return nil }
     return CorrelationContext(
@@ -116,7 +111,7 @@ public struct History: Sendable {
     )
   }
 
-  /// The report on the whole log, from the result for the events that are held.
+  /// The report on the whole log, given the result for the events in memory.
   func completed(by last: AnalysisResult) -> Report {
     guard !isEmpty else { return last.report }
     var earlier = self

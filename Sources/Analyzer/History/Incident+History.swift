@@ -1,13 +1,12 @@
 public import Model
 
 extension Incident {
-  /// The number of entries that a shortened timeline keeps.
   private static let shortTimeline = 8
   /// How long after an outage its consequences may still show, in seconds.
   private static let aftermath = 900.0
 
-  /// The incident with one line of evidence for each claim and without commands, for the earliest of very many.
-  var inShort: Incident {
+  /// For the oldest of very many incidents: one line of evidence for each claim, and no commands.
+  var shortened: Incident {
     var short = self
     short.rootCause.evidence = Array(rootCause.evidence.prefix(1))
     short.impact.lostWrites.evidence = Array(impact.lostWrites.evidence.prefix(1))
@@ -24,7 +23,7 @@ extension Incident {
     return short
   }
 
-  /// When it took members out of service that had not come back.
+  /// The members that were lost and have not returned.
   var losses: [(member: String, at: Instant)] {
     guard status == .degraded else { return [] }
     return phases.filter { $0.name == .redundancyLost && $0.to == nil }.compactMap { phase in
@@ -32,15 +31,15 @@ extension Incident {
     }
   }
 
-  /// Whether it took no members out of service but these.
+  /// Whether it lost no members except these.
   func isOnly(about members: Set<String>) -> Bool {
     let lost = phases.filter { $0.name == .redundancyLost }.compactMap(\.member)
     return !lost.isEmpty && members.isSuperset(of: lost)
   }
 
-  /// The times whose lines say something about the incident; the last one has no end if writes still fail.
+  /// The periods whose lines concern the incident; the last one has no end if writes still fail.
   ///
-  /// A member that stays away for hours says nothing in between, and other incidents may happen meanwhile.
+  /// Other incidents may happen while a member stays away for hours, so that time is left out.
   var busyTimes: [(from: Instant, to: Instant?)] {
     guard status != .ongoing, let endedAt else { return [(startedAt, nil)] }
     guard endedAt.seconds(since: startedAt) > Self.aftermath else { return [(startedAt, endedAt)] }
@@ -49,8 +48,7 @@ extension Incident {
       + [(endedAt, endedAt)]
   }
 
-  /// Notes what later lines show of an incident that was not over: how long it lasts, or its end, which is `first` if a
-  /// silence came before those lines.
+  /// Extends or ends an open incident by later lines; `first` is their start if a silence came before them.
   mutating func end(by later: AnalysisResult, since first: Instant? = nil) {
     guard let now = later.report.input.lastAt, now >= startedAt else { return }
     switch status {
@@ -112,7 +110,7 @@ extension Incident {
 }
 
 extension [Incident] {
-  /// The latest instant up to a given one at which no incident is busy; a minute of what came before it belongs to each.
+  /// The latest instant, up to a given one, outside all incidents and the minute before each.
   public func quietInstant(before instant: Instant) -> Instant {
     var quiet = instant
     for time in flatMap(\.busyTimes).sorted(by: { $0.from > $1.from }) {

@@ -1,27 +1,25 @@
 import Correlation
 import Model
 
-/// The events that are held, in the order of time.
 struct TimeOrder {
-  /// For each event as it is held its place in the order of time; nil if the analysis left it out.
+  /// Each event's position in time order; nil if the analysis left it out.
   let places: [Int?]
-  /// The events from this place on have a date in the future.
+  /// The events from this position on are dated in the future.
   let end: Int
 
   private let events: [TimedEvent]
 
-  /// Events that are so many seconds ahead of the present have a wrong date.
+  /// An event this far ahead of the present has a wrong date, in seconds.
   private static let farAhead = 3600.0
   /// Lines of several sources come out of order by less than this, in seconds.
   private static let disorder = 60.0
 
-  /// `present` is the current time; nil if it is not known.
   init(_ result: AnalysisResult, of held: [Event], present: Instant?) {
     events = result.events
     places = result.places(of: held)
     let future = present.map { $0.advanced(bySeconds: Self.farAhead) }
     let end = future.flatMap { future in result.events.firstIndex { $0.at > future } } ?? result.events.count
-    // If there are many, the dates are taken as right.
+    // If most are in the future, this machine's clock is wrong instead.
     self.end = end * 2 < result.events.count ? result.events.count : end
   }
 
@@ -29,15 +27,14 @@ struct TimeOrder {
     place < events.count ? events[place].at : Instant(milliseconds: .min / 2)
   }
 
-  /// The place of the first event at an instant or later.
   func place(of instant: Instant) -> Int { events.firstIndex { $0.at >= instant } ?? events.count }
 
-  /// Whether no older part of the log can follow: the sources speak by turns, and in order.
+  /// Whether the sources are interleaved and in time order, so that no older part of the log can follow.
   func isSettled(before first: Int) -> Bool {
-    Voices(events[..<first]).areHeard(in: Voices(events[first...])) && isInOrder(around: instant(at: first))
+    Writers(events[..<first]).overlap(in: Writers(events[first...])) && isInOrder(around: instant(at: first))
   }
 
-  /// Whether hardly an event from before an instant came long after what is later: one in a hundred may be misdated.
+  /// Whether at most one event in a hundred from before an instant arrived long after later ones.
   private func isInOrder(around instant: Instant) -> Bool {
     let limit = instant.advanced(bySeconds: Self.disorder)
     var isPast = false
@@ -50,8 +47,8 @@ struct TimeOrder {
   }
 }
 
-/// Who speaks in a part of a log: sources, and in a file that a collector wrote, members and programs.
-private struct Voices {
+/// The sources in a part of a log, and for a collector's file the members and programs.
+private struct Writers {
   private var sources: Set<SourceID> = []
   private var names: Set<String> = []
 
@@ -65,8 +62,8 @@ private struct Voices {
     }
   }
 
-  /// Whether several are heard in another part, too: of one alone, nobody knows whether others follow.
-  func areHeard(in other: Voices) -> Bool {
+  /// Whether two or more write in both parts; with one, the files may simply have been concatenated.
+  func overlap(in other: Writers) -> Bool {
     sources.intersection(other.sources).count >= 2 || names.intersection(other.names).count >= 2
   }
 }

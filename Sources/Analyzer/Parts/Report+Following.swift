@@ -2,7 +2,7 @@ import Model
 import Remediation
 
 extension Report {
-  /// The report on a part, with what an earlier part has shown of the log as a whole; incidents are not looked at.
+  /// This report with the cluster, findings and coverage of an earlier part merged in; incidents are not merged.
   func following(_ earlier: Report) -> Report {
     var report = self
     report.input.firstAt = earlier.input.firstAt ?? input.firstAt
@@ -22,18 +22,18 @@ extension Report {
         && old.answers.contains { code in shown.contains { $0.code == code } }
     }
     report.remediation = left + remediation
-    let told = earlier.notable.filter { old in
+    let reported = earlier.notable.filter { old in
       !notable.contains { $0.meaning == old.meaning && $0.member == old.member }
     }
-    report.notable = Array((told + notable).sorted { $0.severity.rank < $1.severity.rank }.prefix(NotableLines.most))
+    report.notable = Array(
+      (reported + notable).sorted { $0.severity.rank < $1.severity.rank }.prefix(NotableLines.most)
+    )
     report.coverage = coverage.following(earlier.coverage)
     report.settingsObserved = settingsObserved.following(earlier.settingsObserved)
     return report
   }
 
-  /// The verdict on all parts, where this one has the cluster of the last and the incidents of all.
-  ///
-  /// `earlier` is the number of incidents before those, which are over.
+  /// The verdict on a merged report; `earlier` is the number of resolved incidents that it no longer lists.
   func verdictOnWhole(besides earlier: Int = 0) -> Verdict {
     guard verdict.status == .healthy || verdict.status == .recovered, let latest = incidents.last else {
       return verdict
@@ -46,14 +46,14 @@ extension Report {
     return Verdict(status: .recovered, headline: "All is well again after \(count), the last: \(latest.title).")
   }
 
-  /// Whether a member that an incident lost is not seen at work at the end.
+  /// Whether a member that the incident lost is not running at the end.
   private func leavesMemberOut(_ incident: Incident) -> Bool {
     incident.losses.contains { name, _ in
       cluster.members.first { $0.name == name }.map { ![.running, .streaming].contains($0.stateAtEnd) } ?? true
     }
   }
 
-  /// What only those can say who have seen the end.
+  /// Only the last part can judge these.
   private static let onWholeLog: Set<FindingCode> = [.missingSource, .truncatedLog]
 }
 
@@ -71,7 +71,7 @@ extension Cluster {
       if let index = cluster.members.firstIndex(where: { $0.name == old.name }) {
         cluster.members[index].roleAtStart = old.roleAtStart
         cluster.members[index].timelineAtEnd = cluster.members[index].timelineAtEnd ?? old.timelineAtEnd
-        // An address that has gone over to another member since is not both members'.
+        // An address that has moved to another member is no longer an alias of the first.
         let taken = cluster.members.flatMap(\.aliases)
         for alias in old.aliases where !taken.contains(alias) {
           cluster.members[index].aliases.append(alias)
@@ -85,7 +85,7 @@ extension Cluster {
 }
 
 extension [Coverage] {
-  /// So many gaps of a log, the latest, are told.
+  /// The latest ones are reported.
   private var mostGaps: Int { 1000 }
 
   fileprivate func following(_ earlier: [Coverage]) -> [Coverage] {
@@ -108,7 +108,7 @@ extension [Coverage] {
 
 extension [ObservedSetting] {
   fileprivate func following(_ earlier: [ObservedSetting]) -> [ObservedSetting] {
-    // A value that a line stated is worth more than the bounds that a rhythm gives away.
+    // A value from a line is more exact than bounds inferred from intervals.
     let left = filter { new in
       new.value != nil || !earlier.contains { Self.isSame($0, new) && $0.value != nil }
     }
@@ -121,7 +121,7 @@ extension [ObservedSetting] {
 }
 
 extension Input {
-  /// Takes in what was read of other sources of the same list.
+  /// Merges the counts of other sources of the same list.
   mutating func add(_ other: Input) {
     for (index, source) in other.sources.enumerated() where index < sources.count && sources[index].lines == 0 {
       sources[index] = source
@@ -136,6 +136,6 @@ extension Input {
 }
 
 extension VerdictStatus {
-  /// How bad it is, 0 for the best.
+  /// 0 for the best.
   var gravity: Int { [Self.healthy, .recovered, .unknown, .degraded, .outage].firstIndex(of: self) ?? 0 }
 }

@@ -1,17 +1,17 @@
 import Model
 import Reading
 
-/// Tells inputs apart that are not of one story: logs of different clusters, or of one cluster on different days.
+/// Separates the logs of different clusters, or of one cluster on different days.
 ///
-/// What was saved together stays together; a file in which no agent speaks goes with what it lies next to, at its
-/// time. A client that may be of several stories is of none.
+/// Files that were saved together stay together. A file without agent lines joins the nearest one by folder and time,
+/// except a client's log that fits several groups.
 struct SeparateLogs {
-  /// The inputs of each story, the earliest first; one group of all if nothing speaks against it.
+  /// The earliest first; a single group unless the logs contradict each other.
   let groups: [Set<Int>]
 
-  /// Captures this close to each other go on from one to the next, in milliseconds.
+  /// Captures with a shorter gap continue each other, in milliseconds.
   private static let pause: Int64 = 60_000
-  /// Files of single nodes may be apart by what their zones differ.
+  /// The largest difference of time zones between nodes, in milliseconds.
   private static let zones: Int64 = 14 * 3_600_000
 
   init(_ classified: Classified, sources: [Source]) {
@@ -39,7 +39,7 @@ struct SeparateLogs {
         group.map { zip($0.folder, folder).prefix { $0 == $1 }.count }.max() ?? 0
       }
       let nearest = depths.indices.filter { depths[$0] == depths.max() }
-      let named = nearest.first { group in found[group].contains { $0.speakers.contains { path.contains($0) } } }
+      let named = nearest.first { group in found[group].contains { $0.writers.contains { path.contains($0) } } }
       let stamps = own.filter(classified.tallies.indices.contains).flatMap { classified.tallies[$0].stamps }
       let during = nearest.filter { group in found[group].contains { stamps.contains(where: $0.covers) } }
       let fitting = named.map { [$0] } ?? (during.isEmpty ? nearest : during)
@@ -55,7 +55,7 @@ struct SeparateLogs {
 
   private static func folder(of path: String) -> [Substring] { path.split(separator: "/").dropLast() }
 
-  /// What was saved together: one input with several nodes' lines, or the files of one folder.
+  /// Logs that were saved together: one input with several nodes' lines, or the files of one folder.
   private struct Capture {
     var inputs: Set<Int>
     var folder: [Substring]
@@ -63,58 +63,54 @@ struct SeparateLogs {
     var isMerged: Bool
     /// As printed, in milliseconds.
     var span: ClosedRange<Int64>
-    /// Members whose agents speak in it.
-    var speakers: Set<String> = []
-    /// Members that they name.
+    /// Members whose agents log in it.
+    var writers: Set<String> = []
+    /// Members that the agents name as leader.
     var named: Set<String> = []
-    /// What the agents say, with their times in it.
+    /// The agents' lines, including their times.
     var lines: Set<String> = []
-    /// Whether an agent says that it leads.
     var hasLeader = false
 
-    /// Whether both tell of one cluster in one stretch of time.
+    /// Whether both are of one cluster in one period.
     func belongs(with other: Capture) -> Bool {
       let distance = max(other.span.lowerBound - span.upperBound, span.lowerBound - other.span.upperBound)
-      if speakers.isDisjoint(with: other.speakers) {
-        let isNamed = !named.isDisjoint(with: other.speakers) || !other.named.isDisjoint(with: speakers)
+      if writers.isDisjoint(with: other.writers) {
+        let isNamed = !named.isDisjoint(with: other.writers) || !other.named.isDisjoint(with: writers)
         return isNamed && distance <= (isMerged && other.isMerged ? SeparateLogs.pause : SeparateLogs.zones)
       }
-      // One member cannot say two things at once: the same stretch fetched twice has the same lines.
+      // Overlapping captures of one member must have lines in common.
       return distance <= SeparateLogs.pause && (distance > 0 || !lines.isDisjoint(with: other.lines))
     }
 
-    /// Whether a printed time lies in it, or nearly; one without a date may be of any day.
+    /// A time without a date may be of any day.
     func covers(_ stamp: Stamp) -> Bool {
       let (day, distance): (Int64, Int64) = (86_400_000, stamp.milliseconds - span.lowerBound + SeparateLogs.pause)
       let since = stamp.missing == .nothing ? distance : (distance % day + day) % day
       return since >= 0 && since <= span.upperBound - span.lowerBound + 2 * SeparateLogs.pause
     }
 
-    /// Every member that it tells of.
-    var members: Set<String> { speakers.union(named) }
-    /// Whether it has a leader and others, so that it may be a cluster by itself.
+    var members: Set<String> { writers.union(named) }
+    /// Whether it may be a cluster by itself.
     var isWhole: Bool { hasLeader && members.count > 1 }
 
-    /// Whether both knew a leader at the same time, for longer than a change takes; as no member is in both, these were
-    /// two.
+    /// Whether both had a leader for longer than a failover takes, without a member in common.
     func contradicts(_ other: Capture) -> Bool {
       let common = min(span.upperBound, other.span.upperBound) - max(span.lowerBound, other.span.lowerBound)
       return (hasLeader || !named.isEmpty) && (other.hasLeader || !other.named.isEmpty)
-        && speakers.isDisjoint(with: other.speakers) && common >= 20_000
+        && writers.isDisjoint(with: other.writers) && common >= 20_000
     }
 
     mutating func add(_ other: Capture) {
       inputs.formUnion(other.inputs)
       span = min(span.lowerBound, other.span.lowerBound)...max(span.upperBound, other.span.upperBound)
-      speakers.formUnion(other.speakers)
+      writers.formUnion(other.writers)
       named.formUnion(other.named)
       lines.formUnion(other.lines)
       hasLeader = hasLeader || other.hasLeader
     }
   }
 
-  /// The files of one folder are of one cluster, unless some have a leader and standbys of their own and the others never
-  /// name them.
+  /// A folder holds one cluster, unless some files have their own leader and standbys that the others never name.
   private static func clusters(in files: [Capture]) -> [Capture] {
     var found: [Capture?] = []
     var places: [String: Int] = [:]
@@ -139,7 +135,6 @@ struct SeparateLogs {
     return clusters
   }
 
-  /// The captures in which agents speak.
   private static func captures(in classified: Classified, _ sources: [Source]) -> [Capture] {
     let merged = Dictionary(grouping: sources.filter(\.isNamedByPrefix), by: \.input).filter { $0.value.count > 1 }
     var captures: [Capture] = []
@@ -158,12 +153,12 @@ struct SeparateLogs {
     }
     for event in classified.events where event.role == .agent && event.source.index < sources.count {
       guard let number = captureOfInput[sources[event.source.index].input] else { continue }
-      if let name = event[.name] { captures[number].speakers.insert(name) }
+      if let name = event[.name] { captures[number].writers.insert(name) }
       if let leader = event[.leader] { captures[number].named.insert(leader) }
       if event.stamp?.resolution == 1 { captures[number].lines.insert(event.text) }
       if event.kind == .agentHeartbeat, event[.role] == "leader" { captures[number].hasLeader = true }
     }
-    captures.removeAll(where: \.speakers.isEmpty)
+    captures.removeAll(where: \.writers.isEmpty)
     let folders = Dictionary(grouping: captures.filter { !$0.isMerged }, by: \.folder)
     let sorted = folders.sorted { $0.key.lexicographicallyPrecedes($1.key) }
     return captures.filter(\.isMerged) + sorted.flatMap { clusters(in: $0.value) }
@@ -171,12 +166,11 @@ struct SeparateLogs {
 }
 
 extension SourceTally {
-  /// The first and the last time, as printed.
   fileprivate var stamps: [Stamp] { [first, last].compactMap { $0?.stamp ?? $0?.outer } }
 }
 
 extension ReportMaterial {
-  /// What some of the inputs hold; sources keep their numbers.
+  /// Only the events of some inputs; sources keep their numbers.
   func of(inputs: Set<Int>) -> ReportMaterial {
     func isOf(_ source: SourceID) -> Bool {
       source.index < sources.count && inputs.contains(sources[source.index].input)

@@ -1,7 +1,6 @@
-/* All that Swift uses of this module. */
 #pragma once
 
 #include "byte_scan.h"
 #include "head_steps.h"
-#include "line_frames.h"
+#include "framing_cache.h"
 #include "line_run.h"

@@ -1,16 +1,15 @@
-/* What stands in front of a line's message, read step by step as the layouts of the parser files say. */
+/* Matches a line's head, the text before its message, by interpreting the steps of a layout. */
 #pragma once
 
 #include "parser_tables.h"
 
 enum layout_kind {
-  /* Nothing but the blanks that follow. */
+  /* Only the blanks that follow. */
   LAYOUT_BLANKS,
-  /* The first `number` bytes of `text`, the first one lowest. */
+  /* The first `number` bytes of `text`, little-endian. */
   LAYOUT_LITERAL,
-  /* `YYYY-MM-DD hh:mm:ss` with `number` between the date's parts and `text` before the time. */
+  /* `YYYY-MM-DD hh:mm:ss`; `number` is the date's separator, and `text` the byte before the time. */
   LAYOUT_DATE_TIME,
-  /* `hh:mm:ss`. */
   LAYOUT_CLOCK,
   LAYOUT_YEAR,
   LAYOUT_MONTH,
@@ -27,17 +26,16 @@ enum layout_kind {
   LAYOUT_ZONE,
   LAYOUT_LEVEL,
   LAYOUT_PID,
-  /* The shortest text behind which the following steps fit. */
+  /* The shortest text after which the following steps match. */
   LAYOUT_SKIP,
   /* The field `number`, up to a blank, or to the literal that follows. */
   LAYOUT_FIELD,
-  /* The rest of the line. */
   LAYOUT_MESSAGE,
 };
 
 struct layout_step {
   uint8_t kind;
-  /* The byte between this part of a time and a fraction behind it, or 0; and whether both may be missing. */
+  /* The byte before a fraction that follows this part of a time, or 0. */
   uint8_t fraction_mark;
   bool is_fraction_optional;
   /* Whether one or more blanks or tabs follow, or the end of the line. */
@@ -48,31 +46,29 @@ struct layout_step {
 
 enum { HEAD_FIELDS = 8 };
 
-/* A part of the line, counted from its beginning. */
 struct head_field {
   int32_t field;
   uint32_t start;
   uint32_t end;
 };
 
-/* What was found in front of a message. */
 struct head_fit {
   struct line_time time;
   const uint8_t *message;
   /* The position of the level word in its component, or -1. */
   int32_t level;
-  /* Whether a level word was passed over before the one that fitted: another head may fit better. */
+  /* Whether `{skip}` passed over a level word, so that another head may match better. */
   bool is_weak;
   uint8_t field_count;
-  /* The process id, or -1. */
+  /* -1 if there is none. */
   int64_t pid;
 };
 
-/* Whether steps fit a text; `fields` takes up to HEAD_FIELDS of them, and may be NULL. */
+/* `fields` has room for HEAD_FIELDS, or is NULL. */
 bool head_match(
-  const struct parser_tables *tables, struct table_list steps, int32_t component, struct line_text text, struct line_minute *minute,
+  const struct parser_tables *tables, struct table_list steps, int32_t component, struct line_text text, struct time_cache *minute,
   struct head_fit *fit, struct head_field *fields
 );
 
-/* The longest level word of a component with which a text begins and that no letter follows, or NULL. */
+/* The longest level word at the start of a text that no letter follows, or NULL. */
 const struct table_literal *head_level(const struct parser_tables *tables, int32_t component, struct line_text text);

@@ -1,11 +1,10 @@
-/* What is known of a line without reading it as text: where it stands, and which times it shows. */
 #pragma once
 
 #include "bytes.h"
 
 enum line_time_kind { TIME_NONE, TIME_UNZONED, TIME_ZONED };
 
-/* A time as it is printed; `missing` is a `Stamp.Missing`. */
+/* A time as printed; `missing` is a `Stamp.Missing`. */
 struct line_time {
   /* Since 1970, or since midnight, read as if it were UTC. */
   int64_t milliseconds;
@@ -16,24 +15,23 @@ struct line_time {
   uint8_t kind;
 };
 
-/* One line of a batch, without what stood around it. */
+/* One line of a batch, without its framing. */
 struct line_record {
   uint32_t start;
   uint32_t length;
   int32_t source;
-  /* Index of the program that the framing or the file's name names, or -1. */
+  /* The program that the framing or the file's name gives, or -1. */
   int32_t program;
-  /* That of the line in its file, from 1 on. */
+  /* The line number in the file, from 1. */
   int64_t number;
-  /* When a collector had the line. */
+  /* The collector's time. */
   struct line_time outer;
 };
 
-/* The date, minute and zone that were read last: most lines have the same, so that their bytes are only compared. */
-struct line_minute {
+struct time_cache {
   uint8_t text[16];
   int64_t milliseconds;
-  /* The zone's bytes with the one that ends it, and how many bits of a word lie behind them. */
+  /* The zone's bytes with the one after them; `zone_rest` is the number of unused bits in the word. */
   uint64_t zone_text;
   uint8_t zone_rest;
   uint8_t zone_length;
@@ -42,28 +40,27 @@ struct line_minute {
   int32_t zone_offset;
 };
 
-/* Reads the `YYYY-MM-DD hh:mm` at p, with any marks in the date and before the time, and remembers it. */
-bool line_minute_read(struct line_minute *_Nonnull minute, const uint8_t *_Nonnull p);
+/* Parses and caches the `YYYY-MM-DD hh:mm` at p, with any separators in the date and before the time. */
+bool time_cache_read(struct time_cache *_Nonnull minute, const uint8_t *_Nonnull p);
 
-/* Whether the sixteen bytes at p are those that were read last. */
-static inline bool line_minute_is(const struct line_minute *_Nonnull minute, const uint8_t *_Nonnull p) {
-  return row_bits((byte_row)(row_of(minute->text) == row_of(p))) == 0xFFFF;
+static inline bool time_cache_has(const struct time_cache *_Nonnull minute, const uint8_t *_Nonnull p) {
+  return vector_mask((byte_vector)(load_vector(minute->text) == load_vector(p))) == 0xFFFF;
 }
 
 enum {
-  /* The longest line that is looked at; the rest is left out of account. */
+  /* The rest of a longer line is ignored. */
   LONGEST_LINE = 65536,
-  /* So many bytes can be read behind a text. */
+  /* The number of readable bytes after a text, for wide loads. */
   TEXT_PADDING = 64,
 };
 
-/* A text, and behind it a byte that goes on nothing: no blank, digit or letter. */
+/* The byte at `end` is no blank, digit or letter, so scans stop there without a bounds check. */
 struct line_text {
   const uint8_t *_Nonnull start;
   const uint8_t *_Nonnull end;
 };
 
-/* Whether a part of some bytes is such a text as it stands. */
+/* Whether a range can be used as a `line_text` without a copy. */
 static inline bool line_is_readable(const uint8_t *_Nonnull bytes, size_t count, size_t start, size_t end) {
   return start <= end && end + TEXT_PADDING <= count && bytes[end] == '\n';
 }

@@ -1,22 +1,19 @@
 public import CByteScan
 import Model
 
-/// The form in which the program carries its parser files: without YAML, examples and most of the documentation.
+/// The parser files as the binary embeds them: without YAML, examples and most of the documentation.
 extension ParserCatalogue {
-  /// The definitions as one text, and the tables that were made of them.
   public var compactForm: (definitions: String, tables: [UInt64]) {
     let texts = components.map { component in
       PackedText.row(component.row) + PackedText.rows(component.heads.map(\.definition.row))
         + PackedText.rows(component.messages.map(\.definition.row))
     }
-    // Heads get the numbers of their functions as they are unpacked.
+    // Unpacking assigns the indices of the heads' functions.
     let unpacked = Self(definitions: texts.joined(), tables: [])
     return (texts.joined(), TableWriter.tables(of: unpacked.components.map(\.unpacked)).words)
   }
 
-  /// Reads the compact form, which is trusted to be well-formed.
-  ///
-  /// `functions`: those of the heads, as the build has made them; without, their layouts are gone through step by step.
+  /// The compact form is trusted to be well-formed; without `functions`, layouts are interpreted.
   public init(definitions: String, tables: [UInt64], functions: [head_function?] = []) {
     (self.tables, self.functions) = (ParserTables(words: tables), functions)
     var (reader, headCount) = (PackedReader(definitions), 0)
@@ -37,8 +34,6 @@ extension ParserCatalogue {
   }
 }
 
-// MARK: - Rows
-
 extension CatalogueComponent {
   fileprivate var row: [[String]] {
     [
@@ -55,7 +50,7 @@ extension CatalogueComponent {
 }
 
 extension HeadDefinition {
-  /// As many lists as tell the shapes apart.
+  /// The number of lists identifies the shape.
   fileprivate var row: [[String]] {
     let (names, set) = ([id, isNamedOnly ? "named" : ""] + (shape.timeLayout.map { [$0.text] } ?? []), set.texts)
     switch shape {

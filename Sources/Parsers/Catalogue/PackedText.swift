@@ -1,21 +1,18 @@
-/// Rows of lists of texts, one after the other in one text.
-///
-/// Each text has its length in bytes in front, and each list and row how much is in it: `1:2:5:hello3:you`.
+/// Serialises lists of strings with length prefixes: `1:2:5:hello3:you` is one list of two strings.
 enum PackedText {
   static func row(_ lists: [[String]]) -> String {
     "\(lists.count):" + lists.map { "\($0.count):" + $0.map { "\($0.utf8.count):\($0)" }.joined() }.joined()
   }
 
-  /// Rows behind their lengths, so that each can be read without the others.
+  /// All lengths come first, so that a row can be read without the others.
   static func rows(_ rows: [[[String]]]) -> String {
     let texts = rows.map(row)
     return "\(texts.count):" + texts.map { "\($0.utf8.count):" }.joined() + texts.joined()
   }
 }
 
-/// Reads packed text in place.
 struct PackedReader: Sendable {
-  /// Where rows begin that were passed over.
+  /// The offsets of skipped rows.
   struct Rows: Sendable {
     fileprivate let text: String
     fileprivate let starts: [Int]

@@ -1,9 +1,8 @@
 extension ParserCatalogue {
-  /// Finds by which texts lines are found to belong to the newest messages, and which messages these get in the way of.
+  /// Finds the literal prefixes of the newest messages.
   ///
-  /// A line is dispatched by its first bytes. Where a message with a prefix claims it, an earlier message that is only
-  /// found by a literal in the middle may have the better right. For most pairs PCRE2 proves that it has not, so that
-  /// the line is not searched.
+  /// An earlier message without a prefix may match the same line first. For most pairs PCRE2 proves that it cannot,
+  /// which spares the search for inner literals.
   mutating func findLiterals(rank: Int) {
     var lists = components.map { Array($0.messages) }
     var patterns = PatternSet()
@@ -13,7 +12,7 @@ extension ParserCatalogue {
         var message = lists[place.component][place.index].definition
         if lists[place.component][place.index].rank == rank, let pattern = message.pattern {
           let index = patterns.add(pattern)
-          // The build has time for long ones; whoever starts the program with own files has not.
+          // A user's files are compiled at each start, which leaves no time for long prefixes.
           let longest = rank == 0 ? 64 : 12
           message.literals = patterns.literals(of: index, longest: longest)
           if !message.inside.isEmpty { withoutPrefix.append((message, index)) }
@@ -31,7 +30,6 @@ extension ParserCatalogue {
 }
 
 extension MessageDefinition {
-  /// Whether two messages accept records of a common level and head.
   fileprivate func mayMeet(_ other: MessageDefinition) -> Bool {
     func intersect(_ left: [String], _ right: [String]) -> Bool {
       left.isEmpty || right.isEmpty || left.contains(where: right.contains)

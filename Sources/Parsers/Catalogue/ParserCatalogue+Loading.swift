@@ -1,10 +1,9 @@
 import Model
 
 extension ParserCatalogue {
-  /// Reads parser files of equal rank and puts their messages in front of those that are there.
+  /// Loads files whose messages take precedence over the present ones, and returns their errors in file order.
   ///
-  /// A message or head that cannot be used is left out; everything else works. What is wrong is returned in the order
-  /// of the files. `findsLiterals`: false for those who look at messages only, as lines are found slowly then.
+  /// A faulty message or head is left out. Without `findsLiterals`, loading is faster and matching slow.
   public mutating func load(_ files: [ParserFile], findsLiterals: Bool = true) -> [ParserDiagnostic] {
     components = components.map(\.unpacked)
     let ranks = components.lazy.flatMap { $0.heads.map(\.rank) + $0.messages.map(\.rank) }
@@ -27,7 +26,6 @@ extension ParserCatalogue {
     return diagnostics
   }
 
-  /// Where a component is, which is added if it is new and has a role.
   private mutating func index(of name: String, _ role: ComponentRole?) -> Int? {
     if let index = components.firstIndex(where: { $0.component.name == name }) { return index }
     guard let role else { return nil }
@@ -37,12 +35,11 @@ extension ParserCatalogue {
 }
 
 extension ComponentRole {
-  /// What parser files may say.
   static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
 }
 
 extension CatalogueComponent {
-  /// The same, with every definition at hand.
+  /// With all definitions decoded.
   var unpacked: Self {
     var copy = self
     (copy.heads, copy.messages) = (DefinitionList(Array(heads)), DefinitionList(Array(messages)))
@@ -56,7 +53,7 @@ extension CatalogueComponent {
     programs += file.programs.filter { [programs] in !programs.contains($0) }
     let newLevels = file.levels.filter { word in !levels.contains { $0.word == word.word } }
     levels += newLevels
-    // The functions know the words that there were.
+    // Compiled heads know only the bundled level words.
     let old = heads.map { newLevels.isEmpty ? $0 : CatalogueHead(definition: $0.definition, rank: $0.rank) }
     heads = DefinitionList(
       (old + file.heads.map { CatalogueHead(definition: $0, rank: rank) }).sorted { $0.rank < $1.rank }
@@ -65,7 +62,7 @@ extension CatalogueComponent {
     messages = DefinitionList((messages + new).sorted { $0.rank < $1.rank })
   }
 
-  /// Tells what does not fit together, and leaves out heads that are too many.
+  /// Reports unknown levels and heads, and drops heads beyond the limit.
   fileprivate mutating func check(rank: Int) -> [ParserDiagnostic] {
     var diagnostics: [ParserDiagnostic] = []
     if let first = heads.dropFirst(ParserCatalogue.maximumHeads).first {

@@ -1,8 +1,7 @@
 import Model
 
-/// What stands before the message of a record.
+/// The part of a record before its message.
 public struct HeadDefinition: Sendable {
-  /// How the record is cut into its parts.
   public enum Shape: Equatable, Sendable {
     case layout(Layout)
     case json(JSONShape)
@@ -19,7 +18,7 @@ public struct HeadDefinition: Sendable {
   public var example: String?
 }
 
-/// One JSON object a line: the keys that hold the parts of a record, of which the first present one counts.
+/// The keys of a record's parts in a JSON line; of several, the first one present counts.
 public struct JSONShape: Equatable, Sendable {
   public var time: [String]
   public var level: [String]
@@ -31,7 +30,7 @@ public struct JSONShape: Equatable, Sendable {
   public var requires: [String] = []
   /// Keys that hold further messages of the record.
   public var also: [String] = []
-  /// The keys that lead to the record from outside in, where another program has put it into an object of its own.
+  /// The path to the record if another program has nested it in its own object.
   public var inside: [String] = []
 }
 
@@ -39,7 +38,6 @@ public struct JSONShape: Equatable, Sendable {
 public struct CSVShape: Equatable, Sendable {
   /// `time`, `level`, `pid`, `message`, a field, a name that `also` lists, or `-`.
   public var columns: [String]
-  /// The layout of the time value; nil for RFC 3339.
   public var timeLayout: Layout?
   /// Columns that hold further messages of the record.
   public var also: [String]

@@ -1,7 +1,7 @@
 import CByteScan
 public import Model
 
-/// Reads the text of a layout into the steps by which it is matched.
+/// Parses a layout into the steps of `head_match`.
 struct LayoutReader {
   private(set) var steps: [LayoutStep] = []
 
@@ -10,14 +10,13 @@ struct LayoutReader {
     "epoch": LAYOUT_EPOCH, "zone": LAYOUT_ZONE, "level": LAYOUT_LEVEL, "pid": LAYOUT_PID, "skip": LAYOUT_SKIP,
     "message": LAYOUT_MESSAGE,
   ]
-  /// The parts of a time; of those that begin alike, the longer one comes first.
+  /// A longer part comes before its own prefixes.
   private static let timeParts: [(text: String, kind: layout_kind)] = [
     ("YYYY", LAYOUT_YEAR), ("Mon", LAYOUT_MONTH_NAME), ("MM", LAYOUT_MONTH), ("DD", LAYOUT_DAY),
     ("D", LAYOUT_LOOSE_DAY), ("hh:mm:ss", LAYOUT_CLOCK), ("hh", LAYOUT_HOUR), ("mm", LAYOUT_MINUTE),
     ("ss", LAYOUT_SECOND), ("S", LAYOUT_FRACTION),
   ]
 
-  /// Reads the layout of a line, which ends in `{message}`.
   init(line text: String) throws(Mistake) {
     try self.init(text)
     guard steps.last?.is(LAYOUT_MESSAGE) == true else {
@@ -25,7 +24,6 @@ struct LayoutReader {
     }
   }
 
-  /// Reads the layout of a time value, which has no `{message}`.
   init(time text: String) throws(Mistake) {
     try self.init(text)
     guard !steps.isEmpty, !steps.contains(where: { $0.is(LAYOUT_LEVEL, LAYOUT_PID) || $0.takesAnything }) else {
@@ -69,12 +67,11 @@ struct LayoutReader {
     }
   }
 
-  /// Adds up to eight bytes.
   private mutating func add(literal: ArraySlice<UInt8>) {
     steps.append(LayoutStep(LAYOUT_LITERAL, literal.count, text: literal.reversed().reduce(0) { $0 << 8 | UInt64($1) }))
   }
 
-  /// Adds blanks to the step before, unless that ends where they begin.
+  /// `{skip}` needs a step of its own to find its end.
   private mutating func addBlanks() {
     if let last = steps.last, !last.takes_blanks, !last.is(LAYOUT_SKIP) {
       steps[steps.count - 1].takes_blanks = true
@@ -83,7 +80,7 @@ struct LayoutReader {
     }
   }
 
-  /// Refuses sequences that have no clear reading.
+  /// Refuses ambiguous sequences.
   private func check() throws(Mistake) {
     for (step, next) in zip(steps, steps.dropFirst()) {
       if step.is(LAYOUT_MESSAGE) { throw Mistake(reason: "{message} must come last") }
@@ -96,9 +93,6 @@ struct LayoutReader {
     }
   }
 
-  // MARK: Times
-
-  /// Reads what follows `time` in braces.
   private mutating func add(time text: ArraySlice<UInt8>) throws(Mistake) {
     let start = steps.count
     var rest = text
@@ -127,7 +121,7 @@ struct LayoutReader {
     try check(time: steps[start...])
   }
 
-  /// The separators of a time that begins `YYYY-MM-DD hh:mm:ss`, whichever they are.
+  /// The separators of a time that begins `YYYY-MM-DD hh:mm:ss`.
   private static func commonSeparators(_ text: ArraySlice<UInt8>) -> (date: Int, time: UInt8)? {
     var common = Array(text.prefix(19))
     guard common.count == 19, common[4] == common[7] else { return nil }
@@ -152,7 +146,6 @@ struct LayoutReader {
 }
 
 extension Field {
-  /// All fields by number.
   public static let inOrder = allCases
 
   var ordinal: Int { Self.inOrder.firstIndex(of: self) ?? 0 }

@@ -1,6 +1,5 @@
 public import Model
 
-/// A message that a component prints, and what it means.
 public struct MessageDefinition: Sendable {
   public var location: ParserLocation
   /// The id without its component.
@@ -10,33 +9,30 @@ public struct MessageDefinition: Sendable {
   public var origin = ""
   /// PCRE2, anchored at the first byte of the message; nil if every record of `levels` is meant.
   public var pattern: String?
-  /// Texts of which every match contains one, as the author says.
+  /// Every match contains one of these, by the author's word.
   public var contains: [String] = []
   public var literals = PatternLiterals()
-  /// Whether an earlier message of the component that has no literal prefix may claim the same lines.
+  /// Whether an earlier message without a prefix may match the same lines.
   public var yieldsToEarlier = false
-  /// What the message means; nil for known noise.
+  /// Nil for known noise.
   public var event: EventKind?
   public var set: [FieldValue] = []
   /// Fields taken from other keys of a JSON object.
   public var keys: [FieldValue] = []
-  /// The level words that a record must have one of; empty for any.
+  /// Empty accepts any level word.
   public var levels: [String] = []
-  /// The ids of the heads that a record must have one of; empty for any.
+  /// Empty accepts any head.
   public var heads: [String] = []
-  /// Whether the message is a whole line, without any head.
   public var isHeadless = false
-  /// Whether the lines without a head that follow belong to this headless message.
+  /// Whether the following lines without a head belong to this headless message.
   public var isBlock = false
   public var examples: [ExampleDefinition] = []
-  /// Lines that the message must not claim.
   public var nearMisses: [String] = []
 
-  /// The texts anywhere in a line by which it finds the pattern, if no beginning is known.
+  /// The inner literals, which are used only without a prefix.
   public var inside: [String] { pattern == nil || !literals.prefixes.isEmpty ? [] : contains }
 }
 
-/// A line as printed, and what must come out of it.
 public struct ExampleDefinition: Sendable {
   public var location: ParserLocation
   public var line: String

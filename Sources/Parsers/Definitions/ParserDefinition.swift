@@ -4,7 +4,7 @@ public import Model
 struct ParserDefinition {
   var location: ParserLocation
   var component: String
-  /// The component's name as people write it; nil if another file of the component says it.
+  /// Nil if another file of the component has it.
   var title: String?
   var role: ComponentRole?
   var versions: String?
@@ -14,13 +14,11 @@ struct ParserDefinition {
   var messages: [MessageDefinition]
 }
 
-/// A level as a component prints it, and what it means.
 public struct LevelWord: Hashable, Sendable {
   public var word: String
   public var level: Level
 }
 
-/// A field with the value that a parser file gives it.
 public struct FieldValue: Hashable, Sendable {
   public var field: Field
   public var value: String

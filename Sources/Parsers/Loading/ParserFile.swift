@@ -1,20 +1,18 @@
 import Model
 
-/// A parser file before it is read.
 public struct ParserFile: Hashable, Sendable {
-  /// The file as diagnostics name it.
   public var name: String
   public var text: String
 
   public init(name: String, text: String) { (self.name, self.text) = (name, text) }
 
-  /// The names of parser files (`*.yaml`) in the order in which their messages are tried.
+  /// The `*.yaml` files in the order in which their messages are tried.
   public static func inOrder(_ names: some Sequence<String>) -> [String] {
     // Without their ending, `patroni.yaml` comes before `patroni-consul.yaml`.
     names.filter { $0.hasSuffix(".yaml") }.sorted { $0.dropLast(5).lexicographicallyPrecedes($1.dropLast(5)) }
   }
 
-  /// The files as one short text, in which the program carries those from which its parsers were made.
+  /// Compresses the files for embedding in the binary.
   public static func packed(_ files: [ParserFile]) -> String {
     let text = files.map { "parsers/\($0.name.split(separator: "/").last ?? "")\0\($0.text)\0" }.joined()
     return Base64.text(of: Zstandard.compressed(Array(text.utf8), level: 19))

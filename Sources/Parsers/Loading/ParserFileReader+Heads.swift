@@ -5,7 +5,6 @@ extension ParserFileReader {
     "id", "layout", "json", "csv", "time", "also", "requires", "inside", "set", "named_only", "example",
   ]
 
-  /// Reads one entry of `heads`; nil (and a diagnostic) if it cannot be used.
   mutating func head(_ node: YAMLNode) -> HeadDefinition? {
     yaml.check(node, "a head", has: Self.keys)
     guard let id = yaml.id(node, of: "a head"), let shape = shape(node) else { return nil }

@@ -5,7 +5,6 @@ struct ParserFileReader {
 
   private static let keys = ["component", "name", "role", "versions", "programs", "levels", "heads", "messages"]
 
-  /// Reads `text`; what is wrong is in the diagnostics, what is right in the definition.
   static func read(_ text: String, file: String) -> (ParserDefinition?, [ParserDiagnostic]) {
     do throws(ParserDiagnostic) {
       guard let root = try YAMLComposer.root(of: text, file: file) else {
@@ -40,7 +39,7 @@ struct ParserFileReader {
     )
   }
 
-  /// The entries of `heads` or `messages`, of which no two may have one id.
+  /// Reports duplicate ids.
   private mutating func entries(_ root: YAMLNode, _ key: String) -> [YAMLNode] {
     let entries = yaml.items(root, key)
     var ids: Set<String> = []
@@ -65,14 +64,11 @@ struct ParserFileReader {
     return Array(words.prefix(ParserCatalogue.maximumLevels))
   }
 
-  // MARK: Messages
-
   private static let messageKeys = [
     "id", "meaning", "versions", "origin", "pattern", "contains", "event", "set", "keys", "levels", "heads", "headless",
     "block", "examples", "near_misses",
   ]
 
-  /// Reads one entry of `messages`; nil (and a diagnostic) if it cannot be used.
   private mutating func message(_ node: YAMLNode) -> MessageDefinition? {
     yaml.check(node, "a message", has: Self.messageKeys)
     guard let id = yaml.id(node, of: "a message") else { return nil }
@@ -131,13 +127,12 @@ struct ParserFileReader {
     return true
   }
 
-  /// Reads an example: a mapping, or just the line.
   private mutating func example(_ node: YAMLNode) -> ExampleDefinition? {
     if let line = node.scalar { return ExampleDefinition(location: node.location, line: line) }
     yaml.check(node, "an example", has: ["line", "fields", "real"])
     if node["line"] == nil { yaml.report(node, "an example has no 'line'") }
     guard let line = yaml.text(node, "line") else { return nil }
-    // Whether the line was seen in the wild is for people who read the file.
+    // Only checked: `real` is information for readers of the file.
     _ = yaml.flag(node, "real")
     return ExampleDefinition(location: node.location, line: line, fields: yaml.values(node, "fields"))
   }

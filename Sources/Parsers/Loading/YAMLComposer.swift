@@ -1,6 +1,6 @@
 import CYAML
 
-/// Puts together the nodes of a YAML document from what libyaml finds in its text.
+/// Builds the nodes of a YAML document from libyaml's events.
 final class YAMLComposer {
   private let file: String
   private let text: UnsafeMutableBufferPointer<UInt8>
@@ -27,12 +27,12 @@ final class YAMLComposer {
     text.deallocate()
   }
 
-  /// The root of a text's only document; nil if there is no document.
+  /// Nil for a text without a document.
   static func root(of text: String, file: String) throws(ParserDiagnostic) -> YAMLNode? {
     try YAMLComposer(text, file: file).node(level: 0)?.sequence?.first
   }
 
-  /// The next node: first of all the stream, which is a sequence of documents; nil where what holds the nodes ends.
+  /// Nil at the end of the enclosing node; the first node is the stream, a sequence of documents.
   private func node(level: Int) throws(ParserDiagnostic) -> YAMLNode? {
     var event = yaml_event_t()
     guard yaml_parser_parse(parser, &event) == 1 else { throw mistake }
@@ -96,7 +96,7 @@ final class YAMLComposer {
     ParserLocation(file: file, line: Int(mark.line) + 1, column: Int(mark.column) + 1)
   }
 
-  /// The place of a character that YAML does not allow, of which libyaml tells only the offset.
+  /// For an invalid character, libyaml gives only the byte offset.
   private func location(ofByte offset: Int) -> ParserLocation {
     let lines = text.prefix(offset).split(separator: 0x0A, omittingEmptySubsequences: false)
     let column = String(decoding: lines[lines.count - 1], as: UTF8.self).unicodeScalars.count + 1

@@ -1,9 +1,6 @@
 import Model
 
-/// Reads the values of YAML mappings as the types that a parser file has, and notes what does not fit.
-///
-/// Nothing is thrown: a value that cannot be read is reported with its place and skipped, so that one mistake does
-/// not hide the next.
+/// Reads typed values from YAML mappings; it reports and skips wrong ones, so that one error does not hide the next.
 struct YAMLReader {
   private(set) var diagnostics: [ParserDiagnostic] = []
 
@@ -11,15 +8,13 @@ struct YAMLReader {
     diagnostics.append(ParserDiagnostic(node.location, reason, help: help))
   }
 
-  /// Reports a node that is no mapping, and keys that mean nothing.
+  /// Reports a node that is no mapping, and unknown keys.
   mutating func check(_ node: YAMLNode, _ what: String, has known: [String]) {
     guard let pairs = node.mapping else { return report(node, "\(what) must be a mapping of keys to values") }
     for (key, _) in pairs where !known.contains(key.scalar ?? "") {
       report(key, "\(what) has no key '\(key.scalar ?? "")'", help: "Its keys are: \(known.joined(separator: ", ")).")
     }
   }
-
-  // MARK: Values under a key, if it is there
 
   mutating func text(_ node: YAMLNode, _ key: String) -> String? { node[key].flatMap { text($0, called: key) } }
 
@@ -28,7 +23,7 @@ struct YAMLReader {
     return value.scalar
   }
 
-  /// Text that may serve as an id: letters, digits, `_` and `-`; `owner` has to have one.
+  /// `owner` names the node in the error message.
   mutating func id(_ node: YAMLNode, _ key: String = "id", of owner: String) -> String? {
     if node[key] == nil { report(node, "\(owner) has no '\(key)'") }
     guard let value = node[key], let id = text(value, called: key) else { return nil }
@@ -38,7 +33,6 @@ struct YAMLReader {
     return nil
   }
 
-  /// A word of a closed list.
   mutating func word<Word: RawRepresentable<String>>(_ node: YAMLNode, _ key: String, help: String) -> Word? {
     guard let value = node[key], let name = text(value, called: key) else { return nil }
     if let word = Word(rawValue: name) { return word }
@@ -58,13 +52,12 @@ struct YAMLReader {
     return value.sequence ?? []
   }
 
-  /// A list of texts; a single text counts as a list of one.
+  /// A single text counts as a list of one.
   mutating func texts(_ node: YAMLNode, _ key: String) -> [String] {
     if let text = node[key]?.scalar { return [text] }
     return items(node, key).compactMap { text($0, called: "each of \(key)") }
   }
 
-  /// Names with their texts.
   mutating func pairs(_ node: YAMLNode, _ key: String) -> [(name: String, text: String, key: YAMLNode, value: YAMLNode)]
   {
     guard let value = node[key] else { return [] }
@@ -75,7 +68,6 @@ struct YAMLReader {
     }
   }
 
-  /// Fields with their values.
   mutating func values(_ node: YAMLNode, _ key: String) -> [FieldValue] {
     pairs(node, key).compactMap { name, text, key, _ in
       if let field = Field(rawValue: name) { return FieldValue(field: field, value: text) }

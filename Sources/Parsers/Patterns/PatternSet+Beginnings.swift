@@ -1,17 +1,14 @@
 import CPCRE2
 
-/// PCRE2 tells of a text whether more of it could make a match
-/// (https://www.pcre.org/current/doc/html/pcre2partial.html).
+/// Finds prefixes with PCRE2's partial matching (https://www.pcre.org/current/doc/html/pcre2partial.html).
 extension PatternSet {
   private static let maximumTexts = 24
-  /// Where more bytes than this may follow, a text that is long enough ends.
+  /// A prefix that is long enough ends where more different bytes than this may follow.
   private static let maximumBranches = 8
-  /// A pattern without parts that look ahead, ask for the end, or keep what they have taken.
+  /// Matches patterns without lookahead, end anchor or possessive parts.
   private static let plainParts = #"(?:\\[dswDSW\W]|\(\?(?::|<\w+>)|[*+?}](?!\+)|[^\\$(*+?}])*+$"#
 
-  /// How the matches of a pattern begin: asks after each byte which ones may follow.
-  ///
-  /// `longest`: how many bytes to look for; each takes some microseconds.
+  /// Extends prefixes byte by byte, up to `longest`; each byte takes some microseconds.
   mutating func literals(of index: Int, longest: Int) -> PatternLiterals {
     guard let code = try? code(index) else { return PatternLiterals() }
     pcre2_jit_compile_8(code, UInt32(PCRE2_JIT_PARTIAL_HARD))
@@ -44,13 +41,12 @@ extension PatternSet {
     return shortest < PatternLiterals.minimumLength ? PatternLiterals() : result
   }
 
-  /// Whether a pattern matches every text that begins with one of its matches; false where that is not plain to see.
+  /// Whether every extension of a match matches, too; false in doubt.
   private mutating func isOpenEnded(_ index: Int) -> Bool {
     let plain = sources.firstIndex(of: Self.plainParts) ?? add(Self.plainParts)
     return match(plain, in: Array(sources[index].utf8).span) == .matched
   }
 
-  /// Whether a text that begins with `beginning` could match a pattern.
   mutating func mayMatch(_ index: Int, textBeginningWith beginning: [UInt8]) -> Bool {
     guard let code = try? code(index) else { return false }
     return status(of: code, beginning.span, PCRE2_PARTIAL_HARD) != PCRE2_ERROR_NOMATCH
@@ -71,7 +67,7 @@ extension PatternSet {
 }
 
 extension PatternLiterals {
-  /// Adds a beginning, without a character at its end that is not whole.
+  /// Drops an incomplete character at the end.
   fileprivate mutating func add(_ text: [UInt8]) {
     var text = text
     while String(validating: text, as: UTF8.self) == nil {

@@ -1,22 +1,18 @@
 import CPCRE2
 
-/// Compiled patterns that share their match data, each compiled when it is first needed.
+/// PCRE2 patterns that share their match data, each compiled on first use.
 ///
-/// Patterns work on bytes, not on code points: every byte of a line can be matched, whatever its encoding, and no
-/// validation precedes a match. They are anchored, have named captures only, and may use one name twice
-/// (https://www.pcre.org/current/doc/html/pcre2api.html).
-///
-/// The set owns C memory and is used by one task at a time, hence a noncopyable value.
+/// They match bytes, so lines need no valid encoding. They are anchored, have only named captures, and may use a name
+/// twice (https://www.pcre.org/current/doc/html/pcre2api.html).
 public struct PatternSet: ~Copyable {
   private(set) var sources: [String] = []
-  /// The compiled patterns; nil for those that are malformed or were not needed yet.
+  /// Nil if malformed or not compiled yet.
   private var codes: [OpaquePointer?] = []
   private let compileContext: OpaquePointer?
   private let matchContext: OpaquePointer?
   private let matchData: OpaquePointer?
   private let stack: OpaquePointer?
   private let isNative: Bool
-  /// The pattern that the captures belong to, or nil after a failed match.
   private var matched: Int?
 
   private static let maximumCaptures = 32
@@ -24,7 +20,7 @@ public struct PatternSet: ~Copyable {
     PCRE2_ANCHORED | UInt32(PCRE2_NO_AUTO_CAPTURE) | UInt32(PCRE2_DUPNAMES) | UInt32(PCRE2_NEVER_UTF)
     | UInt32(PCRE2_NEVER_UCP) | UInt32(PCRE2_NEVER_BACKSLASH_C)
 
-  /// `isNative`: whether patterns are translated to machine code; without, PCRE2 interprets them.
+  /// `isNative` enables PCRE2's JIT compiler.
   public init(isNative: Bool = true) {
     self.isNative = isNative
     compileContext = pcre2_compile_context_create_8(nil)
@@ -32,8 +28,7 @@ public struct PatternSet: ~Copyable {
     matchData = pcre2_match_data_create_8(UInt32(Self.maximumCaptures + 1), nil)
     stack = isNative ? pcre2_jit_stack_create_8(32 * 1024, 512 * 1024, nil) : nil
     pcre2_set_newline_8(compileContext, UInt32(PCRE2_NEWLINE_LF))
-    // No line can hang the program: this is above what a pattern of linear cost needs on a line of 64 KiB, and some ten
-    // milliseconds at worst. The interpreter may nest so deeply and take so many KiB.
+    // Enough for a linear pattern on 64 KiB, and some ten milliseconds at worst, so that no line hangs the program.
     pcre2_set_match_limit_8(matchContext, 1_000_000)
     pcre2_set_depth_limit_8(matchContext, 2_000)
     pcre2_set_heap_limit_8(matchContext, 4_096)
@@ -48,14 +43,13 @@ public struct PatternSet: ~Copyable {
     pcre2_compile_context_free_8(compileContext)
   }
 
-  /// Adds a pattern without looking at it, and returns its index.
   public mutating func add(_ pattern: String) -> Int {
     sources.append(pattern)
     codes.append(nil)
     return sources.count - 1
   }
 
-  /// Matches a pattern against the beginning of `text`; one that does not compile matches nothing.
+  /// A pattern that does not compile matches nothing.
   public mutating func match(_ index: Int, in text: Span<UInt8>) -> MatchOutcome {
     matched = nil
     guard let code = codes[index] ?? (try? code(index)) else { return .unmatched }
@@ -67,7 +61,7 @@ public struct PatternSet: ~Copyable {
     return status == PCRE2_ERROR_NOMATCH ? .unmatched : .exhausted
   }
 
-  /// What PCRE2 says of a pattern and the beginning of a text: negative numbers for anything but a match.
+  /// PCRE2's result code, which is negative without a match.
   @inline(__always)
   borrowing func status(of code: OpaquePointer, _ text: Span<UInt8>, _ options: UInt32 = 0) -> Int32 {
     let (data, context) = (matchData, matchContext)
@@ -78,7 +72,7 @@ public struct PatternSet: ~Copyable {
     }
   }
 
-  /// The bytes that a group of the last successful match captured, as offsets into its text; nil if it took no part.
+  /// Refers to the last successful match; nil if the group took no part in it.
   public func capture(_ group: Int) -> Range<Int>? {
     guard matched != nil, group >= 0, group <= Self.maximumCaptures,
       let offsets = pcre2_get_ovector_pointer_8(matchData)
@@ -88,7 +82,7 @@ public struct PatternSet: ~Copyable {
     return start..<end
   }
 
-  /// The named groups of a pattern, in the order of their names; empty if it does not compile.
+  /// Sorted by name; empty if the pattern does not compile.
   public mutating func captures(of index: Int) -> [(name: String, group: Int)] {
     guard let code = try? code(index) else { return [] }
     var count: UInt32 = 0
@@ -104,9 +98,7 @@ public struct PatternSet: ~Copyable {
     }
   }
 
-  // MARK: Compilation
-
-  /// Throws if a pattern is malformed, has too many captures, or cannot mean bytes.
+  /// Throws if a pattern is malformed, has too many captures, or has multibyte characters in brackets.
   mutating func prepare(_ index: Int) throws(Mistake) {
     _ = try code(index)
     var isInBrackets = false
@@ -122,7 +114,6 @@ public struct PatternSet: ~Copyable {
     }
   }
 
-  /// The compiled pattern, which is compiled now if that has not been done.
   mutating func code(_ index: Int) throws(Mistake) -> OpaquePointer {
     if let code = codes[index] { return code }
     var status: Int32 = 0

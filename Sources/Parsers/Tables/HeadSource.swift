@@ -2,20 +2,18 @@ import CByteScan
 import Model
 
 extension ParserCatalogue {
-  /// The heads as Swift functions that compare bytes with constants, in the order of components and heads.
-  ///
-  /// They are elements of an array, and made of the steps in `head_steps.h`; `nil` for a head that needs others.
+  /// Swift source of an array's elements: a function for each head, or `nil` if `head_steps.h` lacks a step for it.
   public var headFunctions: String {
     let functions = components.enumerated().flatMap { number, component in
       component.heads.enumerated().map { index, head in
         guard let condition = Self.condition(for: head.definition.shape.steps, component.levels) else { return "nil" }
-        // Swift inlines no steps into a function that C calls directly, so that one calls another.
+        // Swift does not inline into a function with the C calling convention, so that one calls another.
         return """
           {
-            @inline(never) func fits(_ start: UnsafePointer<UInt8>?, _ minute: UnsafePointer<line_minute>?,
+            @inline(never) func fits(_ start: UnsafePointer<UInt8>?, _ minute: UnsafePointer<time_cache>?,
               _ fit: UnsafeMutablePointer<head_fit>?) -> Int32 {
               var c = head_begin(start, minute, fit)
-              return \(condition) ? usual\(number)(c.p, c.level, \(index)) : Int32(HEAD_UNFIT)
+              return \(condition) ? message\(number)(c.p, c.level, \(index)) : Int32(HEAD_MISMATCH)
             }
             return fits($0, $1, $2)
           }
@@ -31,7 +29,7 @@ extension ParserCatalogue {
     for (index, step) in steps.enumerated() {
       text += step.bytes
       if step.is(LAYOUT_ZONE), index > 0, steps[index - 1].is(LAYOUT_DATE_TIME, LAYOUT_CLOCK) {
-        // It is read with its time.
+        // The time's step reads the zone.
         text = []
       } else if !step.is(LAYOUT_LITERAL, LAYOUT_BLANKS) {
         conditions += stride(from: 0, to: text.count, by: 8).map {
@@ -68,15 +66,15 @@ extension ParserCatalogue {
     }
   }
 
-  /// Asks for the usual level words one after the other; none that another one begins with.
+  /// Compares the usual level words in turn, except those that are a prefix of another.
   private static func condition(for levels: [LevelWord]) -> String? {
     let words = levels.enumerated().map { (text: Array($1.word.utf8), level: $1.level, index: $0) }
     let clear = words.filter { word in
       word.text.count <= 16 && word.level != .debug && words.count { $0.text.starts(with: word.text) } == 1
     }
-    let questions = clear.prefix(12).sorted { $0.level < $1.level }.map { text, _, index in
+    let comparisons = clear.prefix(12).sorted { $0.level < $1.level }.map { text, _, index in
       "head_is_level(&c, \(text.word(from: 0)), \(text.word(from: 8)), \(text.count), \(index))"
     }
-    return questions.isEmpty ? nil : "(" + questions.joined(separator: " || ") + ")"
+    return comparisons.isEmpty ? nil : "(" + comparisons.joined(separator: " || ") + ")"
   }
 }

@@ -1,6 +1,6 @@
 public import CByteScan
 
-/// The block of memory by which lines are read; `parser_tables.h` describes it.
+/// See `parser_tables.h`.
 public struct ParserTables: Sendable {
   @usableFromInline let words: [UInt64]
 
@@ -20,13 +20,11 @@ public struct ParserTables: Sendable {
     (0..<Int(list.count)).map { item($0, of: list) }
   }
 
-  /// Lets C code read the block.
   @inlinable public func lend<Result>(to body: (UnsafePointer<parser_tables>?) -> Result) -> Result {
     words.withUnsafeBytes { body($0.baseAddress?.assumingMemoryBound(to: parser_tables.self)) }
   }
 }
 
-/// Writes the tables of a catalogue, one list behind the other.
 struct TableWriter {
   private var bytes = [UInt8](repeating: 0, count: MemoryLayout<parser_tables>.size)
 

@@ -2,7 +2,7 @@ import CByteScan
 import Model
 
 extension TableWriter {
-  /// A head with its place in the catalogue; a record in JSON or columns has no steps.
+  /// A record in JSON or columns has no steps.
   private typealias PlacedHead = (component: Int, index: Int, head: CatalogueHead, steps: [LayoutStep])
 
   /// RFC 3339, its relatives, and seconds since the epoch.
@@ -22,7 +22,7 @@ extension TableWriter {
       return table_head(
         steps: add(placed.steps),
         times: definition.shape.timeLayout.map { add([add($0.steps)]) } ?? standardTimes,
-        rivals: add(Self.rivals(of: placed, among: heads[..<number])),
+        more_specific: add(Self.moreSpecific(than: placed, among: heads[..<number])),
         component: Int32(placed.component),
         index: Int32(placed.index),
         function: Int32(placed.head.function ?? -1),
@@ -36,10 +36,10 @@ extension TableWriter {
     lists.candidates = add(candidates)
   }
 
-  /// The heads of all components in the order in which they are tried.
+  /// The order in which heads are tried.
   ///
-  /// A component's layouts keep their order. From the first one on that takes a message without a level, they wait for
-  /// those of the other components: `[TIME] MESSAGE` would take every line of `[TIME] LEVEL: MESSAGE`.
+  /// From its first layout without a level on, a component comes after all others, because `[TIME] MESSAGE` would match
+  /// every line of `[TIME] LEVEL: MESSAGE`.
   private static func inOrder(_ components: [CatalogueComponent]) -> [PlacedHead] {
     var ranked: [(rank: Int, placed: PlacedHead)] = []
     for (component, content) in components.enumerated() {
@@ -53,7 +53,7 @@ extension TableWriter {
     return ranked.sorted { $0.rank < $1.rank }.map(\.placed)
   }
 
-  /// Tells whether a line under a head may begin with a byte; true where that is not known.
+  /// A test of a line's first byte; true in doubt.
   private static func mayBegin(_ placed: PlacedHead, _ levels: [LevelWord]) -> (UInt8) -> Bool {
     switch placed.head.definition.shape {
     case .json: return { $0 == UInt8(ascii: "{") || $0.isBlank }
@@ -68,28 +68,28 @@ extension TableWriter {
     }
   }
 
-  private static func rivals(of own: PlacedHead, among earlier: ArraySlice<PlacedHead>) -> [table_rival] {
-    earlier.enumerated().compactMap { number, rival in
-      guard rival.component == own.component, !rival.head.definition.isNamedOnly,
-        let index = Array(zip(rival.steps, own.steps)).firstIndex(where: {
+  private static func moreSpecific(than own: PlacedHead, among earlier: ArraySlice<PlacedHead>) -> [table_specific_head]
+  {
+    earlier.enumerated().compactMap { number, specific in
+      guard specific.component == own.component, !specific.head.definition.isNamedOnly,
+        let index = Array(zip(specific.steps, own.steps)).firstIndex(where: {
           !$0.isAlike($1) || $0.takes_blanks != $1.takes_blanks
         })
       else { return nil }
-      let (other, step) = (rival.steps[index], own.steps[index])
-      // Where only the other one takes blanks, this one takes them with what follows.
+      let (other, step) = (specific.steps[index], own.steps[index])
+      // Blanks that only the other head has are part of this one's next step.
       let goesOn = other.takes_blanks && other.isAlike(step) && index + 1 < own.steps.count
       guard step.takesAnything || goesOn && own.steps[index + 1].takesAnything else { return nil }
       let isLiteral = step.is(LAYOUT_MESSAGE) && other.is(LAYOUT_LITERAL)
-      return table_rival(head: Int32(number), length: isLiteral ? other.number : 0, text: other.text)
+      return table_specific_head(head: Int32(number), length: isLiteral ? other.number : 0, text: other.text)
     }
   }
 }
 
 extension HeadDefinition.Shape {
-  /// The steps of a layout; none for records in JSON or columns.
+  /// Empty for records in JSON or columns.
   var steps: [LayoutStep] { if case .layout(let layout) = self { layout.steps } else { [] } }
 
-  /// The layout of a record's time, if the head gives one.
   public var timeLayout: Layout? {
     switch self {
     case .layout: nil

@@ -23,7 +23,7 @@ extension TableWriter {
         slots.append(slot)
       }
       group.beginnings = index(of: beginnings, bucketsEach: 2)
-      // This one is asked at every byte of a text.
+      // It is consulted at every byte of a text, so most buckets should be empty.
       group.inner = index(of: inner, bucketsEach: 16)
       group.is_bundled = places.allSatisfy { components[$0.component].messages[$0.index].rank == 0 } ? 1 : 0
       group.unconditional = add(unconditional)
@@ -36,7 +36,7 @@ extension TableWriter {
   private static func slot(of message: MessageDefinition, at place: MessagePlace, _ component: CatalogueComponent)
     -> table_message
   {
-    /// A bit for each known name that is wanted, or all of them where none is.
+    /// A bit for each wanted name, or all bits if none is wanted.
     func bits(_ wanted: [String], among known: @autoclosure () -> [String]) -> UInt64 {
       wanted.isEmpty
         ? .max : known().enumerated().reduce(0) { wanted.contains($1.element) ? $0 | 1 << UInt64($1.offset) : $0 }
@@ -89,6 +89,5 @@ extension TableWriter {
 }
 
 extension table_message {
-  /// Whether two messages accept records of a common level and head.
   func mayMeet(_ other: table_message) -> Bool { levels & other.levels != 0 && heads & other.heads != 0 }
 }

@@ -1,20 +1,16 @@
 import CLoading
 
-/// An archive or a compressed file, read from its beginning to its end, without anything being unpacked to a disk.
+/// Streams an archive or a compressed file through libarchive, without unpacking it to disk.
 final class ArchiveReader: ByteSource {
   private let functions: archive_functions
   private let archive: OpaquePointer
   private let input: BufferedSource
-  /// The archive itself if it lies on the disk, where it can be read from any place.
+  /// Set if the archive is a file, in which libarchive may seek.
   private let file: OpenFile?
-  /// How many bytes were read of the archive, and of the files in it.
   private var total = (read: 0, written: 0)
-  /// The path of the current file inside the archive.
   private(set) var path = ""
 
-  /// Begins to read an archive, whatever it is compressed with; `next` goes to its first file.
-  ///
-  /// `isRaw`: whether it is one compressed file instead, which can be read at once.
+  /// `isRaw` reads a single compressed file; otherwise `next` goes to the archive's first file.
   init(_ source: any ByteSource, isRaw: Bool = false) throws(FileError) {
     functions = try Self.library.get()
     guard let archive = functions.archive_read_new() else { throw FileError(reason: "out of memory") }
@@ -49,7 +45,6 @@ final class ArchiveReader: ByteSource {
     _ = functions.archive_read_free(archive)
   }
 
-  /// libarchive, loaded when it is first needed.
   private static let library: Result<archive_functions, FileError> = {
     var words = [CChar](repeating: 0, count: 512)
     if let functions = archive_load("libarchive.so.13", &words, words.count) { return .success(functions.pointee) }
@@ -69,14 +64,13 @@ final class ArchiveReader: ByteSource {
       try check()
       guard functions.archive_entry_filetype(entry) == 0o100000 else { continue }
       let name = functions.archive_entry_pathname_utf8(entry) ?? functions.archive_entry_pathname(entry)
-      // Nothing is written anywhere, but a name is shown and taken apart.
+      // Nothing is written, but the name is shown and parsed.
       let parts = name.map { String(cString: $0) }?.split(separator: "/").filter { $0 != "." && $0 != ".." }
       path = parts?.joined(separator: "/") ?? "nameless"
       return true
     }
   }
 
-  /// Reads on in the current file; 0 at its end.
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int {
     let count = functions.archive_read_data(archive, buffer.baseAddress, buffer.count)
     guard count >= 0 else { throw fault }
@@ -85,7 +79,7 @@ final class ArchiveReader: ByteSource {
     return count
   }
 
-  /// Gives libarchive the next bytes of the archive, which stay where they are until it asks for more.
+  /// libarchive's read callback; the bytes must stay in place until its next call.
   private func feed(_ target: UnsafeMutablePointer<UnsafeRawPointer?>?) -> Int {
     guard let bytes = try? input.peek() else { return -1 }
     input.drop(bytes.count)

@@ -1,12 +1,11 @@
-/// Opens files, also those in archives, whose paths go on behind the archive's own: `ticket.zip/logs/pg1.log`.
+/// Opens files, including those in archives: `ticket.zip/logs/pg1.log`.
 struct FileOpener {
-  /// An archive in an archive in an archive: what lies deeper is not looked at.
+  /// The deepest nesting of archives that is read.
   static let deepest = 3
 
-  /// The archive that was read last, which goes on from where it is if the next file lies behind.
+  /// Kept open, because the next file usually comes later in the same archive.
   private var latest: (path: String, reader: ArchiveReader)?
 
-  /// Opens the file at `path`; `-` is standard input.
   mutating func open(_ path: String) throws(FileError) -> any ByteSource {
     do throws(FileError) {
       return try OpenFile(path)
@@ -21,7 +20,7 @@ struct FileOpener {
     }
   }
 
-  /// The file on the disk that a path leads through; nil if there is none.
+  /// The first regular file on a path; nil if there is none.
   private static func archive(in path: String) -> String? {
     var archive = path
     while let slash = archive.lastIndex(of: "/") {

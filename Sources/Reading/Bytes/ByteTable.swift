@@ -1,6 +1,4 @@
-/// Values for names in lines, looked up by a hash of their bytes.
-///
-/// It takes a limited number of names, so that hostile input cannot fill the memory.
+/// A dictionary keyed by a hash of bytes, with a size limit so that hostile input cannot fill the memory.
 struct ByteTable<Value: Sendable>: Sendable {
   private let limit: Int
   private var values: [UInt64: Value] = [:]
@@ -9,10 +7,9 @@ struct ByteTable<Value: Sendable>: Sendable {
 
   var isFull: Bool { values.count >= limit }
 
-  /// The value kept for the name in `range`; names of different `kind` are different names.
+  /// The same name with another `kind` is another key.
   func value(_ bytes: Span<UInt8>, _ range: Range<Int>, kind: UInt64) -> Value? { values[key(bytes, range, kind)] }
 
-  /// Keeps `value` for the name, unless the table is full.
   mutating func set(_ value: Value, _ bytes: Span<UInt8>, _ range: Range<Int>, kind: UInt64) {
     let name = key(bytes, range, kind)
     if !isFull || values[name] != nil { values[name] = value }

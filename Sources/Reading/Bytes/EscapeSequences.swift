@@ -13,7 +13,7 @@ enum EscapeSequences {
     while source < end {
       if span[source] == escape {
         if target > start, span[target - 1] == 0x0D, span.span.has("\u{1B}[K", at: source, end: end) {
-          // The line was cleared and written anew, as a pager does with its prompt.
+          // A pager clears its prompt this way before it writes the next line.
           while target > start, span[target - 1] != 0x0A { target -= 1 }
         }
         source = endOfSequence(span.span, source, end)
@@ -37,7 +37,7 @@ enum EscapeSequences {
       while position < end, 0x20...0x3F ~= bytes[position] { position += 1 }
       return position < end && 0x40...0x7E ~= bytes[position] ? position + 1 : position
     case UInt8(ascii: "]"), UInt8(ascii: "P"), UInt8(ascii: "_"), UInt8(ascii: "^"):
-      // Without an end only the introducer goes, so that no line is lost.
+      // Without a terminator only the introducer is removed, so that no line is lost.
       let stop = bytes.firstIndex(of: 0x07, or: escape, from: start + 2, to: end)
       guard stop < end else { return start + 2 }
       if bytes[stop] == 0x07 { return stop + 1 }

@@ -1,8 +1,6 @@
 import CByteScan
 
-/// A line, or a part of one, as C code takes it: behind it stand bytes that can be read, and that go on nothing.
-///
-/// It lasts as long as the bytes stay where they are.
+/// Padded text for C code; it is valid only while its buffer does not move.
 typealias LineText = line_text
 
 extension LineText {
@@ -20,7 +18,6 @@ extension LineText {
     return LineText(start: start + range.lowerBound, end: start + range.upperBound)
   }
 
-  /// The text without blanks and line feeds at its ends.
   var trimmed: LineText {
     func isSpace(_ byte: UInt8) -> Bool { byte.isBlank || byte == 0x0A || byte == 0x0D }
     var text = self
@@ -29,7 +26,7 @@ extension LineText {
     return text
   }
 
-  /// The text as a `String`, with an ellipsis where it was cut.
+  /// Ends in an ellipsis if it was cut.
   func string(limit: Int = .max) -> String {
     guard count > limit else { return String(decoding: bytes, as: UTF8.self) }
     var cut = limit
@@ -37,14 +34,14 @@ extension LineText {
     return String(decoding: bytes[..<cut], as: UTF8.self) + "…"
   }
 
-  /// The number that the text is; nil if it is none, or has more than ten digits.
+  /// Nil for anything but one to ten digits.
   var number: Int? {
     1...10 ~= count && bytes.allSatisfy(\.isDigit) ? bytes.reduce(0) { $0 * 10 + Int($1 - 0x30) } : nil
   }
 }
 
 extension Span<UInt8> {
-  /// Calls `body` with a part of the bytes as C code takes it: a copy, if what stands behind it might seem to go on in it.
+  /// Passes a range to C code, as a copy if it lacks the line feed or the padding.
   @inline(__always)
   func withLine<Result>(_ start: Int, _ end: Int, _ body: (LineText) -> Result) -> Result {
     withUnsafeBufferPointer { bytes in
@@ -56,7 +53,6 @@ extension Span<UInt8> {
   }
 }
 
-/// A copy of some bytes as C code takes it.
 final class PaddedText {
   let text: LineText
 

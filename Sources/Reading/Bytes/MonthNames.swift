@@ -1,6 +1,6 @@
 /// Abbreviated month names as `journalctl` prints them in the languages that PostgreSQL logs were seen in.
 enum MonthNames {
-  /// The month (1 to 12) that a word names in any of the languages; `9月` and `9월` are September, too.
+  /// From 1 to 12; `9月` and `9월` are September, too.
   static func month(_ word: String) -> Int? {
     let name = word.lowercased().filter { $0 != "." }
     if let month = months[name] { return month }

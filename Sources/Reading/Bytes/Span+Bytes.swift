@@ -1,12 +1,11 @@
 import CByteScan
 
 extension Span<UInt8> {
-  /// Whether `text` stands at `position` and ends before `end`.
   func has(_ text: StaticString, at position: Int, end: Int) -> Bool {
     hasShape(text, at: position, end: end) { $0 == $1 }
   }
 
-  /// Whether the bytes at `position` look like `shape`, in which `0` stands for any digit.
+  /// `0` in `shape` stands for any digit.
   func looksLike(_ shape: StaticString, at position: Int, end: Int) -> Bool {
     hasShape(shape, at: position, end: end) { $1 == 0x30 ? $0.isDigit : $0 == $1 }
   }
@@ -25,7 +24,6 @@ extension Span<UInt8> {
     range.count == text.utf8CodeUnitCount && has(text, at: range.lowerBound, end: range.upperBound)
   }
 
-  /// The first position of either byte in `start..<end`, or `end`.
   func firstIndex(of first: UInt8, or other: UInt8? = nil, from start: Int, to end: Int) -> Int {
     guard start < end, end <= count else { return end }
     return withUnsafeBufferPointer { bytes in
@@ -34,12 +32,10 @@ extension Span<UInt8> {
     }
   }
 
-  /// The range without the blanks and tabs with which it begins.
   func skippingBlanks(in range: Range<Int>) -> Range<Int> {
     (range.first { !self[$0].isBlank } ?? range.upperBound)..<range.upperBound
   }
 
-  /// The bytes in `range` as text, with U+FFFD in place of what is not UTF-8.
   func text(_ range: Range<Int>) -> String {
     extracting(range).withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
   }
@@ -48,7 +44,7 @@ extension Span<UInt8> {
     extracting(range).withUnsafeBufferPointer { target.append(contentsOf: $0) }
   }
 
-  /// Goes on with a hash (FNV-1a), so that names are told apart without making a `String`.
+  /// FNV-1a, which compares names without making a `String`.
   func hash(_ range: Range<Int>, from seed: UInt64 = 0xCBF2_9CE4_8422_2325) -> UInt64 {
     var hash = seed
     for position in range { hash = (hash ^ UInt64(self[position])) &* 0x100_0000_01B3 }
@@ -57,12 +53,12 @@ extension Span<UInt8> {
 }
 
 extension [UInt8] {
-  /// Whether some bytes stand anywhere in these; `contains` takes a hundred times as long.
+  /// `contains` takes a hundred times as long.
   func holds(_ part: [UInt8]) -> Bool {
     indices.contains { self[$0] == part[0] && self[$0...].starts(with: part) }
   }
 
-  /// The lines, without their line feeds and the carriage returns before them.
+  /// Without their line feeds and carriage returns.
   var lines: [Range<Int>] {
     var lines: [Range<Int>] = []
     var start = 0

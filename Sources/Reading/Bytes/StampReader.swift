@@ -1,32 +1,27 @@
 import CByteScan
 import Model
 
-/// A time with what tells the tool that has printed it.
+/// A time with the details of its format, which identify the tool that printed it.
 struct PrintedTime {
   var stamp: Stamp
-  /// The letter that `LinePattern` has for a time of this form.
+  /// The format's letter in `LinePattern`.
   var form: Unicode.Scalar
-  /// How many digits of a second were printed; Docker and the kubelet always print nine.
+  /// Docker and the kubelet always print nine.
   var fractionDigits = 0
-  /// The position behind it.
   var end: Int
 }
 
-/// Reads times as any tool prints them: ISO 8601, seconds since 1970 and their fractions, a month's name or number.
-///
-/// The date and minute of consecutive lines are mostly the same, so the last one is remembered by its 16 bytes.
+/// Parses the times of collectors and exports: ISO 8601, Unix time, and dates with a month's name or number.
 struct StampReader: Sendable {
   private static let dash = UInt8(ascii: "-")
   private static let weekdays: [StaticString] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"]
 
-  /// Whether `08/10/2025` is a day in October; a point between the numbers says so, too.
+  /// Whether `08/10/2025` is in October; dates with points always have the day first.
   var isDayFirst = false
-  private var minute = line_minute()
+  private var minute = time_cache()
   private var month: (name: UInt64, number: Int) = (0, 0)
 
-  /// Reads the time that begins at the cursor, and steps behind it.
-  ///
-  /// `isJournal`: whether a date may have a weekday in any language before it, as with `journalctl`.
+  /// `isJournal` allows a weekday in any language before the date, as `journalctl` prints it.
   mutating func read(_ bytes: Span<UInt8>, _ cursor: inout LineCursor, isJournal: Bool = false) -> PrintedTime? {
     let first = cursor.peek(bytes)
     let numeric =
@@ -38,7 +33,7 @@ struct StampReader: Sendable {
     return time
   }
 
-  /// Reads a text that is a time and nothing else but a zone's name, or the marks of `/Date(1754863063741)/`.
+  /// Parses a whole cell: a time, at most with a zone's name or in `/Date(1754863063741)/`.
   mutating func read(_ bytes: Span<UInt8>, _ text: Range<Int>) -> Stamp? {
     var cursor = LineCursor(text)
     cursor.skipBlanks(bytes)
@@ -53,7 +48,7 @@ struct StampReader: Sendable {
     var cursor = start
     guard start.at + 19 <= start.end, start.peek(bytes, 4) == Self.dash else { return nil }
     let isDate = bytes.withUnsafeBufferPointer { bytes in
-      bytes.baseAddress.map { line_minute_is(&minute, $0 + start.at) || line_minute_read(&minute, $0 + start.at) }
+      bytes.baseAddress.map { time_cache_has(&minute, $0 + start.at) || time_cache_read(&minute, $0 + start.at) }
     }
     cursor.at += 16
     guard isDate == true, cursor.skip(.colon, bytes), let second = cursor.number(digits: 2, bytes), second <= 60 else {
@@ -66,8 +61,6 @@ struct StampReader: Sendable {
     time.takeFraction(bytes, start.end)
     return time
   }
-
-  // MARK: Forms
 
   /// `2025-08-10T21:57:43.742Z`, `2025-08-10 23:57:43 +02:00`, and svlogd's `2025-08-10_21:57:43.74201`, which is in UTC.
   private mutating func iso(_ bytes: Span<UInt8>, _ start: LineCursor) -> PrintedTime? {
@@ -93,7 +86,7 @@ struct StampReader: Sendable {
     return printed
   }
 
-  /// Seconds since 1970, or thousandths, millionths or billionths of them, as the number of digits tells.
+  /// Unix time in seconds, milliseconds, microseconds or nanoseconds, by the number of digits.
   private func epoch(_ bytes: Span<UInt8>, _ start: LineCursor) -> PrintedTime? {
     var cursor = start
     let divisors = [10: 1, 13: 1000, 16: 1_000_000, 19: 1_000_000_000]
@@ -105,7 +98,7 @@ struct StampReader: Sendable {
     var time = PrintedTime(stamp: stamp, form: "A", end: cursor.at)
     if divisor == 1 { time.takeFraction(bytes, start.end) }
     if time.fractionDigits > 0 { time.form = "J" }
-    // Identifiers are as long, but hardly lie between 2001, when numbers of ten digits began, and 2096.
+    // Identifiers of the same length rarely lie between the years 2001 and 2096.
     let isLetterNext = time.end < start.end && bytes[time.end].isLetter
     return 1_000_000_000..<4_000_000_000 ~= number / divisor && !isLetterNext ? time : nil
   }
@@ -130,9 +123,7 @@ struct StampReader: Sendable {
     return PrintedTime(on: date, bytes, cursor)
   }
 
-  /// `Aug 10 21:57:43`, `Aug 10, 2025 @ 23:57:59.788`, both behind a weekday, and `Sun 2025-08-10 21:57:43 CEST`.
-  ///
-  /// The month may be in several languages.
+  /// `Aug 10 21:57:43` or `Aug 10, 2025 @ 23:57:59.788`, also after a weekday; `Sun 2025-08-10 21:57:43 CEST`.
   mutating func named(_ bytes: Span<UInt8>, _ start: LineCursor, isJournal: Bool = false) -> PrintedTime? {
     var cursor = start
     var word = cursor.word(bytes)
@@ -140,7 +131,7 @@ struct StampReader: Sendable {
     let bare = bytes[word.upperBound - 1] == UInt8(ascii: ",") ? word.dropLast() : word
     let isWeekday = Self.weekdays.contains { bytes.equal(bare, $0) }
     if isWeekday || isJournal, cursor.peek(bytes, 4) == Self.dash, var time = iso(bytes, cursor) {
-      // The names of zones are ambiguous, and only stepped over.
+      // Zone names are ambiguous, so they are skipped.
       cursor.at = time.end
       if time.stamp.zoneOffset == nil, isJournal, cursor.skip(.blank, bytes) { _ = cursor.word(bytes) }
       (time.form, time.end) = ("J", cursor.at)
@@ -188,10 +179,8 @@ struct StampReader: Sendable {
   }
 }
 
-// MARK: - Parts
-
 extension PrintedTime {
-  /// Reads the time of day behind a date: `, 11:57:59.788 PM`, ` @ 23:57`.
+  /// The time of day after a date: `, 11:57:59.788 PM`, ` @ 23:57`.
   fileprivate init?(on date: CivilTime, _ bytes: Span<UInt8>, _ end: LineCursor, missing: Stamp.Missing = .nothing) {
     var (cursor, civil) = (end, date)
     _ = cursor.skip(UInt8(ascii: ","), bytes) || cursor.skip(" @", bytes)
@@ -230,7 +219,6 @@ extension PrintedTime {
     (stamp.zoneOffset, self.end) = (sign == UInt8(ascii: "-") ? -seconds : seconds, cursor.at)
   }
 
-  /// Reads the digits after a second's point or comma, if there are any.
   fileprivate mutating func takeFraction(_ bytes: Span<UInt8>, _ end: Int) {
     var cursor = LineCursor(at: self.end, end: end)
     guard ".,".utf8.contains(cursor.peek(bytes)), cursor.peek(bytes, 1).isDigit else { return }

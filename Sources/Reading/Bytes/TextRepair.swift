@@ -1,24 +1,20 @@
-/// Undoes what a web page, a word processor or a chat has done to the characters of a pasted log.
+/// Restores the characters that pasting has turned into HTML entities, typographic quotes or no-break spaces.
 ///
-/// Three things happen to pastes: markup characters become HTML entities, quotes become typographic ones, and blanks
-/// become no-break spaces. A log may hold any of these by itself, so each is undone only in a text in which the plain
-/// character does not occur: a log that was escaped as a whole has no plain `<` left.
+/// A log may contain these itself, so each is replaced only if the plain character occurs nowhere.
 struct TextRepair: Sendable {
   private static let apostrophe = UInt8(ascii: "'")
   private static let known: [(plain: UInt8, written: [String])] = [
     (UInt8(ascii: "<"), ["&lt;"]), (UInt8(ascii: ">"), ["&gt;"]), (.quote, ["&quot;", "&#34;", "“", "”", "„"]),
     (apostrophe, ["&#39;", "&#x27;", "&#039;", "&apos;", "‘", "’"]),
   ]
-  /// Quotes as Windows writes them, in text that is no UTF-8.
+  /// The quotes of Windows-1252.
   private static let windows: [UInt8: UInt8] = [0x91: apostrophe, 0x92: apostrophe, 0x93: .quote, 0x94: .quote]
 
-  /// The plain byte is never longer than what stands for it, so that repair works in place.
+  /// A replacement is never longer than the original, so repair works in place.
   private var rules: [(written: [UInt8], plain: UInt8)] = []
 
-  /// Whether nothing has to be undone, as with nearly every log.
   var isEmpty: Bool { rules.isEmpty }
 
-  /// Looks at the beginning of a text for what has to be undone in all of it.
   init(lookingAt text: [UInt8]) {
     var isThere = [Bool](repeating: false, count: 256)
     for byte in text { isThere[Int(byte)] = true }

@@ -1,10 +1,10 @@
-/// Long lines made to keep a pattern busy.
+/// Long lines that provoke backtracking in a pattern.
 enum HostileLines {
   private static let length = 60_000
-  /// Texts that many classes match, repeated.
+  /// Many character classes match these.
   private static let fillers = ["a", "0", " ", "\"a\" ", "a: "].map { repeated(Array($0.utf8)) }
 
-  /// A line on which a message's pattern reaches its limits, or nil if there is none among those tried.
+  /// The start of a line on which the pattern reaches PCRE2's limits; nil if none of those tried does.
   static func exhausting(_ message: MessageDefinition) -> String? {
     guard let pattern = message.pattern else { return nil }
     var patterns = PatternSet()

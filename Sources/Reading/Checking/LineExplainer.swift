@@ -1,51 +1,43 @@
 import CByteScan
 public import Model
 
-/// What one message of a line is, for people who look at parsers.
 public struct LineExplanation: Hashable, Sendable {
-  /// The component, or nil if neither a head nor a headless message fitted.
+  /// Nil if neither a head nor a headless message matched.
   public var component: String?
-  /// The id of the head, or nil for a line without one.
   public var head: String?
-  /// The full id of the message that claims it, or nil.
+  /// The full id.
   public var message: String?
-  /// What the message means; nil for noise.
+  /// Nil for noise.
   public var event: EventKind?
   public var level: Level?
   public var processID: Int?
   public var stamp: Stamp?
-  /// The fields of the event, as they would come out.
   public var fields: Fields
   /// The message without its head.
   public var text: String
 }
 
-/// Explains single lines: which head fits, which message claims them, and what comes out.
+/// Shows how single lines are recognised, for authors of parser files and for tests.
 public struct LineExplainer: ~Copyable {
   private var recognizer: Recognizer
-  private var source = line_source_unseen()
+  private var source = line_source_new()
 
-  /// Prepares for a catalogue; an exhaustive explainer tries every head and every pattern in turn.
-  ///
-  /// That is slow, and the measure of the fast way: both must agree on every line.
+  /// `isExhaustive` tries every head and pattern in turn: the slow oracle with which the fast search must agree.
   public init(catalogue: ParserCatalogue, isExhaustive: Bool = false) {
     recognizer = Recognizer(catalogue, isExhaustive: isExhaustive)
   }
 
-  /// Forgets which heads fitted the lines before.
-  public mutating func forget() { source = line_source_unseen() }
+  public mutating func reset() { source = line_source_new() }
 
-  /// Explains a line without its framing: its message first, then further messages of the same record.
+  /// The line's message, then further messages of its record; recent heads are tried first, as for a source.
   ///
-  /// The heads of earlier lines are remembered, as those of a source are.
-  ///
-  /// `program`: the syslog identifier or file name that the framing would give.
+  /// `program` is the syslog identifier or file name that the framing would give.
   public mutating func explain(_ line: String, program: String? = nil) -> [LineExplanation] {
     explain(Array(line.utf8), program: program)
   }
 
   public mutating func explain(_ line: [UInt8], program: String? = nil) -> [LineExplanation] {
-    if recognizer.isExhaustive { source.minute = line_minute() }
+    if recognizer.isExhaustive { source.minute = time_cache() }
     let named = program.map { recognizer.catalogue.component(ofProgram: $0) } ?? -1
     return Self.withText(of: line) { line in
       let found = underLatestHead(line, named: named) ?? recognizer.recognize(line, &source, named: named)
@@ -54,21 +46,21 @@ public struct LineExplainer: ~Copyable {
     }
   }
 
-  /// Finds the head as `line_run` does, so that this way is measured by the exhaustive one, too.
+  /// Uses the search of `line_run`, so that the oracle checks it, too.
   private mutating func underLatestHead(_ line: LineText, named: Int) -> Recognition? {
     var fit = head_fit()
     guard !recognizer.isExhaustive,
       recognizer.catalogue.tables.lend(to: { line_latest_head($0, nil, Int32(named), line, &source, &fit) })
-        != HEAD_UNFIT
+        != HEAD_MISMATCH
     else { return nil }
     return recognizer.fitted(Int(source.heads.0), line, &source)
   }
 
-  /// What the line would be under each head of the catalogue that fits it, whichever comes first.
+  /// The result under every head that matches, not only the first.
   mutating func explainUnderEachHead(_ line: [UInt8]) -> [LineExplanation] {
     Self.withText(of: line) { line in
       (0..<Int(recognizer.catalogue.tables.lists.heads.count)).flatMap { index -> [LineExplanation] in
-        var source = line_source_unseen()
+        var source = line_source_new()
         guard recognizer.catalogue.tables.head(index).use == HEAD_ALWAYS,
           let found = recognizer.fitted(index, line, &source, isComplete: true, yields: true)
         else { return [] }
@@ -77,7 +69,6 @@ public struct LineExplainer: ~Copyable {
     }
   }
 
-  /// Calls `body` with the part of a line that is looked at, if there is any.
   private static func withText(of line: [UInt8], _ body: (LineText) -> [LineExplanation]) -> [LineExplanation] {
     var end = min(line.count, Recognizer.maximumLength)
     while end > 0, line[end - 1].isBlank { end -= 1 }

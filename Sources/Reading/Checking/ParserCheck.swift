@@ -1,11 +1,10 @@
 import Model
 
-/// Checks parser files: their form, and that every example comes out as it says.
+/// Checks that parser files are well-formed, and that every example gives its stated result.
 public struct ParserCheck: ~Copyable {
   private var explainer: LineExplainer
   private var diagnostics: [ParserDiagnostic]
 
-  /// What is wrong with files that are loaded on top of a catalogue, in their order.
   public static func check(_ files: [ParserFile], onTopOf base: ParserCatalogue = .init()) -> [ParserDiagnostic] {
     var catalogue = base
     let diagnostics = catalogue.load(files)
@@ -33,7 +32,7 @@ public struct ParserCheck: ~Copyable {
       report(head.location, "head '\(head.id)' is for named lines only, but the component has no 'programs'")
     }
     let program = head.isNamedOnly ? component.programs.first ?? component.component.name : nil
-    explainer.forget()
+    explainer.reset()
     let found = explainer.explain(example, program: program).first
     guard found?.component != component.component.name || found?.head != head.id else { return }
     var reason = found?.message.map { "the headless message '\($0)' claims it" } ?? "it does not fit"
@@ -56,14 +55,14 @@ public struct ParserCheck: ~Copyable {
     }
   }
 
-  /// The explanations of a line: without a name, and for named lines as well.
+  /// Tries the line without a program's name first, then with it.
   private mutating func claims(of line: String, _ component: CatalogueComponent) -> [LineExplanation] {
-    explainer.forget()
+    explainer.reset()
     let unnamed = explainer.explain(line)
     guard !unnamed.contains(where: { $0.message != nil }), component.heads.contains(where: \.definition.isNamedOnly),
       let program = component.programs.first
     else { return unnamed }
-    explainer.forget()
+    explainer.reset()
     return explainer.explain(line, program: program)
   }
 
@@ -90,7 +89,6 @@ public struct ParserCheck: ~Copyable {
     return "no message does, \(head), for the text '\(first.text)'"
   }
 
-  /// Compares the fields that came out with those that the example lists.
   private mutating func check(_ fields: Fields, _ example: ExampleDefinition, _ message: CatalogueMessage) {
     let id = message.definition.id
     if message.definition.event == nil, !example.fields.isEmpty {

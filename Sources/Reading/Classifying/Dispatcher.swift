@@ -1,13 +1,13 @@
 import CByteScan
 import Model
 
-/// Finds the message of a text, and runs the patterns that C code asks for on the way (`line_message.h`).
+/// Finds a text's message, and runs the patterns for which `line_message.c` calls back.
 final class Dispatcher {
-  /// A message as lines need it; it is unpacked when the first one does.
+  /// A message's definition, decoded on first use.
   final class Rule {
     let message: CatalogueMessage
     let component: Component
-    /// The index of the pattern, and those of its groups that are fields.
+    /// The pattern's index, and its groups that are fields.
     fileprivate let pattern: Int?
     fileprivate let captures: [(field: Field, group: Int)]
 
@@ -22,14 +22,13 @@ final class Dispatcher {
 
   private let catalogue: ParserCatalogue
   private let isExhaustive: Bool
-  // They are asked for many lines, and nothing that they do leads back to them.
+  // Exclusivity checks would cost time on many lines, and no access is reentrant.
   @exclusivity(unchecked) private var rules: [Rule?]
   @exclusivity(unchecked) private var patterns: PatternSet
 
-  /// The slot for "no message".
   static let none = Int32(NO_MESSAGE)
 
-  /// `isExhaustive`: whether `first` tries every pattern in turn, interpreted.
+  /// `isExhaustive` tries every pattern in turn, without the JIT compiler.
   init(_ catalogue: ParserCatalogue, isExhaustive: Bool) {
     self.catalogue = catalogue
     self.isExhaustive = isExhaustive
@@ -37,7 +36,6 @@ final class Dispatcher {
     patterns = PatternSet(isNative: !isExhaustive)
   }
 
-  /// Lets C code read the tables and ask about patterns.
   func lend<Result>(to body: (line_parsers) -> Result) -> Result {
     var parsers = line_parsers()
     parsers.patterns = Unmanaged.passUnretained(self).toOpaque()
@@ -50,7 +48,7 @@ final class Dispatcher {
     }
   }
 
-  /// The slot of the first message of a group that claims a text, or `none`; `level` and `head` are the bits of its record.
+  /// The slot of the group's first matching message, or `none`; `level` and `head` are single bits.
   func first(of number: Int, claiming text: LineText, level: UInt64 = .max, head: UInt64 = .max) -> Int32 {
     var group: table_group = catalogue.tables.item(number, of: catalogue.tables.lists.groups)
     return lend { parsers in
@@ -64,9 +62,9 @@ final class Dispatcher {
 
   func rule(of slot: Int32) -> Rule {
     if let known = rules[Int(slot)] { return known }
-    let place = catalogue.tables.message(slot)
-    let component = catalogue.components[Int(place.component)]
-    let rule = Rule(component.messages[Int(place.index)], of: component.component, &patterns)
+    let entry = catalogue.tables.message(slot)
+    let component = catalogue.components[Int(entry.component)]
+    let rule = Rule(component.messages[Int(entry.index)], of: component.component, &patterns)
     rules[Int(slot)] = rule
     return rule
   }
@@ -75,7 +73,6 @@ final class Dispatcher {
     rule(of: slot).pattern.map { patterns.match($0, in: text.bytes.span) == .matched } ?? true
   }
 
-  /// Calls `body` with what the pattern of a message captures of a text that it claims.
   func captures(of slot: Int32, in text: LineText, _ body: (Field, LineText) -> Void) {
     let captures = rule(of: slot).captures
     guard !captures.isEmpty, matches(slot, text) else { return }

@@ -1,14 +1,12 @@
 import CByteScan
 import Model
 
-/// Tells of one line what it is: which head fits, and which message claims it.
-///
-/// What it keeps of a line has to be fetched before the next one.
+/// Finds a line's head and message; the results are valid until the next line.
 struct Recognizer: ~Copyable {
-  /// A head as events and records need it; it is unpacked when the first one does.
+  /// A head's definition, decoded on first use.
   private final class Head {
     let definition: HeadDefinition
-    /// How lines in JSON or columns are taken apart; nil for those that have a layout.
+    /// Nil for a head with a layout.
     let record: RecordHead?
 
     init(_ definition: HeadDefinition, _ levels: [LevelWord]) {
@@ -18,20 +16,18 @@ struct Recognizer: ~Copyable {
 
   let catalogue: ParserCatalogue
   let dispatcher: Dispatcher
-  /// Whether every head and pattern is tried in turn, as the measure of the fast way.
+  /// Whether every head and pattern is tried in turn, as an oracle for tests.
   let isExhaustive: Bool
   /// Further messages of the current record.
   private(set) var extras: [Recognition] = []
-  /// What stands in front of the current line's message.
   private var fit = head_fit()
   private var printed = [head_field](repeating: head_field(), count: Int(HEAD_FIELDS))
-  /// Texts of the current record that had to be written anew.
+  /// Keeps the decoded texts of the current record alive.
   private var texts: [PaddedText] = []
-  /// The first head that fits the current line only by passing over a level word, or -1.
+  /// The first head that matched only by skipping a level word, or -1.
   private var weak = -1
   private var heads: [Head?]
 
-  /// Bytes of a line that are looked at.
   static let maximumLength = Int(LONGEST_LINE)
 
   init(_ catalogue: ParserCatalogue, isExhaustive: Bool = false) {
@@ -43,12 +39,9 @@ struct Recognizer: ~Copyable {
 
   private var tables: ParserTables { catalogue.tables }
 
-  // MARK: Lines
-
-  /// Recognises a line, which is not empty.
+  /// Recognises a non-empty line; `named` is the component that the framing names, or -1.
   ///
-  /// `named`: the component that the framing names, or -1. Its heads are tried first, then those of all others, the messages without head,
-  /// and last those of its heads that would fit anything.
+  /// The order is: that component's heads, all other heads, headless messages, that component's catch-all heads.
   mutating func recognize(_ line: LineText, _ source: inout line_source, named: Int) -> Recognition {
     weak = -1
     if named >= 0, let found = search(own: true, line, &source, named) { return found }
@@ -62,7 +55,6 @@ struct Recognizer: ~Copyable {
     return result
   }
 
-  /// The message that a line without a head is, if any.
   mutating func headless(_ line: LineText) -> Recognition {
     if !extras.isEmpty { extras = [] }
     var result = Recognition(text: line)
@@ -71,11 +63,9 @@ struct Recognizer: ~Copyable {
     return result
   }
 
-  /// The recognition under a given head, or nil if it does not fit.
+  /// Matches one head; `slot` is the message if it is already known.
   ///
-  /// - `slot`: that of its message, if it is known.
-  /// - `isComplete`: whether a record with an open quote is taken as it is, since nothing follows.
-  /// - `yields`: whether the head is put off if another one may fit better.
+  /// `isComplete` accepts a record with an open quote. `yields` defers a weak match, as another head may be better.
   mutating func fitted(
     _ number: Int,
     _ line: LineText,
@@ -103,12 +93,12 @@ struct Recognizer: ~Copyable {
     return result
   }
 
-  /// Tries the heads of the named component, or those of all others: the ones that fitted last, then the rest in order.
+  /// Tries the heads of the named component, or of all others; recent ones first.
   private mutating func search(own: Bool, _ line: LineText, _ source: inout line_source, _ named: Int) -> Recognition? {
     let latest = [Int(source.heads.0), Int(source.heads.1), Int(source.heads.2), Int(source.heads.3)]
     for head in latest where head >= 0 && (tables.head(head).component == named) == own {
-      for rival: table_rival in tables.items(of: tables.head(head).rivals) {
-        if let found = fitted(Int(rival.head), line, &source, yields: true) { return found }
+      for specific: table_specific_head in tables.items(of: tables.head(head).more_specific) {
+        if let found = fitted(Int(specific.head), line, &source, yields: true) { return found }
       }
       if let found = fitted(head, line, &source, yields: true) { return found }
     }
@@ -124,8 +114,7 @@ struct Recognizer: ~Copyable {
     return nil
   }
 
-  /// Whether steps fit a text; `fit` and `printed` tell then what was found.
-  private mutating func match(_ steps: table_list, _ head: table_head, _ text: LineText, _ minute: inout line_minute)
+  private mutating func match(_ steps: table_list, _ head: table_head, _ text: LineText, _ minute: inout time_cache)
     -> Bool
   {
     catalogue.tables.lend { head_match($0, steps, head.component, text, &minute, &fit, &printed) }
@@ -150,10 +139,10 @@ struct Recognizer: ~Copyable {
 // MARK: - Records in JSON or columns
 
 extension Recognizer {
-  /// Completes the recognition of a line under a head for records; false if it is none of them.
+  /// False if the line is no record of this head.
   private mutating func takeRecord(
     _ line: LineText,
-    _ minute: inout line_minute,
+    _ minute: inout time_cache,
     into result: inout Recognition,
     isComplete: Bool
   ) -> Bool {
@@ -189,7 +178,7 @@ extension Recognizer {
     return true
   }
 
-  /// The text of a cell without escapes, doubled quotes, and blanks at its ends.
+  /// A cell's text, decoded and trimmed.
   private mutating func plain(_ cell: Cell, _ line: LineText) -> LineText {
     guard cell.encoding.changes(cell.text, in: line.bytes.span) else { return line.part(cell.text).trimmed }
     var text: [UInt8] = []
@@ -204,22 +193,20 @@ extension Recognizer {
 extension Recognizer {
   func hasEvent(_ found: Recognition) -> Bool { found.isClaimed && tables.message(found.slot).routine != ROUTINE_NOISE }
 
-  /// What the record's level word means, or nil if it has none.
   func level(of found: Recognition) -> Level? {
     found.level < 0 ? nil : catalogue.components[found.component].levels[Int(found.level)].level
   }
 
-  /// The event of the current line; nil if the message has none.
   mutating func event(_ found: Recognition, _ line: LineContext, folded: FoldedRun?) -> Event? {
     guard found.isClaimed, case let rule = dispatcher.rule(of: found.slot), let kind = rule.message.definition.event
     else { return nil }
     let event = Event(
       kind: kind,
       source: SourceID(line.source),
-      line: Int(line.place.number),
-      arrival: Int(line.place.arrival),
+      line: Int(line.reading.number),
+      arrival: Int(line.reading.arrival),
       stamp: found.stamp,
-      outer: Stamp(line.place.outer),
+      outer: Stamp(line.reading.outer),
       component: rule.component,
       message: rule.message.id,
       level: level(of: found),
@@ -230,9 +217,9 @@ extension Recognizer {
     return event.telling(of: folded)
   }
 
-  /// The fields of the current line: those of the head, then those of the message, which win.
+  /// The message's fields override the head's.
   mutating func fields(of found: Recognition, _ line: LineText) -> Fields {
-    // Hardly a line has more, and room is made once.
+    // Few lines have more, so this is the only allocation.
     var fields = Fields(room: 4)
     if found.head >= 0 {
       let head = head(found.head)

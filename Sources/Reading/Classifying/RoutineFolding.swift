@@ -1,26 +1,24 @@
-/// What is kept of routine lines.
+/// The limits on routine lines in memory.
 public struct RoutineFolding: Hashable, Sendable {
-  /// How many lines of each kind and source are kept on either side of anything that is not routine.
+  /// The lines of each message and source that are kept on both sides of a disturbance.
   var count = 16
-  /// For how long, by the source's clock, lines are kept on either side, in milliseconds.
+  /// The milliseconds that are kept on both sides of a disturbance.
   var window: Int64 = 45_000
-  /// How many routine events are kept before any is folded.
+  /// The number of routine events kept before buffering begins.
   var allowance = 1024
-  /// How many looks at the clock of each source are kept before any is let go; nil if those that are kept become ever
-  /// fewer instead, wherever something happens.
+  /// The same for each source's clock readings; nil doubles their interval instead of buffering them.
   var readings: Int? = 1024
-  /// How many events of one message are kept before they count as routine.
+  /// From so many events on, a message counts as routine.
   var limit = 10_000
-  /// How many events are kept at most; a log of a hundred incidents has some ten thousand.
+  /// A log of a hundred incidents has some ten thousand events.
   public var maximum = 1_000_000
 
-  /// For one log in the order of time, in which it is known soon what happens near a line.
+  /// For a single log, whose arrival order is its time order.
   public static let inOrder = RoutineFolding()
-  /// For several logs, or a chosen time of one.
+  /// For several logs, or one that is filtered by time.
   public static let outOfOrder = RoutineFolding(allowance: 100_000, readings: nil)
-  /// Everything is kept.
   public static let none = RoutineFolding(count: .max, window: .max, allowance: .max, readings: nil, limit: .max)
-  /// Everything is given out, however much: the caller lets go of it.
+  /// For a caller that discards events itself.
   public static let endless = RoutineFolding(
     count: .max,
     window: .max,

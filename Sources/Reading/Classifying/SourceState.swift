@@ -1,16 +1,15 @@
 import CByteScan
 import Model
 
-/// What has to be remembered of a source from line to line, besides what C code has to know.
+/// The part of a source's state that C code does not need.
 struct SourceState {
   var unrecognizedErrors = 0
   var samples: [UnrecognizedLine] = []
   /// A record whose quotes are still open.
   var pending: PendingRecord?
 
-  /// The counts as the caller sees them.
   func update(_ tally: inout SourceTally, _ line: borrowing line_source) {
-    // Of thousands of sources, hardly any speaks in one batch.
+    // Most of thousands of sources have no line in a batch.
     let counts = (Int(line.lines), Int(line.recognized_lines), Int(line.events))
     if (tally.lines, tally.recognizedLines, tally.events) == counts { return }
     (tally.lines, tally.recognizedLines, tally.events) = counts
@@ -22,16 +21,15 @@ struct SourceState {
     tally.last = ClockReading(line.clock.latest)
   }
 
-  /// Counts an unrecognised line that reports an error, and keeps the first ones.
   mutating func keepUnrecognized(_ level: Level, _ line: LineContext) {
     unrecognizedErrors += 1
     guard samples.count < SourceTally.maximumSamples else { return }
-    let (number, text) = (Int(line.place.number), line.text.string(limit: 1024))
-    samples.append(UnrecognizedLine(line: number, stamp: Stamp(line.place.own), level: level, text: text))
+    let (number, text) = (Int(line.reading.number), line.text.string(limit: 1024))
+    samples.append(UnrecognizedLine(line: number, stamp: Stamp(line.reading.own), level: level, text: text))
   }
 }
 
-/// The lines of a record that goes on, joined by line feeds.
+/// The lines of an open record, joined by line feeds.
 struct PendingRecord {
   var bytes: [UInt8]
   var head: Int
@@ -39,7 +37,7 @@ struct PendingRecord {
   var line: LineContext
   var lines = 1
 
-  /// Adds a line; true if the record is so long then that no more are.
+  /// True if the record has reached its size limit.
   mutating func append(_ line: LineText) -> Bool {
     bytes.append(0x0A)
     bytes += line.bytes

@@ -1,17 +1,14 @@
 import Model
 
-/// Reads the files of a plan one after another, and makes batches of their lines.
+/// Reads the files of a plan in turn, in batches of lines.
 final class BatchReader {
   private typealias OpenedFile = (path: String, stream: ByteStream)
 
   private let plan: InputPlan
-  /// Which input is read, and which of its files comes next.
   private var place = (input: 0, file: 0)
   private var file: OpenedFile?
-  /// Whether nothing has been read of the file.
   private var isUnread = true
   private var opener = FileOpener()
-  /// Takes the lines of the current input.
   private var scanner = InputScanner(input: .standardInput, unwraps: false)
   private var table = SourceTable()
   private var diagnostics: [InputDiagnostic] = []
@@ -19,15 +16,14 @@ final class BatchReader {
 
   init(_ plan: InputPlan) { self.plan = plan }
 
-  func next(reusing spare: consuming [UInt8]) -> ReadPortion {
+  func next(reusing spare: consuming [UInt8]) -> ReadResult {
     if !spare.isEmpty { scanner.buffer.spare = consume spare }
     (diagnostics, bytesRead) = ([], 0)
     var batch: LineBatch?
     while batch == nil, place.input < plan.inputs.count { batch = readOn(plan.inputs[place.input]) }
-    return ReadPortion(batch: batch, sources: table.sources, diagnostics: diagnostics, bytes: bytesRead)
+    return ReadResult(batch: batch, sources: table.sources, diagnostics: diagnostics, bytes: bytesRead)
   }
 
-  /// Opens a file, reads a block or ends the input; returns the lines that are ready by then, if any.
   private func readOn(_ input: InputPlan.Input) -> LineBatch? {
     guard let file else { return openNext(of: input) }
     let count = scanner.buffer.fill(file.stream.fill)
@@ -53,7 +49,7 @@ final class BatchReader {
     let path = input.files[place.file]
     place.file += 1
     do throws(FileError) {
-      let source: any ByteSource = if let text = plan.texts[path] { KeptBytes(text) } else { try opener.open(path) }
+      let source: any ByteSource = if let text = plan.texts[path] { MemorySource(text) } else { try opener.open(path) }
       (file, isUnread) = ((path, ByteStream(source)), true)
     } catch {
       diagnostics.append(InputDiagnostic(path, error))
@@ -61,7 +57,7 @@ final class BatchReader {
     return nil
   }
 
-  /// Reads the rest of a file whose lines stand inside something else, and takes them out.
+  /// A file with a wrapping, such as a CSV or JSON export, is read completely and unwrapped.
   private func readWhole(_ file: OpenedFile, _ wrapping: Wrapping) -> LineBatch? {
     var text = Array(scanner.buffer.unfinishedHead)
     scanner.buffer = LineBuffer()

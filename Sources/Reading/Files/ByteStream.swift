@@ -1,18 +1,17 @@
-/// The bytes of a file as text: decompressed, and as UTF-8 where the file is UTF-16.
+/// A file's bytes, decompressed and converted from UTF-16.
 ///
-/// How it was written is found by the first bytes and not by the name, so that `cat app.log.gz | failscope analyze -`
-/// works.
+/// The format is detected by content, so that `cat app.log.gz | failscope` works.
 final class ByteStream {
-  /// Compressed data in compressed data: nobody's log is in more.
+  /// No real log is compressed more often.
   private static let mostLayers = 3
-  /// How xz, bzip2 and lz4 begin, which libarchive undoes.
+  /// The magic numbers of xz, bzip2 and lz4, which libarchive decompresses.
   private static let archiveFormats: [[UInt8]] = [
     [0xFD, 0x37, 0x7A, 0x58, 0x5A, 0x00], Array("BZh".utf8), [0x04, 0x22, 0x4D, 0x18],
   ]
 
-  /// Nil at the end: a terminal tells it only once.
+  /// Nil after the end, which a terminal signals only once.
   private var source: (any ByteSource)?
-  /// Why the bytes end too early, once they do.
+  /// Why the stream ended early.
   private(set) var fault: FileError?
 
   init(_ file: any ByteSource) {
@@ -23,7 +22,7 @@ final class ByteStream {
     }
   }
 
-  /// Fills the buffer as far as there are bytes, whatever the portions in which they come; returns how many there were.
+  /// Reads until the buffer is full, so that the result does not depend on how a pipe delivers the bytes.
   func fill(_ buffer: UnsafeMutableRawBufferPointer) -> Int {
     var filled = 0
     do throws(FileError) {
@@ -50,7 +49,6 @@ final class ByteStream {
       } else if archiveFormats.contains(where: head.starts) {
         source = BufferedSource(try ArchiveReader(source, isRaw: true))
       } else {
-        // A byte order mark says only that the text is UTF-8.
         if head.starts(with: [0xEF, 0xBB, 0xBF]) { source.drop(3) }
         return UTF16Text(source, head) ?? source
       }
@@ -59,11 +57,9 @@ final class ByteStream {
   }
 }
 
-/// A source whose next bytes can be looked at before they are taken.
 final class BufferedSource: ByteSource {
   private let source: any ByteSource
   private let block = UnsafeMutableRawBufferPointer.allocate(byteCount: 64 * 1024, alignment: 16)
-  /// What was read and not taken yet.
   private var rest = 0..<0
 
   init(_ source: any ByteSource) {
@@ -74,7 +70,7 @@ final class BufferedSource: ByteSource {
     block.deallocate()
   }
 
-  /// The next bytes; fewer than `least` only at the end.
+  /// Fewer than `least` bytes only at the end.
   func peek(_ least: Int = 1) throws(FileError) -> UnsafeRawBufferPointer {
     if rest.count < least {
       block.copyMemory(from: UnsafeRawBufferPointer(rebasing: block[rest]))
@@ -88,7 +84,6 @@ final class BufferedSource: ByteSource {
     return UnsafeRawBufferPointer(rebasing: block[rest])
   }
 
-  /// Takes bytes that were looked at.
   func drop(_ count: Int) {
     rest = rest.dropFirst(count)
   }

@@ -1,13 +1,12 @@
 import CZlib
 import CZstd
 
-/// Decompresses data as it comes, any number of parts one after another, as `logrotate` and `cat` make them.
+/// Decompresses a stream, which may consist of several concatenated parts.
 class Decompressor: ByteSource {
   private let source: BufferedSource
   private let format: String
-  /// Whether a part has begun and not ended.
+  /// Whether the current part is incomplete.
   final var isInside = true
-  /// How many bytes were decompressed, and to how many.
   private var total = (read: 0, written: 0)
 
   fileprivate init(_ source: BufferedSource, format: String) {
@@ -32,7 +31,7 @@ class Decompressor: ByteSource {
     }
   }
 
-  /// Decodes once, and tells how much was read and written; nil if the data is damaged.
+  /// Nil if the data is damaged.
   func decode(_ input: UnsafeRawBufferPointer, into output: UnsafeMutableRawBufferPointer) -> Step? { nil }
 
   typealias Step = (read: Int, written: Int)
@@ -56,7 +55,7 @@ final class GzipDecompressor: Decompressor {
 
   override func decode(_ input: UnsafeRawBufferPointer, into output: UnsafeMutableRawBufferPointer) -> Step? {
     if !isInside {
-      // What follows a member is another one, or padding that means nothing.
+      // A gzip member is followed by another one, or by padding.
       guard input.first == 0x1F else { return (input.count, 0) }
       inflateReset(stream)
     }
@@ -67,7 +66,7 @@ final class GzipDecompressor: Decompressor {
     let result = inflate(stream, Z_NO_FLUSH)
     let written = output.count - Int(stream.pointee.avail_out)
     isInside = result != Z_STREAM_END
-    // What came out before the damage is good; zlib tells of the damage again.
+    // Output before the damage is valid, and the next call reports the error again.
     guard [Z_OK, Z_STREAM_END, Z_BUF_ERROR].contains(result) || written > 0 else { return nil }
     return (input.count - Int(stream.pointee.avail_in), written)
   }
@@ -91,15 +90,13 @@ final class ZstdDecompressor: Decompressor {
   }
 }
 
-/// What comes out of compressed data, held against what went in.
+/// The limits against decompression bombs.
 enum Expansion {
-  /// More is a trap, or no log.
   private static let largest = 64 << 30
   private static let highestRatio = 1000
-  /// A short log may shrink by any ratio.
+  /// Below this size any ratio is accepted.
   private static let harmless = 1 << 30
 
-  /// Throws if nobody's log is so large, or shrinks so far.
   static func check(read: Int, written: Int) throws(FileError) {
     guard written > harmless, written > largest || written / highestRatio > read else { return }
     let reason = "it unpacks to more than \(highestRatio) times its size, or to more than \(largest >> 30) GB"

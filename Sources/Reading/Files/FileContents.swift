@@ -1,11 +1,10 @@
 import Glibc
 
-/// A file's bytes as text, block by block, for those who hand them on.
+/// A file's decoded bytes, block by block; `-` is standard input.
 public struct FileBlocks {
   private let stream: ByteStream
   private var block = [UInt8](repeating: 0, count: 64 * 1024)
 
-  /// Opens the file at `path`; `-` is standard input.
   public init(_ path: String) throws(FileError) {
     var opener = FileOpener()
     self.init(ByteStream(try opener.open(path)))
@@ -13,7 +12,6 @@ public struct FileBlocks {
 
   init(_ stream: ByteStream) { self.stream = stream }
 
-  /// The next bytes; nil at the end.
   public mutating func next() throws(FileError) -> ArraySlice<UInt8>? {
     let count = block.withUnsafeMutableBytes { stream.fill($0) }
     if count == 0, let fault = stream.fault { throw fault }
@@ -22,7 +20,6 @@ public struct FileBlocks {
 }
 
 public enum FileContents {
-  /// The decompressed bytes of the file at `path`, at most `limit` of them.
   public static func decompressed(_ path: String, limit: Int = .max) throws(FileError) -> [UInt8] {
     var blocks = try FileBlocks(path)
     var bytes: [UInt8] = []
@@ -30,14 +27,14 @@ public enum FileContents {
     return bytes
   }
 
-  /// The same for bytes in memory, as far as they are not damaged.
+  /// Stops at damaged data without an error.
   public static func decompressed(_ bytes: [UInt8], limit: Int = .max) -> [UInt8] {
-    var (plain, blocks) = ([UInt8](), FileBlocks(ByteStream(KeptBytes(bytes))))
+    var (plain, blocks) = ([UInt8](), FileBlocks(ByteStream(MemorySource(bytes))))
     while plain.count < limit, let block = try? blocks.next() { plain += block }
     return plain
   }
 
-  /// The names in a folder, sorted; hidden ones are left out.
+  /// Sorted, without hidden files.
   public static func names(inFolder path: String) throws(FileError) -> [String] {
     guard let folder = opendir(path) else { throw FileError(number: errno) }
     defer { closedir(folder) }

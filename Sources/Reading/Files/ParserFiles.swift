@@ -1,9 +1,8 @@
 import Model
-// Whoever reads lines needs the parsers, too.
 @_exported public import Parsers
 
 extension ParserFile {
-  /// The parser files of a directory in the order in which their messages are tried, and what is unreadable.
+  /// In the order in which their messages are tried.
   public static func all(in directory: String) -> (files: [ParserFile], diagnostics: [ParserDiagnostic]) {
     var found: [ParserFile] = []
     var diagnostics: [ParserDiagnostic] = []
@@ -21,7 +20,6 @@ extension ParserFile {
     return (found, diagnostics)
   }
 
-  /// The files that `packed` has made a text of.
   public static func unpacked(_ text: String) -> [ParserFile] {
     let bytes = FileContents.decompressed(Base64.bytes(of: text.utf8))
     let parts = bytes.split(separator: 0, omittingEmptySubsequences: false).map { String(decoding: $0, as: UTF8.self) }
@@ -30,7 +28,6 @@ extension ParserFile {
 }
 
 extension ParserCatalogue {
-  /// Loads the files of a directory, and returns what is wrong with it and them.
   public mutating func load(directory: String) -> [ParserDiagnostic] {
     let (files, unreadable) = ParserFile.all(in: directory)
     return unreadable + load(files)

@@ -1,28 +1,27 @@
 import Dispatch
 import Synchronization
 
-/// Reads on a thread of its own, a few batches ahead of the one that parses.
+/// Reads on a background thread, a few batches ahead of the parser.
 final class ReadAhead: Sendable {
-  /// Batches that may wait: enough to bridge a hiccup of either side, few enough to stay in the cache.
+  /// Enough to bridge a delay on either side, and few enough to stay in the processor's cache.
   private static let depth = 8
 
-  /// What was read, and memory to read into.
-  private let queue = Mutex((readings: [ReadPortion](), spares: [[UInt8]]()))
-  private let news = DispatchSemaphore(value: 0)
+  private let queue = Mutex((results: [ReadResult](), spares: [[UInt8]]()))
+  private let available = DispatchSemaphore(value: 0)
   private let room = DispatchSemaphore(value: 0)
 
   init(_ plan: InputPlan) {
-    // A semaphore must not have less in the end than it began with.
+    // Dispatch traps if a semaphore is freed with less than its initial value.
     for _ in 0..<Self.depth { room.signal() }
     DispatchQueue.global(qos: .userInitiated).async { [self] in read(plan) }
   }
 
-  func next(reusing spare: consuming [UInt8]) -> ReadPortion {
+  func next(reusing spare: consuming [UInt8]) -> ReadResult {
     let bytes = spare
     queue.withLock { $0.spares.append(bytes) }
-    news.wait()
+    available.wait()
     room.signal()
-    return queue.withLock { $0.readings.removeFirst() }
+    return queue.withLock { $0.results.removeFirst() }
   }
 
   private func read(_ plan: InputPlan) {
@@ -30,10 +29,10 @@ final class ReadAhead: Sendable {
     var isFinished = false
     while !isFinished {
       room.wait()
-      let reading = reader.next(reusing: queue.withLock { $0.spares.popLast() } ?? [])
-      isFinished = reading.batch == nil
-      queue.withLock { $0.readings.append(reading) }
-      news.signal()
+      let result = reader.next(reusing: queue.withLock { $0.spares.popLast() } ?? [])
+      isFinished = result.batch == nil
+      queue.withLock { $0.results.append(result) }
+      available.signal()
     }
   }
 }

@@ -1,5 +1,4 @@
-/// Bytes in memory.
-final class KeptBytes: ByteSource {
+final class MemorySource: ByteSource {
   private var rest: ArraySlice<UInt8>
 
   init(_ bytes: [UInt8]) { rest = bytes[...] }
@@ -12,13 +11,13 @@ final class KeptBytes: ByteSource {
   }
 }
 
-/// Turns UTF-16 into UTF-8, as Windows' editors and shells write files.
+/// Converts UTF-16, as Windows' editors and shells write it, to UTF-8.
 final class UTF16Text: ByteSource {
   private let source: BufferedSource
   private let isLittleEndian: Bool
-  private var decoded = KeptBytes([])
+  private var decoded = MemorySource([])
 
-  /// Returns nil if `head`, which the source begins with, has neither a byte order mark of UTF-16 nor a zero in each unit.
+  /// Nil unless `head` has a UTF-16 byte order mark, or a zero in each code unit.
   init?(_ source: BufferedSource, _ head: UnsafeRawBufferPointer) {
     let zeros = head.indices.prefix(6).filter { head[$0] == 0 }
     isLittleEndian = head.starts(with: [0xFF, 0xFE]) || zeros == [1, 3, 5]
@@ -35,10 +34,10 @@ final class UTF16Text: ByteSource {
       let (first, second) = (UInt16(bytes[place]), UInt16(bytes[place + 1]))
       return isLittleEndian ? second << 8 | first : first << 8 | second
     }
-    // The second half of a character may be among the next bytes.
+    // A surrogate pair may be split between two reads.
     if units.count > 1, let last = units.last, UTF16.isLeadSurrogate(last) { units.removeLast() }
     source.drop(units.count * 2)
-    decoded = KeptBytes(Array(String(decoding: units, as: UTF16.self).utf8))
+    decoded = MemorySource(Array(String(decoding: units, as: UTF16.self).utf8))
     return decoded.read(into: buffer)
   }
 }

@@ -1,8 +1,8 @@
 import Model
 
-/// What is known of one line without what stands around it: offsets into the buffer, nothing copied.
+/// The parts of a line's framing and its payload, as offsets into the buffer.
 struct FramedLine {
-  /// What the name stands for; equal names of different kinds are different sources.
+  /// Equal names of different kinds are different sources.
   enum NameKind: UInt8 {
     case none
     /// A compose container or service, taken as printed.
@@ -11,29 +11,29 @@ struct FramedLine {
     case pod
     /// A host in a journal or syslog.
     case host
-    /// A file's path in a heading of `tail` or in front of `grep`'s lines.
+    /// From a heading of `tail`, or a prefix of `grep`.
     case path
   }
 
   var framing: Framing
   var nameKind: NameKind = .none
   var name = 0..<0
-  /// The program, as syslog calls it.
+  /// The syslog identifier.
   var identifier = 0..<0
   /// Whether a process id proves that it is a program.
   var hasProcessID = false
   var payload: Range<Int>
-  /// When a collector had the line, where that stands, and how many digits of a second it has.
+  /// The collector's time, and its position.
   var outer: Stamp?
   var time = 0..<0
   var fractionDigits = 0
   var encoding = Cell.Encoding.verbatim
-  /// Times and words of unknown meaning in front.
+  /// Times and words of unknown meaning in the prefix.
   var fields: [Range<Int>] = []
-  /// The stream of a container whose records may be split; 0 if they are not.
+  /// The container's stream if its records may be split, else 0.
   var stream: UInt8 = 0
-  /// Whether the record goes on in the next line of its stream; nil if its last byte tells.
+  /// Whether the record continues in the stream's next line; nil if a missing line feed shows that.
   var goesOn: Bool? = false
-  /// Whether the line only tells whose lines follow.
+  /// Whether the line only names the writer of the following lines.
   var isAnnouncement = false
 }

@@ -1,35 +1,33 @@
 import Model
 
-/// Finds what stands around each line of one input, by looking at the lines themselves.
+/// Detects the framing of each line: the prefix or JSON object that a collector has added.
 ///
-/// Some shapes prove little: what was believed of the line before then decides.
+/// In ambiguous cases, the framing of earlier lines decides.
 struct Framer: Sendable {
-  /// What stood around the last line that had anything around it.
+  /// The framing of the last framed line.
   var current = Framing.plain
-  /// Which of the known patterns that was.
+  /// Its index in `LinePattern.known`.
   private var latest = 0
-  /// How wide compose's prefix was last; the bar moves when a longer name joins.
+  /// The last width of Compose's prefix; it changes when a longer name appears.
   private var width = 0
-  /// Hosts and pods whose prefix was proven (2), or may be one (1).
+  /// Hosts and pods whose prefix is proven (2) or possible (1).
   private var names = ByteTable<Int>(limit: 1024)
-  /// Whether texts in JSON objects end with line feeds; some collectors leave them out, so that none says nothing.
+  /// Some collectors strip line feeds, so a missing one marks a split record only if others have one.
   private var hasLineFeeds = false
   private var stamps = StampReader()
 
-  /// Forgets the names that a first look at the same lines has not proven.
-  mutating func forgetGuesses() { names.keep { $0 > 1 } }
+  mutating func dropUnprovenNames() { names.keep { $0 > 1 } }
 
-  /// What stands around the line; nil if nothing does.
   mutating func recognise(_ bytes: Span<UInt8>, _ range: Range<Int>) -> FramedLine? {
     var line = LineCursor(range)
-    guard line.skipBlanks(bytes) <= LineShape.deepestIndent, !isComponents(bytes, line) else { return nil }
+    guard line.skipBlanks(bytes) <= LineShape.deepestIndent, !isComponentTime(bytes, line) else { return nil }
     let found = line.peek(bytes) == UInt8(ascii: "{") ? object(bytes, line) : prefix(bytes, line, range)
     if let found { current = found.framing }
     return found
   }
 
-  /// Components print `YYYY-MM-DD hh:mm:ss` with a fraction or a zone close behind; Docker Desktop puts that before it.
-  private func isComponents(_ bytes: Span<UInt8>, _ line: LineCursor) -> Bool {
+  /// Components print a fraction or a zone after `YYYY-MM-DD hh:mm:ss`; Docker Desktop's prefix has a second date.
+  private func isComponentTime(_ bytes: Span<UInt8>, _ line: LineCursor) -> Bool {
     guard bytes.looksLike("0000-00-00 ", at: line.at, end: line.end) else { return false }
     guard line.peek(bytes, 19) == .blank else { return true }
     return !bytes.looksLike("0000-00-00", at: line.at + 20, end: line.end)
@@ -46,7 +44,7 @@ struct Framer: Sendable {
   private mutating func prefix(_ bytes: Span<UInt8>, _ line: LineCursor, _ range: Range<Int>) -> FramedLine? {
     let first = line.peek(bytes)
     for turn in -1..<LinePattern.known.count {
-      // Most lines have what the last one had; a time alone says nothing of what is behind it.
+      // The last pattern is tried first, unless it is only a time, with which longer patterns begin.
       let index = turn < 0 ? latest : turn
       let pattern = LinePattern.known[index]
       guard pattern.mayBegin(with: first), turn >= 0 || pattern.text.count > 3 else { continue }
@@ -56,12 +54,12 @@ struct Framer: Sendable {
         names.set(2, bytes, found.name.prefix { bytes[$0] != .blank }, kind: 0)
         return nil
       }
-      guard isBelieved(found, bytes, range) else { continue }
-      // `--timestamps` puts a time between a name and its line.
+      guard isPlausible(found, bytes, range) else { continue }
+      // `--timestamps` puts a time between the name and the line.
       if found.outer == nil,
         bytes.looksLike("0000-00-00T", at: found.payload.lowerBound, end: found.payload.upperBound),
         let time = LinePattern.arrival.match(bytes, LineCursor(found.payload), &stamps),
-        isBelieved(time, bytes, found.payload)
+        isPlausible(time, bytes, found.payload)
       {
         (found.outer, found.time, found.payload) = (time.outer, time.time, time.payload)
         if found.framing == .compose { found.framing = .composeTimestamps }
@@ -72,8 +70,8 @@ struct Framer: Sendable {
     return nil
   }
 
-  /// Whether a prefix is one: sentences, tables and components' own lines may look alike.
-  private mutating func isBelieved(_ found: FramedLine, _ bytes: Span<UInt8>, _ line: Range<Int>) -> Bool {
+  /// Sentences, tables and components' own lines can look like a prefix.
+  private mutating func isPlausible(_ found: FramedLine, _ bytes: Span<UInt8>, _ line: Range<Int>) -> Bool {
     let payload = LineCursor(found.payload)
     let isRecord = LineShape.looksLikeRecord(bytes, found.payload)
     switch found.framing {
@@ -87,7 +85,7 @@ struct Framer: Sendable {
       return LineShape.beginsWithDate(bytes, found.payload) || LineShape.isRecord(bytes, found.payload)
         || current == .dockerTimestamps && found.outer?.zoneOffset == nil
     case .dockerTimestamps:
-      // `docker events` prints nine digits too, but they are its own.
+      // `docker events` prints nine digits, too, but is no collector.
       return !["container ", "network ", "volume ", "image "].contains { (text: StaticString) in
         bytes.has(text, at: payload.at, end: payload.end)
       }
@@ -109,7 +107,7 @@ struct Framer: Sendable {
     text.prefix(256).contains { bytes.has(" | ", at: $0, end: text.upperBound) }
   }
 
-  /// Whether two words are a pod and its container, which an announcement, a controller's name or repetition tells.
+  /// Two words are a pod and its container after an announcement, with a controller's suffix, or if they repeat.
   private mutating func isPod(_ found: FramedLine, _ bytes: Span<UInt8>, isRecord: Bool) -> Bool {
     let pod = found.name.prefix { bytes[$0] != .blank }
     let seen = names.value(bytes, pod, kind: 0) ?? 0

@@ -25,7 +25,7 @@ struct LinePattern: Hashable, Sendable {
 
   private init(_ text: ArraySlice<UInt8>) { self.text = Array(text) }
 
-  /// What tools print whose parts cannot be told by looking, in the order in which it is tried.
+  /// The prefixes of known tools, in the order in which they are tried.
   static let known = [
     LinePattern("C_| ", .compose), LinePattern("[C]_| ", .compose), LinePattern("[pod/P/P] ", .kubectl),
     LinePattern("T S ", .cri), LinePattern("T H I", .journaldISO), arrival, LinePattern("L ", .dockerTimestamps),
@@ -37,19 +37,18 @@ struct LinePattern: Hashable, Sendable {
     LinePattern("+ P › P", .stern), LinePattern("+ P > P", .stern),
   ]
 
-  /// When a collector had the line.
   static let arrival = LinePattern("T ", .dockerTimestamps)
 
-  /// How records of components begin, where collectors and people go on with other things.
+  /// The beginnings of components' records.
   ///
-  /// What failscope itself wrote while it followed a log is a record, too: what it quotes is no news.
+  /// They include the output of `failscope tail`, so that the lines that it quotes are not read twice.
   static let records = [
     "<N>J", "[K] W", "[G]_(", "[L] [G]", "L [N]", "L [N-", "L G [N]", "L G [N-", "L N G", "L G N G:", "L G | ", "L:",
     "L G:", "L G G:", #"{"level":"#,
     #"{"type":"event","revision""#, #"{"type":"phase","incident""#, #"{"type":"incident","action""#,
   ].map { LinePattern($0) }
 
-  /// Takes apart what stands before the record of a line; nil if that begins at once, or nowhere.
+  /// Infers the pattern of the text before a line's record; nil without such text, or without a record.
   init?(before bytes: Span<UInt8>, _ line: Range<Int>, _ stamps: inout StampReader) {
     // A record that begins farther into a line is a quotation.
     guard let record = LineShape.record(in: bytes, line, upTo: 400) else { return nil }
@@ -71,22 +70,21 @@ struct LinePattern: Hashable, Sendable {
     }
   }
 
-  /// Whether a brace is open behind it.
+  /// Whether it ends inside braces.
   var isOpen: Bool { text.count { $0 == UInt8(ascii: "{") } > text.count { $0 == UInt8(ascii: "}") } }
 
-  /// What stands in front of compose's `pg1 | `, which its lines without a record lack.
+  /// The part before Compose's `pg1 | `, for lines that have only that part.
   var beforeCompose: LinePattern? {
     text.count > 4 && text.suffix(4).elementsEqual("W_|_".utf8) ? LinePattern(text.dropLast(4)) : nil
   }
 
-  /// Whether a line may begin so by its first byte.
   func mayBegin(with byte: UInt8) -> Bool {
     guard let first = text.first, first.isCapital else { return text.first == byte }
     return first == UInt8(ascii: "L")
       ? byte.isDigit : byte.isLetter || byte.isDigit || byte >= 0x80 || "@./".utf8.contains(byte)
   }
 
-  /// Takes the pattern off a line; nil if the line begins in another way.
+  /// Nil if the line begins differently.
   func match(_ bytes: Span<UInt8>, _ line: LineCursor, _ stamps: inout StampReader) -> FramedLine? {
     var cursor = line
     var found = FramedLine(framing: framing, payload: 0..<0)
@@ -106,7 +104,7 @@ struct LinePattern: Hashable, Sendable {
         if form == "A" { found.fields.append(found.time) }
       case "A"..."Z": guard found.take(part, bytes, &cursor, rest: text.count - index - 1) else { return nil }
       case "_":
-        // What is left of a longer run at the end belongs to the line, which a tab tells as part of the one before.
+        // A tab at the end belongs to the line, which it marks as a continuation.
         let isLast = index == text.count - 1
         guard cursor.peek(bytes).isBlank || isLast && cursor.isAtEnd else { return nil }
         repeat { cursor.at += 1 } while cursor.peek(bytes).isBlank && !(isLast && cursor.peek(bytes) == .tab)
@@ -114,7 +112,7 @@ struct LinePattern: Hashable, Sendable {
       default: guard cursor.skip(part, bytes) else { return nil }
       }
     }
-    // A byte order mark says only that the text is UTF-8.
+    // RFC 5424 allows a byte order mark before the message.
     _ = framing == .syslogRFC5424 && cursor.skip("\u{FEFF}", bytes)
     found.payload = min(cursor.at, cursor.end)..<cursor.end
     if bytes.has("#011", at: cursor.at, end: cursor.end) { found.encoding = .octal }
@@ -123,10 +121,8 @@ struct LinePattern: Hashable, Sendable {
   }
 }
 
-// MARK: - Fields
-
 extension FramedLine {
-  /// Steps over a field; `rest`: how many bytes of the pattern follow it.
+  /// `rest` is the length of the pattern after this field.
   fileprivate mutating func take(_ part: UInt8, _ bytes: Span<UInt8>, _ cursor: inout LineCursor, rest: Int) -> Bool {
     let first = cursor.at
     let isWord = cursor.peek(bytes).isLetter || cursor.peek(bytes).isDigit
@@ -135,7 +131,7 @@ extension FramedLine {
       // Swarm prints `service.1.id@node`, Compose with several projects `project/service`.
       name = cursor.name(with: UInt8(ascii: "@"), or: UInt8(ascii: "/"), bytes)
       nameKind = .container
-      // Digits alone count the rows of a table.
+      // Digits alone are a table's row number.
       return isWord && name.count <= 128 && name.contains { bytes[$0].isLetter }
     case "P":
       // Kubernetes allows neither capitals nor underscores.
@@ -184,7 +180,7 @@ extension FramedLine {
     }
   }
 
-  /// Whether the word may be a host's name; levels stand in the same place in other programs' lines.
+  /// Level words stand at the same position in other programs' lines.
   static func isHost(_ bytes: Span<UInt8>, _ word: Range<Int>) -> Bool {
     guard (1...255).contains(word.count), let last = word.last, bytes[last] != .colon else { return false }
     var cursor = LineCursor(word)

@@ -1,11 +1,9 @@
-/// Cheap looks at bytes, to tell a component's line from prose.
+/// Cheap tests that distinguish a component's line from prose.
 enum LineShape {
-  /// By how many blanks a pasted line may be indented; journald indents further lines by more.
+  /// The limit for pasted lines; journald indents continuation lines by more.
   static let deepestIndent = 11
 
-  /// Whether a component's record may begin here: a date or time, `[`, `{"` or a syslog priority.
-  ///
-  /// A table row or a sentence after a bar does not begin so; that is what tells a prefix from a chance likeness.
+  /// A date, a time, `[`, `{"` or a syslog priority, with which table cells and sentences do not begin.
   static func looksLikeRecord(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Bool {
     let cursor = LineCursor(line)
     switch cursor.peek(bytes) {
@@ -16,14 +14,14 @@ enum LineShape {
     }
   }
 
-  /// Whether a component's record begins here beyond doubt.
+  /// Stricter than `looksLikeRecord`.
   static func isRecord(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Bool {
     let cursor = LineCursor(line)
     let first = cursor.peek(bytes)
     guard first.isDigit || first == UInt8(ascii: "<") || first == UInt8(ascii: "[") || first == UInt8(ascii: "{") else {
       return false
     }
-    // So failscope itself writes while it follows a log.
+    // The output of `failscope tail`.
     if first.isDigit, bytes.has("Z  ", at: cursor.at + 23, end: cursor.end) {
       return !(26..<64).contains { bytes.looksLike("0000-00-00 ", at: cursor.at + $0, end: cursor.end) }
     }
@@ -31,7 +29,7 @@ enum LineShape {
     return LinePattern.records.contains { $0.mayBegin(with: first) && $0.match(bytes, cursor, &stamps) != nil }
   }
 
-  /// Where the first record begins that does not begin with the line, in so many of its bytes.
+  /// The first record after the start of the line, within `length` bytes.
   static func record(in bytes: Span<UInt8>, _ line: Range<Int>, upTo length: Int = .max) -> Int? {
     line.prefix(length).dropFirst().first { position in
       let before = bytes[position - 1]
@@ -39,15 +37,12 @@ enum LineShape {
     }
   }
 
-  /// Whether `YYYY-MM-DD` or `YYYY/MM/DD` begins here.
   static func beginsWithDate(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Bool {
     bytes.looksLike("0000-00-00", at: line.lowerBound, end: line.upperBound)
       || bytes.looksLike("0000/00/00", at: line.lowerBound, end: line.upperBound)
   }
 
-  /// Where the payload of a line without framing begins: behind the indentation of a pasted record.
-  ///
-  /// Tracebacks and listings are indented too, and stay as they are.
+  /// Removes the indentation of a pasted record, but not that of a traceback or a listing.
   static func unindented(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Range<Int> {
     var cursor = LineCursor(line)
     guard 1...deepestIndent ~= cursor.skipBlanks(bytes) else { return line }

@@ -1,10 +1,8 @@
-/// A line with which somebody has headed the log of one node: `pg1:`, `### Logs of node-2`, `root@pg3:~# journalctl …`.
+/// A heading before one node's log: `pg1:`, `### Logs of node-2`, `root@pg3:~# journalctl …`.
 ///
-/// Such a line is prose, so that its shape alone proves little: what follows has to be a record of a log.
+/// It is prose, so it counts only if a record follows.
 enum NodeHeading {
-  /// Reads a line that no framing has claimed; nil if it is no heading.
-  ///
-  /// The name is empty for a heading such as `**PostgreSQL logs**`, which only ends the section before.
+  /// Nil if the line is no heading; the name is empty for one like `**PostgreSQL logs**`, which only ends a section.
   static func read(_ bytes: Span<UInt8>, _ line: Range<Int>) -> SourceName? {
     guard 2...120 ~= line.count, mayBegin(bytes, line) else { return nil }
     let text = bytes.text(line)
@@ -13,7 +11,7 @@ enum NodeHeading {
     return answer(text) ?? prompt(text) ?? decorated(text)
   }
 
-  /// A look at the first and last bytes, which no record of a log passes.
+  /// A quick test of the first and last bytes, which no record passes.
   private static func mayBegin(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Bool {
     let (first, last) = (bytes[line.lowerBound], bytes[line.upperBound - 1])
     if first == .tab || LineShape.beginsWithDate(bytes, line) { return false }
@@ -24,7 +22,7 @@ enum NodeHeading {
     return line.prefix(48).prefix { bytes[$0] != .blank }.dropFirst().contains { bytes[$0] == UInt8(ascii: "@") }
   }
 
-  /// Whether the word is called as Python's exceptions are: `patroni.dcs.etcd3.Unavailable`.
+  /// As in Python's `patroni.dcs.etcd3.Unavailable`.
   private static func isException(_ word: String) -> Bool {
     word.lastIndex(of: ".").map { word[$0...].dropFirst().first?.isUppercase == true } ?? false
   }
@@ -35,12 +33,10 @@ enum NodeHeading {
   }
 }
 
-// MARK: - Headings in prose
-
 extension NodeHeading {
   private static func words(_ text: String) -> Set<String> { Set(text.split(separator: " ").map(String.init)) }
 
-  /// Words that say that a log follows, but not whose.
+  /// Words that announce a log without naming its node.
   private static let fillers = words(
     """
     log logs logfile logfiles file files output outputs of from on at in the for and a an is are here db database cluster \
@@ -48,10 +44,9 @@ extension NodeHeading {
     that was became then later with side running container docker started starting
     """
   )
-  /// Words after which a number counts nodes.
+  /// A number after these is a node's number.
   private static let nodeWords = words("node host server member instance pod vm machine")
   private static let ordinals = ["first": "1", "second": "2", "third": "3", "fourth": "4", "fifth": "5"]
-  /// Words that say what a node was.
   private static let roles = words(
     "old new former current leader primary master replica standby secondary slave follower"
   )
@@ -60,9 +55,9 @@ extension NodeHeading {
     "postgresql.log": "postgresql", "postgres.log": "postgresql", "pg": "postgresql",
   ]
 
-  /// A line in heading's marks, or one that ends with a colon.
+  /// A line with heading markup, or with a colon at its end.
   private static func decorated(_ text: String) -> SourceName? {
-    // `<summary>pg1</summary>` and its like.
+    // Removes tags, as in `<summary>pg1</summary>`.
     let pieces = text.split(separator: "<", omittingEmptySubsequences: false)
     let bare = pieces[0] + pieces.dropFirst().map { $0.drop { $0 != ">" }.dropFirst() }.joined()
     let isMark = { (character: Character) in "#*_=-`~•<> \t".contains(character) }
@@ -97,7 +92,7 @@ extension NodeHeading {
         names.append(nodeWords.contains(before) && Int(word) != nil ? before + word : words[index])
       }
     }
-    // A digit or a mark in a name tells it from `Result:` and its like.
+    // A digit or a separator distinguishes a name from words like `Result:`.
     let telling = names.filter { $0.contains { $0.isNumber || "-._".contains($0) } && !isException($0) }
     if telling.count == 1, names.count <= 3, isHost(telling[0]) {
       return SourceName(name: telling[0], program: program)
@@ -106,8 +101,6 @@ extension NodeHeading {
     return SourceName(name: roles.joined(separator: " "), program: program)
   }
 }
-
-// MARK: - Commands at a prompt
 
 extension NodeHeading {
   /// `pg1 | CHANGED | rc=0 >>`, which Ansible prints before what a host answered.
@@ -123,7 +116,7 @@ extension NodeHeading {
     guard let at = text.firstIndex(of: "@"), !text[..<at].contains(" ") else { return nil }
     let tail = text[at...].dropFirst()
     let host = tail.prefix { $0.isLetter || $0.isNumber || "-._".contains($0) }
-    // What was typed stands behind `:~$ `, ` ~]# ` or `% `.
+    // The command follows `:~$ `, ` ~]# ` or `% `.
     var rest = tail.dropFirst(host.count)
     if rest.first == ":" {
       rest = rest.drop { !" $#%".contains($0) }

@@ -1,12 +1,11 @@
 import Model
 
-/// An object in which a collector has put one line, told by the names of its members.
+/// Recognises a collector's JSON object for one line by its keys.
 ///
-/// Components print JSON too (etcd, Patroni), so that one of several further members has to be there.
+/// Components print JSON, too, so a second known key is required.
 enum ObjectPattern {
-  /// What Docker and journald call the line.
   private static let (dockerLog, journalMessage) = (Cell.column("log"), Cell.column("MESSAGE"))
-  /// The member with the line, and the further ones.
+  /// The key of the line, and the keys of which one must be present.
   private static let known = [
     ("log", "time stream @timestamp container_name kubernetes.pod_name"),
     ("MESSAGE", "__REALTIME_TIMESTAMP _HOSTNAME"),
@@ -22,14 +21,14 @@ enum ObjectPattern {
   private static let hosts = columns("_HOSTNAME host.name labels.host")
   private static let streams = columns("stream")
   private static let programs = columns("SYSLOG_IDENTIFIER _COMM")
-  /// CloudNativePG's instance manager writes for itself and its server: the object is the record, and names the pod.
+  /// CloudNativePG's instance manager logs objects that are the record itself and name the pod.
   private static let logging = columns("logging_pod")
 
   private static func columns(_ names: String) -> [UInt64] {
     names.split(separator: " ").map { Cell.column(String($0)) }
   }
 
-  /// Finds the line in an object; nil if a component has written it.
+  /// Nil if a component wrote the object.
   static func match(_ bytes: Span<UInt8>, _ line: Range<Int>, _ stamps: inout StampReader) -> FramedLine? {
     var (reader, row) = (RowReader(), RowReader.Row())
     reader.gather(bytes, Cell(column: Cell.top, text: line), into: &row)

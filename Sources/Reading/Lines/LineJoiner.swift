@@ -1,17 +1,15 @@
-/// Puts records together that were spread over several lines: entries of `journalctl -o export`, JSON with one member a
-/// line (`journalctl -o json-pretty`, `jq`), and lines that were broken at a width.
+/// Joins records that span several lines: `journalctl -o export`, pretty-printed JSON, and wrapped lines.
 struct LineJoiner: Sendable {
-  /// A record as one line.
   struct Joined: Sendable {
     var text: [UInt8]
-    /// Its number is that of the line on which it begins, or that of a journal entry's message.
+    /// It has the number of its first line, or of a journal entry's message.
     var line: WholeLine
   }
 
   private enum Kind {
     case object(depth: Int)
     case entry
-    /// The blanks and the room that were left at the end of the last line.
+    /// The blanks lost and the columns left at the end of the last line.
     case broken(blanks: Int, room: Int)
   }
 
@@ -20,15 +18,12 @@ struct LineJoiner: Sendable {
   private static let mostLines = 500
   private static let longestObject = 256 * 1024
 
-  var breaks = BrokenLines()
+  var breaks = HardWraps()
   private var open: Open?
 
-  /// Whether no record is open.
   var isIdle: Bool { open == nil }
 
-  /// Takes in a line that may be part of a record; false if it is whole.
-  ///
-  /// `isFramed`: whether the line has a prefix of its own. `complete` gets the records that end before or with the line.
+  /// False if the line is no part of such a record; finished records are appended to `complete`.
   mutating func take(_ bytes: Span<UInt8>, _ whole: WholeLine, isFramed: () -> Bool, _ complete: inout [Joined]) -> Bool
   {
     let (line, number) = (whole.text, whole.number)
@@ -52,7 +47,7 @@ struct LineJoiner: Sendable {
       record.text += repeatElement(.blank, count: blanks)
       bytes.append(line, to: &record.text)
       let lost = breaks.blanksLost(behind: line, bytes)
-      kind = .broken(blanks: lost ?? 0, room: breaks.width - BrokenLines.characters(bytes, line))
+      kind = .broken(blanks: lost ?? 0, room: breaks.width - HardWraps.characters(bytes, line))
       isOpen = lost != nil && record.text.count < LineBuffer.longestLine
     }
     open = (record, kind, lines + 1)
@@ -77,7 +72,7 @@ struct LineJoiner: Sendable {
     }
   }
 
-  /// The record that begins with a line, without the line; nil if that is whole.
+  /// An empty record if one begins with this line.
   private func begin(_ bytes: Span<UInt8>, _ line: Range<Int>, _ number: Int) -> Open? {
     guard let first = line.first else { return nil }
     let whole = WholeLine(number: number, isCopy: true, isEntry: Self.beginsEntry(bytes, line))
@@ -91,20 +86,20 @@ struct LineJoiner: Sendable {
 
   // MARK: - Journal entries
 
-  /// Whether an entry of systemd's Journal Export Format begins with this line.
+  /// See systemd's Journal Export Format.
   static func beginsEntry(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Bool {
     bytes.has("__CURSOR=", at: line.lowerBound, end: line.upperBound)
       || bytes.has("__REALTIME_TIMESTAMP=", at: line.lowerBound, end: line.upperBound)
   }
 
-  /// The name of the field that a line holds; nil if it holds none.
+  /// The field's name; nil if the line is no field.
   private static func field(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Range<Int>? {
     let name = line.prefix(64).prefix { bytes[$0].isCapital || bytes[$0].isDigit || bytes[$0] == UInt8(ascii: "_") }
     let isField = !name.isEmpty && name.count < line.count && bytes[name.upperBound] == UInt8(ascii: "=")
     return isField ? name : nil
   }
 
-  /// Adds a field as a member; values that are no text are written in binary and are left out.
+  /// Adds a field as a JSON member; binary values are left out.
   private static func add(_ bytes: Span<UInt8>, _ line: Range<Int>, _ number: Int, to record: inout Joined) {
     guard let name = field(bytes, line) else { return }
     if bytes.equal(name, "MESSAGE") { record.line.number = number }
@@ -118,14 +113,13 @@ struct LineJoiner: Sendable {
     record.text.append(.quote)
   }
 
-  // MARK: - Members of objects
+  // MARK: - Pretty-printed JSON
 
   private static func trimmed(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Range<Int> {
     let text = bytes.skippingBlanks(in: line)
     return text.lowerBound..<(text.last { !bytes[$0].isBlank }.map { $0 + 1 } ?? text.lowerBound)
   }
 
-  /// Whether a line can stand inside an object with one member a line.
   private static func isMember(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Bool {
     let text = trimmed(bytes, line)
     guard let first = text.first else { return false }
@@ -136,7 +130,7 @@ struct LineJoiner: Sendable {
     }
   }
 
-  /// By how much a line goes deeper into nested values.
+  /// The change in nesting depth.
   private static func change(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Int {
     guard let first = line.first, var last = line.last else { return 0 }
     if bytes[last] == UInt8(ascii: ","), last > first { last -= 1 }

@@ -1,47 +1,44 @@
 import CByteScan
 import Model
 
-/// Who a line is from: its source, and the index of its program or -1.
-struct LinePlace {
+/// `program` is an index, or -1.
+struct LineOrigin {
   var source: SourceID
   var program: Int32
 }
 
-/// A line as it comes to the router: where its text is, and where it stood before.
+/// A complete line, after joining.
 struct WholeLine {
   var text = 0..<0
   var number: Int
-  /// Whether its bytes are not those of the batch, so that what is kept of them has to be copied.
+  /// Whether its bytes lie outside the batch's buffer, so that they must be copied.
   var isCopy = false
-  /// Whether it was an entry of a journal's export, told as the object that `-o json` prints.
+  /// Whether it is a journal's export entry, converted to the object that `-o json` prints.
   var isEntry = false
 }
 
-/// Collects the records of a batch, and writes anew the payloads that do not stand in the buffer as they are.
+/// Collects the records of a batch; payloads that are joined or decoded go to an arena after the batch's bytes.
 struct RecordWriter: Sendable {
-  /// What has come of a record that the container runtime has split.
+  /// The beginning of a record that the container runtime has split.
   private struct Part {
-    var place: LinePlace
+    var origin: LineOrigin
     var stream: UInt8
     var text: [UInt8] = []
-    /// The line of the first part.
     var number: Int
     var outer: Stamp?
   }
 
-  /// More streams than this never have a record open at once in a real log.
+  /// No real log has more split records open at once.
   private static let mostParts = 16
 
   private(set) var lines: [LineRecord] = []
-  /// Payloads that had to be written anew; they will stand from `arenaStart` on.
   private(set) var arena: [UInt8] = []
   private var arenaStart = 0
   private var parts: [Part] = []
 
-  /// Whether no record waits for its further parts.
   var isWhole: Bool { parts.isEmpty }
 
-  /// Forgets the records written so far, but not the parts of records that are still open.
+  /// Open parts are kept for the next batch.
   mutating func reset(arenaStart: Int, capacity: Int) {
     lines.removeAll(keepingCapacity: true)
     lines.reserveCapacity(capacity)
@@ -49,7 +46,7 @@ struct RecordWriter: Sendable {
     self.arenaStart = arenaStart
   }
 
-  /// Adds the records that `write` writes, at most `count`; it returns how many.
+  /// `write` gets room for `count` records, and returns how many it wrote.
   mutating func append(upTo count: Int, _ write: (UnsafeMutablePointer<line_record>) -> Int) -> Int {
     var written = 0
     lines.append(addingCapacity: count) { room in
@@ -61,28 +58,29 @@ struct RecordWriter: Sendable {
     return written
   }
 
-  /// Adds a line, joined with the parts that came before.
-  mutating func append(_ bytes: Span<UInt8>, _ found: FramedLine, _ place: LinePlace, _ line: WholeLine) {
-    let earlier = parts.firstIndex { found.stream > 0 && $0.place.source == place.source && $0.stream == found.stream }
+  /// Joins the line with earlier parts of its record.
+  mutating func append(_ bytes: Span<UInt8>, _ found: FramedLine, _ origin: LineOrigin, _ line: WholeLine) {
+    let earlier = parts.firstIndex {
+      found.stream > 0 && $0.origin.source == origin.source && $0.stream == found.stream
+    }
     if earlier == nil, found.goesOn == false, !line.isCopy, found.encoding == .verbatim {
-      return append(found.payload, place, line.number, found.outer)
+      return append(found.payload, origin, line.number, found.outer)
     }
     var part =
       earlier.map { parts.remove(at: $0) }
-      ?? Part(place: place, stream: found.stream, number: line.number, outer: found.outer)
+      ?? Part(origin: origin, stream: found.stream, number: line.number, outer: found.outer)
     if part.text.count < LineBuffer.longestLine { found.encoding.append(found.payload, to: &part.text, from: bytes) }
     guard found.goesOn ?? (part.text.last != 0x0A) else { return write(part) }
     parts.append(part)
     if parts.count > Self.mostParts { write(parts.removeFirst()) }
   }
 
-  /// Adds the records whose last part never came.
   mutating func finish() {
     for part in parts { write(part) }
     parts = []
   }
 
-  /// Writes a record into the arena, one line of the batch for each line in it.
+  /// A record with line feeds in it becomes several lines.
   private mutating func write(_ part: Part) {
     var text = part.text
     text.removeLast(text.count - EscapeSequences.strip(&text, 0, text.count))
@@ -90,14 +88,14 @@ struct RecordWriter: Sendable {
     let lines = text.lines
     for line in lines.isEmpty ? [0..<0] : lines {
       let start = arenaStart + arena.count
-      append(start..<start + line.count, part.place, part.number, part.outer)
+      append(start..<start + line.count, part.origin, part.number, part.outer)
       arena += text[line] + [0x0A]
     }
   }
 
-  private mutating func append(_ payload: Range<Int>, _ place: LinePlace, _ number: Int, _ outer: Stamp?) {
-    var record = LineRecord(start: payload.lowerBound, length: payload.count, source: place.source, number: number)
-    (record.outer, record.program) = (line_time(outer), place.program)
+  private mutating func append(_ payload: Range<Int>, _ origin: LineOrigin, _ number: Int, _ outer: Stamp?) {
+    var record = LineRecord(start: payload.lowerBound, length: payload.count, source: origin.source, number: number)
+    (record.outer, record.program) = (line_time(outer), origin.program)
     lines.append(record)
   }
 }

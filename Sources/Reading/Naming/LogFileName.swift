@@ -1,12 +1,12 @@
 import Model
 
-/// What a log file's name says: which log it is a piece of, which piece, and what to call its lines.
+/// A log file's name, split into the log's name and its place in the rotation.
 struct LogFileName: Hashable {
-  /// Which piece of a rotated log the file is; the older ones come first.
+  /// Older pieces sort first.
   enum Piece: Hashable, Comparable {
     /// Digits of a date and time.
     case dated(String)
-    /// `-Mon`: only the lines inside tell the order.
+    /// `-Mon`, which gives no order.
     case weekday
     /// `0.log`, `1.log` of a container that was restarted.
     case instance(Int)
@@ -24,7 +24,6 @@ struct LogFileName: Hashable {
   var suffix = ""
   var piece = Piece.current
 
-  /// Takes apart the last part of `path`.
   init(path: String) {
     var parts = path.split(separator: "/").map(String.init)
     stem = parts.popLast() ?? path
@@ -45,7 +44,6 @@ struct LogFileName: Hashable {
     if case .instance = piece { "\(folder)/\(stem).\(suffix)#" } else { "\(folder)/\(stem).\(suffix)" }
   }
 
-  /// The name of the folder that holds the file; empty if the path has none.
   var folderName: String { folder.split(separator: "/").last.map(String.init) ?? "" }
 
   /// The kubelet keeps `/var/log/pods/<namespace>_<pod>_<uid>/<container>/<n>.log`.
@@ -56,9 +54,7 @@ struct LogFileName: Hashable {
     return (String(names[1]), folderName)
   }
 
-  // MARK: - Parts of a name
-
-  /// Cuts off one of some endings, and tells which; empty if there is none, or nothing before it.
+  /// Removes and returns one of the endings; empty if there is none, or nothing before it.
   private mutating func cut(_ endings: [String]) -> String {
     let ending = endings.first { stem.hasSuffix($0) && stem.utf8.count > $0.utf8.count } ?? ""
     stem.removeLast(ending.count)
@@ -74,7 +70,7 @@ struct LogFileName: Hashable {
     stem.removeLast(digits.count + 1)
   }
 
-  /// Cuts off a date with what follows it, `-2026-11-23_000000` or `.20261123`; `isAll`: also if nothing is before it.
+  /// Removes a date such as `-2026-11-23_000000` or `.20261123`; with `isAll`, even if it is the whole name.
   private mutating func cutDate(isAll: Bool = false) {
     let bytes = Array(stem.utf8)
     let marks = Array("-_.:T+Z".utf8)
@@ -89,7 +85,7 @@ struct LogFileName: Hashable {
     piece = .dated(String(decoding: bytes[start...].filter(\.isDigit), as: UTF8.self))
   }
 
-  /// Whether `YYYYMMDD` or `YYYY-MM-DD` of this or the last century is next.
+  /// `YYYYMMDD` or `YYYY-MM-DD`.
   private static func beginsWithDate(_ bytes: ArraySlice<UInt8>) -> Bool {
     let parts = bytes.prefix(10).split(separator: UInt8(ascii: "-"), omittingEmptySubsequences: false)
     let digits = parts.map(\.count) == [4, 2, 2] ? parts.reduce([], +) : bytes.prefix(8)

@@ -1,6 +1,6 @@
-/// Picks the telling one of a pod's and a container's name.
+/// Chooses between a pod's and a container's name for a source.
 enum PodName {
-  /// Containers that are called so in every member's pod.
+  /// These are the same in every member's pod.
   private static let genericContainers: Set<String> = [
     "patroni", "postgres", "postgresql", "database", "db", "spilo", "pg", "postgres-operator", "main", "app", "server",
     "etcd", "consul",

@@ -1,14 +1,12 @@
-/// What to call the lines of an input, and which program its name hints at.
+/// The name of an input's source.
 struct SourceName: Hashable {
   var name: String
-  /// The program that the file's name speaks of, for lines that do not say it themselves; nil if it says nothing.
+  /// The program that the file's name suggests.
   var program: String?
 }
 
 extension SourceName {
-  /// Names a file by its stem, by its node where the stem only names a program (`pg1/patroni.log`).
-  ///
-  /// `isFolderTelling` says that the folder tells this log from the others that are read.
+  /// Uses the stem, or with `isFolderTelling` the folder if the stem is only a program: `pg1/patroni.log`.
   init(file: LogFileName, isFolderTelling: Bool) {
     if let container = Self.container(of: file) {
       self = SourceName(name: container, program: nil)
@@ -24,7 +22,7 @@ extension SourceName {
     }
   }
 
-  /// Whether a stem or a folder's name says what runs, or that there are logs, but not where.
+  /// Whether a name says nothing about the node.
   static func isGeneric(_ name: String) -> Bool {
     let lowercased = name.lowercased()
     // Debian names a server's log after its version and cluster: `postgresql-17-main`.
@@ -39,17 +37,16 @@ extension SourceName {
     "stdout", "stderr", "output", "server", "var", "tmp", "data", "pgdata", "home", "gitlab", ".", "..",
   ]
 
-  /// Programs whose name in a stem stands beside the name of the node: `pg1-patroni.log`, `patroni_pg1.log`.
+  /// These occur beside a node's name: `pg1-patroni.log`, `patroni_pg1.log`.
   private static let nodePrograms: Set<String> = ["patroni", "postgresql", "postgres", "repmgrd"]
 
-  /// Whether a name stands for a member's program, and not for the member.
   static func isNodeProgram(_ name: String) -> Bool { nodePrograms.contains(name.lowercased()) }
 
   private static func isSeparator(_ character: Character) -> Bool {
     character == "-" || character == "_" || character == "."
   }
 
-  /// What the stem says without the digits and marks at its end: `pgbouncer-1` is a pgbouncer.
+  /// The stem without trailing digits and separators: `pgbouncer` for `pgbouncer-1`.
   private static func program(of file: LogFileName) -> String? {
     let folder = file.folderName.lowercased()
     // runit keeps the log of one program in a folder.
@@ -58,7 +55,7 @@ extension SourceName {
     return last.map { String(file.stem[...$0]) }
   }
 
-  /// Parts a stem such as `pg1-patroni` into node and program.
+  /// Splits a stem such as `pg1-patroni` into node and program.
   private static func node(in stem: String) -> SourceName? {
     let words = stem.split(whereSeparator: isSeparator)
     guard words.count > 1, let first = words.first?.lowercased(), let last = words.last?.lowercased() else {
@@ -72,7 +69,6 @@ extension SourceName {
     return SourceName(name: String(name), program: isLast ? last : first)
   }
 
-  /// The container whose log a runtime keeps in the file.
   private static func container(of file: LogFileName) -> String? {
     if let (pod, container) = file.podAndContainer { return PodName.source(pod: pod, container: container) }
     // Docker's `<id>-json.log` and the kubelet's `<pod>_<namespace>_<container>-<id>.log`.

@@ -1,8 +1,7 @@
-/// What the first bytes of a file are.
 enum ContentKind {
   case text, archive, journal, document, binary
 
-  /// Judges by the first decompressed bytes; a few NULs are no reason to refuse a log.
+  /// A few NULs are no reason to refuse a log.
   init(_ head: ArraySlice<UInt8>) {
     if head.starts(with: "LPKSHHRH".utf8) {
       self = .journal
@@ -17,11 +16,11 @@ enum ContentKind {
       // Of random bytes, one in ten is a control character.
       let sample = head.prefix(4096)
       let controls = sample.count { $0 < 0x20 && !(0x08...0x0D).contains($0) && $0 != 0x1B }
-      self = controls * 20 > sample.count && TextForm(head) == nil ? .binary : .text
+      self = controls * 20 > sample.count && TransferFormat(head) == nil ? .binary : .text
     }
   }
 
-  /// Why a file is not read as a log, and what to do about it; nil for text.
+  /// Nil for text.
   var obstacle: FileError? {
     switch self {
     case .text: nil

@@ -1,6 +1,6 @@
 import Model
 
-/// A file to be read, and what its beginning told; nothing for what can be read once only.
+/// `head` is nil for a stream, which can be read only once.
 struct PlannedFile {
   let path: String
   let name: LogFileName
@@ -18,12 +18,10 @@ struct PlannedFile {
 /// The pieces of one log, in time order.
 struct FileGroup {
   let files: [PlannedFile]
-  /// What the names of all pieces say.
   var name: LogFileName { files[0].name }
-  /// The first time in the log.
   var firstStamp: Stamp? { files.lazy.compactMap { $0.head?.firstStamp }.first }
 
-  /// Joins the pieces of each rotated log; the groups stand where their first piece stood.
+  /// Groups rotated files; each group takes the position of its first piece.
   static func groups(of files: [PlannedFile]) -> [FileGroup] {
     let groups = Dictionary(grouping: files.indices) { index in
       files[index].head == nil ? "stream \(files[index].path)" : files[index].name.key
@@ -33,7 +31,7 @@ struct FileGroup {
     }
   }
 
-  /// Puts the groups that have a time in the order of their times, each in the place of another such group.
+  /// Sorts the groups that have a time; the others keep their positions.
   static func ordered(_ groups: [FileGroup]) -> [FileGroup] {
     var ordered = groups
     for missing in [Stamp.Missing.nothing, .year] {
@@ -45,15 +43,14 @@ struct FileGroup {
     return ordered
   }
 
-  /// The folders that seem to hold one node's logs each (`pg1/patroni.log`): no file in them names a node itself, and
-  /// there are several such folders, or one with a single log.
+  /// The folders that name a node (`pg1/patroni.log`): their files do not, and there are several folders or one log.
   static func foldersOfNodes(_ groups: [FileGroup]) -> Set<String> {
     let folders = Dictionary(grouping: groups, by: \.name.folder)
     let nodes = folders.filter { _, logs in logs.allSatisfy { SourceName.isGeneric($0.name.stem) } }
     return Set(nodes.filter { _, logs in folders.count > 1 || logs.count == 1 }.keys)
   }
 
-  /// The group as an input; `nodes` are the folders that tell whose the logs in them are.
+  /// `nodes` is the result of `foldersOfNodes`.
   func input(_ index: Int, nodes: Set<String>) -> InputPlan.Input {
     let path = files[0].path
     // A shell's `<(…)` is /dev/fd/63, whose number says nothing.

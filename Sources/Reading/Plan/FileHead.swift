@@ -1,23 +1,21 @@
 import Model
 
-/// The beginning of a file, looked at before anything is read.
+/// What the first block of a file shows.
 struct FileHead {
   let kind: ContentKind
-  /// The first time that is printed with its date, by which files are put in order; its zone is not looked at.
+  /// The first time with a date, by which files are sorted regardless of zone.
   private(set) var firstStamp: Stamp?
-  /// Whether a time of the day stands in it, with a date or without.
   private(set) var showsTime = false
-  /// Whether it looks like a log, for files that nobody asked for by their names.
+  /// Decides on files that were found in a folder or an archive.
   private(set) var isLog = false
-  /// As much of it as was asked for, and whether that is all.
+  /// The first `kept` bytes, and whether they are the whole file.
   private(set) var firstBytes: [UInt8] = []
   private(set) var isWhole = false
 
   static let size = 64 * 1024
-  /// So much tells most files apart.
+  /// Most files differ within so many bytes.
   static let leastSize = 512
 
-  /// Reads the beginning of the file with this name, decompressed; `kept`: how much of it is still needed afterwards.
   init(_ file: any ByteSource, _ name: LogFileName, kept: Int = Self.leastSize) {
     let stream = ByteStream(file)
     let bytes = [UInt8](unsafeUninitializedCapacity: Self.size) { buffer, count in
@@ -29,12 +27,12 @@ struct FileHead {
     isWhole = bytes.count <= kept && bytes.count < Self.size && stream.fault == nil
     lookForTimes(bytes.span)
     switch name.suffix {
-    // Without an ending that logs have, only times tell a log from settings, keys and licences beside it.
+    // Without a log's extension, only times distinguish a log from settings, keys and licences.
     case "": isLog = firstStamp != nil
     case "json": isLog = Self.holdsJSONLines(bytes)
     default: isLog = true
     }
-    // What is wrong is told when the file is read in earnest.
+    // The error is reported when the file is read.
     if bytes.isEmpty, stream.fault != nil { isLog = true }
   }
 
@@ -49,7 +47,7 @@ struct FileHead {
     }
   }
 
-  /// Reads the date in front of a time of the day, and both: `2026-11-23 12:34:56` or `Nov 23 12:34:56`.
+  /// Parses the date before a time of day: `2026-11-23 12:34:56` or `Nov 23 12:34:56`.
   private static func stamp(_ bytes: Span<UInt8>, _ time: Int, _ stamps: inout StampReader) -> Stamp? {
     var cursor = LineCursor(at: max(0, time - 11), end: bytes.count)
     if let found = stamps.dateTime(bytes, cursor) { return found.stamp }
@@ -61,7 +59,7 @@ struct FileHead {
     return found?.missing == .year ? found : nil
   }
 
-  /// Whether log lines stand in JSON: one object a line, as collectors write them, or a reply of a log store.
+  /// One object a line, as collectors write them, or a log store's reply.
   private static func holdsJSONLines(_ bytes: [UInt8]) -> Bool {
     let line = bytes.prefix { $0 != 0x0A && $0 != 0x0D }
     guard line.first == UInt8(ascii: "{") || line.first == UInt8(ascii: "[") else { return false }

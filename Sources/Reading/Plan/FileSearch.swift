@@ -1,6 +1,5 @@
-/// Finds the logs that a path leads to: a file, or those in a folder or an archive.
+/// Finds the logs at a path: a file, a folder or an archive.
 struct FileSearch {
-  /// The logs found, in the order of their names.
   private(set) var files: [PlannedFile] = []
   private(set) var diagnostics: [InputDiagnostic] = []
 
@@ -8,10 +7,10 @@ struct FileSearch {
   private static let mostFiles = 10_000
   /// A larger archive beside logs is a backup, which would take minutes to look through.
   private static let largestArchive = 1 << 30
-  /// How much of short files in archives is kept, so that no archive need be read anew for each of them.
+  /// The budget for caching short files of archives, which saves reading the archive again for each.
   private var room = 32 << 20
 
-  /// Looks for what was asked for; `awaitsMissing`: whether a file may also come into being later.
+  /// `awaitsMissing` accepts a file that does not exist yet.
   init(_ path: String, awaitsMissing: Bool) {
     do throws(FileError) {
       let status = path == "-" ? nil : try FileStatus(path)
@@ -39,7 +38,6 @@ struct FileSearch {
     complain(path, "only the first \(Self.mostFiles) logs in it are read", help: "give fewer of them")
   }
 
-  /// Takes a file that was asked for, or the logs in it if it is an archive.
   private mutating func take(_ found: PlannedFile) throws(FileError) {
     var (file, opener) = (found, FileOpener())
     let head = FileHead(try opener.open(file.path), file.name)
@@ -71,7 +69,7 @@ struct FileSearch {
     }
   }
 
-  /// Looks through an archive in one pass, and then through those that are in it.
+  /// One pass through an archive, then one through each nested archive.
   private mutating func list(_ archive: String, depth: Int) {
     guard depth <= FileOpener.deepest else {
       return complain(archive, "too many archives in archives", help: "unpack it if there are logs in it")
@@ -90,7 +88,7 @@ struct FileSearch {
     for path in inner { list(path, depth: depth + 1) }
   }
 
-  /// Looks at a file that nobody asked for, keeps it if it is a log, and tells what it is; nil for what is left out.
+  /// Adds a file if it is a log; returns nil if it is skipped by its extension or unreadable.
   private mutating func look(_ found: PlannedFile, in reader: ArchiveReader? = nil) -> ContentKind? {
     var file = found
     let ending = file.name.stem.split(separator: ".", omittingEmptySubsequences: false).dropFirst().last ?? ""
@@ -112,7 +110,6 @@ struct FileSearch {
     diagnostics.append(InputDiagnostic(path: path, reason: reason, help: help))
   }
 
-  /// Files that lie beside logs without being any.
   private static let otherEndings: Set<String> = [
     "md", "yml", "yaml", "html", "htm", "xml", "py", "sh", "sql", "conf", "cfg", "ini", "toml", "swift", "c", "h", "go",
     "js", "css", "rst", "tf", "j2", "env", "pid", "lock", "crt", "pem", "key", "bak", "swp", "service", "history",

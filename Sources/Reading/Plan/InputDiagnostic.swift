@@ -1,12 +1,11 @@
-/// Something about an input that the reader of a report has to know: what is wrong, why, and what to do.
+/// A problem with an input, for the report.
 public struct InputDiagnostic: Hashable, Sendable {
-  /// The input as given on the command line; `-` for standard input.
   public var path: String
-  /// What is wrong, as a clause without a full stop: `permission denied`.
+  /// A clause without a full stop: `permission denied`.
   public var reason: String
-  /// What to do about it; empty if nothing can be done.
+  /// Empty if nothing can be done.
   public var help: String = ""
-  /// Whether lines are missing for it, so that the report cannot speak of all of the input.
+  /// Whether lines are missing because of it, which forbids an all-clear.
   public var isLoss: Bool = true
 }
 

@@ -1,6 +1,5 @@
-/// A value with others beside it: a member of an object, a cell of a table, or a word in front of a line.
+/// A member of an object, a cell of a table, or a word in a line's prefix.
 struct Cell {
-  /// How a text is written.
   enum Encoding {
     case verbatim
     /// The inside of a JSON string.
@@ -13,18 +12,14 @@ struct Cell {
     case octal
   }
 
-  /// Told by a hash of the names that lead to it, or by its place.
+  /// A hash of its key's path, or its position.
   var column: UInt64 = 0
   var text = 0..<0
   var encoding = Encoding.verbatim
 }
 
-// MARK: - Tables
-
 extension Cell {
-  /// Cuts the row that begins at `position` into cells, and steps behind its line feed (RFC 4180).
-  ///
-  /// `isOpen`: whether it ends inside quotes, so that the next line belongs to it.
+  /// Splits a row (RFC 4180) and moves `position` past its line feed; `isOpen` says that it ends inside quotes.
   static func row(of text: Span<UInt8>, _ position: inout Int, separator: UInt8) -> (cells: [Cell], isOpen: Bool) {
     let end = text.count
     var cells: [Cell] = []
@@ -39,7 +34,7 @@ extension Cell {
       } else {
         let start = position
         position = text.firstIndex(of: separator, or: 0x0A, from: position, to: end)
-        // Tables drawn with bars are filled up with blanks.
+        // Tables drawn with bars are padded with blanks.
         let filler: UInt8 = separator == UInt8(ascii: "|") ? .blank : 0x0D
         let last = (start..<position).last { text[$0] != 0x0D && text[$0] != filler } ?? start - 1
         let first = (start..<last + 1).first { text[$0] != filler } ?? last + 1
@@ -50,7 +45,7 @@ extension Cell {
     return (cells, isOpen)
   }
 
-  /// The quote that ends the value which one begins, or the end; a doubled quote stands for one and does not.
+  /// Skips doubled quotes; returns the end of the text if the value is not closed.
   static func closingQuote(_ text: Span<UInt8>, _ start: Int) -> Int {
     var position = start + 1
     while true {
@@ -61,10 +56,8 @@ extension Cell {
   }
 }
 
-// MARK: - Text
-
 extension Cell.Encoding {
-  /// Whether a text written so is not what it says.
+  /// Whether the text needs decoding.
   func changes(_ text: Range<Int>, in bytes: Span<UInt8>) -> Bool {
     switch self {
     case .verbatim: false
@@ -76,7 +69,7 @@ extension Cell.Encoding {
     }
   }
 
-  /// Appends what a text written so means.
+  /// Appends the decoded text.
   func append(_ text: Range<Int>, to target: inout [UInt8], from bytes: Span<UInt8>) {
     var cursor = LineCursor(text)
     switch self {
@@ -106,7 +99,7 @@ extension Cell.Encoding {
     text.upperBound < bytes.count ? bytes[text.upperBound] : .quote
   }
 
-  /// Appends what the inside of a JSON string means; broken escapes are kept as written.
+  /// Invalid escapes are kept as written.
   private static func appendString(_ text: Span<UInt8>, _ cursor: inout LineCursor, to target: inout [UInt8]) {
     while !cursor.isAtEnd {
       let run = cursor.at
@@ -127,7 +120,7 @@ extension Cell.Encoding {
     }
   }
 
-  /// The character whose four digits begin at the cursor, joined with the second half of a surrogate pair.
+  /// Decodes the digits of `\u`, and the second half of a surrogate pair.
   private static func character(_ text: Span<UInt8>, _ cursor: inout LineCursor) -> String? {
     guard let first = unit(text, cursor.at, cursor.end) else { return nil }
     cursor.at += 4

@@ -1,19 +1,17 @@
-/// Walks over the members of one object or the elements of one list, without building a tree (RFC 8259).
+/// Iterates over one JSON object or list without building a tree.
 ///
-/// It is lenient: what is cut off in the middle has the members that are complete, and the beginning of a nested value;
-/// and it takes what Python (`{'a': 1}`), Ruby (`{"a"=>1}`) and Node.js (`{ a: 1 }`) print, too.
+/// It accepts truncated text, and what Python (`{'a': 1}`), Ruby (`{"a"=>1}`) and Node.js (`{ a: 1 }`) print.
 struct JSONWalker {
-  /// Whether it is a list, whose elements have no keys.
   let isList: Bool
   private var cursor: LineCursor
-  /// The current key, between its quotes.
+  /// Without its quotes.
   private(set) var key = 0..<0
-  /// The current value: the inside of a string, or a number, a constant, an object or a list as printed.
+  /// A string without its quotes; anything else as printed.
   private(set) var value = Cell()
 
   var position: Int { cursor.at }
 
-  /// Starts before the object or list with which a part of the text begins; nil if there is none.
+  /// Nil unless an object or a list begins there.
   init?(_ text: Span<UInt8>, _ part: Range<Int>) {
     cursor = LineCursor(part)
     cursor.skipSpace(text)
@@ -21,16 +19,16 @@ struct JSONWalker {
     guard isList || cursor.skip(UInt8(ascii: "{"), text) else { return nil }
   }
 
-  /// Starts before values that follow each other, as if they stood in a list.
+  /// For a sequence of values without brackets.
   init(valuesFrom start: Int, to end: Int) {
     isList = true
     cursor = LineCursor(at: start, end: end)
   }
 
-  /// Steps to the next member; false at the end or where it is no JSON.
+  /// False at the end, or at invalid JSON.
   mutating func next(_ text: Span<UInt8>) -> Bool { nextKey(text) && readValue(text) }
 
-  /// Where the value begins behind the next key of a name, whatever it is; nil if there is none.
+  /// The position of the value of the next key with this name.
   mutating func valueStart(of name: [UInt8], _ text: Span<UInt8>) -> Int? {
     while nextKey(text) {
       if isKey(name, text) { return position }
@@ -43,7 +41,6 @@ struct JSONWalker {
     name.count == key.count && name.indices.allSatisfy { text[key.lowerBound + $0] == name[$0] }
   }
 
-  /// Steps to the value behind the next key.
   private mutating func nextKey(_ text: Span<UInt8>) -> Bool {
     cursor.skipSpace(text)
     if cursor.skip(UInt8(ascii: ","), text) { cursor.skipSpace(text) }
@@ -68,7 +65,7 @@ struct JSONWalker {
 
   private static func isQuote(_ byte: UInt8) -> Bool { byte == .quote || byte == UInt8(ascii: "'") }
 
-  /// Reads the string that begins here; nil if it never ends.
+  /// Nil if the string is not closed.
   private mutating func string(_ text: Span<UInt8>) -> Cell? {
     let (start, quote) = (position + 1, text[position])
     var index = start
@@ -82,7 +79,6 @@ struct JSONWalker {
     return Cell(text: start..<index, encoding: .json)
   }
 
-  /// Reads a number, a constant, an object or a list.
   private mutating func other(_ text: Span<UInt8>) -> Cell? {
     let start = position
     var depth = 0
@@ -105,7 +101,7 @@ struct JSONWalker {
       }
       cursor.at += 1
     }
-    // A number that is cut off would be another one.
+    // A truncated number would have a wrong value.
     return position > start && (isWhole || depth > 0) ? Cell(text: start..<position) : nil
   }
 }

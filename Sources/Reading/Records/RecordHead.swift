@@ -1,36 +1,36 @@
 import Model
 
-/// A head of records in JSON or in columns, prepared for taking lines apart.
+/// Splits JSON or CSV records into the parts that a head names.
 final class RecordHead: Sendable {
   enum Part: Hashable {
     case time
     case level
     case pid
     case message
-    /// A further message, with the index of its level word: its name in capitals.
+    /// A further message, with the index of the level word that is its name in capitals.
     case also(Int32)
     case field(Field)
-    /// A column without meaning, or a key that only has to be there.
+    /// An ignored column, or a key that only has to be present.
     case other
   }
 
-  /// A key or a column; of several keys of one part, the first that is present counts.
+  /// A key or a column.
   struct Place {
     var name: [UInt8] = []
     var part: Part
     var isRequired = false
-    /// Whether it is a key that another head's objects have.
+    /// Whether the key marks another head's objects.
     var isForbidden = false
   }
 
   let places: [Place]
-  /// Whether the values stand in columns, so that time and level have to be right.
+  /// Columns have no names, so a valid time and level must confirm the head.
   let isTable: Bool
-  /// The keys that lead to the record from outside in.
+  /// The path to a nested record.
   private let inside: [[UInt8]]
-  /// The lengths of all keys, as bits: most members of an object are told apart from them by that.
+  /// A bit for each key's length, which rules out most members quickly.
   private let lengths: UInt64
-  /// Whether an object that has all keys need not be read on.
+  /// Whether parsing can stop once all keys are found.
   private let mayStop: Bool
 
   /// Nil for a head with a layout.
@@ -75,9 +75,7 @@ final class RecordHead: Sendable {
     Int32(levels.firstIndex { $0.word == name.uppercased() } ?? -1)
   }
 
-  /// The values of a line in the order of the places; nil if it is no record of this head.
-  ///
-  /// `isOpen`: whether the record goes on with the next line.
+  /// The cells in the order of `places`, or nil if the line is no such record; `isOpen` if it continues.
   func values(of line: Span<UInt8>) -> (cells: [Cell?], isOpen: Bool)? {
     guard !isTable else {
       var position = 0
@@ -87,14 +85,13 @@ final class RecordHead: Sendable {
     return members(of: line).map { ($0, false) }
   }
 
-  /// The columns of a line that are fields, and not empty.
   func fields(of line: Span<UInt8>) -> [(field: Field, text: Range<Int>)] {
     zip(places, (isTable ? values(of: line)?.cells : nil) ?? []).compactMap { place, cell in
       if case .field(let field) = place.part, let cell, !cell.text.isEmpty { (field, cell.text) } else { nil }
     }
   }
 
-  /// An object fits if it has every required key and a message, and a level and a time where the head names keys for them.
+  /// Requires a message, the required keys, and a level and a time if the head has keys for them.
   private func members(of line: Span<UInt8>) -> [Cell?]? {
     guard var walker = record(in: line) else { return nil }
     var cells = [Cell?](repeating: nil, count: places.count)
@@ -115,7 +112,6 @@ final class RecordHead: Sendable {
     return cells
   }
 
-  /// Where the record's object is: the whole line, or what the keys of `inside` lead to.
   private func record(in line: Span<UInt8>) -> JSONWalker? {
     var start = 0
     for name in inside {
@@ -126,12 +122,11 @@ final class RecordHead: Sendable {
     return JSONWalker(line, start..<line.count)
   }
 
-  /// The value for a part; nil if there is none.
   func first(_ part: Part, in cells: [Cell?]) -> Cell? { zip(places, cells).first { $0.part == part && $1 != nil }?.1 }
 }
 
 extension JSONWalker {
-  /// The value of any key of an object, as text; nil if it is absent, null or empty.
+  /// Nil if the key is absent, null or empty.
   static func text(of name: String, in line: Span<UInt8>) -> String? {
     let name = Array(name.utf8)
     guard var walker = JSONWalker(line, 0..<line.count) else { return nil }

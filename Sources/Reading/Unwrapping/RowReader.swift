@@ -1,14 +1,13 @@
 extension Cell {
-  /// What has no name.
   static let top: UInt64 = 0xCBF2_9CE4_8422_2325
 
-  /// The column of a member of that name, with those of the objects around it.
+  /// The column of a path such as `host.name`.
   static func column(_ path: String) -> UInt64 {
     let name = Array(("." + path).utf8)
     return name.span.hash(0..<name.count, from: top)
   }
 
-  /// Whether there is more than a ruler or nothing in the cell.
+  /// False for an empty cell or a table's rule.
   func holdsWords(_ bytes: Span<UInt8>) -> Bool {
     text.contains { bytes[$0].isNameByte && bytes[$0] != UInt8(ascii: "-") }
   }
@@ -18,31 +17,30 @@ extension Cell {
   }
 }
 
-/// Reads rows of cells among which log lines stand: JSON, a table, or lines with something in front.
+/// Splits JSON, tables and prefixed lines into rows of cells.
 struct RowReader {
   typealias Visitor = ([Cell]) -> Void
 
-  /// What an object says, also in objects inside, and the lists in it; those of bytes are told as such.
+  /// An object's values, including nested ones, and its lists.
   struct Row {
     var cells: [Cell] = []
     var lists: [Cell] = []
   }
 
-  /// No tool writes more beside a line, or nests it deeper.
+  /// No real export has more cells or deeper nesting.
   private static let mostCells = 256
   private static let deepest = 8
 
-  /// The names of columns, if they are to be noted.
   private(set) var titles: [UInt64: String]?
 
-  /// Gives out the rows of a text; false if it is written in another form.
+  /// False if the text has another form.
   @discardableResult mutating func read(_ text: [UInt8], as form: Wrapping.Form, _ visit: Visitor) -> Bool {
     switch form {
     case .json: return readValues(text.span, visit)
     case .table(let separator, let width): readTable(text.span, separator, width, visit)
     case .lines(let patterns): readLines(text, patterns, visit)
     case .fields: readFields(text, visit)
-    case .written: return false
+    case .encoded: return false
     }
     return true
   }
@@ -53,25 +51,25 @@ struct RowReader {
       let row = Cell.row(of: bytes, &position, separator: separator).cells
       var cells = Array(row.prefix(width))
       if let last = row.last, row.count > width {
-        // What has separators in it, and no quotes around them, is the text at the end.
+        // Surplus cells are a last column with unquoted separators.
         cells[width - 1] = Cell(column: UInt64(width - 1), text: row[width - 1].text.lowerBound..<last.text.upperBound)
       }
       if cells.contains(where: { $0.holdsWords(bytes) }) { visit(cells) }
     }
   }
 
-  /// The column 0 has the lines themselves, and the others what stood in front.
+  /// Column 0 has the line, and the others the fields of its prefix.
   private func readLines(_ text: [UInt8], _ patterns: [LinePattern], _ visit: Visitor) {
     var stamps = StampReader()
     for line in text.lines where !line.isEmpty {
-      // What fits no pattern is a further line of the record above, or prose.
+      // A line without a pattern is a continuation, or prose.
       var cells = [Cell(column: 0, text: line)]
       for pattern in patterns {
         guard let found = pattern.match(text.span, LineCursor(line), &stamps),
           found.payload.lowerBound > cells[0].text.lowerBound
         else { continue }
         cells = ([found.payload] + found.fields).enumerated().map { Cell(column: UInt64($0), text: $1) }
-        // The line of `msg="…"` ends with its quotes.
+        // A line in `msg="…"` ends at the closing quote.
         let quotes = (line.lowerBound..<found.payload.lowerBound).filter { "\"'".utf8.contains(text[$0]) }
         guard quotes.count % 2 == 1, let quote = quotes.last else { continue }
         var value = JSONWalker(valuesFrom: quote, to: line.upperBound)
@@ -86,8 +84,7 @@ struct RowReader {
     }
   }
 
-  /// Reads records with a value a line, `name: value`, `name | value` or `NAME=value`; a name that comes again begins
-  /// the next one, as does a time without a name.
+  /// Reads `name: value`, `name | value` or `NAME=value`; a repeated name or a bare time begins the next row.
   private mutating func readFields(_ text: [UInt8], _ visit: Visitor) {
     let bytes = text.span
     var (row, stamps, next) = ([Cell](), StampReader(), 0)
@@ -111,7 +108,7 @@ struct RowReader {
         } else if cursor.peek(bytes) == UInt8(ascii: "'") {
           (cell.text, cell.encoding) = (cursor.at + 1..<Cell.closingQuote(bytes, cursor.at), .quoted)
         } else if "|>".utf8.contains(cursor.peek(bytes)), line.upperBound - cursor.at <= 2 {
-          // YAML has the text below, farther to the right.
+          // A YAML block scalar.
           let feed = bytes.firstIndex(of: 0x0A, from: line.upperBound, to: text.count)
           let start = (min(feed + 1, text.count)..<text.count).first { bytes[$0] != .blank } ?? text.count
           cell.text = start..<bytes.firstIndex(of: 0x0A, from: start, to: text.count)
@@ -131,7 +128,7 @@ struct RowReader {
 // MARK: - JSON
 
 extension RowReader {
-  /// Reads values that follow each other, over many lines or one a line; false if there is anything else.
+  /// Reads a sequence of JSON values; false if the text has anything else.
   private mutating func readValues(_ bytes: Span<UInt8>, _ visit: Visitor) -> Bool {
     var position = 0
     var isJSON = true
@@ -141,12 +138,12 @@ extension RowReader {
       let before = (position..<start).filter { bytes[$0] > .blank && !",]}".utf8.contains(bytes[$0]) }
       var values = JSONWalker(valuesFrom: start, to: bytes.count)
       guard start < feed, values.next(bytes) else {
-        // The last line may break off.
+        // The last line may be truncated.
         isJSON = isJSON && (before.isEmpty && start == feed || feed == bytes.count)
         position = feed + 1
         continue
       }
-      // A time and a tag may stand in front, such as Fluent Bit's `docker.pg1: `.
+      // A time and a tag may come first, such as Fluent Bit's `docker.pg1: `.
       var (tags, cursor, stamps) = ([Cell](), LineCursor(at: before.first ?? start, end: start), StampReader())
       while !cursor.isAtEnd, tags.count < 8 {
         let first = cursor.at
@@ -162,7 +159,7 @@ extension RowReader {
     return isJSON
   }
 
-  /// The innermost objects and lists are the rows; what stands around them belongs to each.
+  /// The innermost objects and lists are the rows, and inherit the values around them.
   private mutating func readRows(_ bytes: Span<UInt8>, _ value: Cell, around: [Cell], depth: Int, _ visit: Visitor) {
     if let rows = lines(of: value, bytes) ?? transposed(value, bytes) {
       for row in rows { visit(around + row) }
@@ -177,52 +174,52 @@ extension RowReader {
     let inner = row.lists.filter { $0.encoding == .verbatim }
     if inner.isEmpty, row.cells.count > around.count { visit(row.cells) }
     guard depth < Self.deepest else { return }
-    // What stands around many rows is copied to each.
+    // Limited, because these are copied into each row.
     let shared = Array(row.cells.prefix(64))
     for list in inner { readRows(bytes, list, around: shared, depth: depth + 1, visit) }
   }
 
-  /// The texts in a list, if several of them are log lines: `["2025-08-10 …", "2025-08-10 …"]`.
+  /// A list of log lines: `["2025-08-10 …", "2025-08-10 …"]`.
   private func lines(of value: Cell, _ bytes: Span<UInt8>) -> [[Cell]]? {
     guard var list = JSONWalker(bytes, value.text), list.isList else { return nil }
     var lines: [Cell] = []
     while list.next(bytes), list.value.encoding == .json {
       lines.append(Cell(column: Cell.column("line"), text: list.value.text, encoding: .json))
     }
-    // A time, a name and one line may stand in a list, too.
+    // A list with one line is a single row: time, name and line.
     let records = lines.count { $0.holdsRecord(bytes) || LineShape.record(in: bytes, $0.text, upTo: 100) != nil }
     guard records > 2 else { return nil }
-    // They are of whom the list is called after.
+    // The list's key names the writer.
     let end = (0..<value.text.lowerBound).last { bytes[$0] > .blank && bytes[$0] != .colon } ?? 0
     let start = bytes[end] == .quote ? (0..<end).last { bytes[$0] == .quote } : nil
     let key = start.map { [Cell(column: Cell.column("key"), text: $0 + 1..<end)] } ?? []
     return lines.map { key + [$0] }
   }
 
-  /// The rows of a table that was written column by column: `{"host": ["pg1", …], "line": ["2025-08-10 …", …]}`.
+  /// A table stored by columns: `{"host": ["pg1", …], "line": ["2025-08-10 …", …]}`.
   private mutating func transposed(_ value: Cell, _ bytes: Span<UInt8>) -> [[Cell]]? {
     guard var members = JSONWalker(bytes, value.text), !members.isList else { return nil }
     var columns: [[Cell]] = []
     while members.next(bytes) {
-      // Some number the values of each column.
+      // A column may also be an object with row numbers as keys.
       guard var values = JSONWalker(bytes, members.value.text) else { return nil }
       let name = column(members.key, below: value.column, bytes)
       var cells: [Cell] = []
       while values.next(bytes) {
         cells.append(Cell(column: name, text: values.value.text, encoding: values.value.encoding))
       }
-      // Only the last column may break off.
+      // Only the last column may be truncated.
       guard columns.last?.count == columns.first?.count, cells.count > 2 else { return nil }
       columns.append(cells)
     }
-    // Lists of lines may be as long as each other, too.
+    // Several nodes' lists of lines may be equally long, too.
     let hasLines = columns.count { column in column.contains { $0.holdsRecord(bytes) } } == 1
     guard columns.count > 1, hasLines else { return nil }
     let count = columns.map(\.count).min() ?? 0
     return (0..<count).map { index in columns.map { $0[index] } }
   }
 
-  /// The members of an object that are alike, and told apart by their keys: `{"pg1": {"line": …}, "pg2": {"line": …}}`.
+  /// Similar objects under different keys: `{"pg1": {"line": …}, "pg2": {"line": …}}`.
   private func objects(in value: Cell, _ bytes: Span<UInt8>) -> [(key: Cell, object: Cell)]? {
     guard var members = JSONWalker(bytes, value.text), !members.isList else { return nil }
     var objects: [(key: Cell, object: Cell)] = []
@@ -238,7 +235,7 @@ extension RowReader {
     return objects.count > 1 ? objects : nil
   }
 
-  /// The only text in a list, which search engines write for each value.
+  /// Search engines wrap each value in a list of one.
   private func only(in list: Cell, _ bytes: Span<UInt8>) -> Cell? {
     guard var values = JSONWalker(bytes, list.text), values.next(bytes),
       values.value.encoding == .json
@@ -247,7 +244,6 @@ extension RowReader {
     return values.next(bytes) ? nil : only
   }
 
-  /// Collects what an object or a list says.
   mutating func gather(_ bytes: Span<UInt8>, _ value: Cell, into row: inout Row, depth: Int = 0) {
     guard depth < Self.deepest, var members = JSONWalker(bytes, value.text) else { return }
     var index: UInt64 = 0
@@ -262,7 +258,7 @@ extension RowReader {
       member.column = members.isList ? value.column ^ (index + 1) : column(members.key, below: value.column, bytes)
       index += 1
       if first == UInt8(ascii: "{") {
-        // Search engines repeat what they have found, with marks in it.
+        // Search engines repeat the matched text there, with markup.
         if !bytes.equal(members.key, "highlight") { gather(bytes, member, into: &row, depth: depth + 1) }
       } else if !isContainer {
         row.cells.append(member)
@@ -277,10 +273,9 @@ extension RowReader {
     }
   }
 
-  /// What the names of members are called where these stand in a list.
   private static let pairNames: [StaticString] = ["key", "name", "field", "Key", "Name"]
 
-  /// Takes `[{"key": "container.name", "value": {"stringValue": "pg1"}}]` as the members that it stands for.
+  /// Treats `[{"key": "container.name", "value": {"stringValue": "pg1"}}]` as an object.
   private mutating func gatherPairs(_ bytes: Span<UInt8>, _ list: Cell, into row: inout Row, depth: Int) -> Bool {
     guard var pairs = JSONWalker(bytes, list.text), pairs.isList else { return false }
     var isList = false
@@ -300,7 +295,7 @@ extension RowReader {
   }
 
   private mutating func column(_ name: Range<Int>, below parent: UInt64, _ bytes: Span<UInt8>) -> UInt64 {
-    // As if a point stood between the names.
+    // The same hash as that of the path with a point between its names.
     let column = bytes.hash(name, from: (parent ^ 0x2E) &* 0x100_0000_01B3)
     if titles != nil, titles?[column] == nil {
       let around = titles?[parent] ?? ""

@@ -1,28 +1,28 @@
 import Model
 
-/// Log lines that were taken out of what they stood in.
+/// The log lines of an export, without its `Wrapping`.
 struct UnwrappedText: Sendable {
   struct Line: Sendable {
     var text: Range<Int>
     /// Index into `names`, or -1.
     var name: Int
-    /// When a collector had the line.
+    /// The collector's time.
     var time: Stamp?
-    /// The number of the line in the file on which it stands.
+    /// The line number in the file.
     var number: Int
   }
 
   private(set) var bytes: [UInt8] = []
-  /// Who wrote the lines, each shortened to the part that tells it from the others.
+  /// The writers, each shortened to its distinguishing part.
   private(set) var names: [String] = []
   private(set) var lines: [Line] = []
 
-  /// Takes the lines out of a whole file, in the order in which they were written; nil if there are none.
+  /// Unwraps a whole file and sorts its lines by time; nil if it has none.
   init?(_ file: [UInt8], _ outermost: Wrapping) {
     var (text, wrapping): ([UInt8], Wrapping?) = (file, outermost)
     // There may be a page in a mail in a mail.
     for _ in 0..<3 {
-      guard case .written(let form)? = wrapping?.form else { break }
+      guard case .encoded(let form)? = wrapping?.form else { break }
       text = form.plain(text)
       wrapping = Wrapping(text[...])
     }
@@ -32,16 +32,15 @@ struct UnwrappedText: Sendable {
       lines = text.lines.enumerated().map { Line(text: $1, name: -1, time: nil, number: $0 + 1) }
       return
     }
-    // More rows tell more than the first block that was read.
+    // A larger sample shows the columns better than the first block did.
     let known = Wrapping(text.prefix(1 << 20)).flatMap { $0.isLike(wrapping) ? $0 : nil }
     self = UnwrappedText(rows: text, known ?? wrapping)
     guard !lines.isEmpty else { return nil }
     if wrapping.isNested, let inner = Wrapping(bytes.prefix(1 << 20)) { unwrap(inner) }
     putInOrder()
-    if areTimesOfPrinting { for index in lines.indices { lines[index].time = nil } }
+    if hasExportTimes { for index in lines.indices { lines[index].time = nil } }
   }
 
-  /// Takes the lines out of some rows.
   init(rows text: [UInt8], _ wrapping: Wrapping) {
     var (reader, stamps) = (RowReader(), wrapping.stamps)
     var index: [ArraySlice<UInt8>: Int] = [:]
@@ -53,10 +52,10 @@ struct UnwrappedText: Sendable {
       let time = row.last { $0.column == wrapping.time }.flatMap { stamps.read(text.span, $0.text) }
       let writer = row.last { $0.column == wrapping.name }.map { text[$0.text] }
       if let writer, index[writer] == nil { index[writer] = index.count }
-      // Further lines of a record have nothing in front.
+      // Continuation lines have no prefix.
       let isFurther = row.count == 1 && wrapping.line == 0
       name = writer.flatMap { index[$0] } ?? (isFurther ? name : -1)
-      // Rows stand in the order of the text but for what surrounds them.
+      // An inherited cell can lie before the previous one.
       if cell.text.lowerBound < latest { (latest, number) = (0, 1) }
       number += text[max(0, latest)..<cell.text.lowerBound].count { $0 == 0x0A }
       latest = cell.text.lowerBound
@@ -71,7 +70,7 @@ struct UnwrappedText: Sendable {
     names = index.sorted { $0.value < $1.value }.map { wrapping.short(String(decoding: $0.key, as: UTF8.self)) }
   }
 
-  /// Takes the lines out of those that were taken out.
+  /// Removes a second wrapping inside the first.
   private mutating func unwrap(_ wrapping: Wrapping) {
     var inner = UnwrappedText(rows: bytes, wrapping)
     for index in inner.lines.indices {
@@ -84,7 +83,7 @@ struct UnwrappedText: Sendable {
     self = inner
   }
 
-  /// Viewers show the newest line first, and stores give one writer after the other.
+  /// Viewers show the newest line first, and stores return one writer after the other.
   private mutating func putInOrder() {
     let times = lines.compactMap { $0.time?.time }
     guard times.count == lines.count, let first = times.first, let last = times.last else { return }
@@ -96,8 +95,8 @@ struct UnwrappedText: Sendable {
     lines = order.map { lines[$0] }
   }
 
-  /// Whether the times are those at which the log was printed, and not those of its lines.
-  private var areTimesOfPrinting: Bool {
+  /// Whether the times are those of the export, which span much less than the lines' own.
+  private var hasExportTimes: Bool {
     var stamps = StampReader()
     var (own, outer): ([Int64], [Int64]) = ([], [])
     for line in lines {

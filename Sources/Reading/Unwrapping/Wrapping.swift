@@ -1,52 +1,49 @@
 import Model
 
-/// In what the log lines of an input stand, where the lines of the file are not those of the log: found by looking,
-/// without knowing any tool.
+/// The structure of an export that contains log lines, detected from its content without knowing the tool.
 struct Wrapping: Sendable {
   enum Form: Sendable {
     case json
     case table(separator: UInt8, width: Int)
     case lines([LinePattern])
-    /// A value a line, behind its name.
+    /// One `name: value` per line.
     case fields
-    /// The whole text is written in another way.
-    case written(TextForm)
+    case encoded(TransferFormat)
   }
 
-  /// An input with its lines inside something else is read as a whole, and refused if it is larger.
+  /// A wrapped input is read completely into memory, so a larger one is refused.
   static let largest = 256 << 20
   private static let samples = 500
-  /// What tools call the writer of a line, the nearest to it first.
+  /// Column titles for a line's writer, the most specific first.
   private static let writers = [
     "service", "containername", "container", "pod", "stream", "unit", "identifier", "host", "source", "task", "tag",
     "file",
   ]
 
   let form: Form
-  /// The columns of the lines, of their times, and of the names of who wrote them.
+  /// The columns of the line, its time and its writer.
   private(set) var line: UInt64 = 0
   private(set) var time: UInt64?
   private(set) var name: UInt64?
-  /// Which part of a name with slashes tells it from the others.
+  /// The distinguishing part of a writer's name with slashes.
   private var part = 0
   var stamps = StampReader()
-  /// What the header of a table calls the lines.
+  /// The title of the line's column.
   private(set) var title: [UInt8] = []
-  /// Whether what is taken out may stand in something else again.
+  /// Whether the unwrapped text may have another wrapping.
   private(set) var isNested = false
-  /// How many lines begin as those of components do.
+  /// The number of cells that begin with a record.
   private var records = 0
 
-  /// Looks at the beginning of an input; nil where lines are read as they stand.
+  /// Nil for an ordinary log.
   init?(_ head: ArraySlice<UInt8>) {
-    if let form = TextForm(head) {
-      self.form = .written(form)
+    if let form = TransferFormat(head) {
+      self.form = .encoded(form)
       return
     }
-    // A byte order mark says only that the text is UTF-8.
     let text = Self.repaired(Array(head.starts(with: [0xEF, 0xBB, 0xBF]) ? head.dropFirst(3) : head))
     guard !Self.isLog(text) else { return nil }
-    // A text with a whole log in it may have no end yet.
+    // The sample may end inside a string that holds a whole log.
     func nested(_ form: Form?) -> Wrapping? { form.flatMap { Wrapping($0, in: text + [.quote], isNested: true) } }
     var found: [Wrapping] = []
     let isList = text.first == UInt8(ascii: "[") && text.count > 1 && !text[1].isNameByte
@@ -57,11 +54,11 @@ struct Wrapping: Sendable {
     if found.isEmpty {
       found = [nested(.json), nested(Self.table(text, separator: UInt8(ascii: ",")))].compactMap(\.self)
     }
-    // Any of them may lack the record in which the text's beginning breaks off.
+    // The sample's last record is truncated, so the counts may differ a little.
     let most = found.map(\.records).max() ?? 0
     let good = found.filter { $0.records * 10 >= most * 9 - 10 }
-    guard let best = good.max(by: { $0.told < $1.told }) else { return nil }
-    // A few lines out of many would tell another story.
+    guard let best = good.max(by: { $0.detail < $1.detail }) else { return nil }
+    // A form that finds only a few of the lines would give a wrong report.
     let dates = text.indices.count {
       text[$0] == UInt8(ascii: "-") && text.span.looksLike("-00-00", at: $0, end: text.count)
     }
@@ -69,7 +66,6 @@ struct Wrapping: Sendable {
     self = best
   }
 
-  /// Whether lines stand in the same there.
   func isLike(_ other: Wrapping) -> Bool {
     switch (form, other.form) {
     case (.json, .json), (.lines, .lines), (.fields, .fields): true
@@ -78,21 +74,21 @@ struct Wrapping: Sendable {
     }
   }
 
-  /// How much is told of each line besides.
-  private var told: Int {
+  /// A score for the name and the time that it finds beside each line.
+  private var detail: Int {
     // Compose's names are found later.
     if case .lines(let patterns) = form, name == nil, patterns.contains(where: { $0.beforeCompose != nil }) { return 1 }
     return (name == nil ? 0 : 2) + (time == nil ? 0 : 1)
   }
 
-  /// The text without colours, and with the characters that it had before it was pasted.
+  /// The text without escape sequences, and after `TextRepair`.
   static func repaired(_ text: [UInt8]) -> [UInt8] {
-    let repair = TextRepair(lookingAt: Array(text.prefix(LineBuffer.firstLookBytes)))
+    let repair = TextRepair(lookingAt: Array(text.prefix(LineBuffer.sampleBytes)))
     guard !repair.isEmpty || text.span.firstIndex(of: 0x1B, or: 0, from: 0, to: text.count) < text.count else {
       return text
     }
     var (text, plain): ([UInt8], [UInt8]) = (text, [])
-    // Line by line, so that a broken sequence takes nothing of the next one.
+    // Line by line, so that an unterminated sequence does not swallow the next line.
     for line in text.lines {
       let end = EscapeSequences.strip(&text, line.lowerBound, line.upperBound)
       plain += text[line.lowerBound..<repair.apply(to: &text, line.lowerBound, end)]
@@ -101,13 +97,13 @@ struct Wrapping: Sendable {
     return plain
   }
 
-  /// Whether most of the first lines with a record begin with it, as they stand or behind something that is known.
+  /// Whether most records begin their line, or follow a known framing.
   private static func isLog(_ text: [UInt8]) -> Bool {
     let head = Array(text.prefix(16 * 1024))
     let lines = Array(head.lines.prefix(60))
     // A journal's export has the line as one field among others.
     if lines.contains(where: { LineJoiner.beginsEntry(head.span, $0) }) { return true }
-    // What psql prints with `\x` looks like lines of containers that are called as its columns.
+    // The output of psql's `\x` looks like Compose's prefixes.
     if lines.contains(where: { head.span.has("-[ RECORD ", at: $0.lowerBound, end: $0.upperBound) }) { return false }
     var (framer, marks) = (Framer(), PasteMarks())
     marks.look(head.span, at: lines)
@@ -127,8 +123,6 @@ struct Wrapping: Sendable {
   }
 }
 
-// MARK: - Forms
-
 extension Wrapping {
   private static func forms(of text: [UInt8]) -> [Form] {
     let tables = ",;\t|^~".utf8.filter(text.contains)
@@ -137,7 +131,7 @@ extension Wrapping {
       + (patterns.isEmpty ? [] : [.lines(patterns)]) + [.fields]
   }
 
-  /// Most rows of a table are equally wide.
+  /// Nil unless most rows have the same number of cells.
   private static func table(_ text: [UInt8], separator: UInt8) -> Form? {
     var widths: [Int: Int] = [:]
     var position = 0
@@ -152,7 +146,7 @@ extension Wrapping {
     return .table(separator: separator, width: width.key)
   }
 
-  /// The commonest patterns of what stands before records, if enough lines have one.
+  /// The commonest prefixes before records, if enough lines have one.
   private static func patterns(_ text: [UInt8]) -> [LinePattern] {
     var stamps = StampReader()
     var counts: [LinePattern: (count: Int, first: Int)] = [:]
@@ -161,9 +155,9 @@ extension Wrapping {
       guard let pattern = LinePattern(before: text.span, line, &stamps) else { continue }
       counts[pattern, default: (0, index)].count += 1
     }
-    // Long listings have the prefix as well, but no record behind it.
+    // The limit is low, because long listings have the prefix but no record.
     guard counts.values.reduce(0, { $0 + $1.count }) * 20 >= lines.count else { return [] }
-    // What stands in an object is read as that.
+    // A prefix with an open brace is part of a JSON object.
     let common = counts.filter { $0.value.count * 100 >= lines.count && !$0.key.isOpen }
     let sorted = common.sorted { ($1.value.count, $0.value.first) < ($0.value.count, $1.value.first) }
     let patterns = sorted.prefix(6).map(\.key)
@@ -171,12 +165,10 @@ extension Wrapping {
   }
 }
 
-// MARK: - Columns
-
 extension Wrapping {
-  /// Finds the columns by what stands in them; nil if log lines stand in none.
+  /// Finds the columns by their content; nil if none has log lines.
   ///
-  /// `isNested`: whether records may also stand farther inside a cell.
+  /// `isNested` also accepts records in the middle of a cell.
   private init?(_ form: Form, in text: [UInt8], isNested: Bool = false) {
     (self.form, self.isNested) = (form, isNested)
     func holdsRecord(_ cell: Cell) -> Bool {
@@ -188,7 +180,7 @@ extension Wrapping {
     var titles = reader.titles ?? [:]
     if case .table(_, let width) = form, let first = rows.firstIndex(where: { $0.count == width }) {
       rows.removeFirst(first)
-      // Of a table without a header, the first row is one as the others.
+      // Without a header, the first row is data.
       if !rows[0].contains(where: { $0.holdsRecord(text.span) }) {
         for cell in rows.removeFirst() { titles[cell.column] = text.span.text(cell.text) }
       }
@@ -196,10 +188,10 @@ extension Wrapping {
     var seen: Set<UInt64> = []
     let columns = rows.prefix(Self.samples).joined().map(\.column).filter { seen.insert($0).inserted }
     if case .lines = form {
-      // Half of the lines may be further ones of records.
+      // Half of the lines may be continuations.
       guard rows.count(where: { $0.count > 1 }) * 2 >= rows.count else { return nil }
     } else {
-      // What surrounds many rows stands in each, and counts once.
+      // A cell that many rows inherit counts once.
       var (hits, latest): ([UInt64: Int], [UInt64: Int]) = ([:], [:])
       for cell in rows.prefix(2000).joined() where latest[cell.column] != cell.text.lowerBound && holdsRecord(cell) {
         hits[cell.column, default: 0] += 1
@@ -238,7 +230,7 @@ extension Wrapping {
         names.append((column, (-distinct, place, texts.map(\.count).min() ?? 0)))
       }
     }
-    // The time that differs most from row to row, and says most.
+    // Prefers the time with the most distinct values, then the longest.
     time = times.max { ($0.distinct, $0.length) < ($1.distinct, $1.length) }?.column
     name = names.min { $0.rank < $1.rank }?.column
     let writers = rows.compactMap { row in row.last { $0.column == name }.map { text.span.text($0.text) } }
@@ -258,7 +250,7 @@ extension Wrapping {
     return part < parts.count ? parts[part] : name
   }
 
-  /// Whether nearly all cells are times; one day after the twelfth tells the order of day and month.
+  /// Also sets the order of day and month, which any day after the twelfth shows.
   private mutating func readsTimes(_ bytes: Span<UInt8>, _ cells: [Range<Int>]) -> Bool {
     stamps.isDayFirst = false
     let monthFirst = cells.count { stamps.read(bytes, $0) != nil }

@@ -1,18 +1,14 @@
-/// Finds files whose lines are all in another file: copies, and copies of a log's beginning that were made earlier.
-///
-/// The lines of a copy would say everything twice: twice as many failed writes, a second fault in the middle of the
-/// first one's recovery.
-struct FileTwins {
-  /// The files that say something of their own, in their order.
+/// Finds copies of a file, also earlier and shorter ones, whose lines would look like a second failure.
+struct DuplicateFiles {
   private(set) var originals: [PlannedFile] = []
-  /// For each file that is left out the one that holds its lines.
+  /// Names the original of each copy.
   private(set) var diagnostics: [InputDiagnostic] = []
 
   init(_ files: [PlannedFile]) {
     var holders = [Int?](repeating: nil, count: files.count)
-    // What no time tells apart may be the same words of two nodes.
+    // Without times, two nodes may well log the same text.
     let timed = files.indices.filter { files[$0].head?.showsTime == true }
-    // In the order of their bytes, a file stands before those that begin with it; and sorting compares all neighbours.
+    // Sorted by content, a file directly precedes one that extends it, and sorting compares all neighbours.
     _ = timed.sorted { left, right in
       let (isBefore, isBeginning) = Self.compare(files[left], files[right])
       if isBeginning { holders[isBefore ? left : right] = isBefore ? right : left }
@@ -29,7 +25,7 @@ struct FileTwins {
     }
   }
 
-  /// Whether the first file comes before the other one, and whether the earlier one is how the later one begins.
+  /// `isBeginning` says that the earlier file is a prefix of the later one.
   private static func compare(_ one: PlannedFile, _ other: PlannedFile) -> (isBefore: Bool, isBeginning: Bool) {
     var (left, right) = (one.head?.firstBytes[...] ?? [], other.head?.firstBytes[...] ?? [])
     (left, right) = (left.prefix(FileHead.leastSize), right.prefix(FileHead.leastSize))
@@ -44,7 +40,7 @@ struct FileTwins {
       }
     }
     guard left != right else {
-      // A copy is made of a file, so that the original's name tends to be the shorter one.
+      // A copy tends to have the longer name.
       return ((one.path.utf8.count, one.path) > (other.path.utf8.count, other.path), true)
     }
     return (left.lexicographicallyPrecedes(right), left.starts(with: right) || right.starts(with: left))

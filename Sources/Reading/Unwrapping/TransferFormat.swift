@@ -1,17 +1,17 @@
 import Model
 
-/// Another way in which a log was written as a whole, to be undone before its lines are looked at.
-enum TextForm: Hashable, Sendable {
-  /// `{stream, 0, 0, 0, length in four bytes}` before each piece, as Docker's API has it for containers without a terminal.
+/// An encoding of the whole file, which is decoded before lines are looked for.
+enum TransferFormat: Hashable, Sendable {
+  /// Docker's API puts `{stream, 0, 0, 0, length in four bytes}` before each piece of output.
   case dockerFrames
   /// Lines that end with carriage returns alone, as spreadsheets write them for old Macs.
   case carriageReturns
   /// A page that was saved from a browser.
   case page
-  /// A mail with its attachments, as RFC 2045 has them.
+  /// RFC 2045, with attachments.
   case mail
 
-  /// Looks at the beginning of a text; nil where it is written as it is.
+  /// Nil for plain text.
   init?(_ head: ArraySlice<UInt8>) {
     let beginning = String(decoding: head.prefix(4096), as: UTF8.self).lowercased()
     let lines = beginning.split(whereSeparator: \.isNewline)
@@ -20,7 +20,7 @@ enum TextForm: Hashable, Sendable {
     } else if !head.contains(0x0A), head.count(where: { $0 == 0x0D }) > 1 {
       self = .carriageReturns
     } else if ["<!doctype html", "<html", "<head", "<meta", "<table", "<pre"].contains(where: beginning.hasPrefix) {
-      // Farther on, a client may have written a tag into a log.
+      // Only the start counts, since a client may have written a tag into a log.
       self = .page
     } else if lines.first?.contains(": ") == true, lines.contains(where: { $0.hasPrefix("mime-version: ") }) {
       self = .mail
@@ -29,7 +29,6 @@ enum TextForm: Hashable, Sendable {
     }
   }
 
-  /// The text as it was.
   func plain(_ text: [UInt8]) -> [UInt8] {
     switch self {
     case .dockerFrames: Self.pieces(text)
@@ -39,7 +38,7 @@ enum TextForm: Hashable, Sendable {
     }
   }
 
-  /// The piece behind a frame, if one begins the bytes.
+  /// The payload of the frame at the start of the bytes.
   private static func frame(in bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
     let head = Array(bytes.prefix(8))
     guard head.count == 8, head[0] <= 2, head[1...4] == [0, 0, 0, 0], head[5...7] != [0, 0, 0] else { return nil }
@@ -63,7 +62,7 @@ enum TextForm: Hashable, Sendable {
   ]
   private static let hidden: Set<String> = ["script", "style", "title"]
 
-  /// What a page shows, as lines.
+  /// The visible text of a page.
   private static func shown(_ text: [UInt8]) -> [UInt8] {
     var plain: [UInt8] = []
     var position = 0
@@ -86,26 +85,25 @@ enum TextForm: Hashable, Sendable {
       if name == "td" || name == "th", !isClosing, plain.last != 0x0A { plain.append(.tab) }
       position = end + 1
     }
-    // What never ends was no element of a page, but stood in a log.
+    // An element that never ends was text in a log.
     if let hiddenFrom { plain += text[hiddenFrom...] }
-    // No tag is left, so that every entity stands for a character of the log.
+    // With the tags gone, every entity stands for a character of the log.
     let end = TextRepair(lookingAt: plain).apply(to: &plain, 0, plain.count)
     return Array(plain[..<end])
   }
 
   // MARK: - Mails
 
-  /// The parts of a mail one after the other.
   private static func parts(_ text: [UInt8]) -> [UInt8] {
     var (plain, part): ([UInt8], [UInt8]) = ([], [])
     var (encoding, isHeader) = ("", true)
-    // What separates the parts, as the headers name it.
+    // The boundaries that the headers declare.
     var marks: Set<String> = []
     for line in text.lines {
       let isMark = text.span.has("--", at: line.lowerBound, end: line.upperBound) && line.count < 100
       let words = isHeader || isMark ? text.span.text(line).lowercased() : ""
       if isMark, marks.contains(words) {
-        // What is packed may be much larger than the mail.
+        // Compressed attachments may be much larger than the mail.
         if plain.count < Wrapping.largest { plain += decoded(part, encoding) }
         (part, encoding, isHeader) = ([], "", true)
       } else if isHeader {
@@ -133,7 +131,7 @@ enum TextForm: Hashable, Sendable {
       if byte != UInt8(ascii: "=") {
         plain.append(byte)
       } else if rest.first == 0x0A {
-        // At the end of a line it joins the next one.
+        // A soft line break.
         rest = rest.dropFirst()
       } else if let code = UInt8(String(decoding: rest.prefix(2), as: UTF8.self), radix: 16) {
         plain.append(code)

@@ -1,25 +1,23 @@
-/// How a terminal has broken lines at its width before they were copied, or a mail program between words.
+/// Detects lines that a terminal has wrapped at its width, or a mail program between words.
 ///
-/// A line that fills the width exactly goes on in the next one, unless a record begins there. The width is believed
-/// only where several of the first lines have it, none is longer, and what follows them does not begin a record.
-/// Between words, a line goes on if the first word of the next one had no room in it.
-struct BrokenLines: Sendable {
-  /// The width in characters; 0 where lines are whole.
+/// The width counts only if several of the first lines have it, none is longer, and no record begins after them.
+struct HardWraps: Sendable {
+  /// In characters; 0 if lines are not wrapped.
   private(set) var width = 0
   private(set) var isBrokenAtWords = false
-  /// The width at which lines were cut off instead: a pager marks that with `>`.
+  /// The width at which a pager has cut lines off and marked them with `>`.
   private(set) var cutWidth: Int?
 
-  /// Narrower terminals would break nearly every line.
+  /// Narrower terminals would wrap nearly every line.
   private static let widths = 60...512
-  /// Where a line is broken at blanks, a terminal's copy lacks them.
+  /// Copying from a terminal drops blanks at the end of a row.
   private static let mostBlanksLost = 3
-  /// Longer words are not waited for at the end of a line.
+  /// The longest word that a mail program is assumed to move to the next line.
   private static let longestWord = 30
 
   init() {}
 
-  /// Looks at the first lines for a width at which they are broken; `isFramed` says which of them have a prefix.
+  /// `isFramed` says which of the lines have a prefix.
   init(_ bytes: Span<UInt8>, at lines: [Range<Int>], isFramed: [Bool]) {
     let lengths = lines.map { Self.characters(bytes, $0) }
     guard let longest = lengths.max(), longest >= Self.widths.lowerBound else { return }
@@ -40,7 +38,7 @@ struct BrokenLines: Sendable {
       }
       isInRecord = !lines[index].isEmpty && (begins[index] == .record || begins[index] == .rest && isInRecord)
       guard index > 0, lengths[index - 1] == longest else { continue }
-      // Records of one program often begin with the same letters; the pieces of a broken line hardly do.
+      // Records of one program often begin alike; the pieces of a wrapped line rarely do.
       let isAlike =
         lines[index].count >= 3
         && (0..<3).allSatisfy { bytes[lines[index - 1].lowerBound + $0] == bytes[lines[index].lowerBound + $0] }
@@ -55,7 +53,7 @@ struct BrokenLines: Sendable {
     if isBroken { (width, cutWidth) = (longest, nil) }
   }
 
-  /// How many blanks stood between a line and the one in which it goes on; nil if it is whole.
+  /// The number of blanks between a line and its continuation; nil if it has none.
   func blanksLost(behind line: Range<Int>, _ bytes: Span<UInt8>) -> Int? {
     guard width > 0 else { return nil }
     let room = width - Self.characters(bytes, line)
@@ -63,13 +61,12 @@ struct BrokenLines: Sendable {
     return isBrokenAtWords ? 1 : room
   }
 
-  /// Whether a line without a prefix is the rest of one that had so much room at its end.
+  /// Whether a line continues one that had `room` columns left.
   func isRest(_ line: Range<Int>, _ bytes: Span<UInt8>, room: Int) -> Bool {
     let hadRoom = isBrokenAtWords && Self.firstWord(bytes, line) < room
     return !hadRoom && Beginning(bytes, line) != .record
   }
 
-  /// The length of the word with which a line begins.
   private static func firstWord(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Int {
     bytes.firstIndex(of: .blank, from: line.lowerBound, to: line.upperBound) - line.lowerBound
   }

@@ -1,15 +1,13 @@
-/// Tells of a line that no head fits whether it reports an error all the same.
-enum AlarmingWords {
+/// Finds error levels in lines without a known head.
+enum ErrorWords {
   private static let words: [StaticString] = [
     "ERROR", "FATAL", "PANIC", "CRITICAL", "ALERT", "EMERG", "level=error", "level=fatal",
   ]
-  /// A level stands near the beginning; further on the word is mostly talk of one.
+  /// Farther into a line, the word is usually part of a message.
   private static let reach = 160
 
-  /// Whether a level of error or above stands in a line as a word of its own.
-  ///
-  /// An indented line is the rest of something.
-  static func stand(in line: LineText) -> Bool {
+  /// An indented line is a continuation, and does not count.
+  static func occur(in line: LineText) -> Bool {
     guard !line.isEmpty, !line[0].isBlank else { return false }
     let limit = min(line.count, reach)
     for position in 0..<limit where position == 0 || !line[position - 1].isLetterByte {

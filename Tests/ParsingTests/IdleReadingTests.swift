@@ -3,7 +3,7 @@ import Model
 import Testing
 
 /// Where nothing happens, few looks at a clock are kept, and it is known that the source was not silent.
-struct CalmReadingTests {
+struct IdleReadingTests {
   private static let folding = RoutineFolding(count: 4, window: 45_000, allowance: 0, readings: 10)
 
   private func line(_ second: Int, _ text: String = "Lock is fine") -> (source: Int, text: String) {

@@ -1,0 +1,127 @@
+#include "retention_helpers.h"
+
+enum {
+  MOST_BUFFERS = 512,
+  MOST_BUFFERED_LINES = 256,
+  /* Three events within so many milliseconds are a burst. */
+  BURST = 10000,
+  DAY = 86400000,
+};
+
+static uint64_t text_hash(struct line_text text) {
+  uint64_t hash = 0xCBF29CE484222325;
+  for (const uint8_t *p = text.start; p < text.end; p += 8) {
+    const size_t unused = p + 8 > text.end ? (size_t)(p + 8 - text.end) * 8 : 0;
+    hash = (hash ^ load_word(p) << unused) * 0x9E3779B97F4A7C15;
+    hash ^= hash >> 32;
+  }
+  return hash;
+}
+
+__attribute__((noinline)) static struct routine_buffer *search_buffers(
+  struct retention_state *retention, int32_t **latest, struct routine_buffer wanted
+) {
+  if (!*latest && !(*latest = calloc((size_t)retention->slot_count, sizeof **latest))) abort();
+  if (!retention->buffers && !(retention->buffers = malloc(MOST_BUFFERS * sizeof *retention->buffers))) abort();
+  struct routine_buffer *buffer = retention->buffers, *end = buffer + retention->buffer_count;
+  while (buffer < end && (buffer->source != wanted.source || buffer->slot != wanted.slot || buffer->text != wanted.text)) buffer++;
+  if (buffer == retention->buffers + MOST_BUFFERS) return NULL;
+  if (buffer == end) retention->buffers[retention->buffer_count++] = wanted;
+  (*latest)[wanted.slot] = (int32_t)(buffer - retention->buffers) + 1;
+  return buffer;
+}
+
+struct routine_buffer *routine_buffer_find(
+  struct retention_state *retention, int32_t **latest, int32_t source, enum line_routine routine, int32_t slot, struct line_text message
+) {
+  const uint64_t text = routine == ROUTINE_REPEATING ? text_hash(message) : 0;
+  const int32_t number = *latest ? (*latest)[slot] : 0;
+  if (number > 0 && retention->buffers[number - 1].text == text) return retention->buffers + number - 1;
+  const struct routine_buffer wanted = {source, slot, routine, text, .epoch = -1, .until = NEVER, .last = NEVER, .second = NEVER};
+  return search_buffers(retention, latest, wanted);
+}
+
+/* A clock without a date wraps around at midnight. */
+static inline int64_t pause_before(const struct routine_buffer *buffer, int64_t time) {
+  return time - buffer->last < -80000000 ? time - buffer->last + DAY : time - buffer->last;
+}
+
+static inline bool has_rhythm(const struct routine_buffer *buffer) {
+  return buffer->routine == ROUTINE_RHYTHMIC || buffer->routine == ROUTINE_REPEATING;
+}
+
+/* Whether a pause is unusually long, or the clock was set back; the limit is far below that of a silence. */
+static inline bool breaks_rhythm(const struct routine_buffer *buffer, const struct clock_reading *reading) {
+  if (!has_rhythm(buffer) || buffer->last == NEVER) return has_rhythm(buffer);
+  // Rounding of the printed time can make a pause seem longer.
+  const int64_t digit = (reading->own.kind != TIME_NONE ? reading->own : reading->outer).resolution;
+  const int64_t pause = pause_before(buffer, time_of(reading));
+  return pause < -1000 || (pause > buffer->rhythm * 2 && pause > buffer->rhythm + 1000 + (digit > 1 ? digit : 0));
+}
+
+/* A burst is kept, but is no disturbance for other buffers. */
+static inline bool is_burst(const struct routine_buffer *buffer, int64_t time) {
+  return buffer->routine == ROUTINE_SPORADIC && distance(time, buffer->second) < BURST;
+}
+
+static inline void follow_rhythm(struct routine_buffer *buffer, int64_t time) {
+  if (has_rhythm(buffer) && buffer->last != NEVER) {
+    const int64_t pause = pause_before(buffer, time), usual = buffer->rhythm, change = usual >= 16 ? usual / 8 : 1;
+    if (usual == 0) buffer->rhythm = pause > 0 ? pause : 0;
+    else if (pause > usual) buffer->rhythm += change;
+    else if (pause < usual && usual > 1) buffer->rhythm -= change;
+  }
+  buffer->second = buffer->last;
+  buffer->last = time;
+}
+
+bool routine_buffer_bypass(struct retention_state *retention, struct routine_buffer *buffer, const struct clock_reading *reading) {
+  const int64_t time = time_of(reading);
+  const bool is_break = breaks_rhythm(buffer, reading), is_alone = !is_break && !is_burst(buffer, time);
+  follow_rhythm(buffer, time);
+  retention->epoch += is_break;
+  if (buffer->epoch != retention->epoch) {
+    buffer->epoch = retention->epoch;
+    buffer->remaining = retention->count;
+    buffer->until = later(time, retention->window);
+  }
+  buffer->remaining -= is_alone;
+  return is_break || (is_alone && buffer->pending.count > 0);
+}
+
+static const size_t buffered_size = sizeof(struct buffered_line) + LONGEST_BUFFERED_LINE + TEXT_PADDING;
+
+bool routine_buffer_add(
+  struct retention_state *retention, struct routine_buffer *buffer, struct line_text text, int32_t head, const struct clock_reading *reading
+) {
+  const int64_t time = time_of(reading);
+  if (buffer->epoch != retention->epoch || buffer->remaining > 0 || time <= buffer->until) return false;
+  if (breaks_rhythm(buffer, reading) || is_burst(buffer, time)) return false;
+  follow_rhythm(buffer, time);
+  retention->has_buffered_lines = true;
+  struct buffered_line *buffered = ring_append(&buffer->pending, buffered_size);
+  const size_t length = (size_t)(text.end - text.start);
+  *buffered = (struct buffered_line){time, reading->number, reading->arrival, reading->outer, head, (uint32_t)length};
+  uint8_t *target = (uint8_t *)(buffered + 1);
+  // Copying whole blocks is faster than an exact length.
+#pragma clang loop unroll(disable)
+  for (size_t i = 0; i < length; i += TEXT_PADDING) memcpy(target + i, text.start + i, TEXT_PADDING);
+  target[length] = 0;
+  while (buffer->pending.count > retention->count) {
+    const int64_t first = routine_buffer_line(buffer, 0)->time;
+    if (is_recent(retention, first, time) && buffer->pending.count < MOST_BUFFERED_LINES) break;
+    if (buffer->folded++ == 0) buffer->folded_from = first;
+    ring_remove_first(&buffer->pending);
+  }
+  return true;
+}
+
+const struct buffered_line *routine_buffer_line(const struct routine_buffer *buffer, int32_t index) {
+  return ring_item(&buffer->pending, index, buffered_size);
+}
+
+void retention_free(struct retention_state retention) {
+  for (int32_t i = 0; i < retention.buffer_count; i++) free(retention.buffers[i].pending.items);
+  free(retention.buffers);
+  free(retention.output.items);
+}

@@ -1,0 +1,137 @@
+import CByteScan
+import Model
+
+/// Collects the events to keep; routine lines go through the buffers of `retention.h`.
+///
+/// A message that exceeds `RoutineFolding.limit` counts as routine, so that no flood fills the memory.
+struct EventBuffer: ~Copyable {
+  /// Shared with C code.
+  var sources: [line_source] = []
+  var retention = retention_state()
+  /// The caller's value, swapped in for the duration of a batch.
+  var output = Classified()
+  private let tables: ParserTables
+  private let folding: RoutineFolding
+  private var counts: [Int]
+  private var kept = 0
+
+  struct Decision {
+    /// Whether the buffered lines must be kept, too.
+    var isDisturbing = false
+    /// Similar lines dropped since the last one kept.
+    var folded: FoldedRun?
+  }
+
+  /// `head` is -1 for a line without one.
+  typealias BufferedLine = (head: Int, slot: Int32, line: LineContext, folded: FoldedRun?)
+
+  init(_ tables: ParserTables, _ folding: RoutineFolding) {
+    (self.tables, self.folding) = (tables, folding)
+    retention.slot_count = tables.lists.messages.count
+    counts = [Int](repeating: 0, count: Int(retention.slot_count))
+    retention.count = Int64(folding.count)
+    retention.window = folding.window
+    retention.allowance = Int64(folding.allowance)
+    retention.readings = Int64(folding.readings ?? 0)
+    retention.buffers_readings = folding.readings != nil
+  }
+
+  deinit {
+    for source in sources { line_source_free(source) }
+    retention_free(retention)
+  }
+
+  /// `count` is the number of events that a compaction has left.
+  mutating func restart(withEvents count: Int) {
+    for index in sources.indices { clock_sampler_restart(&sources[index].clock) }
+    kept = count
+    for slot in counts.indices { counts[slot] = 0 }
+  }
+
+  mutating func keep(_ event: Event) {
+    kept += 1
+    if kept <= folding.maximum { output.events.append(event) }
+    if kept == folding.maximum { output.isFull = true }
+  }
+
+  /// Decides on a line with a single message; nil if it was buffered.
+  mutating func take(_ found: Recognition, _ line: LineContext, _ dispatcher: Dispatcher) -> Decision? {
+    var (routine, reading) = (tables.message(found.slot).routine, line.reading)
+    if routine == ROUTINE_NEVER {
+      let slot = Int(found.slot)
+      counts[slot] &+= 1
+      guard counts[slot] > folding.limit else { return Decision(isDisturbing: true) }
+      routine = ROUTINE_PASSING
+      if counts[slot] == folding.limit &+ 1 { output.thinned.append(dispatcher.rule(of: found.slot).message.id) }
+    }
+    // Only a line with a time can be evicted by its age.
+    let mayBuffer = found.head >= 0 || Stamp(reading.outer) != nil
+    let hasAllowance = retention.allowance > 0
+    if hasAllowance { retention.allowance -= 1 }
+    guard !hasAllowance, mayBuffer, line.text.count <= Int(LONGEST_BUFFERED_LINE),
+      let buffer = routine_buffer_find(
+        &retention,
+        &sources[line.source].buffers,
+        reading.source,
+        routine,
+        found.slot,
+        found.text
+      )
+    else { return Decision() }
+    if routine_buffer_add(&retention, buffer, line.text, Int32(found.head), &reading) { return nil }
+    let isDisturbing = routine_buffer_bypass(&retention, buffer, &reading)
+    return Decision(
+      isDisturbing: isDisturbing,
+      folded: isDisturbing ? nil : takeFolded(buffer, until: buffer.pointee.last)
+    )
+  }
+
+  /// Returns and resets the buffer's count of evicted lines.
+  private func takeFolded(_ buffer: UnsafeMutablePointer<routine_buffer>, until time: Int64) -> FoldedRun? {
+    guard buffer.pointee.folded > 0 else { return nil }
+    defer { buffer.pointee.folded = 0 }
+    return FoldedRun(count: Int(buffer.pointee.folded), milliseconds: max(0, time - buffer.pointee.folded_from))
+  }
+
+  /// Empties the buffers; the texts are valid until the next line is buffered.
+  mutating func takeBuffered() -> [BufferedLine] {
+    guard retention.has_buffered_lines else { return [] }
+    retention.has_buffered_lines = false
+    var lines: [BufferedLine] = []
+    for buffer in (0..<Int(retention.buffer_count)).map({ retention.buffers + $0 }) {
+      for position in 0..<buffer.pointee.pending.count {
+        guard let buffered = routine_buffer_line(buffer, position), let text = buffered_text(buffered) else { continue }
+        var reading = clock_reading()
+        (reading.source, reading.number) = (buffer.pointee.source, buffered.pointee.number)
+        (reading.arrival, reading.outer) = (buffered.pointee.arrival, buffered.pointee.outer)
+        let line = LineContext(text: LineText(start: text, end: text + Int(buffered.pointee.length)), reading: reading)
+        lines.append(
+          (Int(buffered.pointee.head), buffer.pointee.slot, line, takeFolded(buffer, until: buffered.pointee.time))
+        )
+      }
+      buffer.pointee.pending.count = 0
+    }
+    return lines
+  }
+
+  mutating func moveReadings() {
+    let first = retention.output.items?.assumingMemoryBound(to: clock_reading.self)
+    output.readings += UnsafeBufferPointer(start: first, count: Int(retention.output.count)).lazy.map {
+      ClockReading($0)
+    }
+    retention.output.count = 0
+  }
+}
+
+extension ClockReading {
+  init(_ reading: clock_reading) {
+    self.init(
+      source: SourceID(Int(reading.source)),
+      line: Int(reading.number),
+      arrival: Int(reading.arrival),
+      stamp: Stamp(reading.own),
+      outer: Stamp(reading.outer),
+      followsOthers: reading.follows_others
+    )
+  }
+}
