@@ -101,7 +101,7 @@ bool routine_buffer_add(
   retention->has_buffered_lines = true;
   struct buffered_line *buffered = ring_append(&buffer->pending, buffered_size);
   const size_t length = (size_t)(text.end - text.start);
-  *buffered = (struct buffered_line){time, reading->number, reading->arrival, reading->outer, head, (uint32_t)length};
+  *buffered = (struct buffered_line){time, *reading, head, (uint32_t)length};
   uint8_t *target = (uint8_t *)(buffered + 1);
   // Copying whole blocks is faster than an exact length.
 #pragma clang loop unroll(disable)

@@ -14,8 +14,8 @@ final class CompiledHeadTests {
   private static let examples: [[UInt8]] = {
     var documented = ParserCatalogue()
     _ = documented.load(ParserFile.unpacked(BundledParsers.sources), findsLiterals: false)
-    let ofHeads = documented.components.flatMap { $0.heads.compactMap(\.definition.example) }
-    return (ofHeads + documented.messages.flatMap { $0.definition.examples.map(\.line) }).map { Array($0.utf8) }
+    let ofHeads = documented.components.flatMap { $0.heads.compactMap(\.example) }
+    return (ofHeads + documented.messages.flatMap { $0.examples.map(\.line) }).map { Array($0.utf8) }
   }()
 
   private let everyPattern = Dispatcher(CompiledHeadTests.catalogue, isExhaustive: true)
@@ -92,7 +92,7 @@ final class CompiledHeadTests {
     let own = Self.heads.filter { head in
       let component = Self.catalogue.components[Int(head.component)]
       return component.component.name == found?.component
-        && component.heads[Int(head.index)].definition.id == found?.head
+        && component.heads[Int(head.index)].id == found?.head
     }
     var minute = time_cache()
     #expect(own.contains { compare(Array(line.utf8), $0, &minute) || compare(Array(line.utf8), $0, &minute) })

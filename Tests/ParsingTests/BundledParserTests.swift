@@ -23,12 +23,12 @@ struct BundledParserTests {
     let read = catalogue.throughCompactForm
     #expect(read.compactForm == catalogue.compactForm)
     #expect(read.messages.map(\.id) == catalogue.messages.map(\.id))
-    #expect(read.messages.map(\.definition.literals) == catalogue.messages.map(\.definition.literals))
-    #expect(read.messages.map(\.definition.yieldsToEarlier) == catalogue.messages.map(\.definition.yieldsToEarlier))
-    #expect(read.messages.map(\.definition.pattern) == catalogue.messages.map(\.definition.pattern))
+    #expect(read.messages.map(\.literals) == catalogue.messages.map(\.literals))
+    #expect(read.messages.map(\.yieldsToEarlier) == catalogue.messages.map(\.yieldsToEarlier))
+    #expect(read.messages.map(\.pattern) == catalogue.messages.map(\.pattern))
     #expect(
-      read.components.map { $0.heads.map(\.definition.shape) }
-        == catalogue.components.map { $0.heads.map(\.definition.shape) }
+      read.components.map { $0.heads.map(\.shape) }
+        == catalogue.components.map { $0.heads.map(\.shape) }
     )
   }
 

@@ -44,7 +44,7 @@ struct ClassifierTests {
     ]
     let output = Fixture.classified(lines)
     #expect(output.tally.lines == 12)
-    #expect(output.tally.unrecognizedLines == 3)
+    #expect(output.tally.lines - output.tally.recognizedLines == 3)
     #expect(output.tally.events == 4)
     #expect(output.tally.components == [0])
   }
@@ -55,7 +55,6 @@ struct ClassifierTests {
     #expect(output.tally.unrecognizedErrors == 1)
     #expect(output.tally.samples.map(\.line) == [2])
     #expect(output.tally.samples.first?.text == lines[1])
-    #expect(output.tally.samples.first?.level == .error)
     lines = [String](repeating: lines[1], count: 300)
     let many = Fixture.classified(lines)
     #expect(many.tally.unrecognizedErrors == 300)

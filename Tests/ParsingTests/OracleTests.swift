@@ -18,7 +18,7 @@ struct OracleTests {
     var comparison = Comparison(Self.catalogue)
     let messages = Self.catalogue.messages
     for message in messages {
-      for line in message.definition.examples.map(\.line) + message.definition.nearMisses { comparison.compare(line) }
+      for line in message.examples.map(\.line) + message.nearMisses { comparison.compare(line) }
     }
     #expect(comparison.count > 1500)
     #expect(comparison.differences == [])
@@ -28,7 +28,7 @@ struct OracleTests {
   @Test func agreesOnEveryExampleInTheCompactForm() {
     var comparison = Comparison(Self.catalogue.throughCompactForm, slow: Self.catalogue)
     for message in Self.catalogue.messages.reversed() {
-      for line in message.definition.examples.map(\.line) + message.definition.nearMisses { comparison.compare(line) }
+      for line in message.examples.map(\.line) + message.nearMisses { comparison.compare(line) }
     }
     #expect(comparison.count > 1500)
     #expect(comparison.differences == [])
@@ -66,11 +66,11 @@ struct OracleTests {
     var files = Self.catalogue
     #expect(compact.load([own]) == files.load([own]))
     #expect(compact.messages.map(\.id) == files.messages.map(\.id))
-    #expect(compact.messages.map(\.definition.yieldsToEarlier) == files.messages.map(\.definition.yieldsToEarlier))
+    #expect(compact.messages.map(\.yieldsToEarlier) == files.messages.map(\.yieldsToEarlier))
     var comparison = Comparison(compact, slow: files)
     comparison.compare("own line of pg1")
     for message in Self.catalogue.messages {
-      for line in message.definition.examples.map(\.line) { comparison.compare(line) }
+      for line in message.examples.map(\.line) { comparison.compare(line) }
     }
     #expect(comparison.differences == [])
   }
@@ -94,7 +94,7 @@ struct OracleTests {
   @Test func agreesOnMutatedLines() {
     var comparison = Comparison(Self.catalogue)
     var generator = LineMutation(seed: 0xFA11)
-    let lines = Self.catalogue.messages.flatMap { $0.definition.examples.map { Array($0.line.utf8) } }
+    let lines = Self.catalogue.messages.flatMap { $0.examples.map { Array($0.line.utf8) } }
     for (index, line) in lines.enumerated() {
       comparison.compare(generator.truncated(line))
       comparison.compare(generator.flipped(line))
@@ -108,7 +108,7 @@ struct OracleTests {
   @Test func agreesOnLinesThatBeginAlike() {
     var comparison = Comparison(Self.catalogue)
     var generator = LineMutation(seed: 0xA11CE)
-    for line in Self.catalogue.messages.flatMap({ $0.definition.examples.map { Array($0.line.utf8) } }) {
+    for line in Self.catalogue.messages.flatMap({ $0.examples.map { Array($0.line.utf8) } }) {
       comparison.compare(line)
       for _ in 0..<4 { comparison.compare(generator.renumbered(line)) }
       comparison.compare(generator.respaced(line))
@@ -121,7 +121,7 @@ struct OracleTests {
   @Test func agreesForNamedLines() {
     var comparison = Comparison(Self.catalogue)
     for message in Self.catalogue.messages {
-      for line in message.definition.examples.map(\.line) {
+      for line in message.examples.map(\.line) {
         for program in ["patroni", "postgres", "haproxy", "etcd", "pgbouncer"] {
           comparison.compare(Array(line.utf8), program: program)
         }

@@ -48,7 +48,12 @@ struct PatternLiteralsTests {
 
   @Test("what an author says is taken where a pattern has no beginning")
   func statedTexts() {
-    var message = MessageDefinition(location: ParserLocation(file: "f"), id: "m", pattern: "\\S+ became leader")
+    var message = MessageDefinition(
+      location: ParserLocation(file: "f"),
+      component: "test",
+      name: "m",
+      pattern: "\\S+ became leader"
+    )
     message.contains = [" became leader"]
     #expect(message.inside == message.contains)
     message.literals.prefixes = [Array("it became".utf8)]

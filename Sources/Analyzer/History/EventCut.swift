@@ -127,6 +127,17 @@ public struct EventCut: Sendable {
 }
 
 extension Classified {
+  /// Keeps the last earlier reading of each source that logs later, since it shows whether the source was silent.
+  mutating func dropReadings(before arrival: Int) {
+    guard readings.contains(where: { $0.arrival < arrival }) else { return }
+    let speaking = Set(readings.lazy.filter { $0.arrival >= arrival }.map(\.source))
+    let earlier = readings.lazy.filter { $0.arrival < arrival }.map { ($0.source, $0.arrival) }
+    let latest = Dictionary(earlier, uniquingKeysWith: max)
+    readings.removeAll { reading in
+      reading.arrival < arrival && (reading.arrival != latest[reading.source] || !speaking.contains(reading.source))
+    }
+  }
+
   /// Drops every second reading of each source in the older half of those after a line.
   fileprivate mutating func thinReadings(after arrival: Int) {
     let first = readings.firstIndex { $0.arrival > arrival } ?? readings.count

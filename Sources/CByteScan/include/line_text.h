@@ -59,8 +59,3 @@ struct line_text {
   const uint8_t *_Nonnull start;
   const uint8_t *_Nonnull end;
 };
-
-/* Whether a range can be used as a `line_text` without a copy. */
-static inline bool line_is_readable(const uint8_t *_Nonnull bytes, size_t count, size_t start, size_t end) {
-  return start <= end && end + TEXT_PADDING <= count && bytes[end] == '\n';
-}

@@ -66,9 +66,7 @@ enum { LONGEST_BUFFERED_LINE = 384 };
 struct buffered_line {
   /* By its source's own clock, else by its collector's. */
   int64_t time;
-  int64_t number;
-  int64_t arrival;
-  struct line_time outer;
+  struct clock_reading reading;
   int32_t head;
   uint32_t length;
 };

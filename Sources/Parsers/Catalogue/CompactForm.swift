@@ -5,8 +5,8 @@ import Model
 extension ParserCatalogue {
   public var compactForm: (definitions: String, tables: [UInt64]) {
     let texts = components.map { component in
-      PackedText.row(component.row) + PackedText.rows(component.heads.map(\.definition.row))
-        + PackedText.rows(component.messages.map(\.definition.row))
+      PackedText.row(component.row) + PackedText.rows(component.heads.map(\.row))
+        + PackedText.rows(component.messages.map(\.row))
     }
     // Unpacking assigns the indices of the heads' functions.
     let unpacked = Self(definitions: texts.joined(), tables: [])
@@ -18,16 +18,15 @@ extension ParserCatalogue {
     (self.tables, self.functions) = (ParserTables(words: tables), functions)
     var (reader, headCount) = (PackedReader(definitions), 0)
     while !reader.isAtEnd {
-      var component = CatalogueComponent(reader.row())
-      let (heads, messages) = (reader.rows(), reader.rows())
+      var component = CatalogueComponent(reader.readRow())
+      let (heads, messages) = (reader.skipRows(), reader.skipRows())
       component.heads = DefinitionList(endIndex: heads.count) { [headCount] index in
-        CatalogueHead(definition: HeadDefinition(heads.row(index)), rank: 0, function: headCount + index)
+        HeadDefinition(heads[index].row, function: headCount + index)
       }
-      let name = component.component.name
-      component.messages = DefinitionList(endIndex: messages.count, id: messages.firstText) { index in
-        let message = MessageDefinition(messages.row(index))
-        return CatalogueMessage(id: "\(name).\(message.id)", definition: message, rank: 0)
+      component.messages = DefinitionList(endIndex: messages.count) { [name = component.component.name] index in
+        MessageDefinition(messages[index].row, component: name)
       }
+      component.messageName = { messages[$0].firstText }
       headCount += heads.count
       components.append(component)
     }
@@ -50,31 +49,25 @@ extension CatalogueComponent {
 }
 
 extension HeadDefinition {
-  /// The number of lists identifies the shape.
   fileprivate var row: [[String]] {
-    let (names, set) = ([id, isNamedOnly ? "named" : ""] + (shape.timeLayout.map { [$0.text] } ?? []), set.texts)
+    let names = [id, isNamedOnly ? "named" : ""]
     switch shape {
-    case .layout(let layout): return [names + [layout.text], set]
-    case .csv(let csv): return [names, set, csv.columns, csv.also]
-    case .json(let json):
-      let keys = [json.time, json.level, json.message, json.pid, json.requires, json.also, json.inside]
-      return [names, set] + keys
+    case .layout(let layout): return [names + [layout.text], set.texts]
+    case .record(let record):
+      let parts = [record.also, record.columns, record.time, record.level, record.message, record.pid]
+      return [names + [record.timeLayout?.text ?? ""], set.texts] + parts + [record.requires, record.inside]
     }
   }
 
-  fileprivate init(_ row: [[String]]) {
-    let layout = row[0].count > 2 ? Layout(text: row[0][2]) : nil
-    let shape: Shape
-    switch (row.count, layout) {
-    case (2, let layout?): shape = .layout(layout)
-    case (4, _): shape = .csv(CSVShape(columns: row[2], timeLayout: layout, also: row[3]))
-    default:
-      var json = JSONShape(time: row[2], level: row[3], message: row[4], pid: row[5], timeLayout: layout)
-      (json.requires, json.also, json.inside) = (row[6], row[7], row[8])
-      shape = .json(json)
-    }
-    let isNamedOnly = !row[0][1].isEmpty
-    self.init(location: .bundled, id: row[0][0], shape: shape, set: [FieldValue](row[1]), isNamedOnly: isNamedOnly)
+  fileprivate init(_ row: [[String]], function: Int) {
+    let (layout, isNamedOnly) = (Layout(text: row[0][2]), !row[0][1].isEmpty)
+    self.init(location: .bundled, id: row[0][0], shape: .layout(layout), set: .init(row[1]), isNamedOnly: isNamedOnly)
+    self.function = function
+    guard row.count > 2 else { return }
+    var record = RecordShape(timeLayout: layout.text.isEmpty ? nil : layout, also: row[2], columns: row[3])
+    (record.time, record.level, record.message, record.pid) = (row[4], row[5], row[6], row[7])
+    (record.requires, record.inside) = (row[8], row[9])
+    shape = .record(record)
   }
 }
 
@@ -83,14 +76,21 @@ extension MessageDefinition {
     let flags = [literals.prefixSuffices, yieldsToEarlier, isHeadless, isBlock].map { $0 ? "+" : "" }
     let prefixes = literals.prefixes.map { String(decoding: $0, as: UTF8.self) }
     return [
-      [id, pattern ?? "", meaning, event?.rawValue ?? ""], flags, levels, heads, prefixes, inside, set.texts,
+      [name, pattern ?? "", meaning, event?.rawValue ?? ""], flags, levels, heads, prefixes, inside, set.texts,
       keys.texts,
     ]
   }
 
-  fileprivate init(_ row: [[String]]) {
+  fileprivate init(_ row: [[String]], component: String) {
     let (texts, flags) = (row[0], row[1].map { !$0.isEmpty })
-    self.init(location: .bundled, id: texts[0], meaning: texts[2], levels: row[2], heads: row[3])
+    self.init(
+      location: .bundled,
+      component: component,
+      name: texts[0],
+      meaning: texts[2],
+      levels: row[2],
+      heads: row[3]
+    )
     (pattern, event) = (texts[1].isEmpty ? nil : texts[1], EventKind(rawValue: texts[3]))
     literals = PatternLiterals(prefixes: row[4].map { Array($0.utf8) }, prefixSuffices: flags[0])
     (yieldsToEarlier, isHeadless, isBlock) = (flags[1], flags[2], flags[3])

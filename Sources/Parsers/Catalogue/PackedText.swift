@@ -12,40 +12,32 @@ enum PackedText {
 }
 
 struct PackedReader: Sendable {
-  /// The offsets of skipped rows.
-  struct Rows: Sendable {
-    fileprivate let text: String
-    fileprivate let starts: [Int]
-
-    var count: Int { starts.count }
-
-    func row(_ index: Int) -> [[String]] {
-      var reader = PackedReader(text, from: starts[index])
-      return reader.row()
-    }
-
-    func firstText(_ index: Int) -> String {
-      var reader = PackedReader(text, from: starts[index])
-      _ = (reader.number(), reader.number())
-      return reader.next()
-    }
-  }
-
   private let text: String
-  private var position: Int
+  private var position = 0
 
-  init(_ text: String, from position: Int = 0) { (self.text, self.position) = (text, position) }
+  init(_ text: String) { self.text = text }
 
   var isAtEnd: Bool { position >= text.utf8.count }
 
-  mutating func row() -> [[String]] { (0..<number()).map { _ in (0..<number()).map { _ in next() } } }
+  var row: [[String]] {
+    var reader = self
+    return reader.readRow()
+  }
 
-  mutating func rows() -> Rows {
-    let starts = (0..<number()).map { _ in number() }.map { length in
+  var firstText: String {
+    var reader = self
+    _ = (reader.number(), reader.number())
+    return reader.next()
+  }
+
+  mutating func readRow() -> [[String]] { (0..<number()).map { _ in (0..<number()).map { _ in next() } } }
+
+  /// Returns a reader for each row.
+  mutating func skipRows() -> [PackedReader] {
+    (0..<number()).map { _ in number() }.map { length in
       defer { position += length }
-      return position
+      return self
     }
-    return Rows(text: text, starts: starts)
   }
 
   private mutating func number() -> Int {

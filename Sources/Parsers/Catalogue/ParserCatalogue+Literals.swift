@@ -9,8 +9,8 @@ extension ParserCatalogue {
     for group in components.messageGroups {
       var withoutPrefix: [(message: MessageDefinition, pattern: Int)] = []
       for place in group {
-        var message = lists[place.component][place.index].definition
-        if lists[place.component][place.index].rank == rank, let pattern = message.pattern {
+        var message = lists[place.component][place.index]
+        if message.rank == rank, let pattern = message.pattern {
           let index = patterns.add(pattern)
           // A user's files are compiled at each start, which leaves no time for long prefixes.
           let longest = rank == 0 ? 64 : 12
@@ -22,7 +22,7 @@ extension ParserCatalogue {
             earlier.message.mayMeet(message) && patterns.mayMatch(earlier.pattern, textBeginningWith: prefix)
           }
         }
-        lists[place.component][place.index].definition = message
+        lists[place.component][place.index] = message
       }
     }
     for index in components.indices { components[index].messages = DefinitionList(lists[index]) }

@@ -43,6 +43,7 @@ extension CatalogueComponent {
   var unpacked: Self {
     var copy = self
     (copy.heads, copy.messages) = (DefinitionList(Array(heads)), DefinitionList(Array(messages)))
+    copy.messageName = nil
     return copy
   }
 
@@ -53,13 +54,13 @@ extension CatalogueComponent {
     programs += file.programs.filter { [programs] in !programs.contains($0) }
     let newLevels = file.levels.filter { word in !levels.contains { $0.word == word.word } }
     levels += newLevels
+    var (old, new) = (Array(heads), file)
     // Compiled heads know only the bundled level words.
-    let old = heads.map { newLevels.isEmpty ? $0 : CatalogueHead(definition: $0.definition, rank: $0.rank) }
-    heads = DefinitionList(
-      (old + file.heads.map { CatalogueHead(definition: $0, rank: rank) }).sorted { $0.rank < $1.rank }
-    )
-    let new = file.messages.map { CatalogueMessage(id: "\(component.name).\($0.id)", definition: $0, rank: rank) }
-    messages = DefinitionList((messages + new).sorted { $0.rank < $1.rank })
+    for index in old.indices where !newLevels.isEmpty { old[index].function = nil }
+    for index in new.heads.indices { new.heads[index].rank = rank }
+    for index in new.messages.indices { new.messages[index].rank = rank }
+    heads = DefinitionList((old + new.heads).sorted { $0.rank < $1.rank })
+    messages = DefinitionList((messages + new.messages).sorted { $0.rank < $1.rank })
   }
 
   /// Reports unknown levels and heads, and drops heads beyond the limit.
@@ -67,14 +68,14 @@ extension CatalogueComponent {
     var diagnostics: [ParserDiagnostic] = []
     if let first = heads.dropFirst(ParserCatalogue.maximumHeads).first {
       let reason = "a component has at most \(ParserCatalogue.maximumHeads) heads"
-      diagnostics.append(ParserDiagnostic(first.definition.location, reason))
+      diagnostics.append(ParserDiagnostic(first.location, reason))
       heads = DefinitionList(Array(heads.prefix(ParserCatalogue.maximumHeads)))
     }
-    for message in messages.filter({ $0.rank == rank }).map(\.definition) {
+    for message in messages.filter({ $0.rank == rank }) {
       let levels = message.levels.filter { name in !self.levels.contains { $0.word == name } }
-      let heads = message.heads.filter { name in !self.heads.contains { $0.definition.id == name } }
+      let heads = message.heads.filter { name in !self.heads.contains { $0.id == name } }
       for missing in levels.map({ "level word '\($0)'" }) + heads.map({ "head '\($0)'" }) {
-        diagnostics.append(ParserDiagnostic(message.location, "message '\(message.id)': there is no \(missing)"))
+        diagnostics.append(ParserDiagnostic(message.location, "message '\(message.name)': there is no \(missing)"))
       }
     }
     return diagnostics

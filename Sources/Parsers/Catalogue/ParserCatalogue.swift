@@ -16,13 +16,14 @@ public struct ParserCatalogue: Sendable {
   static let maximumHeads = 62
 
   /// Takes a full id such as `patroni.promoted_acquired_lock`, and decodes no other message.
-  public func message(id: String) -> CatalogueMessage? {
+  public func message(id: String) -> MessageDefinition? {
     let parts = id.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-    guard parts.count == 2, let list = component(named: parts[0])?.messages else { return nil }
-    return list.indices.first { list.id($0) == parts[1] }.map { list[$0] }
+    guard parts.count == 2, let component = component(named: parts[0]) else { return nil }
+    let list = component.messages
+    return list.indices.first { component.messageName?($0) ?? list[$0].name == parts[1] }.map { list[$0] }
   }
 
-  public func meaning(ofMessage id: String) -> String { message(id: id)?.definition.meaning ?? "" }
+  public func meaning(ofMessage id: String) -> String { message(id: id)?.meaning ?? "" }
 
   public func component(named name: String) -> CatalogueComponent? {
     components.first { $0.component.name == name }
@@ -36,7 +37,7 @@ public struct ParserCatalogue: Sendable {
       .first ?? -1
   }
 
-  public var messages: [CatalogueMessage] { components.flatMap(\.messages) }
+  public var messages: [MessageDefinition] { components.flatMap(\.messages) }
 }
 
 typealias MessagePlace = (component: Int, index: Int)
@@ -47,7 +48,7 @@ extension [CatalogueComponent] {
     var groups = [[MessagePlace]](repeating: [], count: count + 1)
     for (component, content) in enumerated() {
       for (index, message) in content.messages.enumerated() {
-        groups[message.definition.isHeadless ? count : component].append((component, index))
+        groups[message.isHeadless ? count : component].append((component, index))
       }
     }
     groups[count].sort { self[$0.component].messages[$0.index].rank < self[$1.component].messages[$1.index].rank }
@@ -63,43 +64,22 @@ public struct CatalogueComponent: Sendable {
   /// Names in syslog, journald and file names that mean this component.
   public var programs: [String] = []
   public var levels: [LevelWord] = []
-  public var heads = DefinitionList([CatalogueHead]())
+  public var heads = DefinitionList([HeadDefinition]())
   /// In the order in which they are tried.
-  public var messages = DefinitionList([CatalogueMessage]())
+  public var messages = DefinitionList([MessageDefinition]())
+  /// Reads a bundled message's name without decoding the rest.
+  var messageName: (@Sendable (Int) -> String)?
 }
 
 /// Heads or messages; bundled ones are decoded on access, to keep the start short.
 public struct DefinitionList<Element: Sendable>: RandomAccessCollection, Sendable {
   public var startIndex: Int { 0 }
   public let endIndex: Int
-  /// The id without its component.
-  var id: @Sendable (Int) -> String = { _ in "" }
   let element: @Sendable (Int) -> Element
 
   public subscript(index: Int) -> Element { element(index) }
 }
 
 extension DefinitionList {
-  init(_ heads: [CatalogueHead]) where Element == CatalogueHead {
-    self.init(endIndex: heads.count, element: { heads[$0] })
-  }
-
-  init(_ messages: [CatalogueMessage]) where Element == CatalogueMessage {
-    self.init(endIndex: messages.count, id: { messages[$0].definition.id }, element: { messages[$0] })
-  }
-}
-
-public struct CatalogueHead: Sendable {
-  public var definition: HeadDefinition
-  /// 0 for bundled files, less for those loaded on top of them.
-  public var rank: Int
-  /// The index of its compiled function.
-  var function: Int?
-}
-
-public struct CatalogueMessage: Sendable {
-  public var id: String
-  public var definition: MessageDefinition
-  /// 0 for bundled files, less for those loaded on top of them.
-  public var rank: Int
+  init(_ elements: [Element]) { self.init(endIndex: elements.count) { elements[$0] } }
 }

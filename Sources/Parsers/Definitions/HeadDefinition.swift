@@ -4,8 +4,7 @@ import Model
 public struct HeadDefinition: Sendable {
   public enum Shape: Equatable, Sendable {
     case layout(Layout)
-    case json(JSONShape)
-    case csv(CSVShape)
+    case record(RecordShape)
   }
 
   public var location: ParserLocation
@@ -16,29 +15,27 @@ public struct HeadDefinition: Sendable {
   /// Whether the head is tried only where the framing names the component.
   public var isNamedOnly: Bool
   public var example: String?
+  /// 0 for bundled files, less for those loaded on top of them.
+  var rank = 0
+  /// The index of its compiled function.
+  var function: Int?
 }
 
-/// The keys of a record's parts in a JSON line; of several, the first one present counts.
-public struct JSONShape: Equatable, Sendable {
-  public var time: [String]
-  public var level: [String]
-  public var message: [String]
-  public var pid: [String]
-  /// The layout of the time value; nil for RFC 3339 or seconds since the epoch.
+/// The parts of a record in JSON or CSV.
+public struct RecordShape: Equatable, Sendable {
+  /// Nil for RFC 3339 or seconds since the epoch.
   public var timeLayout: Layout?
-  /// Keys that must be there.
+  /// The keys or columns that hold further messages.
+  public var also: [String]
+  /// Empty for JSON; else `time`, `level`, `pid`, `message`, a field, a name in `also`, or `-`.
+  public var columns: [String] = []
+  /// The JSON keys of each part; of several, the first one present counts.
+  public var time: [String] = []
+  public var level: [String] = []
+  public var message: [String] = []
+  public var pid: [String] = []
+  /// JSON keys that must be there, or with `!` must not.
   public var requires: [String] = []
-  /// Keys that hold further messages of the record.
-  public var also: [String] = []
   /// The path to the record if another program has nested it in its own object.
   public var inside: [String] = []
-}
-
-/// Comma-separated values: what each column holds.
-public struct CSVShape: Equatable, Sendable {
-  /// `time`, `level`, `pid`, `message`, a field, a name that `also` lists, or `-`.
-  public var columns: [String]
-  public var timeLayout: Layout?
-  /// Columns that hold further messages of the record.
-  public var also: [String]
 }

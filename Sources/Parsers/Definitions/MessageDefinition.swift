@@ -2,8 +2,9 @@ public import Model
 
 public struct MessageDefinition: Sendable {
   public var location: ParserLocation
-  /// The id without its component.
-  public var id: String
+  var component: String
+  /// The `id` of the parser file.
+  public var name: String
   public var meaning = ""
   public var versions = ""
   public var origin = ""
@@ -28,6 +29,11 @@ public struct MessageDefinition: Sendable {
   public var isBlock = false
   public var examples: [ExampleDefinition] = []
   public var nearMisses: [String] = []
+  /// 0 for bundled files, less for those loaded on top of them.
+  public var rank = 0
+
+  /// As in `patroni.promoted_acquired_lock`.
+  public var id: String { "\(component).\(name)" }
 
   /// The inner literals, which are used only without a prefix.
   public var inside: [String] { pattern == nil || !literals.prefixes.isEmpty ? [] : contains }

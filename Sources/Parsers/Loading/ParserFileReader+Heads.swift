@@ -25,8 +25,8 @@ extension ParserFileReader {
         if let misplaced = node[key] { yaml.report(misplaced, "'\(key)' does not go with 'layout'") }
       }
       return layout(node, "layout").map { .layout($0) }
-    case (nil, let json?, nil): return .json(jsonShape(json, of: node))
-    case (nil, nil, let columns?): return csvShape(columns, of: node).map { .csv($0) }
+    case (nil, let json?, nil): return .record(jsonShape(json, of: node))
+    case (nil, nil, let columns?): return csvShape(columns, of: node).map { .record($0) }
     default:
       yaml.report(node, "a head has one of 'layout', 'json' and 'csv'")
       return nil
@@ -45,24 +45,24 @@ extension ParserFileReader {
     }
   }
 
-  private mutating func jsonShape(_ json: YAMLNode, of node: YAMLNode) -> JSONShape {
+  private mutating func jsonShape(_ json: YAMLNode, of node: YAMLNode) -> RecordShape {
     yaml.check(json, "json", has: ["time", "level", "message", "pid"])
     if json["message"] == nil { yaml.report(json, "json does not say which key holds the 'message'") }
-    return JSONShape(
+    return RecordShape(
+      timeLayout: layout(node, "time"),
+      also: yaml.texts(node, "also"),
       time: yaml.texts(json, "time"),
       level: yaml.texts(json, "level"),
       message: yaml.texts(json, "message"),
       pid: yaml.texts(json, "pid"),
-      timeLayout: layout(node, "time"),
       requires: yaml.texts(node, "requires"),
-      also: yaml.texts(node, "also"),
       inside: yaml.texts(node, "inside")
     )
   }
 
-  private mutating func csvShape(_ columns: YAMLNode, of node: YAMLNode) -> CSVShape? {
+  private mutating func csvShape(_ columns: YAMLNode, of node: YAMLNode) -> RecordShape? {
     let timeLayout = layout(node, "time")
-    let shape = CSVShape(columns: yaml.texts(node, "csv"), timeLayout: timeLayout, also: yaml.texts(node, "also"))
+    let shape = RecordShape(timeLayout: timeLayout, also: yaml.texts(node, "also"), columns: yaml.texts(node, "csv"))
     let known = ["time", "level", "pid", "message", "-"] + shape.also
     for column in shape.columns where !known.contains(column) && Field(rawValue: column) == nil {
       let help = "A column is time, level, pid, message, a field, a name that 'also' lists, or '-'."

@@ -35,7 +35,7 @@ struct ParserFileReader {
       programs: yaml.texts(root, "programs"),
       levels: levels(root),
       heads: entries(root, "heads").compactMap { head($0) },
-      messages: entries(root, "messages").compactMap { message($0) }
+      messages: entries(root, "messages").compactMap { message($0, of: component) }
     )
   }
 
@@ -69,12 +69,13 @@ struct ParserFileReader {
     "block", "examples", "near_misses",
   ]
 
-  private mutating func message(_ node: YAMLNode) -> MessageDefinition? {
+  private mutating func message(_ node: YAMLNode, of component: String) -> MessageDefinition? {
     yaml.check(node, "a message", has: Self.messageKeys)
     guard let id = yaml.id(node, of: "a message") else { return nil }
     let message = MessageDefinition(
       location: node.location,
-      id: id,
+      component: component,
+      name: id,
       meaning: yaml.text(node, "meaning") ?? "",
       versions: yaml.text(node, "versions") ?? "",
       origin: yaml.text(node, "origin") ?? "",
@@ -108,21 +109,21 @@ struct ParserFileReader {
     }
     guard let mistake else { return true }
     let place = mistake.offset.map { " at character \($0 + 1)" } ?? ""
-    yaml.report(node, "message '\(message.id)': \(mistake.reason)\(place)", help: mistake.help)
+    yaml.report(node, "message '\(message.name)': \(mistake.reason)\(place)", help: mistake.help)
     return false
   }
 
   private mutating func isComplete(_ message: MessageDefinition, _ node: YAMLNode) -> Bool {
     if message.pattern == nil, message.levels.isEmpty || message.isHeadless {
-      yaml.report(node, "message '\(message.id)' has no 'pattern'")
+      yaml.report(node, "message '\(message.name)' has no 'pattern'")
       return false
     }
     if message.isHeadless, !message.levels.isEmpty || !message.heads.isEmpty || !message.keys.isEmpty {
-      yaml.report(node, "message '\(message.id)' is headless and cannot have levels, heads or keys")
+      yaml.report(node, "message '\(message.name)' is headless and cannot have levels, heads or keys")
       return false
     }
     if message.isBlock, !message.isHeadless {
-      yaml.report(node, "message '\(message.id)' is no headless one, so 'block' has no meaning")
+      yaml.report(node, "message '\(message.name)' is no headless one, so 'block' has no meaning")
     }
     return true
   }

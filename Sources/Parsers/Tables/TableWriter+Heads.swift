@@ -3,7 +3,7 @@ import Model
 
 extension TableWriter {
   /// A record in JSON or columns has no steps.
-  private typealias PlacedHead = (component: Int, index: Int, head: CatalogueHead, steps: [LayoutStep])
+  private typealias PlacedHead = (component: Int, index: Int, head: HeadDefinition, steps: [LayoutStep])
 
   /// RFC 3339, its relatives, and seconds since the epoch.
   private static let standardTimes = [
@@ -16,17 +16,16 @@ extension TableWriter {
     let heads = Self.inOrder(components)
     let standardTimes = add(Self.standardTimes.map { add(Layout(text: $0).steps) })
     let entries = heads.enumerated().map { number, placed in
-      let definition = placed.head.definition
       let fitsAnything =
         !placed.steps.isEmpty && !placed.steps.contains { $0.isTime || $0.is(LAYOUT_EPOCH, LAYOUT_LEVEL) }
       return table_head(
         steps: add(placed.steps),
-        times: definition.shape.timeLayout.map { add([add($0.steps)]) } ?? standardTimes,
+        times: placed.head.shape.record?.timeLayout.map { add([add($0.steps)]) } ?? standardTimes,
         more_specific: add(Self.moreSpecific(than: placed, among: heads[..<number])),
         component: Int32(placed.component),
         index: Int32(placed.index),
         function: Int32(placed.head.function ?? -1),
-        use: !definition.isNamedOnly ? HEAD_ALWAYS : fitsAnything ? HEAD_LAST_RESORT : HEAD_IF_NAMED
+        use: !placed.head.isNamedOnly ? HEAD_ALWAYS : fitsAnything ? HEAD_LAST_RESORT : HEAD_IF_NAMED
       )
     }
     lists.heads = add(entries)
@@ -45,7 +44,7 @@ extension TableWriter {
     for (component, content) in components.enumerated() {
       var waits = false
       for (index, head) in content.heads.enumerated() {
-        let steps = head.definition.shape.steps
+        let steps = head.shape.steps
         waits = waits || !steps.isEmpty && !steps.contains { $0.is(LAYOUT_LEVEL) }
         ranked.append((2 * head.rank + (waits && !steps.isEmpty ? 1 : 0), (component, index, head, steps)))
       }
@@ -55,9 +54,9 @@ extension TableWriter {
 
   /// A test of a line's first byte; true in doubt.
   private static func mayBegin(_ placed: PlacedHead, _ levels: [LevelWord]) -> (UInt8) -> Bool {
-    switch placed.head.definition.shape {
-    case .json: return { $0 == UInt8(ascii: "{") || $0.isBlank }
-    case .csv(let shape): return { shape.columns.first != "time" || $0.isDigit || $0 == .quote }
+    switch placed.head.shape {
+    case .record(let shape) where shape.columns.isEmpty: return { $0 == UInt8(ascii: "{") || $0.isBlank }
+    case .record(let shape): return { shape.columns.first != "time" || $0.isDigit || $0 == .quote }
     case .layout:
       let first = placed.steps[0]
       if let byte = first.bytes.first { return { $0 == byte } }
@@ -71,7 +70,7 @@ extension TableWriter {
   private static func moreSpecific(than own: PlacedHead, among earlier: ArraySlice<PlacedHead>) -> [table_specific_head]
   {
     earlier.enumerated().compactMap { number, specific in
-      guard specific.component == own.component, !specific.head.definition.isNamedOnly,
+      guard specific.component == own.component, !specific.head.isNamedOnly,
         let index = Array(zip(specific.steps, own.steps)).firstIndex(where: {
           !$0.isAlike($1) || $0.takes_blanks != $1.takes_blanks
         })
@@ -90,11 +89,5 @@ extension HeadDefinition.Shape {
   /// Empty for records in JSON or columns.
   var steps: [LayoutStep] { if case .layout(let layout) = self { layout.steps } else { [] } }
 
-  public var timeLayout: Layout? {
-    switch self {
-    case .layout: nil
-    case .json(let shape): shape.timeLayout
-    case .csv(let shape): shape.timeLayout
-    }
-  }
+  public var record: RecordShape? { if case .record(let shape) = self { shape } else { nil } }
 }

@@ -11,7 +11,7 @@ extension TableWriter {
       (group.first_slot, group.slot_count) = (Int32(slots.count), Int32(places.count))
       var (beginnings, inner, unconditional): ([Literal], [Literal], [Int32]) = ([], [], [])
       for place in places {
-        let message = components[place.component].messages[place.index].definition
+        let message = components[place.component].messages[place.index]
         let slot = Self.slot(of: message, at: place, components[place.component])
         var entry = table_literal()
         entry.owner = Int32(slots.count)
@@ -48,7 +48,7 @@ extension TableWriter {
     let routine = isOrdinary ? .passing : message.event?.routine
     return table_message(
       levels: bits(message.levels, among: component.levels.prefix(63).map(\.word)),
-      heads: bits(message.heads, among: component.heads.map(\.definition.id)),
+      heads: bits(message.heads, among: component.heads.map(\.id)),
       component: Int32(place.component),
       index: Int32(place.index),
       routine: routine.map { line_routine(UInt32($0.rawValue)) } ?? ROUTINE_NOISE,

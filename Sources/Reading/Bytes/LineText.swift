@@ -45,7 +45,7 @@ extension Span<UInt8> {
   @inline(__always)
   func withLine<Result>(_ start: Int, _ end: Int, _ body: (LineText) -> Result) -> Result {
     withUnsafeBufferPointer { bytes in
-      if let base = bytes.baseAddress, line_is_readable(base, bytes.count, start, end) {
+      if let base = bytes.baseAddress, start <= end, end + Int(TEXT_PADDING) <= count, base[end] == 0x0A {
         return body(LineText(start: base + start, end: base + end))
       }
       return withExtendedLifetime(PaddedText(bytes[start..<max(start, end)])) { body($0.text) }

@@ -88,7 +88,7 @@ public struct LineExplainer: ~Copyable {
     result.stamp = found.stamp
     guard found.isClaimed else { return result }
     let message = recognizer.dispatcher.rule(of: found.slot).message
-    (result.message, result.event) = (message.id, message.definition.event)
+    (result.message, result.event) = (message.id, message.event)
     if result.event != nil { result.fields = recognizer.fields(of: found, line) }
     return result
   }

@@ -12,10 +12,10 @@ public struct ParserCheck: ~Copyable {
     let explainer = LineExplainer(catalogue: catalogue, isExhaustive: true)
     var check = ParserCheck(explainer: explainer, diagnostics: diagnostics)
     for component in catalogue.components {
-      for head in component.heads.map(\.definition) where names.contains(head.location.file) {
+      for head in component.heads where names.contains(head.location.file) {
         check.check(head, component)
       }
-      for message in component.messages where names.contains(message.definition.location.file) {
+      for message in component.messages where names.contains(message.location.file) {
         check.check(message, component)
       }
     }
@@ -40,18 +40,17 @@ public struct ParserCheck: ~Copyable {
     report(head.location, "the example of head '\(head.id)' is not recognised: \(reason)")
   }
 
-  private mutating func check(_ message: CatalogueMessage, _ component: CatalogueComponent) {
-    let definition = message.definition
-    if definition.meaning.isEmpty { report(definition.location, "message '\(definition.id)' has no 'meaning'") }
-    if definition.examples.isEmpty { report(definition.location, "message '\(definition.id)' has no example") }
-    for example in definition.examples { check(example, message, claims(of: example.line, component)) }
-    for line in definition.nearMisses where claims(of: line, component).contains(where: { $0.message == message.id }) {
-      report(definition.location, "message '\(definition.id)' claims its near miss: \(line)")
+  private mutating func check(_ message: MessageDefinition, _ component: CatalogueComponent) {
+    if message.meaning.isEmpty { report(message.location, "message '\(message.name)' has no 'meaning'") }
+    if message.examples.isEmpty { report(message.location, "message '\(message.name)' has no example") }
+    for example in message.examples { check(example, message, claims(of: example.line, component)) }
+    for line in message.nearMisses where claims(of: line, component).contains(where: { $0.message == message.id }) {
+      report(message.location, "message '\(message.name)' claims its near miss: \(line)")
     }
-    if let line = HostileLines.exhausting(definition) {
-      let reason = "the pattern of '\(definition.id)' takes too long on a line such as: \(line.prefix(60))…"
+    if let line = HostileLines.exhausting(message) {
+      let reason = "the pattern of '\(message.name)' takes too long on a line such as: \(line.prefix(60))…"
       let help = "Let no two repeated parts meet that match the same text; prefer [^\"]+ and \\S+ to .*"
-      report(definition.location, reason, help: help)
+      report(message.location, reason, help: help)
     }
   }
 
@@ -59,23 +58,23 @@ public struct ParserCheck: ~Copyable {
   private mutating func claims(of line: String, _ component: CatalogueComponent) -> [LineExplanation] {
     explainer.reset()
     let unnamed = explainer.explain(line)
-    guard !unnamed.contains(where: { $0.message != nil }), component.heads.contains(where: \.definition.isNamedOnly),
+    guard !unnamed.contains(where: { $0.message != nil }), component.heads.contains(where: \.isNamedOnly),
       let program = component.programs.first
     else { return unnamed }
     explainer.reset()
     return explainer.explain(line, program: program)
   }
 
-  private mutating func check(_ example: ExampleDefinition, _ message: CatalogueMessage, _ found: [LineExplanation]) {
+  private mutating func check(_ example: ExampleDefinition, _ message: MessageDefinition, _ found: [LineExplanation]) {
     guard let own = found.first(where: { $0.message == message.id }) else {
-      return report(example.location, "'\(message.definition.id)' does not claim this example: \(fate(of: found))")
+      return report(example.location, "'\(message.name)' does not claim this example: \(fate(of: found))")
     }
-    let contains = message.definition.contains
+    let contains = message.contains
     if !contains.isEmpty, !contains.contains(where: { own.text.contains($0) }) {
-      report(example.location, "'\(message.definition.id)' claims this example, which has no text of 'contains'")
+      report(example.location, "'\(message.name)' claims this example, which has no text of 'contains'")
     }
     check(own.fields, example, message)
-    guard !message.definition.isHeadless || found[0].head != nil else { return }
+    guard !message.isHeadless || found[0].head != nil else { return }
     for other in explainer.explainUnderEachHead(Array(example.line.utf8)) where other.component != own.component {
       guard let claim = other.message else { continue }
       report(example.location, "'\(claim)' claims this example of '\(message.id)', too")
@@ -89,12 +88,12 @@ public struct ParserCheck: ~Copyable {
     return "no message does, \(head), for the text '\(first.text)'"
   }
 
-  private mutating func check(_ fields: Fields, _ example: ExampleDefinition, _ message: CatalogueMessage) {
-    let id = message.definition.id
-    if message.definition.event == nil, !example.fields.isEmpty {
+  private mutating func check(_ fields: Fields, _ example: ExampleDefinition, _ message: MessageDefinition) {
+    let id = message.name
+    if message.event == nil, !example.fields.isEmpty {
       report(example.location, "'\(id)' is noise and has no fields, but the example lists some")
     }
-    guard message.definition.event != nil else { return }
+    guard message.event != nil else { return }
     for field in Field.allCases {
       let wanted = example.fields.last { $0.field == field }?.value
       guard fields[field] != wanted else { continue }

@@ -14,17 +14,6 @@ public struct Classified: Sendable {
   public var isFull = false
 
   public init() {}
-
-  /// Keeps the last earlier reading of each source that logs later, since it shows whether the source was silent.
-  public mutating func dropReadings(before arrival: Int) {
-    guard readings.contains(where: { $0.arrival < arrival }) else { return }
-    let speaking = Set(readings.lazy.filter { $0.arrival >= arrival }.map(\.source))
-    let earlier = readings.lazy.filter { $0.arrival < arrival }.map { ($0.source, $0.arrival) }
-    let latest = Dictionary(earlier, uniquingKeysWith: max)
-    readings.removeAll { reading in
-      reading.arrival < arrival && (reading.arrival != latest[reading.source] || !speaking.contains(reading.source))
-    }
-  }
 }
 
 public struct SourceTally: Sendable {
@@ -47,15 +36,11 @@ public struct SourceTally: Sendable {
   public static let maximumSamples = 200
 
   public var components: [Int] { (0..<64).filter { componentBits >> UInt64($0) & 1 != 0 } }
-
-  public var unrecognizedLines: Int { lines - recognizedLines }
 }
 
 /// An error line that no message matched.
 public struct UnrecognizedLine: Hashable, Sendable {
   public var line: Int
-  public var stamp: Stamp?
-  public var level: Level
   /// Without its framing, cut to 1 KiB.
   public var text: String
 }

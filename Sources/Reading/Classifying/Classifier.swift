@@ -78,9 +78,7 @@ public struct Classifier: ~Copyable {
     while events.output.tallies.count < states.count { events.output.tallies.append(SourceTally()) }
     for source in states.indices { states[source].update(&events.output.tallies[source], events.sources[source]) }
   }
-}
 
-extension Classifier {
   /// `known` has the head and the message if `line_run` has found them.
   private mutating func consume(_ line: LineContext, program: Int, _ known: line_found) {
     let source = line.source
@@ -152,9 +150,9 @@ extension Classifier {
     if isClaimed {
       emit(found, line)
     } else if found.head >= 0, let level = recognizer.level(of: found), level >= .error {
-      states[source].keepUnrecognized(level, line)
+      states[source].keepUnrecognized(line)
     } else if !isRecognized, found.head < 0, ErrorWords.occur(in: line.text) {
-      states[source].keepUnrecognized(.error, line)
+      states[source].keepUnrecognized(line)
     }
   }
 

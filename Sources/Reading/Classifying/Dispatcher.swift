@@ -5,16 +5,18 @@ import Model
 final class Dispatcher {
   /// A message's definition, decoded on first use.
   final class Rule {
-    let message: CatalogueMessage
+    let message: MessageDefinition
+    /// Stored, so that all events share one string.
+    let id: String
     let component: Component
     /// The pattern's index, and its groups that are fields.
     fileprivate let pattern: Int?
     fileprivate let captures: [(field: Field, group: Int)]
 
-    fileprivate init(_ message: CatalogueMessage, of component: Component, _ patterns: inout PatternSet) {
-      self.message = message
+    fileprivate init(_ message: MessageDefinition, of component: Component, _ patterns: inout PatternSet) {
+      (self.message, id) = (message, message.id)
       self.component = component
-      pattern = message.definition.pattern.map { patterns.add($0) }
+      pattern = message.pattern.map { patterns.add($0) }
       let groups = pattern.map { patterns.captures(of: $0) } ?? []
       captures = groups.compactMap { name, group in Field(rawValue: name).map { ($0, group) } }
     }

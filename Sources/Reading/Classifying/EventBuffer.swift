@@ -100,13 +100,11 @@ struct EventBuffer: ~Copyable {
     var lines: [BufferedLine] = []
     for buffer in (0..<Int(retention.buffer_count)).map({ retention.buffers + $0 }) {
       for position in 0..<buffer.pointee.pending.count {
-        guard let buffered = routine_buffer_line(buffer, position), let text = buffered_text(buffered) else { continue }
-        var reading = clock_reading()
-        (reading.source, reading.number) = (buffer.pointee.source, buffered.pointee.number)
-        (reading.arrival, reading.outer) = (buffered.pointee.arrival, buffered.pointee.outer)
-        let line = LineContext(text: LineText(start: text, end: text + Int(buffered.pointee.length)), reading: reading)
+        guard let entry = routine_buffer_line(buffer, position), let start = buffered_text(entry) else { continue }
+        let text = LineText(start: start, end: start + Int(entry.pointee.length))
+        let line = LineContext(text: text, reading: entry.pointee.reading)
         lines.append(
-          (Int(buffered.pointee.head), buffer.pointee.slot, line, takeFolded(buffer, until: buffered.pointee.time))
+          (Int(entry.pointee.head), buffer.pointee.slot, line, takeFolded(buffer, until: entry.pointee.time))
         )
       }
       buffer.pointee.pending.count = 0

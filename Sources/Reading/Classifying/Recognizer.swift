@@ -10,7 +10,7 @@ struct Recognizer: ~Copyable {
     let record: RecordHead?
 
     init(_ definition: HeadDefinition, _ levels: [LevelWord]) {
-      (self.definition, record) = (definition, RecordHead(definition.shape, levels))
+      (self.definition, record) = (definition, definition.shape.record.map { RecordHead($0, levels) })
     }
   }
 
@@ -130,7 +130,7 @@ struct Recognizer: ~Copyable {
   private mutating func head(_ number: Int) -> Head {
     if let known = heads[number] { return known }
     let component = catalogue.components[Int(tables.head(number).component)]
-    let head = Head(component.heads[Int(tables.head(number).index)].definition, component.levels)
+    let head = Head(component.heads[Int(tables.head(number).index)], component.levels)
     heads[number] = head
     return head
   }
@@ -153,7 +153,7 @@ extension Recognizer {
     {
       result.stamp = Stamp(fit.time)
     }
-    if result.stamp == nil, shape.isTable || head.definition.shape.timeLayout != nil { return false }
+    if result.stamp == nil, shape.isTable || head.definition.shape.record?.timeLayout != nil { return false }
     if let level = shape.first(.level, in: cells) {
       let word = tables.lend { head_level($0, entry.component, line.part(level.text))?.pointee }
       if let word, word.text.count == level.text.count { result.level = word.owner }
@@ -198,7 +198,7 @@ extension Recognizer {
   }
 
   mutating func event(_ found: Recognition, _ line: LineContext, folded: FoldedRun?) -> Event? {
-    guard found.isClaimed, case let rule = dispatcher.rule(of: found.slot), let kind = rule.message.definition.event
+    guard found.isClaimed, case let rule = dispatcher.rule(of: found.slot), let kind = rule.message.event
     else { return nil }
     let event = Event(
       kind: kind,
@@ -208,7 +208,7 @@ extension Recognizer {
       stamp: found.stamp,
       outer: Stamp(line.reading.outer),
       component: rule.component,
-      message: rule.message.id,
+      message: rule.id,
       level: level(of: found),
       processID: found.processID,
       fields: fields(of: found, line.text),
@@ -230,9 +230,9 @@ extension Recognizer {
       for (field, text) in head.record?.fields(of: line.bytes.span) ?? [] { fields[field] = line.part(text).string() }
     }
     let rule = dispatcher.rule(of: found.slot)
-    for value in rule.message.definition.set { fields[value.field] = value.value }
+    for value in rule.message.set { fields[value.field] = value.value }
     dispatcher.captures(of: found.slot, in: found.text) { fields[$0] = $1.string() }
-    for key in rule.message.definition.keys {
+    for key in rule.message.keys {
       if let value = JSONWalker.text(of: key.value, in: line.bytes.span) { fields[key.field] = value }
     }
     return fields

@@ -21,11 +21,10 @@ struct SourceState {
     tally.last = ClockReading(line.clock.latest)
   }
 
-  mutating func keepUnrecognized(_ level: Level, _ line: LineContext) {
+  mutating func keepUnrecognized(_ line: LineContext) {
     unrecognizedErrors += 1
     guard samples.count < SourceTally.maximumSamples else { return }
-    let (number, text) = (Int(line.reading.number), line.text.string(limit: 1024))
-    samples.append(UnrecognizedLine(line: number, stamp: Stamp(line.reading.own), level: level, text: text))
+    samples.append(UnrecognizedLine(line: Int(line.reading.number), text: line.text.string(limit: 1024)))
   }
 }
 

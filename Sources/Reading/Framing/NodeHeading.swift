@@ -31,9 +31,7 @@ enum NodeHeading {
     let bytes = Array(word.utf8)
     return FramedLine.isHost(bytes.span, 0..<bytes.count)
   }
-}
 
-extension NodeHeading {
   private static func words(_ text: String) -> Set<String> { Set(text.split(separator: " ").map(String.init)) }
 
   /// Words that announce a log without naming its node.
@@ -100,9 +98,7 @@ extension NodeHeading {
     guard names.isEmpty else { return nil }
     return SourceName(name: roles.joined(separator: " "), program: program)
   }
-}
 
-extension NodeHeading {
   /// `pg1 | CHANGED | rc=0 >>`, which Ansible prints before what a host answered.
   private static func answer(_ text: String) -> SourceName? {
     let words = text.split(separator: "|").map { String($0.split(separator: " ").first ?? "") }

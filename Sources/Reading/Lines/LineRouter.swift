@@ -92,9 +92,7 @@ struct LineRouter: Sendable {
     route(joiner.finish(), &table)
     writer.finish()
   }
-}
 
-extension LineRouter {
   private mutating func route(_ bytes: Span<UInt8>, _ line: WholeLine, _ table: inout SourceTable) {
     // A known collector's object gives more details than a detected wrapping.
     let isObject = bytes.has("{", at: line.text.lowerBound, end: line.text.upperBound)

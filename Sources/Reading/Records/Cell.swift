@@ -16,9 +16,7 @@ struct Cell {
   var column: UInt64 = 0
   var text = 0..<0
   var encoding = Encoding.verbatim
-}
 
-extension Cell {
   /// Splits a row (RFC 4180) and moves `position` past its line feed; `isOpen` says that it ends inside quotes.
   static func row(of text: Span<UInt8>, _ position: inout Int, separator: UInt8) -> (cells: [Cell], isOpen: Bool) {
     let end = text.count

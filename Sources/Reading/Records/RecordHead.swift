@@ -33,21 +33,17 @@ final class RecordHead: Sendable {
   /// Whether parsing can stop once all keys are found.
   private let mayStop: Bool
 
-  /// Nil for a head with a layout.
-  init?(_ shape: HeadDefinition.Shape, _ levels: [LevelWord]) {
-    switch shape {
-    case .layout: return nil
-    case .csv(let shape): (places, isTable, inside) = (Self.places(of: shape, levels), true, [])
-    case .json(let shape):
-      (places, isTable, inside) = (Self.places(of: shape, levels), false, shape.inside.map { Array($0.utf8) })
-    }
+  init(_ shape: RecordShape, _ levels: [LevelWord]) {
+    isTable = !shape.columns.isEmpty
+    places = isTable ? Self.columns(of: shape, levels) : Self.keys(of: shape, levels)
+    inside = shape.inside.map { Array($0.utf8) }
     lengths = places.reduce(0) { $0 | 1 << UInt64($1.name.count & 63) }
     mayStop = !places.contains { place in
       if case .also = place.part { true } else { place.isForbidden }
     }
   }
 
-  private static func places(of shape: CSVShape, _ levels: [LevelWord]) -> [Place] {
+  private static func columns(of shape: RecordShape, _ levels: [LevelWord]) -> [Place] {
     let parts: [String: Part] = ["time": .time, "level": .level, "pid": .pid, "message": .message]
     return shape.columns.map { name in
       let other = shape.also.contains(name) ? .also(level(name, levels)) : Field(rawValue: name).map(Part.field)
@@ -55,7 +51,7 @@ final class RecordHead: Sendable {
     }
   }
 
-  private static func places(of shape: JSONShape, _ levels: [LevelWord]) -> [Place] {
+  private static func keys(of shape: RecordShape, _ levels: [LevelWord]) -> [Place] {
     let parts: [([String], (String) -> Part)] = [
       (shape.time, { _ in .time }), (shape.level, { _ in .level }), (shape.message, { _ in .message }),
       (shape.pid, { _ in .pid }), (shape.also, { .also(Self.level($0, levels)) }),

@@ -68,7 +68,7 @@ struct ListParsersCommand: ParsableCommand {
       visible(component.component.name),
       component.component.role.rawValue,
       String(messages.count),
-      String(messages.count { $0.definition.event != nil }),
+      String(messages.count { $0.event != nil }),
       String(messages.count { $0.rank < 0 }),
       visible(component.versions.isEmpty ? component.title : "\(component.title) \(component.versions)"),
     ]

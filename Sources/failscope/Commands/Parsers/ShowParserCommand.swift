@@ -47,52 +47,51 @@ enum ParserPage {
     if !component.levels.isEmpty { facts.append(["levels", component.levels.map(\.word).joined(separator: " ")]) }
     var text = columns(facts.map { $0.map(visible) })
     text += "\nHEADS: the beginnings of its lines, before the message\n"
-    text += columns(component.heads.map { ["  " + visible($0.definition.id), shape(of: $0.definition)] })
+    text += columns(component.heads.map { ["  " + visible($0.id), shape(of: $0)] })
     text += "\nMESSAGES: 'failscope parsers show \(component.component.name).ID' shows details\n"
     text += columns(component.messages.map(row))
     return text
   }
 
-  private static func row(_ message: CatalogueMessage) -> [String] {
-    let event = message.definition.event?.rawValue ?? "-"
-    return ["  " + visible(message.definition.id), event, visible(message.definition.meaning)]
+  private static func row(_ message: MessageDefinition) -> [String] {
+    let event = message.event?.rawValue ?? "-"
+    return ["  " + visible(message.name), event, visible(message.meaning)]
   }
 
   private static func shape(of head: HeadDefinition) -> String {
     switch head.shape {
     case .layout(let layout): visible(layout.text)
-    case .json: "one JSON object per line"
-    case .csv(let shape): visible("comma-separated: " + shape.columns.joined(separator: ", "))
+    case .record(let shape) where shape.columns.isEmpty: "one JSON object per line"
+    case .record(let shape): visible("comma-separated: " + shape.columns.joined(separator: ", "))
     }
   }
 
-  static func text(of message: CatalogueMessage) -> String {
-    let definition = message.definition
-    var facts = [["message", message.id], ["meaning", definition.meaning]]
+  static func text(of message: MessageDefinition) -> String {
+    var facts = [["message", message.id], ["meaning", message.meaning]]
     func add(_ name: String, _ value: String) {
       if !value.isEmpty { facts.append([name, value]) }
     }
-    add("versions", definition.versions)
-    add("printed by", definition.origin)
-    add("event", definition.event?.rawValue ?? "none: reports ignore this message")
-    add("pattern", definition.pattern ?? "all messages of these levels")
-    add("levels", definition.levels.joined(separator: " "))
-    add("heads", definition.heads.joined(separator: ", "))
-    add("headless", definition.isHeadless ? "yes: the line has nothing before the message" : "")
-    add("sets", list(definition.set))
-    add("keys", list(definition.keys))
-    add("defined in", "\(definition.location.file):\(definition.location.line)")
-    return columns(facts.map { $0.map(visible) }) + examples(of: definition)
+    add("versions", message.versions)
+    add("printed by", message.origin)
+    add("event", message.event?.rawValue ?? "none: reports ignore this message")
+    add("pattern", message.pattern ?? "all messages of these levels")
+    add("levels", message.levels.joined(separator: " "))
+    add("heads", message.heads.joined(separator: ", "))
+    add("headless", message.isHeadless ? "yes: the line has nothing before the message" : "")
+    add("sets", list(message.set))
+    add("keys", list(message.keys))
+    add("defined in", "\(message.location.file):\(message.location.line)")
+    return columns(facts.map { $0.map(visible) }) + examples(of: message)
   }
 
-  private static func examples(of definition: MessageDefinition) -> String {
-    var text = definition.examples.isEmpty ? "" : "\nEXAMPLES\n"
-    for example in definition.examples {
+  private static func examples(of message: MessageDefinition) -> String {
+    var text = message.examples.isEmpty ? "" : "\nEXAMPLES\n"
+    for example in message.examples {
       text += "  \(visible(example.line))\n"
       if !example.fields.isEmpty { text += "      \(visible(list(example.fields)))\n" }
     }
-    if !definition.nearMisses.isEmpty { text += "\nNEAR MISSES: similar lines that mean something else\n" }
-    for line in definition.nearMisses { text += "  \(visible(line))\n" }
+    if !message.nearMisses.isEmpty { text += "\nNEAR MISSES: similar lines that mean something else\n" }
+    for line in message.nearMisses { text += "  \(visible(line))\n" }
     return text
   }
 

@@ -1,10 +1,11 @@
 import Model
+import Reading
 import Testing
 
-@testable import Reading
+@testable import Analyzer
 
-/// An event that a log tells twice counts once.
-struct EchoTests {
+/// An event that a log has twice counts once.
+struct DuplicateEventTests {
   private static func event(
     _ line: Int,
     _ text: String,

@@ -1,11 +1,12 @@
 import Model
+import Reading
 
 extension Classified {
   /// The events without duplicates.
   ///
   /// Patroni with two handlers prints each record without a time (`INFO:patroni.ha:…`) and with one, which is kept. Two
   /// collectors that feed one log repeat each line to the millisecond.
-  public var withoutDuplicates: Classified {
+  var withoutDuplicates: Classified {
     var recent: [[RecentEvent]] = []
     var duplicates: Set<Int> = []
     for position in events.indices {

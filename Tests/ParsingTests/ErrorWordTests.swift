@@ -2,7 +2,7 @@
 import Testing
 
 /// Lines that no parser knows and that report an error are counted and kept.
-struct AlarmingWordTests {
+struct ErrorWordTests {
   @Test(arguments: [
     "2018-04-05 05:03:50,511 - ERROR - get_cluster",
     "time=\"2021-02-16T09:07:46Z\" level=error msg=\"could not sync\"",
