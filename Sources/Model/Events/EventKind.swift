@@ -1,19 +1,18 @@
-/// The closed vocabulary of what lines mean.
+/// The fixed vocabulary of events that parsers emit and the analysis reads.
 ///
-/// Parsers emit these; the engine sees nothing else.  A new component is a parser file that speaks this vocabulary,
-/// and no Swift. Each case names the fields that the engine reads from it; all are optional unless the engine
-/// cannot use the event without them (marked *required*).
+/// A new component needs only a parser file that maps its messages to these kinds. Each case lists the fields that the
+/// analysis reads; they are optional unless marked *required*.
 public enum EventKind: String, CaseIterable, Hashable, Sendable {
   // MARK: The agent beside the server
   /// One HA loop ended with nothing to do.
   ///
   /// `name`, `role` (`leader`, `replica`, `standby_leader`, `none`), `leader`, `paused`.
   case agentHeartbeat = "agent.heartbeat"
-  /// The agent says who holds the leader lock. `leader`, `name`.
+  /// The agent logs who holds the leader lock. `leader`, `name`.
   case agentLockOwner = "agent.lock_owner"
-  /// The agent process began. `version`.
+  /// The agent process started. `version`.
   case agentStarted = "agent.started"
-  /// The agent process ends in an orderly way.
+  /// The agent process shuts down cleanly.
   case agentStopping = "agent.stopping"
   /// The agent exits because it cannot work.
   ///
@@ -21,15 +20,15 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case agentStartFailed = "agent.start_failed"
   /// An HA loop took longer than the interval between loops.
   case agentSlow = "agent.slow"
-  /// The agent met an error that it does not handle. `error`.
+  /// The agent hit an unhandled error. `error`.
   case agentException = "agent.exception"
-  /// The agent gets no answer from a server that should run. `error`.
+  /// The agent gets no response from a server that should be running. `error`.
   case agentServerUnresponsive = "agent.server_unresponsive"
   /// The agent finds its server not running.
   case agentServerDown = "agent.server_down"
   /// The agent restarts its server on request or on its own. `reason`, `state`: `initiated`, `done`, `failed`.
   case agentRestart = "agent.restart"
-  /// Automatic failover was switched off or on, as the agent notices. `state`: `paused`, `resumed`.
+  /// The agent noticed that automatic failover was switched off or on. `state`: `paused`, `resumed`.
   case agentPauseChanged = "agent.pause_changed"
   /// A long task is still under way. `action`: `reinit`, `bootstrap`, `restart`, `promote` …
   case agentTaskRunning = "agent.task_running"
@@ -45,7 +44,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case leaderRenewFailed = "leader.renew_failed"
   /// The member noticed that it no longer holds the lock. `action`.
   case leaderLost = "leader.lost"
-  /// The member gave the lock back of its own accord.
+  /// The member released the lock voluntarily.
   ///
   /// `reason`: `shutdown`, `operator`, `no_data`, `system_id`, `crash`, `start_failed`, `not_running`, `pre_promote`,
   /// `other`.
@@ -57,7 +56,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case leaderDemoting = "leader.demoting"
   /// The member has given up leadership. `reason` as for `leader.demoting`.
   case leaderDemoted = "leader.demoted"
-  /// The member goes on as primary although it could not renew the lock or does not hold it.
+  /// The member stays primary although it could not renew the lock or does not hold it.
   ///
   /// `reason`: `renew_failed`, `paused`, `failsafe`.
   case leaderKept = "leader.kept"
@@ -69,9 +68,9 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   /// `pre_promote`, `lost_race`, `primary_alive`, `peer_ahead`, `not_allowed`, `quorum`, `paused`, `waiting`;
   /// `member` (the other one), `timeline`, `old_timeline`.
   case candidateRefused = "candidate.refused"
-  /// The member finds another one not fit to lead. `member`, `reason` as above.
+  /// The member finds another member ineligible as leader. `member`, `reason` as above.
   case candidatePeerRefused = "candidate.peer_refused"
-  /// Another member answered the race's question. `member`, `role`, `lsn`, `timeline`, `text`.
+  /// Another member answered a status request during the leader race. `member`, `role`, `lsn`, `timeline`, `text`.
   case candidatePeerAnswered = "candidate.peer_answered"
   /// Another member's agent did not answer.
   ///
@@ -79,11 +78,11 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case candidatePeerUnreachable = "candidate.peer_unreachable"
 
   // MARK: Promotion
-  /// The server was told to leave recovery.
+  /// The server was asked to leave recovery.
   case promotionRequested = "promotion.requested"
   /// The agent waits until the server has left recovery.
   case promotionWaiting = "promotion.waiting"
-  /// A promotion was given up. `reason`, `error`.
+  /// A promotion was aborted. `reason`, `error`.
   case promotionFailed = "promotion.failed"
 
   // MARK: What people ask for
@@ -105,33 +104,33 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   // MARK: The configuration store, as its users see it
   /// A member cannot read or write the store. `error`, `address`, `host`.
   case dcsUnreachable = "dcs.unreachable"
-  /// A member talks to the store again, or to another of its servers. `address`.
+  /// A member reconnected to the store, or switched to another of its servers. `address`.
   case dcsReconnected = "dcs.reconnected"
   /// A member's lease or session is gone. `reason`.
   case dcsLeaseLost = "dcs.lease_lost"
-  /// The leader runs on without the store because all members answer. `role`.
+  /// The leader continues without the store because all members respond. `role`.
   case dcsFailsafe = "dcs.failsafe"
 
   // MARK: The configuration store, as it sees itself
-  /// A store member's process began. `version`, `name`.
+  /// A store member's process started. `version`, `name`.
   case dcsStarting = "dcs.starting"
   /// A store member serves clients.
   case dcsReady = "dcs.ready"
-  /// A store member ends. `reason`.
+  /// A store member shuts down. `reason`.
   case dcsStopping = "dcs.stopping"
-  /// A store member stands for election. `id`, `term`.
+  /// A store member starts an election. `id`, `term`.
   case dcsElectionStarted = "dcs.election_started"
   /// The store has a leader (again). `id`, `leader`, `term`.
   case dcsLeaderElected = "dcs.leader_elected"
-  /// A store member knows no leader. `id`, `leader`, `term`.
+  /// A store member has no leader. `id`, `leader`, `term`.
   case dcsLeaderLost = "dcs.leader_lost"
-  /// The store's leader stepped down for want of a quorum. `id`, `term`.
+  /// The store's leader stepped down because it lost the quorum. `id`, `term`.
   case dcsQuorumLost = "dcs.quorum_lost"
   /// A store member cannot reach another one. `peer`, `address`, `error`.
   case dcsPeerLost = "dcs.peer_lost"
   /// A store member reaches another one again. `peer`.
   case dcsPeerRestored = "dcs.peer_restored"
-  /// The store answered late. `duration_ms`, `reason`: `apply`, `fdatasync`, `heartbeat`, `read_index`, `other`.
+  /// The store responded slowly. `duration_ms`, `reason`: `apply`, `fdatasync`, `heartbeat`, `read_index`, `other`.
   case dcsSlow = "dcs.slow"
   /// The store failed a request.
   ///
@@ -141,9 +140,9 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case dcsSpaceExceeded = "dcs.space_exceeded"
   /// The store's data is damaged or inconsistent. `error`.
   case dcsCorrupt = "dcs.corrupt"
-  /// The store's members disagree about the time. `duration_ms`, `peer`.
+  /// The clocks of the store's members differ. `duration_ms`, `peer`.
   case dcsClockDrift = "dcs.clock_drift"
-  /// A member joined or left the store, or the store tells who its members are.
+  /// A member joined or left the store, or the store lists its members.
   ///
   /// `id`, `action`: `added`, `removed`, `voters`; `members` (ids separated by blanks or commas).
   case dcsMemberChanged = "dcs.member_changed"
@@ -155,7 +154,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case serverStartRequested = "server.start_requested"
   /// The agent started a postmaster. `pid`.
   case serverLaunched = "server.launched"
-  /// The server process began. `version`.
+  /// The server process started. `version`.
   case serverStarting = "server.starting"
   /// The server did not start or its startup process died.
   ///
@@ -166,11 +165,11 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case serverReady = "server.ready"
   /// The server is in recovery and accepts reads.
   case serverReadyReadOnly = "server.ready_read_only"
-  /// The server was told to stop. `mode`: `smart`, `fast`, `immediate`.
+  /// The server was asked to stop. `mode`: `smart`, `fast`, `immediate`.
   case serverShutdownRequested = "server.shutdown_requested"
   /// The server is writing its shutdown checkpoint.
   case serverShuttingDown = "server.shutting_down"
-  /// The server has stopped in an orderly way.
+  /// The server has shut down cleanly.
   case serverShutDown = "server.shut_down"
   /// Stopping the server takes too long, or needs force. `reason`, `error`.
   case serverStopSlow = "server.stop_slow"
@@ -182,21 +181,21 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case serverWasInterrupted = "server.was_interrupted"
   /// The server or the agent recovers from an unclean stop. `reason`.
   case serverCrashRecovery = "server.crash_recovery"
-  /// A server process was killed by a signal or exited wrongly. `process`, `pid`, `signal`, `code`.
+  /// A server process was killed by a signal or exited abnormally. `process`, `pid`, `signal`, `code`.
   case serverBackendCrashed = "server.backend_crashed"
   /// The server ends all sessions because one process crashed.
   case serverResettingSessions = "server.resetting_sessions"
-  /// The server starts over inside after a crash.
+  /// The server reinitializes itself after a crash.
   case serverReinitializing = "server.reinitializing"
-  /// The server turned a client away. `reason`: `starting_up`, `shutting_down`, `recovery`, `not_accepting`.
+  /// The server refused a connection. `reason`: `starting_up`, `shutting_down`, `recovery`, `not_accepting`.
   case serverRefusedSession = "server.refused_session"
-  /// The server cut a session. `reason`: `admin`, `crash`, `immediate`, `postmaster_exit`, `conflict`, `timeout`.
+  /// The server ended a session. `reason`: `admin`, `crash`, `immediate`, `postmaster_exit`, `conflict`, `timeout`.
   case serverEndedSession = "server.ended_session"
   /// A write reached a server in recovery or a read-only session. `action` (the SQL command).
   case serverRefusedWrite = "server.refused_write"
   /// A setting changed or will after a restart. `setting`, `value`, `old_value`.
   case serverParameterChanged = "server.parameter_changed"
-  /// Somebody asked the server whether it answers (`pg_isready`).
+  /// The server was probed, as with `pg_isready`.
   ///
   /// `state`: `accepting`, `rejecting`, `no_response`; `host`, `port`.
   case serverProbed = "server.probed"
@@ -204,7 +203,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case serverCheckpoint = "server.checkpoint"
 
   // MARK: Recovery
-  /// The server follows a primary from here on.
+  /// The server enters standby mode and follows a primary.
   case recoveryStandbyEntered = "recovery.standby_entered"
   /// Redo begins. `lsn`.
   case recoveryStarted = "recovery.started"
@@ -214,7 +213,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case recoveryConsistent = "recovery.consistent"
   /// The standby has no more WAL and waits. `lsn`.
   case recoveryWaitingForWAL = "recovery.waiting_for_wal"
-  /// Reading the WAL met its end. `lsn`.
+  /// Replay reached the end of the WAL. `lsn`.
   case recoveryEndOfWAL = "recovery.end_of_wal"
   /// Redo ended. `lsn`, `duration_s`.
   case recoveryRedoDone = "recovery.redo_done"
@@ -228,9 +227,9 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   // MARK: Timelines
   /// The promoted server chose its new timeline. `timeline` (*required*).
   case timelineSelected = "timeline.selected"
-  /// A member's own timeline and position, told while it decides how to follow. `timeline`, `lsn`.
+  /// A member's own timeline and position, logged while it decides how to follow the leader. `timeline`, `lsn`.
   case timelineLocal = "timeline.local"
-  /// The leader's timeline, told by a member. `timeline`.
+  /// The leader's timeline, as logged by a member. `timeline`.
   case timelineOfLeader = "timeline.of_leader"
   /// Lines of a timeline history. `text`.
   case timelineHistory = "timeline.history"
@@ -254,7 +253,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   /// `error`, `host`, `address`, `port`, `reason`: `refused`, `timeout`, `dns`, `no_route`, `starting_up`,
   /// `shutting_down`, `authentication`, `other`.
   case replicationConnectFailed = "replication.connect_failed"
-  /// The upstream ended the stream in an orderly way: it stops, or its timeline ended.
+  /// The upstream ended the stream cleanly, because it is stopping or its timeline ended.
   case replicationTerminated = "replication.terminated"
   /// The WAL receiver ended. `reason`: `admin`, `timeout`, `other`.
   case replicationReceiverStopped = "replication.receiver_stopped"
@@ -262,15 +261,15 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case replicationSenderStopped = "replication.sender_stopped"
   /// The upstream no longer has a segment that a standby needs.
   ///
-  /// `segment`, `role` (`upstream` if the upstream says it, not the standby).
+  /// `segment`, `role` (`upstream` if the upstream logged it, not the standby).
   case replicationWALMissing = "replication.wal_missing"
   /// A standby asked for WAL beyond what the upstream has. `lsn`, `end_lsn`, `role` as above.
   case replicationAhead = "replication.ahead"
   /// A standby is behind. `member`, `lag`, `duration_s`.
   case replicationLagging = "replication.lagging"
-  /// A slot was invalidated: the WAL behind it is given up. `slot`, `lsn`, `role` as above.
+  /// A slot was invalidated and no longer retains WAL. `slot`, `lsn`, `role` as above.
   case replicationSlotLost = "replication.slot_lost"
-  /// A slot was made, dropped or refused.
+  /// A slot was created, dropped or refused.
   ///
   /// `slot`, `reason`: `created`, `dropped`, `expired`, `active`, `missing`, `failed`.
   case replicationSlotChanged = "replication.slot_changed"
@@ -294,13 +293,13 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case rewindFailed = "rewind.failed"
   /// pg_rewind cannot be used. `reason`: `disabled`, `unreachable`, `running`, `archive`, `other`; `error`.
   case rewindImpossible = "rewind.impossible"
-  /// A member's data directory is removed or renamed before it is built anew. `path`, `reason`.
+  /// A member's data directory is removed or renamed before it is rebuilt. `path`, `reason`.
   case cloneDataRemoved = "clone.data_removed"
   /// A member begins to copy another one's data. `leader`, `member`, `reason`.
   case cloneStarted = "clone.started"
   /// The copy is complete. `reason` (the method), `member`.
   case cloneSucceeded = "clone.succeeded"
-  /// The copy broke off. `error`, `code`, `leader`, `member`.
+  /// The copy failed. `error`, `code`, `leader`, `member`.
   case cloneFailed = "clone.failed"
   /// A new cluster is being initialised.
   case bootstrapStarted = "bootstrap.started"
@@ -320,7 +319,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case faultOutOfMemory = "fault.out_of_memory"
   /// File descriptors or processes ran out. `error`.
   case faultFileDescriptors = "fault.file_descriptors"
-  /// Data and cluster record belong to different clusters. `system_id`, `other_system_id`, `name`.
+  /// The data directory and the cluster's record have different system IDs. `system_id`, `other_system_id`, `name`.
   case faultSystemIDMismatch = "fault.system_id_mismatch"
   /// The data directory is missing, empty or cannot be read. `error`, `path`.
   case faultDataLost = "fault.data_lost"
@@ -328,9 +327,9 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case faultDataCorrupt = "fault.data_corrupt"
   /// A host name did not resolve. `host`, `error`.
   case faultNameUnresolved = "fault.name_unresolved"
-  /// Somebody could not log in. `user`, `host`, `reason`: `password`, `hba`, `role`, `other`.
+  /// A login failed. `user`, `host`, `reason`: `password`, `hba`, `role`, `other`.
   case faultAuthentication = "fault.authentication"
-  /// The watchdog cannot do its work. `error`, `reason`.
+  /// The watchdog does not work. `error`, `reason`.
   case faultWatchdog = "fault.watchdog"
   /// WAL could not be archived. `error`, `code`, `segment`.
   case faultArchiving = "fault.archiving"
@@ -356,18 +355,18 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case clientRestored = "client.restored"
 
   // MARK: Proxy
-  /// The proxy process began or a worker was started. `version`, `pid`.
+  /// The proxy process or a worker started. `version`, `pid`.
   case proxyStarting = "proxy.starting"
   /// The proxy process ends or stops a listener. `frontend`, `reason`.
   case proxyStopping = "proxy.stopping"
   /// A worker process died. `pid`, `code`, `signal`.
   case proxyWorkerDied = "proxy.worker_died"
-  /// A server was taken out.
+  /// The proxy took a server out of rotation.
   ///
   /// `backend`, `server` (both *required*), `status`, `code`, `error`, `duration_ms`, `active`, `sessions`, `reason`:
   /// `check`, `maintenance`, `drain`, `dns`, `tracked`.
   case proxyServerDown = "proxy.server_down"
-  /// A server was taken in.
+  /// The proxy put a server into rotation.
   ///
   /// `backend`, `server` (both *required*), `status`, `code`, `duration_ms`, `active`, `reason` as above.
   case proxyServerUp = "proxy.server_up"
@@ -389,29 +388,29 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case proxyAddressChanged = "proxy.address_changed"
 
   // MARK: Pooler
-  /// The pooler process began. `version`.
+  /// The pooler process started. `version`.
   case poolerStarting = "pooler.starting"
-  /// The pooler ends. `reason`: `signal`, `admin`, `fatal`, `other`; `error`.
+  /// The pooler shuts down. `reason`: `signal`, `admin`, `fatal`, `other`; `error`.
   case poolerStopping = "pooler.stopping"
-  /// The pooler opened a connection towards the server (TCP only).
+  /// The pooler opened a connection to the server (TCP only).
   ///
   /// `pointer`, `peer` (`address:port`), `local_address`, `database`, `user`.
   case poolerServerConnected = "pooler.server_connected"
-  /// The pooler closed a connection towards the server.
+  /// The pooler closed a connection to the server.
   ///
   /// `pointer`, `peer`, `age_s`, `reason`: `crashed`, `connect_failed`, `connect_timeout`, `dns`, `login_failed`,
   /// `query_timeout`, `obsolete`, `lifetime`, `idle`, `other`; `error`.
   case poolerServerClosed = "pooler.server_closed"
-  /// The server turned the pooler's login away. `error`, `pointer`.
+  /// The server rejected the pooler's login. `error`, `pointer`.
   case poolerLoginFailed = "pooler.login_failed"
-  /// The pooler sent a client away.
+  /// The pooler rejected or disconnected a client.
   ///
   /// `reason`: `wait_timeout`, `login_timeout`, `server_login`, `too_many`, `no_database`, `authentication`,
   /// `crashed`, `shutting_down`, `other`; `error`, `age_s`, `peer`.
   case poolerClientFailed = "pooler.client_failed"
   /// The pooler was paused, suspended or disabled. `action`.
   case poolerPaused = "pooler.paused"
-  /// The pooler goes on. `action`.
+  /// The pooler resumed. `action`.
   case poolerResumed = "pooler.resumed"
 
   // MARK: Containers and hosts
@@ -427,7 +426,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case runtimeStateChanged = "runtime.state_changed"
   /// The containers whose output follows. `members`.
   case runtimeAttached = "runtime.attached"
-  /// Somebody stops the whole project.
+  /// All containers of the project are being stopped.
   case runtimeStoppingAll = "runtime.stopping_all"
 
   // MARK: What tools list
@@ -444,16 +443,14 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
 }
 
 extension EventKind {
-  /// The position of the kind among `allCases`, for a table with a place for each.
+  /// The index in `allCases`, for lookup tables.
   ///
-  /// An enumeration without payload is one byte that counts its cases; a search among them would cost more than
-  /// everything else that is asked of an event.
+  /// An enum without payload is stored as this index in one byte, which is much faster than searching `allCases`.
   public var number: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
 
-  /// How many kinds there are.
   public static let count = allCases.count
 
-  /// The hash of the number: that of the name, which is what an enumeration with names gets, costs ten times as much.
+  /// Hashes the index, because the default, which hashes the raw string, is ten times slower.
   public func hash(into hasher: inout Hasher) {
     hasher.combine(unsafeBitCast(self, to: UInt8.self))
   }

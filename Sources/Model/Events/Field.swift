@@ -3,11 +3,11 @@
 /// Capture names and `set` keys of a parser file are these, in snake case.
 public enum Field: String, CaseIterable, Hashable, Sendable {
   // MARK: Who
-  /// The member that speaks of itself.
+  /// The member that logged the line, if it names itself.
   case name
-  /// Another member that the line speaks of.
+  /// Another member that the line mentions.
   case member
-  /// The member that holds the leader lock, as the line says.
+  /// The member that holds the leader lock, according to the line.
   case leader
   case candidate
   /// `leader`, `replica`, `sync_standby`, `standby_leader`, `none`.
@@ -36,17 +36,17 @@ public enum Field: String, CaseIterable, Hashable, Sendable {
   case path
   case segment
   case slot
-  /// The kind of configuration store that an agent speaks of: `consul`, `zookeeper`, `kubernetes`, `raft` …
+  /// The kind of configuration store that an agent mentions: `consul`, `zookeeper`, `kubernetes`, `raft` …
   case store
 
   // MARK: What
   /// `switchover`, `failover`, `restart`, `reinit`, `pause`, `promote`, `INSERT` …
   case action
-  /// Why, as a word of the closed list that the event's documentation gives.
+  /// The cause, as one of the values that the event's documentation lists.
   case reason
   /// `smart`, `fast`, `immediate`; `graceful`, `offline`, `immediate-nolock`.
   case mode
-  /// The words of an error, as printed.
+  /// An error message, as printed.
   case error
   case status
   case code
@@ -66,7 +66,7 @@ public enum Field: String, CaseIterable, Hashable, Sendable {
 
   // MARK: How much
   case timeline
-  /// The timeline that came before, or that the line's own server is on.
+  /// The previous timeline, or that of the server that logged the line.
   case oldTimeline = "old_timeline"
   case lsn
   case endLSN = "end_lsn"
