@@ -7,7 +7,7 @@ _Bool load_functions(
   const char *file, const char *const *names, void **functions, size_t count, char *reason, size_t capacity
 ) {
 #ifdef STATIC_PROGRAM
-  // The library would bring a second C library, which need not fit the one in the program.
+  // The library would load a second libc, which may not match the statically linked one.
   snprintf(reason, capacity, "%s cannot be loaded by a statically linked program", file);
   return 0;
 #endif
@@ -17,7 +17,7 @@ _Bool load_functions(
     if (!functions[index]) handle = NULL;
   }
   if (handle) return 1;
-  const char *words = dlerror();
-  snprintf(reason, capacity, "%s", words ? words : "it cannot be loaded");
+  const char *error = dlerror();
+  snprintf(reason, capacity, "%s", error ? error : "it cannot be loaded");
   return 0;
 }

@@ -1,7 +1,7 @@
 extension JSONValue {
   /// Parses a text in UTF-8; nil if it is not JSON (RFC 8259).
   ///
-  /// Arrays and objects within 32 others become null. Callers limit the size.
+  /// Values nested deeper than 32 levels become null. Callers limit the size.
   public init?(parsing text: some Collection<UInt8>) {
     var parser = JSONParser(Array(text))
     guard let value = try? parser.document() else { return nil }
@@ -12,7 +12,7 @@ extension JSONValue {
 private struct JSONParser {
   private struct Malformed: Error {}
 
-  /// Each level needs space on the stack.
+  /// Limits recursion, so that hostile input cannot overflow the stack.
   private static let deepest = 32
 
   private let bytes: [UInt8]
@@ -20,7 +20,7 @@ private struct JSONParser {
 
   init(_ bytes: [UInt8]) {
     self.bytes = bytes
-    // A byte order mark says only that the text is UTF-8.
+    // Skips a UTF-8 byte order mark.
     if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { position = 3 }
   }
 
@@ -124,7 +124,7 @@ private struct JSONParser {
     case "r": text.append(0x0D)
     case "t": text.append(0x09)
     case "u":
-      // Characters beyond 16 bits are written as two units.
+      // Characters beyond 16 bits are written as surrogate pairs.
       var units = [try codeUnit()]
       while bytes[position...].starts(with: "\\u".utf8) {
         position += 2

@@ -7,7 +7,7 @@ public func json(_ value: some Encodable) throws -> String {
   return text
 }
 
-/// The same in parts, so that the text of thousands of incidents need not be in memory at once.
+/// Encodes JSON in chunks, so that the text of thousands of incidents is never in memory at once.
 ///
 /// Throws `EncodingError` for a number that JSON cannot hold, and what `take` throws.
 public func json(_ value: some Encodable, take: (String) throws -> Void) throws {
@@ -27,12 +27,12 @@ extension JSONValue {
   }
 }
 
-/// Writes values as JSON while they encode themselves.
+/// A streaming JSON encoder.
 ///
 /// Foundation's encoder loses the order of the keys and leaves out what is missing, and loading it delays the start of
 /// the program.
 private final class JSONTextEncoder: Encoder {
-  /// Longer texts are handed over in parts, in bytes.
+  /// The buffer is flushed when it exceeds this many bytes.
   private static let longestPart = 1 << 16
 
   var writer = JSONWriter()
@@ -40,7 +40,7 @@ private final class JSONTextEncoder: Encoder {
 
   init(take: @escaping (String) throws -> Void) { self.take = take }
 
-  /// Writes a value, and ends the arrays and objects that it has begun.
+  /// Writes a value and closes the arrays and objects that it opened.
   func add(_ value: some Encodable) throws {
     let depth = writer.depth
     try value.encode(to: self)
@@ -72,7 +72,6 @@ private struct Members<Key: CodingKey>: KeyedEncodingContainerProtocol {
 
   var codingPath: [any CodingKey] { [] }
 
-  /// The encoder for the value of a key.
   private func value(of key: any CodingKey) -> JSONTextEncoder {
     encoder.writer.close(to: depth)
     encoder.writer.write(key: key.stringValue)
@@ -112,7 +111,6 @@ private struct Elements: UnkeyedEncodingContainer {
   /// Elements are not counted.
   var count: Int { 0 }
 
-  /// The encoder for the next element.
   private var next: JSONTextEncoder {
     encoder.writer.close(to: depth)
     return encoder

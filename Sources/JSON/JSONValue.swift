@@ -38,25 +38,21 @@ extension JSONValue: ExpressibleByStringLiteral, ExpressibleByArrayLiteral, Expr
 // MARK: - Parts
 
 extension JSONValue {
-  /// The value under `key`, if this is an object that has it.
   public subscript(key: String) -> JSONValue? {
     guard case .object(let members) = self else { return nil }
     return members.first { $0.key == key }?.value
   }
 
-  /// The element at `index`, if this is an array that has it.
   public subscript(index: Int) -> JSONValue? {
     guard case .array(let elements) = self, elements.indices.contains(index) else { return nil }
     return elements[index]
   }
 
-  /// The keys of an object in order; empty for any other value.
   public var keys: [String] {
     guard case .object(let members) = self else { return [] }
     return members.map(\.key)
   }
 
-  /// The elements of an array; nil for any other value.
   public var elements: [JSONValue]? {
     guard case .array(let elements) = self else { return nil }
     return elements
@@ -90,9 +86,9 @@ extension JSONValue {
     }
   }
 
-  // MARK: Nested objects as one
+  // MARK: Flattening
 
-  /// No real object has more or longer keys; those of a hostile one could fill the memory.
+  /// Limits that real objects never reach, so that a hostile one cannot fill the memory.
   private static let mostFields = 2000
   private static let longestPath = 400
 

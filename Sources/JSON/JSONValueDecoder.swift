@@ -10,7 +10,7 @@ extension Decodable {
   }
 }
 
-/// Gives the parts of a value to types that decode themselves.
+/// A `Decoder` for `JSONValue`.
 ///
 /// Foundation's decoder would add a quarter to the size of the program.
 private struct JSONValueDecoder: Decoder {
@@ -129,7 +129,7 @@ private struct Scalar: SingleValueDecodingContainer {
   }
 }
 
-/// A place in an array, or a key that no type declares.
+/// An array index, or a key that no type declares.
 private struct Place: CodingKey {
   let stringValue: String
   let intValue: Int?

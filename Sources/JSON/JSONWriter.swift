@@ -18,13 +18,12 @@ extension JSONValue {
 struct JSONWriter {
   private var output: [UInt8] = []
   private let isCompact: Bool
-  /// For each open array and object, how it ends and whether it has elements.
+  /// The closing bracket of each open array and object, and whether it has elements.
   private var opened: [(end: UInt8, hasItems: Bool)] = []
   private var isBehindKey = false
 
   init(isCompact: Bool = false) { self.isCompact = isCompact }
 
-  /// The number of open arrays and objects.
   var depth: Int { opened.count }
 
   /// The length of the text so far, in bytes.
@@ -81,7 +80,7 @@ struct JSONWriter {
     opened.append((UInt8(ascii: end), false))
   }
 
-  /// Ends all arrays and objects but the outer ones.
+  /// Closes arrays and objects until `depth` remain open.
   mutating func close(to depth: Int) {
     while opened.count > depth {
       let last = opened.removeLast()

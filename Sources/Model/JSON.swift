@@ -1,2 +1,2 @@
-// Whoever reads a report's values also needs those of JSON.
+// Every user of the report types also needs JSON.
 @_exported public import JSON

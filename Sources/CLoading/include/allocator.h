@@ -1,7 +1,7 @@
 #pragma once
 
 /*
- * Has glibc give freed memory back to the system: in a process that runs for long, it else keeps the most that was ever
- * needed, once for each thread. Swift's module of glibc lacks the function for this.
+ * Makes glibc return freed memory to the system; by default, a long-running process keeps each thread's peak usage.
+ * Written in C because Swift's Glibc module lacks `mallopt`.
  */
 void keep_memory_small(void);

@@ -1,5 +1,5 @@
 /*
- * libarchive, loaded when the first archive is met.
+ * libarchive, loaded when the first archive is opened.
  *
  * The types come from its own header, so that a wrong call does not compile.
  */
@@ -9,7 +9,7 @@
 #include <archive_entry.h>
 #include <stddef.h>
 
-/* Everything that is called; all of it is in libarchive 3.3 and newer. */
+/* The functions that failscope calls; all exist in libarchive 3.3 and newer. */
 #define ARCHIVE_FUNCTIONS(FUNCTION) \
   FUNCTION(archive_entry_filetype) \
   FUNCTION(archive_entry_pathname) \
@@ -35,7 +35,6 @@
   FUNCTION(archive_read_support_format_tar) \
   FUNCTION(archive_read_support_format_zip)
 
-/* The functions, each under its own name. */
 struct archive_functions {
 #define ARCHIVE_MEMBER(name) __typeof__(name) *_Nonnull name;
   ARCHIVE_FUNCTIONS(ARCHIVE_MEMBER)
@@ -44,7 +43,7 @@ struct archive_functions {
 
 /*
  * Loads the shared library `file`, once for the life of the process. NULL if it cannot be loaded: `reason` then holds the
- * loader's words, cut to `capacity` bytes.
+ * loader's error, truncated to `capacity` bytes.
  */
 const struct archive_functions *_Nullable archive_load(
   const char *_Nonnull file, char *_Nonnull reason, size_t capacity

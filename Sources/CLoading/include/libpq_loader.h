@@ -14,7 +14,7 @@
 #include <postgresql/libpq-fe.h> /* where Debian puts it */
 #endif
 
-/* Everything that is called; all of it is in libpq 10 and newer. */
+/* The functions that failscope calls; all exist in libpq 10 and newer. */
 #define LIBPQ_FUNCTIONS(FUNCTION) \
   FUNCTION(PQcancel) \
   FUNCTION(PQclear) \
@@ -51,7 +51,6 @@
   FUNCTION(PQsocket) \
   FUNCTION(PQstatus)
 
-/* The functions, each under its own name. */
 struct libpq {
 #define LIBPQ_MEMBER(name) __typeof__(name) *_Nonnull name;
   LIBPQ_FUNCTIONS(LIBPQ_MEMBER)
@@ -60,12 +59,11 @@ struct libpq {
 
 /*
  * Loads the shared library `file` and finds its functions. NULL if it cannot be loaded or lacks one of them: `reason`
- * then holds the loader's words, cut to `capacity` bytes. The result belongs to the caller, who frees it; the library
- * stays loaded, since what it has registered with OpenSSL and with the process' end must not vanish.
+ * then holds the loader's error, truncated to `capacity` bytes. The caller frees the result with `libpq_free`. The
+ * library is never unloaded, because it registers OpenSSL callbacks and exit handlers.
  */
 const struct libpq *_Nullable libpq_load(const char *_Nonnull file, char *_Nonnull reason, size_t capacity);
 
-/* Frees what `libpq_load` gave. */
 void libpq_free(const struct libpq *_Nonnull functions);
 
 /* A PQnoticeProcessor that prints nothing; libpq's own writes notices to standard error. */

@@ -1,7 +1,7 @@
 /// A date and time of day as a calendar shows it, and its conversion to and from epoch milliseconds.
 ///
-/// The conversion is the proleptic Gregorian calendar in closed form (days counted from 0000-03-01), so that no
-/// time zone database and no Foundation formatter is needed on the way of a log line.
+/// Uses the proleptic Gregorian calendar in closed form (days counted from 0000-03-01), so that parsing a log line
+/// needs neither a time zone database nor Foundation.
 public struct CivilTime: Hashable, Sendable {
   public var year: Int
   public var month: Int
@@ -21,7 +21,7 @@ public struct CivilTime: Hashable, Sendable {
     self.millisecond = millisecond
   }
 
-  /// The calendar view of `milliseconds` since the epoch, read as UTC.
+  /// Converts milliseconds since the epoch, in UTC.
   public init(milliseconds: Int64) {
     let days = Int(milliseconds.floorDivided(by: Self.millisecondsPerDay))
     let rest = Int(milliseconds - Int64(days) * Self.millisecondsPerDay)
@@ -63,7 +63,6 @@ public struct CivilTime: Hashable, Sendable {
     return era * 146_097 + dayOfEra - 719_468
   }
 
-  /// The year in which `milliseconds` since the epoch lie, read as UTC.
   public static func year(at milliseconds: Int64) -> Int {
     date(ofDay: Int(milliseconds.floorDivided(by: millisecondsPerDay))).year
   }
@@ -102,7 +101,7 @@ public struct CivilTime: Hashable, Sendable {
 
   /// Date and time of day as `2025-08-10T21:57:23.629Z`.
   ///
-  /// Reports are full of times: one string is made, not seven.
+  /// Fills a single buffer for speed, because reports contain many timestamps.
   var rfc3339Text: String {
     let text = String(unsafeUninitializedCapacity: 24) { text in
       var rest = text[...]
@@ -118,7 +117,7 @@ public struct CivilTime: Hashable, Sendable {
     return (0...9999).contains(year) ? text : year.digits(4) + text.dropFirst(4)
   }
 
-  /// Writes the last `width` digits of a number and what stands behind them.
+  /// Writes the last `width` digits of a number, followed by `mark`.
   private static func write(
     _ value: Int,
     _ width: Int,

@@ -1,20 +1,20 @@
-/// What a component is to the cluster, whatever its name: the engine reasons with this, parsers declare it.
+/// A component's function in the cluster, which parser files declare so that the analysis need not know product names.
 public enum ComponentRole: String, CaseIterable, Hashable, Sendable {
-  /// The high-availability agent beside each server: Patroni, repmgrd.
+  /// The high-availability agent of each server: Patroni, repmgrd.
   case agent
-  /// The database server: PostgreSQL, and the tools that print into its log.
+  /// PostgreSQL, and the tools that write to its log.
   case server
-  /// What routes connections by role: HAProxy.
+  /// Routes connections by role: HAProxy.
   case proxy
-  /// What pools connections: PgBouncer.
+  /// Pools connections: PgBouncer.
   case pooler
   /// The distributed configuration store: etcd, Consul, ZooKeeper.
   case dcs
-  /// Whoever uses the database: the monitor, an application.
+  /// The monitor or an application.
   case client
-  /// What runs the programs: Docker, Kubernetes, systemd.
+  /// Runs the other programs: Docker, Kubernetes, systemd.
   case runtime
-  /// What a person typed, and the answer: `patronictl`.
+  /// An operator's command and its output: `patronictl`.
   case operation
 }
 
@@ -30,7 +30,7 @@ public struct Component: Hashable, Sendable {
   }
 }
 
-/// How grave a line says it is, on one scale for all components.
+/// A line's log level, on one scale for all components.
 public enum Level: UInt8, Comparable, Hashable, Sendable {
   case debug, info, notice, warning, error, fatal, panic
 
@@ -38,7 +38,6 @@ public enum Level: UInt8, Comparable, Hashable, Sendable {
 
   private static let names = ["debug", "info", "notice", "warning", "error", "fatal", "panic"]
 
-  /// The level as a parser file writes it.
   public var name: String { Self.names[Int(rawValue)] }
 
   public init?(name: some StringProtocol) {

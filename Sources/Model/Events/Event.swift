@@ -1,7 +1,7 @@
-/// Something that a line says, in words that do not depend on who said it.
+/// The meaning of a log line, independent of the program that logged it.
 ///
-/// A value that is passed around a lot: most of its parts are shared, so that a copy costs little more than a reference. What
-/// nearly every question asks first stands in the value itself, since shared parts are hardly ever in the cache.
+/// Most properties are in a shared box so that copies are cheap. The most frequently read ones are stored inline to
+/// avoid a cache miss.
 public struct Event: Hashable, Sendable {
   public let kind: EventKind
   public private(set) var source: SourceID
@@ -44,7 +44,7 @@ public struct Event: Hashable, Sendable {
   public var line: Int { parts.values.line }
   /// The component's own time, if the line has one.
   public var stamp: Stamp? { parts.values.stamp }
-  /// The collector's time (docker, journald, kubelet), if the framing has one.
+  /// The collector's time (docker, journald, kubelet), if the line's wrapper has one.
   public var outer: Stamp? { parts.values.outer }
   public var component: Component { parts.values.component }
   public var role: ComponentRole { parts.values.component.role }
@@ -53,14 +53,14 @@ public struct Event: Hashable, Sendable {
   public var level: Level? { parts.values.level }
   public var processID: Int? { parts.values.processID }
   public var fields: Fields { parts.values.fields }
-  /// The value of a field, or nil if the line did not tell it.
+  /// Nil if the line does not contain the field.
   public subscript(field: Field) -> String? { parts.values.fields[field] }
-  /// The line without its framing, as text: invalid UTF-8 replaced, control characters still in it.
+  /// The line without its wrapper; invalid UTF-8 is replaced, but control characters remain.
   public var text: String { parts.values.text }
-  /// The like of it that came just before and was not kept.
+  /// Similar events dropped since the last one kept.
   public var folded: FoldedRun? { parts.values.folded }
 
-  /// The event as the one that tells of those before it that were not kept.
+  /// A copy that records the similar events dropped before it.
   public func telling(of folded: FoldedRun?) -> Event {
     guard let folded else { return self }
     var values = parts.values
@@ -70,7 +70,7 @@ public struct Event: Hashable, Sendable {
     return event
   }
 
-  /// The event as one of a larger whole, in which its source and its position have other numbers.
+  /// A copy with a new source and position, for merging inputs.
   public func placed(in source: SourceID, arrival: Int) -> Event {
     var event = self
     event.source = source
@@ -121,17 +121,16 @@ public struct Fields: Hashable, Sendable {
 
   public init() {}
 
-  /// Without any field, and with room for so many.
+  /// Creates empty fields with capacity for `count` entries.
   public init(room count: Int) { entries.reserveCapacity(count) }
 
   public init(_ values: KeyValuePairs<Field, String>) {
     for (field, value) in values { self[field] = value }
   }
 
-  /// The value of a field, or nil if the line did not tell it.
   public subscript(field: Field) -> String? {
     get {
-      // Read at its place: an entry that is passed to a closure is copied.
+      // Uses an index because passing an entry to a closure would copy it.
       for index in entries.indices where entries[index].field == field { return entries[index].value }
       return nil
     }
@@ -151,6 +150,5 @@ public struct Fields: Hashable, Sendable {
     entries.map { (Self.ranks[$0.field] ?? 0, $0) }.sorted { $0.0 < $1.0 }.map { ($0.1.field, $0.1.value) }
   }
 
-  /// The position of each field in the order of `Field`.
   private static let ranks = Dictionary(uniqueKeysWithValues: zip(Field.allCases, 0...))
 }

@@ -5,10 +5,10 @@ public struct Instant: Hashable, Comparable, Sendable {
 
   public init(milliseconds: Int64) { self.milliseconds = milliseconds }
 
-  /// Where lines are placed of which none has a time.
+  /// The placeholder time for logs without any timestamp.
   public static let undated = Instant(milliseconds: 0)
 
-  /// Whether any line told the time.
+  /// False for the `undated` placeholder.
   public var isDated: Bool { self != .undated }
 
   public static func < (left: Instant, right: Instant) -> Bool { left.milliseconds < right.milliseconds }
@@ -28,13 +28,13 @@ public struct Instant: Hashable, Comparable, Sendable {
   /// The instant as RFC 3339 in UTC with milliseconds, such as `2025-08-10T21:57:23.629Z`.
   public var rfc3339: String { CivilTime(milliseconds: milliseconds).rfc3339Text }
 
-  /// For a sentence: RFC 3339, without the year if no line has one and 1970 stands for it.
+  /// RFC 3339 for use in a sentence; the year is omitted if it is the placeholder 1970.
   public var toldText: String {
     let text = rfc3339
     return text.hasPrefix("1970-") ? String(text.dropFirst(5)) : text
   }
 
-  /// Whether the day is known: times of day alone are placed on the first day of 1970.
+  /// False for logs that print only times of day, which are placed on the first day of 1970.
   public var hasDay: Bool { !(-86_400_000..<172_800_000).contains(milliseconds) }
 
   /// The time of day in UTC with milliseconds, such as `21:57:23.629`.
@@ -46,7 +46,7 @@ public struct Instant: Hashable, Comparable, Sendable {
     return hasDay ? toldText.prefix { $0 != "T" } + " " + time : time
   }
 
-  /// Reads RFC 3339 (`2025-08-10T21:57:23.629Z`), also with a blank instead of `T`, or without a time, seconds or offset.
+  /// Reads RFC 3339 (`2025-08-10T21:57:23.629Z`), also with a space instead of `T`, or without time, seconds or offset.
   ///
   /// A text without an offset is taken as UTC. Returns nil for anything else.
   public init?(rfc3339 text: String) {
@@ -71,7 +71,7 @@ public struct Instant: Hashable, Comparable, Sendable {
     milliseconds = civil.milliseconds - Int64(offset) * 1000
   }
 
-  // MARK: Nanoseconds since 1970, as container runtimes and log stores count
+  // MARK: Nanoseconds since 1970, the unit of container runtimes and log stores
 
   /// Reads a time such as `2025-08-10T21:57:23.629123456Z`; nil for anything else.
   public static func nanoseconds(_ text: String) -> Int64? {
@@ -82,7 +82,7 @@ public struct Instant: Hashable, Comparable, Sendable {
     return instant.milliseconds * 1_000_000 + rest
   }
 
-  /// The same text for a number of nanoseconds.
+  /// Formats nanoseconds since 1970 as RFC 3339.
   public static func text(nanoseconds: Int64) -> String {
     let (milliseconds, rest) = nanoseconds.quotientAndRemainder(dividingBy: 1_000_000)
     return Instant(milliseconds: milliseconds).rfc3339.dropLast() + max(0, rest).digits(6) + "Z"

@@ -1,19 +1,19 @@
-/// How ordinary an event is: what comes again and again tells little unless something else happens near it.
+/// How an event behaves in normal operation; frequent events matter only near an incident.
 public enum Routine: UInt8, Hashable, Sendable {
   /// Every event counts.
   case never
-  /// Each event is as good as any other of its kind; only the pauses between them tell something.
+  /// The events are interchangeable; only the gaps between them matter.
   case rhythmic
-  /// Like `rhythmic`, as long as the line says the same as the ones before it.
+  /// Like `rhythmic`, as long as the message stays the same.
   case repeating
-  /// Neither the event nor its absence tells anything by itself.
+  /// Neither the event nor its absence matters by itself.
   case passing
-  /// One now and then tells nothing, several within seconds do.
+  /// A single event means nothing, but several within seconds do.
   case sporadic
 }
 
 extension EventKind {
-  /// How ordinary events of this kind are; a kind that nobody has thought of is not.
+  /// Kinds default to `never`, so that a new kind is not dropped by accident.
   public var routine: Routine {
     switch self {
     case .clientWriteSucceeded, .clientReadSucceeded: .rhythmic
@@ -25,10 +25,10 @@ extension EventKind {
   }
 }
 
-/// Routine events of one kind and source that were counted and not kept.
+/// Routine events of one kind and source that were counted but dropped.
 public struct FoldedRun: Hashable, Sendable {
   public var count: Int
-  /// From the first of them to the event that carries this, by the source's own clock.
+  /// Time from the first dropped event to the kept one, by the source's own clock.
   public var milliseconds: Int64
 
   public init(count: Int, milliseconds: Int64) {

@@ -1,4 +1,4 @@
-/// Index of a source in the list that ingestion keeps.
+/// An index into the list of sources.
 public struct SourceID: Hashable, Comparable, Sendable {
   public var index: Int
 
@@ -28,7 +28,7 @@ public struct Source: Hashable, Sendable {
   }
 }
 
-/// What a container runtime or log collector puts around a component's line.
+/// The wrapper that a container runtime or log collector puts around a line.
 public enum Framing: String, CaseIterable, Hashable, Sendable {
   case plain
   case compose

@@ -1,8 +1,8 @@
 extension [String] {
   /// The texts with `separator` between them.
   ///
-  /// Does what `joined` does, which is generic over collections: when that is first called, the runtime looks through all
-  /// conformances of the program. What every start calls uses this instead.
+  /// Replaces `joined` on the startup path: the first call of that generic function makes the runtime scan all protocol
+  /// conformances.
   public func list(separator: String = ", ") -> String {
     var text = ""
     for (index, item) in enumerated() {
@@ -14,6 +14,5 @@ extension [String] {
 }
 
 extension StringProtocol {
-  /// The text with a capital letter at its beginning.
   public var capitalised: String { prefix(1).uppercased() + dropFirst() }
 }

@@ -1,7 +1,7 @@
-/// Bytes as letters, digits, `+` and `/` (RFC 4648).
+/// Base64 as in RFC 4648.
 public enum Base64 {
   private static let digits = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
-  /// For each byte what it is worth as a digit, or 64.
+  /// The digit value of each byte; 64 if it is not a digit.
   private static let values = (0...255).map { byte in UInt32(digits.firstIndex(of: byte) ?? 64) }
 
   public static func text(of bytes: [UInt8]) -> String {
@@ -16,7 +16,7 @@ public enum Base64 {
     return String(decoding: text, as: UTF8.self)
   }
 
-  /// What is no digit, such as a line break, is skipped.
+  /// Skips bytes outside the alphabet, such as line breaks.
   public static func bytes(of text: some Sequence<UInt8>) -> [UInt8] {
     var bytes: [UInt8] = []
     var (bits, count) = (UInt32(0), 0)

@@ -1,4 +1,4 @@
-/// What a word of a report means, in plain text without markup.
+/// The explanation of a term in a report, as plain text.
 public struct CodeMeaning: Hashable, Sendable {
   public struct Part: Hashable, Sendable {
     public var heading: String
@@ -12,7 +12,7 @@ public struct CodeMeaning: Hashable, Sendable {
   /// Related words.
   public private(set) var see: [String] = []
 
-  /// What the word is the name of; `wal_removed` is both a finding and a root cause.
+  /// A code can be in several families: `wal_removed` is both a finding and a root cause.
   public var families: [CodeFamily] {
     let families = CodeFamily.allCases.filter { $0.codes.contains(code) }
     return families.isEmpty ? [.term] : families
@@ -41,10 +41,10 @@ public struct CodeMeaning: Hashable, Sendable {
   }
 }
 
-/// Explanations of words, written as one text.
+/// Explanations of terms, parsed from a string literal.
 ///
-/// Each begins with the word and its title. The lines below it are indented: parts with their headings, of which the first
-/// one may be left out, and at last the related words.
+/// Each entry starts with the term and its title. Indented parts with headings follow (the first heading is optional),
+/// then the related terms.
 ///
 ///     dcs_slow: The DCS answered slowly
 ///       Requests took seconds.
@@ -65,7 +65,7 @@ public struct Glossary: ExpressibleByStringInterpolation, Sendable {
   }
 }
 
-/// What a word is the name of.
+/// The kind of thing that a code names.
 public enum CodeFamily: String, CaseIterable, Hashable, Sendable {
   case incidentKind = "incident kind"
   case incidentStatus = "incident status"

@@ -1,6 +1,6 @@
 /// How long something took, as a person writes it: `36.3 s`, `2 min 05 s`, `1 h 03 min`, `2 d 04 h`.
 ///
-/// At most two units, so that a tired reader takes it in at once. What is not a finite number is `?`.
+/// Uses at most two units, to be readable at a glance. NaN and infinity are `?`.
 public func durationText(_ seconds: Double) -> String {
   guard seconds.isFinite, abs(seconds) < 1e11 else { return "?" }
   if seconds < 0 { return "-" + durationText(-seconds) }

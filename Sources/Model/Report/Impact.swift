@@ -80,13 +80,13 @@ public struct ImpactWindow: Codable, Hashable, Sendable {
     self.observedBy = observedBy
   }
 
-  /// Whether it had begun before the log did, so that `duration` is only the part that the log shows.
+  /// Whether the outage started before the log, so that `duration` covers only the logged part.
   public var isOpenAtStart: Bool { maximum == nil && minimum == duration && duration.map { $0 > 0 } ?? false }
 
-  /// Whether it may have begun seconds after `from`, which is only the last sign of life then.
+  /// Whether `from` is only the last sign of life, and the outage may have started seconds later.
   public var isStartVague: Bool { maximum == nil && (duration ?? 0) - (minimum ?? .infinity) > 1.5 }
 
-  /// The length as reports tell it: where no maximum is known, that which the log proves.
+  /// The length that reports print: the proven minimum if the start is uncertain.
   public var statedDuration: Double? { isStartVague ? minimum : duration }
 
   private enum CodingKeys: String, CodingKey {

@@ -27,7 +27,7 @@ public struct Notable: Codable, Hashable, Sendable {
     self.advice = advice
   }
 
-  /// Whether it is grave and not explained by any of the incidents, as it was logged at another time.
+  /// Whether the line is critical and was logged outside all incidents, so that none explains it.
   public func isGrave(besides incidents: [Incident]) -> Bool {
     severity == .critical
       && !incidents.contains { incident in

@@ -81,7 +81,7 @@ public struct Generator: Codable, Hashable, Sendable {
 
 /// The state of the cluster at the end of the log.
 public struct Verdict: Codable, Hashable, Sendable {
-  /// The beginning of a headline that gives no reason for its doubt.
+  /// The start of the headline for an unknown status with no specific reason.
   public static let unproven = "The log does not show whether writes work"
   public var isWithoutReason: Bool { status == .unknown && headline.hasPrefix(Self.unproven) }
 

@@ -9,7 +9,6 @@ public enum SHA256 {
     return state.flatMap { withUnsafeBytes(of: $0.bigEndian, Array.init) }
   }
 
-  /// The HMAC of `message`.
   public static func authentication(of message: [UInt8], key: [UInt8]) -> [UInt8] {
     var block = key.count > 64 ? digest(key) : key
     block += [UInt8](repeating: 0, count: 64 - block.count)

@@ -16,7 +16,7 @@ extension Report {
   }
 }
 
-/// Finds the texts in each part of a report; a test makes sure that none is missing here.
+/// Visits the texts in each part of a report; a test checks that none is missed.
 private struct TextChange {
   let body: (inout String, TextOrigin) -> Void
 

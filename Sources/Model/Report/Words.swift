@@ -49,7 +49,6 @@ public enum Observer: String, Codable, CaseIterable, Hashable, Sendable {
   case client, proxy, server, cluster
 }
 
-/// Whether acknowledged writes were lost.
 public enum LostWritesVerdict: String, Codable, CaseIterable, Hashable, Sendable {
   case none, possible, confirmed, unknown
 }

@@ -1,8 +1,8 @@
 import CZstd
 
-/// Compresses bytes that come in parts.
+/// A streaming zstd compressor.
 public struct Zstandard: ~Copyable {
-  /// What is compressed so far.
+  /// The compressed output so far.
   public private(set) var bytes: [UInt8] = []
   public private(set) var isFailed = false
 
@@ -17,7 +17,6 @@ public struct Zstandard: ~Copyable {
 
   deinit { ZSTD_freeCCtx(context) }
 
-  /// Compresses bytes that are all there.
   public static func compressed(_ bytes: [UInt8], level: Int32) -> [UInt8] {
     var whole = Zstandard(level: level)
     whole.add(bytes, isLast: true)
