@@ -1,11 +1,11 @@
 import Model
 
-/// Takes a program's line out of what a collector put around it.
+/// Strips a log collector's wrapper from a line.
 enum CollectedText {
   /// The fields that hold the line in documents of Filebeat, Fluent Bit, Vector and OpenTelemetry.
   static let keys = ["message", "log", "_msg", "MESSAGE", "body", "body.text", "body.string", "event.original"]
 
-  /// The line, and what the collector tells about its writer.
+  /// The bare line, and the collector's labels for its source.
   static func unwrapped(_ text: String) -> (text: String, labels: [String: String]) {
     if text.hasPrefix("{"), text.contains("\"kubernetes\"") || text.contains("\"log\""),
       let fields = JSONValue(parsing: text.utf8)?.fields, let line = keys.lazy.compactMap({ fields[$0] }).first
@@ -26,7 +26,6 @@ enum CollectedText {
 }
 
 extension StoredLine {
-  /// This line without what a collector put around it.
   var unwrapped: StoredLine {
     let (text, labels) = CollectedText.unwrapped(text)
     guard text.utf8.count != self.text.utf8.count else { return self }

@@ -1,14 +1,14 @@
 public import Model
 import SystemPackage
 
-/// Reads what Kubernetes has kept of a PostgreSQL cluster: logs of its pods and its operator, and events.
+/// Fetches a PostgreSQL cluster's pod logs, operator logs and events from Kubernetes.
 public struct KubeReading: Sendable {
-  /// Nil for the one of the context.
+  /// Nil for the context's default namespace.
   public var namespace: String?
   /// Nil if the namespace has only one.
   public var cluster: String?
   public var context: String?
-  /// Nil for everything that is left.
+  /// Nil to read everything that Kubernetes still has.
   public var since: Instant?
   public var folder: String
   public var isStopped: @Sendable () -> Bool
@@ -33,7 +33,7 @@ public struct KubeReading: Sendable {
     self.progress = progress
   }
 
-  /// Containers that are asked for at the same time.
+  /// Number of container logs fetched concurrently.
   private static let atOnce = 8
 
   private struct Members {
@@ -89,7 +89,7 @@ public struct KubeReading: Sendable {
     var members: [String: [Kubectl.Pod]] = [:]
     for pod in pods {
       guard let owner = ClusterOperator.owner(of: pod.metadata.labels ?? [:]) else { continue }
-      // A chart labels every program with its instance; an operator's label says that it is a database.
+      // Helm charts put the instance label on every pod; only an operator's label identifies a database.
       owners[owner.cluster] = owners[owner.cluster].flatMap { $0.selectors.isEmpty ? nil : $0 } ?? owner.operator
       members[owner.cluster, default: []].append(pod)
     }
@@ -106,7 +106,7 @@ public struct KubeReading: Sendable {
     return Members(name: name, pods: found, owner: owners[name])
   }
 
-  /// The operator's logs; none if the user may not see them.
+  /// The operator's logs; empty if the user lacks permission to list its pods.
   private func operatorTasks(_ members: Members, _ kubectl: Kubectl) async -> [ContainerLog] {
     for selector in members.owner?.selectors ?? [] {
       let pods = (try? await kubectl.pods(in: nil, selector: selector)) ?? []

@@ -1,6 +1,6 @@
-/// Words that programs print at a change of leader or an outage, and seldom otherwise.
+/// Phrases that programs log at a leader change or an outage, and seldom otherwise.
 ///
-/// A store looks for them in its own index, so each one consists of whole words.
+/// Stores search for them in a full-text index, so each consists of whole words.
 enum Markers {
   static let all = [
     // Patroni
@@ -21,7 +21,7 @@ enum Markers {
 
   private static let bytes = all.map { Array($0.utf8) }
 
-  /// Whether a line has one of them; stores may find more, because some ignore case or filters.
+  /// Checks a line again locally, because some stores ignore case or the filter.
   static func areIn(_ text: String) -> Bool {
     var text = text
     return text.withUTF8 { line in bytes.contains { contains($0, line) } }

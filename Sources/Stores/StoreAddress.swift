@@ -1,4 +1,4 @@
-/// The address of a log store as users write it: `loki://host:3100/?{namespace="db"}`.
+/// A log store's URL as users write it: `loki://host:3100/?{namespace="db"}`.
 public struct StoreAddress: Hashable, Sendable {
   enum Kind: String, CaseIterable, Sendable {
     case loki
@@ -12,20 +12,19 @@ public struct StoreAddress: Hashable, Sendable {
   let isEncrypted: Bool
   /// `user` or `user:password`; nil if there is none.
   let login: String?
-  /// Host and port; empty if a variable names the server.
+  /// Host and port; empty if an environment variable names the server.
   let host: String
-  /// Without a slash at its end.
+  /// Has no trailing slash.
   var path: String
-  /// What to read, in the store's own language; empty for everything.
+  /// A filter in the store's query language; empty for everything.
   let selection: String
 
-  /// Whether a path on the command line is such an address.
   public static func isAddress(_ text: String) -> Bool {
     guard let end = text.firstRange(of: "://")?.lowerBound else { return false }
     return kind(String(text[..<end])) != nil
   }
 
-  /// Nil if the text is no address of a store.
+  /// Nil if the text is not a store's URL.
   public init?(_ text: String) {
     guard let mark = text.firstRange(of: "://"), let found = Self.kind(String(text[..<mark.lowerBound])) else {
       return nil
@@ -60,7 +59,7 @@ public struct StoreAddress: Hashable, Sendable {
     return parts.count == 2 && (parts[1] == "https" || parts[1] == "http") ? (kind, parts[1] == "https") : nil
   }
 
-  /// A selection that was copied from a browser is percent-encoded; one that a person typed has braces or blanks.
+  /// A selection copied from a browser is percent-encoded; a typed one contains braces or spaces.
   private static func decoded(_ text: String) -> String {
     text.contains { " {\"=|".contains($0) } ? text : unescaped(text)
   }

@@ -1,12 +1,12 @@
-/// Why a store did not answer as asked.
+/// Why a request to a store failed.
 enum StoreFault: Error, Hashable {
   /// The user pressed Ctrl-C.
   case stopped
-  /// The store allows fewer lines for each question.
+  /// The page size exceeds the store's limit.
   case tooManyLines(most: Int?)
-  /// The store does not search a range of this length at once.
+  /// The time range exceeds the store's limit.
   case rangeTooLong(String)
-  /// Nothing more can be had; the text says why and what to do.
+  /// Not retryable; the text says why and what to do.
   case failed(String)
 
   var reason: String {

@@ -1,14 +1,14 @@
 public import SystemPackage
 import WebClient
 
-/// Reads logs from a store: first the times of changes and outages, then everything around them.
+/// Fetches logs from a store in two passes: it searches for markers, then reads all lines around them.
 public struct StoreReading: Sendable {
   public var address: StoreAddress
   /// In milliseconds since 1970.
   public var range: Range<Int64>
   /// Reads the whole range instead of what is near changes and outages.
   public var readsAll: Bool
-  /// For temporary files.
+  /// The directory for temporary files.
   public var folder: String
   public var environment: @Sendable (String) -> String?
   public var isStopped: @Sendable () -> Bool
@@ -33,7 +33,7 @@ public struct StoreReading: Sendable {
     self.progress = progress
   }
 
-  /// What is read before the first and after the last sign of a change.
+  /// Time read before and after each marker.
   static let margin = 10 * Int64.nanosecondsPerMinute
 
   public func run() async -> StoredLog {
@@ -85,17 +85,17 @@ public struct StoreReading: Sendable {
     return StoredLog(file: count == 0 ? nil : try order.finish(), summary: summary, losses: losses)
   }
 
-  // MARK: - Finding
+  // MARK: - Marker search
 
   private struct Findings {
-    /// In the order of time, without overlaps.
+    /// Sorted and non-overlapping.
     var spans: [TimeSpan]
     var scope: Scope
     /// How many of the spans have a change or an outage.
     var changes = 0
   }
 
-  /// Looks for signs of changes and outages in the whole range.
+  /// Finds the time spans and streams that contain markers.
   private func search(_ store: any LogStore, in whole: TimeSpan, _ losses: inout [String]) async throws(StoreFault)
     -> Findings
   {
@@ -122,12 +122,12 @@ public struct StoreReading: Sendable {
         break
       }
       guard reached < whole.upperBound else { break }
-      // So many signs are one trouble that goes on: what follows is read without looking for more of them.
+      // This many markers mean an ongoing incident, so read the next part without searching it.
       Self.add(reached..<reached + 2 * Self.margin, to: &spans)
       start = reached + Self.margin
     }
     let changes = spans.count
-    // How the cluster is now.
+    // Always read the end of the range, which shows the cluster's current state.
     Self.add(whole.upperBound - Self.margin..<whole.upperBound, to: &spans)
     return Findings(
       spans: spans.map { $0.clamped(to: whole) }.filter { !$0.isEmpty },
@@ -136,7 +136,7 @@ public struct StoreReading: Sendable {
     )
   }
 
-  /// Adds a span and joins those that touch.
+  /// Adds a span and merges those that overlap or touch.
   private static func add(_ span: TimeSpan, to spans: inout [TimeSpan]) {
     var span = span
     spans.removeAll { other in
@@ -148,9 +148,9 @@ public struct StoreReading: Sendable {
     spans.sort { $0.lowerBound < $1.lowerBound }
   }
 
-  // MARK: - Telling
+  // MARK: - Summary
 
-  /// The most important words come first, because a short report cuts the sentence.
+  /// The most important words come first, because the brief report truncates the sentence.
   private func summary(_ found: Findings, count: Int, size: String) -> String {
     let start = (range.lowerBound * 1_000_000).minute
     let time = "\(start) to \((range.upperBound * 1_000_000).minute) UTC"
@@ -171,15 +171,15 @@ public struct StoreReading: Sendable {
   }
 }
 
-/// What came of reading a store.
+/// The result of fetching logs from a store.
 public struct StoredLog: Sendable {
-  /// The lines in the order of time, which the caller closes; nil if there are none.
+  /// The lines sorted by time, in a file that the caller closes; nil if there are none.
   public var file: FileDescriptor?
-  /// What was asked and how much came.
+  /// One sentence on what was queried and how much was read.
   public var summary = ""
-  /// What could not be had, and why.
+  /// What could not be fetched, and why.
   public var losses: [String]
 
-  /// Under this path, the process can read the file as often as it likes.
+  /// A path under which this process can reopen the file.
   public var path: String? { file.map(NamelessLog.path) }
 }

@@ -1,17 +1,17 @@
-/// A line with what its store knows about it.
+/// A log line with the store's metadata.
 struct StoredLine: Sendable {
   /// Nanoseconds since 1970.
   var time: Int64
   var stream: Stream
-  /// As the program printed it; it may have several lines.
+  /// May contain line breaks.
   var text: String
 }
 
-/// Who printed a line.
+/// The source of a line.
 struct Stream: Hashable, Sendable {
   /// The store's labels or fields.
   var labels: [String: String]
-  /// What stands in front of each line, as Docker Compose or kubectl print it.
+  /// The line prefix, in the style of Docker Compose or kubectl.
   var prefix: String
 
   init(labels: [String: String], usual: String = "log") {
@@ -43,7 +43,7 @@ struct Stream: Hashable, Sendable {
     keys.lazy.compactMap { labels[$0].flatMap(name) }.first
   }
 
-  /// A name without the characters that would end it in a prefix; nil if nothing remains.
+  /// Replaces characters that would break the line prefix; nil if nothing remains.
   private static func name(_ text: String) -> String? {
     let parts = text.unicodeScalars.split {
       !($0.isASCII && ($0.properties.isAlphabetic || "0123456789._-".unicodeScalars.contains($0)))

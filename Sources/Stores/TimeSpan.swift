@@ -1,6 +1,6 @@
 import Model
 
-/// From the first to before the last nanosecond since 1970.
+/// Nanoseconds since 1970.
 typealias TimeSpan = Range<Int64>
 
 extension Int64 {

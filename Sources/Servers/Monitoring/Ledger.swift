@@ -1,4 +1,4 @@
-/// Records what the client knows of each of its writes.
+/// Records the outcome of each write as the client saw it.
 public struct Ledger: Hashable, Sendable {
   public enum Entry: Hashable, Sendable {
     case acknowledged(id: Int, number: Int)

@@ -1,10 +1,9 @@
 public import Model
 
 extension MonitorLine {
-  /// Rows of each kind that are listed; the last line has the totals.
+  /// Maximum rows listed per kind; the last line has the totals.
   private static let limit = 100
 
-  /// The summary of a run.
   public init(_ ledger: Ledger, at: Instant) {
     let message =
       "SUMMARY: Writes=\(ledger.entries.count), Acknowledged=\(ledger.acknowledged), Refused=\(ledger.refused), "

@@ -26,7 +26,7 @@ public struct MonitorLine: Hashable, Sendable {
 public struct OperationTimes: Hashable, Sendable {
   public var started: Instant
   public var ended: Instant
-  /// In milliseconds, on a clock that never jumps.
+  /// In milliseconds, on a monotonic clock.
   public var latency: Double
 
   public init(started: Instant, ended: Instant, latency: Double) {
@@ -80,7 +80,6 @@ extension MonitorLine {
     self.init("restored", "restored", message, ["failures": failures], at: at)
   }
 
-  /// A line with numbers.
   init(
     _ operation: JSONValue,
     _ outcome: JSONValue,
@@ -94,7 +93,6 @@ extension MonitorLine {
 }
 
 extension PostgresError {
-  /// What became of a write.
   fileprivate var outcome: String {
     switch self {
     case .notConnected, .libraryMissing, .invalidConnectionString: "not_sent"
@@ -105,7 +103,6 @@ extension PostgresError {
 }
 
 extension PostgresError.Report {
-  /// The message without line breaks.
   fileprivate var line: String {
     message.split(whereSeparator: \.isNewline).joined(separator: " ")
   }

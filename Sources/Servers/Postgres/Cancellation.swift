@@ -6,7 +6,7 @@ import Synchronization
 ///
 /// `PQcancel` has no timeout, so it runs on its own thread, which may hang until the network gives up.
 final class Cancellation: Sendable {
-  /// Requests that may hang at the same time; further ones are not sent.
+  /// Maximum pending cancel requests; further ones are dropped.
   private static let limit = 4
 
   private nonisolated(unsafe) let request: OpaquePointer
@@ -23,7 +23,6 @@ final class Cancellation: Sendable {
     library.functions.pointee.PQfreeCancel(request)
   }
 
-  /// Sends the request without waiting for it.
   func send() {
     let isAllowed = library.cancellationsUnderWay.withLock { count in
       guard count < Self.limit else { return false }

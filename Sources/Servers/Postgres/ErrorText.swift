@@ -25,7 +25,7 @@ struct ErrorText {
         line = line.dropFirst(7)
       }
     } else if whole.hasPrefix("connection to server on socket") {
-      // The system's words alone do not say which socket is missing.
+      // The OS error alone does not say which socket is missing.
       line = whole
     }
     sqlState = state.map(String.init)

@@ -18,7 +18,8 @@ public struct Identifier: Hashable, Sendable {
   }
 
   public var quoted: String {
-    // A quotation mark with an accent is one character, but PostgreSQL reads bytes.
+    // Works on scalars, because a quotation mark and a combining accent form one `Character` but PostgreSQL reads
+    // bytes.
     parts.map { part in
       let doubled = part.unicodeScalars.map { $0 == "\"" ? "\"\"" : String($0) }.joined()
       return "\"" + doubled + "\""
@@ -26,7 +27,7 @@ public struct Identifier: Hashable, Sendable {
   }
 }
 
-/// PostgreSQL's rules for identifiers (scan.l); accents are characters of their own, so that none hides a quotation mark.
+/// PostgreSQL's rules for identifiers (scan.l), applied to scalars so that no combining accent hides a quotation mark.
 private struct IdentifierReader {
   private var rest: Substring.UnicodeScalarView
 

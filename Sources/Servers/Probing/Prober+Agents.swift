@@ -51,12 +51,11 @@ public struct Trust: Hashable, Sendable {
 }
 
 extension Prober {
-  /// No cluster's answer is as long.
+  /// No real cluster sends a larger response.
   private static let longestAnswer = 1 << 20
 
   private typealias Answer = Result<JSONValue, Unanswered>
 
-  /// Queries one member's Patroni REST API.
   func ask(_ agent: AgentAddress) async -> PatroniAnswers {
     var answers = PatroniAnswers(place: agent.place, givenName: agent.name)
     switch await get("/patroni", of: agent) {

@@ -2,7 +2,6 @@ import Model
 public import Remediation
 
 extension Prober {
-  /// Queries one PostgreSQL server.
   func ask(_ server: Server) async -> ServerAnswers {
     var answers = ServerAnswers(place: server.connection.place, givenName: server.name)
     guard let library else {
@@ -48,7 +47,7 @@ extension Prober {
 
   private static let longestAnswer = 4 << 20
 
-  /// The server read its clock between the question and the answer; of three tries, the fastest tells most.
+  /// Bounds the server's clock offset by the round trip, using the fastest of three queries.
   private func clockOffset(_ connection: Connection) async -> ClosedRange<Double>? {
     var best: ClosedRange<Double>?
     for _ in 0..<3 {

@@ -3,7 +3,7 @@ public import Model
 
 /// Queries a live cluster: PostgreSQL servers through libpq, Patroni through its REST API.
 ///
-/// All are queried at the same time, each with its own timeout; a source that does not answer is part of the result.
+/// Queries run concurrently, each with its own timeout; a source that does not respond is recorded in the result.
 public struct Prober: Sendable {
   public struct Server: Sendable {
     /// The member's name, if the user gave it.

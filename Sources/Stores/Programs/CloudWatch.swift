@@ -1,10 +1,10 @@
 import Model
 import WebClient
 
-/// Amazon CloudWatch Logs, read with the program `aws`, which knows every way to log in.
+/// Reads Amazon CloudWatch Logs through the `aws` CLI, which supports every authentication method.
 struct CloudWatch: LogStore {
   let group: String
-  /// Only streams whose names begin with this; empty for all.
+  /// Prefix of the stream names; empty for all streams.
   let streams: String
   let isStopped: @Sendable () -> Bool
 
@@ -30,11 +30,11 @@ struct CloudWatch: LogStore {
 
   /// How far a span has been read.
   private struct Progress {
-    /// In milliseconds, as CloudWatch counts.
+    /// Milliseconds since 1970, CloudWatch's unit.
     var start: Int64
     var end: Int64
     var token: String?
-    /// Of the events that were read: after a token has expired, some come again.
+    /// IDs of the events already read, since a restart after an expired token repeats some.
     var known: Set<String> = []
   }
 
@@ -48,7 +48,7 @@ struct CloudWatch: LogStore {
     while count < question.most {
       if isStopped() { throw .stopped }
       guard let reply = try await page(question, progress) else {
-        // The token has expired; its lines are asked for again from the last known time on.
+        // The token expired, so restart from the last timestamp read.
         expirations += 1
         guard expirations < 4 else { throw .failed("it refuses its own tokens for further pages") }
         progress.token = nil
@@ -61,12 +61,12 @@ struct CloudWatch: LogStore {
       }
       if !events.isEmpty { expirations = 0 }
       var lines = events.map(line)
-      // Imitations of CloudWatch do not know every pattern.
+      // CloudWatch emulators do not support every filter pattern.
       if case .markers = question { lines.removeAll { !Markers.areIn($0.text) } }
       try take(lines)
       count += lines.count
       reached = max(reached, events.map { $0.timestamp * 1_000_000 }.max() ?? reached)
-      // An empty page is not the end, but one without a new token is.
+      // An empty page is not the end; a page without a new token is.
       guard let token = reply.nextToken, token != progress.token else {
         reached = span.upperBound
         return
@@ -81,7 +81,7 @@ struct CloudWatch: LogStore {
     return StoredLine(time: event.timestamp * 1_000_000, stream: stream, text: event.message).unwrapped
   }
 
-  /// The pod or container in the names that Fluent Bit and ECS give to streams.
+  /// Extracts pod and container from the stream names of Fluent Bit and ECS.
   private static func labels(ofStream name: String) -> [String: String] {
     if let start = name.firstRange(of: "var.log.containers.")?.upperBound {
       let parts = name[start...].split(separator: "_")
@@ -93,7 +93,7 @@ struct CloudWatch: LogStore {
     return ["container": String(parts[1])]
   }
 
-  // MARK: - The program
+  // MARK: - Requests
 
   /// Nil if the token has expired.
   private func page(_ question: Question, _ progress: Progress) async throws(StoreFault) -> Reply? {
@@ -116,7 +116,7 @@ struct CloudWatch: LogStore {
     return reply
   }
 
-  /// As JSON, because `aws` would read files that are named in single arguments, and the server chooses the token.
+  /// Passed as JSON because `aws` expands `file://` in single arguments, and the token comes from the server.
   private func request(_ question: Question, _ progress: Progress) -> String {
     var members = [
       JSONMember("logGroupName", .string(group)), JSONMember("startTime", .integer(Int(progress.start))),
@@ -129,6 +129,6 @@ struct CloudWatch: LogStore {
     return JSONValue.object(members).line
   }
 
-  /// Any of the markers; a pattern has at most 1,024 characters.
+  /// Matches any marker; CloudWatch limits a pattern to 1,024 characters.
   static let pattern = Markers.all.map { "?\"\($0)\"" }.joined(separator: " ")
 }

@@ -2,7 +2,7 @@
 struct ClusterOperator: Sendable {
   /// The label that holds the cluster's name.
   var clusterLabel: String
-  /// Selectors for the operator's pods; each way to install it has another one.
+  /// Selectors for the operator's own pods, one per installation method.
   var selectors: [String]
 
   static let all = [
@@ -25,7 +25,6 @@ struct ClusterOperator: Sendable {
     ClusterOperator(clusterLabel: "app.kubernetes.io/instance", selectors: []),
   ]
 
-  /// The operator and the cluster that a pod's labels name.
   static func owner(of labels: [String: String]) -> (operator: ClusterOperator, cluster: String)? {
     for candidate in all {
       if let cluster = labels[candidate.clusterLabel] { return (candidate, cluster) }

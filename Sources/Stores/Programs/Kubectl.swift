@@ -2,7 +2,7 @@ import Model
 import SystemPackage
 import WebClient
 
-/// Asks a Kubernetes cluster with the program `kubectl` and the user's own configuration.
+/// Runs `kubectl` with the user's own configuration.
 struct Kubectl: Sendable {
   var context: String?
 

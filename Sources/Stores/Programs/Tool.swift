@@ -50,7 +50,7 @@ enum Tool {
 }
 
 extension ProgramEnd {
-  /// What the program said last, to be used in a sentence.
+  /// The last line of standard error, trimmed to fit into a sentence.
   var complaint: String {
     let line = errors.split(whereSeparator: \.isNewline).last { $0.contains { !$0.isWhitespace } }
     var words = (line ?? "its exit status is \(status)").split(whereSeparator: \.isWhitespace).joined(separator: " ")

@@ -1,13 +1,13 @@
 import Model
 
-/// What a store is asked for.
+/// Which lines to fetch from a store.
 enum Question: Sendable {
   /// Only lines with one of the `Markers`.
   case markers
   /// Every line of the streams in the scope.
   case everything(Scope)
 
-  /// Lines that are asked for at once: more markers are one long trouble.
+  /// Maximum lines per read; more markers than this belong to one long incident.
   var most: Int {
     switch self {
     case .markers: 1000
@@ -18,20 +18,20 @@ enum Question: Sendable {
 
 typealias LineTaker = ([StoredLine]) throws(StoreFault) -> Void
 
-/// A place from which lines can be read by their time.
+/// A log store that can be queried by time range.
 protocol LogStore: Sendable {
-  /// Hands over the lines of a time span, page by page, each line once.
+  /// Passes the lines of a time span to `take` page by page, each line once.
   ///
-  /// Reading ends early after `question.most` lines. `reached` is always the time before which nothing is missing.
+  /// Stops early at the line limit of the query. All lines before `reached` have been delivered, also after an error.
   func read(_ question: Question, in span: TimeSpan, reached: inout Int64, losses: inout [String], take: LineTaker)
     async throws(StoreFault)
 }
 
-/// A store whose pages are found by time: the next one begins at the last one's last time.
+/// A store that is paginated by time: each page starts at the previous page's last timestamp.
 protocol PagedStore: LogStore {
-  /// Lines in a page, as the store allows by default.
+  /// The store's default limit on lines per page.
   var pageSize: Int { get }
-  /// The longest range that the store searches at once.
+  /// The longest time range per query, in nanoseconds.
   var longestSpan: Int64 { get }
 
   /// The first `limit` lines of a time span, in the order of time.
@@ -54,7 +54,7 @@ extension PagedStore {
         try pages.shrink(after: error)
         continue
       }
-      // A server that ignores the range would otherwise be asked forever.
+      // A server that ignores the range would otherwise cause an endless loop.
       var lines = page.filter { part.contains($0.time) }
       guard page.count >= pages.lines else {
         count += lines.count
@@ -66,7 +66,7 @@ extension PagedStore {
         throw .failed("it answers with lines of other times than those asked for")
       }
       if last > first {
-        // More lines may have the last time, so the next page begins with all of them.
+        // More lines may share the last timestamp, so the next page fetches all of them.
         lines.removeAll { $0.time == last }
         reached = last
       } else if pages.grow() {
@@ -83,22 +83,22 @@ extension PagedStore {
   }
 }
 
-/// How much to ask for at once, as far as a store's answers show what it allows.
+/// Adapts the page size and time range to the limits that the store's errors reveal.
 private struct PageSize {
   var lines: Int
   var span: Int64
-  /// Above this, the store refused.
+  /// The largest page size that the store has not refused.
   var most = 200_000
   private static let shortestSpan = Int64.nanosecondsPerMinute
 
-  /// Asks for more lines at once; false if the store does not allow it.
+  /// Returns false if the page size is already at the store's limit.
   mutating func grow() -> Bool {
     guard lines < most else { return false }
     lines = min(most, lines * 4)
     return true
   }
 
-  /// Asks for less, or throws the fault if that does not help.
+  /// Reduces the page size or time range; rethrows the error if that cannot help.
   mutating func shrink(after fault: StoreFault) throws(StoreFault) {
     switch fault {
     case .tooManyLines(let allowed):

@@ -1,7 +1,7 @@
 import SystemPackage
 import WebClient
 
-/// A file without a name: only this process can read it, and it is gone with the process, however that ends.
+/// An unlinked temporary file, which no other process can open and which disappears even after a crash.
 enum NamelessLog {
   static func make(in folder: String) throws(StoreFault) -> FileDescriptor {
     do {

@@ -1,6 +1,6 @@
-/// The streams to read everything from: those of the clusters in which something happened.
+/// Restricts a query to the clusters in which markers were found.
 ///
-/// Streams without these labels belong to it, too, for example those of a proxy or a client.
+/// Streams that lack these labels, such as those of a proxy or client, are included.
 struct Scope: Hashable, Sendable {
   private(set) var labels: [String: Set<String>] = [:]
 
@@ -15,7 +15,7 @@ struct Scope: Hashable, Sendable {
 
   private init() {}
 
-  /// The scope of lines that mark a change; labels that the user's selection names are left as they are.
+  /// Leaves out labels that the user's selection already filters on.
   init(of streams: Set<Stream>, selection: String) {
     guard !streams.isEmpty else { return }
     for key in Self.keys where !selection.contains(key) {
@@ -25,7 +25,6 @@ struct Scope: Hashable, Sendable {
     }
   }
 
-  /// The labels and their values in a fixed order.
   var sorted: [(key: String, values: [String])] {
     labels.sorted { $0.key < $1.key }.map { ($0.key, $0.value.sorted()) }
   }

@@ -25,7 +25,7 @@ struct StampedLines {
     return block[..<end].split(separator: UInt8(ascii: "\n")).compactMap(Self.line)
   }
 
-  /// Nil for lines without a time, which are kubectl's own.
+  /// Nil for lines without a timestamp, which are kubectl's own messages.
   private static func line(_ bytes: ArraySlice<UInt8>) -> (time: Int64, text: String)? {
     let stamp = bytes.prefix(40).prefix { $0 != UInt8(ascii: " ") }
     guard let time = Instant.nanoseconds(String(decoding: stamp, as: UTF8.self)) else { return nil }

@@ -1,9 +1,9 @@
 import Model
 import SystemPackage
 
-/// Writes lines to a file in the order of time, whatever order they come in.
+/// Sorts lines by time into a file (external merge sort).
 ///
-/// Lines of the same time keep their order. What does not fit into memory waits in nameless files.
+/// The sort is stable. Lines that exceed the memory limit are spilled to temporary files.
 struct TimeOrder: ~Copyable {
   private struct Place {
     var time: Int64
@@ -45,7 +45,7 @@ struct TimeOrder: ~Copyable {
     if bytes.count >= memory { try spill() }
   }
 
-  /// Writes all lines to a nameless file, which the caller closes.
+  /// Writes all lines to a temporary file, which the caller closes.
   mutating func finish() throws(StoreFault) -> FileDescriptor {
     let file = try NamelessLog.make(in: folder)
     do throws(StoreFault) {
@@ -119,12 +119,12 @@ private struct BlockWriter {
   }
 }
 
-/// Reads back what `TimeOrder` put away.
+/// Reads back a sorted run that was spilled to a file.
 private struct RunReader {
   let file: FileDescriptor
   private var block: [UInt8] = []
   private var position = 0
-  /// Later than every line at the end.
+  /// The current line's time; `.max` at the end of the run.
   private(set) var time: Int64 = 0
   private(set) var text: [UInt8] = []
 

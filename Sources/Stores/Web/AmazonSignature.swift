@@ -51,10 +51,11 @@ struct AmazonSignature: Sendable {
     bytes.map { $0.digits(2, radix: 16) }.joined()
   }
 
-  // MARK: Who asks
+  // MARK: Credentials
 
-  /// For a host of Amazon's OpenSearch service, or one for which `OPENSEARCH_AWS_SERVICE` is set; nil for others, and
-  /// without a login, as a domain may be open to some addresses.
+  /// A signer for hosts of Amazon's OpenSearch service, or for any host if `OPENSEARCH_AWS_SERVICE` is set.
+  ///
+  /// Nil for other hosts, and also without credentials, since a domain may grant access by IP address.
   static func needed(for url: String, environment: (String) -> String?) async throws(StoreFault) -> AmazonSignature? {
     let host = StoreAccess.parts(of: url).host.prefix { $0 != ":" }.lowercased()
     let parts = host.split(separator: ".").map(String.init)
@@ -70,7 +71,7 @@ struct AmazonSignature: Sendable {
     return AmazonSignature(login: login, region: region, service: service)
   }
 
-  /// The variables come first, as with Amazon's own tools; `aws` knows profiles, roles and single sign-on.
+  /// Environment variables take precedence, as in Amazon's tools; `aws` handles profiles, roles and single sign-on.
   private static func login(_ environment: (String) -> String?) async throws(StoreFault) -> Login? {
     if let key = environment("AWS_ACCESS_KEY_ID"), let secret = environment("AWS_SECRET_ACCESS_KEY") {
       return Login(key: key, secret: secret, token: environment("AWS_SESSION_TOKEN"))

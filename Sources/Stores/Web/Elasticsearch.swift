@@ -1,10 +1,10 @@
 import Model
 
-/// Elasticsearch and OpenSearch, whose `_search` takes the same questions.
+/// Elasticsearch and OpenSearch, which share the `_search` API.
 struct Elasticsearch: PagedStore {
   let web: WebQuestion
   let index: String
-  /// In the language of Kibana's and OpenSearch's search field (Lucene).
+  /// In Lucene query syntax.
   let selection: String
 
   /// `index.max_result_window` is 10,000 by default.
@@ -18,7 +18,7 @@ struct Elasticsearch: PagedStore {
   {
     let prefixes = address.kind == .opensearch ? ["OPENSEARCH"] : ["ELASTICSEARCH", "ELASTIC"]
     let names = StoreAccess.Names(url: prefixes.map { "\($0)_URL" }, prefixes: prefixes, usualPort: 9200)
-    // The last part of the path is the index; what stands before it belongs to a proxy.
+    // The last path component is the index; anything before it is a reverse proxy's prefix.
     var server = address
     let parts = address.path.split(separator: "/")
     server.path = parts.dropLast().map { "/\($0)" }.joined()
@@ -38,7 +38,7 @@ struct Elasticsearch: PagedStore {
       ],
       body: (type: "application/json", text: try body(question, in: span, limit: limit))
     )
-    // Every answer says whether the search timed out, but only one with lines has hits.
+    // Every response has `timed_out`, but `hits` is missing if nothing matched.
     guard let reply = JSONValue(parsing: text.utf8), let isTimedOut = reply["timed_out"]?.boolean else {
       throw .failed("the answer is not that of Elasticsearch")
     }
@@ -50,7 +50,7 @@ struct Elasticsearch: PagedStore {
   }
 
   private static func line(_ hit: JSONValue) throws(StoreFault) -> StoredLine {
-    // The time in nanoseconds comes first.
+    // The first sort key is the time in nanoseconds.
     guard let time = hit["sort"]?[0]?.integer else { throw .failed("it sorts by something other than the time") }
     let fields = hit["_source"]?.fields ?? [:]
     let key = CollectedText.keys.first { fields[$0] != nil }
@@ -58,7 +58,7 @@ struct Elasticsearch: PagedStore {
     return StoredLine(time: Int64(time), stream: stream, text: key.flatMap { fields[$0] } ?? "").unwrapped
   }
 
-  // MARK: - The question
+  // MARK: - Request body
 
   private func body(_ question: Question, in span: TimeSpan, limit: Int) throws(StoreFault) -> String {
     let range: JSONValue = [
@@ -80,7 +80,7 @@ struct Elasticsearch: PagedStore {
       "size": .integer(limit), "track_total_hits": false,
       "query": ["bool": ["filter": .array(filter)]],
       "_source": .array((CollectedText.keys + Self.fields).map { .string($0) }),
-      // Filebeat numbers the lines of a file by their place, because several have the same time.
+      // Filebeat's file offset orders lines that have the same timestamp.
       "sort": [
         ["@timestamp": ["order": "asc", "numeric_type": "date_nanos"]],
         ["log.offset": ["order": "asc", "unmapped_type": "long"]], "_doc",
@@ -89,7 +89,7 @@ struct Elasticsearch: PagedStore {
     return body.line
   }
 
-  /// The fields that may tell who printed a line.
+  /// Fields that may identify a line's source.
   private static let fields = [
     "kubernetes.*", "container.*", "docker.container.name", "k8s.*", "host.name", "host.hostname", "hostname",
     "agent.name", "service.name", "cluster", "cluster_name", "namespace", "pod", "container_name", "pod_name",

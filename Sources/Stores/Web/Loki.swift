@@ -35,7 +35,6 @@ struct Loki: PagedStore {
     return lines.sorted { $0.time < $1.time }.map(\.unwrapped)
   }
 
-  /// Nil if the answer is not that of Loki.
   private static func lines(in answer: String) -> [StoredLine]? {
     guard let streams = JSONValue(parsing: answer.utf8)?["data"]?["result"]?.elements else { return nil }
     var lines: [StoredLine] = []
@@ -65,7 +64,7 @@ struct Loki: PagedStore {
     }
   }
 
-  /// Where the `}` of `{namespace="db"}` is.
+  /// The index of the closing `}` in `{namespace="db"}`.
   private static func endOfSelector(_ text: String) -> String.Index? {
     var quote: Character?
     var isEscaped = false
@@ -85,7 +84,7 @@ struct Loki: PagedStore {
     return nil
   }
 
-  /// A regular expression (RE2) for the text itself.
+  /// Escapes text for an RE2 regular expression.
   private static func pattern(_ text: String) -> String {
     text.reduce(into: "") { result, character in
       if "\\.+*?()|[]{}^$".contains(character) { result.append("\\") }
@@ -93,6 +92,6 @@ struct Loki: PagedStore {
     }
   }
 
-  /// A string of LogQL, which follows Go; curl's escapes are among Go's.
+  /// LogQL uses Go's string syntax, which includes all of curl's escapes.
   static func quoted(_ text: String) -> String { Curl.quoted(text) }
 }

@@ -3,20 +3,20 @@ import Model
 import SystemPackage
 import WebClient
 
-/// Where a store's server is, and what it wants to see of the user.
+/// A store's URL, credentials and TLS settings.
 ///
-/// The address on the command line comes first, then the variables that the store's own tools read.
+/// The command line takes precedence over the environment variables that the store's own tools read.
 struct StoreAccess: Sendable {
-  /// Such as `https://loki:3100/prefix`, without a slash at its end.
+  /// Such as `https://loki:3100/prefix`, without a trailing slash.
   var url: String
   /// Lines of curl's configuration file: login, headers and certificates.
   var configuration: [String] = []
-  /// Never to be printed.
+  /// Masked in error messages.
   var secrets: [String] = []
-  /// Amazon's services want each request signed.
+  /// Set for Amazon's services, which require signed requests.
   private(set) var signature: AmazonSignature?
 
-  /// The variables of a store's own tools.
+  /// The environment variables that the store's own tools read.
   struct Names {
     var url: [String]
     var prefixes: [String]
@@ -58,7 +58,7 @@ struct StoreAccess: Sendable {
     if let login = signature?.login { secrets += [login.secret, login.token].compactMap { $0 } }
   }
 
-  /// Lines of curl's configuration file that sign a request for this moment.
+  /// Lines of curl's configuration file that sign a request with the current time.
   func signatureLines(_ method: String, _ path: String, query: String, body: String) -> [String] {
     guard let signature else { return [] }
     let (host, prefix) = Self.parts(of: url)
@@ -73,7 +73,7 @@ struct StoreAccess: Sendable {
     signature == nil ? "the user and password, or the token" : "AWS_PROFILE or AWS_ACCESS_KEY_ID, and the access policy"
   }
 
-  /// The host as curl sends it, and the path behind it.
+  /// The host as in curl's `Host` header, and the path.
   static func parts(of url: String) -> (host: String, path: String) {
     let start = url.firstRange(of: "://")?.upperBound ?? url.startIndex
     let slash = url[start...].firstIndex(of: "/") ?? url.endIndex
@@ -83,7 +83,7 @@ struct StoreAccess: Sendable {
     return (host, String(url[slash...]))
   }
 
-  /// Replaces secrets that a server repeats in its answer.
+  /// Masks secrets that a server echoes in its response.
   func hidingSecrets(_ text: String) -> String {
     secrets.filter { $0.count > 3 }.reduce(text) { $0.replacing($1, with: "***") }
   }
@@ -93,7 +93,7 @@ struct StoreAccess: Sendable {
     if let colon = login.firstIndex(of: ":") { secrets.append(String(login[login.index(after: colon)...])) }
   }
 
-  /// A variable may hold `https://user:password@host`.
+  /// An environment variable may hold `https://user:password@host`.
   private mutating func takeLoginOfURL() {
     guard let start = url.firstRange(of: "://")?.upperBound else { return }
     let authority = url[start...].prefix { $0 != "/" }
@@ -111,7 +111,6 @@ struct StoreAccess: Sendable {
     return String(line)
   }
 
-  /// Nil if the file cannot be read.
   private static func beginning(of path: String) -> String? {
     guard let file = try? FileDescriptor.open(path, .readOnly) else { return nil }
     defer { try? file.close() }

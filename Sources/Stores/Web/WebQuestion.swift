@@ -1,12 +1,12 @@
 import Model
 import WebClient
 
-/// Asks a store's server, again if it is busy or the connection is cut.
+/// Sends HTTP requests to a store, and retries if the server is busy or the connection drops.
 struct WebQuestion: Sendable {
   let access: StoreAccess
   let isStopped: @Sendable () -> Bool
 
-  /// Longer answers are asked for in smaller pages.
+  /// Larger responses are requested again in smaller pages.
   private static let longestAnswer = 128 << 20
   private static let attempts = 6
   private static let longestWait = 60.0
@@ -14,16 +14,16 @@ struct WebQuestion: Sendable {
   private struct Answer {
     var status: Int
     var text: String
-    /// Seconds to wait, as the server wishes.
+    /// The `Retry-After` header, in seconds.
     var wait: Double?
   }
 
-  /// The text of a successful answer; `body` makes it a POST request with that type.
+  /// Returns the body of a successful response; with `body`, the request is a POST.
   func ask(_ path: String, _ fields: [(String, String)] = [], body: (type: String, text: String)? = nil)
     async throws(StoreFault)
     -> String
   {
-    // Signatures need this order.
+    // Amazon's signature requires sorted parameters.
     let query = fields.sorted { $0.0 < $1.0 }.map { "\($0)=\(percentEncoded($1))" }.joined(separator: "&")
     var lines = ["url = \(Curl.quoted(access.url + path + (query.isEmpty ? "" : "?\(query)")))"]
     if let body {
@@ -38,7 +38,7 @@ struct WebQuestion: Sendable {
         if answer.status == 200 { return answer.text }
         problem = "HTTP status \(answer.status)\(detail(answer.text))"
         guard answer.status == 429 || answer.status >= 500 else { throw refusal(answer, problem) }
-        // A search that took too long will do so again.
+        // A search that timed out would time out again.
         if answer.status == 504 || answer.text.contains("deadline exceeded") { throw .rangeTooLong(problem) }
       }
       if attempt + 1 < Self.attempts {
@@ -50,9 +50,9 @@ struct WebQuestion: Sendable {
 
   // MARK: - One request
 
-  /// Nil if the connection was cut, with the reason in `problem`.
+  /// Nil if the connection failed and a retry may help, with the reason in `problem`.
   private func answer(to lines: [String], _ problem: inout String) async throws(StoreFault) -> Answer? {
-    // Redirections stay off, so that no other host gets the credentials.
+    // Redirects stay off, so that no other host gets the credentials.
     let usual = Curl.question + ["connect-timeout = 10", "max-time = 600"]
     let end: ProgramEnd
     do {
@@ -70,7 +70,7 @@ struct WebQuestion: Sendable {
     return Answer(status: status, text: text, wait: Self.wait(end.errors))
   }
 
-  /// Why a connection was cut; throws if it would be no better next time (curl's manual, "EXIT CODES").
+  /// Describes a curl error; throws if a retry would not help (curl's manual, "EXIT CODES").
   private static func cut(_ end: ProgramEnd) throws(StoreFault) -> String {
     switch end.status {
     case 3: throw .failed("the address is invalid")
@@ -89,7 +89,7 @@ struct WebQuestion: Sendable {
     return header.flatMap { Double($0.dropFirst(14).filter { !$0.isWhitespace }) }.flatMap { $0 >= 0 ? $0 : nil }
   }
 
-  // MARK: - Refusals
+  // MARK: - Error responses
 
   private func refusal(_ answer: Answer, _ problem: String) -> StoreFault {
     switch answer.status {
@@ -107,7 +107,7 @@ struct WebQuestion: Sendable {
     return .failed(problem)
   }
 
-  /// The allowed number in `(10000 > 5000)` or `less than or equal to: [10000]`.
+  /// Extracts the limit from `(10000 > 5000)` or `less than or equal to: [10000]`.
   static func limit(in text: String) -> Int? {
     for (mark, end) in [(" > ", ")" as Character), ("equal to: [", "]")] {
       for range in text.ranges(of: mark).reversed() {
@@ -117,7 +117,7 @@ struct WebQuestion: Sendable {
     return nil
   }
 
-  /// What the server says about an error, in a form that fits into a sentence.
+  /// The server's error message, shortened to fit into a sentence.
   private func detail(_ text: String) -> String {
     let words = text.prefix(2000).split(whereSeparator: \.isWhitespace).joined(separator: " ")
     return words.isEmpty || words.hasPrefix("<") ? "" : " (\(access.hidingSecrets(words).prefix(200)))"
