@@ -1,13 +1,13 @@
 public import Model
 
-/// The report for an agent: the facts of the short report, and the log lines that show them.
+/// The report for an AI agent: the facts of the brief report and their evidence.
 ///
-/// Every word costs an agent's owner money, so log lines are cited by their place and printed once. `incident` is the
-/// number of the incident to describe in full, from 1 on; an unknown number is ignored.
+/// To save tokens, log lines are cited by location and printed once. `incident` is the 1-based number of the incident
+/// to describe in full; an unknown number is ignored.
 public func agentText(_ report: Report, incident number: Int? = nil) -> String {
   let report = report.namingStore
   var page = AgentPage()
-  // An only incident tells the same as the headline.
+  // With a single incident, the headline would repeat its title.
   let headline = report.incidents.count == 1 ? "" : " \(report.verdict.headline)"
   page.line("Cluster at the end of the log: \(report.verdict.status.rawValue).\(headline)")
   page.line("\(report.input.periodText) \(report.input.linesText).")
@@ -33,12 +33,12 @@ public func agentText(_ report: Report, incident number: Int? = nil) -> String {
   return page.text
 }
 
-/// The lines of an answer to an agent; everything from a log is escaped and cut.
+/// Builds the text for an agent; everything from a log is escaped and truncated.
 struct AgentPage {
-  /// No sentence is longer; a log line may be.
+  /// Long enough for every sentence that failscope writes.
   private static let longestText = 1_000
   private static let longestLogLine = 300
-  /// No list is longer.
+  /// Longer lists are truncated.
   private static let mostRows = 40
 
   private(set) var text = ""
@@ -47,7 +47,6 @@ struct AgentPage {
     self.text += blanks(indent) + VisibleText(text, limit: limit).text + "\n"
   }
 
-  /// A line behind an empty one.
   mutating func heading(_ title: String) {
     text += "\n"
     line(title)
@@ -78,11 +77,10 @@ struct AgentPage {
     let lead = entry.lead.isEmpty ? "" : entry.lead + ": "
     line(lead + entry.sentences + (entry.places.isEmpty ? "" : " [\(entry.places)]"))
     for caution in entry.cautions { line(caution, indent: 3) }
-    // A command that was cut could do something else.
+    // A truncated command could do something else.
     for command in entry.commands { line(command, indent: 3, limit: .max) }
   }
 
-  /// What happened, and how it is now.
   mutating func answers(at index: Int, in report: Report) {
     let incident = report.incidents[index]
     heading(report.title(at: index))
@@ -91,7 +89,7 @@ struct AgentPage {
     for answer in Answers.all(to: incident, in: report) { line("\(answer.label) \(answer.text)") }
   }
 
-  /// What was found apart from the incidents.
+  /// Findings and steps that belong to no incident.
   mutating func others(in report: Report, urgencies: [Urgency]) {
     let grave = report.findings.filter { $0.severity != .info }
     section(.findings(Array(grave.prefix(5)), title: "Findings outside the incidents", importance: .answers))
@@ -101,7 +99,7 @@ struct AgentPage {
 }
 
 extension Incident {
-  /// The lines that show the cause, the grave findings and the loss of data, in order of time.
+  /// The evidence for the root cause, serious findings and data loss, in time order.
   fileprivate var chiefEvidence: [Evidence] {
     let grave = findings.filter { $0.severity != .info }.compactMap(\.evidence.first)
     let chief = rootCause.evidence.prefix(3) + impact.lostWrites.evidence.prefix(1) + grave

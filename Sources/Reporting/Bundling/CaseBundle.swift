@@ -1,6 +1,6 @@
 public import Model
 
-/// An incident to pass on: its log lines, the report, and the options that reproduce it.
+/// A shareable incident: its log lines, the report, and the options that reproduce it.
 public struct CaseBundle: Hashable, Sendable {
   /// A log in which omitted lines are empty.
   public struct Log: Hashable, Sendable {
@@ -28,7 +28,7 @@ public struct CaseBundle: Hashable, Sendable {
   private static let reportName = folder + "report.json"
   private static let logFolder = folder + "logs/"
 
-  /// Whether decompressed bytes begin a bundle and not another archive.
+  /// Whether decompressed bytes are the start of a bundle, not of another archive.
   public static func begins(with head: [UInt8]) -> Bool {
     head.count >= 262 && head[257..<262].elementsEqual("ustar".utf8) && head.starts(with: manifestName.utf8)
   }

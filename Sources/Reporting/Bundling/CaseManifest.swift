@@ -1,6 +1,5 @@
 public import Model
 
-/// The bundle's description of itself.
 public struct CaseManifest: Codable, Hashable, Sendable {
   /// The version of the format; others are refused.
   public static let schema = "failscope.bundle/1"
@@ -19,7 +18,7 @@ public struct CaseManifest: Codable, Hashable, Sendable {
   public var lines: Int
   /// The lines that are kept; omitted ones are empty, so that line numbers stay the same.
   public var keptLines: Int
-  /// What was replaced by pseudonyms.
+  /// The kinds of names that were redacted.
   public var redacted: [String]
 
   public init(

@@ -84,7 +84,7 @@ public struct Excerpt: Sendable {
     return lines
   }
 
-  /// The ranges, which are in order of their beginnings, with overlapping ones as one.
+  /// Merges overlapping ranges, which must be sorted by lower bound.
   private static func joined<Bound>(_ ranges: [ClosedRange<Bound>]) -> [ClosedRange<Bound>] {
     var result: [ClosedRange<Bound>] = []
     for range in ranges {

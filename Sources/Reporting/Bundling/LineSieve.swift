@@ -16,7 +16,7 @@ public struct LineSieve: Sendable {
     self.first = first
   }
 
-  /// The lines that are complete; without a further block, the rest as well.
+  /// Removes and returns the complete lines; with `isLast`, also an unterminated one.
   public mutating func release(isLast: Bool) -> [UInt8] {
     let end = isLast ? bytes.endIndex : bytes.lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
     let released = Array(bytes[..<end])

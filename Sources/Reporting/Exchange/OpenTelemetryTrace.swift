@@ -98,7 +98,7 @@ private struct IncidentTrace {
     ]
   }
 
-  /// `part` names a span below the incident's own, which has none.
+  /// `part` identifies a child span; nil for the incident's root span.
   private func span(
     _ part: String?,
     _ name: String,

@@ -31,7 +31,7 @@ extension Incident {
       "payload": [
         "summary": .string(VisibleText(title, limit: Self.mostSummary - 1).text),
         "source": .string(VisibleText(report.cluster.name ?? newPrimary ?? oldPrimary ?? "unknown", limit: 200).text),
-        // PagerDuty has the same words, and also `error`.
+        // PagerDuty uses the same severity names.
         "severity": .string(severity.rawValue),
         "timestamp": .string(startedAt.rfc3339),
         "component": rootCause.component.map { .string(VisibleText($0, limit: 200).text) } ?? .null,
@@ -42,7 +42,7 @@ extension Incident {
     ]
   }
 
-  /// What a responder reads first.
+  /// The key facts for the responder.
   ///
   /// The whole report could exceed the API's limit of 512 kB.
   private var pagerDutyDetails: JSONValue {

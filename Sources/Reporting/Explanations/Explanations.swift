@@ -27,7 +27,6 @@ public func explanation(of word: String) -> CodeMeaning? {
   return allMeanings.first { $0.code == word || normalised(words(of: $0.code)) == word }
 }
 
-/// Every word with its meaning.
 public let allMeanings: [CodeMeaning] = incidentMeanings + remedyMeanings + terms.meanings
 
 /// The known words that are most similar to a misspelled one, the most similar first.

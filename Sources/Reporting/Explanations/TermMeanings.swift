@@ -1,6 +1,6 @@
 import Model
 
-/// Words of reports, of the live screen and of the documentation that are no codes.
+/// Terms in reports, the live screen and the documentation that are not codes.
 let terms: Glossary = """
   incident: A chain of cause and effect that disturbed the cluster
     One failure with everything that followed from it is one incident, from the first sign until all members are back.
@@ -205,7 +205,7 @@ let terms: Glossary = """
     See inter, rise
   """
 
-/// Other names of words that are explained, as reports and manuals use them.
+/// Synonyms that reports and manuals use.
 let otherNames = [
   "acknowledged_write": "confirmed_write", "no_writes": "write_outage", "paused": "maintenance_mode",
   "standby": "replica", "to_spare": "time_to_spare", "two_primaries": "dual_primary",

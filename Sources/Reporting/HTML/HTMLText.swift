@@ -22,7 +22,7 @@ enum HTMLText {
     value.line.replacing("<", with: "\\u003c").replacing(">", with: "\\u003e").replacing("&", with: "\\u0026")
   }
 
-  /// An element; its attributes are escaped, its content must be already.
+  /// Escapes the attributes; `content` must already be escaped.
   static func element(_ name: String, _ attributes: KeyValuePairs<String, String> = [:], _ content: String) -> String {
     let written = attributes.map { " \($0.key)=\"\(escaped($0.value, limit: 20_000))\"" }.joined()
     return "<\(name)\(written)>\(content)</\(name)>"
@@ -49,7 +49,7 @@ enum HTMLText {
 
   static func commands(_ lines: [String]) -> String {
     guard !lines.isEmpty else { return "" }
-    // A command that was cut could do something else.
+    // A truncated command could do something else.
     let text = lines.map { escaped($0, limit: .max) }.joined(separator: "\n")
     return "<div class=\"command\"><pre tabindex=\"0\">\(text)</pre></div>"
   }
@@ -113,7 +113,7 @@ enum HTMLText {
     return "<ul class=\"\(style)\">\(items.map { "<li>\(escaped($0))</li>" }.joined())</ul>"
   }
 
-  /// A part of the outage on a line for the whole.
+  /// Draws a segment's position within the whole outage.
   private static func bar(_ span: (from: Double, to: Double)) -> String {
     let left = Int(min(0.997, span.from) * 1_000)
     let width = max(3, Int((span.to - span.from) * 1_000))

@@ -15,12 +15,12 @@ struct LaneChart {
 
   let incident: Incident
   private(set) var lanes: [Lane] = []
-  /// The time that the chart shows at first.
+  /// The initially visible time range.
   let home: (from: Instant, to: Instant)
-  /// The time that the chart can show.
+  /// The whole time range.
   let full: (from: Instant, to: Instant)
 
-  /// Of more successful operations, only some are drawn.
+  /// Above this, successful operations are sampled.
   private static let mostOperations = 1_500
 
   init(incident: Incident, events: [PageEvent], members: [String]) {

@@ -15,7 +15,6 @@ struct LaneDrawing {
   let chart: LaneChart
   let identifier: String
 
-  /// The chart with its buttons and the panel for log lines.
   var markup: String {
     let label = "Swimlanes of the incident; arrow keys go from event to event, Enter shows the log lines"
     let svg = """
@@ -142,7 +141,7 @@ struct LaneDrawing {
       + "\(isAtEdge ? " text-anchor=\"end\"" : "") pointer-events=\"none\">\(HTMLText.escaped(text, limit: 80))</text>"
   }
 
-  /// Where the script finds an element when a reader zooms, and whether it is in sight at first.
+  /// Attributes with an element's times, for zooming, and its initial visibility.
   private func place(_ from: Instant, _ to: Instant) -> String {
     let isShown = to >= chart.home.from && from <= chart.home.to
     return "data-a=\"\(from.milliseconds)\" data-b=\"\(to.milliseconds)\" "
@@ -174,7 +173,7 @@ struct LaneDrawing {
       + "y1=\"\(y)\" y2=\"\(y)\"/>"
   }
 
-  /// Successes as short strokes and failures as long ones, so that nobody needs the colours.
+  /// Draws successes short and failures long, so that the chart works without colour.
   private func operations(_ lane: LaneChart.Lane, y: Double) -> String {
     lane.operations.map { at, isSuccess in
       let (style, from, to) = isSuccess ? ("success", y, y + 5) : ("failure", y + 3, y + 16)
@@ -185,7 +184,7 @@ struct LaneDrawing {
   }
 }
 
-/// What an event means for the cluster; each has a shape of its own, so that nobody needs the colours.
+/// The category of an event; each has its own shape, so that the chart works without colour.
 enum MarkTone: String {
   case good, bad, turn, plain
 

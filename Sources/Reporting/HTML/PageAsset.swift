@@ -5,9 +5,8 @@ struct PageAsset {
   static let style = PageAsset(PackageResources.report_css)
   static let script = PageAsset(PackageResources.report_js)
 
-  /// The content of its element.
   let text: String
-  /// The page's policy allows only what has this hash.
+  /// The hash for the Content Security Policy.
   let hash: String
 
   private init(_ file: [UInt8]) {

@@ -3,7 +3,7 @@
 /// Characters of HTML, Markdown and formulas become entities. Both sites look for mentions, issue numbers, URLs and emoji
 /// names only after rendering, when entities are gone: an invisible word joiner breaks those.
 enum MarkdownText: TicketMarkup {
-  /// GitHub allows 65,536 characters; the rest is for what people add.
+  /// GitHub allows 65,536 characters; the rest is left for manual additions.
   static let longest = 59_000
 
   static func length(of text: String) -> Int { text.utf8.count }

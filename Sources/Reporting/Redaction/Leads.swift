@@ -1,6 +1,6 @@
 /// Finds the words with which secrets and statements begin.
 ///
-/// Most texts have none, so the first three letters are checked with a table before any word is compared.
+/// Most texts have none, so a table of three-letter prefixes is checked before any word is compared.
 struct Leads: Sendable {
   static let all = Leads(SecretMask.leads + StatementMask.leads)
 
@@ -24,7 +24,7 @@ struct Leads: Sendable {
     text.utf8.withContiguousStorageIfAvailable { place(in: $0, from: 0) != nil } ?? true
   }
 
-  /// The first place from `start` at which one of the words begins.
+  /// The first index from `start` at which a keyword begins.
   func place(in text: ByteText, from start: Int) -> Int? {
     text.bytes.withUnsafeBufferPointer { place(in: $0, from: start) }
   }

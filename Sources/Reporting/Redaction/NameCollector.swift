@@ -19,7 +19,6 @@ public struct NameCollector: Sendable {
     paths.formUnion(report.input.sources.map(\.path).filter { $0.contains("/") })
   }
 
-  /// Adds the names in a line.
   public mutating func take(_ text: String) {
     let text = ByteText(text)
     for index in 0..<text.count {
@@ -29,7 +28,7 @@ public struct NameCollector: Sendable {
     }
   }
 
-  // MARK: - Names by what stands before them
+  // MARK: - Names after keywords
 
   private mutating func takeContext(in text: ByteText, at index: Int) {
     switch ByteText.lowercased(text[index]) {

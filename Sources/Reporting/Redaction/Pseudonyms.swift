@@ -82,7 +82,7 @@ struct Pseudonyms {
   /// The pseudonym of an address that was not collected.
   private static let unknownAddress = "240.255.255.255"
 
-  // MARK: - Giving
+  // MARK: - Assigning
 
   private func pseudonyms(of names: [String], kind: NameKind) -> [(String, String)] {
     var counts: [String: Int] = [:]
@@ -122,7 +122,7 @@ struct Pseudonyms {
   /// Two letters per byte: digits could be mistaken for a date or counter.
   private static func letters(_ byte: UInt8) -> [UInt8] { [0x61 + byte >> 4, 0x61 + byte & 15] }
 
-  // MARK: - Forms of a name
+  // MARK: - Variants of a name
 
   /// Leaves out names that extend another one by a number or domain, such as `pg1-0` or `pg1.example.org`.
   private static func roots(_ names: [String], known: [String: String]) -> [String] {

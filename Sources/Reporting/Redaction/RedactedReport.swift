@@ -1,7 +1,7 @@
 public import Model
 
 extension Redactor {
-  /// Collects the names in a report and in other `texts`, beside those that are known.
+  /// Collects the names in a report and in `texts`, in addition to `names`.
   public init(plan: RedactionPlan, for report: Report, texts: [String] = [], names known: NameCollector = .init()) {
     var names = known
     if !plan.hidden.isEmpty {

@@ -5,7 +5,7 @@ extension Check {
   /// The outcome as the first word of the output: `STILL NEEDED`.
   var word: String { words(of: outcome.rawValue).uppercased() }
 
-  /// How many steps have which answer, in a sentence.
+  /// One sentence that counts the steps by answer.
   var headline: String {
     guard outcome != .noAnswer else { return "No address answered, so the state of the cluster is not known." }
     let isQuiet = remedies.allSatisfy { $0.answer == .alreadyDone }
@@ -37,7 +37,7 @@ extension Check {
       remedies.filter { $0.answer == advice.answer && $0.urgency == urgency }
     }
     let entries = steps.enumerated().map { index, remedy in
-      // An answer that several steps share is told once, with the last of them.
+      // An answer that several steps share is printed once, with the last of them.
       let isShared = steps.dropFirst(index + 1).first?.hasSameAnswer(as: remedy) == true
       return remedy.entry(style: advice.style, isShort: isShared)
     }
@@ -45,7 +45,7 @@ extension Check {
     return Section(title: advice.title, note: note, importance: advice.importance, blocks: [.entries(entries)])
   }
 
-  /// Who was asked, and when.
+  /// Which servers were queried, and when.
   var sourceText: String {
     let answered = asked.filter(\.isAnswered).map(\.place)
     let silent = asked.filter { !$0.isAnswered }.map(\.place)
@@ -56,7 +56,7 @@ extension Check {
   }
 }
 
-/// How the steps with an answer are told; `state` is for their number in the headline.
+/// How the steps with a given answer are presented; `state` follows their count in the headline.
 private typealias Advice = (
   answer: CheckAnswer, title: String, state: String, style: Style, importance: Section.Importance
 )
@@ -79,7 +79,7 @@ extension CheckOutcome {
 }
 
 extension CheckedMember {
-  /// Where the facts about it come from, each source once.
+  /// The distinct sources of the member's facts.
   fileprivate var sources: String {
     let sources = facts.map(\.source).distinct
     return sources.isEmpty ? "none" : sources.list()

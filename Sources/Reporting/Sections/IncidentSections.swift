@@ -1,7 +1,7 @@
 import Model
 
 extension Incident {
-  /// What follows the answers to the first questions.
+  /// The sections that follow the summary.
   func sections(in report: Report) -> [Section] {
     let later = remediation.filter { !nextSteps.contains($0) }
     let sections = [
@@ -30,7 +30,6 @@ extension Incident {
     )
   }
 
-  /// What the incident did to clients, and whether data was lost.
   private func impactSection(in report: Report) -> Section {
     let errors = impact.errors.prefix(12).map { [groupedText($0.count), $0.text] }
     let rest = impact.errors.count - errors.count
@@ -90,7 +89,6 @@ extension Incident {
     return Section(title: "Timeline", note: date, importance: .story, blocks: [.timeline(timeline)])
   }
 
-  /// The cause, what made it worse, and which other causes failscope considered.
   private var causeSection: Section {
     let cause = Entry(
       lead: "cause",
@@ -100,7 +98,7 @@ extension Incident {
       evidence: rootCause.evidence
     )
     let worse = rootCause.contributing.map { other in
-      // Where a finding says the same, the name is enough.
+      // If a finding has the same text, the name is enough.
       let isFound = findings.contains { $0.summary == other.explanation }
       let text = isFound ? "" : other.explanation
       return Entry(lead: "made worse by", title: words(of: other.code.rawValue), text: text)

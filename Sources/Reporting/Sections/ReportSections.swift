@@ -12,10 +12,10 @@ extension Report {
     return Table(titles: titles, rows: rows, right: [0, 3])
   }
 
-  /// The index of the incident to describe first: one that is not over, then one with harmed data, then the longest.
+  /// The most important incident: unresolved ones rank first, then those that harmed data, then the longest.
   var chiefIndex: Int? { incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight } }
 
-  /// The incidents with their numbers: first the one that matters most, then the others from the latest on.
+  /// The incidents with their numbers: the most important first, then the others, newest first.
   var chiefFirst: [(number: Int, incident: Incident)] {
     guard let chief = chiefIndex else { return [] }
     return ([chief] + incidents.indices.reversed().filter { $0 != chief }).map { ($0 + 1, incidents[$0]) }
@@ -32,7 +32,7 @@ extension Report {
     return Section(title: "\(incidents.count) incidents", importance: .answers, blocks: blocks)
   }
 
-  /// What belongs to no incident.
+  /// The sections that belong to no incident.
   var sections: [Section] {
     let title = incidents.isEmpty ? "Findings" : "Findings outside the incidents"
     let sections = [
@@ -43,7 +43,7 @@ extension Report {
     return sections.filter { !$0.isEmpty }
   }
 
-  /// What was read, if nothing happened.
+  /// The list of sources; empty if there are incidents.
   private var sourceSection: Section {
     let sources = input.sources.prefix(20).map { source in
       let components = source.components.isEmpty ? "none recognised" : source.components.list()
@@ -69,7 +69,6 @@ extension Report {
     return Section(title: title, note: cluster.name ?? "", importance: .details, blocks: blocks)
   }
 
-  /// The settings that the log shows, and the rules that they break.
   private var settingSection: Section {
     let rows = settingsObserved.map { [$0.name, $0.valueText, $0.from.label] }
     let problems = settingsObserved.compactMap { setting in
@@ -115,7 +114,6 @@ extension Incident {
 }
 
 extension Coverage {
-  /// What is wrong with the log, and what it could change.
   fileprivate var entry: Entry {
     let spans = gaps.prefix(5).map { "\(spanText(from: $0.from, to: $0.to)), \(durationText($0.duration))" }
     let rest = gaps.count > 5 ? ["and \(countText(gaps.count - 5, "more gap"))"] : []

@@ -2,14 +2,14 @@ import Model
 
 /// A part of a report that every format writes in its own markup.
 ///
-/// Its texts are raw: the formats escape them.
+/// Its texts are raw; each format escapes them.
 struct Section {
   enum Importance: Int {
-    /// A ticket shows these at once and folds all others.
+    /// A ticket shows these and collapses all others.
     case answers
     case causes
     case story
-    /// A ticket that is too long loses these first.
+    /// Dropped first if a ticket is too long.
     case details
   }
 
@@ -27,7 +27,7 @@ enum Block {
   case table(Table)
   case entries([Entry])
   case lines([Evidence])
-  /// The phases as bars over time, which only a terminal shows here.
+  /// A bar chart of the phases, which only the terminal format draws.
   case chart(PhaseChart?)
   case timeline(Timeline)
 
@@ -46,13 +46,13 @@ enum Block {
 struct Table {
   let titles: [String]
   let rows: [[String]]
-  /// The columns of numbers.
+  /// The indices of right-aligned columns.
   var right: Set<Int> = []
 }
 
 /// A finding, a cause, a step or the like.
 struct Entry {
-  /// The word by which a reader chooses: a severity, an urgency, a duration.
+  /// A short label in front: a severity, an urgency or a duration.
   var lead = ""
   var style = Style.plain
   var title = ""
@@ -60,12 +60,12 @@ struct Entry {
   /// The conditions and risks of the commands.
   var cautions: [String] = []
   var commands: [String] = []
-  /// What shows that the commands worked.
+  /// How to verify that the commands worked.
   var checks: [String] = []
-  /// What matters less than the rest.
+  /// Secondary information.
   var note = ""
   var evidence: [Evidence] = []
-  /// Which part of the whole outage it was, from 0 to 1, for formats that draw it.
+  /// The entry's position within the outage, from 0 to 1, for formats that draw it.
   var span: (from: Double, to: Double)?
 
   /// The title, the text and the note in one paragraph.
@@ -118,7 +118,6 @@ extension Section {
     return Section(title: title, importance: importance, blocks: [.entries(entries)])
   }
 
-  /// What to do, in this order.
   static func steps(_ remedies: [Remedy], title: String, importance: Importance) -> Section {
     let note = "failscope runs none of these commands"
     return Section(title: title, note: note, importance: importance, blocks: [.entries(Entry.steps(remedies))])
@@ -140,7 +139,7 @@ extension Section {
     return Section(title: "Other lines worth checking", importance: .answers, blocks: [.entries(entries)])
   }
 
-  /// The log lines that prove the report, for formats that name only their places elsewhere.
+  /// The full log lines, for formats that cite only their locations elsewhere.
   static func evidence(_ lines: [Evidence]) -> Section {
     Section(title: "Evidence", importance: .details, blocks: [.lines(lines)])
   }

@@ -5,7 +5,7 @@ struct Timeline {
   let entries: [FoldedEntry]
   let members: [String]
 
-  /// A row for each event, and one for each further day.
+  /// A row for each event, and one for each change of date.
   func table(withPlaces: Bool) -> Table {
     var rows: [[String]] = []
     for folded in entries {
@@ -23,10 +23,10 @@ struct FoldedEntry {
   let entry: TimelineEntry
   private(set) var count = 1
   private(set) var lastAt: Instant
-  /// The date, if the event before it was on another one.
+  /// Set if the date differs from the previous entry's.
   let newDate: String?
 
-  /// What happened: `write fails ×5 until 21:57:58`.
+  /// The entry's text with its repeat count: `write fails ×5 until 21:57:58`.
   var summary: String {
     count == 1 ? entry.summary : "\(entry.summary) ×\(count) until \(coarseClockText(lastAt))"
   }

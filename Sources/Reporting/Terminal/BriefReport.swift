@@ -1,12 +1,12 @@
 import Model
 
-/// The lines of a terminal of the usual size, without the one of the shell's prompt.
+/// A standard 24-line terminal, minus the shell prompt.
 private let screenLines = 23
-/// The first step, and all steps while writes fail, may take a second screen, but no third.
+/// The first step, and all steps while writes fail, may take a second screen, but not a third.
 private let mostLines = 40
 
 extension TerminalPage {
-  /// What a person needs who has just been woken up: what happened, how the cluster is now, and what to do next.
+  /// The one-screen report: what happened, the current state, and what to do next.
   mutating func brief(_ report: Report) {
     let told: [Finding]
     if let index = report.chiefIndex {
@@ -48,7 +48,7 @@ extension TerminalPage {
     }
   }
 
-  /// The title and the answers to the first questions.
+  /// Prints the title and the summary.
   mutating func story(of incident: Incident, titled title: String, in report: Report) {
     let at = incident.startedAt.isDated ? "\(startText(incident.startedAt)) UTC" : ""
     let space = width - visible(title).width
@@ -64,14 +64,12 @@ extension TerminalPage {
     }
   }
 
-  /// What was found apart from the incidents, unless a step names the same trouble of the same member.
-  ///
-  /// Returns what it has printed.
+  /// Prints and returns findings outside the incidents, unless a step covers the same finding and member.
   private mutating func others(in report: Report, besides steps: [Remedy] = []) -> [Finding] {
     let grave = report.findings.filter { finding in
       finding.severity != .info
         && !steps.contains { step in
-          // A part of a word is not enough: pg1 is not pg10.
+          // Compares whole words, so that pg1 does not match pg10.
           step.answers.contains(finding.code)
             && step.summary.split(whereSeparator: " .,:'()".contains).contains { $0 == finding.member ?? "" }
         }
@@ -83,7 +81,6 @@ extension TerminalPage {
     return Array(grave.prefix(2))
   }
 
-  /// What to do now, each step with its conditions before its commands.
   private mutating func next(_ steps: [Remedy], isOngoing: Bool) {
     guard !steps.isEmpty else { return }
     blank()
@@ -100,7 +97,7 @@ extension TerminalPage {
     }
   }
 
-  /// What was wrong with the input, as far as the screen has room for it.
+  /// Prints the first input warning in the remaining screen space.
   private mutating func note(_ warnings: [String]) {
     guard let first = warnings.first else { return }
     let others = warnings.count > 1 ? "1 of \(warnings.count): " : ""
@@ -132,7 +129,7 @@ extension TerminalPage {
 }
 
 extension Entry {
-  /// A step as far as the first screen has room for it.
+  /// The step without its checks and note, for the first screen.
   fileprivate func brief(_ number: Int) -> Entry {
     Entry(lead: "  \(number).", style: .strong, text: text, cautions: cautions, commands: commands)
   }

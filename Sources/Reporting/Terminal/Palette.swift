@@ -2,7 +2,7 @@ public import Model
 
 /// How text is emphasised.
 ///
-/// The words say the same, so that nobody needs the colours.
+/// Styles never carry information that the text lacks.
 public enum Style: String, Hashable, Sendable {
   case plain, strong, critical, warning, good, faint, command
   /// The selected line of a screen.

@@ -15,7 +15,7 @@ struct PhaseChart {
 
   /// The time that the chart shows: the write outage and the phases that decided it.
   ///
-  /// The repair afterwards may take hours and would squeeze them.
+  /// The repair afterwards may take hours and would squeeze them, so it is left out.
   static func axis(of incident: Incident) -> (Instant, Instant) {
     let outage = incident.impact.writeOutage
     let deciding = incident.phases.filter { !aftermath.contains($0.name) }

@@ -10,7 +10,7 @@ struct TerminalPage {
   /// The lines in UTF-8, each with its line break.
   private(set) var output: [UInt8] = []
   private(set) var lineCount = 0
-  /// The additional rows of commands that the terminal has to wrap.
+  /// Extra screen rows taken by commands that the terminal wraps.
   private var wrappedRows = 0
   /// Whether no other page comes before this one.
   private let isFirst: Bool
@@ -25,17 +25,14 @@ struct TerminalPage {
   /// Whether there is no room for labels beside text.
   var isNarrow: Bool { width < 60 }
 
-  /// Replaces text that does not fit.
+  /// Marks truncated text.
   var ellipsis: String { options.ascii ? "..." : "…" }
 
   var screenRows: Int { lineCount + wrappedRows }
 
-  /// The page with a line break after each line.
   var text: String { String(decoding: output, as: UTF8.self) }
 
-  /// `raw` escaped.
-  ///
-  /// Scalars after `limit` are dropped unread, since they would be cut anyway.
+  /// Escapes `raw`, skipping scalars after `limit`, which would be truncated anyway.
   func visible(_ raw: String, limit: Int = 1_000) -> VisibleText {
     VisibleText(raw, ascii: options.ascii, limit: limit)
   }
@@ -61,7 +58,7 @@ struct TerminalPage {
   // MARK: - Adding lines
 
   mutating func append(_ other: TerminalPage) {
-    // Two pages do not make two empty lines in a row.
+    // Avoids two empty lines in a row.
     let isDouble = endsEmpty && other.output.first == lineBreak
     output += isDouble ? other.output.dropFirst() : other.output[...]
     lineCount += other.lineCount - (isDouble ? 1 : 0)
@@ -152,7 +149,7 @@ struct TerminalPage {
   mutating func evidence(_ evidence: [Evidence], indent: Int, most: Int = 3) {
     for line in evidence.prefix(most) {
       let lead = blanks(indent) + place(of: line) + "  "
-      // Wrapping would join blanks, and a log is searched for the line as it stands there.
+      // Avoids wrapping where possible: it collapses spaces, and users search their logs for the exact line.
       if width >= 100 || visible(line.text, limit: width * 4).width <= width - DisplayWidth.of(lead) {
         self.line(Run(lead, .faint), Run(line.text))
       } else {

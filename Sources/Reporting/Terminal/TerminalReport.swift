@@ -8,7 +8,7 @@ public func terminal(_ report: Report, options: TerminalOptions = TerminalOption
   String(decoding: terminalBytes(report, options: options), as: UTF8.self)
 }
 
-/// The same in UTF-8.
+/// The terminal report as UTF-8 bytes.
 ///
 /// Converting it to a string would copy tens of megabytes for thousands of incidents.
 public func terminalBytes(_ report: Report, options: TerminalOptions = TerminalOptions()) -> [UInt8] {
@@ -18,7 +18,7 @@ public func terminalBytes(_ report: Report, options: TerminalOptions = TerminalO
     page.brief(report)
     return page.output
   }
-  // An only incident tells the same.
+  // With a single incident, the verdict would repeat it.
   if report.incidents.count != 1 { page.verdict(report.verdict) }
   page.section(report.overview)
   page.incidents(of: report)
@@ -41,9 +41,7 @@ extension TerminalPage {
     paragraph(text, style: .faint)
   }
 
-  /// So many incidents are formatted before their pages are joined.
-  ///
-  /// More would need memory for two copies of the text.
+  /// Incidents are formatted in batches of this size, so that the text is not held in memory twice.
   private static let most = 64
 
   fileprivate mutating func incidents(of report: Report) {

@@ -21,7 +21,7 @@ extension TerminalPage {
   }
 
   private mutating func entries(_ entries: [Entry]) {
-    // The texts beside the first words are aligned.
+    // Aligns the texts after the labels.
     let column = (entries.map(\.lead.count).max() ?? 0) + 2
     for (index, entry) in entries.enumerated() {
       if index > 0, entries.haveCommands { blank() }
@@ -36,7 +36,7 @@ extension TerminalPage {
     item(lead, isTitled ? entry.title : entry.text, style: entry.style, textStyle: isTitled ? .strong : .plain)
     if isTitled { paragraph(entry.text, indent: indent, most: 10) }
     for caution in entry.cautions {
-      // The lines of a long one are indented below its text, not its first word.
+      // A hanging indent after the first word.
       let word = caution.prefix { $0 != " " } + " "
       let text = String(caution.dropFirst(word.count))
       item(blanks(indent) + word, text, style: .warning, textStyle: .warning, most: 4)

@@ -1,13 +1,13 @@
 public import Model
 
-/// An answer to one of the first questions in an incident.
+/// One line of an incident's summary.
 struct Answer {
   let label: String
   let text: String
   var style = Style.plain
 }
 
-/// The answers in a few short sentences, none of which repeats another.
+/// The summary of an incident, in short sentences that do not repeat each other.
 enum Answers {
   static func all(to incident: Incident, in report: Report) -> [Answer] {
     let waits = waits(of: incident)
@@ -25,7 +25,7 @@ enum Answers {
       + (incident.nextSteps.isEmpty ? [Answer(label: "Next:", text: withoutStep(in: incident))] : [])
   }
 
-  /// What started it, and who took over.
+  /// The root cause, and which member took over.
   private static func story(of incident: Incident, in report: Report) -> String {
     let start = incident.rootCause.explanation
     guard let new = incident.newPrimary, new != incident.oldPrimary else { return start }
@@ -35,7 +35,7 @@ enum Answers {
     let writable = incident.milestones.writableAt.flatMap { at in
       at.seconds(since: taken) >= 1 ? " and accepted writes from \(incident.timeText(at))" : nil
     }
-    // Others only learn of it in their next round, or when they start again.
+    // Other members notice the new leader only in their next HA loop or after a restart.
     let isHeard = report.input.sources.contains { $0.member == new }
     guard isHeard || !report.coverage.contains(where: { $0.member == new && $0.source == nil }) else {
       return "\(start) \(new) had taken over by \(incident.timeText(taken))."
@@ -58,7 +58,7 @@ enum Answers {
     let span = window.to.map(incident.timeText).map { end in
       if window.isOpenAtStart { return "from the beginning of the log to \(end)" }
       if window.isStartVague { return "from some time after \(start) to \(end)" }
-      // A silence of the whole log hides the end.
+      // A gap in all logs hides the exact end.
       let isVague = (window.duration ?? 0) - (window.minimum ?? .infinity) > 60
       let span = start == end ? "at \(start)" : "from \(start) to \(isVague ? "some time before " : "")\(end)"
       if window.maximum == nil { return "at least \(span)" }
@@ -74,7 +74,7 @@ enum Answers {
     return "No writes \(span) (\(window.observedBy.label))\(failed).\(more)"
   }
 
-  /// What to say if the clients in the log could always write: others may have met what the servers report.
+  /// The logged clients could always write, but other clients may have hit the errors that the servers logged.
   private static func withoutOutage(_ incident: Incident) -> String {
     let harms: Set<FindingCode> = [.diskFull, .crashRestart, .connectionsExhausted, .transactionWraparound]
     let harm = incident.findings.first { harms.contains($0.code) }
@@ -111,7 +111,7 @@ enum Answers {
         ? "." : ": the log does not show \(listText(idle)) streaming again.")
   }
 
-  /// The waits that took a fifth of the time or more, and why one of them is not over.
+  /// Lists the waits that took at least a fifth of the outage, and explains an unfinished one.
   private static func waits(of incident: Incident) -> String {
     let total = incident.downtime.reduce(0) { $0 + ($1.duration ?? 0) }
     let waits = incident.downtime.compactMap { segment in
@@ -141,7 +141,7 @@ enum Answers {
     return later.map { "Nothing urgent." + $0 } ?? "Nothing."
   }
 
-  /// How it ended; only after the last incident does that still hold.
+  /// Describes the recovery, in the present perfect only for the last incident.
   private static func recovery(of incident: Incident, isLast: Bool) -> String {
     let marks = incident.milestones
     var parts: [String] = []
@@ -169,7 +169,7 @@ enum Answers {
     let impact = incident.impact
     let lost = impact.lostWrites
     var parts = [lost.verdict == .none ? withoutLoss(in: incident, of: report) : verdict(of: lost), lost.explanation]
-    // A loss that is possible without a known limit is explained by this WAL.
+    // If a loss is possible but has no upper bound, its explanation already mentions this WAL.
     if let bytes = lost.walBytes, bytes > 0, lost.verdict != .possible || lost.upper != nil {
       parts.append("The old primary has \(bytesText(bytes)) of WAL that the new one does not have.")
     }
@@ -228,7 +228,7 @@ extension RootCause {
 }
 
 extension Incident {
-  /// Whether writes fail at the end of the log; that no line shows them working proves nothing.
+  /// Whether the log shows writes failing at its end; a mere lack of successful writes does not count.
   func isFailing(in report: Report) -> Bool { status == .ongoing && report.verdict.status == .outage }
 
   /// The urgent steps; if there are none and the incident is not over, those that are due soon.

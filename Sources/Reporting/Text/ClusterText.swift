@@ -27,7 +27,7 @@ extension SourceClock {
   /// Smaller offsets are not reported, in seconds.
   private static let leastOffset = 0.2
 
-  /// What is special about the clock; nil if nothing is.
+  /// Describes an offset or an unusual time zone; nil if there is none.
   var note: String? {
     var parts: [String] = []
     if let offset, abs(offset) >= Self.leastOffset, (lower ?? offset) > 0 || (upper ?? offset) < 0 {

@@ -47,7 +47,7 @@ extension WhatIf {
     settings.map { "\($0.component) \($0.setting) \($0.value)" }.joined(separator: ", ")
   }
 
-  /// The length that the outage would have had, with its bounds, and the real one.
+  /// The recalculated length with its bounds, and the actual length.
   func lengthText(was: Double?) -> String {
     guard let duration else { return "not known" }
     let length = durationText(duration, minimum: minimum, maximum: maximum)

@@ -1,7 +1,6 @@
 import Model
 
 extension Impact {
-  /// How many operations failed, and whether two members were writable.
   var countsText: String {
     let writes = failedWrites.map(groupedText) ?? "not known"
     let reads = failedReads.map(groupedText) ?? "not known"

@@ -1,6 +1,6 @@
 public import Model
 
-/// From this uncertainty on, in seconds, milliseconds are not printed: they would mean nothing.
+/// At or above this uncertainty in seconds, milliseconds are meaningless and not printed.
 let coarseUncertainty = 0.5
 
 /// The time of day in UTC: `21:57:23.629`, or `21:57:23 ±0.5 s` if it is uncertain.
@@ -46,7 +46,7 @@ func spanText(from: Instant, to: Instant) -> String {
 }
 
 extension Incident {
-  /// A time in it, in whole seconds; with its date if it is so far from the beginning that the day is not plain.
+  /// A time in whole seconds, with the date if it is 12 hours or more from the incident's start.
   func timeText(_ instant: Instant) -> String {
     startedAt.isDated && abs(instant.seconds(since: startedAt)) >= 12 * 3600
       ? startText(instant) : coarseClockText(instant)

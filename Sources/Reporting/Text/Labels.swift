@@ -49,14 +49,13 @@ extension DualPrimaryVerdict {
 }
 
 extension Incident {
-  /// What it is and when it began: `failover, began 2025-08-10 21:57:23 UTC`.
+  /// Kind and start: `failover, began 2025-08-10 21:57:23 UTC`.
   var labels: String {
     words(of: kind.rawValue) + (startedAt.isDated ? ", began \(startText(startedAt)) UTC" : "")
   }
 }
 
 extension SettingOrigin {
-  /// How failscope knows a setting.
   var label: String {
     switch self {
     case .logged: "printed in the log"
@@ -66,7 +65,6 @@ extension SettingOrigin {
 }
 
 extension ZoneOrigin {
-  /// How failscope knows a time zone.
   var label: String {
     switch self {
     case .explicit: "printed in the log"

@@ -17,6 +17,5 @@ extension Input {
     return "The log covers \(spanText(from: first, to: last)), \(durationText(last.seconds(since: first)))."
   }
 
-  /// How many lines were read, and how many of them failscope knows.
   var linesText: String { "\(countText(lines, "line")) read, \(groupedText(recognisedLines)) recognised" }
 }

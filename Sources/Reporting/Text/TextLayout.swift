@@ -28,16 +28,16 @@ extension String {
     return self
   }
 
-  /// The string followed by blanks up to `width` columns.
+  /// Pads with trailing spaces to `width` columns.
   public func padded(to width: Int) -> String { self + blanks(width - DisplayWidth.of(self)) }
 
-  /// The string preceded by blanks up to `width` columns.
+  /// Pads with leading spaces to `width` columns.
   func leftPadded(to width: Int) -> String { blanks(width - DisplayWidth.of(self)) + self }
 }
 
 // `String(repeating:count:)` appends one by one, which took most of the time for a report.
 
-/// A string of blanks; empty for a negative count.
+/// A string of spaces; empty for a negative count.
 func blanks(_ count: Int) -> String {
   String(unsafeUninitializedCapacity: max(0, count)) { buffer in
     buffer.baseAddress?.initialize(repeating: UInt8(ascii: " "), count: max(0, count))

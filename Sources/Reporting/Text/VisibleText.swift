@@ -39,7 +39,6 @@ struct VisibleText: Hashable, Sendable {
     return builder.result
   }
 
-  /// The width on a terminal.
   var width: Int { DisplayWidth.of(text) }
 
   /// The visible notation of a scalar: `\n`, `\x1b`, `\u{202e}`.
@@ -69,7 +68,6 @@ private struct Builder {
   var isFirst = true
   var result = ""
 
-  /// Appends text that needs no escaping.
   mutating func append(plain text: Substring) {
     guard !text.isEmpty else { return }
     isFirst = false
@@ -77,7 +75,6 @@ private struct Builder {
     result += text
   }
 
-  /// Appends a scalar that may need escaping.
   mutating func append(_ scalar: Unicode.Scalar) {
     marks = DisplayWidth.isMark(scalar) ? marks + 1 : 0
     if ascii, let form = Self.asciiForms[scalar] {

@@ -1,4 +1,4 @@
-/// Wraps text at blanks and splits words that are wider than a line.
+/// Wraps text at spaces and splits words that are wider than a line.
 ///
 /// Working on bytes is much faster than on characters: only whole lines are copied.
 struct Wrapper {
@@ -13,12 +13,12 @@ struct Wrapper {
   private var lines: [String] = []
   /// The current line is `line` followed by the bytes of `piece`.
   ///
-  /// `line` is empty unless several blanks separated words.
+  /// `line` is empty unless several spaces separated words.
   private var line = ""
   private var piece = 0..<0
   private var columns = 0
 
-  /// The lines of `text`, of which those after `most` may be missing.
+  /// Wraps `text`; may stop early after `most` lines.
   static func wrap(_ text: String, to width: Int, most: Int) -> [String] {
     var text = text
     return text.withUTF8 { bytes in
@@ -88,7 +88,7 @@ struct Wrapper {
     split(word)
   }
 
-  /// Adds a blank and a word to the current line.
+  /// Adds a space and a word to the current line.
   private mutating func join(_ word: Range<Int>) {
     if word.lowerBound == piece.upperBound + 1 {
       piece = piece.lowerBound..<word.upperBound

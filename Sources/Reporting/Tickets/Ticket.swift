@@ -2,29 +2,29 @@
 ///
 /// All functions but `prose`, `code` and `block` take text that is already escaped.
 protocol TicketMarkup: SendableMetatype {
-  /// The longest ticket, less what people add.
+  /// The tracker's length limit, minus room for manual additions.
   static var longest: Int { get }
   /// The length of a text as the tracker counts it.
   static func length(of text: String) -> Int
 
   /// Text without markup; after about `limit` characters, `…` replaces the rest.
   static func prose(_ raw: String, limit: Int) -> String
-  /// Text in a fixed font.
+  /// Inline code.
   static func code(_ raw: String, limit: Int) -> String
-  /// Lines in a fixed font, none of which can end the block.
+  /// A code block that none of the lines can terminate.
   static func block(_ lines: [String], language: String?) -> String
   static func strong(_ text: String) -> String
   static func emphasised(_ text: String) -> String
   static func heading(_ text: String, level: Int) -> String
   static func item(_ text: String) -> String
-  /// An item that people tick off.
+  /// A checklist item.
   static func task(_ text: String) -> String
   /// The lines above the rows of a table.
   static func head(of table: Table) -> String
   static func row(_ cells: [String]) -> String
-  /// A question that people answer in the ticket.
+  /// A prompt for people to answer in the ticket.
   static func question(_ text: String) -> String
-  /// What stands before and behind a folded part.
+  /// The markup around a collapsed section.
   static func fold(_ title: String) -> (begin: String, end: String)
 }
 
@@ -32,17 +32,15 @@ extension TicketMarkup {
   static func prose(_ raw: String) -> String { prose(raw, limit: 700) }
 }
 
-/// A ticket, which consists of parts.
-///
-/// If they are too long for one, the least important are cut or left out, and a note says so.
+/// Builds a ticket, truncating the least important parts with a note if it exceeds the tracker's limit.
 struct Ticket<Markup: TicketMarkup> {
   private struct Part {
-    /// In markup.
+    /// Already escaped.
     let name: String
-    /// Nil for what is never left out: titles, and the markup that folds sections.
+    /// Nil for parts that are never dropped: titles, and the markup that collapses sections.
     let importance: Section.Importance?
     let rows: [String]
-    /// Makes markup of the rows that are left.
+    /// Renders the remaining rows.
     let markup: ([String]) -> String
 
     var text: String { markup(rows) }
@@ -87,7 +85,7 @@ struct Ticket<Markup: TicketMarkup> {
       texts[index] = shortened
       excess -= saved
     }
-    // Of the notes of a section that is left out, one is enough.
+    // Keeps one note per omitted section.
     let shown = texts.indices.filter { $0 == 0 || texts[$0] != texts[$0 - 1] }.map { texts[$0] }
     return shown.joined(separator: "\n\n") + "\n"
   }

@@ -5,7 +5,7 @@ public import Model
 /// It stays under 60,000 characters. A note names what is left out. Text from logs is escaped.
 public func markdown(_ report: Report) -> String { Ticket<MarkdownText>(report.namingStore).text }
 
-/// The same in Jira's wiki markup; it fits into a Jira field, which holds 32,767 characters.
+/// The ticket in Jira's wiki markup, within Jira's limit of 32,767 characters per field.
 public func jira(_ report: Report) -> String { Ticket<JiraText>(report.namingStore).text }
 
 extension Ticket {
@@ -32,7 +32,6 @@ extension Ticket {
     add(Markup.emphasised("\(name): \(report.input.linesText). Times are UTC."))
   }
 
-  /// The state of the cluster and all incidents.
   mutating func head(of report: Report) {
     add(Markup.heading(report.incidents.isEmpty ? "No incident in this log" : "Incidents", level: 1))
     let verdict = Markup.strong(report.verdict.status.rawValue.uppercased())
@@ -40,7 +39,7 @@ extension Ticket {
     add(report.overview, level: 2)
   }
 
-  /// The title and the answers to the first questions.
+  /// Adds the title and the summary.
   mutating func summary(of incident: Incident, number: Int, level: Int, in report: Report) {
     add(Markup.heading(Markup.prose(report.title(at: number - 1), limit: 400), level: level))
     let levels = "\(incident.severity.rawValue), \(incident.status.rawValue)"
@@ -51,7 +50,6 @@ extension Ticket {
     add(items, name: "Answers", .answers) { $0.joined(separator: "\n") }
   }
 
-  /// What people fill in.
   private mutating func questions() {
     add(Markup.heading("Impact on business", level: 2))
     add(Markup.question("Who noticed, and what did it cost?"))

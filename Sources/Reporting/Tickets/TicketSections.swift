@@ -22,7 +22,7 @@ extension Ticket {
     }
   }
 
-  /// The rows of a block, of which the last ones can be left out, and what makes markup of them; nil if there are none.
+  /// A block's rows, which may be truncated, and the function that renders them; nil if the block is empty.
   private static func written(_ block: Block) -> (rows: [String], markup: ([String]) -> String)? {
     switch block {
     case _ where block.isEmpty: nil
@@ -54,7 +54,7 @@ extension Ticket {
       .filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 
-  /// Commands to copy; of those that are too long for a ticket, it is said where they are.
+  /// Commands to copy; one that is too long is replaced by a pointer to the JSON report.
   private static func commands(_ commands: [String]) -> String {
     let lines = commands.map { command in
       let length = command.utf8.count

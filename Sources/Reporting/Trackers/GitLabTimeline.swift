@@ -31,7 +31,7 @@ private struct GitLabTimeline {
   /// GitLab allows 280 characters, and shows them as Markdown.
   private static let mostText = 270
   private static let mostLines = 40
-  /// A milestone and an event that show the same are at most so many seconds apart.
+  /// A milestone and an event within this many seconds count as the same.
   private static let tolerance = 1.0
 
   var lines: [String] {

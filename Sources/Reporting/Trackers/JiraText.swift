@@ -1,5 +1,5 @@
 enum JiraText: TicketMarkup {
-  /// A description has at most 32,767 characters; the rest is for what people add.
+  /// A description has at most 32,767 characters; the rest is left for manual additions.
   static let longest = 31_000
 
   static func length(of text: String) -> Int { text.utf16.count }
@@ -12,7 +12,7 @@ enum JiraText: TicketMarkup {
   /// Characters that are no markup between two letters or digits, as in `pg-1` or `read_only`.
   private static let plainInWords: Set<Character> = ["_", "-", "+"]
 
-  /// Text without markup: backslashes escape it, and a blank breaks URLs.
+  /// Text without markup: backslashes escape it, and a space breaks URLs.
   ///
   /// After about `limit` characters, `…` replaces the rest.
   static func prose(_ raw: String, limit: Int) -> String {
