@@ -5,7 +5,7 @@ import Glibc
 @main
 enum Program {
   static func main() {
-    // Writing to a closed pipe fails then, instead of ending the process.
+    // Makes a write to a closed pipe return an error instead of killing the process.
     _ = signal(SIGPIPE, SIG_IGN)
     let arguments = Array(CommandLine.arguments.dropFirst())
     ArgumentMask.apply()
@@ -42,7 +42,7 @@ enum Program {
     return try unnamed(arguments) ?? Failscope.parseAsRoot(arguments)
   }
 
-  /// An analysis without the command's name; nil if there is any option or the name of a command.
+  /// Parses `failscope PATH…`; nil if there is an option or a command name.
   private static func unnamed(_ arguments: [String]) -> AnalyzeCommand? {
     guard arguments.allSatisfy({ !$0.hasPrefix("-") && !Failscope.commandNames.contains($0) }) else { return nil }
     return AnalyzeCommand(plain: arguments)

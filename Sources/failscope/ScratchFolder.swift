@@ -35,7 +35,6 @@ struct ScratchFolder: ~Copyable {
     try System.write(bytes, to: descriptor)
   }
 
-  /// Writes a file block by block.
   mutating func write(to name: String, next: () throws -> ArraySlice<UInt8>?) throws {
     let descriptor = try create(name)
     defer { close(descriptor) }

@@ -2,7 +2,7 @@ import Glibc
 import Model
 
 extension System {
-  /// Writes a whole result, or leaves the old file as it was; throws `Failure`.
+  /// Writes a result atomically; throws `Failure`.
   static func saveResult(_ bytes: [UInt8], to path: String) throws {
     do {
       try replaceFile(path, with: bytes)
@@ -11,7 +11,7 @@ extension System {
     }
   }
 
-  /// Writes a file completely or not at all.
+  /// Replaces a file atomically.
   ///
   /// The bytes go to a new file next to it, which then replaces it and keeps its permissions; symbolic links are
   /// followed. Devices and named pipes are written to directly.
@@ -43,10 +43,10 @@ extension System {
     }
   }
 
-  /// Writes a file so that after a power cut either the old or the new one is there, whole.
+  /// Replaces a file atomically and durably, so that a power failure leaves either the old or the new one.
   static func keepFile(_ path: String, with bytes: [UInt8]) throws(CallError) {
     try replaceFile(path, with: bytes)
-    // The name is on disk only when the folder is.
+    // A rename is durable only once the directory is synced.
     let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? "."
     try withFile(folder, O_RDONLY) { descriptor throws(CallError) in
       guard fsync(descriptor) == 0 else { throw CallError(number: errno) }
@@ -58,12 +58,12 @@ extension System {
     guard mkdir(path, 0o700) == 0 || errno == EEXIST && isDirectory(path) else { throw CallError(number: errno) }
   }
 
-  /// Gives a file another name; it keeps its own if that fails.
+  /// Renames a file and ignores errors.
   static func move(_ path: String, to target: String) { _ = rename(path, target) }
 
   static func delete(_ path: String) { unlink(path) }
 
-  /// Makes sure that no other process uses a file in the same way; false if one does.
+  /// Takes an exclusive `flock`; false if another process holds it.
   ///
   /// The lock lasts until this process ends.
   static func lock(_ path: String) throws(CallError) -> Bool {

@@ -2,10 +2,10 @@ import Glibc
 import Live
 import Model
 
-// System calls of live runs.
+// System calls for the long-running commands.
 
 extension System {
-  /// Seconds on a clock that never jumps.
+  /// Seconds on a monotonic clock.
   static var uptime: Double { seconds(CLOCK_MONOTONIC) }
 
   static var now: Instant { Instant(milliseconds: Int64(seconds(CLOCK_REALTIME) * 1000)) }
@@ -49,7 +49,7 @@ extension System {
 // MARK: - Waking
 
 extension System {
-  /// A pipe that never blocks and that other programs do not inherit; nil if there are no file descriptors left.
+  /// A non-blocking, close-on-exec pipe; nil if there are no file descriptors left.
   static func wakingPipe() -> (reading: Int32, writing: Int32)? {
     var ends: [Int32] = [-1, -1]
     guard pipe(&ends) == 0 else { return nil }
@@ -61,7 +61,7 @@ extension System {
   }
 }
 
-/// Wakes a loop that waits for descriptors; there is one as long as the process runs.
+/// Wakes a `poll` loop through a pipe, which stays open until the process ends.
 struct Waker {
   let descriptor: Int32
   private let writing: Int32

@@ -1,6 +1,5 @@
 import Glibc
 
-/// System calls with Swift types.
 enum System {
   static let standardInput: Int32 = 0
   static let standardOutput: Int32 = 1
@@ -20,7 +19,7 @@ enum System {
 
   static func isTerminal(_ descriptor: Int32) -> Bool { isatty(descriptor) == 1 }
 
-  /// Whether a descriptor is a terminal on which text can be replaced.
+  /// Whether a descriptor is a terminal that supports cursor movement.
   static func canRedraw(_ descriptor: Int32) -> Bool {
     isTerminal(descriptor) && environment("TERM").map { $0 != "dumb" } ?? false
   }
@@ -69,7 +68,6 @@ enum System {
     }
   }
 
-  /// Calls `body` with the descriptor of an open file, and closes it.
   static func withFile<Result>(
     _ path: String,
     _ flags: Int32,

@@ -10,7 +10,7 @@ struct CaseBuilder {
 
   /// Seconds to keep around each incident, tried in this order; if none is enough, every line is kept.
   private static let contexts: [Double] = [120, 900, 7200]
-  /// In logs larger than this, it is enough if the excerpt gives the same incidents.
+  /// Above this many bytes, an excerpt only has to reproduce the incidents, not the whole report.
   private static let longLog = 16 << 20
 
   /// A log: its name in the bundle, and the file to read it from.
@@ -102,7 +102,6 @@ struct CaseBuilder {
     return inputs
   }
 
-  /// Calls `body` with the lines of each log that are in `ranges`.
   private static func forEachLog(
     of inputs: Inputs,
     _ ranges: [[ClosedRange<Int>]],
@@ -172,7 +171,6 @@ struct CaseBuilder {
     return (redactor, services.map { $0.map { redactor.redacted($0).count }.max() })
   }
 
-  /// Adds lines to a log, redacted.
   private static func add(_ lines: [UInt8], to log: inout [UInt8], _ redactor: Redactor, width: Int?) {
     var end = 0
     for line in lines.split(separator: 0x0A) {
@@ -195,7 +193,7 @@ struct CaseBuilder {
     )
   }
 
-  /// Replaces the report by the one that the redacted lines give, and warns if the two tell different incidents.
+  /// Replaces the report by that of the redacted lines, and warns if their incidents differ.
   private func sealed(_ bundle: CaseBundle) throws -> CaseBundle {
     var sealed = bundle
     let options = try bundle.manifest.options.applied(to: input.analysisOptions())
@@ -208,7 +206,7 @@ struct CaseBuilder {
     return sealed
   }
 
-  /// What must be the same in two reports: everything but names and their order.
+  /// A fingerprint for comparing two reports, which ignores names and their order.
   private static func outline(_ report: Report) -> [String] {
     [report.verdict.status.rawValue]
       + report.incidents.map { incident in
@@ -220,7 +218,7 @@ struct CaseBuilder {
 }
 
 extension AnalysisResult {
-  /// Where and when all events were, in the order of time.
+  /// The positions of all events, sorted by time.
   fileprivate var sightings: [Excerpt.Sighting] {
     let all = discarded + events.map { EventPlace($0) }
     return all.sorted { $0.at < $1.at }.compactMap { place in

@@ -2,12 +2,12 @@ import Reporting
 import Model
 import Reading
 
-/// Writes a bundle, and says what is in it.
+/// Writes a bundle to a file.
 struct CaseFile {
   let path: String
   let redaction: RedactionOptions
 
-  /// Packs the files of an input that can be read, and says whether those are all, and what was written.
+  /// Bundles the readable inputs; `isComplete` is false if any could not be read.
   func write(_ fetched: borrowing FetchedLogs) throws -> (isComplete: Bool, summary: String) {
     let paths = try AnalysisRun.readablePaths(fetched.input)
     if let pipe = paths.readable.first(where: System.isPipe) {

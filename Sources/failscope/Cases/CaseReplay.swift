@@ -92,13 +92,13 @@ extension CaseOptions {
 }
 
 extension Report {
-  /// This report with the figures that only the whole log gives.
+  /// This report with the input statistics and coverage of the full log.
   func told(of whole: Report) -> Report {
     var report = self
     report.input = whole.input
     report.coverage = whole.coverage
     report.notable = whole.notable
-    // Lines left out of the excerpt are not missing from the log, and an excerpt proves no more than the whole.
+    // Omitted lines are not gaps in the log, and an excerpt cannot prove more than the full log.
     let isDoubted = whole.verdict.status == .unknown && [.healthy, .recovered].contains(report.verdict.status)
     if report.verdict.status == whole.verdict.status || isDoubted { report.verdict = whole.verdict }
     return report

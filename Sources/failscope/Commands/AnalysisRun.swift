@@ -80,12 +80,12 @@ struct AnalysisRun {
     return log
   }
 
-  /// The longest incidents have a few thousand events.
+  /// Events kept in memory; the longest incidents have a few thousand.
   static let window = 20_000
 
   var isEmpty: Bool { result.report.input.lines == 0 }
 
-  /// Writes the report, and ends the program with the status that its contents ask for.
+  /// Writes the report; throws the exit status that its contents call for.
   func tell(_ options: ReportOptions, threads: Int) throws {
     Self.last = result
     do {
@@ -117,17 +117,16 @@ struct AnalysisRun {
   /// Keeps a result in memory until the process ends: freeing it event by event takes 4 % of a short run.
   private nonisolated(unsafe) static var last: AnalysisResult?
 
-  /// Analyses logs and shows the progress.
   static func analyze(_ paths: [String], _ options: AnalysisOptions) -> AnalysisResult {
     var progress = ProgressLine()
     defer { progress.erase() }
     return BatchAnalysis(options: options).run(paths: paths) { progress.update($0) }
   }
 
-  // MARK: - Mistakes
+  // MARK: - Warnings
 
   private static func isReadable(_ path: String) -> Bool {
-    // A path may go on inside an archive, of which the system knows nothing.
+    // The path may point into an archive, so the system's check alone is not enough.
     guard path != "-", System.obstacle(toReading: path) != nil else { return true }
     do throws(FileError) {
       _ = try FileBlocks(path)

@@ -24,7 +24,7 @@ enum ParserDirectories {
     return extended(catalogue, by: directories)
   }
 
-  /// The bundled files as their authors wrote them.
+  /// The bundled parser files in their original form.
   static var bundledFiles: [ParserFile] { ParserFile.unpacked(BundledParsers.sources) }
 
   private static func extended(_ catalogue: ParserCatalogue, by directories: [String]) -> ParserCatalogue {

@@ -4,7 +4,7 @@
 /// all help texts and errors.
 struct PlainArguments {
   private(set) var paths: [String] = []
-  /// By option.
+  /// Keyed by option name.
   private(set) var values: [String: String] = [:]
 
   /// Nil unless the arguments are paths and `options` with a value, each option at most once.
@@ -31,7 +31,7 @@ struct PlainArguments {
   }
 }
 
-// MARK: - What they ask for
+// MARK: - Commands and options from plain arguments
 
 extension AnalyzeCommand {
   /// Nil if ArgumentParser has to parse the arguments.

@@ -2,7 +2,7 @@ import Analyzer
 import ArgumentParser
 import Correlation
 
-/// How lines are read and incidents told apart, in saved logs and in those that grow.
+/// The options that `tail` shares with the commands that read saved logs.
 struct ReadingOptions: ParsableArguments {
   @Option(
     name: .customLong("timezone"),

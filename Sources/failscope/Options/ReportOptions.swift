@@ -16,7 +16,7 @@ enum ReportFormat: String, OptionWord {
   case csv
   case cloudevents
 
-  /// The format that a file name asks for: `report.html` is HTML.
+  /// The format implied by a file's extension.
   init?(fileName: String) {
     guard let dot = fileName.lastIndex(of: ".") else { return nil }
     switch fileName[fileName.index(after: dot)...].lowercased() {
@@ -47,7 +47,7 @@ enum FailureThreshold: String, OptionWord {
 }
 
 extension Report {
-  /// The report in a format, for a terminal of the usual width; `events` are those for the HTML page.
+  /// Renders the report with default options; `events` is used only for HTML.
   func text(in format: ReportFormat, events: [PageEvent] = []) throws -> String {
     switch format {
     case .terminal: terminal(self)
@@ -66,7 +66,7 @@ extension Report {
 }
 
 extension Report {
-  /// Writes the report to a file in the format that its name asks for.
+  /// Writes the report in the format implied by the file's extension.
   func save(to path: String) throws {
     try System.saveResult(Array(text(in: ReportFormat(fileName: path) ?? .terminal).utf8), to: path)
   }

@@ -30,10 +30,9 @@ enum TimeBound: Hashable {
     }
   }
 
-  /// The instant in a log that ends at `end`: a time of day is the last one before that.
+  /// Resolves the bound for a log that ends at `end`; a time of day means its last occurrence before `end`.
   ///
-  /// If that is before `start`, it is the first one after the end, since `--until 22:00` must not cut a log that ends at
-  /// 21:59.
+  /// If that is before `start`, the next occurrence is used, so that `--until 22:00` keeps a log that ends at 21:59.
   func instant(before end: Instant, from start: Instant = Instant(milliseconds: .min)) -> Instant {
     switch self {
     case .exact(let instant): return instant

@@ -19,7 +19,7 @@ enum Complaint {
     print(visibleLines(diagnostic.description.split(separator: "\n").map(String.init)))
   }
 
-  /// If this fails, nobody can be told.
+  /// Ignores errors, since there is nowhere left to report them.
   private static func print(_ text: String) {
     try? System.write(Array(text.utf8), to: System.standardError)
   }

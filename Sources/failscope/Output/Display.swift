@@ -6,7 +6,7 @@ enum ColorChoice: String, OptionWord {
   case never
 }
 
-/// What the terminal, pipe or file that a report goes to can show.
+/// The capabilities of the terminal, pipe or file that a report goes to.
 struct Display {
   var isTerminal: Bool
   /// The width of the terminal, or else `COLUMNS`.

@@ -10,7 +10,7 @@ struct SourceMembers {
 
   init(_ result: AnalysisResult) {
     names = result.sources.map(\.name)
-    // Of a node with several logs, the report names the member once.
+    // If a node has several logs, the report names its member for only one of them.
     let named = result.report.input.sources.filter { $0.member != nil }
     let memberOfName = Dictionary(named.map { ($0.name, $0.member) }) { first, _ in first }
     members = result.sources.map { memberOfName[$0.name] ?? nil }

@@ -1,4 +1,4 @@
-/// The reader of standard output has closed it (`failscope events | head`), which is no error.
+/// The reader closed standard output (`failscope events | head`), which is not an error.
 struct ReaderGone: Error {}
 
 enum StandardOutput {

@@ -5,15 +5,15 @@ import Stores
 import Synchronization
 import SystemPackage
 
-/// What was read from log stores, to be analysed like files.
+/// Logs fetched from stores into temporary files.
 struct FetchedLogs: ~Copyable {
-  /// The input with files in the place of stores.
+  /// The input options, with each store's URL replaced by its file.
   private(set) var input: InputOptions
-  /// Whether something could not be had.
+  /// Whether some lines could not be fetched.
   private(set) var isIncomplete = false
   private var logs: [(path: String, name: String, file: FileDescriptor)] = []
   private var notes: [String] = []
-  /// What could not be had, with the store's address.
+  /// What could not be fetched from which store.
   private var losses: [(store: String, text: String)] = []
 
   private static let usualRange = 86_400.0
@@ -50,7 +50,7 @@ struct FetchedLogs: ~Copyable {
     if self.input.paths.isEmpty { throw ExitStatus.notAnalyzed }
   }
 
-  /// An input of one log that was read with another program.
+  /// Wraps a log that was already fetched, for example with kubectl.
   init(_ log: StoredLog, name: String, input: InputOptions) throws {
     self.input = input
     add(log, name: name)
@@ -61,7 +61,7 @@ struct FetchedLogs: ~Copyable {
 
   private mutating func add(_ log: StoredLog, name: String) {
     for loss in log.losses { Complaint.write("\(name): \(loss).") }
-    // The store comes last, because a short report cuts the sentence.
+    // The store comes last, because the brief report truncates the sentence.
     notes += log.losses.map { "\($0.capitalised) (\(name))." }
     losses += log.losses.map { (name, $0) }
     isIncomplete = isIncomplete || !log.losses.isEmpty
@@ -120,7 +120,7 @@ struct FetchedLogs: ~Copyable {
 
   // MARK: - The report
 
-  /// The result with the stores' names instead of the files', and with what was asked.
+  /// Replaces temporary file paths by the stores' names, and adds notes on the queries.
   borrowing func named(_ result: AnalysisResult) -> AnalysisResult {
     guard !logs.isEmpty || !losses.isEmpty else { return result }
     var result = result
@@ -135,7 +135,7 @@ struct FetchedLogs: ~Copyable {
     return result
   }
 
-  /// The bundle with names of its own for the logs from stores.
+  /// Names the fetched logs in a bundle after their stores.
   borrowing func named(_ bundle: CaseBundle) -> CaseBundle {
     var bundle = bundle
     for (number, log) in logs.enumerated() {
@@ -148,7 +148,7 @@ struct FetchedLogs: ~Copyable {
     return bundle
   }
 
-  /// Names the stores, and adds what was asked and what is missing, without which nobody can say that all is well.
+  /// Adds store names and notes, and downgrades a good verdict to `unknown` if lines are missing.
   private borrowing func tell(_ report: inout Report) {
     for log in logs {
       for index in report.input.sources.indices where report.input.sources[index].path == log.path {

@@ -1,7 +1,7 @@
 import Synchronization
 import Glibc
 
-/// Lets Ctrl-C end the reading of a store instead of the program; pressed again, it ends the program.
+/// Makes the first Ctrl-C stop fetching; the second one ends the program.
 enum Interruption {
   private static let hasCome = Atomic(false)
 
@@ -13,7 +13,7 @@ enum Interruption {
     return try work()
   }
 
-  /// The signal handler; it may only call functions that are safe in one.
+  /// The signal handler, which may only call async-signal-safe functions.
   private static func note(_ number: Int32) {
     guard hasCome.exchange(true, ordering: .relaxed) else { return }
     _ = signal(number, SIG_DFL)

@@ -52,7 +52,7 @@ struct EventsTool: Tool {
     for event in events { counts[event.event.kind, default: 0] += 1 }
     let ranked = counts.sorted { ($1.value, $0.key.rawValue) < ($0.value, $1.key.rawValue) }
     let kinds = ranked.prefix(8).map { "\($0.key.rawValue) \($0.value)" }.joined(separator: ", ")
-    // Events of one instant would fill the next answer again.
+    // If all events have the same time, continuing from that time would return the same page.
     let isStuck = events[limit].at == events[0].at
     let next = isStuck ? "Narrow" : "Continue with since \(events[limit].at.rfc3339), or narrow"
     return """

@@ -15,11 +15,11 @@ struct FileAccess {
     }
   }
 
-  /// The path to read for one that an agent gives: a relative one is looked for in the folders of `--root`.
+  /// Resolves a path from an agent; relative paths are looked up in the `--root` folders.
   ///
   /// Throws `Failure` if it cannot or must not be read.
   func readable(_ given: String) throws -> String {
-    // A path with a null byte would be cut there, after it was checked.
+    // A null byte would truncate the path after it was checked.
     guard !given.isEmpty, given != "-", !given.utf8.contains(0) else {
       throw Failure("'\(given)' is no path. Name a log file or a folder.")
     }
@@ -50,7 +50,7 @@ struct FileAccess {
   private func isAllowed(_ path: String) -> Bool {
     guard !roots.isEmpty else { return true }
     var path = path
-    // What is in an archive, or does not exist, is where the last part of its path that exists is.
+    // For an archive member or a missing file, check the nearest ancestor that exists.
     while true {
       if let real = System.realPath(of: path) {
         return roots.contains { real == $0 || real.utf8.starts(with: ($0 == "/" ? $0 : $0 + "/").utf8) }
@@ -66,7 +66,7 @@ struct FileAccess {
 
   private var folders: String { roots.joined(separator: ", ") }
 
-  /// What an agent has to know before it names a file.
+  /// Tells the agent which folders it may read.
   var instructions: String {
     roots.isEmpty ? "" : "You may read files in \(folders). Relative paths begin there; '.' is the whole folder."
   }

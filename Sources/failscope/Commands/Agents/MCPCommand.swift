@@ -52,7 +52,7 @@ struct MCPCommand: ParsableCommand {
     }
   }
 
-  /// With a key, a name has the same pseudonym in all answers.
+  /// Adds a random key if there is none, so that a name has the same pseudonym in all responses.
   private func lasting(_ redaction: RedactionOptions) -> RedactionOptions {
     guard !redaction.redact.isEmpty, redaction.redactKey == nil else { return redaction }
     var redaction = redaction

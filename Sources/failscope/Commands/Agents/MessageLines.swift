@@ -1,6 +1,6 @@
 import Glibc
 
-/// Reads messages, one a line, and skips lines that are too long to be one.
+/// Reads newline-delimited messages and discards oversized lines.
 struct MessageLines {
   enum Line: Hashable {
     case message([UInt8])
@@ -52,7 +52,7 @@ struct MessageLines {
 extension System {
   /// Moves standard input to another descriptor and leaves an empty one in its place.
   ///
-  /// A tool that reads standard input, on purpose or through `/dev/stdin`, would take the messages of the agent.
+  /// Otherwise a tool that reads standard input, for example through `/dev/stdin`, would consume the agent's messages.
   static func takeStandardInput() throws(CallError) -> Int32 {
     let taken = fcntl(standardInput, F_DUPFD_CLOEXEC, 3)
     guard taken >= 0 else { throw CallError(number: errno) }

@@ -1,10 +1,10 @@
 import Model
 
-/// How a request tells its version of the Model Context Protocol.
+/// How a request specifies its version of the Model Context Protocol.
 enum ProtocolVersion {
-  /// Agreed on once, with `initialize`.
+  /// Negotiated once, with `initialize`.
   case ofSession
-  /// Named in every request, as from 2026-07-28 on.
+  /// Sent with every request, since version 2026-07-28.
   case ofRequest
 
   static let ofSessions = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]

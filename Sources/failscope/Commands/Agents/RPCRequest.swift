@@ -3,13 +3,13 @@ import Reporting
 
 /// A request of JSON-RPC 2.0.
 struct RPCRequest {
-  /// Nil for a notification, which nobody may answer.
+  /// Nil for a notification, which must not be answered.
   var id: JSONValue?
   var method: String
   /// An object.
   var params: JSONValue
 
-  /// Nil if the message answers a request: this program never sends any.
+  /// Nil if the message is a response, since this program never sends requests.
   init?(_ message: JSONValue) throws(RPCError) {
     guard case .object = message else { throw .invalidRequest("A message is a JSON object.") }
     guard let method = message["method"]?.string else {

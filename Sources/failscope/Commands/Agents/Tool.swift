@@ -1,21 +1,20 @@
 import Model
 import Reporting
 
-/// Something that an agent can ask failscope to do; no tool changes anything.
+/// An MCP tool; all tools are read-only.
 protocol Tool {
   var name: String { get }
-  /// For the model, which decides by it when to use the tool.
+  /// The description from which the model decides when to use the tool.
   var purpose: String { get }
   /// The arguments without which there is no answer.
   var required: [ToolParameter] { get }
   var optional: [ToolParameter] { get }
 
-  /// The answer as text for a model.
   func answer(_ arguments: ToolArguments) throws -> String
 }
 
 extension Tool {
-  /// What `tools/list` says about the tool.
+  /// The tool's entry in `tools/list`.
   var listing: JSONValue {
     let parameters = (required + optional).map { JSONMember($0.rawValue, $0.schema) }
     return [

@@ -110,7 +110,6 @@ struct CheckSources: ParsableArguments {
     return [list, history].compactMap { $0 }
   }
 
-  /// What `parse` finds in the output of a command of patronictl.
   private func read<Answer>(_ path: String, as command: String, _ parse: (JSONValue) -> Answer?) throws -> Answer {
     let bytes: [UInt8]
     do {

@@ -19,7 +19,7 @@ struct MonitorRun: ~Copyable {
     waker = try Waker()
   }
 
-  /// Writes and reads until it is told to stop, then prints a summary.
+  /// Writes and reads until a limit or a signal stops it, then prints a summary.
   mutating func run() throws {
     let end = options.duration.map { System.uptime + $0 } ?? .infinity
     var due = System.uptime
@@ -91,7 +91,7 @@ extension MonitorRun {
 
   /// Waits for asynchronous work.
   ///
-  /// The first Ctrl-C lets the operation finish, which its timeouts bound; the second one does not.
+  /// The first Ctrl-C lets the operation finish or time out; the second one exits at once.
   private mutating func outcome<Value: Sendable>(
     of work: @escaping @Sendable () async throws(PostgresError) -> Value
   ) throws -> Result<Value, PostgresError> {

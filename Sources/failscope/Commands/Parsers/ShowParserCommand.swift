@@ -37,7 +37,6 @@ struct ShowParserCommand: ParsableCommand {
   }
 }
 
-/// Describes components and messages as text.
 enum ParserPage {
   static func text(of component: CatalogueComponent) -> String {
     var facts = [["component", component.component.name], ["name", component.title]]
