@@ -31,9 +31,9 @@ public struct StoreAddress: Hashable, Sendable {
     }
     (kind, isEncrypted) = found
     var rest = text[mark.upperBound...]
-    let question = rest.firstIndex(of: "?")
-    selection = question.map { Self.decoded(String(rest[rest.index(after: $0)...])) } ?? ""
-    rest = rest[..<(question ?? rest.endIndex)]
+    let queryMark = rest.firstIndex(of: "?")
+    selection = queryMark.map { Self.decoded(String(rest[rest.index(after: $0)...])) } ?? ""
+    rest = rest[..<(queryMark ?? rest.endIndex)]
     let slash = rest.firstIndex(of: "/") ?? rest.endIndex
     let authority = rest[..<slash]
     let at = authority.lastIndex(of: "@")
@@ -46,7 +46,7 @@ public struct StoreAddress: Hashable, Sendable {
   }
 
   /// The address without user and password, for reports and messages.
-  public var shown: String {
+  public var displayName: String {
     let scheme = isEncrypted ? "\(kind.rawValue)+https" : kind.rawValue
     return "\(scheme)://\(host)\(path)\(selection.isEmpty ? "" : "\(path.isEmpty ? "/" : "")?\(selection)")"
   }

@@ -14,14 +14,14 @@ struct Stream: Hashable, Sendable {
   /// The line prefix, in the style of Docker Compose or kubectl.
   var prefix: String
 
-  init(labels: [String: String], usual: String = "log") {
+  init(labels: [String: String], defaultName: String = "log") {
     self.labels = labels
     let container = Self.first(Self.containers, labels)
     if let pod = Self.first(Self.pods, labels) {
       prefix = "[pod/\(pod)/\(container ?? "main")]"
     } else {
       let name = Self.first(["compose_service"], labels) ?? container ?? Self.first(Self.others, labels)
-      prefix = "\(name ?? Self.name(usual) ?? "log") |"
+      prefix = "\(name ?? Self.name(defaultName) ?? "log") |"
     }
   }
 

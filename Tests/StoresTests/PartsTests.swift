@@ -13,7 +13,7 @@ struct PartsTests {
     let address = try #require(StoreAddress("loki+https://me:secret@host/prefix/?{job=\"a/b?c\"}"))
     #expect(address.isEncrypted && address.host == "host" && address.path == "/prefix")
     #expect(address.selection == "{job=\"a/b?c\"}" && address.login == "me:secret")
-    #expect(address.shown == "loki+https://host/prefix?{job=\"a/b?c\"}")
+    #expect(address.displayName == "loki+https://host/prefix?{job=\"a/b?c\"}")
     #expect(StoreAddress("loki://h/?%7Ba%3D%22b%22%7D")?.selection == "{a=\"b\"}")
     #expect(StoreAddress("postgresql://host/db") == nil && StoreAddress("pg1.log") == nil)
   }
@@ -29,7 +29,7 @@ struct PartsTests {
 
   @Test("lines come out in the order of time, also if they do not fit into memory", arguments: [1 << 20, 200])
   func order(memory: Int) throws {
-    var order = TimeOrder(folder: FileManager.default.temporaryDirectory.path, memory: memory)
+    var order = LineSorter(folder: FileManager.default.temporaryDirectory.path, memory: memory)
     let stream = Stream(labels: ["container": "pg1"])
     for time in [5, 3, 9, 1, 3, 7, 2, 8] as [Int64] {
       try order.add(StoredLine(time: time * 1_000_000, stream: stream, text: "line \(time)\n\tmore"))
@@ -37,7 +37,7 @@ struct PartsTests {
     #expect(order.lineCount == 16)
     let file = try order.finish()
     defer { try? file.close() }
-    let text = String(decoding: try Data(contentsOf: URL(fileURLWithPath: NamelessLog.path(of: file))), as: UTF8.self)
+    let text = String(decoding: try Data(contentsOf: URL(fileURLWithPath: UnlinkedFile.path(of: file))), as: UTF8.self)
     let lines = text.split(separator: "\n")
     #expect(lines.map { $0.suffix(6) } == [1, 2, 3, 3, 5, 7, 8, 9].flatMap { ["line \($0)", ".  \tmore".suffix(6)] })
     #expect(lines.first == "pg1 | 1970-01-01T00:00:00.001000000Z line 1")
@@ -48,8 +48,8 @@ struct PartsTests {
     let fluent = #"{"log":"line\n","kubernetes":{"pod_name":"db-0","container_name":"postgres"}}"#
     let line = StoredLine(time: 0, stream: Stream(labels: [:]), text: fluent).unwrapped
     #expect(line.text == "line\n" && line.stream.prefix == "[pod/db-0/postgres]")
-    #expect(CollectedText.unwrapped("2025-08-10T21:57:23.6Z stderr F FATAL:  x").text == "FATAL:  x")
-    #expect(CollectedText.unwrapped("a stderr F b").text == "a stderr F b")
+    #expect(CollectorWrapper.unwrapped("2025-08-10T21:57:23.6Z stderr F FATAL:  x").text == "FATAL:  x")
+    #expect(CollectorWrapper.unwrapped("a stderr F b").text == "a stderr F b")
     #expect(Stream(labels: ["container": "a | b\u{1b}[2J\n"]).prefix == "a-b-2J |")
   }
 
@@ -62,8 +62,8 @@ struct PartsTests {
 
   @Test("the limits that stores name in their refusals are understood")
   func limits() {
-    #expect(WebQuestion.limit(in: "limit > max_entries_limit_per_query (20000 > 5000)") == 5000)
-    #expect(WebQuestion.limit(in: "less than or equal to: [10000] but was [40000]") == 10_000)
-    #expect(WebQuestion.limit(in: "no") == nil)
+    #expect(StoreClient.limit(in: "limit > max_entries_limit_per_query (20000 > 5000)") == 5000)
+    #expect(StoreClient.limit(in: "less than or equal to: [10000] but was [40000]") == 10_000)
+    #expect(StoreClient.limit(in: "no") == nil)
   }
 }

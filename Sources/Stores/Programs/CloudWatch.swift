@@ -10,14 +10,14 @@ struct CloudWatch: LogStore {
 
   private static let pageSize = 10_000
 
-  init(_ address: StoreAddress, isStopped: @escaping @Sendable () -> Bool) throws(StoreFault) {
+  init(_ address: StoreAddress, isStopped: @escaping @Sendable () -> Bool) throws(StoreError) {
     group = address.host + address.path
     streams = address.selection
     self.isStopped = isStopped
     guard !group.isEmpty else { throw .failed("name the log group, as in 'cloudwatch:///aws/eks/db'") }
   }
 
-  private struct Reply: Decodable {
+  private struct Response: Decodable {
     struct Event: Decodable {
       var logStreamName: String?
       var timestamp: Int64
@@ -35,19 +35,19 @@ struct CloudWatch: LogStore {
     var end: Int64
     var token: String?
     /// IDs of the events already read, since a restart after an expired token repeats some.
-    var known: Set<String> = []
+    var seenIDs: Set<String> = []
   }
 
-  func read(_ question: Question, in span: TimeSpan, reached: inout Int64, losses: inout [String], take: LineTaker)
-    async throws(StoreFault)
+  func read(_ query: LogQuery, in span: TimeSpan, reached: inout Int64, losses: inout [String], take: LineHandler)
+    async throws(StoreError)
   {
     var progress = Progress(start: span.lowerBound / 1_000_000, end: (span.upperBound - 1) / 1_000_000)
     var count = 0
     reached = span.lowerBound
     var expirations = 0
-    while count < question.most {
+    while count < query.maxLines {
       if isStopped() { throw .stopped }
-      guard let reply = try await page(question, progress) else {
+      guard let response = try await page(query, progress) else {
         // The token expired, so restart from the last timestamp read.
         expirations += 1
         guard expirations < 4 else { throw .failed("it refuses its own tokens for further pages") }
@@ -55,19 +55,19 @@ struct CloudWatch: LogStore {
         progress.start = reached / 1_000_000
         continue
       }
-      let events = (reply.events ?? []).filter { event in
+      let events = (response.events ?? []).filter { event in
         (progress.start...progress.end).contains(event.timestamp)
-          && (event.eventId.map { progress.known.insert($0).inserted } ?? true)
+          && (event.eventId.map { progress.seenIDs.insert($0).inserted } ?? true)
       }
       if !events.isEmpty { expirations = 0 }
       var lines = events.map(line)
       // CloudWatch emulators do not support every filter pattern.
-      if case .markers = question { lines.removeAll { !Markers.areIn($0.text) } }
+      if case .markers = query { lines.removeAll { !Markers.areIn($0.text) } }
       try take(lines)
       count += lines.count
       reached = max(reached, events.map { $0.timestamp * 1_000_000 }.max() ?? reached)
       // An empty page is not the end; a page without a new token is.
-      guard let token = reply.nextToken, token != progress.token else {
+      guard let token = response.nextToken, token != progress.token else {
         reached = span.upperBound
         return
       }
@@ -75,9 +75,9 @@ struct CloudWatch: LogStore {
     }
   }
 
-  private func line(_ event: Reply.Event) -> StoredLine {
+  private func line(_ event: Response.Event) -> StoredLine {
     let name = event.logStreamName ?? group
-    let stream = Stream(labels: Self.labels(ofStream: name), usual: name)
+    let stream = Stream(labels: Self.labels(ofStream: name), defaultName: name)
     return StoredLine(time: event.timestamp * 1_000_000, stream: stream, text: event.message).unwrapped
   }
 
@@ -96,28 +96,28 @@ struct CloudWatch: LogStore {
   // MARK: - Requests
 
   /// Nil if the token has expired.
-  private func page(_ question: Question, _ progress: Progress) async throws(StoreFault) -> Reply? {
-    let end = try await Tool.run(
+  private func page(_ query: LogQuery, _ progress: Progress) async throws(StoreError) -> Response? {
+    let end = try await ExternalProgram.run(
       "aws",
       [
         "logs", "filter-log-events", "--no-paginate", "--output", "json", "--cli-input-json",
-        request(question, progress),
+        request(query, progress),
       ]
     )
     if isStopped() { throw .stopped }
     guard end.status == 0 else {
       if progress.token != nil, end.errors.contains("InvalidParameterException") { return nil }
-      throw .failed(end.complaint)
+      throw .failed(end.errorSummary)
     }
-    if end.output.allSatisfy(\.isWhitespace) { return Reply() }
-    guard let reply = try? Reply(json: end.output.utf8) else {
+    if end.output.allSatisfy(\.isWhitespace) { return Response() }
+    guard let response = try? Response(json: end.output.utf8) else {
       throw .failed("the answer of 'aws logs filter-log-events' is not the expected JSON")
     }
-    return reply
+    return response
   }
 
   /// Passed as JSON because `aws` expands `file://` in single arguments, and the token comes from the server.
-  private func request(_ question: Question, _ progress: Progress) -> String {
+  private func request(_ query: LogQuery, _ progress: Progress) -> String {
     var members = [
       JSONMember("logGroupName", .string(group)), JSONMember("startTime", .integer(Int(progress.start))),
       JSONMember("endTime", .integer(Int(progress.end))), JSONMember("limit", .integer(Self.pageSize)),
@@ -125,7 +125,7 @@ struct CloudWatch: LogStore {
     ]
     if !streams.isEmpty { members.append(JSONMember("logStreamNamePrefix", .string(streams))) }
     if let token = progress.token { members.append(JSONMember("nextToken", .string(token))) }
-    if case .markers = question { members.append(JSONMember("filterPattern", .string(Self.pattern))) }
+    if case .markers = query { members.append(JSONMember("filterPattern", .string(Self.pattern))) }
     return JSONValue.object(members).line
   }
 

@@ -67,38 +67,41 @@ struct Kubectl: Sendable {
   private struct List<Item: Decodable>: Decodable { var items: [Item] }
 
   /// The namespace of the context, or `default`.
-  func usualNamespace() async throws(StoreFault) -> String {
-    let end = try await Tool.run("kubectl", ["config", "view", "--minify", "--output=jsonpath={..namespace}"] + access)
+  func defaultNamespace() async throws(StoreError) -> String {
+    let end = try await ExternalProgram.run(
+      "kubectl",
+      ["config", "view", "--minify", "--output=jsonpath={..namespace}"] + access
+    )
     let name = end.output.filter { !$0.isWhitespace }
     return end.status == 0 && !name.isEmpty ? name : "default"
   }
 
   /// Pods in a namespace, or in all if it is nil.
-  func pods(in namespace: String?, selector: String? = nil) async throws(StoreFault) -> [Pod] {
+  func pods(in namespace: String?, selector: String? = nil) async throws(StoreError) -> [Pod] {
     try await list("pods", in: namespace, selector.map { ["--selector=\($0)"] } ?? [])
   }
 
-  func events(in namespace: String) async throws(StoreFault) -> [Event] {
+  func events(in namespace: String) async throws(StoreError) -> [Event] {
     try await list("events", in: namespace, [])
   }
 
   /// Writes a container's log to a file, each line with its time.
-  func write(_ log: ContainerLog, since: Instant?, to file: FileDescriptor) async throws(StoreFault) {
+  func write(_ log: ContainerLog, since: Instant?, to file: FileDescriptor) async throws(StoreError) {
     var arguments = ["logs", "--namespace=\(log.namespace)", "--container=\(log.container)", "--timestamps"] + access
     if log.isPrevious { arguments.append("--previous") }
     if let since { arguments.append("--since-time=\(since.rfc3339)") }
-    let end = try await Tool.run("kubectl", arguments + ["--", log.pod.metadata.name], writingTo: file)
-    if end.status != 0 { throw .failed(end.complaint) }
+    let end = try await ExternalProgram.run("kubectl", arguments + ["--", log.pod.metadata.name], writingTo: file)
+    if end.status != 0 { throw .failed(end.errorSummary) }
   }
 
   private var access: [String] { context.map { ["--context=\($0)"] } ?? [] }
 
-  private func list<Item: Decodable>(_ kind: String, in namespace: String?, _ more: [String]) async throws(StoreFault)
+  private func list<Item: Decodable>(_ kind: String, in namespace: String?, _ more: [String]) async throws(StoreError)
     -> [Item]
   {
     let place = namespace.map { "--namespace=\($0)" } ?? "--all-namespaces"
-    let end = try await Tool.run("kubectl", ["get", kind, place, "--output=json"] + more + access)
-    guard end.status == 0 else { throw .failed(end.complaint) }
+    let end = try await ExternalProgram.run("kubectl", ["get", kind, place, "--output=json"] + more + access)
+    guard end.status == 0 else { throw .failed(end.errorSummary) }
     guard let list = try? List<Item>(json: end.output.utf8) else {
       throw .failed("the answer of 'kubectl get \(kind)' is not the expected JSON")
     }

@@ -1,14 +1,14 @@
 import Model
 
 /// Which lines to fetch from a store.
-enum Question: Sendable {
+enum LogQuery: Sendable {
   /// Only lines with one of the `Markers`.
   case markers
   /// Every line of the streams in the scope.
   case everything(Scope)
 
   /// Maximum lines per read; more markers than this belong to one long incident.
-  var most: Int {
+  var maxLines: Int {
     switch self {
     case .markers: 1000
     case .everything: .max
@@ -16,15 +16,15 @@ enum Question: Sendable {
   }
 }
 
-typealias LineTaker = ([StoredLine]) throws(StoreFault) -> Void
+typealias LineHandler = ([StoredLine]) throws(StoreError) -> Void
 
 /// A log store that can be queried by time range.
 protocol LogStore: Sendable {
   /// Passes the lines of a time span to `take` page by page, each line once.
   ///
   /// Stops early at the line limit of the query. All lines before `reached` have been delivered, also after an error.
-  func read(_ question: Question, in span: TimeSpan, reached: inout Int64, losses: inout [String], take: LineTaker)
-    async throws(StoreFault)
+  func read(_ query: LogQuery, in span: TimeSpan, reached: inout Int64, losses: inout [String], take: LineHandler)
+    async throws(StoreError)
 }
 
 /// A store that is paginated by time: each page starts at the previous page's last timestamp.
@@ -32,24 +32,24 @@ protocol PagedStore: LogStore {
   /// The store's default limit on lines per page.
   var pageSize: Int { get }
   /// The longest time range per query, in nanoseconds.
-  var longestSpan: Int64 { get }
+  var maxSpan: Int64 { get }
 
   /// The first `limit` lines of a time span, in the order of time.
-  func page(_ question: Question, in span: TimeSpan, limit: Int) async throws(StoreFault) -> [StoredLine]
+  func page(_ query: LogQuery, in span: TimeSpan, limit: Int) async throws(StoreError) -> [StoredLine]
 }
 
 extension PagedStore {
-  func read(_ question: Question, in span: TimeSpan, reached: inout Int64, losses: inout [String], take: LineTaker)
-    async throws(StoreFault)
+  func read(_ query: LogQuery, in span: TimeSpan, reached: inout Int64, losses: inout [String], take: LineHandler)
+    async throws(StoreError)
   {
-    var pages = PageSize(lines: min(pageSize, question.most), span: longestSpan)
+    var pages = PageSize(lines: min(pageSize, query.maxLines), span: maxSpan)
     var count = 0
     reached = span.lowerBound
-    while reached < span.upperBound, count < question.most {
+    while reached < span.upperBound, count < query.maxLines {
       let part = reached..<min(span.upperBound, reached + pages.span)
       let page: [StoredLine]
-      do throws(StoreFault) {
-        page = try await self.page(question, in: part, limit: pages.lines)
+      do throws(StoreError) {
+        page = try await self.page(query, in: part, limit: pages.lines)
       } catch {
         try pages.shrink(after: error)
         continue
@@ -88,27 +88,27 @@ private struct PageSize {
   var lines: Int
   var span: Int64
   /// The largest page size that the store has not refused.
-  var most = 200_000
-  private static let shortestSpan = Int64.nanosecondsPerMinute
+  var maxLines = 200_000
+  private static let minSpan = Int64.nanosecondsPerMinute
 
   /// Returns false if the page size is already at the store's limit.
   mutating func grow() -> Bool {
-    guard lines < most else { return false }
-    lines = min(most, lines * 4)
+    guard lines < maxLines else { return false }
+    lines = min(maxLines, lines * 4)
     return true
   }
 
   /// Reduces the page size or time range; rethrows the error if that cannot help.
-  mutating func shrink(after fault: StoreFault) throws(StoreFault) {
-    switch fault {
+  mutating func shrink(after error: StoreError) throws(StoreError) {
+    switch error {
     case .tooManyLines(let allowed):
       let next = allowed.map { min($0, lines - 1) } ?? lines / 8
-      guard next > 0 else { throw fault }
-      (lines, most) = (next, next)
+      guard next > 0 else { throw error }
+      (lines, maxLines) = (next, next)
     case .rangeTooLong:
-      guard span > Self.shortestSpan else { throw fault }
-      span = max(Self.shortestSpan, span / 4)
-    case .stopped, .failed: throw fault
+      guard span > Self.minSpan else { throw error }
+      span = max(Self.minSpan, span / 4)
+    case .stopped, .failed: throw error
     }
   }
 }

@@ -9,7 +9,7 @@ struct Scope: Hashable, Sendable {
     "cluster", "cluster_name", "namespace", "k8s_namespace_name", "k8s.namespace.name", "kubernetes_namespace",
     "kubernetes.namespace", "kubernetes.namespace_name", "kubernetes.pod_namespace", "kubernetes.labels.cluster-name",
   ]
-  private static let mostValues = 20
+  private static let maxValues = 20
 
   static let everything = Scope()
 
@@ -21,7 +21,7 @@ struct Scope: Hashable, Sendable {
     for key in Self.keys where !selection.contains(key) {
       let values = Set(streams.compactMap { $0.labels[key] })
       let isInAll = streams.allSatisfy { $0.labels[key] != nil }
-      if isInAll, values.count <= Self.mostValues { labels[key] = values }
+      if isInAll, values.count <= Self.maxValues { labels[key] = values }
     }
   }
 

@@ -5,22 +5,22 @@ import SystemPackage
 struct StampedLines {
   private let file: FileDescriptor
   private var block: [UInt8] = []
-  private var isOver = false
+  private var isAtEnd = false
 
   /// A longer line is read in pieces.
-  private static let longestLine = 4 << 20
+  private static let maxLineBytes = 4 << 20
 
   init(_ file: FileDescriptor) { self.file = file }
 
   /// The next lines with their times; nil at the end.
   mutating func next() -> [(time: Int64, text: String)]? {
-    guard !isOver else { return nil }
+    guard !isAtEnd else { return nil }
     var more = [UInt8](repeating: 0, count: 1 << 20)
     let count = (try? more.withUnsafeMutableBytes { try file.read(into: $0) }) ?? 0
-    isOver = count == 0
+    isAtEnd = count == 0
     block += more.prefix(count)
     var end = (block.lastIndex(of: UInt8(ascii: "\n")) ?? -1) + 1
-    if isOver || end == 0 && block.count > Self.longestLine { end = block.count }
+    if isAtEnd || end == 0 && block.count > Self.maxLineBytes { end = block.count }
     defer { block.removeFirst(end) }
     return block[..<end].split(separator: UInt8(ascii: "\n")).compactMap(Self.line)
   }

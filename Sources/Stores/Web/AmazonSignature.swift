@@ -6,7 +6,7 @@ import WebClient
 /// `curl --aws-sigv4` would need the secret key, and versions before 8 sign an index with `*` wrongly.
 /// https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv-create-signed-request.html
 struct AmazonSignature: Sendable {
-  struct Login: Decodable, Sendable {
+  struct Credentials: Decodable, Sendable {
     var key: String
     var secret: String
     var token: String?
@@ -18,7 +18,7 @@ struct AmazonSignature: Sendable {
     }
   }
 
-  var login: Login
+  var login: Credentials
   var region: String
   /// `es`, or `aoss` for serverless collections.
   var service: String
@@ -56,7 +56,7 @@ struct AmazonSignature: Sendable {
   /// A signer for hosts of Amazon's OpenSearch service, or for any host if `OPENSEARCH_AWS_SERVICE` is set.
   ///
   /// Nil for other hosts, and also without credentials, since a domain may grant access by IP address.
-  static func needed(for url: String, environment: (String) -> String?) async throws(StoreFault) -> AmazonSignature? {
+  static func needed(for url: String, environment: (String) -> String?) async throws(StoreError) -> AmazonSignature? {
     let host = StoreAccess.parts(of: url).host.prefix { $0 != ":" }.lowercased()
     let parts = host.split(separator: ".").map(String.init)
     let end = parts.firstIndex(of: "amazonaws") ?? 0
@@ -64,7 +64,7 @@ struct AmazonSignature: Sendable {
     guard let service = environment("OPENSEARCH_AWS_SERVICE") ?? (isAmazons ? parts[end - 1] : nil) else { return nil }
     guard let login = try await login(environment) else { return nil }
     var region = isAmazons ? parts[end - 2] : environment("AWS_REGION") ?? environment("AWS_DEFAULT_REGION")
-    if region == nil { region = try? await Tool.run("aws", ["configure", "get", "region"]).output }
+    if region == nil { region = try? await ExternalProgram.run("aws", ["configure", "get", "region"]).output }
     guard let region = region?.filter({ !$0.isWhitespace }), !region.isEmpty else {
       throw .failed("the region is not known; set AWS_REGION")
     }
@@ -72,18 +72,18 @@ struct AmazonSignature: Sendable {
   }
 
   /// Environment variables take precedence, as in Amazon's tools; `aws` handles profiles, roles and single sign-on.
-  private static func login(_ environment: (String) -> String?) async throws(StoreFault) -> Login? {
+  private static func login(_ environment: (String) -> String?) async throws(StoreError) -> Credentials? {
     if let key = environment("AWS_ACCESS_KEY_ID"), let secret = environment("AWS_SECRET_ACCESS_KEY") {
-      return Login(key: key, secret: secret, token: environment("AWS_SESSION_TOKEN"))
+      return Credentials(key: key, secret: secret, token: environment("AWS_SESSION_TOKEN"))
     }
     let arguments = ["configure", "export-credentials", "--format", "process"]
-    guard let end = try? await Tool.run("aws", arguments), end.status == 0 else {
+    guard let end = try? await ExternalProgram.run("aws", arguments), end.status == 0 else {
       guard let profile = environment("AWS_PROFILE") else { return nil }
       throw .failed(
         "'aws \(arguments.joined(separator: " "))' gives no login for the profile \(profile). It needs version 2 of "
           + "'aws'; or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
       )
     }
-    return try? Login(json: end.output.utf8)
+    return try? Credentials(json: end.output.utf8)
   }
 }

@@ -2,41 +2,41 @@ import Model
 
 /// Elasticsearch and OpenSearch, which share the `_search` API.
 struct Elasticsearch: PagedStore {
-  let web: WebQuestion
+  let client: StoreClient
   let index: String
   /// In Lucene query syntax.
   let selection: String
 
   /// `index.max_result_window` is 10,000 by default.
   let pageSize = 10_000
-  let longestSpan = 366 * 24 * 60 * Int64.nanosecondsPerMinute
+  let maxSpan = 366 * 24 * 60 * Int64.nanosecondsPerMinute
 
-  private static let usualIndices = "logs-*,filebeat-*,logstash-*,fluent*"
+  private static let defaultIndices = "logs-*,filebeat-*,logstash-*,fluent*"
 
   init(_ address: StoreAddress, environment: (String) -> String?, isStopped: @escaping @Sendable () -> Bool)
-    async throws(StoreFault)
+    async throws(StoreError)
   {
     let prefixes = address.kind == .opensearch ? ["OPENSEARCH"] : ["ELASTICSEARCH", "ELASTIC"]
-    let names = StoreAccess.Names(url: prefixes.map { "\($0)_URL" }, prefixes: prefixes, usualPort: 9200)
+    let names = StoreAccess.Names(url: prefixes.map { "\($0)_URL" }, prefixes: prefixes, defaultPort: 9200)
     // The last path component is the index; anything before it is a reverse proxy's prefix.
     var server = address
     let parts = address.path.split(separator: "/")
     server.path = parts.dropLast().map { "/\($0)" }.joined()
     var access = try StoreAccess(server, names: names, environment: environment)
     try await access.sign(environment)
-    web = WebQuestion(access: access, isStopped: isStopped)
-    index = parts.last.map(String.init) ?? Self.usualIndices
+    client = StoreClient(access: access, isStopped: isStopped)
+    index = parts.last.map(String.init) ?? Self.defaultIndices
     selection = address.selection
   }
 
-  func page(_ question: Question, in span: TimeSpan, limit: Int) async throws(StoreFault) -> [StoredLine] {
-    let text = try await web.ask(
+  func page(_ query: LogQuery, in span: TimeSpan, limit: Int) async throws(StoreError) -> [StoredLine] {
+    let text = try await client.request(
       "/\(percentEncoded(index).replacing("%2A", with: "*").replacing("%2C", with: ","))/_search",
       [
         ("ignore_unavailable", "true"), ("allow_no_indices", "true"),
         ("filter_path", "timed_out,_shards.failed,hits.hits._source,hits.hits.sort"),
       ],
-      body: (type: "application/json", text: try body(question, in: span, limit: limit))
+      body: (type: "application/json", text: try body(query, in: span, limit: limit))
     )
     // Every response has `timed_out`, but `hits` is missing if nothing matched.
     guard let reply = JSONValue(parsing: text.utf8), let isTimedOut = reply["timed_out"]?.boolean else {
@@ -49,18 +49,18 @@ struct Elasticsearch: PagedStore {
     return try (reply["hits"]?["hits"]?.elements ?? []).map(Self.line)
   }
 
-  private static func line(_ hit: JSONValue) throws(StoreFault) -> StoredLine {
+  private static func line(_ hit: JSONValue) throws(StoreError) -> StoredLine {
     // The first sort key is the time in nanoseconds.
     guard let time = hit["sort"]?[0]?.integer else { throw .failed("it sorts by something other than the time") }
     let fields = hit["_source"]?.fields ?? [:]
-    let key = CollectedText.keys.first { fields[$0] != nil }
+    let key = CollectorWrapper.keys.first { fields[$0] != nil }
     let stream = Stream(labels: fields.filter { $0.key != key })
     return StoredLine(time: Int64(time), stream: stream, text: key.flatMap { fields[$0] } ?? "").unwrapped
   }
 
   // MARK: - Request body
 
-  private func body(_ question: Question, in span: TimeSpan, limit: Int) throws(StoreFault) -> String {
+  private func body(_ query: LogQuery, in span: TimeSpan, limit: Int) throws(StoreError) -> String {
     let range: JSONValue = [
       "range": [
         "@timestamp": [
@@ -72,14 +72,14 @@ struct Elasticsearch: PagedStore {
     ]
     var filter = [range]
     if !selection.isEmpty { filter.append(["query_string": ["query": .string(selection)]]) }
-    switch question {
+    switch query {
     case .markers: filter.append(Self.any(of: Markers.all.map(Self.phrase)))
     case .everything(let scope): filter += scope.sorted.map { Self.belongs($0.key, $0.values) }
     }
     let body: JSONValue = [
       "size": .integer(limit), "track_total_hits": false,
       "query": ["bool": ["filter": .array(filter)]],
-      "_source": .array((CollectedText.keys + Self.fields).map { .string($0) }),
+      "_source": .array((CollectorWrapper.keys + Self.fields).map { .string($0) }),
       // Filebeat's file offset orders lines that have the same timestamp.
       "sort": [
         ["@timestamp": ["order": "asc", "numeric_type": "date_nanos"]],

@@ -3,31 +3,31 @@ import WebClient
 
 /// Grafana Loki, as described at https://grafana.com/docs/loki/latest/reference/loki-http-api/ .
 struct Loki: PagedStore {
-  let web: WebQuestion
+  let client: StoreClient
   let selection: String
 
   let pageSize = 5000
   /// `max_query_length` is 30 days and one hour by default.
-  let longestSpan = 30 * 24 * 60 * Int64.nanosecondsPerMinute
+  let maxSpan = 30 * 24 * 60 * Int64.nanosecondsPerMinute
 
   init(_ address: StoreAddress, environment: (String) -> String?, isStopped: @escaping @Sendable () -> Bool)
-    throws(StoreFault)
+    throws(StoreError)
   {
-    let names = StoreAccess.Names(url: ["LOKI_ADDR"], prefixes: ["LOKI"], usualPort: 3100)
+    let names = StoreAccess.Names(url: ["LOKI_ADDR"], prefixes: ["LOKI"], defaultPort: 3100)
     var access = try StoreAccess(address, names: names, environment: environment)
     if let tenant = environment("LOKI_ORG_ID") { access.add(header: "X-Scope-OrgID: \(tenant)") }
-    web = WebQuestion(access: access, isStopped: isStopped)
+    client = StoreClient(access: access, isStopped: isStopped)
     guard address.selection.hasPrefix("{") else {
       throw .failed("say which streams to read, as in 'loki://\(address.host)/?{namespace=\"db\"}'")
     }
     selection = address.selection
   }
 
-  func page(_ question: Question, in span: TimeSpan, limit: Int) async throws(StoreFault) -> [StoredLine] {
-    let text = try await web.ask(
+  func page(_ query: LogQuery, in span: TimeSpan, limit: Int) async throws(StoreError) -> [StoredLine] {
+    let text = try await client.request(
       "/loki/api/v1/query_range",
       [
-        ("query", query(question)), ("start", String(span.lowerBound)), ("end", String(span.upperBound)),
+        ("query", queryText(query)), ("start", String(span.lowerBound)), ("end", String(span.upperBound)),
         ("limit", String(limit)), ("direction", "forward"),
       ]
     )
@@ -49,8 +49,8 @@ struct Loki: PagedStore {
     return lines
   }
 
-  private func query(_ question: Question) -> String {
-    switch question {
+  private func queryText(_ query: LogQuery) -> String {
+    switch query {
     case .markers:
       return "\(selection) |~ \(Self.quoted(Markers.all.map(Self.pattern).joined(separator: "|")))"
     case .everything(let scope):

@@ -20,10 +20,10 @@ struct StoreAccess: Sendable {
   struct Names {
     var url: [String]
     var prefixes: [String]
-    var usualPort: Int
+    var defaultPort: Int
   }
 
-  init(_ address: StoreAddress, names: Names, environment: (String) -> String?) throws(StoreFault) {
+  init(_ address: StoreAddress, names: Names, environment: (String) -> String?) throws(StoreError) {
     func value(_ name: String) -> String? { names.prefixes.compactMap { environment("\($0)_\(name)") }.first }
     let given = names.url.compactMap(environment).first
     if address.host.isEmpty {
@@ -35,10 +35,10 @@ struct StoreAccess: Sendable {
       url = found + address.path
     } else {
       let hasPort = address.host.last != "]" && address.host.contains(":")
-      let port = hasPort || address.isEncrypted ? "" : ":\(names.usualPort)"
+      let port = hasPort || address.isEncrypted ? "" : ":\(names.defaultPort)"
       url = "\(address.isEncrypted ? "https" : "http")://\(address.host)\(port)\(address.path)"
     }
-    takeLoginOfURL()
+    extractLoginFromURL()
     let name = value("USERNAME").map { "\($0):\(value("PASSWORD") ?? "")" }
     if let login = address.login ?? name { add(login: login) }
     if let token = try Self.token(value) { add(header: "Authorization: Bearer \(token)", secret: token) }
@@ -52,7 +52,7 @@ struct StoreAccess: Sendable {
   }
 
   /// Signs requests if the server is one of Amazon's and no other login is given.
-  mutating func sign(_ environment: (String) -> String?) async throws(StoreFault) {
+  mutating func sign(_ environment: (String) -> String?) async throws(StoreError) {
     guard secrets.isEmpty else { return }
     signature = try await AmazonSignature.needed(for: url, environment: environment)
     if let login = signature?.login { secrets += [login.secret, login.token].compactMap { $0 } }
@@ -69,7 +69,7 @@ struct StoreAccess: Sendable {
   }
 
   /// What to check if the server refuses the login.
-  var loginWords: String {
+  var credentialsHint: String {
     signature == nil ? "the user and password, or the token" : "AWS_PROFILE or AWS_ACCESS_KEY_ID, and the access policy"
   }
 
@@ -78,8 +78,8 @@ struct StoreAccess: Sendable {
     let start = url.firstRange(of: "://")?.upperBound ?? url.startIndex
     let slash = url[start...].firstIndex(of: "/") ?? url.endIndex
     var host = String(url[start..<slash])
-    let usualPort = url.hasPrefix("https") ? ":443" : ":80"
-    if host.hasSuffix(usualPort) { host.removeLast(usualPort.count) }
+    let defaultPort = url.hasPrefix("https") ? ":443" : ":80"
+    if host.hasSuffix(defaultPort) { host.removeLast(defaultPort.count) }
     return (host, String(url[slash...]))
   }
 
@@ -94,7 +94,7 @@ struct StoreAccess: Sendable {
   }
 
   /// An environment variable may hold `https://user:password@host`.
-  private mutating func takeLoginOfURL() {
+  private mutating func extractLoginFromURL() {
     guard let start = url.firstRange(of: "://")?.upperBound else { return }
     let authority = url[start...].prefix { $0 != "/" }
     guard let at = authority.lastIndex(of: "@") else { return }
@@ -102,7 +102,7 @@ struct StoreAccess: Sendable {
     url = String(url[..<start] + url[url.index(after: at)...])
   }
 
-  private static func token(_ value: (String) -> String?) throws(StoreFault) -> String? {
+  private static func token(_ value: (String) -> String?) throws(StoreError) -> String? {
     if let token = value("BEARER_TOKEN") { return token }
     guard let path = value("BEARER_TOKEN_FILE") else { return nil }
     guard let text = beginning(of: path), let line = text.split(whereSeparator: \.isNewline).first else {

@@ -2,54 +2,54 @@ import Model
 
 /// VictoriaLogs, as described at https://docs.victoriametrics.com/victorialogs/querying/ .
 struct VictoriaLogs: PagedStore {
-  let web: WebQuestion
+  let client: StoreClient
   let selection: String
 
   let pageSize = 10_000
-  let longestSpan = 366 * 24 * 60 * Int64.nanosecondsPerMinute
+  let maxSpan = 366 * 24 * 60 * Int64.nanosecondsPerMinute
 
   init(_ address: StoreAddress, environment: (String) -> String?, isStopped: @escaping @Sendable () -> Bool)
-    throws(StoreFault)
+    throws(StoreError)
   {
-    let names = StoreAccess.Names(url: ["VICTORIALOGS_URL"], prefixes: ["VICTORIALOGS"], usualPort: 9428)
+    let names = StoreAccess.Names(url: ["VICTORIALOGS_URL"], prefixes: ["VICTORIALOGS"], defaultPort: 9428)
     var access = try StoreAccess(address, names: names, environment: environment)
     if let account = environment("VICTORIALOGS_ACCOUNT_ID") { access.add(header: "AccountID: \(account)") }
     if let project = environment("VICTORIALOGS_PROJECT_ID") { access.add(header: "ProjectID: \(project)") }
-    web = WebQuestion(access: access, isStopped: isStopped)
+    client = StoreClient(access: access, isStopped: isStopped)
     selection = address.selection.isEmpty ? "*" : address.selection
   }
 
-  func page(_ question: Question, in span: TimeSpan, limit: Int) async throws(StoreFault) -> [StoredLine] {
-    let query = "\(query(question, in: span)) | sort by (_time) limit \(limit)"
-    let text = try await web.ask(
+  func page(_ query: LogQuery, in span: TimeSpan, limit: Int) async throws(StoreError) -> [StoredLine] {
+    let logsQL = "\(queryText(query, in: span)) | sort by (_time) limit \(limit)"
+    let text = try await client.request(
       "/select/logsql/query",
-      body: (type: "application/x-www-form-urlencoded", text: "query=\(percentEncoded(query))")
+      body: (type: "application/x-www-form-urlencoded", text: "query=\(percentEncoded(logsQL))")
     )
     var lines: [StoredLine] = []
     for row in text.utf8.split(separator: UInt8(ascii: "\n")) {
       guard let fields = JSONValue(parsing: row)?.fields, let time = fields["_time"].flatMap(Instant.nanoseconds) else {
         throw .failed("the answer is not that of VictoriaLogs")
       }
-      let key = CollectedText.keys.first { fields[$0] != nil } ?? "_msg"
+      let key = CollectorWrapper.keys.first { fields[$0] != nil } ?? "_msg"
       let stream = Stream(labels: fields.filter { $0.key != key })
       lines.append(StoredLine(time: time, stream: stream, text: fields[key] ?? "").unwrapped)
     }
     return lines
   }
 
-  private func query(_ question: Question, in span: TimeSpan) -> String {
-    var query =
+  private func queryText(_ query: LogQuery, in span: TimeSpan) -> String {
+    var text =
       "_time:[\(Instant.text(nanoseconds: span.lowerBound)), \(Instant.text(nanoseconds: span.upperBound))) (\(selection))"
-    switch question {
+    switch query {
     case .markers:
-      query += " (\(Markers.all.map(Loki.quoted).joined(separator: " or ")))"
+      text += " (\(Markers.all.map(Loki.quoted).joined(separator: " or ")))"
     case .everything(let scope):
       for (key, values) in scope.sorted {
         let field = Loki.quoted(key)
         // An empty value also matches lines that do not have the field.
-        query += " (\((values + [""]).map { "\(field):=\(Loki.quoted($0))" }.joined(separator: " or ")))"
+        text += " (\((values + [""]).map { "\(field):=\(Loki.quoted($0))" }.joined(separator: " or ")))"
       }
     }
-    return query
+    return text
   }
 }

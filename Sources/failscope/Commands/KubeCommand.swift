@@ -63,7 +63,7 @@ struct KubeCommand: ParsableCommand {
 
   private func read() -> StoredLog {
     FetchedLogs.fetching { [namespace, cluster, context, since] progress in
-      let reading = KubeReading(
+      let fetcher = KubeFetcher(
         namespace: namespace,
         cluster: cluster,
         context: context,
@@ -72,7 +72,7 @@ struct KubeCommand: ParsableCommand {
         isStopped: { Interruption.isWanted },
         progress: progress
       )
-      return await reading.run()
+      return await fetcher.run()
     }
   }
 }

@@ -44,7 +44,7 @@ struct FetchedLogs: ~Copyable {
       }
       add(
         Self.read(address, range.start.milliseconds..<range.end.milliseconds, all: input.readsAll),
-        name: address.shown
+        name: address.displayName
       )
     }
     if self.input.paths.isEmpty { throw ExitStatus.notAnalyzed }
@@ -90,7 +90,7 @@ struct FetchedLogs: ~Copyable {
 
   private static func read(_ address: StoreAddress, _ range: Range<Int64>, all: Bool) -> StoredLog {
     fetching { progress in
-      let reading = StoreReading(
+      let fetcher = StoreFetcher(
         address: address,
         range: range,
         readsAll: all,
@@ -99,7 +99,7 @@ struct FetchedLogs: ~Copyable {
         isStopped: { Interruption.isWanted },
         progress: progress
       )
-      return await reading.run()
+      return await fetcher.run()
     }
   }
 

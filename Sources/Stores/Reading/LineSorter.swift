@@ -4,24 +4,24 @@ import SystemPackage
 /// Sorts lines by time into a file (external merge sort).
 ///
 /// The sort is stable. Lines that exceed the memory limit are spilled to temporary files.
-struct TimeOrder: ~Copyable {
-  private struct Place {
+struct LineSorter: ~Copyable {
+  private struct Entry {
     var time: Int64
     var start: Int
     var length: Int
   }
 
-  private static let usualMemory = 64 << 20
+  private static let defaultMemory = 64 << 20
 
   private let folder: String
   private let memory: Int
   private var bytes: [UInt8] = []
-  private var places: [Place] = []
+  private var entries: [Entry] = []
   private var runs: [FileDescriptor] = []
   private(set) var lineCount = 0
   private(set) var byteCount = 0
 
-  init(folder: String, memory: Int = TimeOrder.usualMemory) {
+  init(folder: String, memory: Int = LineSorter.defaultMemory) {
     self.folder = folder
     self.memory = memory
   }
@@ -29,7 +29,7 @@ struct TimeOrder: ~Copyable {
   deinit { for run in runs { try? run.close() } }
 
   /// Adds the lines of a text, each with the stream's prefix and the time.
-  mutating func add(_ line: StoredLine) throws(StoreFault) {
+  mutating func add(_ line: StoredLine) throws(StoreError) {
     let start = bytes.count
     let head = Array("\(line.stream.prefix) \(Instant.text(nanoseconds: line.time)) ".utf8)
     var parts = Array(line.text.utf8).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
@@ -39,16 +39,16 @@ struct TimeOrder: ~Copyable {
       bytes += part.last == UInt8(ascii: "\r") ? part.dropLast() : part
       bytes.append(UInt8(ascii: "\n"))
     }
-    places.append(Place(time: line.time, start: start, length: bytes.count - start))
+    entries.append(Entry(time: line.time, start: start, length: bytes.count - start))
     lineCount += parts.count
     byteCount += bytes.count - start
     if bytes.count >= memory { try spill() }
   }
 
   /// Writes all lines to a temporary file, which the caller closes.
-  mutating func finish() throws(StoreFault) -> FileDescriptor {
-    let file = try NamelessLog.make(in: folder)
-    do throws(StoreFault) {
+  mutating func finish() throws(StoreError) -> FileDescriptor {
+    let file = try UnlinkedFile.make(in: folder)
+    do throws(StoreError) {
       if runs.isEmpty {
         try writeSorted(to: file, withTimes: false)
       } else {
@@ -62,40 +62,40 @@ struct TimeOrder: ~Copyable {
     }
   }
 
-  private mutating func spill() throws(StoreFault) {
-    let run = try NamelessLog.make(in: folder)
+  private mutating func spill() throws(StoreError) {
+    let run = try UnlinkedFile.make(in: folder)
     runs.append(run)
     try writeSorted(to: run, withTimes: true)
-    do { try run.seek(offset: 0, from: .start) } catch { throw Self.fault(error) }
+    do { try run.seek(offset: 0, from: .start) } catch { throw Self.writeError(error) }
   }
 
-  private mutating func writeSorted(to file: FileDescriptor, withTimes: Bool) throws(StoreFault) {
-    places.sort { ($0.time, $0.start) < ($1.time, $1.start) }
+  private mutating func writeSorted(to file: FileDescriptor, withTimes: Bool) throws(StoreError) {
+    entries.sort { ($0.time, $0.start) < ($1.time, $1.start) }
     var output = BlockWriter(file: file)
-    for place in places {
+    for entry in entries {
       if withTimes {
-        try output.write(number: place.time)
-        try output.write(number: Int64(place.length))
+        try output.write(number: entry.time)
+        try output.write(number: Int64(entry.length))
       }
-      try output.write(bytes[place.start..<place.start + place.length])
+      try output.write(bytes[entry.start..<entry.start + entry.length])
     }
     try output.flush()
-    places.removeAll(keepingCapacity: true)
+    entries.removeAll(keepingCapacity: true)
     bytes.removeAll(keepingCapacity: true)
   }
 
-  private func merge(into file: FileDescriptor) throws(StoreFault) {
+  private func merge(into file: FileDescriptor) throws(StoreError) {
     var output = BlockWriter(file: file)
     var readers: [RunReader] = []
     for run in runs { readers.append(try RunReader(run)) }
-    while let next = readers.indices.min(by: { readers[$0].time < readers[$1].time }), !readers[next].isOver {
+    while let next = readers.indices.min(by: { readers[$0].time < readers[$1].time }), !readers[next].isAtEnd {
       try output.write(readers[next].text[...])
       try readers[next].advance()
     }
     try output.flush()
   }
 
-  fileprivate static func fault(_ error: any Error) -> StoreFault {
+  fileprivate static func writeError(_ error: any Error) -> StoreError {
     .failed("cannot write the lines to a temporary file: \(error); set TMPDIR to a folder with more space")
   }
 }
@@ -104,17 +104,17 @@ private struct BlockWriter {
   let file: FileDescriptor
   var block: [UInt8] = []
 
-  mutating func write(_ bytes: ArraySlice<UInt8>) throws(StoreFault) {
+  mutating func write(_ bytes: ArraySlice<UInt8>) throws(StoreError) {
     block += bytes
     if block.count >= 1 << 20 { try flush() }
   }
 
-  mutating func write(number: Int64) throws(StoreFault) {
+  mutating func write(number: Int64) throws(StoreError) {
     withUnsafeBytes(of: number.littleEndian) { block += $0 }
   }
 
-  mutating func flush() throws(StoreFault) {
-    do { try file.writeAll(block) } catch { throw TimeOrder.fault(error) }
+  mutating func flush() throws(StoreError) {
+    do { try file.writeAll(block) } catch { throw LineSorter.writeError(error) }
     block.removeAll(keepingCapacity: true)
   }
 }
@@ -128,14 +128,14 @@ private struct RunReader {
   private(set) var time: Int64 = 0
   private(set) var text: [UInt8] = []
 
-  init(_ file: FileDescriptor) throws(StoreFault) {
+  init(_ file: FileDescriptor) throws(StoreError) {
     self.file = file
     try advance()
   }
 
-  var isOver: Bool { time == .max }
+  var isAtEnd: Bool { time == .max }
 
-  mutating func advance() throws(StoreFault) {
+  mutating func advance() throws(StoreError) {
     let head = try take(16)
     guard head.count == 16 else {
       time = .max
@@ -149,11 +149,13 @@ private struct RunReader {
     Int64(bitPattern: bytes.reversed().reduce(0) { $0 << 8 | UInt64($1) })
   }
 
-  private mutating func take(_ count: Int) throws(StoreFault) -> [UInt8] {
+  private mutating func take(_ count: Int) throws(StoreError) -> [UInt8] {
     while block.count - position < count {
       var more = [UInt8](repeating: 0, count: 1 << 18)
       let length: Int
-      do { length = try more.withUnsafeMutableBytes { try file.read(into: $0) } } catch { throw TimeOrder.fault(error) }
+      do { length = try more.withUnsafeMutableBytes { try file.read(into: $0) } } catch {
+        throw LineSorter.writeError(error)
+      }
       if length == 0 { break }
       block.removeFirst(position)
       position = 0

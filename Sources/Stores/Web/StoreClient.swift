@@ -2,25 +2,25 @@ import Model
 import WebClient
 
 /// Sends HTTP requests to a store, and retries if the server is busy or the connection drops.
-struct WebQuestion: Sendable {
+struct StoreClient: Sendable {
   let access: StoreAccess
   let isStopped: @Sendable () -> Bool
 
   /// Larger responses are requested again in smaller pages.
-  private static let longestAnswer = 128 << 20
+  private static let maxResponseBytes = 128 << 20
   private static let attempts = 6
-  private static let longestWait = 60.0
+  private static let maxRetryDelay = 60.0
 
-  private struct Answer {
+  private struct Response {
     var status: Int
     var text: String
     /// The `Retry-After` header, in seconds.
-    var wait: Double?
+    var retryAfter: Double?
   }
 
   /// Returns the body of a successful response; with `body`, the request is a POST.
-  func ask(_ path: String, _ fields: [(String, String)] = [], body: (type: String, text: String)? = nil)
-    async throws(StoreFault)
+  func request(_ path: String, _ fields: [(String, String)] = [], body: (type: String, text: String)? = nil)
+    async throws(StoreError)
     -> String
   {
     // Amazon's signature requires sorted parameters.
@@ -33,16 +33,16 @@ struct WebQuestion: Sendable {
     for attempt in 0..<Self.attempts {
       if isStopped() { throw .stopped }
       let signed = access.signatureLines(body == nil ? "GET" : "POST", path, query: query, body: body?.text ?? "")
-      let answer = try await answer(to: lines + signed, &problem)
-      if let answer {
-        if answer.status == 200 { return answer.text }
-        problem = "HTTP status \(answer.status)\(detail(answer.text))"
-        guard answer.status == 429 || answer.status >= 500 else { throw refusal(answer, problem) }
+      let response = try await send(lines + signed, &problem)
+      if let response {
+        if response.status == 200 { return response.text }
+        problem = "HTTP status \(response.status)\(detail(response.text))"
+        guard response.status == 429 || response.status >= 500 else { throw storeError(response, problem) }
         // A search that timed out would time out again.
-        if answer.status == 504 || answer.text.contains("deadline exceeded") { throw .rangeTooLong(problem) }
+        if response.status == 504 || response.text.contains("deadline exceeded") { throw .rangeTooLong(problem) }
       }
       if attempt + 1 < Self.attempts {
-        try await pause(min(Self.longestWait, answer?.wait ?? 0.25 * Double(1 << attempt)))
+        try await pause(min(Self.maxRetryDelay, response?.retryAfter ?? 0.25 * Double(1 << attempt)))
       }
     }
     throw .failed("\(problem), also after \(Self.attempts) attempts")
@@ -51,27 +51,27 @@ struct WebQuestion: Sendable {
   // MARK: - One request
 
   /// Nil if the connection failed and a retry may help, with the reason in `problem`.
-  private func answer(to lines: [String], _ problem: inout String) async throws(StoreFault) -> Answer? {
+  private func send(_ lines: [String], _ problem: inout String) async throws(StoreError) -> Response? {
     // Redirects stay off, so that no other host gets the credentials.
-    let usual = Curl.question + ["connect-timeout = 10", "max-time = 600"]
+    let defaults = Curl.question + ["connect-timeout = 10", "max-time = 600"]
     let end: ProgramEnd
     do {
-      let text = (lines + usual + access.configuration).joined(separator: "\n") + "\n"
-      end = try await Curl.run(text, limit: Self.longestAnswer, readsUserFile: false)
+      let text = (lines + defaults + access.configuration).joined(separator: "\n") + "\n"
+      end = try await Curl.run(text, limit: Self.maxResponseBytes, readsUserFile: false)
     } catch {
-      throw isStopped() ? .stopped : .tooManyLines(most: nil)
+      throw isStopped() ? .stopped : .tooManyLines(limit: nil)
     }
     if isStopped() { throw .stopped }
     guard end.status == 0 else {
-      problem = try Self.cut(end)
+      problem = try Self.retryReason(end)
       return nil
     }
     let (status, text) = end.answer ?? (0, "")
-    return Answer(status: status, text: text, wait: Self.wait(end.errors))
+    return Response(status: status, text: text, retryAfter: Self.retryAfter(end.errors))
   }
 
   /// Describes a curl error; throws if a retry would not help (curl's manual, "EXIT CODES").
-  private static func cut(_ end: ProgramEnd) throws(StoreFault) -> String {
+  private static func retryReason(_ end: ProgramEnd) throws(StoreError) -> String {
     switch end.status {
     case 3: throw .failed("the address is invalid")
     case 6: throw .failed("the host name cannot be resolved")
@@ -84,22 +84,22 @@ struct WebQuestion: Sendable {
     }
   }
 
-  private static func wait(_ log: String) -> Double? {
+  private static func retryAfter(_ log: String) -> Double? {
     let header = log.split(whereSeparator: \.isNewline).last { $0.lowercased().hasPrefix("< retry-after:") }
     return header.flatMap { Double($0.dropFirst(14).filter { !$0.isWhitespace }) }.flatMap { $0 >= 0 ? $0 : nil }
   }
 
   // MARK: - Error responses
 
-  private func refusal(_ answer: Answer, _ problem: String) -> StoreFault {
-    switch answer.status {
-    case 401, 403: return .failed("\(problem); check \(access.loginWords)")
+  private func storeError(_ response: Response, _ problem: String) -> StoreError {
+    switch response.status {
+    case 401, 403: return .failed("\(problem); check \(access.credentialsHint)")
     case 300..<400: return .failed("\(problem): it sends to another address, which failscope does not follow")
     default: break
     }
-    let text = answer.text
+    let text = response.text
     if text.contains("max entries limit") || text.contains("esult window is too large") {
-      return .tooManyLines(most: Self.limit(in: text))
+      return .tooManyLines(limit: Self.limit(in: text))
     }
     if text.contains("range exceeds the limit") || text.contains("too many outstanding requests") {
       return .rangeTooLong(problem)
@@ -123,7 +123,7 @@ struct WebQuestion: Sendable {
     return words.isEmpty || words.hasPrefix("<") ? "" : " (\(access.hidingSecrets(words).prefix(200)))"
   }
 
-  private func pause(_ seconds: Double) async throws(StoreFault) {
+  private func pause(_ seconds: Double) async throws(StoreError) {
     let end = ContinuousClock.now + .seconds(seconds)
     while ContinuousClock.now < end {
       if isStopped() { throw .stopped }

@@ -1,7 +1,7 @@
 import Model
 
 /// Strips a log collector's wrapper from a line.
-enum CollectedText {
+enum CollectorWrapper {
   /// The fields that hold the line in documents of Filebeat, Fluent Bit, Vector and OpenTelemetry.
   static let keys = ["message", "log", "_msg", "MESSAGE", "body", "body.text", "body.string", "event.original"]
 
@@ -27,7 +27,7 @@ enum CollectedText {
 
 extension StoredLine {
   var unwrapped: StoredLine {
-    let (text, labels) = CollectedText.unwrapped(text)
+    let (text, labels) = CollectorWrapper.unwrapped(text)
     guard text.utf8.count != self.text.utf8.count else { return self }
     var line = self
     line.text = text

@@ -3,18 +3,18 @@ import SystemPackage
 import WebClient
 
 /// Runs another program, such as `aws` or `kubectl`, with the user's own configuration.
-enum Tool {
-  private static let longestOutput = 256 << 20
-  private static let longestComplaint = 1 << 20
+enum ExternalProgram {
+  private static let maxOutputBytes = 256 << 20
+  private static let maxErrorBytes = 1 << 20
 
-  static func run(_ name: String, _ arguments: [String]) async throws(StoreFault) -> ProgramEnd {
+  static func run(_ name: String, _ arguments: [String]) async throws(StoreError) -> ProgramEnd {
     try await requireProgram(name)
     do {
       let result = try await Subprocess.run(
         .name(name),
         arguments: Arguments(arguments),
-        output: .string(limit: longestOutput),
-        error: .string(limit: longestComplaint)
+        output: .string(limit: maxOutputBytes),
+        error: .string(limit: maxErrorBytes)
       )
       return ProgramEnd(result.terminationStatus, output: result.standardOutput, errors: result.standardError)
     } catch {
@@ -24,7 +24,7 @@ enum Tool {
 
   /// Runs a program whose output may be of any length, and writes it to a file.
   static func run(_ name: String, _ arguments: [String], writingTo file: FileDescriptor)
-    async throws(StoreFault) -> ProgramEnd
+    async throws(StoreError) -> ProgramEnd
   {
     try await requireProgram(name)
     do {
@@ -32,7 +32,7 @@ enum Tool {
         .name(name),
         arguments: Arguments(arguments),
         output: .fileDescriptor(file, closeAfterSpawningProcess: false),
-        error: .string(limit: longestComplaint)
+        error: .string(limit: maxErrorBytes)
       )
       return ProgramEnd(result.terminationStatus, output: "", errors: result.standardError)
     } catch {
@@ -40,7 +40,7 @@ enum Tool {
     }
   }
 
-  private static func requireProgram(_ name: String) async throws(StoreFault) {
+  private static func requireProgram(_ name: String) async throws(StoreError) {
     do {
       _ = try await Executable.name(name).resolveExecutablePath(in: .inherit)
     } catch {
@@ -51,7 +51,7 @@ enum Tool {
 
 extension ProgramEnd {
   /// The last line of standard error, trimmed to fit into a sentence.
-  var complaint: String {
+  var errorSummary: String {
     let line = errors.split(whereSeparator: \.isNewline).last { $0.contains { !$0.isWhitespace } }
     var words = (line ?? "its exit status is \(status)").split(whereSeparator: \.isWhitespace).joined(separator: " ")
     while let last = words.last, ".?!".contains(last) { words.removeLast() }

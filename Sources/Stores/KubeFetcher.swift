@@ -2,7 +2,7 @@ public import Model
 import SystemPackage
 
 /// Fetches a PostgreSQL cluster's pod logs, operator logs and events from Kubernetes.
-public struct KubeReading: Sendable {
+public struct KubeFetcher: Sendable {
   /// Nil for the context's default namespace.
   public var namespace: String?
   /// Nil if the namespace has only one.
@@ -34,7 +34,7 @@ public struct KubeReading: Sendable {
   }
 
   /// Number of container logs fetched concurrently.
-  private static let atOnce = 8
+  private static let concurrency = 8
 
   private struct Members {
     var name: String
@@ -43,15 +43,15 @@ public struct KubeReading: Sendable {
   }
 
   public func run() async -> StoredLog {
-    do throws(StoreFault) {
+    do throws(StoreError) {
       return try await read(Kubectl(context: context))
     } catch {
       return StoredLog(losses: [error.reason])
     }
   }
 
-  private func read(_ kubectl: Kubectl) async throws(StoreFault) -> StoredLog {
-    let namespace = if let namespace { namespace } else { try await kubectl.usualNamespace() }
+  private func read(_ kubectl: Kubectl) async throws(StoreError) -> StoredLog {
+    let namespace = if let namespace { namespace } else { try await kubectl.defaultNamespace() }
     let members = try self.members(of: try await kubectl.pods(in: namespace), in: namespace)
     var tasks = members.pods.flatMap { pod in
       pod.containers.flatMap { container in
@@ -62,26 +62,26 @@ public struct KubeReading: Sendable {
       }
     }
     tasks += await operatorTasks(members, kubectl)
-    var order = TimeOrder(folder: folder)
+    var sorter = LineSorter(folder: folder)
     var losses: [String] = []
     while !tasks.isEmpty, !isStopped() {
-      let batch = Array(tasks.prefix(Self.atOnce))
+      let batch = Array(tasks.prefix(Self.concurrency))
       tasks.removeFirst(batch.count)
-      for (task, answer) in await logs(batch, kubectl) { try add(answer, of: task, to: &order, &losses) }
-      progress(order.byteCount, order.lineCount)
+      for (task, result) in await logs(batch, kubectl) { try add(result, of: task, to: &sorter, &losses) }
+      progress(sorter.byteCount, sorter.lineCount)
     }
-    if !tasks.isEmpty { losses.append("\(tasks.count) more logs are missing: \(StoreFault.stopped.reason)") }
-    let events = try await addEvents(kubectl, members, namespace, to: &order, &losses)
-    let count = order.lineCount
+    if !tasks.isEmpty { losses.append("\(tasks.count) more logs are missing: \(StoreError.stopped.reason)") }
+    let events = try await addEvents(kubectl, members, namespace, to: &sorter, &losses)
+    let count = sorter.lineCount
     let summary =
       "Read \(count) lines of \(members.name) in the namespace \(namespace): \(members.pods.count) pods and "
       + "\(events) events."
-    return StoredLog(file: count == 0 ? nil : try order.finish(), summary: summary, losses: losses)
+    return StoredLog(file: count == 0 ? nil : try sorter.finish(), summary: summary, losses: losses)
   }
 
   // MARK: - The cluster
 
-  private func members(of pods: [Kubectl.Pod], in namespace: String) throws(StoreFault) -> Members {
+  private func members(of pods: [Kubectl.Pod], in namespace: String) throws(StoreError) -> Members {
     guard !pods.isEmpty else {
       throw .failed("there are no pods in the namespace \(namespace); name another one with -n")
     }
@@ -127,20 +127,20 @@ public struct KubeReading: Sendable {
 
   // MARK: - Logs
 
-  private typealias Answer = Result<FileDescriptor, StoreFault>
+  private typealias LogResult = Result<FileDescriptor, StoreError>
 
-  private func logs(_ tasks: [ContainerLog], _ kubectl: Kubectl) async -> [(ContainerLog, Answer)] {
-    await withTaskGroup(of: (Int, Answer).self) { group in
+  private func logs(_ tasks: [ContainerLog], _ kubectl: Kubectl) async -> [(ContainerLog, LogResult)] {
+    await withTaskGroup(of: (Int, LogResult).self) { group in
       for (index, task) in tasks.enumerated() { group.addTask { (index, await log(task, kubectl)) } }
       let results = await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
       return tasks.indices.compactMap { index in results[index].map { (tasks[index], $0) } }
     }
   }
 
-  private func log(_ task: ContainerLog, _ kubectl: Kubectl) async -> Answer {
-    do throws(StoreFault) {
-      let file = try NamelessLog.make(in: folder)
-      do throws(StoreFault) {
+  private func log(_ task: ContainerLog, _ kubectl: Kubectl) async -> LogResult {
+    do throws(StoreError) {
+      let file = try UnlinkedFile.make(in: folder)
+      do throws(StoreError) {
         try await kubectl.write(task, since: since, to: file)
       } catch {
         try? file.close()
@@ -152,17 +152,17 @@ public struct KubeReading: Sendable {
     }
   }
 
-  private func add(_ answer: Answer, of task: ContainerLog, to order: inout TimeOrder, _ losses: inout [String])
-    throws(StoreFault)
+  private func add(_ result: LogResult, of task: ContainerLog, to sorter: inout LineSorter, _ losses: inout [String])
+    throws(StoreError)
   {
     let name = "\(task.pod.metadata.name)/\(task.container)"
-    switch answer {
-    case .failure(let fault):
+    switch result {
+    case .failure(let error):
       // Kubernetes removes a previous log when it needs the space, and a container that never ran has none.
       if isStopped() {
-        losses.append("the log of \(name) is missing: \(StoreFault.stopped.reason)")
-      } else if !task.isPrevious, !fault.reason.contains("waiting to start") {
-        losses.append("the log of \(name) is missing: \(fault.reason)")
+        losses.append("the log of \(name) is missing: \(StoreError.stopped.reason)")
+      } else if !task.isPrevious, !error.reason.contains("waiting to start") {
+        losses.append("the log of \(name) is missing: \(error.reason)")
       }
     case .success(let file):
       defer { try? file.close() }
@@ -171,7 +171,7 @@ public struct KubeReading: Sendable {
       var lines = StampedLines(file)
       while let batch = lines.next() {
         for line in batch where task.filter.map(line.text.contains) ?? true {
-          try order.add(StoredLine(time: line.time, stream: stream, text: line.text))
+          try sorter.add(StoredLine(time: line.time, stream: stream, text: line.text))
         }
       }
     }
@@ -184,12 +184,12 @@ public struct KubeReading: Sendable {
     _ kubectl: Kubectl,
     _ members: Members,
     _ namespace: String,
-    to order: inout TimeOrder,
+    to sorter: inout LineSorter,
     _ losses: inout [String]
-  ) async throws(StoreFault) -> Int {
+  ) async throws(StoreError) -> Int {
     guard !isStopped() else { return 0 }
     let events: [Kubectl.Event]
-    do throws(StoreFault) {
+    do throws(StoreError) {
       events = try await kubectl.events(in: namespace)
     } catch {
       losses.append("the events are missing: \(error.reason)")
@@ -200,7 +200,7 @@ public struct KubeReading: Sendable {
     var count = 0
     for event in events {
       guard let time = event.time, time >= start, belongs(event.involvedObject?.name ?? "", members) else { continue }
-      try order.add(StoredLine(time: time, stream: stream, text: event.text))
+      try sorter.add(StoredLine(time: time, stream: stream, text: event.text))
       count += 1
     }
     return count

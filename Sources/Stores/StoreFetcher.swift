@@ -2,7 +2,7 @@ public import SystemPackage
 import WebClient
 
 /// Fetches logs from a store in two passes: it searches for markers, then reads all lines around them.
-public struct StoreReading: Sendable {
+public struct StoreFetcher: Sendable {
   public var address: StoreAddress
   /// In milliseconds since 1970.
   public var range: Range<Int64>
@@ -37,14 +37,14 @@ public struct StoreReading: Sendable {
   static let margin = 10 * Int64.nanosecondsPerMinute
 
   public func run() async -> StoredLog {
-    do throws(StoreFault) {
+    do throws(StoreError) {
       return try await read(from: try await store())
     } catch {
       return StoredLog(losses: [error.reason])
     }
   }
 
-  private func store() async throws(StoreFault) -> any LogStore {
+  private func store() async throws(StoreError) -> any LogStore {
     if address.kind != .cloudwatch, await !Curl.isAvailable() {
       throw .failed("this needs the program 'curl', which is not installed")
     }
@@ -57,37 +57,37 @@ public struct StoreReading: Sendable {
     }
   }
 
-  private func read(from store: any LogStore) async throws(StoreFault) -> StoredLog {
+  private func read(from store: any LogStore) async throws(StoreError) -> StoredLog {
     let whole = range.lowerBound * 1_000_000..<range.upperBound * 1_000_000
     var losses: [String] = []
-    var found = Findings(spans: [whole], scope: .everything)
+    var found = SearchResult(spans: [whole], scope: .everything)
     if !readsAll { found = try await search(store, in: whole, &losses) }
-    var order = TimeOrder(folder: folder)
+    var sorter = LineSorter(folder: folder)
     for span in found.spans {
       var reached = span.lowerBound
-      do throws(StoreFault) {
+      do throws(StoreError) {
         try await store.read(
           .everything(found.scope),
           in: span,
           reached: &reached,
           losses: &losses
-        ) { (lines: [StoredLine]) throws(StoreFault) in
-          for line in lines { try order.add(line) }
-          progress(order.byteCount, order.lineCount)
+        ) { (lines: [StoredLine]) throws(StoreError) in
+          for line in lines { try sorter.add(line) }
+          progress(sorter.byteCount, sorter.lineCount)
         }
       } catch {
         losses.append("lines after \(reached.minute) UTC are missing: \(error.reason)")
         break
       }
     }
-    let count = order.lineCount
-    let summary = summary(found, count: count, size: Self.size(order.byteCount))
-    return StoredLog(file: count == 0 ? nil : try order.finish(), summary: summary, losses: losses)
+    let count = sorter.lineCount
+    let summary = summary(found, count: count, size: Self.size(sorter.byteCount))
+    return StoredLog(file: count == 0 ? nil : try sorter.finish(), summary: summary, losses: losses)
   }
 
   // MARK: - Marker search
 
-  private struct Findings {
+  private struct SearchResult {
     /// Sorted and non-overlapping.
     var spans: [TimeSpan]
     var scope: Scope
@@ -96,21 +96,21 @@ public struct StoreReading: Sendable {
   }
 
   /// Finds the time spans and streams that contain markers.
-  private func search(_ store: any LogStore, in whole: TimeSpan, _ losses: inout [String]) async throws(StoreFault)
-    -> Findings
+  private func search(_ store: any LogStore, in whole: TimeSpan, _ losses: inout [String]) async throws(StoreError)
+    -> SearchResult
   {
     var spans: [TimeSpan] = []
     var streams: Set<Stream> = []
     var start = whole.lowerBound
     while start < whole.upperBound {
       var reached = start
-      do throws(StoreFault) {
+      do throws(StoreError) {
         try await store.read(
           .markers,
           in: start..<whole.upperBound,
           reached: &reached,
           losses: &losses
-        ) { (lines: [StoredLine]) throws(StoreFault) in
+        ) { (lines: [StoredLine]) throws(StoreError) in
           for line in lines where Markers.areIn(line.text) {
             Self.add(line.time - Self.margin..<line.time + Self.margin, to: &spans)
             streams.insert(line.stream)
@@ -129,7 +129,7 @@ public struct StoreReading: Sendable {
     let changes = spans.count
     // Always read the end of the range, which shows the cluster's current state.
     Self.add(whole.upperBound - Self.margin..<whole.upperBound, to: &spans)
-    return Findings(
+    return SearchResult(
       spans: spans.map { $0.clamped(to: whole) }.filter { !$0.isEmpty },
       scope: Scope(of: streams, selection: address.selection),
       changes: changes
@@ -151,10 +151,10 @@ public struct StoreReading: Sendable {
   // MARK: - Summary
 
   /// The most important words come first, because the brief report truncates the sentence.
-  private func summary(_ found: Findings, count: Int, size: String) -> String {
+  private func summary(_ found: SearchResult, count: Int, size: String) -> String {
     let start = (range.lowerBound * 1_000_000).minute
     let time = "\(start) to \((range.upperBound * 1_000_000).minute) UTC"
-    let lines = "\(count) \(count == 1 ? "line" : "lines") (\(size)) of \(address.shown)"
+    let lines = "\(count) \(count == 1 ? "line" : "lines") (\(size)) of \(address.displayName)"
     if readsAll { return "Read everything from \(time): \(lines)." }
     let streams = found.scope.sorted.map { " with \($0.key) \($0.values.joined(separator: ", "))" }.joined()
     let places =
@@ -181,5 +181,5 @@ public struct StoredLog: Sendable {
   public var losses: [String]
 
   /// A path under which this process can reopen the file.
-  public var path: String? { file.map(NamelessLog.path) }
+  public var path: String? { file.map(UnlinkedFile.path) }
 }

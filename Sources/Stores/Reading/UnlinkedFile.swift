@@ -2,8 +2,8 @@ import SystemPackage
 import WebClient
 
 /// An unlinked temporary file, which no other process can open and which disappears even after a crash.
-enum NamelessLog {
-  static func make(in folder: String) throws(StoreFault) -> FileDescriptor {
+enum UnlinkedFile {
+  static func make(in folder: String) throws(StoreError) -> FileDescriptor {
     do {
       return try TemporaryFile.nameless(in: folder)
     } catch {

@@ -1,9 +1,9 @@
 /// Why a request to a store failed.
-enum StoreFault: Error, Hashable {
+enum StoreError: Error, Hashable {
   /// The user pressed Ctrl-C.
   case stopped
   /// The page size exceeds the store's limit.
-  case tooManyLines(most: Int?)
+  case tooManyLines(limit: Int?)
   /// The time range exceeds the store's limit.
   case rangeTooLong(String)
   /// Not retryable; the text says why and what to do.
