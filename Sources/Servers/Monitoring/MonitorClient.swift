@@ -12,7 +12,7 @@ public actor MonitorClient {
     /// Whether to create the table if it does not exist.
     public var createsTable: Bool
     /// Whether to open a new connection for each operation, as short-lived requests do.
-    public var connectsAnew: Bool
+    public var reconnectsEachTime: Bool
 
     public init(
       target: ConnectionString,
@@ -20,32 +20,32 @@ public actor MonitorClient {
       connectTimeout: Duration,
       statementTimeout: Duration,
       createsTable: Bool,
-      connectsAnew: Bool
+      reconnectsEachTime: Bool
     ) {
       self.target = target
       self.table = table
       self.connectTimeout = connectTimeout
       self.statementTimeout = statementTimeout
       self.createsTable = createsTable
-      self.connectsAnew = connectsAnew
+      self.reconnectsEachTime = reconnectsEachTime
     }
   }
 
   /// `read_only_sql_transaction`: the server is a standby.
   private static let readOnly = "25006"
   /// `duplicate_table` or `unique_violation`: another session has just created the table.
-  private static let isThere: Set = ["42P07", "23505"]
+  private static let alreadyExists: Set = ["42P07", "23505"]
   private static let undefinedTable = "42P01"
 
   private let settings: Settings
   private let library: Library
   private var connection: Connection?
-  private var tableIsThere: Bool
+  private var tableExists: Bool
 
   public init(_ settings: Settings, library: Library) {
     self.settings = settings
     self.library = library
-    tableIsThere = !settings.createsTable
+    tableExists = !settings.createsTable
   }
 
   // MARK: Operations
@@ -112,11 +112,11 @@ public actor MonitorClient {
     let open = try await openConnection()
     do throws(PostgresError) {
       let rows = try await work(open, settings)
-      if settings.connectsAnew { await leave(open) }
+      if settings.reconnectsEachTime { await disconnect(open) }
       return rows
     } catch {
       // The server may no longer be the primary, so the next operation connects again.
-      if settings.connectsAnew || error.report.sqlState == Self.readOnly { await leave(open) }
+      if settings.reconnectsEachTime || error.report.sqlState == Self.readOnly { await disconnect(open) }
       throw error
     }
   }
@@ -129,7 +129,7 @@ public actor MonitorClient {
     return opened
   }
 
-  private func leave(_ open: Connection) async {
+  private func disconnect(_ open: Connection) async {
     connection = nil
     await open.close()
   }
@@ -137,7 +137,7 @@ public actor MonitorClient {
   // MARK: Table
 
   private func ensureTable(_ connection: Connection) async throws(PostgresError) {
-    guard !tableIsThere else { return }
+    guard !tableExists else { return }
     let table = settings.table.quoted
     let timeout = settings.statementTimeout
     // An existing table needs no right to create one.
@@ -153,9 +153,11 @@ public actor MonitorClient {
         )
       } catch {
         // Whatever went wrong with the table, the write was not sent.
-        guard let state = error.report.sqlState, Self.isThere.contains(state) else { throw .refused(error.report) }
+        guard let state = error.report.sqlState, Self.alreadyExists.contains(state) else {
+          throw .refused(error.report)
+        }
       }
     }
-    tableIsThere = true
+    tableExists = true
   }
 }

@@ -37,14 +37,14 @@ public struct Verification: Hashable, Sendable {
   public init(_ ledger: Ledger, with stored: StoredRows) {
     let rows = Dictionary(grouping: stored.rows, by: \.attempt)
     for (index, entry) in ledger.entries.enumerated() {
-      judge(entry, rows[index + 1] ?? [])
+      classify(entry, rows[index + 1] ?? [])
     }
     for row in stored.rows where row.attempt < 1 || row.attempt > ledger.entries.count {
       phantoms.append(Phantom(id: row.id, data: row.data, reason: .neverSent))
     }
   }
 
-  private mutating func judge(_ entry: Ledger.Entry, _ rows: [StoredRows.Row]) {
+  private mutating func classify(_ entry: Ledger.Entry, _ rows: [StoredRows.Row]) {
     if rows.count > 1 { duplicated.append(Duplicated(ids: rows.map(\.id), data: rows[0].data)) }
     switch entry {
     case .acknowledged(let id, let number):

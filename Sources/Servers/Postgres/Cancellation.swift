@@ -24,16 +24,16 @@ final class Cancellation: Sendable {
   }
 
   func send() {
-    let isAllowed = library.cancellationsUnderWay.withLock { count in
+    let isAllowed = library.pendingCancellations.withLock { count in
       guard count < Self.limit else { return false }
       count += 1
       return true
     }
     guard isAllowed else { return }
     DispatchQueue(label: "cancellation").async {
-      var words = [CChar](repeating: 0, count: 256)
-      _ = self.library.functions.pointee.PQcancel(self.request, &words, Int32(words.count))
-      self.library.cancellationsUnderWay.withLock { $0 -= 1 }
+      var message = [CChar](repeating: 0, count: 256)
+      _ = self.library.functions.pointee.PQcancel(self.request, &message, Int32(message.count))
+      self.library.pendingCancellations.withLock { $0 -= 1 }
     }
   }
 }

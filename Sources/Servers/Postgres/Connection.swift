@@ -3,8 +3,8 @@
 /// Every step has a timeout, so a frozen server cannot block it. It uses no prepared statements or session settings, so
 /// it works in every pool mode.
 public actor Connection {
-  private nonisolated let thread = WaitingThread(label: "connection to PostgreSQL")
-  public nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
+  private nonisolated let executor = BlockingExecutor(label: "connection to PostgreSQL")
+  public nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
   private let library: Library
   private var session: Session?

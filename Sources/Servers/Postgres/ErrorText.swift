@@ -9,7 +9,7 @@ struct ErrorText {
 
   init(_ text: String) {
     let lines = text.split(whereSeparator: \.isNewline).filter { line in
-      !line.hasPrefix("\t") && !Self.furtherLines.contains { line.hasPrefix($0) }
+      !line.hasPrefix("\t") && !Self.detailPrefixes.contains { line.hasPrefix($0) }
     }
     let whole = Substring(lines.last ?? "no reason was given")
     var line = whole
@@ -32,5 +32,5 @@ struct ErrorText {
     message = String(line)
   }
 
-  private static let furtherLines = ["DETAIL:", "HINT:", "LOCATION:", "CONTEXT:", "STATEMENT:"]
+  private static let detailPrefixes = ["DETAIL:", "HINT:", "LOCATION:", "CONTEXT:", "STATEMENT:"]
 }

@@ -10,7 +10,7 @@ public final class Library: Sendable {
   /// libpq's functions; they are set once, when the library is loaded.
   nonisolated(unsafe) let functions: UnsafePointer<libpq>
   /// Cancel requests that are still running.
-  let cancellationsUnderWay = Mutex(0)
+  let pendingCancellations = Mutex(0)
 
   /// Loads libpq.
   ///
@@ -18,8 +18,8 @@ public final class Library: Sendable {
   public init() throws(PostgresError) {
     var reason = [CChar](repeating: 0, count: 512)
     guard let functions = libpq_load(Self.file, &reason, reason.count) else {
-      let words = reason.prefix { $0 != 0 }.map(UInt8.init(bitPattern:))
-      throw .libraryMissing(reason: String(decoding: words, as: UTF8.self))
+      let message = reason.prefix { $0 != 0 }.map(UInt8.init(bitPattern:))
+      throw .libraryMissing(reason: String(decoding: message, as: UTF8.self))
     }
     self.functions = functions
   }

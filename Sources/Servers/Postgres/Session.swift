@@ -55,7 +55,7 @@ final class Session {
     var wanted = PGRES_POLLING_WRITING
     while wanted != PGRES_POLLING_OK {
       guard functions.PQstatus(connection) != CONNECTION_BAD, wanted != PGRES_POLLING_FAILED else {
-        throw .notConnected(reportInWords)
+        throw .notConnected(connectionError)
       }
       let event = wanted == PGRES_POLLING_READING ? POLLIN : POLLOUT
       guard Readiness.wait(for: functions.PQsocket(connection), event, until: deadline) else {
@@ -63,7 +63,7 @@ final class Session {
       }
       wanted = functions.PQconnectPoll(connection)
     }
-    guard functions.PQsetnonblocking(connection, 1) == 0 else { throw .notConnected(reportInWords) }
+    guard functions.PQsetnonblocking(connection, 1) == 0 else { throw .notConnected(connectionError) }
   }
 
   // MARK: Statements
@@ -83,21 +83,21 @@ final class Session {
     try send(statement, parameters)
     var wait = StatementWait(deadline: deadline)
     try flush(&wait)
-    var answer = StatementAnswer()
+    var results = StatementResults()
     do throws(PostgresError) {
-      while !answer.isUnusable, let result = try nextResult(&wait) { answer.add(result) }
+      while !results.isUnusable, let result = try nextResult(&wait) { results.add(result) }
     } catch {
       // The server's last error explains more than the closed connection after it.
-      guard answer.hasFailed else { throw error }
+      guard results.hasFailed else { throw error }
     }
-    return try answer.outcome()
+    return try results.outcome()
   }
 
   private func send(_ statement: String, _ parameters: [String?]) throws(PostgresError) {
     let values = CStrings(parameters)
     let send = functions.PQsendQueryParams
     guard send(connection, statement, Int32(parameters.count), nil, values.start, nil, nil, 0) == 1 else {
-      throw .interrupted(reportInWords)
+      throw .interrupted(connectionError)
     }
   }
 
@@ -107,16 +107,16 @@ final class Session {
       switch functions.PQflush(connection) {
       case 0: return
       case 1: try awaitSocket(POLLIN | POLLOUT, &wait)
-      default: throw .interrupted(reportInWords)
+      default: throw .interrupted(connectionError)
       }
-      guard functions.PQconsumeInput(connection) == 1 else { throw .interrupted(reportInWords) }
+      guard functions.PQconsumeInput(connection) == 1 else { throw .interrupted(connectionError) }
     }
   }
 
   private func nextResult(_ wait: inout StatementWait) throws(PostgresError) -> QueryResult? {
     while functions.PQisBusy(connection) != 0 {
       try awaitSocket(POLLIN, &wait)
-      guard functions.PQconsumeInput(connection) == 1 else { throw .interrupted(reportInWords) }
+      guard functions.PQconsumeInput(connection) == 1 else { throw .interrupted(connectionError) }
     }
     return functions.PQgetResult(connection).map { QueryResult(owning: $0, library: library) }
   }
@@ -131,7 +131,7 @@ final class Session {
   }
 
   /// libpq's error message for the connection.
-  private var reportInWords: PostgresError.Report {
+  private var connectionError: PostgresError.Report {
     let text = ErrorText(functions.PQerrorMessage(connection).map { String(cString: $0) } ?? "")
     return PostgresError.Report(sqlState: text.sqlState, message: text.message)
   }

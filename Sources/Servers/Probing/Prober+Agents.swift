@@ -33,28 +33,28 @@ public struct AgentAddress: Hashable, Sendable {
 }
 
 /// TLS settings for Patroni's REST API, as in the section `ctl` of its configuration.
-public struct Trust: Hashable, Sendable {
+public struct TLSOptions: Hashable, Sendable {
   /// A file of CA certificates; nil for those of the system.
-  public var authorities: String?
+  public var caFile: String?
   /// The client certificate and its key.
   public var certificate: String?
   public var key: String?
   /// Whether to accept any server certificate.
-  public var isBlind: Bool
+  public var isInsecure: Bool
 
-  public init(authorities: String? = nil, certificate: String? = nil, key: String? = nil, isBlind: Bool = false) {
-    self.authorities = authorities
+  public init(caFile: String? = nil, certificate: String? = nil, key: String? = nil, isInsecure: Bool = false) {
+    self.caFile = caFile
     self.certificate = certificate
     self.key = key
-    self.isBlind = isBlind
+    self.isInsecure = isInsecure
   }
 }
 
 extension Prober {
   /// No real cluster sends a larger response.
-  private static let longestAnswer = 1 << 20
+  private static let maxResponseBytes = 1 << 20
 
-  private typealias Answer = Result<JSONValue, Unanswered>
+  private typealias Response = Result<JSONValue, Unanswered>
 
   func ask(_ agent: AgentAddress) async -> PatroniAnswers {
     var answers = PatroniAnswers(place: agent.place, givenName: agent.name)
@@ -79,12 +79,12 @@ extension Prober {
   }
 
   private static func read<Value>(
-    _ answer: Answer,
+    _ response: Response,
     _ path: String,
     _ read: (JSONValue) -> Value?,
     _ missing: inout [String]
   ) -> Value? {
-    switch answer {
+    switch response {
     case .failure(let problem): missing.append("GET \(path): \(problem.words)")
     case .success(let json):
       if let value = read(json) { return value }
@@ -93,10 +93,10 @@ extension Prober {
     return nil
   }
 
-  private func get(_ path: String, of agent: AgentAddress) async -> Answer {
+  private func get(_ path: String, of agent: AgentAddress) async -> Response {
     do {
       let settings = configuration(agent.url + path)
-      return Self.answer(try await Curl.run(settings, limit: Self.longestAnswer, readsUserFile: false))
+      return Self.response(try await Curl.run(settings, limit: Self.maxResponseBytes, readsUserFile: false))
     } catch {
       return .failure(Unanswered(.unwilling, "the answer is longer than 1 MB, or curl cannot be run"))
     }
@@ -104,14 +104,14 @@ extension Prober {
 
   /// Redirects and proxies are off, so that no other host is contacted.
   private func configuration(_ url: String) -> String {
-    var lines = Curl.question + ["url = \(Curl.quoted(url))", "noproxy = \"*\"", "max-time = \(patience)"]
-    let files = [("cacert", trust.authorities), ("cert", trust.certificate), ("key", trust.key)]
+    var lines = Curl.question + ["url = \(Curl.quoted(url))", "noproxy = \"*\"", "max-time = \(timeout)"]
+    let files = [("cacert", tls.caFile), ("cert", tls.certificate), ("key", tls.key)]
     lines += files.compactMap { option, path in path.map { "\(option) = \(Curl.quoted($0))" } }
-    if trust.isBlind { lines.append("insecure") }
+    if tls.isInsecure { lines.append("insecure") }
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private static func answer(_ end: ProgramEnd) -> Answer {
+  private static func response(_ end: ProgramEnd) -> Response {
     guard end.status == 0 else { return .failure(problem(end)) }
     guard let (status, body) = end.answer else { return .failure(Unanswered(.unwilling, "the answer is empty")) }
     guard status == 200 else { return .failure(Unanswered(.unwilling, "HTTP status \(status)")) }

@@ -9,9 +9,9 @@ extension Prober {
       return answers
     }
     do throws(PostgresError) {
-      let target = server.connection.settingSession(ServerQuestions.session(milliseconds: patience * 1000))
-      let connection = try await Connection.open(target, timeout: .seconds(patience), library: library)
-      try await question(connection, into: &answers)
+      let target = server.connection.settingSession(ServerQuestions.session(milliseconds: timeout * 1000))
+      let connection = try await Connection.open(target, timeout: .seconds(timeout), library: library)
+      try await queryFacts(connection, into: &answers)
       await connection.close()
     } catch {
       answers.unanswered = Unanswered(error)
@@ -19,9 +19,9 @@ extension Prober {
     return answers
   }
 
-  private func question(_ connection: Connection, into answers: inout ServerAnswers) async throws(PostgresError) {
+  private func queryFacts(_ connection: Connection, into answers: inout ServerAnswers) async throws(PostgresError) {
     let start = ContinuousClock.now
-    guard let json = try await answer(to: ServerQuestions.facts, from: connection),
+    guard let json = try await queryJSON(ServerQuestions.facts, from: connection),
       var facts = ServerReader.facts(json)
     else {
       answers.unanswered = Unanswered(.unwilling, "this is not a PostgreSQL server")
@@ -29,7 +29,7 @@ extension Prober {
     }
     facts.answeredIn = (ContinuousClock.now - start) / .seconds(1)
     do throws(PostgresError) {
-      if let json = try await answer(to: ServerQuestions.controlData, from: connection) {
+      if let json = try await queryJSON(ServerQuestions.controlData, from: connection) {
         ServerReader.addControlData(json, to: &facts)
       }
     } catch {
@@ -39,26 +39,26 @@ extension Prober {
     answers.facts = facts
   }
 
-  private func answer(to statement: String, from connection: Connection) async throws(PostgresError) -> JSONValue? {
-    let rows = try await connection.query(statement, timeout: .seconds(patience))
-    guard let text = rows.value(0), text.utf8.count <= Self.longestAnswer else { return nil }
+  private func queryJSON(_ statement: String, from connection: Connection) async throws(PostgresError) -> JSONValue? {
+    let rows = try await connection.query(statement, timeout: .seconds(timeout))
+    guard let text = rows.value(0), text.utf8.count <= Self.maxResponseBytes else { return nil }
     return JSONValue(parsing: text.utf8)
   }
 
-  private static let longestAnswer = 4 << 20
+  private static let maxResponseBytes = 4 << 20
 
   /// Bounds the server's clock offset by the round trip, using the fastest of three queries.
   private func clockOffset(_ connection: Connection) async -> ClosedRange<Double>? {
     var best: ClosedRange<Double>?
     for _ in 0..<3 {
       let before = now()
-      guard let rows = try? await connection.query(ServerQuestions.clock, timeout: .seconds(patience)),
+      guard let rows = try? await connection.query(ServerQuestions.clock, timeout: .seconds(timeout)),
         let text = rows.value(0), let milliseconds = Int64(text)
       else { return best }
       let after = now()
-      let there = Instant(milliseconds: milliseconds)
+      let serverTime = Instant(milliseconds: milliseconds)
       // Both clocks are read in whole milliseconds.
-      let (low, high) = (there.seconds(since: after) - 0.001, there.seconds(since: before) + 0.001)
+      let (low, high) = (serverTime.seconds(since: after) - 0.001, serverTime.seconds(since: before) + 0.001)
       guard low <= high else { continue }
       if let known = best, known.upperBound - known.lowerBound <= high - low { continue }
       best = low...high
@@ -88,7 +88,7 @@ extension Unanswered {
     if report.sqlState != nil { return .unwilling }
     if report.message.contains("Connection refused") { return .refused }
     // libpq's messages if a server answers, but refuses the login (fe-connect.c, fe-auth.c, fe-secure.c).
-    let wishes = ["SSL", "password", "authentication", "certificate", "GSS"]
-    return wishes.contains { report.message.contains($0) } ? .unwilling : .silent
+    let loginErrors = ["SSL", "password", "authentication", "certificate", "GSS"]
+    return loginErrors.contains { report.message.contains($0) } ? .unwilling : .silent
   }
 }

@@ -17,16 +17,16 @@ public struct Prober: Sendable {
   }
 
   let library: Library?
-  let trust: Trust
+  let tls: TLSOptions
   /// The timeout of each query, in seconds.
-  let patience: Int
+  let timeout: Int
   let now: @Sendable () -> Instant
 
   /// `library` may be nil if there is no server to query.
-  public init(library: Library?, trust: Trust, patience: Int, now: @escaping @Sendable () -> Instant) {
+  public init(library: Library?, tls: TLSOptions, timeout: Int, now: @escaping @Sendable () -> Instant) {
     self.library = library
-    self.trust = trust
-    self.patience = patience
+    self.tls = tls
+    self.timeout = timeout
     self.now = now
   }
 

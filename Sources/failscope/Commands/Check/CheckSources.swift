@@ -66,8 +66,8 @@ struct CheckSources: ParsableArguments {
     let servers = try library.map { library in try dsn.map { try server($0, library: library) } } ?? []
     let prober = Prober(
       library: library,
-      trust: Trust(authorities: cacert, certificate: cert, key: key, isBlind: insecure),
-      patience: timeout,
+      tls: TLSOptions(caFile: cacert, certificate: cert, key: key, isInsecure: insecure),
+      timeout: timeout,
       now: { System.now }
     )
     var answers = waitFor { await prober.ask(servers: servers, agents: agents) }

@@ -118,7 +118,7 @@ struct MonitorCommand: ParsableCommand {
       connectTimeout: .seconds(connectTimeout ?? 3),
       statementTimeout: .seconds(statementTimeout),
       createsTable: !noCreate,
-      connectsAnew: newConnections
+      reconnectsEachTime: newConnections
     )
     var run = try MonitorRun(client: MonitorClient(settings, library: library), options: self)
     try run.run()

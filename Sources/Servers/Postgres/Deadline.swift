@@ -8,27 +8,27 @@ func result<Value: Sendable>(
   of operation: @escaping @Sendable () async -> Value
 ) async -> Value? {
   await withCheckedContinuation { continuation in
-    let first = FirstAnswer(continuation)
-    let alarm = Task {
+    let first = FirstResult(continuation)
+    let timer = Task {
       try? await Task.sleep(until: deadline, clock: .continuous)
-      first.give(nil)
+      first.resume(nil)
     }
     Task {
-      first.give(await operation())
-      alarm.cancel()
+      first.resume(await operation())
+      timer.cancel()
     }
   }
 }
 
 /// Resumes a continuation with the first of two results.
-private final class FirstAnswer<Value: Sendable>: Sendable {
+private final class FirstResult<Value: Sendable>: Sendable {
   private let continuation: Mutex<CheckedContinuation<Value?, Never>?>
 
   init(_ continuation: CheckedContinuation<Value?, Never>) {
     self.continuation = Mutex(continuation)
   }
 
-  func give(_ value: Value?) {
+  func resume(_ value: Value?) {
     let waiting = continuation.withLock { waiting in
       defer { waiting = nil }
       return waiting

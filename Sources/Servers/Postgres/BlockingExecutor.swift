@@ -3,7 +3,7 @@ import Dispatch
 /// Runs an actor on its own thread, which may block.
 ///
 /// Swift's shared threads must never block.
-final class WaitingThread: SerialExecutor {
+final class BlockingExecutor: SerialExecutor {
   private let queue: DispatchQueue
 
   init(label: String) {

@@ -1,5 +1,5 @@
 /// Combines the results of one statement.
-struct StatementAnswer {
+struct StatementResults {
   private var rows = Rows()
   private var failure: PostgresError.Report?
   private var hasSucceeded = false
@@ -38,11 +38,11 @@ struct StatementAnswer {
   private func isInDoubt(_ failure: PostgresError.Report) -> Bool {
     guard endedSession else { return false }
     if hasSucceeded { return true }
-    return failure.sqlState != "57P01" && !Self.beforeAnything.contains { failure.message.hasPrefix($0) }
+    return failure.sqlState != "57P01" && !Self.errorsBeforeSending.contains { failure.message.hasPrefix($0) }
   }
 
   /// PgBouncer's errors for clients that have no server connection yet (janitor.c, objects.c, client.c; 1.12 to 1.25).
-  private static let beforeAnything = [
+  private static let errorsBeforeSending = [
     "query_wait_timeout", "pgbouncer cannot connect to server", "server login has been failing",
     "client_login_timeout", "the database system is shutting down",
   ]
