@@ -11,7 +11,7 @@ struct CaseBuilder {
   /// Seconds to keep around each incident, tried in this order; if none is enough, every line is kept.
   private static let contexts: [Double] = [120, 900, 7200]
   /// Above this many bytes, an excerpt only has to reproduce the incidents, not the whole report.
-  private static let longLog = 16 << 20
+  private static let largeLogBytes = 16 << 20
 
   /// A log: its name in the bundle, and the file to read it from.
   private struct InputFile {
@@ -69,7 +69,7 @@ struct CaseBuilder {
       keptLines: selection.keptLines,
       redacted: redaction.plan.hidden.map(\.rawValue).sorted()
     )
-    return try sealed(CaseBundle(manifest: manifest, report: report, logs: logs))
+    return try withReplayedReport(CaseBundle(manifest: manifest, report: report, logs: logs))
   }
 
   // MARK: - Reading
@@ -122,7 +122,7 @@ struct CaseBuilder {
   /// The smallest excerpt that gives the same report.
   private func select(from inputs: Inputs, _ whole: AnalysisResult) throws -> Selection {
     let excerpt = Excerpt(report: whole.report, sources: whole.sources, sightings: whole.sightings)
-    let isLong = inputs.bytes > Self.longLog
+    let isLong = inputs.bytes > Self.largeLogBytes
     let everything = Selection(ranges: inputs.lines.map { [1...max(1, $0)] }, keptLines: inputs.lines.reduce(0, +))
     guard isLong || !whole.report.incidents.isEmpty else { return everything }
     for isBrief in isLong ? [false, true] : [false] {
@@ -138,7 +138,7 @@ struct CaseBuilder {
           try Self.forEachLog(of: inputs, ranges) { file, lines in
             try folder.write(to: file.name) { try lines.next()?[...] }
           }
-        }.report.told(of: whole.report)
+        }.report.withTotals(of: whole.report)
         if report == whole.report || isBrief && Self.outline(report) == Self.outline(whole.report) {
           return Selection(ranges: ranges, context: context, keptLines: keptLines)
         }
@@ -194,16 +194,16 @@ struct CaseBuilder {
   }
 
   /// Replaces the report by that of the redacted lines, and warns if their incidents differ.
-  private func sealed(_ bundle: CaseBundle) throws -> CaseBundle {
-    var sealed = bundle
+  private func withReplayedReport(_ bundle: CaseBundle) throws -> CaseBundle {
+    var result = bundle
     let options = try bundle.manifest.options.applied(to: input.analysisOptions())
-    sealed.report = try bundle.replayed(with: options).report.told(of: bundle.report)
-    if Self.outline(sealed.report) != Self.outline(bundle.report) {
+    result.report = try bundle.replayed(with: options).report.withTotals(of: bundle.report)
+    if Self.outline(result.report) != Self.outline(bundle.report) {
       Complaint.write(
         "the report on the redacted lines differs from the original one. Compare both before you share them."
       )
     }
-    return sealed
+    return result
   }
 
   /// A fingerprint for comparing two reports, which ignores names and their order.

@@ -34,7 +34,7 @@ extension CaseBundle {
     }
     do {
       guard begins(with: try FileContents.decompressed(path, limit: 512)) else { return nil }
-      return try CaseBundle(archive: try FileContents.decompressed(path, limit: mostBytes))
+      return try CaseBundle(archive: try FileContents.decompressed(path, limit: maxBytes))
     } catch is FileError where !path.hasSuffix(".tar.zst") {
       // The analysis reports damaged logs itself, and reads what comes before the damage.
       return nil
@@ -44,7 +44,7 @@ extension CaseBundle {
   }
 
   /// The largest archive to unpack: a small file may expand to a huge one.
-  private static let mostBytes = 4 << 30
+  private static let maxBytes = 4 << 30
 
   func replayed(with options: AnalysisOptions) throws -> AnalysisResult {
     try CaseReplay(names: logs.map(\.name), standardInput: manifest.standardInput, options: options).run { folder in
@@ -62,7 +62,7 @@ extension CaseBundle {
     }
     let analysis = try manifest.options.applied(to: input.analysisOptions(hypotheses: hypotheses))
     var result = try replayed(with: analysis)
-    result.report = result.report.told(of: report)
+    result.report = result.report.withTotals(of: report)
     result.sources = result.sources.enumerated().map { index, source in
       var source = source
       if report.input.sources.indices.contains(index) { source.path = report.input.sources[index].path }
@@ -93,14 +93,14 @@ extension CaseOptions {
 
 extension Report {
   /// This report with the input statistics and coverage of the full log.
-  func told(of whole: Report) -> Report {
+  func withTotals(of whole: Report) -> Report {
     var report = self
     report.input = whole.input
     report.coverage = whole.coverage
     report.notable = whole.notable
     // Omitted lines are not gaps in the log, and an excerpt cannot prove more than the full log.
-    let isDoubted = whole.verdict.status == .unknown && [.healthy, .recovered].contains(report.verdict.status)
-    if report.verdict.status == whole.verdict.status || isDoubted { report.verdict = whole.verdict }
+    let isUnproven = whole.verdict.status == .unknown && [.healthy, .recovered].contains(report.verdict.status)
+    if report.verdict.status == whole.verdict.status || isUnproven { report.verdict = whole.verdict }
     return report
   }
 }

@@ -86,7 +86,7 @@ struct AnalysisRun {
   var isEmpty: Bool { result.report.input.lines == 0 }
 
   /// Writes the report; throws the exit status that its contents call for.
-  func tell(_ options: ReportOptions, threads: Int) throws {
+  func writeReport(_ options: ReportOptions, threads: Int) throws {
     Self.last = result
     do {
       if isEmpty, options.format == .terminal { return try requireRecognition() }

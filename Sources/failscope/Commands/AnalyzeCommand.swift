@@ -72,6 +72,6 @@ struct AnalyzeCommand: ParsableCommand {
     if !whatIf.isEmpty, run.result.report.incidents.allSatisfy({ $0.whatIf == nil }) {
       Complaint.write("--what-if: the log shows no write outage to calculate.")
     }
-    try run.tell(report, threads: input.threads)
+    try run.writeReport(report, threads: input.threads)
   }
 }

@@ -51,14 +51,14 @@ struct KubeCommand: ParsableCommand {
 
   func run() throws {
     let name = ["kubernetes", namespace, cluster].compactMap { $0 }.joined(separator: "/")
-    let fetched = try FetchedLogs(read(), name: name, input: .usual)
+    let fetched = try FetchedLogs(read(), name: name, input: .defaults)
     if let bundle {
       let written = try CaseFile(path: bundle, redaction: report.redaction).write(fetched)
       // Standard output is for the report.
       Complaint.write(written.summary)
     }
     let run = try AnalysisRun(fetched, listsEvents: report.format == .html)
-    try run.tell(report, threads: InputOptions.usualThreads)
+    try run.writeReport(report, threads: InputOptions.defaultThreads)
   }
 
   private func read() -> StoredLog {
@@ -69,7 +69,7 @@ struct KubeCommand: ParsableCommand {
         context: context,
         since: since,
         folder: System.temporaryFolder,
-        isStopped: { Interruption.isWanted },
+        isStopped: { Interruption.isRequested },
         progress: progress
       )
       return await fetcher.run()

@@ -5,7 +5,7 @@ import Model
 
 /// The input options that `analyze`, `events` and `bundle` share.
 struct InputOptions: ParsableArguments {
-  static let usualThreads = 2
+  static let defaultThreads = 2
 
   @Argument(
     help: ArgumentHelp(
@@ -45,7 +45,7 @@ struct InputOptions: ParsableArguments {
     help: "Number of threads (1 or 2). The second reads ahead while the first parses. (default: 2)",
     transform: OptionValues.threads
   )
-  var threads: Int = InputOptions.usualThreads
+  var threads: Int = InputOptions.defaultThreads
 
   /// Throws `ValidationError` if `--until` is before `--since`, as far as both are known.
   func validate() throws {

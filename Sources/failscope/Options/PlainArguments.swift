@@ -48,7 +48,7 @@ extension AnalyzeCommand {
 
 extension InputOptions {
   fileprivate init?(_ plain: PlainArguments) {
-    self = .usual
+    self = .defaults
     paths = plain.paths
     if let text = plain.values["--threads"] {
       guard let threads = try? OptionValues.threads(text) else { return nil }
@@ -57,9 +57,9 @@ extension InputOptions {
   }
 
   /// No paths, and no options.
-  static var usual: InputOptions {
+  static var defaults: InputOptions {
     var options = InputOptions()
-    options.threads = usualThreads
+    options.threads = defaultThreads
     options.paths = []
     options.since = nil
     options.until = nil

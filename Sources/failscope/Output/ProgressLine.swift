@@ -5,18 +5,18 @@ import Reporting
 ///
 /// It appears after half a second, so that it does not flicker for short logs.
 struct ProgressLine {
-  private static let patience = Duration.milliseconds(500)
+  private static let initialDelay = Duration.milliseconds(500)
   private static let interval = Duration.milliseconds(100)
 
-  private let isWanted = System.canRedraw(System.standardError)
+  private let isEnabled = System.canRedraw(System.standardError)
   private let start = ContinuousClock.now
   private var lastShown: ContinuousClock.Instant?
 
   /// Updates the line, at most ten times a second.
   mutating func update(_ progress: AnalysisProgress) {
-    guard isWanted else { return }
+    guard isEnabled else { return }
     let now = ContinuousClock.now
-    guard now - start >= Self.patience else { return }
+    guard now - start >= Self.initialDelay else { return }
     if let lastShown, now - lastShown < Self.interval { return }
     lastShown = now
     write("\r\(Self.text(progress))\u{1b}[K")

@@ -16,7 +16,7 @@ struct FetchedLogs: ~Copyable {
   /// What could not be fetched from which store.
   private var losses: [(store: String, text: String)] = []
 
-  private static let usualRange = 86_400.0
+  private static let defaultRange = 86_400.0
 
   /// Reads every store that the input names.
   ///
@@ -81,7 +81,7 @@ struct FetchedLogs: ~Copyable {
     let now = System.now
     let end = input.until?.instant(before: now) ?? now
     let start =
-      input.since?.instant(before: input.until == nil ? now : min(now, end)) ?? end.advanced(bySeconds: -usualRange)
+      input.since?.instant(before: input.until == nil ? now : min(now, end)) ?? end.advanced(bySeconds: -defaultRange)
     guard start < end else {
       throw Failure("--until \(end.rfc3339) is before --since \(start.rfc3339).", status: .usage)
     }
@@ -96,7 +96,7 @@ struct FetchedLogs: ~Copyable {
         readsAll: all,
         folder: System.temporaryFolder,
         environment: { System.environment($0) },
-        isStopped: { Interruption.isWanted },
+        isStopped: { Interruption.isRequested },
         progress: progress
       )
       return await fetcher.run()
@@ -109,7 +109,7 @@ struct FetchedLogs: ~Copyable {
   {
     let progress = Mutex(ProgressLine())
     defer { progress.withLock { $0.erase() } }
-    return Interruption.endsOnly {
+    return Interruption.catching {
       waitFor {
         await work { bytes, lines in
           progress.withLock { $0.update(AnalysisProgress(bytes: bytes, lines: lines)) }
@@ -131,7 +131,7 @@ struct FetchedLogs: ~Copyable {
       result.report.input.warnings = result.report.input.warnings.map { $0.replacing(log.path, with: log.name) }
       result.complaints = result.complaints.map { $0.replacing(log.path, with: log.name) }
     }
-    tell(&result.report)
+    annotate(&result.report)
     return result
   }
 
@@ -144,12 +144,12 @@ struct FetchedLogs: ~Copyable {
       for index in bundle.logs.indices where bundle.logs[index].name == file { bundle.logs[index].name = name }
       bundle.manifest.logs = bundle.manifest.logs.map { $0 == file ? name : $0 }
     }
-    tell(&bundle.report)
+    annotate(&bundle.report)
     return bundle
   }
 
   /// Adds store names and notes, and downgrades a good verdict to `unknown` if lines are missing.
-  private borrowing func tell(_ report: inout Report) {
+  private borrowing func annotate(_ report: inout Report) {
     for log in logs {
       for index in report.input.sources.indices where report.input.sources[index].path == log.path {
         report.input.sources[index].path = log.name

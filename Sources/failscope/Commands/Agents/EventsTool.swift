@@ -5,7 +5,7 @@ import Model
 import Reporting
 
 struct EventsTool: Tool {
-  let desk: ReadingDesk
+  let loader: LogLoader
 
   let name = "events"
   let purpose = """
@@ -15,16 +15,16 @@ struct EventsTool: Tool {
   let required: [ToolParameter] = [.paths]
   let optional: [ToolParameter] = [.since, .until, .timezone, .kind, .member, .component, .limit]
 
-  private static let usualLimit = 50
+  private static let defaultLimit = 50
 
   func answer(_ arguments: ToolArguments) throws -> String {
-    var result = try desk.analysis(of: arguments.texts(.paths), arguments, listsEvents: true)
+    var result = try loader.analysis(of: arguments.texts(.paths), arguments, listsEvents: true)
     let selection = try selection(arguments, in: result)
     let members = SourceMembers(result)
     let found = result.events.filter { selection.contains($0.event, member: members.member(of: $0.event)) }
-    let limit = arguments.number(.limit) ?? Self.usualLimit
+    let limit = arguments.number(.limit) ?? Self.defaultLimit
     result.events = Array(found.prefix(limit))
-    let (_, events) = try desk.redaction.applied(to: result, listsEvents: true)
+    let (_, events) = try loader.redaction.applied(to: result, listsEvents: true)
     let lines = events.map { $0.agentLine + "\n" }.joined()
     guard found.count > limit else { return lines + "\(found.count) events.\n" }
     return lines + Self.hint(on: found, after: limit)
@@ -40,8 +40,8 @@ struct EventsTool: Tool {
 
   /// The real names of members that the agent may know only by their pseudonyms.
   private func members(_ names: [String], in result: AnalysisResult) throws -> [String] {
-    guard !names.isEmpty, !desk.redaction.redact.isEmpty else { return names }
-    let redactor = Redactor(plan: desk.redaction.plan, for: result.report)
+    guard !names.isEmpty, !loader.redaction.redact.isEmpty else { return names }
+    let redactor = Redactor(plan: loader.redaction.plan, for: result.report)
     let known = result.report.cluster.members.map(\.name)
     return names.map { name in known.first { redactor.renamed($0) == name } ?? name }
   }

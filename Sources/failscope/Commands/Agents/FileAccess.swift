@@ -23,7 +23,7 @@ struct FileAccess {
     guard !given.isEmpty, given != "-", !given.utf8.contains(0) else {
       throw Failure("'\(given)' is no path. Name a log file or a folder.")
     }
-    let path = located(given)
+    let path = resolved(given)
     guard isAllowed(path) else { throw refusal(of: given) }
     if let obstacle = System.obstacle(toReading: path) {
       let place = roots.isEmpty || given.hasPrefix("/") ? "" : " in \(folders)"
@@ -37,7 +37,7 @@ struct FileAccess {
     return path
   }
 
-  private func located(_ given: String) -> String {
+  private func resolved(_ given: String) -> String {
     guard !given.hasPrefix("/"), let first = roots.first else {
       // The path must not be taken for an option.
       return given.hasPrefix("-") ? "./" + given : given

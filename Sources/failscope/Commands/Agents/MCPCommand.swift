@@ -36,10 +36,10 @@ struct MCPCommand: ParsableCommand {
 
   func run() throws {
     let files = try FileAccess(roots: root)
-    let desk = ReadingDesk(files: files, redaction: lasting(redaction), parsers: parsers)
+    let loader = LogLoader(files: files, redaction: withStableKey(redaction), parsers: parsers)
     let tools: [any Tool] = [
-      AnalyzeTool(desk: desk), ExplainTool(parsers: parsers.directories), CompareTool(desk: desk),
-      EventsTool(desk: desk),
+      AnalyzeTool(loader: loader), ExplainTool(parsers: parsers.directories), CompareTool(loader: loader),
+      EventsTool(loader: loader),
     ]
     let server = ToolServer(tools: tools, files: files)
     if System.isTerminal(System.standardInput) {
@@ -53,7 +53,7 @@ struct MCPCommand: ParsableCommand {
   }
 
   /// Adds a random key if there is none, so that a name has the same pseudonym in all responses.
-  private func lasting(_ redaction: RedactionOptions) -> RedactionOptions {
+  private func withStableKey(_ redaction: RedactionOptions) -> RedactionOptions {
     guard !redaction.redact.isEmpty, redaction.redactKey == nil else { return redaction }
     var redaction = redaction
     redaction.redactKey = String(UInt64.random(in: .min ... .max), radix: 16)

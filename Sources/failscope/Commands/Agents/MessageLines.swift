@@ -7,7 +7,7 @@ struct MessageLines {
     case tooLong
   }
 
-  static let longest = 1 << 18
+  static let maxBytes = 1 << 18
 
   private let descriptor: Int32
   private var block = [UInt8](repeating: 0, count: 1 << 16)
@@ -28,14 +28,14 @@ struct MessageLines {
       let end = block[unread].firstIndex(of: UInt8(ascii: "\n"))
       let piece = unread.lowerBound..<(end ?? unread.upperBound)
       length += piece.count
-      if length <= Self.longest { line += block[piece] } else { line = [] }
+      if length <= Self.maxBytes { line += block[piece] } else { line = [] }
       unread = (end.map { $0 + 1 } ?? unread.upperBound)..<unread.upperBound
       if end != nil { return Self.line(line, length) }
     }
   }
 
   private static func line(_ bytes: [UInt8], _ length: Int) -> Line {
-    length > longest ? .tooLong : .message(bytes)
+    length > maxBytes ? .tooLong : .message(bytes)
   }
 
   private mutating func fill() throws -> Int {

@@ -34,7 +34,7 @@ extension Tool {
 // MARK: - Small tools
 
 struct AnalyzeTool: Tool {
-  let desk: ReadingDesk
+  let loader: LogLoader
 
   let name = "analyze"
   let purpose = """
@@ -46,8 +46,8 @@ struct AnalyzeTool: Tool {
 
   func answer(_ arguments: ToolArguments) throws -> String {
     let hypotheses = try arguments.text(.whatIf).map(OptionValues.hypotheses) ?? []
-    let result = try desk.analysis(of: arguments.texts(.paths), arguments, hypotheses: hypotheses)
-    let (report, _) = try desk.redaction.applied(to: result, listsEvents: false)
+    let result = try loader.analysis(of: arguments.texts(.paths), arguments, hypotheses: hypotheses)
+    let (report, _) = try loader.redaction.applied(to: result, listsEvents: false)
     let count = report.incidents.count
     if let number = arguments.number(.incident), number > count {
       throw Failure(count == 0 ? "there is no incident." : "there is no incident \(number). The last one is \(count).")
@@ -65,19 +65,19 @@ struct ExplainTool: Tool {
   let optional: [ToolParameter] = []
 
   /// A longer text is a log.
-  private static let longestLine = 20_000
+  private static let maxLineBytes = 20_000
 
   func answer(_ arguments: ToolArguments) throws -> String {
     let text = arguments.text(.text) ?? ""
-    guard !text.isEmpty, text.utf8.count <= Self.longestLine else {
+    guard !text.isEmpty, text.utf8.count <= Self.maxLineBytes else {
       throw Failure("'text' must be a code or a log line. Use 'analyze' for a log.")
     }
-    return try ExplainCommand.text(about: text, width: Self.longestLine, parsers: parsers)
+    return try ExplainCommand.text(about: text, width: Self.maxLineBytes, parsers: parsers)
   }
 }
 
 struct CompareTool: Tool {
-  let desk: ReadingDesk
+  let loader: LogLoader
 
   let name = "compare"
   let purpose = """
@@ -88,8 +88,8 @@ struct CompareTool: Tool {
   let optional: [ToolParameter] = []
 
   func answer(_ arguments: ToolArguments) throws -> String {
-    let before = try desk.report(on: arguments.text(.before) ?? "", arguments)
-    let after = try desk.report(on: arguments.text(.after) ?? "", arguments)
+    let before = try loader.report(on: arguments.text(.before) ?? "", arguments)
+    let after = try loader.report(on: arguments.text(.after) ?? "", arguments)
     return visibleLines(DifferenceText.lines(of: ReportDifference(from: before, to: after)))
   }
 }

@@ -40,19 +40,19 @@ struct ToolArguments {
     case (.text, .string(let text)), (.texts, .string(let text)): values[parameter] = [text]
     case (.texts, .array(let elements)) where !elements.isEmpty:
       values[parameter] = try elements.map { element in
-        guard case .string(let text) = element else { throw Self.mistake(parameter, "a list of strings") }
+        guard case .string(let text) = element else { throw Self.typeError(parameter, "a list of strings") }
         return text
       }
     case (.texts, .array): break
     case (.number(let range), .integer(let number)) where range.contains(number): numbers[parameter] = number
     case (.number(let range), _):
-      throw Self.mistake(parameter, "a number from \(range.lowerBound) to \(range.upperBound)")
-    case (.text, _): throw Self.mistake(parameter, "a string")
-    case (.texts, _): throw Self.mistake(parameter, "a list of strings")
+      throw Self.typeError(parameter, "a number from \(range.lowerBound) to \(range.upperBound)")
+    case (.text, _): throw Self.typeError(parameter, "a string")
+    case (.texts, _): throw Self.typeError(parameter, "a list of strings")
     }
   }
 
-  private static func mistake(_ parameter: ToolParameter, _ form: String) -> Failure {
+  private static func typeError(_ parameter: ToolParameter, _ form: String) -> Failure {
     Failure("'\(parameter.rawValue)' must be \(form).")
   }
 }

@@ -94,7 +94,7 @@ struct CheckSources: ParsableArguments {
     return isName ? (name, String(text[text.index(after: equals)...])) : (nil, text)
   }
 
-  private static let longestFile = 1 << 20
+  private static let maxFileBytes = 1 << 20
 
   private func savedFiles() throws -> [SavedFile] {
     let list = try patronictlList.map { path in
@@ -113,11 +113,11 @@ struct CheckSources: ParsableArguments {
   private func read<Answer>(_ path: String, as command: String, _ parse: (JSONValue) -> Answer?) throws -> Answer {
     let bytes: [UInt8]
     do {
-      bytes = try FileContents.decompressed(path, limit: Self.longestFile + 1)
+      bytes = try FileContents.decompressed(path, limit: Self.maxFileBytes + 1)
     } catch {
       throw Failure("\(path): \(error). Check the name and the permissions.")
     }
-    guard bytes.count <= Self.longestFile, let json = JSONValue(parsing: bytes) else {
+    guard bytes.count <= Self.maxFileBytes, let json = JSONValue(parsing: bytes) else {
       throw Failure("\(path) is not JSON. Run patronictl with --format json.")
     }
     guard let answer = parse(json) else {

@@ -28,22 +28,22 @@ struct MonitorRun: ~Copyable {
       due = max(due + options.interval, System.uptime)
       pause(until: min(due, end))
     }
-    try tell(MonitorLine(ledger, at: System.now))
+    try write(MonitorLine(ledger, at: System.now))
   }
 
   private mutating func round() throws {
     let (client, row) = (client, ledger.nextRow(of: name))
     let (outcome, times) = try timed { () throws(PostgresError) in try await client.write(row) }
     let failures = ledger.note(outcome)
-    try tell(MonitorLine(row, outcome, times))
+    try write(MonitorLine(row, outcome, times))
     guard !isStopped else { return }
     let (answer, readTimes) = try timed { () throws(PostgresError) in try await client.read() }
-    try tell(MonitorLine(answer, readTimes))
-    if let failures { try tell(MonitorLine(restoredAfter: failures, at: readTimes.ended)) }
+    try write(MonitorLine(answer, readTimes))
+    if let failures { try write(MonitorLine(restoredAfter: failures, at: readTimes.ended)) }
     ledger.note(answer)
   }
 
-  private func tell(_ line: MonitorLine) throws {
+  private func write(_ line: MonitorLine) throws {
     try StandardOutput.write((options.format == .text ? line.text : line.json) + "\n")
   }
 }
@@ -58,22 +58,22 @@ extension MonitorRun {
     isStopped = false
     let stored = try storedRows(until: System.uptime + seconds)
     let verification = Verification(ledger, with: stored)
-    for line in MonitorLine.lines(verification, ledger, at: System.now) { try tell(line) }
+    for line in MonitorLine.lines(verification, ledger, at: System.now) { try write(line) }
     guard verification.isClean else { throw ExitStatus.thresholdMet }
   }
 
   private mutating func storedRows(until end: Double) throws -> StoredRows {
     let (client, name) = (client, name)
-    var obstacle = ""
+    var reason = ""
     repeat {
       switch try outcome(of: { () throws(PostgresError) in try await client.storedRows(of: name) }) {
       case .success(let stored) where !stored.isFromStandby: return stored
-      case .success: obstacle = "only a standby answers, which may lag behind"
-      case .failure(let error): obstacle = error.reason
+      case .success: reason = "only a standby answers, which may lag behind"
+      case .failure(let error): reason = error.reason
       }
       pause(until: min(end, System.uptime + max(0.2, options.interval)))
     } while System.uptime < end && !isStopped
-    throw Failure("--verify could not read the table back: \(obstacle).")
+    throw Failure("--verify could not read the table back: \(reason).")
   }
 }
 

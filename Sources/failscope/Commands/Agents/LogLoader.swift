@@ -5,7 +5,7 @@ import Correlation
 import Reporting
 
 /// Reads logs for the tools, with the options that the user gave to the command.
-struct ReadingDesk {
+struct LogLoader {
   let files: FileAccess
   let redaction: RedactionOptions
   let parsers: ParserOptions
