@@ -13,7 +13,7 @@ private struct JSONParser {
   private struct Malformed: Error {}
 
   /// Limits recursion, so that hostile input cannot overflow the stack.
-  private static let deepest = 32
+  private static let maxDepth = 32
 
   private let bytes: [UInt8]
   private var position = 0
@@ -35,8 +35,8 @@ private struct JSONParser {
     skipSpace()
     guard position < bytes.count else { throw Malformed() }
     switch Unicode.Scalar(bytes[position]) {
-    case "{": return try depth < Self.deepest ? .object(members(depth: depth + 1)) : skipNested()
-    case "[": return try depth < Self.deepest ? .array(elements(depth: depth + 1)) : skipNested()
+    case "{": return try depth < Self.maxDepth ? .object(members(depth: depth + 1)) : skipNested()
+    case "[": return try depth < Self.maxDepth ? .array(elements(depth: depth + 1)) : skipNested()
     case "\"": return .string(try string())
     case "n": return try constant("null", .null)
     case "t": return try constant("true", true)

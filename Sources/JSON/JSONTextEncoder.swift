@@ -33,7 +33,7 @@ extension JSONValue {
 /// the program.
 private final class JSONTextEncoder: Encoder {
   /// The buffer is flushed when it exceeds this many bytes.
-  private static let longestPart = 1 << 16
+  private static let chunkSize = 1 << 16
 
   var writer = JSONWriter()
   private let take: (String) throws -> Void
@@ -45,7 +45,7 @@ private final class JSONTextEncoder: Encoder {
     let depth = writer.depth
     try value.encode(to: self)
     writer.close(to: depth)
-    if writer.length > Self.longestPart { try take(writer.removeText()) }
+    if writer.length > Self.chunkSize { try take(writer.removeText()) }
   }
 
   // MARK: The encoder's interface

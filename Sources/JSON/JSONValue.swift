@@ -89,8 +89,8 @@ extension JSONValue {
   // MARK: Flattening
 
   /// Limits that real objects never reach, so that a hostile one cannot fill the memory.
-  private static let mostFields = 2000
-  private static let longestPath = 400
+  private static let maxFields = 2000
+  private static let maxPathBytes = 400
 
   /// The strings, numbers and booleans in nested objects as text, with their keys joined by dots.
   public var fields: [String: String] {
@@ -100,7 +100,7 @@ extension JSONValue {
   }
 
   private func collect(into fields: inout [String: String], path: String) {
-    guard fields.count < Self.mostFields, path.utf8.count <= Self.longestPath else { return }
+    guard fields.count < Self.maxFields, path.utf8.count <= Self.maxPathBytes else { return }
     switch self {
     case .object(let members):
       for member in members {

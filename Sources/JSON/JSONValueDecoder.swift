@@ -68,7 +68,7 @@ private struct Members<Key: CodingKey>: KeyedDecodingContainerProtocol {
     try decoder(for: key).unkeyedContainer()
   }
 
-  func superDecoder() throws -> any Decoder { try decoder(for: Place(stringValue: "super")) }
+  func superDecoder() throws -> any Decoder { try decoder(for: AnyKey(stringValue: "super")) }
   func superDecoder(forKey key: Key) throws -> any Decoder { try decoder(for: key) }
 }
 
@@ -81,7 +81,7 @@ private struct Elements: UnkeyedDecodingContainer {
   var isAtEnd: Bool { currentIndex == values.count }
 
   private mutating func next() throws -> JSONValueDecoder {
-    let path = codingPath + [Place(intValue: currentIndex)]
+    let path = codingPath + [AnyKey(intValue: currentIndex)]
     guard !isAtEnd else {
       throw DecodingError.valueNotFound(JSONValue.self, .init(codingPath: path, debugDescription: "the array ends"))
     }
@@ -109,28 +109,28 @@ private struct Scalar: SingleValueDecodingContainer {
 
   var codingPath: [any CodingKey] { decoder.codingPath }
 
-  private func known<Value>(_ value: Value?) throws -> Value {
+  private func unwrap<Value>(_ value: Value?) throws -> Value {
     guard let value else { throw decoder.mismatch(Value.self) }
     return value
   }
 
   func decodeNil() -> Bool { decoder.value == .null }
-  func decode(_ type: Bool.Type) throws -> Bool { try known(decoder.value.boolean) }
-  func decode(_ type: String.Type) throws -> String { try known(decoder.value.string) }
+  func decode(_ type: Bool.Type) throws -> Bool { try unwrap(decoder.value.boolean) }
+  func decode(_ type: String.Type) throws -> String { try unwrap(decoder.value.string) }
   func decode<Value: Decodable>(_ type: Value.Type) throws -> Value { try Value(from: decoder) }
 
   func decode<Value: Decodable & FixedWidthInteger>(_ type: Value.Type) throws -> Value {
     guard case .integer(let integer) = decoder.value else { throw decoder.mismatch(type) }
-    return try known(Value(exactly: integer))
+    return try unwrap(Value(exactly: integer))
   }
 
   func decode<Value: Decodable & BinaryFloatingPoint>(_ type: Value.Type) throws -> Value {
-    try known(decoder.value.number.map { Value($0) })
+    try unwrap(decoder.value.number.map { Value($0) })
   }
 }
 
 /// An array index, or a key that no type declares.
-private struct Place: CodingKey {
+private struct AnyKey: CodingKey {
   let stringValue: String
   let intValue: Int?
 

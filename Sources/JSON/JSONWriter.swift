@@ -20,7 +20,7 @@ struct JSONWriter {
   private let isCompact: Bool
   /// The closing bracket of each open array and object, and whether it has elements.
   private var opened: [(end: UInt8, hasItems: Bool)] = []
-  private var isBehindKey = false
+  private var isAfterKey = false
 
   init(isCompact: Bool = false) { self.isCompact = isCompact }
 
@@ -60,7 +60,7 @@ struct JSONWriter {
     beginItem()
     write(key)
     append(isCompact ? ":" : ": ")
-    isBehindKey = true
+    isAfterKey = true
   }
 
   // MARK: Commas, brackets and line breaks
@@ -91,8 +91,8 @@ struct JSONWriter {
 
   /// Writes the comma and the line break before a key or an array element.
   private mutating func beginItem() {
-    if isBehindKey {
-      isBehindKey = false
+    if isAfterKey {
+      isAfterKey = false
     } else if let last = opened.last {
       if last.hasItems { output.append(UInt8(ascii: ",")) }
       opened[opened.count - 1].hasItems = true
@@ -125,18 +125,18 @@ struct JSONWriter {
   /// Text between escaped characters is copied in whole pieces, since nearly all text is plain.
   private mutating func write(_ text: UnsafeBufferPointer<UInt8>) {
     var start = 0
-    var place = 0
-    while place < text.count {
-      guard !Self.isPlain(text[place]) else {
-        place += 1
+    var index = 0
+    while index < text.count {
+      guard !Self.isPlain(text[index]) else {
+        index += 1
         continue
       }
-      output.append(contentsOf: UnsafeBufferPointer(rebasing: text[start..<place]))
-      let length = max(1, (~text[place]).leadingZeroBitCount)
-      let end = min(text.count, place + length)
-      let character = String(decoding: UnsafeBufferPointer(rebasing: text[place..<end]), as: UTF8.self)
+      output.append(contentsOf: UnsafeBufferPointer(rebasing: text[start..<index]))
+      let length = max(1, (~text[index]).leadingZeroBitCount)
+      let end = min(text.count, index + length)
+      let character = String(decoding: UnsafeBufferPointer(rebasing: text[index..<end]), as: UTF8.self)
       for scalar in character.unicodeScalars { write(scalar) }
-      place = end
+      index = end
       start = end
     }
     output.append(contentsOf: UnsafeBufferPointer(rebasing: text[start...]))

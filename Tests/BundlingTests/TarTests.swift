@@ -94,17 +94,17 @@ struct LineSieveTests {
   @Test("Omitted lines are empty, so that line numbers stay the same", arguments: ["a\nb\nc\nd\n", "a\nb\nc\nd"])
   func kept(_ text: String) {
     for size in 1...8 {
-      var sieve = LineSieve(keeping: [11...11, 13...20], first: 10)
+      var filter = LineFilter(keeping: [11...11, 13...20], first: 10)
       var rest = ArraySlice(text.utf8)
       var bytes: [UInt8] = []
       while !rest.isEmpty {
-        sieve.take(rest.prefix(size))
+        filter.take(rest.prefix(size))
         rest = rest.dropFirst(size)
-        let lines = sieve.release(isLast: rest.isEmpty)
+        let lines = filter.release(isLast: rest.isEmpty)
         #expect(rest.isEmpty || lines.isEmpty || lines.last == 0x0A)
         bytes += lines
       }
-      #expect((sieve.lines, sieve.keptLines) == (4, 2))
+      #expect((filter.lines, filter.keptLines) == (4, 2))
       #expect(String(decoding: bytes, as: UTF8.self) == text.replacing("a", with: "").replacing("c", with: ""))
     }
   }

@@ -111,12 +111,12 @@ struct TerminalTests {
     var long = Incident.switchover
     long.impact.writeOutage?.duration = 60
     report.incidents = [lossy] + Array(repeating: long, count: 9)
-    #expect(report.chiefIndex == 0)
+    #expect(report.mainIncidentIndex == 0)
     let text = terminal(report, options: TerminalOptions(width: 120, isBrief: true))
     #expect(text.contains("Switchover pg2 → pg1, writes lost"))
     #expect(text.contains("Incident 1: Switchover"))
     report.incidents.append(.failover)
-    #expect(report.chiefIndex == 10)
+    #expect(report.mainIncidentIndex == 10)
   }
 
   @Test("What was true after an earlier incident is not told as if it still were")

@@ -29,7 +29,7 @@ public struct Instant: Hashable, Comparable, Sendable {
   public var rfc3339: String { CivilTime(milliseconds: milliseconds).rfc3339Text }
 
   /// RFC 3339 for use in a sentence; the year is omitted if it is the placeholder 1970.
-  public var toldText: String {
+  public var displayText: String {
     let text = rfc3339
     return text.hasPrefix("1970-") ? String(text.dropFirst(5)) : text
   }
@@ -43,7 +43,7 @@ public struct Instant: Hashable, Comparable, Sendable {
   /// For a sentence: to the second, such as `2025-08-10 21:57:23 UTC`; the time alone if no line has a date.
   public var dateAndTime: String {
     let time = "\(timeOfDay.prefix(8)) UTC"
-    return hasDay ? toldText.prefix { $0 != "T" } + " " + time : time
+    return hasDay ? displayText.prefix { $0 != "T" } + " " + time : time
   }
 
   /// Reads RFC 3339 (`2025-08-10T21:57:23.629Z`), also with a space instead of `T`, or without time, seconds or offset.

@@ -5,7 +5,7 @@ public import Model
 /// To save tokens, log lines are cited by location and printed once. `incident` is the 1-based number of the incident
 /// to describe in full; an unknown number is ignored.
 public func agentText(_ report: Report, incident number: Int? = nil) -> String {
-  let report = report.namingStore
+  let report = report.withStoreName
   var page = AgentPage()
   // With a single incident, the headline would repeat its title.
   let headline = report.incidents.count == 1 ? "" : " \(report.verdict.headline)"
@@ -18,11 +18,11 @@ public func agentText(_ report: Report, incident number: Int? = nil) -> String {
     for section in incident.sections(in: report) { page.section(section) }
     page.section(report.coverageSection)
     page.section(.evidence(incident.allEvidence))
-  } else if let index = report.chiefIndex {
+  } else if let index = report.mainIncidentIndex {
     let incident = report.incidents[index]
     page.answers(at: index, in: report)
     for section in incident.sections(in: report) where section.importance == .answers { page.section(section) }
-    page.section(.evidence(incident.chiefEvidence))
+    page.section(.evidence(incident.keyEvidence))
     page.others(in: report, urgencies: [.now])
   } else {
     page.section(report.coverageSection)
@@ -36,14 +36,14 @@ public func agentText(_ report: Report, incident number: Int? = nil) -> String {
 /// Builds the text for an agent; everything from a log is escaped and truncated.
 struct AgentPage {
   /// Long enough for every sentence that failscope writes.
-  private static let longestText = 1_000
-  private static let longestLogLine = 300
+  private static let maxTextLength = 1_000
+  private static let maxLogLineLength = 300
   /// Longer lists are truncated.
-  private static let mostRows = 40
+  private static let maxRows = 40
 
   private(set) var text = ""
 
-  mutating func line(_ text: String, indent: Int = 0, limit: Int = longestText) {
+  mutating func line(_ text: String, indent: Int = 0, limit: Int = maxTextLength) {
     self.text += blanks(indent) + VisibleText(text, limit: limit).text + "\n"
   }
 
@@ -62,15 +62,15 @@ struct AgentPage {
       case .timeline(let timeline):
         rows(timeline.table(withPlaces: true).rows) { $0.line($1.filter { !$0.isEmpty }.list(separator: " ")) }
       case .entries(let entries): rows(entries) { $0.entry($1) }
-      case .lines(let lines): rows(lines) { $0.line("\($1.place) \($1.text)", limit: Self.longestLogLine) }
+      case .lines(let lines): rows(lines) { $0.line("\($1.place) \($1.text)", limit: Self.maxLogLineLength) }
       case .chart: break
       }
     }
   }
 
   private mutating func rows<Row>(_ rows: [Row], _ write: (inout AgentPage, Row) -> Void) {
-    for row in rows.prefix(Self.mostRows) { write(&self, row) }
-    if rows.count > Self.mostRows { line("and \(rows.count - Self.mostRows) more") }
+    for row in rows.prefix(Self.maxRows) { write(&self, row) }
+    if rows.count > Self.maxRows { line("and \(rows.count - Self.maxRows) more") }
   }
 
   private mutating func entry(_ entry: Entry) {
@@ -91,8 +91,8 @@ struct AgentPage {
 
   /// Findings and steps that belong to no incident.
   mutating func others(in report: Report, urgencies: [Urgency]) {
-    let grave = report.findings.filter { $0.severity != .info }
-    section(.findings(Array(grave.prefix(5)), title: "Findings outside the incidents", importance: .answers))
+    let serious = report.findings.filter { $0.severity != .info }
+    section(.findings(Array(serious.prefix(5)), title: "Findings outside the incidents", importance: .answers))
     let steps = report.remediation.filter { urgencies.contains($0.urgency) }
     section(.steps(steps, title: "What to do", importance: .answers))
   }
@@ -100,10 +100,10 @@ struct AgentPage {
 
 extension Incident {
   /// The evidence for the root cause, serious findings and data loss, in time order.
-  fileprivate var chiefEvidence: [Evidence] {
-    let grave = findings.filter { $0.severity != .info }.compactMap(\.evidence.first)
-    let chief = rootCause.evidence.prefix(3) + impact.lostWrites.evidence.prefix(1) + grave
-    let chosen = Set(chief.prefix(8))
+  fileprivate var keyEvidence: [Evidence] {
+    let serious = findings.filter { $0.severity != .info }.compactMap(\.evidence.first)
+    let key = rootCause.evidence.prefix(3) + impact.lostWrites.evidence.prefix(1) + serious
+    let chosen = Set(key.prefix(8))
     return allEvidence.filter(chosen.contains)
   }
 }

@@ -3,7 +3,7 @@ public import Model
 /// Selects the lines to keep in a bundle: the first and last ones, and those around the lines that the report cites.
 public struct Excerpt: Sendable {
   /// The line and time of an event.
-  public struct Sighting: Hashable, Sendable {
+  public struct EventPosition: Hashable, Sendable {
     public var input: Int
     public var line: Int
     public var at: Instant
@@ -23,13 +23,13 @@ public struct Excerpt: Sendable {
 
   private let report: Report
   private let sources: [Source]
-  private let sightings: [Sighting]
+  private let positions: [EventPosition]
 
-  /// `sightings` are in order of time; `sources` are those of the analysis.
-  public init(report: Report, sources: [Source], sightings: [Sighting]) {
+  /// `positions` are in order of time; `sources` are those of the analysis.
+  public init(report: Report, sources: [Source], positions: [EventPosition]) {
     self.report = report
     self.sources = sources
-    self.sightings = sightings
+    self.positions = positions
   }
 
   /// The numbers of the lines to keep, with `context` seconds around each incident.
@@ -40,14 +40,14 @@ public struct Excerpt: Sendable {
     var windows = try windows(context: context)[...]
     // The first and last line within the current window.
     var range: ClosedRange<Int>?
-    for sighting in sightings where sighting.input == input {
-      while let window = windows.first, window.upperBound < sighting.at {
+    for position in positions where position.input == input {
+      while let window = windows.first, window.upperBound < position.at {
         if let range { ranges.append(range) }
         range = nil
         windows.removeFirst()
       }
-      guard let window = windows.first, window.contains(sighting.at) else { continue }
-      range = min(range?.lowerBound ?? .max, sighting.line)...max(range?.upperBound ?? 0, sighting.line)
+      guard let window = windows.first, window.contains(position.at) else { continue }
+      range = min(range?.lowerBound ?? .max, position.line)...max(range?.upperBound ?? 0, position.line)
     }
     if let range { ranges.append(range) }
     if !isBrief { ranges += try cited(by: JSONValue(encoding: report), input: input).map { $0...$0 } }
@@ -61,7 +61,7 @@ public struct Excerpt: Sendable {
     let incidents = try JSONValue(encoding: report.incidents)
     var cited: [Int: Set<Int>] = [:]
     for input in Set(sources.map(\.input)) { cited[input] = self.cited(by: incidents, input: input) }
-    let shown = sightings.filter { cited[$0.input]?.contains($0.line) == true }
+    let shown = positions.filter { cited[$0.input]?.contains($0.line) == true }
     return Self.joined(shown.map { $0.at.advanced(bySeconds: -context)...$0.at.advanced(bySeconds: context) })
   }
 

@@ -17,12 +17,12 @@ struct TarArchive: Hashable, Sendable {
     for entry in entries {
       write(try TarHeader(name: entry.name, size: entry.bytes.count).bytes())
       write(entry.bytes)
-      write([UInt8](repeating: 0, count: Self.padding(behind: entry.bytes.count)))
+      write([UInt8](repeating: 0, count: Self.padding(after: entry.bytes.count)))
     }
     write([UInt8](repeating: 0, count: 2 * Self.blockSize))
   }
 
-  private static func padding(behind size: Int) -> Int { (blockSize - size % blockSize) % blockSize }
+  private static func padding(after size: Int) -> Int { (blockSize - size % blockSize) % blockSize }
 }
 
 extension TarArchive {
@@ -41,7 +41,7 @@ extension TarArchive {
       if header.isRegularFile {
         entries.append(Entry(name: header.name, bytes: Array(bytes[content..<content + header.size])))
       }
-      start = content + header.size + Self.padding(behind: header.size)
+      start = content + header.size + Self.padding(after: header.size)
     }
     throw .truncated
   }

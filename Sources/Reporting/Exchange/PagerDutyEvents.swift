@@ -11,8 +11,8 @@ public func pagerDuty(_ report: Report) throws -> String {
 
 extension Incident {
   /// The API's limits in characters.
-  private static let mostSummary = 1024
-  private static let mostKey = 255
+  private static let maxSummaryLength = 1024
+  private static let maxKeyLength = 255
 
   /// The incident as one event of PagerDuty's Events API v2.
   ///
@@ -26,10 +26,10 @@ extension Incident {
     [
       "routing_key": .string(routingKey),
       "event_action": isOver ?? (status == .resolved) ? "resolve" : "trigger",
-      "dedup_key": .string(VisibleText(id, limit: Self.mostKey - 1).text),
+      "dedup_key": .string(VisibleText(id, limit: Self.maxKeyLength - 1).text),
       "client": .string("\(report.generator.name) \(report.generator.version)"),
       "payload": [
-        "summary": .string(VisibleText(title, limit: Self.mostSummary - 1).text),
+        "summary": .string(VisibleText(title, limit: Self.maxSummaryLength - 1).text),
         "source": .string(VisibleText(report.cluster.name ?? newPrimary ?? oldPrimary ?? "unknown", limit: 200).text),
         // PagerDuty uses the same severity names.
         "severity": .string(severity.rawValue),

@@ -23,7 +23,7 @@ extension CodeMeaning {
 /// upper and lower case, and so are other names.
 public func explanation(of word: String) -> CodeMeaning? {
   let name = normalised(word).replacing("etcd", with: "dcs")
-  let word = otherNames[name] ?? name
+  let word = synonyms[name] ?? name
   return allMeanings.first { $0.code == word || normalised(words(of: $0.code)) == word }
 }
 

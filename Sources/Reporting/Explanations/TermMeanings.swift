@@ -206,7 +206,7 @@ let terms: Glossary = """
   """
 
 /// Synonyms that reports and manuals use.
-let otherNames = [
+let synonyms = [
   "acknowledged_write": "confirmed_write", "no_writes": "write_outage", "paused": "maintenance_mode",
   "standby": "replica", "to_spare": "time_to_spare", "two_primaries": "dual_primary",
 ]

@@ -6,15 +6,15 @@ public import Model
 /// log lines of each event, search the list and copy commands. `events` are the events of the whole log in order of time;
 /// the page has at most 100,000 of them. Text from logs is escaped.
 public func html(_ report: Report, events: [PageEvent] = []) -> String {
-  HTMLReport(report: report.namingStore, events: events).page
+  HTMLReport(report: report.withStoreName, events: events).page
 }
 
 struct HTMLReport {
   let report: Report
   let events: [PageEvent]
 
-  private static let mostEvents = 100_000
-  private static let mostIncidents = 50
+  private static let maxEvents = 100_000
+  private static let maxIncidents = 50
 
   var page: String {
     """
@@ -52,7 +52,7 @@ struct HTMLReport {
     report.incidents.count == 1 ? report.incidents[0].title : "failscope: \(report.verdict.headline)"
   }
 
-  private var listed: ArraySlice<PageEvent> { events.prefix(Self.mostEvents) }
+  private var listed: ArraySlice<PageEvent> { events.prefix(Self.maxEvents) }
 
   private var header: String {
     let name = report.cluster.name.map { " of cluster \(HTMLText.code($0))" } ?? ""
@@ -76,7 +76,7 @@ struct HTMLReport {
   }
 
   private var sections: [String] {
-    let shown = report.chiefFirst.prefix(Self.mostIncidents)
+    let shown = report.incidentsByImportance.prefix(Self.maxIncidents)
     let incidents = shown.map { number, incident in
       HTMLIncident(incident: incident, number: number, report: report, events: events).markup
     }
@@ -92,7 +92,7 @@ struct HTMLReport {
     let cut =
       listed.count < count
       ? "<p>The list has \(groupedText(listed.count)) of \(groupedText(count)) events. Most routine events far from "
-        + "an incident are missing, and all after the first \(groupedText(Self.mostEvents)).</p>" : ""
+        + "an incident are missing, and all after the first \(groupedText(Self.maxEvents)).</p>" : ""
     return """
       <section class="requires-script" aria-labelledby="all-events">
       <h2 id="all-events">Events of the log</h2>\(cut)

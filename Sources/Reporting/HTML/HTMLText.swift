@@ -64,8 +64,8 @@ enum HTMLText {
   // MARK: - Sections
 
   /// Longer tables are folded.
-  private static let mostRows = 25
-  private static let mostLines = 200
+  private static let maxRows = 25
+  private static let maxLines = 200
 
   static func section(_ section: Section, level: Int) -> String {
     let note = section.note.isEmpty ? "" : "<p class=\"soft\">\(escaped(section.note))</p>\n"
@@ -80,7 +80,7 @@ enum HTMLText {
     case .table(let table): folded(table, title: title)
     case .timeline(let timeline): folded(timeline.table(withPlaces: true), title: title)
     case .entries(let entries): entries.map(entry).joined(separator: "\n")
-    case .lines(let lines): fold(countText(lines.count, "line"), evidence(lines, limit: mostLines))
+    case .lines(let lines): fold(countText(lines.count, "line"), evidence(lines, limit: maxLines))
     // The swimlanes show the same.
     case .chart: ""
     }
@@ -89,7 +89,7 @@ enum HTMLText {
   private static func folded(_ table: Table, title: String) -> String {
     let rows = table.rows.map { row in row.map { escaped($0, limit: 500) } }
     let markup = HTMLText.table(Table(titles: table.titles, rows: rows, right: table.right), caption: title)
-    return rows.count > mostRows ? fold(countText(rows.count, "row"), markup) : markup
+    return rows.count > maxRows ? fold(countText(rows.count, "row"), markup) : markup
   }
 
   private static func fold(_ title: String, _ markup: String) -> String {

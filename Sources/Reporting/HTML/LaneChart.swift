@@ -21,7 +21,7 @@ struct LaneChart {
   let full: (from: Instant, to: Instant)
 
   /// Above this, successful operations are sampled.
-  private static let mostOperations = 1_500
+  private static let maxOperations = 1_500
 
   init(incident: Incident, events: [PageEvent], members: [String]) {
     self.incident = incident
@@ -68,7 +68,7 @@ struct LaneChart {
 
   private mutating func addOperations(_ events: [PageEvent]) {
     let operations = events.filter { $0.kind.hasPrefix("client.") && $0.at >= full.from && $0.at <= full.to }
-    let stride = max(1, operations.count / Self.mostOperations)
+    let stride = max(1, operations.count / Self.maxOperations)
     let lane = index(of: "clients")
     for (number, event) in operations.enumerated() {
       let isSuccess = event.kind.hasSuffix("_succeeded")

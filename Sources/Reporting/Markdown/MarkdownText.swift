@@ -4,7 +4,7 @@
 /// names only after rendering, when entities are gone: an invisible word joiner breaks those.
 enum MarkdownText: TicketMarkup {
   /// GitHub allows 65,536 characters; the rest is left for manual additions.
-  static let longest = 59_000
+  static let maxLength = 59_000
 
   static func length(of text: String) -> Int { text.utf8.count }
 
@@ -37,7 +37,7 @@ enum MarkdownText: TicketMarkup {
   static func heading(_ text: String, level: Int) -> String { String(repeating: "#", count: level) + " " + text }
   static func item(_ text: String) -> String { "- \(text)" }
   static func task(_ text: String) -> String { "- [ ] \(text)" }
-  static func question(_ text: String) -> String { "<!-- \(text) -->" }
+  static func prompt(_ text: String) -> String { "<!-- \(text) -->" }
 
   static func fold(_ title: String) -> (begin: String, end: String) {
     ("<details>\n<summary>\(title)</summary>", "</details>")

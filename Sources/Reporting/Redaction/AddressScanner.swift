@@ -3,7 +3,7 @@ enum AddressScanner {
   static func address(in text: ByteText, at index: Int) -> Range<Int>? {
     guard text.at(index - 1) != .dot, index == 0 || !ByteText.isWord(text[index - 1]) else { return nil }
     guard let end = endOfIPv4(text, from: index) ?? endOfIPv6(text, from: index) else { return nil }
-    return isEverywhere(text.text(index..<end)) ? nil : index..<end
+    return isGeneric(text.text(index..<end)) ? nil : index..<end
   }
 
   static func isAddress(_ text: String) -> Bool {
@@ -57,7 +57,7 @@ enum AddressScanner {
     return index
   }
 
-  private static func isEverywhere(_ address: String) -> Bool {
+  private static func isGeneric(_ address: String) -> Bool {
     address.hasPrefix("127.") || ["0.0.0.0", "255.255.255.255", "::", "::1"].contains(address)
   }
 }

@@ -56,15 +56,15 @@ struct ByteText {
   }
 
   /// Applies replacements, which must be sorted and must not overlap.
-  mutating func replace(_ cuts: [Cut]) {
-    guard !cuts.isEmpty else { return }
+  mutating func replace(_ replacements: [Replacement]) {
+    guard !replacements.isEmpty else { return }
     var result: [UInt8] = []
     result.reserveCapacity(count)
     var index = 0
-    for cut in cuts where cut.range.lowerBound >= index {
-      result += bytes[index..<cut.range.lowerBound]
-      result += cut.replacement.utf8
-      index = cut.range.upperBound
+    for edit in replacements where edit.range.lowerBound >= index {
+      result += bytes[index..<edit.range.lowerBound]
+      result += edit.replacement.utf8
+      index = edit.range.upperBound
     }
     result += bytes[index...]
     bytes = result
@@ -98,7 +98,7 @@ extension UInt8 {
 }
 
 /// A replacement for a part of a text.
-struct Cut: Hashable {
+struct Replacement: Hashable {
   var range: Range<Int>
   var replacement: String
 }

@@ -15,7 +15,7 @@ public struct NameCollector: Sendable {
     let members = report.cluster.members.flatMap { [$0.name] + $0.aliases }
     let sources = report.input.sources.flatMap { [$0.name, $0.member] }
     let covered = report.coverage.flatMap { [$0.member, $0.source] }
-    for name in members + (sources + covered).compactMap(\.self) { takeAlias(name) }
+    for name in members + (sources + covered).compactMap(\.self) { addAlias(name) }
     paths.formUnion(report.input.sources.map(\.path).filter { $0.contains("/") })
   }
 
@@ -24,29 +24,29 @@ public struct NameCollector: Sendable {
     for index in 0..<text.count {
       if let address = AddressScanner.address(in: text, at: index) { add(text.text(address), as: .address) }
       guard text.isBoundary(index) || text[index] == .colon else { continue }
-      takeContext(in: text, at: index)
+      addNames(in: text, at: index)
     }
   }
 
   // MARK: - Names after keywords
 
-  private mutating func takeContext(in text: ByteText, at index: Int) {
+  private mutating func addNames(in text: ByteText, at index: Int) {
     switch ByteText.lowercased(text[index]) {
-    case UInt8(ascii: "h"): takeValue(after: ["hostname", "hostaddr", "host name", "host"], .node, text, index)
-    case UInt8(ascii: "u"): takeValue(after: ["username", "user"], .user, text, index)
-    case UInt8(ascii: "r"): takeValue(after: ["role"], .user, text, index)
-    case UInt8(ascii: "d"): takeValue(after: ["dbname", "database", "db"], .database, text, index)
+    case UInt8(ascii: "h"): addValue(after: ["hostname", "hostaddr", "host name", "host"], .node, text, index)
+    case UInt8(ascii: "u"): addValue(after: ["username", "user"], .user, text, index)
+    case UInt8(ascii: "r"): addValue(after: ["role"], .user, text, index)
+    case UInt8(ascii: "d"): addValue(after: ["dbname", "database", "db"], .database, text, index)
     case UInt8(ascii: "s"):
-      takeValue(after: ["server at"], .node, text, index)
-      takeSession(text, index)
-    case UInt8(ascii: "c"): takeSession(text, index)
-    case .colon: takeAuthority(text, index)
+      addValue(after: ["server at"], .node, text, index)
+      addSession(text, index)
+    case UInt8(ascii: "c"): addSession(text, index)
+    case .colon: addAuthority(text, index)
     default: break
     }
   }
 
   /// Accepts `key=value`, `key="value"`, `"key":"value"` and `key "value"`.
-  private mutating func takeValue(after keys: [StaticString], _ kind: NameKind, _ text: ByteText, _ index: Int) {
+  private mutating func addValue(after keys: [StaticString], _ kind: NameKind, _ text: ByteText, _ index: Int) {
     guard let key = keys.first(where: { text.has($0, at: index) }) else { return }
     var place = index + key.utf8CodeUnitCount
     guard !ByteText.isWord(text.at(place)) else { return }
@@ -58,54 +58,54 @@ public struct NameCollector: Sendable {
     if hasMark { place = text.skipping([.blank], from: place + 1) }
     let quote = text.at(place)
     if Self.isQuote(quote), hasMark || !isQuotedKey {
-      let end = text.upTo([quote], from: place + 1, within: Self.longestValue)
-      if text.at(end) == quote { takeList(text.text(place + 1..<end), kind) }
+      let end = text.upTo([quote], from: place + 1, within: Self.maxValueLength)
+      if text.at(end) == quote { addList(text.text(place + 1..<end), kind) }
     } else if mark == .equals {
-      takeList(text.text(place..<text.upTo(Self.ends, from: place, within: Self.longestValue)), kind)
+      addList(text.text(place..<text.upTo(Self.ends, from: place, within: Self.maxValueLength)), kind)
     }
   }
 
   /// A value may list several hosts, separated by commas; a value with a slash is a socket path.
-  private mutating func takeList(_ value: String, _ kind: NameKind) {
+  private mutating func addList(_ value: String, _ kind: NameKind) {
     for name in value.split(separator: ",") where !name.hasPrefix("/") && !name.contains(" ") {
-      takeName(String(name), kind)
+      addName(String(name), kind)
     }
   }
 
   /// PgBouncer's prefix for clients (`C-`) and servers (`S-`): `C-0x55d0: database/user@address:port` (`src/util.c`).
-  private mutating func takeSession(_ text: ByteText, _ index: Int) {
+  private mutating func addSession(_ text: ByteText, _ index: Int) {
     guard text.has("c-0x", at: index) || text.has("s-0x", at: index) else { return }
     let start = text.upTo([.colon], from: index, within: 64) + 1
     guard text.at(start) == .blank else { return }
-    let slash = text.upTo([.slash, .blank], from: start + 1, within: Self.longestValue)
-    let at = text.upTo([.at, .blank], from: slash, within: Self.longestValue)
+    let slash = text.upTo([.slash, .blank], from: start + 1, within: Self.maxValueLength)
+    let at = text.upTo([.at, .blank], from: slash, within: Self.maxValueLength)
     guard text.at(slash) == .slash, text.at(at) == .at else { return }
-    takeName(text.text(start + 1..<slash), .database)
-    takeName(text.text(slash + 1..<at), .user)
+    addName(text.text(start + 1..<slash), .database)
+    addName(text.text(slash + 1..<at), .user)
   }
 
   /// `scheme://user:password@host:port/path`.
-  private mutating func takeAuthority(_ text: ByteText, _ index: Int) {
+  private mutating func addAuthority(_ text: ByteText, _ index: Int) {
     guard text.has("//", at: index + 1) else { return }
-    let end = text.upTo(Self.ends + [.slash, UInt8(ascii: ">")], from: index + 3, within: Self.longestValue)
+    let end = text.upTo(Self.ends + [.slash, UInt8(ascii: ">")], from: index + 3, within: Self.maxValueLength)
     var authority = text.text(min(index + 3, end)..<end)
     if let at = authority.lastIndex(of: "@") {
-      takeName(String(authority[..<at].prefix { $0 != ":" }), .user)
+      addName(String(authority[..<at].prefix { $0 != ":" }), .user)
       authority = String(authority[authority.index(after: at)...])
     }
     guard !authority.hasPrefix("["), !AddressScanner.isAddress(authority) else { return }
-    takeName(String(authority.prefix { $0 != ":" }), .node)
+    addName(String(authority.prefix { $0 != ":" }), .node)
   }
 
   // MARK: - Adding
 
   /// An alias may be `backend/server`.
-  private mutating func takeAlias(_ alias: String) {
-    for part in alias.split(separator: "/") { takeName(String(part), .node) }
+  private mutating func addAlias(_ alias: String) {
+    for part in alias.split(separator: "/") { addName(String(part), .node) }
   }
 
   /// Also adds the host name without its domain.
-  private mutating func takeName(_ name: String, _ kind: NameKind) {
+  private mutating func addName(_ name: String, _ kind: NameKind) {
     guard !AddressScanner.isAddress(name), name.utf8.allSatisfy({ $0 > 0x20 && $0 != UInt8(ascii: "*") }) else {
       return
     }
@@ -124,7 +124,7 @@ public struct NameCollector: Sendable {
   private static func isQuote(_ byte: UInt8) -> Bool { byte == .quote || byte == .apostrophe }
 
   /// Limits the search from each position, so that long lines do not take too long.
-  private static let longestValue = 256
+  private static let maxValueLength = 256
 
   private static let ends: [UInt8] = Array(" \t;\"'(){}[]".utf8)
 }

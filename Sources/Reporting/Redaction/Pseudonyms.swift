@@ -33,22 +33,24 @@ struct Pseudonyms {
 
   func replacingNames(in text: String, andAddresses hidesAddresses: Bool = false) -> String {
     var text = ByteText(text)
-    var cuts: [Cut] = []
+    var replacements: [Replacement] = []
     var index = 0
     while index < text.count {
       if let found = match(in: text, at: index) {
         let end = Self.endOfDomain(text, from: index + found.length)
         let domain = end > index + found.length ? ".example" : ""
-        cuts.append(Cut(range: index..<end, replacement: found.pseudonym + domain))
+        replacements.append(Replacement(range: index..<end, replacement: found.pseudonym + domain))
         index = end
       } else if hidesAddresses, let address = AddressScanner.address(in: text, at: index) {
-        cuts.append(Cut(range: address, replacement: addresses[text.text(address)] ?? Self.unknownAddress))
+        replacements.append(
+          Replacement(range: address, replacement: addresses[text.text(address)] ?? Self.unknownAddress)
+        )
         index = address.upperBound
       } else {
         index += 1
       }
     }
-    text.replace(cuts)
+    text.replace(replacements)
     return text.text
   }
 

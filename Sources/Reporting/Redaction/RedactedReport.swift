@@ -15,12 +15,12 @@ extension Redactor {
 
   /// Redacts all texts of the report, and derives incident ids from the redacted names.
   public func redacted(_ report: Report) -> Report {
-    var memory = RedactedTexts()
+    var cache = RedactionCache()
     var redacted = report
     redacted.changeTexts { text, origin in
       guard mayChange(text) else { return }
       // SQL in a command must not be hidden.
-      text = origin == .command || origin == .step ? renamed(text) : memory.text(for: text, self.redacted)
+      text = origin == .command || origin == .step ? renamed(text) : cache.text(for: text, self.redacted)
     }
     let cluster = redacted.cluster.name
     for (index, incident) in redacted.incidents.enumerated() {
@@ -41,18 +41,18 @@ extension Redactor {
 }
 
 /// Caches redacted texts, since many lines and names occur repeatedly.
-private struct RedactedTexts {
+private struct RedactionCache {
   private var known: [String: String] = [:]
 
   /// Limits for the number of cached texts and the length of each.
-  private static let most = 4_096
-  private static let longest = 512
+  private static let maxEntries = 4_096
+  private static let maxTextBytes = 512
 
   mutating func text(for text: String, _ redacted: (String) -> String) -> String {
     if let known = known[text] { return known }
     let result = redacted(text)
-    guard text.utf8.count <= Self.longest else { return result }
-    if known.count >= Self.most { known.removeAll(keepingCapacity: true) }
+    guard text.utf8.count <= Self.maxTextBytes else { return result }
+    if known.count >= Self.maxEntries { known.removeAll(keepingCapacity: true) }
     known[text] = result
     return result
   }

@@ -12,14 +12,14 @@ public struct Redactor: Sendable {
   }
 
   /// A fast check that lets most texts skip the redaction.
-  func mayChange(_ text: String) -> Bool { hidesNames || !plan.isIdle && Leads.all.stand(in: text) }
+  func mayChange(_ text: String) -> Bool { hidesNames || !plan.isIdle && KeywordFinder.all.hasMatch(in: text) }
 
   public func redacted(_ text: String) -> String {
     guard mayChange(text) else { return text }
     var bytes = ByteText(text)
-    if !plan.showsSecrets { bytes.replace(SecretMask.cuts(in: bytes)) }
+    if !plan.showsSecrets { bytes.replace(SecretMask.replacements(in: bytes)) }
     if !plan.showsSecrets || plan.hidden.contains(.sql) {
-      bytes.replace(StatementMask(hidesStatements: plan.hidden.contains(.sql)).cuts(in: bytes))
+      bytes.replace(StatementMask(hidesStatements: plan.hidden.contains(.sql)).replacements(in: bytes))
     }
     return renamed(bytes.text)
   }

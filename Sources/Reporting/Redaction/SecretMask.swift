@@ -1,21 +1,23 @@
 /// Finds passwords, password hashes and tokens.
 enum SecretMask {
-  static func cuts(in text: ByteText) -> [Cut] {
-    var cuts: [Cut] = []
+  static func replacements(in text: ByteText) -> [Replacement] {
+    var replacements: [Replacement] = []
     var index = 0
-    while let lead = Leads.all.place(in: text, from: index) {
-      guard let range = secret(in: text, at: lead), !range.isEmpty else {
-        index = lead + 1
+    while let keyword = KeywordFinder.all.firstIndex(in: text, from: index) {
+      guard let range = secret(in: text, at: keyword), !range.isEmpty else {
+        index = keyword + 1
         continue
       }
-      if !text.has("[hidden]", at: range.lowerBound) { cuts.append(Cut(range: range, replacement: "[hidden]")) }
+      if !text.has("[hidden]", at: range.lowerBound) {
+        replacements.append(Replacement(range: range, replacement: "[hidden]"))
+      }
       index = range.upperBound
     }
-    return cuts
+    return replacements
   }
 
   /// Words that precede a secret, or begin it.
-  static let leads: [StaticString] = keys + ["://", "scram-sha-256$", "md5"]
+  static let keywords: [StaticString] = keys + ["://", "scram-sha-256$", "md5"]
 
   private static func secret(in text: ByteText, at index: Int) -> Range<Int>? {
     text[index] == .colon
@@ -28,7 +30,7 @@ enum SecretMask {
     guard let key = keys.first(where: { text.has($0, at: index) }) else { return nil }
     let isHeader = text.has("authorization", at: index)
     var place = index + key.utf8CodeUnitCount
-    let longest = place + longestKey
+    let longest = place + maxKeyLength
     while place < longest, ByteText.isWord(text.at(place)) { place += 1 }
     let isQuotedKey = quotes.contains(text.at(place))
     if text.at(place) == .backslash { place += 1 }
@@ -68,7 +70,7 @@ enum SecretMask {
 
   private static func password(ofAddressIn text: ByteText, at index: Int) -> Range<Int>? {
     guard text.has("//", at: index + 1) else { return nil }
-    let authority = index + 3..<text.upTo(authorityEnds, from: index + 3, within: longestAuthority)
+    let authority = index + 3..<text.upTo(authorityEnds, from: index + 3, within: maxAuthorityLength)
     guard let at = authority.last(where: { text[$0] == .at }),
       let colon = authority.first(where: { text[$0] == .colon }), colon < at
     else { return nil }
@@ -88,8 +90,8 @@ enum SecretMask {
   }
 
   /// Limits the search from each position, so that long lines do not take too long.
-  private static let longestKey = 64
-  private static let longestAuthority = 1_024
+  private static let maxKeyLength = 64
+  private static let maxAuthorityLength = 1_024
 
   private static let quotes: [UInt8] = [.apostrophe, .quote]
   private static let valueEnds = Array(" \t,;&\"')}]".utf8)

@@ -7,24 +7,24 @@ struct StatementMask {
   /// Whether to hide whole statements or only their literals.
   let hidesStatements: Bool
 
-  func cuts(in text: ByteText) -> [Cut] {
-    var cuts: [Cut] = []
+  func replacements(in text: ByteText) -> [Replacement] {
+    var replacements: [Replacement] = []
     var index = 0
-    while let lead = Leads.all.place(in: text, from: index) {
-      if let end = values(in: text, at: lead, &cuts) {
+    while let keyword = KeywordFinder.all.firstIndex(in: text, from: index) {
+      if let end = values(in: text, at: keyword, &replacements) {
         index = end
-      } else if let statement = statement(in: text, at: lead) {
-        cuts += hidesStatements ? whole(statement, in: text) : literals(of: statement, in: text)
-        index = max(lead + 1, statement.upperBound)
+      } else if let statement = statement(in: text, at: keyword) {
+        replacements += hidesStatements ? whole(statement, in: text) : literals(of: statement, in: text)
+        index = max(keyword + 1, statement.upperBound)
       } else {
-        index = lead + 1
+        index = keyword + 1
       }
     }
-    return cuts
+    return replacements
   }
 
   /// Words that begin a statement or precede a value.
-  static let leads: [StaticString] =
+  static let keywords: [StaticString] =
     verbs + calls + [
       "select ", "update ", "copy ", "key (", "failing row contains (", "parameters: $", "invalid input ",
     ]
@@ -93,34 +93,39 @@ struct StatementMask {
     return nil
   }
 
-  private func whole(_ statement: Range<Int>, in text: ByteText) -> [Cut] {
+  private func whole(_ statement: Range<Int>, in text: ByteText) -> [Replacement] {
     let rest = text.upTo([.blank], from: statement.lowerBound)..<statement.upperBound
     guard !rest.isEmpty, text.text(rest) != Self.wholeReplacement else { return [] }
-    return [Cut(range: rest, replacement: Self.wholeReplacement)]
+    return [Replacement(range: rest, replacement: Self.wholeReplacement)]
   }
 
   // MARK: - Literals
 
-  private func literals(of statement: Range<Int>, in text: ByteText) -> [Cut] {
+  private func literals(of statement: Range<Int>, in text: ByteText) -> [Replacement] {
     let limit = statement.upperBound
-    var cuts: [Cut] = []
+    var replacements: [Replacement] = []
     var index = statement.lowerBound
     while index < limit {
       let endOfText =
         text[index] == .apostrophe
         ? Self.endOfString(text, from: index, limit: limit) : Self.endOfDollarQuote(text, from: index, limit: limit)
       if let end = endOfText ?? Self.endOfNumber(text, from: index, limit: limit) {
-        Self.add(index..<end, endOfText == nil ? "?" : "'?'", text, &cuts)
+        Self.add(index..<end, endOfText == nil ? "?" : "'?'", text, &replacements)
         index = end
       } else {
         index += 1
       }
     }
-    return cuts
+    return replacements
   }
 
-  private static func add(_ range: Range<Int>, _ replacement: String, _ text: ByteText, _ cuts: inout [Cut]) {
-    if text.text(range) != replacement { cuts.append(Cut(range: range, replacement: replacement)) }
+  private static func add(
+    _ range: Range<Int>,
+    _ replacement: String,
+    _ text: ByteText,
+    _ replacements: inout [Replacement]
+  ) {
+    if text.text(range) != replacement { replacements.append(Replacement(range: range, replacement: replacement)) }
   }
 
   /// The index after the closing apostrophe; doubled ones belong to the string, and escaped ones after `E`.
@@ -155,28 +160,28 @@ struct StatementMask {
   // MARK: - Values outside statements
 
   /// Hides a value outside of statements, and returns the index after it; nil if there is none at `index`.
-  private func values(in text: ByteText, at index: Int, _ cuts: inout [Cut]) -> Int? {
+  private func values(in text: ByteText, at index: Int, _ replacements: inout [Replacement]) -> Int? {
     switch text[index] {
     case UInt8(ascii: "K") where text.has("key (", at: index):
       let close = text.upTo([UInt8(ascii: ")")], from: index, within: 1_024)
       guard text.has("=(", at: close + 1) else { return nil }
-      return hide(from: close + 3, to: Self.closing(text, from: close + 3), in: text, &cuts)
+      return hide(from: close + 3, to: Self.closing(text, from: close + 3), in: text, &replacements)
     case UInt8(ascii: "F") where text.has("failing row contains (", at: index):
-      return hide(from: index + 22, to: Self.closing(text, from: index + 22), in: text, &cuts)
+      return hide(from: index + 22, to: Self.closing(text, from: index + 22), in: text, &replacements)
     case UInt8(ascii: "p"), UInt8(ascii: "P"):
       guard text.has("parameters: $", at: index) else { return nil }
-      cuts += literals(of: index + 12..<text.count, in: text)
+      replacements += literals(of: index + 12..<text.count, in: text)
       return text.count
     case UInt8(ascii: "i") where text.has("invalid input ", at: index):
       let open = text.upTo([.quote], from: index, within: 256)
       return text.at(open) == .quote
-        ? hide(from: open + 1, to: text.upTo([.quote], from: open + 1), in: text, &cuts) : nil
+        ? hide(from: open + 1, to: text.upTo([.quote], from: open + 1), in: text, &replacements) : nil
     default: return nil
     }
   }
 
-  private func hide(from: Int, to: Int, in text: ByteText, _ cuts: inout [Cut]) -> Int {
-    if to > from { Self.add(from..<to, "?", text, &cuts) }
+  private func hide(from: Int, to: Int, in text: ByteText, _ replacements: inout [Replacement]) -> Int {
+    if to > from { Self.add(from..<to, "?", text, &replacements) }
     return max(from, to)
   }
 

@@ -13,12 +13,12 @@ extension Report {
   }
 
   /// The most important incident: unresolved ones rank first, then those that harmed data, then the longest.
-  var chiefIndex: Int? { incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight } }
+  var mainIncidentIndex: Int? { incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight } }
 
   /// The incidents with their numbers: the most important first, then the others, newest first.
-  var chiefFirst: [(number: Int, incident: Incident)] {
-    guard let chief = chiefIndex else { return [] }
-    return ([chief] + incidents.indices.reversed().filter { $0 != chief }).map { ($0 + 1, incidents[$0]) }
+  var incidentsByImportance: [(number: Int, incident: Incident)] {
+    guard let main = mainIncidentIndex else { return [] }
+    return ([main] + incidents.indices.reversed().filter { $0 != main }).map { ($0 + 1, incidents[$0]) }
   }
 
   /// The title of an incident, with its number if there are several.
@@ -82,18 +82,18 @@ extension Report {
 
   /// Which logs are missing or have gaps, which clocks are wrong, and what else is wrong with the input.
   var coverageSection: Section {
-    let lacking = coverage.filter(\.isLacking)
+    let incomplete = coverage.filter(\.isIncomplete)
     // Without a time in its lines, a log has no clock.
     let clocks = input.sources.filter { $0.firstAt != nil }.compactMap { source in
       source.clock.note.map { Entry(lead: "clock", title: source.name, text: $0) }
     }
     let warnings = input.warnings.prefix(20).map { Entry(lead: "warning", style: .warning, text: $0) }
     let rest = input.warnings.count - warnings.count
-    let whole = "\(countText(coverage.count - lacking.count, "other log")) without gaps."
+    let whole = "\(countText(coverage.count - incomplete.count, "other log")) without gaps."
     let blocks: [Block] = [
-      .entries(lacking.map(\.entry) + clocks + warnings),
+      .entries(incomplete.map(\.entry) + clocks + warnings),
       .text(rest > 0 ? "and \(countText(rest, "more warning"))" : ""),
-      .text(lacking.isEmpty ? "No log is missing, and none has a gap." : whole),
+      .text(incomplete.isEmpty ? "No log is missing, and none has a gap." : whole),
     ]
     return Section(title: "What the log does not show", importance: .story, blocks: blocks)
   }
@@ -119,6 +119,6 @@ extension Coverage {
     let rest = gaps.count > 5 ? ["and \(countText(gaps.count - 5, "more gap"))"] : []
     let unknown = isBarelyRecognised ? ["\(groupedText(unrecognisedLines)) of \(countText(lines, "line")) unknown"] : []
     let note = (spans + rest + unknown).list(separator: "; ")
-    return Entry(lead: lackText, style: .warning, title: name, text: wouldChange ?? "", note: note)
+    return Entry(lead: incompleteText, style: .warning, title: name, text: wouldChange ?? "", note: note)
   }
 }

@@ -3,22 +3,22 @@ import Model
 /// A standard 24-line terminal, minus the shell prompt.
 private let screenLines = 23
 /// The first step, and all steps while writes fail, may take a second screen, but not a third.
-private let mostLines = 40
+private let maxLines = 40
 
 extension TerminalPage {
   /// The one-screen report: what happened, the current state, and what to do next.
   mutating func brief(_ report: Report) {
-    let told: [Finding]
-    if let index = report.chiefIndex {
+    let printed: [Finding]
+    if let index = report.mainIncidentIndex {
       let incident = report.incidents[index]
       if report.incidents.count > 1 {
         verdict(report.verdict)
         latest(report, with: index)
         blank()
       }
-      story(of: incident, titled: report.title(at: index), in: report)
+      summary(of: incident, titled: report.title(at: index), in: report)
       let steps = incident.nextSteps + report.remediation.filter { $0.urgency == .now }
-      told = others(in: report, besides: steps + incident.remediation.prefix(incident.nextSteps.isEmpty ? 1 : 0))
+      printed = others(in: report, besides: steps + incident.remediation.prefix(incident.nextSteps.isEmpty ? 1 : 0))
       for line in report.notable.filter({ $0.isGrave(besides: report.incidents) }).prefix(2) {
         let text = (line.member.map { "\($0): " } ?? "") + line.meaning
         labelled("Also:", report.input.timeText(line.evidence.at) + text, style: line.severity.style, most: 2)
@@ -26,21 +26,21 @@ extension TerminalPage {
       next(steps, isOngoing: incident.status == .ongoing)
       section(incident.whatIfSection)
     } else {
-      told = quietStory(report)
+      printed = summaryWithoutIncident(report)
       next(report.remediation.filter { $0.urgency != .later }, isOngoing: false)
     }
     blank()
-    note(report.input.warnings.filter { warning in !told.contains { $0.isRepeated(by: warning) } })
+    note(report.input.warnings.filter { warning in !printed.contains { $0.isRepeated(by: warning) } })
     paragraph("All phases, evidence and advice: \(options.rest). Times are UTC.", style: .faint)
   }
 
   // MARK: - Incidents
 
   /// The latest incidents in a table, the newest last, and the one that is described below.
-  private mutating func latest(_ report: Report, with chief: Int) {
+  private mutating func latest(_ report: Report, with main: Int) {
     let all = report.incidentTable
-    let isEarlier = chief < all.rows.count - 8
-    let rows = (isEarlier ? [all.rows[chief]] : []) + all.rows.suffix(isEarlier ? 7 : 8)
+    let isEarlier = main < all.rows.count - 8
+    let rows = (isEarlier ? [all.rows[main]] : []) + all.rows.suffix(isEarlier ? 7 : 8)
     blank()
     table(Table(titles: all.titles, rows: rows, right: all.right))
     if all.rows.count > 8 {
@@ -49,7 +49,7 @@ extension TerminalPage {
   }
 
   /// Prints the title and the summary.
-  mutating func story(of incident: Incident, titled title: String, in report: Report) {
+  mutating func summary(of incident: Incident, titled title: String, in report: Report) {
     let at = incident.startedAt.isDated ? "\(startText(incident.startedAt)) UTC" : ""
     let space = width - visible(title).width
     if space >= at.count + 2 {
@@ -66,7 +66,7 @@ extension TerminalPage {
 
   /// Prints and returns findings outside the incidents, unless a step covers the same finding and member.
   private mutating func others(in report: Report, besides steps: [Remedy] = []) -> [Finding] {
-    let grave = report.findings.filter { finding in
+    let serious = report.findings.filter { finding in
       finding.severity != .info
         && !steps.contains { step in
           // Compares whole words, so that pg1 does not match pg10.
@@ -74,11 +74,11 @@ extension TerminalPage {
             && step.summary.split(whereSeparator: " .,:'()".contains).contains { $0 == finding.member ?? "" }
         }
     }
-    for finding in grave.prefix(2) {
+    for finding in serious.prefix(2) {
       let time = finding.concernsWholeLog ? "" : report.input.timeText(finding.evidence.first?.at)
       labelled("Also:", time + finding.summary, style: finding.severity.style, most: 2)
     }
-    return Array(grave.prefix(2))
+    return Array(serious.prefix(2))
   }
 
   private mutating func next(_ steps: [Remedy], isOngoing: Bool) {
@@ -89,7 +89,7 @@ extension TerminalPage {
     for (index, entry) in entries.enumerated() {
       var page = TerminalPage(options: options, isFirst: false)
       page.entry(entry.brief(index + 1), column: 5, indent: 5)
-      let room = (index == 0 || isOngoing ? mostLines : screenLines) - 2 - screenRows
+      let room = (index == 0 || isOngoing ? maxLines : screenLines) - 2 - screenRows
       guard index == 0 || page.screenRows <= room else {
         return paragraph("and \(countText(steps.count - index, "more step"))", indent: 2, style: .faint)
       }
@@ -107,24 +107,25 @@ extension TerminalPage {
   // MARK: - No incident
 
   /// Returns the findings that it has printed.
-  private mutating func quietStory(_ report: Report) -> [Finding] {
+  private mutating func summaryWithoutIncident(_ report: Report) -> [Finding] {
     verdict(report.verdict)
     blank()
     paragraph("\(report.input.periodText) \(report.input.linesText).")
-    let lacking = report.coverage.filter(\.isLacking)
-    if !lacking.isEmpty {
-      let names = lacking.prefix(4).map { "\($0.name) (\($0.lackText))" } + (lacking.count > 4 ? ["others"] : [])
+    let incomplete = report.coverage.filter(\.isIncomplete)
+    if !incomplete.isEmpty {
+      let names =
+        incomplete.prefix(4).map { "\($0.name) (\($0.incompleteText))" } + (incomplete.count > 4 ? ["others"] : [])
       labelled("Incomplete:", names.list(), most: 3)
     }
-    if report.verdict.status == .unknown, let change = lacking.compactMap(\.wouldChange).first {
+    if report.verdict.status == .unknown, let change = incomplete.compactMap(\.wouldChange).first {
       labelled("To find out:", change, most: 4)
     }
-    let told = others(in: report)
+    let printed = others(in: report)
     section(.notable(report.notable.prefix(3)))
     if report.notable.count > 3 {
       paragraph("and \(countText(report.notable.count - 3, "more line"))", indent: 2, style: .faint)
     }
-    return told
+    return printed
   }
 }
 

@@ -13,7 +13,7 @@ public func terminal(_ report: Report, options: TerminalOptions = TerminalOption
 /// Converting it to a string would copy tens of megabytes for thousands of incidents.
 public func terminalBytes(_ report: Report, options: TerminalOptions = TerminalOptions()) -> [UInt8] {
   var page = TerminalPage(options: options)
-  let report = report.namingStore
+  let report = report.withStoreName
   if options.isBrief {
     page.brief(report)
     return page.output
@@ -42,12 +42,12 @@ extension TerminalPage {
   }
 
   /// Incidents are formatted in batches of this size, so that the text is not held in memory twice.
-  private static let most = 64
+  private static let batchSize = 64
 
   fileprivate mutating func incidents(of report: Report) {
     let count = report.incidents.count
-    for first in stride(from: 0, to: count, by: Self.most) {
-      let pages = sideBySide(count: min(count - first, Self.most), threads: options.threads) { [options] index in
+    for first in stride(from: 0, to: count, by: Self.batchSize) {
+      let pages = parallelMap(count: min(count - first, Self.batchSize), threads: options.threads) { [options] index in
         var page = TerminalPage(options: options, isFirst: false)
         page.incident(at: first + index, in: report)
         return page
@@ -66,7 +66,7 @@ extension TerminalPage {
       Run("  \(incident.id)", .faint)
     )
     rule(double: true)
-    story(of: incident, titled: incident.title, in: report)
+    summary(of: incident, titled: incident.title, in: report)
     for section in incident.sections(in: report) { self.section(section) }
   }
 }

@@ -1,6 +1,6 @@
-private let leastLastColumn = 16
+private let minLastColumn = 16
 /// The largest share of the width that another column may have.
-private let mostOtherShare = 0.5
+private let maxColumnShare = 0.5
 
 extension TerminalPage {
   /// A table whose last column wraps, indented by two.
@@ -10,10 +10,10 @@ extension TerminalPage {
     guard !table.rows.isEmpty else { return }
     let widths = table.titles.indices.map { column in
       let widest = (table.rows + [table.titles]).map { visible($0[column], limit: 200).width }.max() ?? 0
-      return min(widest, Int(Double(width) * mostOtherShare))
+      return min(widest, Int(Double(width) * maxColumnShare))
     }
     let room = width - 2 - widths.dropLast().reduce(0) { $0 + $1 + 2 }
-    guard room >= min(leastLastColumn, widths.last ?? 0) else { return blocks(table) }
+    guard room >= min(minLastColumn, widths.last ?? 0) else { return blocks(table) }
     row(table.titles, style: .faint, in: table, widths: widths, room: room)
     for cells in table.rows { row(cells, style: .plain, in: table, widths: widths, room: room) }
   }

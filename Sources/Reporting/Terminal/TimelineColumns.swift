@@ -3,7 +3,7 @@ import Model
 /// The timeline with a column for each member, and one for everything else.
 struct TimelineColumns {
   /// Narrower columns are hard to read.
-  private static let leastColumn = 26
+  private static let minColumnWidth = 26
   private static let timeColumn = 12
 
   private let entries: [FoldedEntry]
@@ -15,7 +15,7 @@ struct TimelineColumns {
     entries = timeline.entries
     members = timeline.members.filter { member in timeline.entries.contains { $0.entry.member == member } }
     columnWidth = (width - Self.timeColumn) / (members.count + 1) - 3
-    if members.isEmpty || columnWidth < Self.leastColumn { return nil }
+    if members.isEmpty || columnWidth < Self.minColumnWidth { return nil }
   }
 
   func write(on page: inout TerminalPage) {

@@ -36,8 +36,8 @@ enum Answers {
       at.seconds(since: taken) >= 1 ? " and accepted writes from \(incident.timeText(at))" : nil
     }
     // Other members notice the new leader only in their next HA loop or after a restart.
-    let isHeard = report.input.sources.contains { $0.member == new }
-    guard isHeard || !report.coverage.contains(where: { $0.member == new && $0.source == nil }) else {
+    let hasLog = report.input.sources.contains { $0.member == new }
+    guard hasLog || !report.coverage.contains(where: { $0.member == new && $0.source == nil }) else {
       return "\(start) \(new) had taken over by \(incident.timeText(taken))."
     }
     guard incident.milestones.writableAt != nil || incident.status != .ongoing else {
@@ -81,9 +81,9 @@ enum Answers {
     guard let harm, ![.replicaOutage, .bootstrapFailure].contains(incident.kind) else {
       return "No client in the log shows a write outage."
     }
-    let isTold = harm.evidence.contains { incident.rootCause.evidence.contains($0) }
+    let isInCause = harm.evidence.contains { incident.rootCause.evidence.contains($0) }
     return "No client in the log shows a write outage, but others may have failed"
-      + (isTold ? "." : ": \(harm.summary)")
+      + (isInCause ? "." : ": \(harm.summary)")
   }
 
   /// How the cluster is at the end of the log.

@@ -25,12 +25,12 @@ extension ObservedSetting {
 
 extension SourceClock {
   /// Smaller offsets are not reported, in seconds.
-  private static let leastOffset = 0.2
+  private static let minOffset = 0.2
 
   /// Describes an offset or an unusual time zone; nil if there is none.
   var note: String? {
     var parts: [String] = []
-    if let offset, abs(offset) >= Self.leastOffset, (lower ?? offset) > 0 || (upper ?? offset) < 0 {
+    if let offset, abs(offset) >= Self.minOffset, (lower ?? offset) > 0 || (upper ?? offset) < 0 {
       let side = offset > 0 ? "ahead of" : "behind"
       parts.append("\(durationText(abs(offset))) \(side) the others\(bounds), which this report corrects")
     }
@@ -50,9 +50,9 @@ extension SourceClock {
 
 extension Coverage {
   /// Whether the log is incomplete in a way that could change a conclusion.
-  var isLacking: Bool { source == nil || !gaps.isEmpty || isBarelyRecognised || wouldChange != nil }
+  var isIncomplete: Bool { source == nil || !gaps.isEmpty || isBarelyRecognised || wouldChange != nil }
 
-  var lackText: String { source == nil ? "missing" : gaps.isEmpty ? "partly recognised" : "has gaps" }
+  var incompleteText: String { source == nil ? "missing" : gaps.isEmpty ? "partly recognised" : "has gaps" }
 
   var isBarelyRecognised: Bool { lines > 20 && unrecognisedLines > lines / 2 }
 

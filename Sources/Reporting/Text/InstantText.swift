@@ -13,7 +13,7 @@ public func clockText(_ instant: Instant, uncertainty: Double = 0) -> String {
 func coarseClockText(_ instant: Instant) -> String { CivilTime(milliseconds: instant.milliseconds).clockText }
 
 /// The date, such as `2025-08-10`.
-func dateText(_ instant: Instant) -> String { String(instant.toldText.prefix { $0 != "T" }) }
+func dateText(_ instant: Instant) -> String { String(instant.displayText.prefix { $0 != "T" }) }
 
 /// When something began: `2025-08-10 21:57:23`; without a date or as `?` if no line has one.
 func startText(_ instant: Instant) -> String {

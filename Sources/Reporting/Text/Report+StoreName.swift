@@ -2,7 +2,7 @@ import Model
 
 extension Report {
   /// The report with "etcd" or another name instead of "the DCS", if the log shows which one the cluster uses.
-  var namingStore: Report {
+  var withStoreName: Report {
     guard let store = cluster.dcs else { return self }
     var report = self
     report.changeTexts { text, origin in

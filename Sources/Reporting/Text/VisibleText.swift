@@ -61,7 +61,7 @@ public func visible(_ raw: String, wrappedTo width: Int) -> [String] { VisibleTe
 
 private struct Builder {
   /// Real letters have at most a few combining marks; more would be drawn over the lines above and below.
-  private static let mostMarks = 3
+  private static let maxMarks = 3
 
   let ascii: Bool
   var marks = 0
@@ -79,7 +79,7 @@ private struct Builder {
     marks = DisplayWidth.isMark(scalar) ? marks + 1 : 0
     if ascii, let form = Self.asciiForms[scalar] {
       result += form
-    } else if ascii || scalar.isUnsafe || marks > (isFirst ? 0 : Self.mostMarks) {
+    } else if ascii || scalar.isUnsafe || marks > (isFirst ? 0 : Self.maxMarks) {
       result += VisibleText.notation(of: scalar)
     } else {
       result.unicodeScalars.append(scalar)

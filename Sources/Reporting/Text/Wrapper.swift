@@ -3,7 +3,7 @@
 /// Working on bytes is much faster than on characters: only whole lines are copied.
 struct Wrapper {
   /// Shorter numbers stay on one line with their unit.
-  private static let longestNumber = 12
+  private static let maxNumberWidth = 12
   private static let units: Set<String> = ["s", "ms", "min", "h", "d", "%", "kB", "MB", "GB"]
 
   private let bytes: UnsafeBufferPointer<UInt8>
@@ -56,7 +56,7 @@ struct Wrapper {
   /// Whether a word ends with a number that must stay on one line with its unit.
   private func endsWithShortNumber(_ word: Range<Int>) -> Bool {
     guard let last = word.last, (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(bytes[last]) else { return false }
-    return columns(of: word) < Self.longestNumber
+    return columns(of: word) < Self.maxNumberWidth
   }
 
   /// Whether a word is a unit, perhaps with punctuation after it.

@@ -3,7 +3,7 @@
 /// All functions but `prose`, `code` and `block` take text that is already escaped.
 protocol TicketMarkup: SendableMetatype {
   /// The tracker's length limit, minus room for manual additions.
-  static var longest: Int { get }
+  static var maxLength: Int { get }
   /// The length of a text as the tracker counts it.
   static func length(of text: String) -> Int
 
@@ -23,7 +23,7 @@ protocol TicketMarkup: SendableMetatype {
   static func head(of table: Table) -> String
   static func row(_ cells: [String]) -> String
   /// A prompt for people to answer in the ticket.
-  static func question(_ text: String) -> String
+  static func prompt(_ text: String) -> String
   /// The markup around a collapsed section.
   static func fold(_ title: String) -> (begin: String, end: String)
 }
@@ -76,7 +76,7 @@ struct Ticket<Markup: TicketMarkup> {
   /// The ticket, which fits into the tracker's field.
   var text: String {
     var texts = parts.map(\.text)
-    var excess = texts.reduce(0) { $0 + Markup.length(of: $1) + 2 } - Markup.longest
+    var excess = texts.reduce(0) { $0 + Markup.length(of: $1) + 2 } - Markup.maxLength
     let order = parts.indices.compactMap { index in parts[index].importance.map { ($0.rawValue, index) } }
     for (_, index) in order.sorted(by: >) where excess > 0 {
       let shortened = parts[index].shortened(by: excess)

@@ -3,23 +3,23 @@ public import Model
 /// The report as a ticket for GitHub or GitLab: a short summary, everything else folded, and sections for people to fill in.
 ///
 /// It stays under 60,000 characters. A note names what is left out. Text from logs is escaped.
-public func markdown(_ report: Report) -> String { Ticket<MarkdownText>(report.namingStore).text }
+public func markdown(_ report: Report) -> String { Ticket<MarkdownText>(report.withStoreName).text }
 
 /// The ticket in Jira's wiki markup, within Jira's limit of 32,767 characters per field.
-public func jira(_ report: Report) -> String { Ticket<JiraText>(report.namingStore).text }
+public func jira(_ report: Report) -> String { Ticket<JiraText>(report.withStoreName).text }
 
 extension Ticket {
   /// More incidents would make a ticket unreadable.
-  private static var mostIncidents: Int { 12 }
+  private static var maxIncidents: Int { 12 }
 
   fileprivate init(_ report: Report) {
     self.init()
     let isOnly = report.incidents.count == 1
     if !isOnly { head(of: report) }
-    if report.incidents.count > Self.mostIncidents {
-      add(Markup.emphasised("Below are \(Self.mostIncidents) of them; the JSON report has all."))
+    if report.incidents.count > Self.maxIncidents {
+      add(Markup.emphasised("Below are \(Self.maxIncidents) of them; the JSON report has all."))
     }
-    for (number, incident) in report.chiefFirst.prefix(Self.mostIncidents) {
+    for (number, incident) in report.incidentsByImportance.prefix(Self.maxIncidents) {
       let level = isOnly ? 1 : 2
       summary(of: incident, number: number, level: level, in: report)
       let sections = incident.sections(in: report) + [.evidence(incident.allEvidence)]
@@ -27,7 +27,7 @@ extension Ticket {
     }
     let evidence = report.findings.flatMap(\.evidence) + report.notable.map(\.evidence)
     add(report.sections + [.evidence(evidence)], level: 2, fold: "Members, settings and logs")
-    if !report.incidents.isEmpty { questions() }
+    if !report.incidents.isEmpty { addPrompts() }
     let name = Markup.prose("\(report.generator.name) \(report.generator.version)")
     add(Markup.emphasised("\(name): \(report.input.linesText). Times are UTC."))
   }
@@ -50,11 +50,11 @@ extension Ticket {
     add(items, name: "Answers", .answers) { $0.joined(separator: "\n") }
   }
 
-  private mutating func questions() {
+  private mutating func addPrompts() {
     add(Markup.heading("Impact on business", level: 2))
-    add(Markup.question("Who noticed, and what did it cost?"))
+    add(Markup.prompt("Who noticed, and what did it cost?"))
     add(Markup.heading("Follow-ups", level: 2))
-    add(Markup.question("Who does what until when?"))
+    add(Markup.prompt("Who does what until when?"))
     add(Markup.task(""))
   }
 }

@@ -2,11 +2,11 @@ public import Model
 
 /// The incidents as comments for GitLab: a short ticket, then `/timeline` quick actions that fill the incident's timeline.
 public func gitLabTimeline(_ report: Report) -> String {
-  let report = report.namingStore
+  let report = report.withStoreName
   var overview = Ticket<MarkdownText>()
   let level = report.incidents.count > 1 ? 2 : 1
   if level > 1 { overview.head(of: report) }
-  let comments = report.chiefFirst.map { number, incident in
+  let comments = report.incidentsByImportance.map { number, incident in
     var ticket = Ticket<MarkdownText>()
     ticket.summary(of: incident, number: number, level: level, in: report)
     ticket.add(.steps(incident.nextSteps, title: "Next", importance: .answers), level: level + 1)
@@ -29,8 +29,8 @@ private struct GitLabTimeline {
   let incident: Incident
 
   /// GitLab allows 280 characters, and shows them as Markdown.
-  private static let mostText = 270
-  private static let mostLines = 40
+  private static let maxTextLength = 270
+  private static let maxLines = 40
   /// A milestone and an event within this many seconds count as the same.
   private static let tolerance = 1.0
 
@@ -39,11 +39,11 @@ private struct GitLabTimeline {
       (at: fold.entry.at, text: "\(fold.entry.timeText) \(fold.entry.writer): \(fold.summary)")
     }
     // Without a year, times are placed in 1970.
-    let dated = (milestones + events).filter { $0.at.toldText == $0.at.rfc3339 }
+    let dated = (milestones + events).filter { $0.at.displayText == $0.at.rfc3339 }
     let sorted = dated.enumerated().sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }
-    return sorted.prefix(Self.mostLines).map { _, entry in
+    return sorted.prefix(Self.maxLines).map { _, entry in
       let minute = "\(dateText(entry.at)) \(coarseClockText(entry.at).prefix(5))"
-      return "/timeline \(MarkdownText.prose(entry.text, limit: Self.mostText)) | \(minute)"
+      return "/timeline \(MarkdownText.prose(entry.text, limit: Self.maxTextLength)) | \(minute)"
     }
   }
 

@@ -1,6 +1,6 @@
 enum JiraText: TicketMarkup {
   /// A description has at most 32,767 characters; the rest is left for manual additions.
-  static let longest = 31_000
+  static let maxLength = 31_000
 
   static func length(of text: String) -> Int { text.utf16.count }
 
@@ -69,7 +69,7 @@ enum JiraText: TicketMarkup {
   static func heading(_ text: String, level: Int) -> String { "h\(level). \(text)" }
   static func item(_ text: String) -> String { "* \(text)" }
   static func task(_ text: String) -> String { "* \(text)" }
-  static func question(_ text: String) -> String { emphasised(text) }
+  static func prompt(_ text: String) -> String { emphasised(text) }
 
   static func fold(_ title: String) -> (begin: String, end: String) { ("{expand:title=\(title)}", "{expand}") }
 

@@ -93,7 +93,7 @@ struct CaseBuilder {
         }
         var lines = try KeptLines(of: file.path, keeping: [])
         while try lines.next() != nil {}
-        count += lines.sieve.lines
+        count += lines.filter.lines
         inputs.bytes += lines.bytesRead
         inputs.files[inputs.files.count - 1].append(file)
       }
@@ -112,7 +112,7 @@ struct CaseBuilder {
       for file in files {
         var lines = try KeptLines(of: file.path, keeping: ranges, first: first)
         try body(file, &lines)
-        first += lines.sieve.lines
+        first += lines.filter.lines
       }
     }
   }
@@ -121,7 +121,7 @@ struct CaseBuilder {
 
   /// The smallest excerpt that gives the same report.
   private func select(from inputs: Inputs, _ whole: AnalysisResult) throws -> Selection {
-    let excerpt = Excerpt(report: whole.report, sources: whole.sources, sightings: whole.sightings)
+    let excerpt = Excerpt(report: whole.report, sources: whole.sources, positions: whole.eventPositions)
     let isLong = inputs.bytes > Self.largeLogBytes
     let everything = Selection(ranges: inputs.lines.map { [1...max(1, $0)] }, keptLines: inputs.lines.reduce(0, +))
     guard isLong || !whole.report.incidents.isEmpty else { return everything }
@@ -219,11 +219,11 @@ struct CaseBuilder {
 
 extension AnalysisResult {
   /// The positions of all events, sorted by time.
-  fileprivate var sightings: [Excerpt.Sighting] {
+  fileprivate var eventPositions: [Excerpt.EventPosition] {
     let all = discarded + events.map { EventPlace($0) }
     return all.sorted { $0.at < $1.at }.compactMap { place in
       guard sources.indices.contains(place.source.index) else { return nil }
-      return Excerpt.Sighting(input: sources[place.source.index].input, line: place.line, at: place.at)
+      return Excerpt.EventPosition(input: sources[place.source.index].input, line: place.line, at: place.at)
     }
   }
 }

@@ -3,7 +3,7 @@ import Reading
 
 /// The lines of a log that go into a bundle, read part by part; omitted ones are empty.
 struct KeptLines: ~Copyable {
-  private(set) var sieve: LineSieve
+  private(set) var filter: LineFilter
   private(set) var bytesRead = 0
 
   private let path: String
@@ -13,7 +13,7 @@ struct KeptLines: ~Copyable {
   /// `ranges` are sorted line numbers; the first line of the log has the number `first`.
   init(of path: String, keeping ranges: [ClosedRange<Int>], first: Int = 1) throws {
     self.path = path
-    sieve = LineSieve(keeping: ranges, first: first)
+    filter = LineFilter(keeping: ranges, first: first)
     do { blocks = try FileBlocks(path) } catch { throw Self.failure(path, error) }
   }
 
@@ -23,14 +23,14 @@ struct KeptLines: ~Copyable {
     do {
       if let block = try blocks.next() {
         bytesRead += block.count
-        sieve.take(block)
+        filter.take(block)
       } else {
         isAtEnd = true
       }
     } catch {
       throw Self.failure(path, error)
     }
-    return sieve.release(isLast: isAtEnd)
+    return filter.release(isLast: isAtEnd)
   }
 
   /// Calls `body` with each line that is not empty, without its end.

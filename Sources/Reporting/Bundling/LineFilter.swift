@@ -1,5 +1,5 @@
 /// Keeps selected lines of a log and empties the others, so that line numbers stay the same.
-public struct LineSieve: Sendable {
+public struct LineFilter: Sendable {
   private var bytes: [UInt8] = []
   public private(set) var lines = 0
   public private(set) var keptLines = 0
