@@ -104,7 +104,7 @@ struct LineSieveTests {
         #expect(rest.isEmpty || lines.isEmpty || lines.last == 0x0A)
         bytes += lines
       }
-      #expect((filter.lines, filter.keptLines) == (4, 2))
+      #expect(filter.lines == 4)
       #expect(String(decoding: bytes, as: UTF8.self) == text.replacing("a", with: "").replacing("c", with: ""))
     }
   }

@@ -119,3 +119,13 @@ struct RedactedReportTests {
     return report
   }
 }
+
+extension Redactor {
+  /// Redacts the lines of a log, and aligns the service names of Docker Compose again.
+  fileprivate func redacted(lines: [String]) -> [String] {
+    let redacted = lines.map { self.redacted($0) }
+    guard redacted != lines else { return lines }
+    let width = redacted.compactMap(Self.composeName).map(\.count).max() ?? 0
+    return redacted.map { Self.aligned($0, width: width) }
+  }
+}

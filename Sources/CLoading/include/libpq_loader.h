@@ -18,7 +18,6 @@
 #define LIBPQ_FUNCTIONS(FUNCTION) \
   FUNCTION(PQcancel) \
   FUNCTION(PQclear) \
-  FUNCTION(PQcmdTuples) \
   FUNCTION(PQconndefaults) \
   FUNCTION(PQconnectPoll) \
   FUNCTION(PQconnectStartParams) \
@@ -28,7 +27,6 @@
   FUNCTION(PQerrorMessage) \
   FUNCTION(PQfinish) \
   FUNCTION(PQflush) \
-  FUNCTION(PQfname) \
   FUNCTION(PQfreeCancel) \
   FUNCTION(PQfreemem) \
   FUNCTION(PQgetCancel) \
@@ -39,12 +37,10 @@
   FUNCTION(PQisBusy) \
   FUNCTION(PQnfields) \
   FUNCTION(PQntuples) \
-  FUNCTION(PQparameterStatus) \
   FUNCTION(PQresultErrorField) \
   FUNCTION(PQresultErrorMessage) \
   FUNCTION(PQresultStatus) \
   FUNCTION(PQsendQueryParams) \
-  FUNCTION(PQserverVersion) \
   FUNCTION(PQsetErrorVerbosity) \
   FUNCTION(PQsetNoticeProcessor) \
   FUNCTION(PQsetnonblocking) \

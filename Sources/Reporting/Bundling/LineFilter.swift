@@ -2,7 +2,6 @@
 public struct LineFilter: Sendable {
   private var bytes: [UInt8] = []
   public private(set) var lines = 0
-  public private(set) var keptLines = 0
 
   private var ranges: ArraySlice<ClosedRange<Int>>
   private let first: Int
@@ -41,6 +40,5 @@ public struct LineFilter: Sendable {
     lines += 1
     while let range = ranges.first, range.upperBound < number { ranges.removeFirst() }
     isKept = ranges.first?.contains(number) ?? false
-    if isKept { keptLines += 1 }
   }
 }

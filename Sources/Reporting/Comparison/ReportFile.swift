@@ -7,7 +7,7 @@ public enum ReportFile {
     struct Head: Decodable { var schema: String? }
     guard let head = try? Head(json: bytes) else { throw JSONValue(parsing: bytes) == nil ? .notJSON : .noReport }
     guard let schema = head.schema else { throw .noReport }
-    guard schema == "failscope.report/1" else { throw .unknownSchema(schema) }
+    guard schema == ReportSchema.identifier else { throw .unknownSchema(schema) }
     do {
       return try Report(json: bytes)
     } catch let error as DecodingError {

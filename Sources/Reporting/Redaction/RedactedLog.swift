@@ -1,12 +1,4 @@
 extension Redactor {
-  /// Redacts the lines of a log, and aligns the service names of Docker Compose again.
-  public func redacted(lines: [String]) -> [String] {
-    let redacted = lines.map { self.redacted($0) }
-    guard redacted != lines else { return lines }
-    let width = redacted.compactMap(Self.composeName).map(\.count).max() ?? 0
-    return redacted.map { Self.aligned($0, width: width) }
-  }
-
   /// The line with its service name of Docker Compose in a column of this width.
   public static func aligned(_ line: String, width: Int) -> String {
     guard let name = composeName(line), let bar = line.firstIndex(of: "|") else { return line }

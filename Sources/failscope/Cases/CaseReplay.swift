@@ -110,7 +110,7 @@ enum ParserDigest {
   /// Such as `4f2a9c…`, with `+own` if the user has parser files.
   static func text(for input: InputOptions) -> String {
     let digest = SHA256.digest(Array(BundledParsers.definitions.utf8))
-    let digits = digest.prefix(8).map { byte in String(byte >> 4, radix: 16) + String(byte & 15, radix: 16) }.joined()
+    let digits = digest.prefix(8).map { $0.digits(2, radix: 16) }.joined()
     return input.reading.parsers.directories.isEmpty ? digits : digits + "+own"
   }
 }
