@@ -4,7 +4,7 @@
 #include <stddef.h>
 
 /*
- * Resolves `count` functions of the library `file`. On failure, returns false and writes the loader's error to `reason`,
+ * Resolves `count` functions of the library `file`. On failure, returns 0 and writes the loader's error to `reason`,
  * truncated to `capacity` bytes. The library is never unloaded, because it may have registered callbacks.
  */
 _Bool load_functions(
