@@ -1,19 +1,19 @@
-@preconcurrency import Glibc
+import Dispatch
+import Glibc
+import Subprocess
+import Synchronization
 import SystemPackage
 
-/// A child process whose output can be polled.
+/// A synchronous interface to swift-subprocess, for a main loop that polls the child's output.
 ///
-/// It has a process group of its own, so that Ctrl-C in the terminal does not end it, and so that its own children can be
-/// ended with it. Everything here is synchronous: the caller polls the descriptors. The package swift-subprocess, which runs
-/// all other programs, needs a free thread of Swift's pool to start one and to notice its end, and callers block them.
-final class ChildProcess {
+/// The child has its own process group, so that Ctrl-C does not reach it and its children can be stopped with it.
+final class ChildProcess: Sendable {
   enum End: Sendable, Hashable {
     case exited(Int32)
     case signalled(Int32)
-    /// It could not be started; the text is the reason.
-    case notStarted(String)
+    case notStarted(reason: String)
 
-    /// Why the program failed: the last line of what it printed to standard error, otherwise its exit status.
+    /// The last line of the program's standard error, or else its exit status.
     func reason(_ errors: @autoclosure () -> [UInt8]) -> String {
       switch self {
       case .exited(let status):
@@ -26,86 +26,108 @@ final class ChildProcess {
   }
 
   let output: Descriptor
-  /// Its standard error.
   let errors: Descriptor
   /// The id of the process and its group; nil if it could not be started.
-  private let id: pid_t?
-  private var known: End?
+  private let id = Mutex<pid_t?>(nil)
+  private let status = Mutex<End?>(nil)
 
-  /// Starts a program; nil if too many files are open.
+  /// Starts a program with an empty standard input; nil if too many files are open.
   init?(program: String, arguments: [String]) {
-    guard let output = Descriptor.pipe(), let errors = Descriptor.pipe() else { return nil }
+    guard let output = Descriptor.pipe() else { return nil }
+    // The reader only sees the end of the output once our copies of the write ends are closed.
+    defer { close(output.writing) }
+    guard let errors = Descriptor.pipe() else {
+      close(output.reading)
+      return nil
+    }
+    defer { close(errors.writing) }
     self.output = Descriptor(owning: output.reading)
     self.errors = Descriptor(owning: errors.reading)
-    let started = spawn([program] + arguments, output: output.writing, errors: errors.writing)
-    // The child has copies of these. The end of its output can only be read after they are closed here.
-    close(output.writing)
-    close(errors.writing)
-    switch started {
-    case .success(let id): self.id = id
-    case .failure(let failure):
-      id = nil
-      known = .notStarted(failure.description)
+    let started = DispatchSemaphore(value: 0)
+    Task.detached(executorPreference: QueueExecutor()) {
+      await self.run(program, arguments, output: output.writing, errors: errors.writing, started: started)
     }
+    started.wait()
   }
 
-  /// How it ended; nil while it runs.
-  var end: End? {
-    guard known == nil, let id else { return known }
-    var status: Int32 = 0
-    guard waitpid(id, &status, WNOHANG) == id else { return nil }
-    let signal = status & 0x7F
-    known = signal == 0 ? .exited(status >> 8 & 0xFF) : .signalled(signal)
-    return known
-  }
+  /// Nil while the process runs.
+  var end: End? { status.withLock { $0 } }
 
-  /// Ends the process and its children: first with SIGTERM, after two seconds with SIGKILL.
+  /// Sends SIGTERM to the process group, and SIGKILL after at most two seconds.
   func stop() {
-    guard let id else { return }
+    guard let id = id.withLock({ $0 }) else { return }
     if end == nil { killpg(id, SIGTERM) }
     wait(seconds: 2)
     killpg(id, SIGKILL)
     wait(seconds: 1)
   }
 
-  /// Ends a process that has closed its output.
-  ///
-  /// It gets a second to exit by itself, so that its exit status is known.
+  /// Stops a process that has closed its output, after giving it a second to exit with its own status.
   func finish() {
     wait(seconds: 1)
     stop()
   }
 
-  /// Waits until it has ended, at most so many seconds.
   func wait(seconds: Int) {
     for _ in 0..<seconds * 100 where end == nil { usleep(10_000) }
   }
+
+  private func run(
+    _ program: String,
+    _ arguments: [String],
+    output: Int32,
+    errors: Int32,
+    started: DispatchSemaphore
+  ) async {
+    var options = PlatformOptions()
+    options.processGroupID = 0
+    do {
+      _ = try await Subprocess.run(
+        program.contains("/") ? .path(FilePath(program)) : .name(program),
+        arguments: Arguments(arguments),
+        platformOptions: options,
+        input: .none,
+        output: .fileDescriptor(FileDescriptor(rawValue: output), closeAfterSpawningProcess: false),
+        error: .fileDescriptor(FileDescriptor(rawValue: errors), closeAfterSpawningProcess: false)
+      ) { execution in
+        id.withLock { $0 = execution.processIdentifier.value }
+        started.signal()
+        // `Subprocess.run` needs a free thread of the cooperative pool to return, so its result may come late.
+        let end = Self.waitForExit(of: execution.processIdentifier.value)
+        status.withLock { $0 = end }
+      }
+    } catch {
+      guard id.withLock({ $0 == nil }) else { return }
+      let cause = Self.isForbidden(program) ? .permissionDenied : (error as? SubprocessError)?.underlyingError
+      status.withLock { $0 = .notStarted(reason: cause?.description ?? "\(error)") }
+      started.signal()
+    }
+  }
+
+  /// Detects a program that may not be executed, which swift-subprocess reports as missing.
+  private static func isForbidden(_ program: String) -> Bool {
+    let folders = getenv("PATH").map { String(cString: $0).split(separator: ":") } ?? []
+    let paths = program.contains("/") ? [program] : folders.map { "\($0)/\(program)" }
+    return paths.contains { access($0, X_OK) != 0 && errno == EACCES }
+  }
+
+  /// Blocks until the process exits, and leaves it to swift-subprocess to reap it.
+  private static func waitForExit(of id: pid_t) -> End? {
+    var info = siginfo_t()
+    while waitid(P_PID, id_t(id), &info, WEXITED | WNOWAIT) != 0 {
+      guard errno == EINTR else { return nil }
+    }
+    let status = info._sifields._sigchld.si_status
+    return info.si_code == CLD_EXITED ? .exited(status) : .signalled(status)
+  }
 }
 
-/// Starts a program with an empty standard input and default signal handlers.
-private func spawn(_ words: [String], output: Int32, errors: Int32) -> Result<pid_t, Errno> {
-  var actions = posix_spawn_file_actions_t()
-  var attributes = posix_spawnattr_t()
-  posix_spawn_file_actions_init(&actions)
-  posix_spawnattr_init(&attributes)
-  defer {
-    posix_spawn_file_actions_destroy(&actions)
-    posix_spawnattr_destroy(&attributes)
+/// Runs a task outside the cooperative pool, whose threads may all be busy or blocked.
+private final class QueueExecutor: TaskExecutor {
+  private let queue = DispatchQueue(label: "child")
+
+  func enqueue(_ job: consuming ExecutorJob) {
+    let job = UnownedJob(job)
+    queue.async { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
   }
-  posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0)
-  posix_spawn_file_actions_adddup2(&actions, output, 1)
-  posix_spawn_file_actions_adddup2(&actions, errors, 2)
-  var (none, all) = (sigset_t(), sigset_t())
-  sigemptyset(&none)
-  sigfillset(&all)
-  posix_spawnattr_setsigmask(&attributes, &none)
-  posix_spawnattr_setsigdefault(&attributes, &all)
-  posix_spawnattr_setpgroup(&attributes, 0)
-  let flags = Int32(POSIX_SPAWN_SETPGROUP) | Int32(POSIX_SPAWN_SETSIGMASK) | Int32(POSIX_SPAWN_SETSIGDEF)
-  posix_spawnattr_setflags(&attributes, Int16(flags))
-  var arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) } + [nil]
-  defer { for argument in arguments { free(argument) } }
-  var id: pid_t = 0
-  let failure = posix_spawnp(&id, words[0], &actions, &attributes, &arguments, environ)
-  return failure == 0 ? .success(id) : .failure(Errno(rawValue: failure))
 }
