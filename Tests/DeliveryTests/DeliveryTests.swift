@@ -34,8 +34,8 @@ private func notices(endingWith more: String) throws -> (notices: [IncidentNotic
     messages += analysis.feed(Array((line + "\n").utf8), to: 0, uptime: uptime)
     messages += analysis.pause(0, uptime: uptime)
     uptime += 0.5
-    if analysis.isLookDue(uptime: uptime) {
-      messages += analysis.endLook(analysis.beginLook(uptime: uptime).run(), uptime: uptime)
+    if analysis.isPassDue(uptime: uptime) {
+      messages += analysis.endPass(analysis.beginPass(uptime: uptime).run(), uptime: uptime)
     }
   }
   messages += analysis.finish(uptime: uptime)
@@ -48,26 +48,26 @@ private let now = Instant(milliseconds: 1_754_863_200_000)
 
 @Suite("What webhooks are told")
 struct WebhookFormatTests {
-  private func delivered(isClosed: Bool = false) throws -> Delivered {
+  private func alert(isClosed: Bool = false) throws -> Alert {
     let (notices, report) = try notices()
-    return Delivered(try #require(isClosed ? notices.last : notices.first), in: report)
+    return Alert(try #require(isClosed ? notices.last : notices.first), in: report)
   }
 
   @Test("PagerDuty: trigger with a key that stays the same")
   func pagerduty() throws {
     let (notices, report) = try notices()
     let keys = try notices.map { notice in
-      try WebhookFormat.pagerduty.body(Delivered(notice, in: report), secret: "R0", now: now)["dedup_key"]
+      try WebhookFormat.pagerduty.body(Alert(notice, in: report), secret: "R0", now: now)["dedup_key"]
     }
     #expect(Set(keys).count == 1)
-    let body = try WebhookFormat.pagerduty.body(delivered(), secret: "R0", now: now)
+    let body = try WebhookFormat.pagerduty.body(alert(), secret: "R0", now: now)
     #expect(body["routing_key"] == "R0")
     #expect(body["event_action"] == "trigger")
     let payload = try #require(body["payload"])
     // No write has failed yet.
     #expect(payload["severity"] == "warning")
     let last = try WebhookFormat.pagerduty.body(
-      Delivered(try #require(notices.last), in: report),
+      Alert(try #require(notices.last), in: report),
       secret: "R0",
       now: now
     )
@@ -76,8 +76,8 @@ struct WebhookFormatTests {
     #expect(payload.keys.starts(with: ["summary", "source", "severity"]))
   }
 
-  private func alerts(_ delivered: Delivered) throws -> [JSONValue] {
-    guard case .array(let alerts) = try WebhookFormat.alertmanager.body(delivered, secret: nil, now: now) else {
+  private func alerts(_ alert: Alert) throws -> [JSONValue] {
+    guard case .array(let alerts) = try WebhookFormat.alertmanager.body(alert, secret: nil, now: now) else {
       return []
     }
     return alerts
@@ -85,14 +85,14 @@ struct WebhookFormatTests {
 
   @Test("Alertmanager: an alert lasts for an hour unless it is repeated, and ends with the labels it began with")
   func alertmanager() throws {
-    let (told, report) = try notices(endingWith: closing)
+    let (reported, report) = try notices(endingWith: closing)
     var filter = DeliveryFilter()
     var firing: Set<String> = []
     var posts = 0
-    for notice in told {
-      guard let news = filter.news(Delivered(notice, in: report), age: nil) else { continue }
+    for notice in reported {
+      guard let admitted = filter.admit(Alert(notice, in: report), age: nil) else { continue }
       posts += 1
-      for alert in try alerts(news) {
+      for alert in try alerts(admitted) {
         let labels = try #require(alert["labels"]).line
         guard case .string(let end)? = alert["endsAt"], let endsAt = Instant(rfc3339: end) else {
           Issue.record("an alert without an end")
@@ -103,7 +103,7 @@ struct WebhookFormatTests {
       #expect(firing.count == (notice.incident.isClosed ? 0 : 1))
     }
     #expect(posts > 2)
-    let first = try #require(try alerts(delivered()).first)
+    let first = try #require(try alerts(alert()).first)
     #expect(first["labels"]?["alertname"] == "FailscopeIncident")
     #expect(first["labels"]?["severity"] == "warning")
     #expect(first["endsAt"] == .string(now.advanced(bySeconds: 3600).rfc3339))
@@ -113,7 +113,7 @@ struct WebhookFormatTests {
   @Test("Slack: the text is escaped")
   func slack() throws {
     let (notices, report) = try notices()
-    let body = try WebhookFormat.slack.body(Delivered(try #require(notices.last), in: report), secret: nil, now: now)
+    let body = try WebhookFormat.slack.body(Alert(try #require(notices.last), in: report), secret: nil, now: now)
     guard case .string(let text)? = body["text"] else {
       Issue.record("no text")
       return
@@ -125,7 +125,7 @@ struct WebhookFormatTests {
 
   @Test("the generic form has the whole report, with this incident alone")
   func generic() throws {
-    let body = try WebhookFormat.generic.body(delivered(), secret: nil, now: now)
+    let body = try WebhookFormat.generic.body(alert(), secret: nil, now: now)
     #expect(body["report"]?["schema"] == "failscope.report/1")
     #expect(body["action"] == "opened")
     guard case .array(let incidents)? = body["report"]?["incidents"] else {
@@ -146,7 +146,7 @@ struct WebhookFormatTests {
 }
 
 @Suite("Couriers")
-struct CourierTests {
+struct AlertSenderTests {
   /// What was attempted.
   private final class Record: Sendable {
     private let ids = Mutex<[Int]>([])
@@ -159,65 +159,65 @@ struct CourierTests {
     }
   }
 
-  private func wait(for courier: Courier) async throws {
-    for _ in 0..<1000 where !courier.isIdle { try await Task.sleep(for: .milliseconds(5)) }
-    #expect(courier.isIdle)
+  private func wait(for sender: AlertSender) async throws {
+    for _ in 0..<1000 where !sender.isIdle { try await Task.sleep(for: .milliseconds(5)) }
+    #expect(sender.isIdle)
   }
 
-  private func manners(first: Double = 0.01, longest: Double = 0.02, patience: Double = 0) -> Courier.Manners {
-    var manners = Courier.Manners()
-    manners.backoff = Backoff(first: first, longest: longest)
-    manners.patience = patience
-    return manners
+  private func policy(first: Double = 0.01, longest: Double = 0.02, resolveDelay: Double = 0) -> AlertSender.Policy {
+    var policy = AlertSender.Policy()
+    policy.backoff = Backoff(first: first, longest: longest)
+    policy.resolveDelay = resolveDelay
+    return policy
   }
 
   @Test("what fails is tried again for as long as it takes, what is refused is not")
   func retries() async throws {
     let (notices, report) = try notices()
     let record = Record()
-    let complaints = Record()
-    let courier = Courier(
+    let warnings = Record()
+    let sender = AlertSender(
       name: "test",
-      manners: manners(),
-      complain: { _ in _ = complaints.add(0) },
+      policy: policy(),
+      warn: { _ in _ = warnings.add(0) },
       attempt: { record.add($0.notice.incident.revision) < 30 ? .failed("no") : .delivered }
     )
-    courier.send(Delivered(notices[0], in: report))
-    try await wait(for: courier)
+    sender.send(Alert(notices[0], in: report))
+    try await wait(for: sender)
     #expect(record.revisions == [Int](repeating: 1, count: 30))
     // When it begins to fail, and when it is over.
-    #expect(complaints.revisions.count == 2)
-    #expect(courier.tally == Courier.Tally(waiting: 0, delivered: 1, failed: 0, dropped: 0))
-    let refusing = Courier(name: "test", complain: { _ in }, attempt: { _ in .refused("never") })
-    refusing.send(Delivered(notices[0], in: report))
+    #expect(warnings.revisions.count == 2)
+    #expect(sender.tally == AlertSender.Tally(waiting: 0, delivered: 1, failed: 0, dropped: 0))
+    let refusing = AlertSender(name: "test", warn: { _ in }, attempt: { _ in .refused("never") })
+    refusing.send(Alert(notices[0], in: report))
     try await wait(for: refusing)
     #expect(refusing.tally.failed == 1)
   }
 
   @Test("of an incident that begins and ends while the receiver is away, it gets the beginning and the end")
   func away() async throws {
-    let (told, report) = try notices(endingWith: closing)
+    let (reported, report) = try notices(endingWith: closing)
     let isAway = Mutex(true)
     let got = Mutex<[String]>([])
     let kept = Mutex<[Int]>([])
-    let courier = Courier(
+    let sender = AlertSender(
       name: "test",
-      manners: manners(),
-      complain: { _ in },
-      keep: { _, notices in kept.withLock { $0.append(notices.count) } },
-      attempt: { delivered in
+      policy: policy(),
+      warn: { _ in },
+      persist: { _, notices in kept.withLock { $0.append(notices.count) } },
+      attempt: { alert in
         if isAway.withLock({ $0 }) { return .failed("away") }
-        got.withLock { $0.append(delivered.notice.action.rawValue) }
+        got.withLock { $0.append(alert.notice.action.rawValue) }
         return .delivered
       }
     )
     var filter = DeliveryFilter()
-    for notice in told {
-      if let news = filter.news(Delivered(notice, in: report), age: nil) { courier.send(news) }
+    for notice in reported {
+      if let alert = filter.admit(Alert(notice, in: report), age: nil) { sender.send(alert) }
     }
     try await Task.sleep(for: .milliseconds(100))
     isAway.withLock { $0 = false }
-    try await wait(for: courier)
+    try await wait(for: sender)
     let actions = got.withLock { $0 }
     #expect(actions.first == "opened")
     #expect(actions.last == "closed")
@@ -229,50 +229,50 @@ struct CourierTests {
   }
 
   @Test("the end is held back, and not told if the incident goes on meanwhile; stop ends the pause")
-  func patience() async throws {
-    let (told, report) = try notices(endingWith: closing)
+  func resolveDelay() async throws {
+    let (reported, report) = try notices(endingWith: closing)
     let got = Mutex<[Bool]>([])
-    let courier = Courier(name: "test", manners: manners(patience: 600), complain: { _ in }) { delivered in
-      got.withLock { $0.append(delivered.isOver) }
+    let sender = AlertSender(name: "test", policy: policy(resolveDelay: 600), warn: { _ in }) { alert in
+      got.withLock { $0.append(alert.isOver) }
       return .delivered
     }
-    let (opening, closed) = (Delivered(told[0], in: report), Delivered(try #require(told.last), in: report))
+    let (opening, closed) = (Alert(reported[0], in: report), Alert(try #require(reported.last), in: report))
     #expect(closed.isOver)
-    courier.send(opening)
+    sender.send(opening)
     for _ in 0..<1000 where got.withLock({ $0.isEmpty }) { try await Task.sleep(for: .milliseconds(5)) }
-    courier.send(closed)
-    courier.send(Delivered(told[1], in: report))
+    sender.send(closed)
+    sender.send(Alert(reported[1], in: report))
     for _ in 0..<1000 where got.withLock({ $0.count < 2 }) { try await Task.sleep(for: .milliseconds(5)) }
-    courier.send(closed)
+    sender.send(closed)
     try await Task.sleep(for: .milliseconds(50))
     #expect(got.withLock { $0 } == [false, false])
-    courier.stop()
-    try await wait(for: courier)
+    sender.stop()
+    try await wait(for: sender)
     #expect(got.withLock { $0 } == [false, false, true])
   }
 
   @Test("an end that an earlier run has held back for long enough is told soon")
   func heldBefore() async throws {
-    let (told, report) = try notices(endingWith: closing)
-    let closed = Delivered(try #require(told.last), in: report)
-    var manners = manners(patience: 600)
-    manners.leastPatience = 0.01
-    let courier = Courier(name: "test", manners: manners, complain: { _ in }, attempt: { _ in .delivered })
-    courier.send(closed, age: 700)
-    try await wait(for: courier)
-    #expect(courier.tally.delivered == 1)
+    let (reported, report) = try notices(endingWith: closing)
+    let closed = Alert(try #require(reported.last), in: report)
+    var policy = policy(resolveDelay: 600)
+    policy.minimumResolveDelay = 0.01
+    let sender = AlertSender(name: "test", policy: policy, warn: { _ in }, attempt: { _ in .delivered })
+    sender.send(closed, age: 700)
+    try await wait(for: sender)
+    #expect(sender.tally.delivered == 1)
   }
 
   @Test("what waits survives a restart as JSON")
   func coding() throws {
-    let (told, report) = try notices()
-    let delivered = Delivered(try #require(told.last), in: report)
-    let text = try JSONValue(encoding: delivered).line
-    let again = try JSONDecoder().decode(Delivered.self, from: Data(text.utf8))
-    #expect(again.notice.action == delivered.notice.action)
-    #expect(again.isOver == delivered.isOver)
-    #expect(again.key == delivered.key)
-    #expect(try json(again.report) == json(delivered.report))
+    let (reported, report) = try notices()
+    let alert = Alert(try #require(reported.last), in: report)
+    let text = try JSONValue(encoding: alert).line
+    let again = try JSONDecoder().decode(Alert.self, from: Data(text.utf8))
+    #expect(again.notice.action == alert.notice.action)
+    #expect(again.isOver == alert.isOver)
+    #expect(again.key == alert.key)
+    #expect(try json(again.report) == json(alert.report))
   }
 
   @Test("while one attempt hangs, newer states take the place of older ones, and nobody waits")
@@ -280,34 +280,34 @@ struct CourierTests {
     let (notices, report) = try notices()
     let record = Record()
     let gate = Mutex(false)
-    let courier = Courier(name: "test", complain: { _ in }) { delivered in
-      _ = record.add(delivered.notice.incident.revision)
+    let sender = AlertSender(name: "test", warn: { _ in }) { alert in
+      _ = record.add(alert.notice.incident.revision)
       for _ in 0..<60_000 where !gate.withLock({ $0 }) { try? await Task.sleep(for: .milliseconds(2)) }
       return .delivered
     }
     let start = ContinuousClock.now
-    for notice in notices { courier.send(Delivered(notice, in: report)) }
+    for notice in notices { sender.send(Alert(notice, in: report)) }
     #expect(ContinuousClock.now - start < .seconds(30))
     for _ in 0..<500 where record.revisions.isEmpty { try await Task.sleep(for: .milliseconds(2)) }
-    #expect(courier.tally.waiting <= 2)
+    #expect(sender.tally.waiting <= 2)
     gate.withLock { $0 = true }
-    try await wait(for: courier)
+    try await wait(for: sender)
     #expect(record.revisions.count <= 2)
     #expect(record.revisions.last == notices.last?.incident.revision)
   }
 
   @Test("a full queue drops the oldest incident that is over and unknown")
   func full() throws {
-    let (told, report) = try notices()
-    func delivered(_ number: Int, isOver: Bool = false) -> Delivered {
-      var incident = told[0].incident.incident
+    let (reported, report) = try notices()
+    func alert(_ number: Int, isOver: Bool = false) -> Alert {
+      var incident = reported[0].incident.incident
       incident.id = "i\(number)"
       incident.startedAt = Instant(milliseconds: Int64(number))
       incident.status = isOver ? .resolved : .ongoing
-      return Delivered(.init(action: isOver ? .closed : .opened, incident: .init(incident)), in: report)
+      return Alert(.init(action: isOver ? .closed : .opened, incident: .init(incident)), in: report)
     }
     var queue = DeliveryQueue(limit: 2)
-    for number in 0..<4 { queue.add(delivered(number), due: 0) }
+    for number in 0..<4 { queue.add(alert(number), due: 0) }
     #expect(queue.dropped == 2)
     let ids = (0..<3).map { _ in queue.next(at: 1)?.id }
     #expect(Set(ids) == ["i2", "i3", nil])
@@ -322,20 +322,20 @@ struct CourierTests {
 
   @Test("each state of an incident is delivered once; history is not")
   func filter() throws {
-    let (told, _) = try notices()
+    let (reported, _) = try notices()
     var filter = DeliveryFilter()
-    let passed = told.filter { filter.passes($0, age: nil) }
+    let passed = reported.filter { filter.passes($0, age: nil) }
     let states = passed.map { notice in
       let incident = notice.incident.incident
       return "\(incident.kind) \(incident.status) \(incident.severity)"
     }
-    #expect(states.count < told.count)
+    #expect(states.count < reported.count)
     #expect(states.first == "primaryOutage ongoing warning")
     #expect(states.last == "failover degraded critical")
     #expect(zip(states, states.dropFirst()).allSatisfy { $0 != $1 })
     // What was over before it was first seen wakes nobody.
     var again = DeliveryFilter()
-    let last = try #require(told.last)
+    let last = try #require(reported.last)
     let isPassed = again.passes(last, age: nil)
     #expect(isPassed)
     let (closed, _) = try notices(endingWith: closing)
@@ -372,7 +372,7 @@ struct CommandTests {
       to: "page me"
     )
     let outcome = await Command(words: [program, "$(touch \(scratch.path("evil")))"]).run(
-      Delivered(notices[0], in: report)
+      Alert(notices[0], in: report)
     )
     #expect(outcome == .delivered)
     let facts = try String(contentsOfFile: scratch.path("facts"), encoding: .utf8)
@@ -387,28 +387,28 @@ struct CommandTests {
   @Test("a program that leaves its input unread, or closes it, is as good as any", .timeLimit(.minutes(1)))
   func unreadInput() async throws {
     let (notices, report) = try notices()
-    var delivered = Delivered(notices[0], in: report)
+    var alert = Alert(notices[0], in: report)
     // More than a pipe holds.
-    delivered.report.input.warnings = [String](repeating: String(repeating: "x", count: 1000), count: 1000)
+    alert.report.input.warnings = [String](repeating: String(repeating: "x", count: 1000), count: 1000)
     for script in ["true", "exec 0<&-; sleep 0.2", "head -c 10 > /dev/null"] {
-      #expect(await Command(words: ["sh", "-c", script]).run(delivered) == .delivered)
+      #expect(await Command(words: ["sh", "-c", script]).run(alert) == .delivered)
     }
-    let size = try json(delivered.report).utf8.count
-    #expect(await Command(words: ["sh", "-c", "test $(wc -c) = \(size)"]).run(delivered) == .delivered)
+    let size = try json(alert.report).utf8.count
+    #expect(await Command(words: ["sh", "-c", "test $(wc -c) = \(size)"]).run(alert) == .delivered)
   }
 
   @Test("a program that fails, hangs, or is not there")
   func failures() async throws {
     let (notices, report) = try notices()
-    let delivered = Delivered(notices[0], in: report)
+    let alert = Alert(notices[0], in: report)
     #expect(
-      await Command(words: ["sh", "-c", "exit 3"]).run(delivered) == .refused("the program exited with status 3")
+      await Command(words: ["sh", "-c", "exit 3"]).run(alert) == .refused("the program exited with status 3")
     )
     #expect(
-      await Command(words: ["sleep", "60"], patience: 1).run(delivered)
+      await Command(words: ["sleep", "60"], timeout: 1).run(alert)
         == .refused("the program ran for more than 1 s and was stopped")
     )
-    guard case .refused = await Command(words: ["/no/such/program"]).run(delivered) else {
+    guard case .refused = await Command(words: ["/no/such/program"]).run(alert) else {
       Issue.record("a program that is not there was run")
       return
     }
@@ -421,7 +421,7 @@ struct CommandTests {
     let directory = ReportDirectory(path: scratch.url.path) { path, bytes in
       try Data(bytes).write(to: URL(fileURLWithPath: path))
     }
-    for notice in notices { #expect(await directory.write(Delivered(notice, in: report)) == .delivered) }
+    for notice in notices { #expect(await directory.write(Alert(notice, in: report)) == .delivered) }
     let id = try #require(notices.first?.incident.id)
     #expect(try scratch.names() == ["\(id).json", "\(id).md"])
     #expect(ReportDirectory.fileName("../../etc/x\n") == "------etc-x-")

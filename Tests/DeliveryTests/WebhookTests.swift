@@ -52,7 +52,7 @@ struct WebhookTests {
     task.cancel()
   }
 
-  private var delivered: Delivered {
+  private var alert: Alert {
     get throws {
       let report = BatchAnalysis(options: AnalysisOptions())
         .run(paths: [Repository.root.appendingPathComponent("samples/seed-failover").path]).report
@@ -65,38 +65,38 @@ struct WebhookTests {
       let notice = analysis.finish(uptime: 1).lazy.compactMap {
         if case .incident(let notice) = $0 { notice } else { nil }
       }.first
-      return Delivered(try #require(notice), in: report)
+      return Alert(try #require(notice), in: report)
     }
   }
 
   @Test("the body arrives whole, with its header")
   func posted() async throws {
     let inbox = Inbox()
-    let delivered = try delivered
+    let alert = try alert
     try await serve({ _ in .ok }, inbox) { url in
-      let hook = Webhook(url: url, format: .generic, headers: ["Authorization: Bearer t0k"], patience: 60, now: { now })
-      #expect(await hook.post(delivered) == .delivered)
+      let hook = Webhook(url: url, format: .generic, headers: ["Authorization: Bearer t0k"], timeout: 60, now: { now })
+      #expect(await hook.post(alert) == .delivered)
     }
-    let body = try WebhookFormat.generic.body(delivered, secret: nil, now: now).line
+    let body = try WebhookFormat.generic.body(alert, secret: nil, now: now).line
     #expect(inbox.received == ["Bearer t0k \(body)"])
   }
 
   @Test("trouble of the server's is tried again, what it refuses is not")
   func statuses() async throws {
     let inbox = Inbox()
-    let delivered = try delivered
+    let alert = try alert
     try await serve({ [.internalServerError, .tooManyRequests, .badRequest][$0 - 1] }, inbox) { url in
-      let hook = Webhook(url: url, format: .slack, patience: 60, now: { now })
-      #expect(await hook.post(delivered) == .failed("the server answered 500"))
-      #expect(await hook.post(delivered) == .failed("the server answered 429"))
-      #expect(await hook.post(delivered) == .refused("the server answered 400"))
+      let hook = Webhook(url: url, format: .slack, timeout: 60, now: { now })
+      #expect(await hook.post(alert) == .failed("the server answered 500"))
+      #expect(await hook.post(alert) == .failed("the server answered 429"))
+      #expect(await hook.post(alert) == .refused("the server answered 400"))
     }
   }
 
   @Test("a server that hangs costs its patience and nothing else; one that is not there fails")
   func hanging() async throws {
     let inbox = Inbox()
-    let delivered = try delivered
+    let alert = try alert
     try await serve(
       { _ in
         try? await Task.sleep(for: .seconds(600))
@@ -105,13 +105,13 @@ struct WebhookTests {
       inbox
     ) { url in
       let start = ContinuousClock.now
-      guard case .failed = await Webhook(url: url, format: .slack, patience: 1, now: { now }).post(delivered) else {
+      guard case .failed = await Webhook(url: url, format: .slack, timeout: 1, now: { now }).post(alert) else {
         Issue.record("a hanging server delivered")
         return
       }
       #expect(ContinuousClock.now - start < .seconds(60))
     }
-    guard case .failed = await Webhook(url: "http://127.0.0.1:1/x", format: .slack, now: { now }).post(delivered) else {
+    guard case .failed = await Webhook(url: "http://127.0.0.1:1/x", format: .slack, now: { now }).post(alert) else {
       Issue.record("nobody delivered")
       return
     }
@@ -120,10 +120,10 @@ struct WebhookTests {
   @Test("a body of any length arrives")
   func long() async throws {
     let inbox = Inbox()
-    var delivered = try delivered
-    delivered.report.input.warnings = [String](repeating: String(repeating: "x", count: 1000), count: 3000)
+    var alert = try alert
+    alert.report.input.warnings = [String](repeating: String(repeating: "x", count: 1000), count: 3000)
     try await serve({ _ in .ok }, inbox) { url in
-      #expect(await Webhook(url: url, format: .generic, patience: 60, now: { now }).post(delivered) == .delivered)
+      #expect(await Webhook(url: url, format: .generic, timeout: 60, now: { now }).post(alert) == .delivered)
     }
     #expect(inbox.received.first?.utf8.count ?? 0 > 3_000_000)
   }
@@ -131,23 +131,23 @@ struct WebhookTests {
   @Test("a receiver that is slow, then down, then back gets each notice in order", arguments: WebhookFormat.allCases)
   func troubled(format: WebhookFormat) async throws {
     let inbox = Inbox()
-    let opening = try delivered
+    let opening = try alert
     var end = opening
     end.notice.action = .closed
     end.notice.incident = try closed(opening.notice.incident)
-    var manners = Courier.Manners()
-    manners.backoff = Backoff(first: 0.05, longest: 0.2)
+    var policy = AlertSender.Policy()
+    policy.backoff = Backoff(first: 0.05, longest: 0.2)
     let answers: @Sendable (Int) async -> HTTPStatusCode = { count in
       if count == 1 { try? await Task.sleep(for: .seconds(4)) }
       return count < 4 ? .serviceUnavailable : .ok
     }
     try await serve(answers, inbox) { url in
-      let hook = Webhook(url: url, format: format, secret: "R0", patience: 2, now: { now })
-      let courier = Courier(name: "test", manners: manners, complain: { _ in }, attempt: { await hook.post($0) })
-      courier.send(opening)
-      courier.send(end)
-      for _ in 0..<4000 where !courier.isIdle { try await Task.sleep(for: .milliseconds(5)) }
-      #expect(courier.tally == Courier.Tally(waiting: 0, delivered: 2, failed: 0, dropped: 0))
+      let hook = Webhook(url: url, format: format, secret: "R0", timeout: 2, now: { now })
+      let sender = AlertSender(name: "test", policy: policy, warn: { _ in }, attempt: { await hook.post($0) })
+      sender.send(opening)
+      sender.send(end)
+      for _ in 0..<4000 where !sender.isIdle { try await Task.sleep(for: .milliseconds(5)) }
+      #expect(sender.tally == AlertSender.Tally(waiting: 0, delivered: 2, failed: 0, dropped: 0))
     }
     // The time-out, two refusals, the beginning and the end; the first four are the same notice.
     let received = inbox.received

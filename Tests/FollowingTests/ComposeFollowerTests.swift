@@ -10,14 +10,14 @@ struct ComposeFollowerTests {
   @Test("times are read to the nanosecond, and taken back across days and years")
   func times() throws {
     let line = Array("pg1-1  | 2025-03-01T00:00:04.000000001Z text".utf8)[...]
-    let head = try #require(ComposeHead(line))
+    let head = try #require(ComposePrefix(line))
     let text = { (seconds: Int64) in Instant.text(nanoseconds: head.time - seconds * 1_000_000_000) }
     #expect(String(decoding: head.name, as: UTF8.self) == "pg1-1")
     #expect(text(0) == "2025-03-01T00:00:04.000000001Z")
     #expect(text(10) == "2025-02-28T23:59:54.000000001Z")
     #expect(text(60 * 86400) == "2024-12-31T00:00:04.000000001Z")
     for text in ["pg1 exited with code 137", "pg1 | no time", "pg1 | 2025-13-01T00:00:00Z x", "|", ""] {
-      #expect(ComposeHead(Array(text.utf8)[...]) == nil)
+      #expect(ComposePrefix(Array(text.utf8)[...]) == nil)
     }
   }
 
@@ -43,7 +43,7 @@ struct ComposeFollowerTests {
     #expect(areNew == [true, true, true, true])
     // As long as the command has more to say, another container's lines may be far behind.
     #expect(resumption.since == nil)
-    resumption.settle()
+    resumption.markCaughtUp()
     #expect(resumption.since == "2025-08-10T09:59:51.000000000Z")
     resumption.restart()
     let again =
@@ -143,8 +143,8 @@ struct ComposeFollowerTests {
     let scratch = try ScratchDirectory()
     let program = try scratch.writeProgram("#!/bin/sh\necho no such project >&2\nexit 1\n", to: "docker")
     var failing = ComposeFollower(.init(program: program))
-    let complaints = follow(&failing) { $0.contains(.finished) }
-    #expect(complaints.contains(.note("docker compose logs exits immediately: no such project.")))
+    let warnings = follow(&failing) { $0.contains(.finished) }
+    #expect(warnings.contains(.note("docker compose logs exits immediately: no such project.")))
   }
 
   @Test("failscope's own lines are left out, and after its restart the command begins where the last run ended")
@@ -160,7 +160,7 @@ struct ComposeFollowerTests {
       """
     let program = try scratch.writeProgram(script, to: "docker")
     var follower = ComposeFollower(.init(program: program), ownName: "failscope-1")
-    follower.recall(Array("pg1-1        | 2025-08-10T10:00:00.1Z one\n".utf8))
+    follower.replay(Array("pg1-1        | 2025-08-10T10:00:00.1Z one\n".utf8))
     let events = follow(&follower) { !text($0).isEmpty }
     #expect(text(events) == ["pg1-1        | 2025-08-10T10:00:00.3Z two | three"])
     follower.stop()

@@ -14,8 +14,8 @@ private func lines(_ numbers: some Sequence<Int>) -> String { numbers.map(line).
 private final class Inputs {
   private var inputs: FollowedInputs
 
-  init(paths: [String], start: FileFollower.Start, remembered: [RememberedInput] = []) {
-    inputs = FollowedInputs(paths: paths, start: start, remembered: remembered)
+  init(paths: [String], start: FileFollower.Start, checkpoints: [InputCheckpoint] = []) {
+    inputs = FollowedInputs(paths: paths, start: start, checkpoints: checkpoints)
   }
 
   var count: Int { inputs.identities.count }
@@ -124,8 +124,8 @@ struct FollowedInputsTests {
     )
     journal.finish()
     try append(lines(5..<7), to: path)
-    let remembered = JournalReader(folder: folder).inputs
-    let inputs = Inputs(paths: [scratch.path("logs")], start: .beginning, remembered: remembered)
+    let checkpoints = JournalReader(folder: folder).inputs
+    let inputs = Inputs(paths: [scratch.path("logs")], start: .beginning, checkpoints: checkpoints)
     if isCopied {
       try FileManager.default.copyItem(atPath: path, toPath: path + ".1")
       #expect(truncate(path, 0) == 0)
@@ -155,8 +155,8 @@ struct FollowedInputsTests {
       try append(lines(5..<7), to: path)
       try rotate()
     }
-    let remembered = JournalReader(folder: folder).inputs
-    let inputs = Inputs(paths: [scratch.path("logs")], start: .beginning, remembered: remembered)
+    let checkpoints = JournalReader(folder: folder).inputs
+    let inputs = Inputs(paths: [scratch.path("logs")], start: .beginning, checkpoints: checkpoints)
     #expect(inputs.text().values.joined() == (isStopped ? lines(5..<7) : ""))
     if !isStopped { try rotate() }
     #expect(inputs.text(at: 10).isEmpty)
@@ -219,13 +219,13 @@ struct FollowedInputsTests {
     }
     #expect(replayed == lines(0..<5))
     journal = LineJournal(folder: folder, limit: 1 << 24)
-    inputs = Inputs(paths: paths, start: .recent(bytes: 10), remembered: reader.inputs)
+    inputs = Inputs(paths: paths, start: .recent(bytes: 10), checkpoints: reader.inputs)
     #expect(inputs.count == 1)
     let rest = inputs.text(journal: journal).values.joined().replacing("|", with: "")
     // What was written and truncated while nobody read is lost.
     #expect(rest == lines(absence == .truncated ? 7..<9 : 5..<9))
     journal.finish()
-    inputs = Inputs(paths: paths, start: .recent(bytes: 10), remembered: JournalReader(folder: folder).inputs)
+    inputs = Inputs(paths: paths, start: .recent(bytes: 10), checkpoints: JournalReader(folder: folder).inputs)
     #expect(inputs.text().isEmpty)
   }
 
@@ -260,7 +260,7 @@ struct FollowedInputsTests {
       let journal = LineJournal(folder: scratch.url.path, limit: limit)
       let text = (0..<1000).map { "run \(run) line \($0) \(String(repeating: "x", count: 50))\n" }.joined()
       journal.record(
-        .init(input: 0, event: .bytes(Array(text.utf8)), place: FilePlace(path: "/x.log", offset: 1)),
+        .init(input: 0, event: .bytes(Array(text.utf8)), place: FileOffset(path: "/x.log", offset: 1)),
         of: identity
       )
       journal.finish()
@@ -287,7 +287,7 @@ struct FollowedInputsTests {
     // The pieces end inside of lines.
     for start in stride(from: 0, to: text.count, by: 200_001) {
       let end = min(start + 200_001, text.count)
-      let place = FilePlace(path: log, offset: end)
+      let place = FileOffset(path: log, offset: end)
       journal.record(.init(input: 0, event: .bytes(Array(text[start..<end])), place: place), of: identity)
       journal.afterWriting {}
     }
@@ -299,7 +299,7 @@ struct FollowedInputsTests {
     #expect(read.count < 2 << 20)
     #expect(read.starts(with: Array("line ".utf8)))
     #expect(text.suffix(read.count) == read[...])
-    #expect(reader.inputs.map(\.place) == [FilePlace(path: log, offset: text.count)])
+    #expect(reader.inputs.map(\.place) == [FileOffset(path: log, offset: text.count)])
     #expect(JournalReader(folder: folder).inputs == reader.inputs)
     var all = 0
     JournalReader(folder: folder) { $0 - 10 }.replay { _, event in
@@ -321,25 +321,25 @@ struct FollowedInputsTests {
   }
 
   @Test("a command that is started again may print its lines again")
-  func repetition() {
-    var repetition = Repetition()
-    repetition.recall(Array("a\nb\nb".utf8))
-    repetition.recall(Array("\nc\n".utf8))
-    let news = repetition.news(in: Array("a\nb\nx\nb\nb\nc".utf8), uptime: 0)
-    #expect(String(decoding: news, as: UTF8.self) == "x\nb\n")
-    #expect(repetition.pause(uptime: 0.5).isEmpty)
-    #expect(repetition.pause(uptime: 2) == Array("c".utf8))
-    #expect(repetition.news(in: Array("a\n".utf8), uptime: 3) == Array("a\n".utf8))
+  func overlap() {
+    var overlap = OverlapFilter()
+    overlap.replay(Array("a\nb\nb".utf8))
+    overlap.replay(Array("\nc\n".utf8))
+    let newBytes = overlap.newBytes(in: Array("a\nb\nx\nb\nb\nc".utf8), uptime: 0)
+    #expect(String(decoding: newBytes, as: UTF8.self) == "x\nb\n")
+    #expect(overlap.pause(uptime: 0.5).isEmpty)
+    #expect(overlap.pause(uptime: 2) == Array("c".utf8))
+    #expect(overlap.newBytes(in: Array("a\n".utf8), uptime: 3) == Array("a\n".utf8))
   }
 
   @Test("the container of failscope itself")
   func ownContainer() {
-    #expect(OwnContainer.name(answer: "/shop-failscope-1 shop\n") == "failscope-1")
-    #expect(OwnContainer.name(answer: "/shop_failscope_1 shop\n") == "failscope_1")
-    #expect(OwnContainer.name(answer: "/watcher shop\n") == "watcher")
-    #expect(OwnContainer.name(answer: "/alone \n") == nil)
-    #expect(OwnContainer.project(answer: "/shop-failscope-1 shop\n") == "shop")
-    #expect(OwnContainer.project(answer: "/alone \n") == nil)
+    #expect(OwnContainer.name(inspection: "/shop-failscope-1 shop\n") == "failscope-1")
+    #expect(OwnContainer.name(inspection: "/shop_failscope_1 shop\n") == "failscope_1")
+    #expect(OwnContainer.name(inspection: "/watcher shop\n") == "watcher")
+    #expect(OwnContainer.name(inspection: "/alone \n") == nil)
+    #expect(OwnContainer.project(inspection: "/shop-failscope-1 shop\n") == "shop")
+    #expect(OwnContainer.project(inspection: "/alone \n") == nil)
     let id = String(repeating: "0123456789abcdef", count: 4)
     let mounts = "700 6 254:1 /var/lib/docker/containers/\(id)/hostname /etc/hostname rw - ext4 /dev/vda1 rw\n"
     #expect(OwnContainer.id(mounts: mounts) == id)

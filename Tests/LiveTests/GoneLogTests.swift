@@ -24,7 +24,7 @@ struct GoneLogTests {
       let beats = seconds.map { "\(Self.time($0)),100 INFO: no action. I am (pg\(pod)), a secondary\n" }
       run.feed(Array(beats.joined().utf8), to: input, thenWait: 1)
       run.endFile(of: input)
-      run.analysis.rest(input)
+      run.analysis.suspend(input)
       let writes = seconds.map { "monitor    | [\(Self.time($0))] WRITE: ID=\($0), Data='x'\n" }
       run.feed(Array(writes.joined().utf8), thenWait: 1)
       retained.append(run.analysis.retained.readings)

@@ -114,7 +114,7 @@ struct LiveEqualsBatchTests {
           run.feed(chunk)
           if schedule == 0, Int.random(in: 0..<6, using: &chance) == 0 { run.analysisPause() }
         }
-        run.finishFolds()
+        run.finishInputs()
         expectSame(run.analysis.material, expected, seed: text * 5 + schedule)
       }
     }
@@ -146,7 +146,7 @@ struct LiveEqualsBatchTests {
         run.feed(chunk, to: input)
         if queues[input].isEmpty { run.endFile(of: input) }
       }
-      run.finishFolds()
+      run.finishInputs()
       expectSame(run.analysis.material, expected, seed: seed)
     }
   }
@@ -179,7 +179,7 @@ struct LiveEqualsBatchTests {
   }
 
   @Test("looks on the way change nothing about the last report", arguments: [1, 2, 3])
-  func looksOnTheWay(seed: Int) throws {
+  func intermediatePasses(seed: Int) throws {
     let path = Repository.root.appendingPathComponent(Log.failover).path
     var chance = Chance(seed: seed)
     var run = LiveRun(InputPlan(paths: [path]).inputs.map(\.identity)) { $0.pause = 0 }
@@ -219,7 +219,7 @@ struct LiveEqualsBatchTests {
       $0.pause = 0
     }
     for piece in pieces { run.feed(Array(piece.utf8), thenWait: wait) }
-    #expect(run.analysis.state.heldEvents <= window * 2)
+    #expect(run.analysis.state.bufferedEvents <= window * 2)
     run.finish()
     return (try #require(run.analysis.state.report), run.notices)
   }
@@ -245,9 +245,9 @@ struct LiveEqualsBatchTests {
     let loss = try #require(live.incidents.first)
     #expect(loss.kind == .replicaOutage)
     #expect(loss.endedAt == whole.incidents.first?.endedAt)
-    let told = notices.filter { $0.incident.incident.kind == .replicaOutage }.map(\.action)
-    #expect(told.count { $0 == .opened } == 1)
-    #expect(told.count { $0 == .closed } == (returns ? 1 : 0))
+    let reported = notices.filter { $0.incident.incident.kind == .replicaOutage }.map(\.action)
+    #expect(reported.count { $0 == .opened } == 1)
+    #expect(reported.count { $0 == .closed } == (returns ? 1 : 0))
   }
 
   @Test("an outage that goes on for longer than events are held", arguments: [false, true])
@@ -269,7 +269,7 @@ extension LiveRun {
   }
 
   /// Ends the inputs without a last look.
-  mutating func finishFolds() {
-    analysis.finishFolds()
+  mutating func finishInputs() {
+    analysis.finishInputs()
   }
 }

@@ -14,14 +14,14 @@ struct LiveStateTests {
     var options = LiveOptions(analysis: .init())
     options.interval = 0.1
     options.routineInterval = 1
-    var schedule = LookSchedule(options)
-    schedule.note(isNews: false, uptime: 0)
+    var schedule = PassSchedule(options)
+    schedule.note(isNotable: false, uptime: 0)
     #expect(schedule.due == 1)
-    schedule.note(isNews: true, uptime: 0.3)
+    schedule.note(isNotable: true, uptime: 0.3)
     #expect(schedule.due == 0.3)
     schedule.begin(uptime: 0.3)
     #expect(schedule.due == nil)
-    schedule.note(isNews: true, uptime: 0.31)
+    schedule.note(isNotable: true, uptime: 0.31)
     #expect(schedule.due == nil)
     schedule.end(took: 0.05, uptime: 0.35)
     #expect(abs((schedule.due ?? 0) - 0.5) < 1e-9)
@@ -29,21 +29,21 @@ struct LiveStateTests {
 
   /// Feeds lines as fast as they are taken; a look ends only when `lookLasts` pieces have come meanwhile, or when no
   /// more are taken.
-  private static func flood(_ run: inout LiveRun, _ pieces: some Sequence<String>, lookLasts: Int) {
-    var look: Look?
+  private static func flood(_ run: inout LiveRun, _ pieces: some Sequence<String>, passLength: Int) {
+    var pass: AnalysisPass?
     var age = 0
     for piece in pieces {
       age += 1
-      if let taken = look, age >= lookLasts || run.analysis.isFull {
-        _ = run.analysis.endLook(taken.run(), uptime: run.uptime)
-        look = nil
+      if let taken = pass, age >= passLength || run.analysis.isFull {
+        _ = run.analysis.endPass(taken.run(), uptime: run.uptime)
+        pass = nil
       }
-      if look == nil, run.analysis.isLookDue(uptime: run.uptime) {
-        look = run.analysis.beginLook(uptime: run.uptime)
+      if pass == nil, run.analysis.isPassDue(uptime: run.uptime) {
+        pass = run.analysis.beginPass(uptime: run.uptime)
         age = 0
-        if run.analysis.isFull, let taken = look {
-          _ = run.analysis.endLook(taken.run(), uptime: run.uptime)
-          look = nil
+        if run.analysis.isFull, let taken = pass {
+          _ = run.analysis.endPass(taken.run(), uptime: run.uptime)
+          pass = nil
         }
       }
       let isFull = run.analysis.isFull
@@ -68,10 +68,10 @@ struct LiveStateTests {
           """
       }.joined()
     }
-    Self.flood(&run, pieces, lookLasts: 1000)
+    Self.flood(&run, pieces, passLength: 1000)
     let retained = run.analysis.retained
     #expect(retained.events <= limit * 2 + 20)
-    #expect(retained.announcements == retained.events)
+    #expect(retained.reportedTimes == retained.events)
     #expect(retained.readings <= retained.events * 2 + 10)
     #expect(run.analysis.state.lines == 24_000)
   }
@@ -87,7 +87,7 @@ struct LiveStateTests {
       let text = try LongLog.failover(number: number)
       lines += text.count { $0 == "\n" }
       run.feed(Array(text.utf8), thenWait: 1)
-      #expect(run.analysis.state.heldEvents <= 1000)
+      #expect(run.analysis.state.bufferedEvents <= 1000)
     }
     run.finish()
     let incidents = run.analysis.state.report?.incidents ?? []
@@ -98,7 +98,7 @@ struct LiveStateTests {
   }
 
   @Test("old incidents that are over are packed, and the whole report has them as they were")
-  func packedIncidents() throws {
+  func archivedIncidents() throws {
     func run(wholeIncidents: Int) throws -> LiveState {
       var run = LiveRun {
         $0.eventLimit = 600
@@ -114,7 +114,7 @@ struct LiveStateTests {
     #expect(all.report?.incidents.count == 12)
     #expect(few.incidents.count < 8)
     #expect(few.report?.incidents.map(\.id) == few.incidents.map(\.incident.id))
-    #expect(few.wholeReport?.incidents == all.report?.incidents.suffix(10))
+    #expect(few.fullReport?.incidents == all.report?.incidents.suffix(10))
     #expect(few.report?.verdict == all.report?.verdict)
     #expect(few.archive.entries.allSatisfy { $0.kind == .failover && $0.outage > 10 })
   }
@@ -130,18 +130,21 @@ struct LiveStateTests {
     }
     for second in 0..<20 {
       speak(second)
-      run.analysis.watchSources(uptime: Double(second), obstacles: [])
+      run.analysis.watchSources(uptime: Double(second), unreadableFiles: [])
     }
-    run.analysis.watchSources(uptime: 300, obstacles: [])
+    run.analysis.watchSources(uptime: 300, unreadableFiles: [])
     #expect(run.analysis.state.sourceProblems.isEmpty)
-    run.analysis.watchSources(uptime: 400, obstacles: [SourceObstacle(path: "/a.log", reason: "permission denied")])
+    run.analysis.watchSources(
+      uptime: 400,
+      unreadableFiles: [UnreadableFile(path: "/a.log", reason: "permission denied")]
+    )
     #expect(
       run.analysis.state.sourceProblems == [
         "/a.log cannot be read: permission denied", "pg1 has had no line for 6 min",
       ]
     )
     speak(30)
-    run.analysis.watchSources(uptime: 401, obstacles: [])
+    run.analysis.watchSources(uptime: 401, unreadableFiles: [])
     #expect(run.analysis.state.sourceProblems.isEmpty)
   }
 
@@ -150,10 +153,10 @@ struct LiveStateTests {
     var run = LiveRun()
     run.feed(try Log.bytes(Log.switchover), thenWait: 1)
     for uptime in [1.0, 290] {
-      run.analysis.watchSources(uptime: uptime, obstacles: [])
+      run.analysis.watchSources(uptime: uptime, unreadableFiles: [])
       #expect(run.analysis.state.sourceProblems.isEmpty)
     }
-    run.analysis.watchSources(uptime: 310, obstacles: [])
+    run.analysis.watchSources(uptime: 310, unreadableFiles: [])
     let problems = run.analysis.state.sourceProblems
     #expect(problems.count == 1)
     #expect(problems.first?.hasPrefix("no new line since failscope started: ") == true)
@@ -220,17 +223,17 @@ struct LiveStateTests {
   func presentTime() {
     let start = Instant(milliseconds: 1_754_860_000_000)
     func at(_ seconds: Double) -> Instant { start.advanced(bySeconds: seconds) }
-    var present = PresentTime()
-    for told in [0, 1, 1e9, 2, 0.5, 1e9, 3] { present.note(at(told)) }
+    var present = LogTime()
+    for reported in [0, 1, 1e9, 2, 0.5, 1e9, 3] { present.note(at(reported)) }
     #expect(present.instant == at(3))
-    for told in 0..<40 { present.note(at(-90_000 + Double(told))) }
+    for reported in 0..<40 { present.note(at(-90_000 + Double(reported))) }
     #expect(present.instant == at(3))
     // A log that stood still for a day goes on.
-    for told in [86_400.0, 86_401] { present.note(at(told)) }
+    for reported in [86_400.0, 86_401] { present.note(at(reported)) }
     #expect(present.instant == at(86_401))
     // A first line that was wrong is believed only until others say otherwise.
-    var wrong = PresentTime()
-    for told in [1e9, 1, 2] { wrong.note(at(told)) }
+    var wrong = LogTime()
+    for reported in [1e9, 1, 2] { wrong.note(at(reported)) }
     #expect(wrong.instant == at(2))
   }
 
@@ -241,7 +244,7 @@ struct LiveStateTests {
       run.feed(Array("monitor  | [2025-08-10 21:57:\(second)] WRITE: ID=\(second), Data='x'\n".utf8), thenWait: 0.1)
       if second == 20 { run.feed(Array("monitor  | [2099-08-10 21:57:20] WRITE: ID=7, Data='x'\n".utf8)) }
     }
-    let seconds = run.analysis.state.pulse.seconds
+    let seconds = run.analysis.state.activity.seconds
     #expect(seconds.count == 30)
     #expect(run.analysis.state.latest == Instant(rfc3339: "2025-08-10T21:57:39Z"))
   }
@@ -251,9 +254,9 @@ struct LiveStateTests {
     var run = LiveRun()
     let lines = try Log.lines(Log.switchover)
     for line in lines.prefix(150) { run.feed(line, thenWait: 0.01) }
-    let told = run.events.filter { $0.revision == 0 }
-    #expect(Set(told.map { "\($0.event.line) \($0.event.message)" }).count == told.count)
-    #expect(told.first?.event.line ?? 0 < 20)
+    let reported = run.events.filter { $0.revision == 0 }
+    #expect(Set(reported.map { "\($0.event.line) \($0.event.message)" }).count == reported.count)
+    #expect(reported.first?.event.line ?? 0 < 20)
   }
 }
 
@@ -282,71 +285,71 @@ struct IncidentLedgerTests {
 
   @Test("opened, revised, closed")
   func life() throws {
-    var ledger = IncidentLedger()
-    #expect(actions(ledger.update(with: [try incident("a", from: 10, to: nil)])) == ["opened a 1"])
-    #expect(actions(ledger.update(with: [try incident("a", from: 10, to: nil)])) == [])
-    #expect(actions(ledger.update(with: [try incident("b", from: 9, to: nil, kind: .failover)])) == ["revised a 2"])
-    #expect(actions(ledger.update(with: [try incident("b", from: 9, to: 60, kind: .failover)])) == ["closed a 3"])
-    #expect(ledger.incidents.map(\.isClosed) == [true])
+    var tracker = IncidentTracker()
+    #expect(actions(tracker.update(with: [try incident("a", from: 10, to: nil)])) == ["opened a 1"])
+    #expect(actions(tracker.update(with: [try incident("a", from: 10, to: nil)])) == [])
+    #expect(actions(tracker.update(with: [try incident("b", from: 9, to: nil, kind: .failover)])) == ["revised a 2"])
+    #expect(actions(tracker.update(with: [try incident("b", from: 9, to: 60, kind: .failover)])) == ["closed a 3"])
+    #expect(tracker.incidents.map(\.isClosed) == [true])
   }
 
   @Test("an incident that turns out to be part of another one is taken back")
   func merged() throws {
-    var ledger = IncidentLedger()
+    var tracker = IncidentTracker()
     let both = [try incident("a", from: 10, to: 20), try incident("b", from: 40, to: nil)]
-    #expect(actions(ledger.update(with: both)) == ["opened a 1", "closed a 2", "opened b 1"])
-    #expect(actions(ledger.update(with: [try incident("a", from: 10, to: nil)])) == ["revised a 3", "closed b 2"])
-    #expect(ledger.incidents[1].isWithdrawn)
-    #expect(ledger.incidents[1].mergedInto == "a")
+    #expect(actions(tracker.update(with: both)) == ["opened a 1", "closed a 2", "opened b 1"])
+    #expect(actions(tracker.update(with: [try incident("a", from: 10, to: nil)])) == ["revised a 3", "closed b 2"])
+    #expect(tracker.incidents[1].isWithdrawn)
+    #expect(tracker.incidents[1].mergedInto == "a")
   }
 
   @Test("two at a time stay two")
   func two() throws {
-    var ledger = IncidentLedger()
+    var tracker = IncidentTracker()
     let both = [try incident("a", from: 10, to: nil), try incident("b", from: 12, to: nil, kind: .poolerOutage)]
-    #expect(actions(ledger.update(with: both)).count == 2)
-    #expect(actions(ledger.update(with: both)).isEmpty)
-    #expect(ledger.incidents.map(\.id) == ["a", "b"])
+    #expect(actions(tracker.update(with: both)).count == 2)
+    #expect(actions(tracker.update(with: both)).isEmpty)
+    #expect(tracker.incidents.map(\.id) == ["a", "b"])
   }
 
   @Test("an incident whose end was not seen is not taken for the next one of its kind")
   func unseenEnd() throws {
-    var ledger = IncidentLedger()
+    var tracker = IncidentTracker()
     #expect(
-      actions(ledger.update(with: [try incident("a", from: 1010, to: nil, kind: .routingOutage)])) == ["opened a 1"]
+      actions(tracker.update(with: [try incident("a", from: 1010, to: nil, kind: .routingOutage)])) == ["opened a 1"]
     )
     let later = [
       try incident("b", from: 1000, to: 1100, kind: .failover),
       try incident("c", from: 1300, to: nil, kind: .routingOutage),
     ]
-    #expect(actions(ledger.update(with: later)) == ["closed a 2", "opened c 1"])
+    #expect(actions(tracker.update(with: later)) == ["closed a 2", "opened c 1"])
   }
 
   @Test("of what began before the boundary only the end is news, and what the report leaves out is forgotten")
   func archive() throws {
-    var ledger = IncidentLedger()
+    var tracker = IncidentTracker()
     let (old, lasting) = (try incident("a", from: 1000, to: 1010), try incident("b", from: 2000, to: nil))
-    #expect(actions(ledger.update(with: [old, lasting])) == ["opened a 1", "closed a 2", "opened b 1"])
-    #expect(ledger.update(with: [old, lasting], settledBefore: Instant(milliseconds: 3_000_000)).isEmpty)
+    #expect(actions(tracker.update(with: [old, lasting])) == ["opened a 1", "closed a 2", "opened b 1"])
+    #expect(tracker.update(with: [old, lasting], settledBefore: Instant(milliseconds: 3_000_000)).isEmpty)
     // It is no part of the lasting one, although it overlaps.
     let new = try incident("c", from: 4000, to: 4010)
-    #expect(actions(ledger.update(with: [old, lasting, new])) == ["opened c 1", "closed c 2"])
+    #expect(actions(tracker.update(with: [old, lasting, new])) == ["opened c 1", "closed c 2"])
     let ended = try incident("b", from: 2000, to: 5000)
-    #expect(actions(ledger.update(with: [ended, new])) == ["closed b 2"])
-    #expect(ledger.incidents.map(\.id) == ["b", "c"])
+    #expect(actions(tracker.update(with: [ended, new])) == ["closed b 2"])
+    #expect(tracker.incidents.map(\.id) == ["b", "c"])
   }
 
   @Test("a page is resolved even if the report has no room for its incident any more")
   func overflow() throws {
-    var ledger = IncidentLedger()
+    var tracker = IncidentTracker()
     let boundary = Instant(milliseconds: 3_000_000)
-    _ = ledger.update(with: [try incident("a", from: 1000, to: nil)], settledBefore: boundary)
-    #expect(actions(ledger.update(with: [], settledBefore: boundary)) == ["closed a 2"])
-    #expect(ledger.incidents.isEmpty)
+    _ = tracker.update(with: [try incident("a", from: 1000, to: nil)], settledBefore: boundary)
+    #expect(actions(tracker.update(with: [], settledBefore: boundary)) == ["closed a 2"])
+    #expect(tracker.incidents.isEmpty)
   }
 }
 
-extension IncidentLedger {
+extension IncidentTracker {
   fileprivate mutating func update(with reported: [Incident]) -> [LiveMessage] {
     update(with: reported, settledBefore: Instant(milliseconds: .min))
   }

@@ -65,8 +65,8 @@ struct LiveRun: ~Copyable {
     guard seconds > 0 else { return }
     messages += analysis.pause(input, uptime: uptime)
     uptime += seconds
-    guard analysis.isLookDue(uptime: uptime) else { return }
-    messages += analysis.endLook(analysis.beginLook(uptime: uptime).run(), uptime: uptime)
+    guard analysis.isPassDue(uptime: uptime) else { return }
+    messages += analysis.endPass(analysis.beginPass(uptime: uptime).run(), uptime: uptime)
   }
 
   mutating func endFile(of input: Int) {

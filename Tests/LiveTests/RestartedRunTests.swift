@@ -13,7 +13,7 @@ private struct RestartedRun: ~Copyable {
   private var lines: [[UInt8]] = []
   private var incidents: [String: TrackedIncident] = [:]
   /// What was told: the incidents' ids, and whether they were over.
-  private(set) var told: [(id: String, isOver: Bool)] = []
+  private(set) var reported: [(id: String, isOver: Bool)] = []
 
   init(eventLimit: Int) {
     self.eventLimit = eventLimit
@@ -38,13 +38,13 @@ private struct RestartedRun: ~Copyable {
     lines = lines.suffix(piecesLeft)
     run = Self.begun(eventLimit)
     taken = 0
-    run.analysis.beginRecall(incidents.values.sorted { $0.incident.startedAt < $1.incident.startedAt })
+    run.analysis.beginReplay(incidents.values.sorted { $0.incident.startedAt < $1.incident.startedAt })
     for piece in lines {
       _ = run.analysis.feed(piece, to: 0, uptime: 0)
-      if run.analysis.isFull { _ = run.analysis.endLook(run.analysis.beginLook(uptime: 0).run(), uptime: 0) }
+      if run.analysis.isFull { _ = run.analysis.endPass(run.analysis.beginPass(uptime: 0).run(), uptime: 0) }
     }
     _ = run.analysis.pause(0, uptime: 0)
-    run.analysis.endRecall(uptime: 0)
+    run.analysis.endReplay(uptime: 0)
     run.wait(3)
     takeNotices()
   }
@@ -57,8 +57,8 @@ private struct RestartedRun: ~Copyable {
   private mutating func takeNotices() {
     for notice in run.notices[taken...] {
       incidents[notice.incident.id] = notice.incident
-      if told.last(where: { $0.id == notice.incident.id })?.isOver != notice.incident.isClosed {
-        told.append((notice.incident.id, notice.incident.isClosed))
+      if reported.last(where: { $0.id == notice.incident.id })?.isOver != notice.incident.isClosed {
+        reported.append((notice.incident.id, notice.incident.isClosed))
       }
     }
     taken = run.notices.count
@@ -80,9 +80,9 @@ struct RestartedRunTests {
       }
     }
     run.finish()
-    let told = run.told
-    #expect(Set(told.map(\.id)).count == failovers)
-    #expect(told.count == failovers * 2)
-    #expect(told.indices.allSatisfy { told[$0].isOver == !$0.isMultiple(of: 2) })
+    let reported = run.reported
+    #expect(Set(reported.map(\.id)).count == failovers)
+    #expect(reported.count == failovers * 2)
+    #expect(reported.indices.allSatisfy { reported[$0].isOver == !$0.isMultiple(of: 2) })
   }
 }

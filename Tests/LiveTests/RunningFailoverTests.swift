@@ -79,8 +79,8 @@ struct RunningFailoverTests {
     #expect(first.count == run.analysis.state.report?.input.eventCount)
     let entries = run.analysis.state.report?.incidents.first?.timeline ?? []
     for entry in entries where entry.uncertainty < 0.5 {
-      let told = run.events.last { $0.event.line == entry.evidence.line && $0.event.kind.rawValue == entry.kind }
-      #expect(told.map { abs($0.at.seconds(since: entry.at)) <= 1 } == true, "\(entry)")
+      let reported = run.events.last { $0.event.line == entry.evidence.line && $0.event.kind.rawValue == entry.kind }
+      #expect(reported.map { abs($0.at.seconds(since: entry.at)) <= 1 } == true, "\(entry)")
     }
   }
 
@@ -88,18 +88,18 @@ struct RunningFailoverTests {
   func prompt() throws {
     var run = LiveRun()
     var found: Double?
-    var told: Double?
+    var reported: Double?
     for line in try Log.lines(Log.failover) {
       let isLast = String(decoding: line, as: UTF8.self).contains("promoted self to leader")
       run.feed(line, thenWait: isLast ? 0 : 0.05)
       guard isLast else { continue }
       found = run.uptime
-      for _ in 0..<40 where told == nil {
+      for _ in 0..<40 where reported == nil {
         run.wait(0.01)
-        if run.notices.contains(where: { $0.incident.incident.kind == .failover }) { told = run.uptime }
+        if run.notices.contains(where: { $0.incident.incident.kind == .failover }) { reported = run.uptime }
       }
       break
     }
-    #expect(try #require(told) - (try #require(found)) <= 0.25)
+    #expect(try #require(reported) - (try #require(found)) <= 0.25)
   }
 }

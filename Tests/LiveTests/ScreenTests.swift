@@ -192,7 +192,7 @@ struct ScreenTests {
       run.feed(Array("pgbouncer  | 2025-08-10 21:57:\(text)\n".utf8))
     }
     run.wait(1.5)
-    #expect(run.analysis.state.pulse.pool?.isConnected == true)
+    #expect(run.analysis.state.activity.pool?.isConnected == true)
   }
 
   @Test("before the first line there is a screen, too")

@@ -40,15 +40,15 @@ struct MetricsServerTests {
   }
 
   private func startServer(_ page: MetricsPage = MetricsPage()) throws -> UInt16 {
-    let board = MetricsBoard()
-    board.post(page, isHealthy: true)
-    return try MetricsServer(address: try #require(MetricsServer.Address("127.0.0.1:0")), board: board).port
+    let metrics = MetricsStore()
+    metrics.post(page, isHealthy: true)
+    return try MetricsServer(address: try #require(MetricsServer.Address("127.0.0.1:0")), metrics: metrics).port
   }
 
   @Test("a port in use is told")
   func takenPort() throws {
     let taken = try #require(MetricsServer.Address("127.0.0.1:\(try startServer())"))
-    #expect(throws: MetricsServer.Unavailable.self) { try MetricsServer(address: taken, board: MetricsBoard()) }
+    #expect(throws: MetricsServer.Unavailable.self) { try MetricsServer(address: taken, metrics: MetricsStore()) }
   }
 
   @Test("silent clients are sent away after five seconds and hold up nobody")

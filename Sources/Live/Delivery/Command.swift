@@ -9,13 +9,13 @@ public struct Command: Sendable {
   /// The program and its arguments, which no shell interprets.
   private let words: [String]
   /// How long the program may run, in seconds.
-  private let patience: Int
+  private let timeout: Int
   /// The folder for temporary files.
   private let folder: String
 
-  public init(words: [String], patience: Int = 60, folder: String = "/tmp") {
+  public init(words: [String], timeout: Int = 60, folder: String = "/tmp") {
     self.words = words
-    self.patience = patience
+    self.timeout = timeout
     self.folder = folder
   }
 
@@ -50,13 +50,13 @@ public struct Command: Sendable {
     return words.isEmpty ? nil : words
   }
 
-  public static func environment(_ delivered: Delivered) -> [(name: String, value: String)] {
-    let incident = delivered.incident
+  public static func environment(_ alert: Alert) -> [(name: String, value: String)] {
+    let incident = alert.incident
     return [
-      ("FAILSCOPE_ACTION", delivered.notice.action.rawValue),
-      ("FAILSCOPE_INCIDENT", delivered.id),
-      ("FAILSCOPE_REVISION", String(delivered.notice.incident.revision)),
-      ("FAILSCOPE_WITHDRAWN", delivered.notice.incident.isWithdrawn ? "1" : "0"),
+      ("FAILSCOPE_ACTION", alert.notice.action.rawValue),
+      ("FAILSCOPE_INCIDENT", alert.id),
+      ("FAILSCOPE_REVISION", String(alert.notice.incident.revision)),
+      ("FAILSCOPE_WITHDRAWN", alert.notice.incident.isWithdrawn ? "1" : "0"),
       ("FAILSCOPE_KIND", incident.kind.rawValue),
       ("FAILSCOPE_STATUS", incident.status.rawValue),
       ("FAILSCOPE_SEVERITY", incident.severity.rawValue),
@@ -66,26 +66,26 @@ public struct Command: Sendable {
       ("FAILSCOPE_ROOT_CAUSE", incident.rootCause.code.rawValue),
       ("FAILSCOPE_OLD_PRIMARY", visible(incident.oldPrimary ?? "")),
       ("FAILSCOPE_NEW_PRIMARY", visible(incident.newPrimary ?? "")),
-      ("FAILSCOPE_CLUSTER", visible(delivered.report.cluster.name ?? "")),
+      ("FAILSCOPE_CLUSTER", visible(alert.report.cluster.name ?? "")),
     ]
   }
 
   /// With this exit status, a program asks to be run again later (`EX_TEMPFAIL` in sysexits.h).
   private static let temporaryFailure: Int32 = 75
 
-  public func run(_ delivered: Delivered) async -> Courier.Outcome {
-    guard let program = words.first, let text = try? json(delivered.report) else {
+  public func run(_ alert: Alert) async -> AlertSender.Outcome {
+    guard let program = words.first, let text = try? json(alert.report) else {
       return .refused("there is no program to run")
     }
-    return await withTaskGroup(of: Courier.Outcome?.self) { group in
-      group.addTask { await start(program, text, Self.environment(delivered)) }
+    return await withTaskGroup(of: AlertSender.Outcome?.self) { group in
+      group.addTask { await start(program, text, Self.environment(alert)) }
       group.addTask {
-        try? await Task.sleep(for: .seconds(patience))
+        try? await Task.sleep(for: .seconds(timeout))
         return nil
       }
       let first = await group.next() ?? nil
       group.cancelAll()
-      return first ?? .refused("the program ran for more than \(patience) s and was stopped")
+      return first ?? .refused("the program ran for more than \(timeout) s and was stopped")
     }
   }
 
@@ -93,7 +93,7 @@ public struct Command: Sendable {
     _ program: String,
     _ text: String,
     _ environment: [(name: String, value: String)]
-  ) async -> Courier.Outcome {
+  ) async -> AlertSender.Outcome {
     var variables: [Environment.Key: String?] = [:]
     for (name, value) in environment {
       if let key = Environment.Key(rawValue: name) { variables[key] = value }

@@ -5,15 +5,15 @@ import Model
 /// A newer notice takes the place of one that was not tried yet, except that the beginning of an incident is always told
 /// before its end. A notice that was tried stays as it is: the receiver may have it, and knows it again by its key.
 struct DeliveryQueue: Sendable {
-  private struct Letter: Sendable {
-    var notice: Delivered
+  private struct Item: Sendable {
+    var alert: Alert
     /// Not to be tried before this uptime, in seconds.
     var due: Double
   }
 
   /// The notices about one incident; there is at least one.
   private struct Entry: Sendable {
-    var letters: [Letter]
+    var items: [Item]
     var backoff: Backoff
     /// When the first one was first tried; nil if it was not.
     var triedAt: Double?
@@ -21,7 +21,7 @@ struct DeliveryQueue: Sendable {
     var retryAt = -Double.infinity
     var isBusy = false
 
-    var due: Double { max(letters.first?.due ?? .infinity, retryAt) }
+    var due: Double { max(items.first?.due ?? .infinity, retryAt) }
   }
 
   private let limit: Int
@@ -36,10 +36,10 @@ struct DeliveryQueue: Sendable {
   }
 
   /// The number of notices.
-  var count: Int { entries.values.reduce(0) { $0 + $1.letters.count } }
+  var count: Int { entries.values.reduce(0) { $0 + $1.items.count } }
 
   /// The notices about an incident that wait.
-  func notices(about id: String) -> [Delivered] { entries[id]?.letters.map(\.notice) ?? [] }
+  func notices(about id: String) -> [Alert] { entries[id]?.items.map(\.alert) ?? [] }
 
   /// When the next notice is due; nil if none waits.
   var nextDue: Double? { entries.values.lazy.filter { !$0.isBusy }.map(\.due).min() }
@@ -48,39 +48,39 @@ struct DeliveryQueue: Sendable {
   func triedAt(_ id: String) -> Double? { entries[id]?.triedAt }
 
   /// Adds a notice, not to be tried before an uptime.
-  mutating func add(_ new: Delivered, due: Double) {
-    var entry = entries[new.id] ?? Entry(letters: [], backoff: backoff)
+  mutating func add(_ new: Alert, due: Double) {
+    var entry = entries[new.id] ?? Entry(items: [], backoff: backoff)
     let fixed = entry.triedAt == nil ? 0 : 1
-    var waiting = Array(entry.letters.dropFirst(fixed))
+    var waiting = Array(entry.items.dropFirst(fixed))
     // An end that was not told is none if the incident goes on.
-    if !new.isOver { waiting.removeAll { $0.notice.isOver } }
-    if let last = waiting.last, last.notice.isOver == new.isOver {
-      waiting[waiting.count - 1].notice = new.replacing(last.notice)
+    if !new.isOver { waiting.removeAll { $0.alert.isOver } }
+    if let last = waiting.last, last.alert.isOver == new.isOver {
+      waiting[waiting.count - 1].alert = new.replacing(last.alert)
     } else {
-      waiting.append(Letter(notice: new, due: due))
+      waiting.append(Item(alert: new, due: due))
     }
     // What turned out to be no incident before anybody was told of it wakes nobody.
-    if fixed == 0, new.isWithdrawn, waiting.first?.notice.isOpening == true { waiting = [] }
-    entry.letters = entry.letters.prefix(fixed) + waiting
-    entries[new.id] = entry.letters.isEmpty ? nil : entry
+    if fixed == 0, new.isWithdrawn, waiting.first?.alert.isOpening == true { waiting = [] }
+    entry.items = entry.items.prefix(fixed) + waiting
+    entries[new.id] = entry.items.isEmpty ? nil : entry
     if entries.count > limit { dropOldest(except: new.id) }
   }
 
   /// The next notice to try, which stays in the queue; nil if none is due.
-  mutating func next(at now: Double) -> Delivered? {
+  mutating func next(at now: Double) -> Alert? {
     let due = entries.filter { !$0.value.isBusy && $0.value.due <= now }.min { $0.value.due < $1.value.due }
     guard let (id, waiting) = due else { return nil }
     var entry = waiting
     entry.isBusy = true
     entry.triedAt = entry.triedAt ?? now
     entries[id] = entry
-    return entry.letters.first?.notice
+    return entry.items.first?.alert
   }
 
   /// The first notice of an incident is done with.
   mutating func finish(_ id: String) {
-    let rest = Array(entries[id]?.letters.dropFirst() ?? [])
-    entries[id] = rest.isEmpty ? nil : Entry(letters: rest, backoff: backoff)
+    let rest = Array(entries[id]?.items.dropFirst() ?? [])
+    entries[id] = rest.isEmpty ? nil : Entry(items: rest, backoff: backoff)
   }
 
   /// The first notice of an incident failed, and is tried again after a pause of at most `longest` seconds.
@@ -91,15 +91,15 @@ struct DeliveryQueue: Sendable {
   }
 
   /// The receiver answers: nothing waits any more because of a failed attempt.
-  mutating func hurry() {
+  mutating func cancelBackoff() {
     for id in entries.keys { entries[id]?.retryAt = -.infinity }
   }
 
   /// Makes everything due.
   mutating func flush() {
-    hurry()
+    cancelBackoff()
     for (id, entry) in entries {
-      entries[id]?.letters = entry.letters.map { Letter(notice: $0.notice, due: -.infinity) }
+      entries[id]?.items = entry.items.map { Item(alert: $0.alert, due: -.infinity) }
     }
   }
 
@@ -107,14 +107,14 @@ struct DeliveryQueue: Sendable {
   private mutating func dropOldest(except new: String) {
     let old = entries.filter { $0.key != new && !$0.value.isBusy }
     let unknown = old.filter { _, entry in
-      entry.letters.first?.notice.isOpening == true && entry.letters.last?.notice.isOver == true
+      entry.items.first?.alert.isOpening == true && entry.items.last?.alert.isOver == true
     }
     let oldest = (unknown.isEmpty ? old : unknown).min { left, right in
-      guard let first = left.value.letters.first, let second = right.value.letters.first else { return false }
-      return first.notice.incident.startedAt < second.notice.incident.startedAt
+      guard let first = left.value.items.first, let second = right.value.items.first else { return false }
+      return first.alert.incident.startedAt < second.alert.incident.startedAt
     }
     guard let oldest else { return }
-    dropped += oldest.value.letters.count
+    dropped += oldest.value.items.count
     entries[oldest.key] = nil
   }
 }

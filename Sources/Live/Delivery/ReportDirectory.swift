@@ -13,14 +13,14 @@ public struct ReportDirectory: Sendable {
     self.replaceFile = replaceFile
   }
 
-  public func write(_ delivered: Delivered) async -> Courier.Outcome {
+  public func write(_ alert: Alert) async -> AlertSender.Outcome {
     do {
-      let name = path + "/" + Self.fileName(delivered.id)
-      try replaceFile(name + ".json", Array(try json(delivered.report).utf8))
-      try replaceFile(name + ".md", Array(markdown(delivered.report).utf8))
+      let name = path + "/" + Self.fileName(alert.id)
+      try replaceFile(name + ".json", Array(try json(alert.report).utf8))
+      try replaceFile(name + ".md", Array(markdown(alert.report).utf8))
       return .delivered
     } catch {
-      return .failed("the files of \(delivered.id) could not be written: \(error)")
+      return .failed("the files of \(alert.id) could not be written: \(error)")
     }
   }
 

@@ -13,7 +13,7 @@ public struct Webhook: Sendable {
   /// PagerDuty's routing key.
   private let secret: String?
   /// How long an attempt may take, in seconds.
-  private let patience: Int
+  private let timeout: Int
   /// The folder for temporary files.
   private let folder: String
   /// The current time by the clock of this machine.
@@ -24,7 +24,7 @@ public struct Webhook: Sendable {
     format: WebhookFormat,
     headers: [String] = [],
     secret: String? = nil,
-    patience: Int = 10,
+    timeout: Int = 10,
     folder: String = "/tmp",
     now: @escaping @Sendable () -> Instant
   ) {
@@ -32,7 +32,7 @@ public struct Webhook: Sendable {
     self.format = format
     self.headers = headers
     self.secret = secret
-    self.patience = patience
+    self.timeout = timeout
     self.folder = folder
     self.now = now
   }
@@ -41,15 +41,15 @@ public struct Webhook: Sendable {
   public static func isAvailable() async -> Bool { await Curl.isAvailable() }
 
   /// Tries to post a notice.
-  public func post(_ delivered: Delivered) async -> Courier.Outcome {
+  public func post(_ alert: Alert) async -> AlertSender.Outcome {
     let body: String
     do {
-      body = try format.body(delivered, secret: secret, now: now()).line
+      body = try format.body(alert, secret: secret, now: now()).line
     } catch {
       return .refused("the notice could not be written as JSON: \(error)")
     }
     do {
-      let settings = configuration(key: delivered.key)
+      let settings = configuration(key: alert.key)
       return outcome(try await Curl.run(settings, body: body, limit: 4096, folder: folder))
     } catch {
       return .failed("curl could not be run: \(error)")
@@ -62,7 +62,7 @@ public struct Webhook: Sendable {
   func configuration(key: String) -> String {
     var lines = [
       "url = \(Curl.quoted(url))", "request = \"POST\"", "silent", "show-error", "globoff",
-      "max-time = \(patience)", "output = \"/dev/null\"", "write-out = \"%{http_code}\"",
+      "max-time = \(timeout)", "output = \"/dev/null\"", "write-out = \"%{http_code}\"",
       "header = \"Content-Type: application/json\"", "header = \(Curl.quoted("Idempotency-Key: \(key)"))",
       // Many receivers do not answer curl's question whether it may send a long body.
       "header = \"Expect:\"",
@@ -71,10 +71,10 @@ public struct Webhook: Sendable {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private func outcome(_ end: ProgramEnd) -> Courier.Outcome {
+  private func outcome(_ end: ProgramEnd) -> AlertSender.Outcome {
     guard end.status == 0, let code = Int(end.output) else {
-      let said = end.errors.split(whereSeparator: \.isNewline).last.map(String.init)
-      return .failed(said ?? "curl exited with status \(end.status)")
+      let message = end.errors.split(whereSeparator: \.isNewline).last.map(String.init)
+      return .failed(message ?? "curl exited with status \(end.status)")
     }
     switch code {
     case 200...299: return .delivered

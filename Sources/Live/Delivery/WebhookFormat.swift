@@ -16,61 +16,61 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
   ///
   /// `secret` is PagerDuty's routing key, `now` the current time by the clock of this machine. Throws `EncodingError`
   /// for a number that JSON cannot hold.
-  public func body(_ delivered: Delivered, secret: String?, now: Instant) throws -> JSONValue {
+  public func body(_ alert: Alert, secret: String?, now: Instant) throws -> JSONValue {
     switch self {
-    case .generic: try generic(delivered)
-    case .pagerduty: try pagerduty(delivered, routingKey: secret ?? "")
-    case .alertmanager: alertmanager(delivered, now)
-    case .slack: slack(delivered)
+    case .generic: try generic(alert)
+    case .pagerduty: try pagerduty(alert, routingKey: secret ?? "")
+    case .alertmanager: alertmanager(alert, now)
+    case .slack: slack(alert)
     }
   }
 
-  private func generic(_ delivered: Delivered) throws -> JSONValue {
+  private func generic(_ alert: Alert) throws -> JSONValue {
     .object([
       JSONMember("schema", "failscope.notice/1"),
-      JSONMember("action", .string(delivered.notice.action.rawValue)),
-      JSONMember("id", .string(delivered.id)),
-      JSONMember("revision", .integer(delivered.notice.incident.revision)),
-      JSONMember("withdrawn", .boolean(delivered.notice.incident.isWithdrawn)),
-      JSONMember("report", try JSONValue(encoding: delivered.report)),
+      JSONMember("action", .string(alert.notice.action.rawValue)),
+      JSONMember("id", .string(alert.id)),
+      JSONMember("revision", .integer(alert.notice.incident.revision)),
+      JSONMember("withdrawn", .boolean(alert.notice.incident.isWithdrawn)),
+      JSONMember("report", try JSONValue(encoding: alert.report)),
     ])
   }
 
   /// The event with the id with which the incident was opened, so that later events update the same alert.
-  private func pagerduty(_ delivered: Delivered, routingKey: String) throws -> JSONValue {
-    var incident = delivered.incident
-    incident.id = delivered.id
-    return try incident.pagerDutyEvent(in: delivered.report, routingKey: routingKey, isOver: delivered.isOver)
+  private func pagerduty(_ alert: Alert, routingKey: String) throws -> JSONValue {
+    var incident = alert.incident
+    incident.id = alert.id
+    return try incident.pagerDutyEvent(in: alert.report, routingKey: routingKey, isOver: alert.isOver)
   }
 
   /// Without further posts, an alert ends after so many seconds: longer than a restart or a network failure takes.
-  private static let alertLife = 3600.0
+  private static let alertLifetime = 3600.0
 
   /// In Alertmanager, labels identify an alert, annotations describe it, and `endsAt` in the past resolves it.
   ///
   /// The severity has to be a label, because routes go by it. If it changes, the alert with the old one is resolved.
-  private func alertmanager(_ delivered: Delivered, _ now: Instant) -> JSONValue {
-    let incident = delivered.incident
+  private func alertmanager(_ alert: Alert, _ now: Instant) -> JSONValue {
+    let incident = alert.incident
     let start = min(incident.startedAt, now)
     let end = max(start, min(incident.endedAt ?? now, now))
-    func alert(_ severity: Severity, until end: Instant) -> JSONValue {
+    func entry(_ severity: Severity, until end: Instant) -> JSONValue {
       .object([
-        JSONMember("labels", Self.labels(of: delivered, severity)),
+        JSONMember("labels", Self.labels(of: alert, severity)),
         JSONMember("annotations", Self.annotations(of: incident)),
         JSONMember("startsAt", .string(start.rfc3339)),
         JSONMember("endsAt", .string(end.rfc3339)),
       ])
     }
-    let current = alert(incident.severity, until: delivered.isOver ? end : now.advanced(bySeconds: Self.alertLife))
-    let earlier = delivered.isReminder ? [] : delivered.earlierSeverities
-    return .array([current] + earlier.map { alert($0, until: delivered.isOver ? end : now) })
+    let current = entry(incident.severity, until: alert.isOver ? end : now.advanced(bySeconds: Self.alertLifetime))
+    let earlier = alert.isReminder ? [] : alert.earlierSeverities
+    return .array([current] + earlier.map { entry($0, until: alert.isOver ? end : now) })
   }
 
-  private static func labels(of delivered: Delivered, _ severity: Severity) -> JSONValue {
+  private static func labels(of alert: Alert, _ severity: Severity) -> JSONValue {
     .object([
       JSONMember("alertname", "FailscopeIncident"),
-      JSONMember("incident", .string(delivered.id)),
-      JSONMember("cluster", .string(delivered.cluster ?? "")),
+      JSONMember("incident", .string(alert.id)),
+      JSONMember("cluster", .string(alert.cluster ?? "")),
       JSONMember("severity", .string(severity.rawValue)),
     ])
   }
@@ -86,16 +86,16 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
     ])
   }
 
-  private func slack(_ delivered: Delivered) -> JSONValue {
-    let incident = delivered.incident
-    let state = delivered.notice.incident.isWithdrawn ? "withdrawn" : incident.status.rawValue
+  private func slack(_ alert: Alert) -> JSONValue {
+    let incident = alert.incident
+    let state = alert.notice.incident.isWithdrawn ? "withdrawn" : incident.status.rawValue
     var lines = ["*\(Self.escaped(incident.title))* (\(incident.severity.rawValue), \(state))"]
     lines.append(Self.escaped(incident.summary))
-    if let remedy = incident.remediation.first, !delivered.isOver {
+    if let remedy = incident.remediation.first, !alert.isOver {
       lines.append("To do: \(Self.escaped(remedy.summary))")
       if !remedy.script.isEmpty { lines.append("```\(remedy.script.map(Self.escaped).joined(separator: "\n"))```") }
     }
-    lines.append("`\(delivered.id)`")
+    lines.append("`\(alert.id)`")
     return .object([JSONMember("text", .string(lines.joined(separator: "\n")))])
   }
 

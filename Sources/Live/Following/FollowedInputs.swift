@@ -8,7 +8,7 @@ public struct FollowedInputs: ~Copyable {
     public var input: Int
     public var event: FollowerEvent
     /// How far the input's file is read with it; nil for a pipe.
-    public var place: FilePlace?
+    public var place: FileOffset?
   }
 
   public private(set) var isFinished = false
@@ -23,14 +23,14 @@ public struct FollowedInputs: ~Copyable {
   ///   - paths: what the user named; `-` is standard input.
   ///   - start: where to begin in files that already exist.
   ///   - remembered: what an earlier run has read; these inputs keep their indices.
-  public init(paths: [String], start: FileFollower.Start, remembered: [RememberedInput] = []) {
-    files = FollowedFiles(paths.filter { $0 != "-" }, start: start, remembered: remembered)
+  public init(paths: [String], start: FileFollower.Start, checkpoints: [InputCheckpoint] = []) {
+    files = FollowedFiles(paths.filter { $0 != "-" }, start: start, checkpoints: checkpoints)
     pipe = paths.contains("-") ? (StandardInputFollower(), files.addStream(.standardInput)) : nil
   }
 
   /// Follows `docker compose logs` or `kubectl logs`.
-  public init(compose command: ComposeFollower.Command, remembered: [RememberedInput] = []) {
-    files = FollowedFiles([], start: .beginning, remembered: remembered)
+  public init(compose command: ComposeFollower.Command, checkpoints: [InputCheckpoint] = []) {
+    files = FollowedFiles([], start: .beginning, checkpoints: checkpoints)
     let name = command.isKubernetes ? "kubernetes" : "compose"
     let input = files.addStream(InputIdentity(path: command.name, index: 0, name: name))
     compose = (ComposeFollower(command), input)
@@ -43,7 +43,7 @@ public struct FollowedInputs: ~Copyable {
   public var isEmpty: Bool { pipe == nil && compose == nil && files.isEmpty }
 
   /// Why files cannot be read, by path.
-  public var obstacles: [SourceObstacle] { files.obstacles }
+  public var unreadableFiles: [UnreadableFile] { files.unreadableFiles }
 
   /// The descriptors to poll.
   public var descriptors: [Int32] {
@@ -51,12 +51,12 @@ public struct FollowedInputs: ~Copyable {
   }
 
   /// The inputs whose logs were deleted since the last call; they may come back.
-  public func takeGone() -> [Int] { files.takeGone() }
+  public func takeDeleted() -> [Int] { files.takeDeleted() }
 
   /// Takes lines of an earlier run, so that a command that prints them again does not repeat them.
-  public mutating func recall(_ bytes: [UInt8], of input: Int) {
-    if compose?.input == input { compose?.follower.recall(bytes) }
-    if pipe?.input == input { pipe?.follower.recall(bytes) }
+  public mutating func replay(_ bytes: [UInt8], of input: Int) {
+    if compose?.input == input { compose?.follower.replay(bytes) }
+    if pipe?.input == input { pipe?.follower.replay(bytes) }
   }
 
   /// Reads at most a block of each input.

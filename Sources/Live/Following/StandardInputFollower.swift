@@ -3,30 +3,30 @@ struct StandardInputFollower {
   static let descriptor: Int32 = 0
   private static let blockSize = 64 * 1024
   private var isFinished = false
-  private var repetition = Repetition()
+  private var overlap = OverlapFilter()
 
   /// The descriptor to poll; none after the end.
   var descriptors: [Int32] { isFinished ? [] : [Self.descriptor] }
 
   /// Takes lines of an earlier run.
-  mutating func recall(_ bytes: [UInt8]) {
-    repetition.recall(bytes)
+  mutating func replay(_ bytes: [UInt8]) {
+    overlap.replay(bytes)
   }
 
   /// Reads a block if the descriptor is ready.
   mutating func read(ready: Set<Int32>, uptime: Double) -> [FollowerEvent] {
     guard ready.contains(Self.descriptor), !isFinished else {
-      let rest = repetition.pause(uptime: uptime)
+      let rest = overlap.pause(uptime: uptime)
       return rest.isEmpty ? [] : [.bytes(rest)]
     }
     let input = Descriptor(owning: Self.descriptor)
     guard let bytes = input.read(upTo: Self.blockSize) else { return [.paused] }
     guard bytes.isEmpty else {
-      let news = repetition.news(in: bytes, uptime: uptime)
-      return news.isEmpty ? [] : [.bytes(news)]
+      let newBytes = overlap.newBytes(in: bytes, uptime: uptime)
+      return newBytes.isEmpty ? [] : [.bytes(newBytes)]
     }
     isFinished = true
-    let rest = repetition.end()
+    let rest = overlap.end()
     return (rest.isEmpty ? [] : [.bytes(rest)]) + [.finished]
   }
 }
@@ -34,7 +34,7 @@ struct StandardInputFollower {
 /// Leaves out the lines that a command prints again after a restart, as `kubectl logs --follow` does.
 ///
 /// It compares lines until the command has printed everything old and pauses.
-struct Repetition {
+struct OverlapFilter {
   /// How often each line of the earlier run is still expected, by its hash.
   private var expected: [Int: Int] = [:]
   private var fragment: [UInt8] = []
@@ -44,7 +44,7 @@ struct Repetition {
   private static let silence = 1.0
 
   /// Takes lines of the earlier run.
-  mutating func recall(_ bytes: [UInt8]) {
+  mutating func replay(_ bytes: [UInt8]) {
     let all = fragment + bytes
     let end = all.lastIndex(of: 0x0A) ?? all.startIndex
     for line in all[..<end].split(separator: 0x0A) { expected[Self.hash(line), default: 0] += 1 }
@@ -52,24 +52,24 @@ struct Repetition {
   }
 
   /// The bytes without repeated lines.
-  mutating func news(in bytes: [UInt8], uptime: Double) -> [UInt8] {
+  mutating func newBytes(in bytes: [UInt8], uptime: Double) -> [UInt8] {
     guard !expected.isEmpty else { return bytes }
     if lastArrival == nil { fragment = [] }
     lastArrival = uptime
     let all = fragment + bytes
-    var news: [UInt8] = []
+    var newBytes: [UInt8] = []
     var start = 0
     while let feed = all[start...].firstIndex(of: 0x0A) {
       let hash = Self.hash(all[start..<feed])
       if let count = expected[hash] {
         expected[hash] = count > 1 ? count - 1 : nil
       } else {
-        news += all[start...feed]
+        newBytes += all[start...feed]
       }
       start = feed + 1
     }
     fragment = Array(all[start...])
-    return expected.isEmpty || fragment.count > 1 << 20 ? news + end() : news
+    return expected.isEmpty || fragment.count > 1 << 20 ? newBytes + end() : newBytes
   }
 
   /// Nothing has arrived; returns what was held back if that ends the repetition.
@@ -80,7 +80,7 @@ struct Repetition {
 
   /// Ends the repetition, and returns what was held back.
   mutating func end() -> [UInt8] {
-    defer { self = Repetition() }
+    defer { self = OverlapFilter() }
     return fragment
   }
 

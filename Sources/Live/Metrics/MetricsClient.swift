@@ -2,36 +2,36 @@ import Glibc
 
 /// A connection to a client, whose one request is answered on a thread of its own.
 struct MetricsClient {
-  private static let longestHead = 8192
+  private static let maximumHeadSize = 8192
   /// A client that is not done after this time is sent away.
-  private static let patience: Duration = .seconds(5)
+  private static let timeout: Duration = .seconds(5)
 
   private let socket: Int32
-  private let deadline = ContinuousClock.now + patience
+  private let deadline = ContinuousClock.now + timeout
 
   /// Owns an open socket from now on.
   init(socket: Int32) {
     self.socket = socket
   }
 
-  func serve(_ board: MetricsBoard) {
+  func serve(_ metrics: MetricsStore) {
     defer { close(socket) }
     var head: [UInt8] = []
-    while !Self.isWhole(head), head.count <= Self.longestHead {
+    while !Self.isComplete(head), head.count <= Self.maximumHeadSize {
       guard let bytes = receive() else { return }
       head += bytes
     }
     let line = String(decoding: head.prefix { $0 != 0x0D && $0 != 0x0A }, as: UTF8.self)
-    let answer = Self.isWhole(head) ? MetricsAnswer(to: line, board: board) : .headTooLong
-    write(answer.bytes)
+    let response = Self.isComplete(head) ? MetricsResponse(to: line, metrics: metrics) : .headTooLong
+    write(response.bytes)
     shutdown(socket, Int32(SHUT_WR))
     // Closing before the client does would discard the answer if more of its request arrives.
     while receive() != nil {}
   }
 
   /// Whether a request's head has the empty line that ends it.
-  private static func isWhole(_ head: [UInt8]) -> Bool {
-    let lines = head.prefix(longestHead).split(separator: 0x0A, omittingEmptySubsequences: false)
+  private static func isComplete(_ head: [UInt8]) -> Bool {
+    let lines = head.prefix(maximumHeadSize).split(separator: 0x0A, omittingEmptySubsequences: false)
     return lines.dropLast().contains { $0.allSatisfy { $0 == 0x0D } }
   }
 

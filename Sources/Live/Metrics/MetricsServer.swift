@@ -27,34 +27,34 @@ public struct MetricsServer: Sendable {
   }
 
   /// More clients wait until one of these is done.
-  private static let mostClients = 100
+  private static let maximumClients = 100
 
   private let listener: Int32
 
   /// Listens from now on; the host must be an IP address.
-  public init(address: Address, board: MetricsBoard) throws(Unavailable) {
+  public init(address: Address, metrics: MetricsStore) throws(Unavailable) {
     let listener = try Self.listen(on: address)
     self.listener = listener
     // Threads of its own, because Swift's shared threads must never block.
-    DispatchQueue(label: "metrics").async { Self.serve(listener, board) }
+    DispatchQueue(label: "metrics").async { Self.serve(listener, metrics) }
   }
 
   /// Gives each client a thread, so that none of them waits for a slow one.
-  private static func serve(_ listener: Int32, _ board: MetricsBoard) {
-    let room = DispatchSemaphore(value: mostClients)
+  private static func serve(_ listener: Int32, _ metrics: MetricsStore) {
+    let slots = DispatchSemaphore(value: maximumClients)
     while true {
-      room.wait()
+      slots.wait()
       let socket = accept(listener, nil, nil)
       guard socket >= 0 else {
         // Without free descriptors, the client goes on waiting, and `accept` would return at once.
         usleep(10_000)
-        room.signal()
+        slots.signal()
         continue
       }
       _ = fcntl(socket, F_SETFD, FD_CLOEXEC)
       DispatchQueue(label: "client").async {
-        MetricsClient(socket: socket).serve(board)
-        room.signal()
+        MetricsClient(socket: socket).serve(metrics)
+        slots.signal()
       }
     }
   }

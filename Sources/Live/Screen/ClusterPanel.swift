@@ -8,11 +8,11 @@ struct ClusterPanel {
   private var state: LiveState { screen.state }
 
   /// At most `most` lines, but always a heading.
-  func lines(upTo most: Int) -> [ScreenLine] {
+  func lines(upTo limit: Int) -> [ScreenLine] {
     let cluster = state.report?.cluster
     let clients = [clientLine, sourceLine].compactMap { $0 }
     let members = cluster?.members ?? []
-    let shown = members.prefix(max(1, most - 2 - clients.count))
+    let shown = members.prefix(max(1, limit - 2 - clients.count))
     var result = [heading(cluster)]
     guard !members.isEmpty else {
       result.append(screen.line(" No line has named a member yet.", .faint))
@@ -28,7 +28,7 @@ struct ClusterPanel {
   private func heading(_ cluster: Cluster?) -> ScreenLine {
     let lock = lockHolder.map { "leader lock \($0)" }
     let timeline = cluster?.timelineAtEnd.map { "timeline \($0)" }
-    let pool = state.pulse.pool.map { pool in
+    let pool = state.activity.pool.map { pool in
       // The time is there because the state may have changed since without a line.
       "pooler \(pool.isConnected ? "connected" : "disconnected") \(pool.since.timeOfDay.prefix(8))"
     }
@@ -48,7 +48,7 @@ struct ClusterPanel {
     line.add(words(of: member.roleAtEnd.rawValue), column: 10)
     line.add(words(of: member.stateAtEnd.rawValue), column: 12, member.stateAtEnd.style)
     line.add(member.timelineAtEnd.map { "TL \($0)" } ?? "", column: 6)
-    if let lag = state.pulse.lags[member.name] { line.add("lag \(lag)", column: 10) }
+    if let lag = state.activity.lags[member.name] { line.add("lag \(lag)", column: 10) }
     for server in servers(of: member) {
       line.add("\(server.backend) ")
       line.add(server.isUp ? "up" : "DOWN", server.isUp ? .good : .critical)
@@ -63,8 +63,8 @@ struct ClusterPanel {
   }
 
   /// The member behind the proxy, without backends in which it has to be DOWN: a leader is no replica.
-  private func servers(of member: Member) -> [ClusterPulse.ProxyServer] {
-    state.pulse.proxyServers.filter { server in
+  private func servers(of member: Member) -> [ClusterActivity.ProxyServer] {
+    state.activity.proxyServers.filter { server in
       let isOfMember =
         server.server == member.name || member.aliases.contains("\(server.backend)/\(server.server)")
         || member.aliases.contains(server.server)
@@ -90,7 +90,7 @@ struct ClusterPanel {
 
   /// The results of clients as a row of characters, the latest at the right; nil without a client's log.
   private var clientLine: ScreenLine? {
-    guard !state.pulse.seconds.isEmpty, let now = screen.now else { return nil }
+    guard !state.activity.seconds.isEmpty, let now = screen.now else { return nil }
     var line = screen.line()
     line.add(" clients", column: 9)
     let note = clientNote
@@ -107,15 +107,15 @@ struct ClusterPanel {
   }
 
   private var clientNote: String {
-    let last = state.pulse.seconds.max { $0.key < $1.key }
-    let isOld = state.oldness != nil
+    let last = state.activity.seconds.max { $0.key < $1.key }
+    let isOld = state.staleness != nil
     guard let last, last.value.succeeded == 0 else { return "\(isOld ? "log's " : "")last \(Self.span / 60) min" }
     return isOld ? "writes FAILED" : "writes FAIL"
   }
 
   /// The character for a few seconds.
   private func cell(_ seconds: Range<Int64>) -> (text: String, style: Style) {
-    let results = seconds.compactMap { state.pulse.seconds[$0] }
+    let results = seconds.compactMap { state.activity.seconds[$0] }
     switch (results.contains { $0.succeeded > 0 }, results.contains { $0.failed > 0 }) {
     case (true, false): return ("▪", .good)
     case (true, true): return ("!", .warning)

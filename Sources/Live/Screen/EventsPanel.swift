@@ -37,17 +37,17 @@ struct EventsPanel {
 
   private func line(_ event: LiveEvent, isChosen: Bool) -> ScreenLine {
     let style: Style = isChosen ? .selected : event.isRoutine ? .faint : .plain
-    let time = event.at.timeOfDay.prefix(isRoomy ? 12 : 8)
+    let time = event.at.timeOfDay.prefix(isWide ? 12 : 8)
     var line = screen.line("\(time) ", isChosen ? .selected : .faint)
     line.add(event.member ?? event.source, column: placeWidth, style)
-    if isRoomy { line.add(event.event.kind.rawValue, column: 24, style) }
+    if isWide { line.add(event.event.kind.rawValue, column: 24, style) }
     line.add(Self.message(of: event), style)
     return line
   }
 
   /// Whether there is room for milliseconds and the kind of event.
-  private var isRoomy: Bool { screen.size.columns >= 100 }
-  private var placeWidth: Int { isRoomy ? 14 : 9 }
+  private var isWide: Bool { screen.size.columns >= 100 }
+  private var placeWidth: Int { isWide ? 14 : 9 }
 
   /// Log levels as components print them before the message.
   private static let levels = [
@@ -73,14 +73,14 @@ struct EventsPanel {
   }
 
   /// The whole line of the selected event, and the fields that the parser found in it.
-  private func detail(_ chosen: LiveEvent, upTo most: Int) -> [ScreenLine] {
+  private func detail(_ chosen: LiveEvent, upTo limit: Int) -> [ScreenLine] {
     let event = chosen.event
     let head = "\(chosen.source):\(event.line)  \(event.component.name)  \(event.message)  \(chosen.at.rfc3339)"
     let width = screen.size.columns - 4
     let fields = event.fields.all.map { "\($0.field.rawValue)=\($0.value)" }.joined(separator: "  ")
     let parts =
       [head] + visible(event.text, wrappedTo: width) + (fields.isEmpty ? [] : visible(fields, wrappedTo: width))
-    return parts.prefix(most).map { part in
+    return parts.prefix(limit).map { part in
       var line = screen.line("   │ ", .faint)
       line.add(part)
       return line

@@ -8,10 +8,10 @@ struct IncidentPanel {
   private static let label = 9
 
   /// The incident in a few lines, the most important first.
-  func overview(upTo most: Int) -> [ScreenLine] {
+  func overview(upTo limit: Int) -> [ScreenLine] {
     guard let (index, tracked) = screen.view.incident(of: screen.state) else { return [] }
-    let lines = beginning(tracked, index, most: 2) + summary(tracked)
-    return Array(lines.prefix(max(0, most)))
+    let lines = beginning(tracked, index, limit: 2) + summary(tracked)
+    return Array(lines.prefix(max(0, limit)))
   }
 
   /// Everything about the incident, with whole commands, on a page of its own.
@@ -20,29 +20,29 @@ struct IncidentPanel {
       return [screen.heading("INCIDENT"), text("", "There is no incident.")]
     }
     let incident = tracked.incident
-    return beginning(tracked, index, most: .max) + steps(incident) + phases(incident) + spent(incident, most: 3)
-      + incident.findings.flatMap { wrapped("finding", $0.summary, $0.severity.style, most: .max) }
+    return beginning(tracked, index, limit: .max) + steps(incident) + phases(incident) + spent(incident, limit: 3)
+      + incident.findings.flatMap { wrapped("finding", $0.summary, $0.severity.style, limit: .max) }
   }
 
-  private func beginning(_ tracked: TrackedIncident, _ index: Int, most: Int) -> [ScreenLine] {
-    [heading(tracked, index)] + wrapped("", tracked.incident.title, .strong, most: most)
-      + loss(tracked.incident.impact.lostWrites, most: most)
+  private func beginning(_ tracked: TrackedIncident, _ index: Int, limit: Int) -> [ScreenLine] {
+    [heading(tracked, index)] + wrapped("", tracked.incident.title, .strong, limit: limit)
+      + loss(tracked.incident.impact.lostWrites, limit: limit)
       + [text("cause", tracked.incident.rootCause.headline)] + waiting(tracked)
   }
 
   /// Whether writes are lost, if anything speaks for it.
-  private func loss(_ lost: LostWrites, most: Int) -> [ScreenLine] {
+  private func loss(_ lost: LostWrites, limit: Int) -> [ScreenLine] {
     switch lost.verdict {
-    case .confirmed: wrapped("data", "CONFIRMED WRITES ARE LOST. \(lost.explanation)", .critical, most: most)
-    case .possible: wrapped("data", "Confirmed writes may be lost. \(lost.explanation)", .warning, most: most)
+    case .confirmed: wrapped("data", "CONFIRMED WRITES ARE LOST. \(lost.explanation)", .critical, limit: limit)
+    case .possible: wrapped("data", "Confirmed writes may be lost. \(lost.explanation)", .warning, limit: limit)
     case .none, .unknown: []
     }
   }
 
   private func heading(_ tracked: TrackedIncident, _ index: Int) -> ScreenLine {
-    let packed = screen.state.archive.entries.count
-    let count = packed + screen.state.incidents.count { !$0.isWithdrawn }
-    let number = count > 1 ? " \(packed + index + 1) of \(count)" : ""
+    let archived = screen.state.archive.entries.count
+    let count = archived + screen.state.incidents.count { !$0.isWithdrawn }
+    let number = count > 1 ? " \(archived + index + 1) of \(count)" : ""
     let incident = tracked.incident
     let end = incident.endedAt.map { " to \($0.timeOfDay.prefix(8))" } ?? ""
     var line = screen.line("INCIDENT\(number)  ", .strong)
@@ -64,7 +64,7 @@ struct IncidentPanel {
       ", at most \(LiveScreen.wholeSeconds(seconds))\(wait.isAssumed ? " (default)" : "")"
     }
     let style = tracked.incident.status.style
-    let label = screen.state.oldness == nil ? "now" : "then"
+    let label = screen.state.staleness == nil ? "now" : "then"
     return [text(label, "waiting for \(wait.waitingFor)\(length.isEmpty ? "" : ": \(length)")\(bound ?? "")", style)]
   }
 
@@ -73,22 +73,22 @@ struct IncidentPanel {
   /// The most important first, since a small screen cuts the last ones.
   private func summary(_ tracked: TrackedIncident) -> [ScreenLine] {
     let incident = tracked.incident
-    return remedy(incident) + running(tracked) + spent(incident, most: 2) + [worst(incident)].compactMap { $0 }
+    return remedy(incident) + running(tracked) + spent(incident, limit: 2) + [worst(incident)].compactMap { $0 }
   }
 
   /// The phases that are ongoing, and since when.
   private func running(_ tracked: TrackedIncident) -> [ScreenLine] {
     let phases = tracked.runningPhases.map { "\($0.label) \(screen.age($0.from))" }
-    return phases.isEmpty ? [] : wrapped("running", phases.joined(separator: ", "), .plain, most: 1)
+    return phases.isEmpty ? [] : wrapped("running", phases.joined(separator: ", "), .plain, limit: 1)
   }
 
   /// What the write outage was spent on, as soon as a new leader is elected or writes work.
-  private func spent(_ incident: Incident, most: Int) -> [ScreenLine] {
+  private func spent(_ incident: Incident, limit: Int) -> [ScreenLine] {
     guard incident.milestones.leaderElectedAt != nil || incident.impact.writeOutage?.to != nil else { return [] }
     let parts = incident.downtime.compactMap { segment in
       segment.duration.map { "\(segment.waitingFor.replacing("the ", with: "")) \(durationText($0))" }
     }
-    return parts.isEmpty ? [] : wrapped("waited", parts.joined(separator: ", "), .plain, most: most)
+    return parts.isEmpty ? [] : wrapped("waited", parts.joined(separator: ", "), .plain, limit: limit)
   }
 
   /// The first step, with its conditions and its risk before the command; of what can wait, only what it is.
@@ -96,10 +96,10 @@ struct IncidentPanel {
   /// The first of several commands would look like the whole step.
   private func remedy(_ incident: Incident) -> [ScreenLine] {
     guard let remedy = incident.remediation.first else { return [] }
-    guard remedy.urgency == .now else { return wrapped(remedy.urgency.rawValue, remedy.summary, .plain, most: 2) }
-    var result = wrapped("to do", remedy.summary, .plain, most: 2)
-    result += remedy.preconditions.flatMap { wrapped("first", $0, .warning, most: 3) }
-    if let risk = remedy.risk { result += wrapped("risk", risk, .warning, most: 2) }
+    guard remedy.urgency == .now else { return wrapped(remedy.urgency.rawValue, remedy.summary, .plain, limit: 2) }
+    var result = wrapped("to do", remedy.summary, .plain, limit: 2)
+    result += remedy.preconditions.flatMap { wrapped("first", $0, .warning, limit: 3) }
+    if let risk = remedy.risk { result += wrapped("risk", risk, .warning, limit: 2) }
     let commands = remedy.commands.filter { !$0.hasPrefix("#") }
     if commands.count > 1 { result.append(text("run", "\(commands.count) commands: press i")) }
     if commands.count == 1 { result.append(text("run", commands[0], .command)) }
@@ -115,8 +115,8 @@ struct IncidentPanel {
   /// What to do, with conditions and risks before the commands.
   private func steps(_ incident: Incident) -> [ScreenLine] {
     incident.remediation.flatMap { remedy in
-      wrapped(remedy.urgency == .now ? "do now" : remedy.urgency.rawValue, remedy.summary, .strong, most: .max)
-        + remedy.cautions.flatMap { wrapped("", $0, .warning, most: .max) }
+      wrapped(remedy.urgency == .now ? "do now" : remedy.urgency.rawValue, remedy.summary, .strong, limit: .max)
+        + remedy.cautions.flatMap { wrapped("", $0, .warning, limit: .max) }
         + remedy.commands.flatMap { command in
           CommandText.lines(of: command, width: textWidth).map { text("", $0, .command) }
         }
@@ -143,8 +143,8 @@ struct IncidentPanel {
     return line
   }
 
-  private func wrapped(_ label: String, _ words: String, _ style: Style, most: Int) -> [ScreenLine] {
-    screen.wrapped(words, to: textWidth, most: most).enumerated()
+  private func wrapped(_ label: String, _ words: String, _ style: Style, limit: Int) -> [ScreenLine] {
+    screen.wrapped(words, to: textWidth, limit: limit).enumerated()
       .map { index, part in text(index == 0 ? label : "", part, style) }
   }
 }

@@ -23,7 +23,7 @@ public struct LiveScreen {
     self.state = state
     self.view = view
     self.size = size
-    now = state.oldness == nil ? [state.now, state.latest].compactMap { $0 }.max() : state.latest
+    now = state.staleness == nil ? [state.now, state.latest].compactMap { $0 }.max() : state.latest
   }
 
   /// The lines of the screen, one for each row.
@@ -58,9 +58,9 @@ public struct LiveScreen {
 
   /// Cluster and incident take the room that they need, the latest events the rest.
   private func overview(_ room: Int) -> [ScreenLine] {
-    let leastEvents = 4
+    let minimumEvents = 4
     var body = ClusterPanel(screen: self).lines(upTo: max(4, room / 3))
-    body += IncidentPanel(screen: self).overview(upTo: room - body.count - leastEvents)
+    body += IncidentPanel(screen: self).overview(upTo: room - body.count - minimumEvents)
     return body + EventsPanel(screen: self).lines(room - body.count)
   }
 
@@ -70,15 +70,15 @@ public struct LiveScreen {
     let status = report.verdict.status
     let (name, words) = (status.rawValue.uppercased(), verdictWords(report))
     let clock = size.columns < 60 ? nil : (state.now ?? now).map { "\($0.timeOfDay.prefix(8)) UTC" }
-    guard let oldness = state.oldness else { return headline(name, status.style, words, clock: clock) }
-    return headline("OLD", .warning, oldness, clock: clock) + headline("At that time:", .faint, "\(name)  \(words)")
+    guard let staleness = state.staleness else { return headline(name, status.style, words, clock: clock) }
+    return headline("OLD", .warning, staleness, clock: clock) + headline("At that time:", .faint, "\(name)  \(words)")
   }
 
   /// A word and what it means, in as many lines as that takes, with the time at the right.
   private func headline(_ word: String, _ style: Style, _ words: String, clock: String? = nil) -> [ScreenLine] {
     let indent = word.count + 2
     let width = size.columns - indent - (clock.map { $0.count + 1 } ?? 0)
-    return wrapped(words, to: width, most: max(1, size.rows / 6)).enumerated().map { index, part in
+    return wrapped(words, to: width, limit: max(1, size.rows / 6)).enumerated().map { index, part in
       var line = line()
       line.add(index == 0 ? word : "", column: indent - 1, style)
       line.add(part)
@@ -112,7 +112,7 @@ public struct LiveScreen {
   ]
 
   private var footer: [ScreenLine] {
-    let message = view.message.map { wrapped($0, to: size.columns, most: 2).map { self.line($0, .strong) } } ?? []
+    let message = view.message.map { wrapped($0, to: size.columns, limit: 2).map { self.line($0, .strong) } } ?? []
     var line = line(view.frozen == nil ? "" : "PAUSED  ", .warning)
     var room = line.room + 2
     let shown = Self.keys.sorted { $0.rank < $1.rank }.prefix { key in
@@ -125,10 +125,10 @@ public struct LiveScreen {
   }
 
   /// Text in at most so many lines; the last one shows whether it goes on.
-  func wrapped(_ words: String, to width: Int, most: Int) -> [String] {
+  func wrapped(_ words: String, to width: Int, limit: Int) -> [String] {
     let parts = visible(words, wrappedTo: width)
-    guard parts.count > most else { return parts }
-    return parts.prefix(most - 1) + [parts[(most - 1)...].joined(separator: " ").cut(to: width)]
+    guard parts.count > limit else { return parts }
+    return parts.prefix(limit - 1) + [parts[(limit - 1)...].joined(separator: " ").cut(to: width)]
   }
 
   /// A line as wide as the screen, to which more can be added.

@@ -10,7 +10,7 @@ public struct LiveState: Sendable {
   public internal(set) var incidents: [TrackedIncident] = []
   /// The latest events, the newest last.
   public private(set) var recent: [LiveEvent] = []
-  var pulse = ClusterPulse()
+  var activity = ClusterActivity()
   public internal(set) var lines = 0
   public internal(set) var bytes = 0
   public private(set) var events = 0
@@ -20,28 +20,28 @@ public struct LiveState: Sendable {
   /// The current time by the clock of the logs; nil before the first line.
   public internal(set) var now: Instant?
   /// How long the last look took, in seconds.
-  public internal(set) var lookDuration = 0.0
+  public internal(set) var passDuration = 0.0
   /// The number of events in memory.
-  public internal(set) var heldEvents = 0
+  public internal(set) var bufferedEvents = 0
 
   /// Sources that have no lines any more.
   public internal(set) var silent: [SilentSource] = []
   /// Files that cannot be read.
-  public internal(set) var obstacles: [SourceObstacle] = []
+  public internal(set) var unreadableFiles: [UnreadableFile] = []
 
   /// Sentences about sources without lines.
   public var sourceProblems: [String] {
-    let unheard = silent.filter { !$0.wasHeard }.map(\.name).joined(separator: ", ")
-    return obstacles.map { "\($0.path) cannot be read: \($0.reason)" }
-      + silent.filter(\.wasHeard).map { "\($0.name) has had no line for \(Int($0.seconds / 60)) min" }
-      + (unheard.isEmpty ? [] : ["no new line since failscope started: \(unheard)"])
+    let neverLogged = silent.filter { !$0.hasLogged }.map(\.name).joined(separator: ", ")
+    return unreadableFiles.map { "\($0.path) cannot be read: \($0.reason)" }
+      + silent.filter(\.hasLogged).map { "\($0.name) has had no line for \(Int($0.seconds / 60)) min" }
+      + (neverLogged.isEmpty ? [] : ["no new line since failscope started: \(neverLogged)"])
   }
 
   /// After so many seconds without a line that a parser knows, the logs say nothing about the present.
   private static let longestSilence = 120.0
 
   /// How old the latest line is, if it is too old to say anything about the present, or its age is not known.
-  public var oldness: String? {
+  public var staleness: String? {
     guard let now, let latest else { return nil }
     let age = now.seconds(since: latest)
     guard abs(age) >= Self.longestSilence else { return nil }
@@ -51,14 +51,16 @@ public struct LiveState: Sendable {
 
   /// The state of the cluster now: what was well when the lines ended may not be any more.
   public var status: VerdictStatus? {
-    report.map { oldness != nil && [.healthy, .recovered].contains($0.verdict.status) ? .unknown : $0.verdict.status }
+    report.map {
+      staleness != nil && [.healthy, .recovered].contains($0.verdict.status) ? .unknown : $0.verdict.status
+    }
   }
 
   /// The number of events that the screen can show.
   static let recentLimit = 1000
 
   /// The last report with all incidents; it takes a millisecond for each that was packed.
-  public var wholeReport: Report? {
+  public var fullReport: Report? {
     guard var whole = report, !archive.entries.isEmpty else { return report }
     whole.incidents = (archive.incidents + whole.incidents).sorted { $0.startedAt < $1.startedAt }
     return whole
@@ -71,6 +73,6 @@ public struct LiveState: Sendable {
     events += 1
     recent.append(event)
     if recent.count >= Self.recentLimit * 2 { recent.removeFirst(recent.count - Self.recentLimit) }
-    pulse.note(event.event, at: event.at, now: now)
+    activity.note(event.event, at: event.at, now: now)
   }
 }

@@ -50,13 +50,13 @@ public struct ComposeFollower {
   private static let longestPause = 5.0
   /// If the command prints nothing for so many seconds, all existing lines have arrived.
   private static let silence = 0.3
-  private static let visitInterval = 30.0
+  private static let podDiscoveryInterval = 30.0
 
   private var command: Command
   private var child: ChildProcess?
   private var resumption = LineResumption()
   private var fragment: [UInt8] = []
-  private var complaint: [UInt8] = []
+  private var errorOutput: [UInt8] = []
   private var failures = 0
   private var pause = shortestPause
   private var nextStart = -Double.infinity
@@ -66,7 +66,7 @@ public struct ComposeFollower {
   private var hasEverPrinted = false
   private var isFinished = false
   /// When to start `kubectl` again, to find out whether there are new pods.
-  private var nextVisit = Double.infinity
+  private var nextPodDiscovery = Double.infinity
   /// Why the command ended the last time; nil after it has printed something.
   private var lastReason: String?
   private var standalone = StandaloneCompose()
@@ -83,8 +83,8 @@ public struct ComposeFollower {
   }
 
   /// Takes whole lines that an earlier run of this program has read.
-  mutating func recall(_ bytes: [UInt8]) {
-    for line in bytes.split(separator: 0x0A) { resumption.recall(line) }
+  mutating func replay(_ bytes: [UInt8]) {
+    for line in bytes.split(separator: 0x0A) { resumption.replay(line) }
   }
 
   /// The descriptors to poll.
@@ -99,11 +99,11 @@ public struct ComposeFollower {
     guard !isFinished else { return [] }
     guard let child else { return start(uptime) }
     if ready.contains(child.errors.number), let bytes = child.errors.read(upTo: 4096) {
-      complaint = Array((complaint + bytes).suffix(1024))
+      errorOutput = Array((errorOutput + bytes).suffix(1024))
     }
     guard ready.contains(child.output.number) else {
-      if hasPrinted, fragment.isEmpty, uptime - lastOutput > Self.silence { resumption.settle() }
-      if standalone.areDue(at: uptime) || uptime >= nextVisit {
+      if hasPrinted, fragment.isEmpty, uptime - lastOutput > Self.silence { resumption.markCaughtUp() }
+      if standalone.isRestartDue(at: uptime) || uptime >= nextPodDiscovery {
         child.stop()
         self.child = nil
       }
@@ -127,11 +127,11 @@ public struct ComposeFollower {
     starts += 1
     lastOutput = uptime
     standalone.started(at: uptime)
-    if command.isKubernetes { nextVisit = uptime + Self.visitInterval }
+    if command.isKubernetes { nextPodDiscovery = uptime + Self.podDiscoveryInterval }
     hasPrinted = false
     resumption.restart()
     fragment = []
-    complaint = []
+    errorOutput = []
     child = ChildProcess(program: command.program, arguments: command.arguments(since: resumption.since))
     guard child == nil else { return [] }
     nextStart = uptime + Self.longestPause
@@ -161,7 +161,7 @@ public struct ComposeFollower {
   /// Whether a line is new and was not printed by this program, which would read its own output for ever.
   private mutating func isWanted(_ line: ArraySlice<UInt8>) -> Bool {
     guard resumption.isNew(line), !command.isStandalone || standalone.isWanted(line) else { return false }
-    return ownName == nil || ComposeHead(line)?.name != ownName
+    return ownName == nil || ComposePrefix(line)?.name != ownName
   }
 
   private mutating func ended(_ child: ChildProcess, _ uptime: Double) -> [FollowerEvent] {
@@ -170,7 +170,7 @@ public struct ComposeFollower {
     failures += 1
     nextStart = uptime + pause
     pause = min(pause * 2, Self.longestPause)
-    let reason = child.end?.reason(complaint) ?? "it does not respond"
+    let reason = child.end?.reason(errorOutput) ?? "it does not respond"
     if !hasEverPrinted, let other = command.standalone {
       command = other
       return []

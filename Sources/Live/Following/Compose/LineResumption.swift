@@ -5,7 +5,7 @@ import Model
 /// Containers print independently of each other. For each, it stores the time of the last line and the number of lines with
 /// that time.
 struct LineResumption: Sendable {
-  private struct Place: Sendable {
+  private struct Position: Sendable {
     var time: Int64
     var count: Int
   }
@@ -18,51 +18,51 @@ struct LineResumption: Sendable {
   /// The most containers: a log may contain any number of names.
   private static let limit = 4096
 
-  private var places: [[UInt8]: Place] = [:]
+  private var positions: [[UInt8]: Position] = [:]
   /// During the overlap: how many lines with the last time each container has repeated.
   private var repeated: [[UInt8]: Int] = [:]
   /// The places at the last restart.
-  private var resumed: [[UInt8]: Place] = [:]
+  private var resumed: [[UInt8]: Position] = [:]
   private var latest: Int64?
   /// The time up to which the lines of all containers have arrived.
-  private var settled: Int64?
+  private var caughtUpAt: Int64?
 
   /// The `--since` of a restarted command in RFC 3339; nil if it should print everything.
   ///
   /// While the command prints old lines, one container may be hours behind another. Only when it pauses have the lines of
   /// all containers arrived.
-  var since: String? { settled.map { Instant.text(nanoseconds: $0 - Self.overlap) } }
+  var since: String? { caughtUpAt.map { Instant.text(nanoseconds: $0 - Self.overlap) } }
 
   /// Takes a line of an earlier run of this program.
   ///
   /// It is not known whether the lines of all containers had arrived, so that the command begins well before the last one.
-  mutating func recall(_ line: ArraySlice<UInt8>) {
+  mutating func replay(_ line: ArraySlice<UInt8>) {
     _ = isNew(line)
-    settled = latest.map { $0 - Self.longOverlap }
+    caughtUpAt = latest.map { $0 - Self.longOverlap }
   }
 
   /// The command has printed all existing lines.
-  mutating func settle() {
-    settled = latest
+  mutating func markCaughtUp() {
+    caughtUpAt = latest
   }
 
   /// The command was started again.
   mutating func restart() {
-    resumed = places
+    resumed = positions
     repeated = [:]
   }
 
   /// Whether a line, without its line feed, is new.
   mutating func isNew(_ line: ArraySlice<UInt8>) -> Bool {
-    guard let head = ComposeHead(line) else { return true }
+    guard let head = ComposePrefix(line) else { return true }
     let (name, time) = (head.name, head.time)
-    if let place = resumed[name] {
-      if time < place.time { return false }
-      if time == place.time, repeated[name, default: 0] < place.count {
+    if let position = resumed[name] {
+      if time < position.time { return false }
+      if time == position.time, repeated[name, default: 0] < position.count {
         repeated[name, default: 0] += 1
         return false
       }
-      if time > place.time { resumed[name] = nil }
+      if time > position.time { resumed[name] = nil }
     }
     note(name, time)
     return true
@@ -70,12 +70,12 @@ struct LineResumption: Sendable {
 
   private mutating func note(_ name: [UInt8], _ time: Int64) {
     latest = max(latest ?? time, time)
-    if let place = places[name], place.time >= time {
+    if let position = positions[name], position.time >= time {
       // Lines may be out of order; the latest time counts.
-      if place.time == time { places[name]?.count += 1 }
+      if position.time == time { positions[name]?.count += 1 }
       return
     }
-    guard places[name] != nil || places.count < Self.limit else { return }
-    places[name] = Place(time: time, count: 1)
+    guard positions[name] != nil || positions.count < Self.limit else { return }
+    positions[name] = Position(time: time, count: 1)
   }
 }

@@ -5,12 +5,12 @@ import Reading
 enum OwnContainer {
   /// What `docker compose logs` prints before its lines: `failscope-1`, `failscope_1` with version 1, or the name that the
   /// project file gives.
-  static var name: String? { answer.flatMap(name) }
+  static var name: String? { inspection.flatMap(name) }
 
-  static var project: String? { answer.flatMap(project) }
+  static var project: String? { inspection.flatMap(project) }
 
   /// What Docker says about the container.
-  private static var answer: String? {
+  private static var inspection: String? {
     guard let id else { return nil }
     let format = #"{{.Name}} {{index .Config.Labels "com.docker.compose.project"}}"#
     let end = ShortProgram.run("docker", ["inspect", "--format", format, id], seconds: 5)
@@ -18,8 +18,8 @@ enum OwnContainer {
   }
 
   /// The name in `/PROJECT-SERVICE-NUMBER PROJECT`, without the project.
-  static func name(answer: String) -> String? {
-    let words = answer.split(whereSeparator: \.isWhitespace).map(String.init)
+  static func name(inspection: String) -> String? {
+    let words = inspection.split(whereSeparator: \.isWhitespace).map(String.init)
     guard words.count == 2 else { return nil }
     let (container, project) = (words[0].drop { $0 == "/" }, words[1])
     for mark in ["-", "_"] where container.hasPrefix(project + mark) {
@@ -28,8 +28,8 @@ enum OwnContainer {
     return String(container)
   }
 
-  static func project(answer: String) -> String? {
-    let words = answer.split(whereSeparator: \.isWhitespace)
+  static func project(inspection: String) -> String? {
+    let words = inspection.split(whereSeparator: \.isWhitespace)
     return words.count == 2 ? String(words[1]) : nil
   }
 

@@ -14,7 +14,7 @@ struct StandaloneCompose {
   private static let words = Array(" exited with code ".utf8)
 
   /// Whether to restart the command now, to find out whether containers are back.
-  func areDue(at uptime: Double) -> Bool { !names.isEmpty && uptime >= due }
+  func isRestartDue(at uptime: Double) -> Bool { !names.isEmpty && uptime >= due }
 
   /// The command was started.
   mutating func started(at uptime: Double) {
@@ -24,10 +24,10 @@ struct StandaloneCompose {
 
   /// Whether to keep a line; false for the output of `run`, and for the repeated message that a container has stopped.
   mutating func isWanted(_ line: ArraySlice<UInt8>) -> Bool {
-    if let speaker = ComposeHead(line)?.name {
-      if Self.isOfRun(speaker) { return false }
+    if let container = ComposePrefix(line)?.name {
+      if Self.isOfRun(container) { return false }
       // The name before the lines lacks the project.
-      if !names.isEmpty { names = names.filter { !$0.suffix(speaker.count).elementsEqual(speaker) } }
+      if !names.isEmpty { names = names.filter { !$0.suffix(container.count).elementsEqual(container) } }
       return true
     }
     guard let end = line.firstRange(of: Self.words) else { return true }

@@ -16,13 +16,13 @@ public struct FileFollower: ~Copyable {
   /// How many bytes of the file lie before the next one to be read.
   public private(set) var offset = 0
   /// Why the file cannot be opened, such as `permission denied`; nil while it is open.
-  public private(set) var obstacle: String?
+  public private(set) var openError: String?
   private let blockSize: Int
   private var file: Descriptor?
   private var start: Start
   /// Whether the rest of a line must be skipped, because reading began inside it.
   private var isInsideLine = false
-  private var hasComplained = false
+  private var hasWarned = false
   /// The last bytes before the offset.
   private var tail: [UInt8]
 
@@ -41,9 +41,9 @@ public struct FileFollower: ~Copyable {
   public mutating func read() -> [FollowerEvent] {
     if file == nil { open() }
     guard let bytes = file?.read(upTo: blockSize) else { return file == nil ? waitForFile() : [.paused] }
-    guard !bytes.isEmpty else { return lookForSuccessor() }
+    guard !bytes.isEmpty else { return checkRotation() }
     // A file that was truncated may be longer than before by now.
-    return isSameText(readTo: offset + bytes.count) ? deliver(bytes) : beginAgain()
+    return isSameText(readTo: offset + bytes.count) ? deliver(bytes) : rewind()
   }
 
   /// Whether the file was deleted while it was read.
@@ -65,12 +65,12 @@ public struct FileFollower: ~Copyable {
 
   mutating func open() {
     guard let opened = Descriptor(path: path) else {
-      obstacle = Descriptor.lastFailure
+      openError = Descriptor.lastFailure
       // All lines of a file that appears later are new.
       start = .beginning
       return
     }
-    obstacle = nil
+    openError = nil
     let size = opened.status?.size ?? 0
     switch start {
     case .beginning: offset = 0
@@ -100,7 +100,7 @@ public struct FileFollower: ~Copyable {
     return found == tail || found?.allSatisfy { $0 == 0 } ?? true
   }
 
-  private mutating func beginAgain() -> [FollowerEvent] {
+  private mutating func rewind() -> [FollowerEvent] {
     file?.seek(to: 0)
     offset = 0
     tail = []
@@ -109,15 +109,15 @@ public struct FileFollower: ~Copyable {
   }
 
   private mutating func waitForFile() -> [FollowerEvent] {
-    guard !hasComplained else { return [.paused] }
-    hasComplained = true
-    return [.note("\(path) cannot be read (\(obstacle ?? "unknown reason")); waiting for it."), .paused]
+    guard !hasWarned else { return [.paused] }
+    hasWarned = true
+    return [.note("\(path) cannot be read (\(openError ?? "unknown reason")); waiting for it."), .paused]
   }
 
   /// At the end of the file, checks whether it was truncated or replaced.
-  private mutating func lookForSuccessor() -> [FollowerEvent] {
+  private mutating func checkRotation() -> [FollowerEvent] {
     guard let own = file?.status else { return [.paused] }
-    if own.size < offset { return beginAgain() }
+    if own.size < offset { return rewind() }
     // While the new file is empty, the program may still write to the old one.
     guard let named = FileState(path: path), !named.isSameFile(as: own), named.size > 0 else { return [.paused] }
     // The old file may have got more lines since it was last read.

@@ -5,14 +5,14 @@ final class FollowedFiles {
   /// The names of all inputs, by index.
   private(set) var identities: [InputIdentity]
   /// What happened during the last scan.
-  private var news: [FollowedInputs.Arrival] = []
+  private var pending: [FollowedInputs.Arrival] = []
 
   private let paths: WatchedPaths
   private var logs: [FollowedLog] = []
   /// Files that could not be read at the last scan.
   private var unreadable: [InputDiagnostic] = []
   /// The inputs whose logs were deleted since the last call of `takeGone`.
-  private var gone: [Int] = []
+  private var deleted: [Int] = []
   /// Files that were read under another name.
   private var copies: Set<String> = []
   private var nextScan = -Double.infinity
@@ -22,21 +22,21 @@ final class FollowedFiles {
   private static let shortestPause = 1.0
 
   /// `words` are files, folders and patterns; `remembered` inputs keep their indices.
-  init(_ words: [String], start: FileFollower.Start, remembered: [RememberedInput]) {
-    identities = remembered.map(\.identity)
-    paths = WatchedPaths(words, isFirstRun: remembered.isEmpty)
+  init(_ words: [String], start: FileFollower.Start, checkpoints: [InputCheckpoint]) {
+    identities = checkpoints.map(\.identity)
+    paths = WatchedPaths(words, isFirstRun: checkpoints.isEmpty)
     let plan = InputPlan(paths: paths.current, awaitsMissing: true)
     unreadable = plan.diagnostics.filter(\.isLoss)
-    for found in plan.inputs where found.files != ["-"] { add(found, start, remembered) }
+    for found in plan.inputs where found.files != ["-"] { add(found, start, checkpoints) }
   }
 
   /// Whether there is nothing to follow, now or later.
   var isEmpty: Bool { logs.isEmpty && !paths.canGrow }
 
   /// Why logs cannot be read, by path.
-  var obstacles: [SourceObstacle] {
-    unreadable.map { SourceObstacle(path: $0.path, reason: $0.reason) }
-      + logs.compactMap { log in log.obstacle.map { SourceObstacle(path: log.place.path, reason: $0) } }
+  var unreadableFiles: [UnreadableFile] {
+    unreadable.map { UnreadableFile(path: $0.path, reason: $0.reason) }
+      + logs.compactMap { log in log.openError.map { UnreadableFile(path: log.place.path, reason: $0) } }
   }
 
   /// Adds an input that is no file, and returns its index.
@@ -45,15 +45,15 @@ final class FollowedFiles {
     return add(identity)
   }
 
-  func takeGone() -> [Int] {
-    defer { gone = [] }
-    return gone
+  func takeDeleted() -> [Int] {
+    defer { deleted = [] }
+    return deleted
   }
 
   func read(uptime: Double) -> [FollowedInputs.Arrival] {
     if uptime >= nextScan, paths.canGrow || !unreadable.isEmpty { scan(uptime) }
-    defer { news = [] }
-    return news
+    defer { pending = [] }
+    return pending
       + logs.flatMap { log in
         log.read().map { FollowedInputs.Arrival(input: log.input, event: $0, place: log.place) }
       }
@@ -67,20 +67,20 @@ final class FollowedFiles {
     let earlier = Set(unreadable)
     unreadable = plan.diagnostics.filter(\.isLoss)
     for diagnostic in unreadable where !earlier.contains(diagnostic) {
-      news.append(FollowedInputs.Arrival(input: 0, event: .note("\(diagnostic.path): \(diagnostic.reason)")))
+      pending.append(FollowedInputs.Arrival(input: 0, event: .note("\(diagnostic.path): \(diagnostic.reason)")))
     }
-    for found in plan.inputs where found.files != ["-"] { take(found) }
+    for found in plan.inputs where found.files != ["-"] { update(found) }
     let all = Set(plan.inputs.flatMap(\.files))
     for log in logs where log.isGone && log.files.isDisjoint(with: all) {
-      news.append(FollowedInputs.Arrival(input: log.input, event: .fileEnded))
-      gone.append(log.input)
+      pending.append(FollowedInputs.Arrival(input: log.input, event: .fileEnded))
+      deleted.append(log.input)
     }
     copies.formIntersection(all)
     logs.removeAll { $0.isGone && $0.files.isDisjoint(with: all) }
     nextScan = uptime + max(Self.shortestPause, (ContinuousClock.now - start) / .seconds(1) / Self.share)
   }
 
-  private func take(_ found: InputPlan.Input) {
+  private func update(_ found: InputPlan.Input) {
     guard let log = logs.first(where: { !$0.files.isDisjoint(with: found.files) }) else {
       return add(found, .beginning, [])
     }
@@ -90,25 +90,25 @@ final class FollowedFiles {
     if let files = InputPlan(paths: filled).inputs.first?.files { log.update(files) }
   }
 
-  private func add(_ found: InputPlan.Input, _ start: FileFollower.Start, _ remembered: [RememberedInput]) {
+  private func add(_ found: InputPlan.Input, _ start: FileFollower.Start, _ checkpoints: [InputCheckpoint]) {
     let index =
-      remembered.firstIndex { $0.isSameLog(as: found) } ?? remembered.firstIndex { $0.wasRenamed(to: found) }
+      checkpoints.firstIndex { $0.isSameLog(as: found) } ?? checkpoints.firstIndex { $0.wasRenamed(to: found) }
     var files = found.files
-    if index == nil, let last = files.lastIndex(where: { wasRead($0, remembered) }) {
+    if index == nil, let last = files.lastIndex(where: { wasRead($0, checkpoints) }) {
       // The older pieces of a log were read before.
       copies.insert(files[last])
       files.removeSubrange(...last)
       if files.isEmpty { return }
     }
-    let position = index.flatMap { remembered[$0].position }
+    let position = index.flatMap { checkpoints[$0].position }
     let input = index ?? successor(of: found.identity) ?? add(found.identity)
     logs.append(FollowedLog(input: input, files: files, start: start, position: position))
   }
 
   /// Whether a file is one that was read under another name, and renamed or copied since.
-  private func wasRead(_ file: String, _ remembered: [RememberedInput]) -> Bool {
+  private func wasRead(_ file: String, _ checkpoints: [InputCheckpoint]) -> Bool {
     copies.contains(file) || logs.contains { $0.hasRead(file) }
-      || remembered.contains { $0.position?.isHeld(by: file) ?? false }
+      || checkpoints.contains { $0.position?.isHeld(by: file) ?? false }
   }
 
   /// The input whose log is gone, if the new one has the same name: a pod that was started again.

@@ -10,7 +10,7 @@ final class FollowedLog {
   private var next: [String]
   private var follower: FileFollower
   /// A file that is complete, read before the current one.
-  private var whole: WholeFile?
+  private var compressed: CompressedFile?
   /// What happened before the first read.
   private var events: [FollowerEvent] = []
 
@@ -20,7 +20,7 @@ final class FollowedLog {
   init(input: Int, files: [String], start: FileFollower.Start, position: ReadPosition? = nil) {
     self.input = input
     self.files = Set(files)
-    progress = RememberedInput(identity: InputIdentity(path: "", index: input, name: ""))
+    progress = InputCheckpoint(identity: InputIdentity(path: "", index: input, name: ""))
     let last = files.last ?? ""
     let pieces = position?.place.path == last ? ReadPosition.pieces(ofLogAt: last) : files
     if let position, let rest = position.rest(of: pieces) {
@@ -35,41 +35,41 @@ final class FollowedLog {
     next = start == .beginning && position == nil ? files : [last]
     let first = next.removeFirst()
     follower = FileFollower(path: first, start: position == nil ? start : .beginning)
-    if WholeFile.isCompressed(first) { begin(first) }
+    if CompressedFile.isCompressed(first) { begin(first) }
   }
 
   /// How far the current file was read.
-  var place: FilePlace {
-    whole.map { FilePlace(path: $0.path, offset: $0.offset) }
-      ?? FilePlace(path: follower.path, offset: follower.offset)
+  var place: FileOffset {
+    compressed.map { FileOffset(path: $0.path, offset: $0.offset) }
+      ?? FileOffset(path: follower.path, offset: follower.offset)
   }
 
   /// Why the log cannot be read; nil if it can.
-  var obstacle: String? { whole == nil ? follower.obstacle : nil }
+  var openError: String? { compressed == nil ? follower.openError : nil }
 
   /// Whether the log was deleted and read to its end, and nothing has taken its place.
   var isGone: Bool {
-    isAtEnd && next.isEmpty && (follower.obstacle != nil || follower.isDeleted())
+    isAtEnd && next.isEmpty && (follower.openError != nil || follower.isDeleted())
       && FileState(path: follower.path) == nil
   }
   private var isAtEnd = false
 
   /// The last places in the files that were read before, and in the current one.
   private(set) var positions: [ReadPosition] = []
-  private var progress: RememberedInput
+  private var progress: InputCheckpoint
 
   func read() -> [FollowerEvent] {
     let events = readNext()
-    isAtEnd = whole == nil && events.contains(.paused)
+    isAtEnd = compressed == nil && events.contains(.paused)
     for case .bytes(let bytes) in events { progress.read(bytes, to: place) }
     if events.contains(.fileEnded), let position = progress.position {
-      positions = positions.suffix(Self.mostPositions) + [position]
+      positions = positions.suffix(Self.maximumPositions) + [position]
       progress.endFile()
     }
     return events
   }
 
-  private static let mostPositions = 10
+  private static let maximumPositions = 10
 
   /// Whether a file is one that was read under another name.
   func hasRead(_ path: String) -> Bool {
@@ -81,17 +81,17 @@ final class FollowedLog {
       defer { events = [] }
       return events
     }
-    if let file = whole {
+    if let file = compressed {
       if let bytes = file.read() { return [.bytes(bytes)] }
-      whole = nil
+      compressed = nil
       guard !next.isEmpty else { return [.paused] }
-      return goOn()
+      return advance()
     }
     let events = readFollower()
     guard events.contains(.paused), hasSuccessor else { return events }
     // The program may have written its last lines since.
     let last = readFollower()
-    return last.contains(.paused) ? (events + last).filter { $0 != .paused } + goOn() : last
+    return last.contains(.paused) ? (events + last).filter { $0 != .paused } + advance() : last
   }
 
   /// Reads the current file; if it was renamed, or copied and truncated, what was not read of it comes first.
@@ -108,8 +108,8 @@ final class FollowedLog {
   private func resume(at position: ReadPosition, in rest: [String]) {
     next = Array(rest.dropFirst())
     let (path, offset) = (rest[0], position.place.offset)
-    whole = WholeFile.isCompressed(path) ? WholeFile(path: path, offset: offset) : nil
-    if whole == nil { follower = FileFollower(path: path, start: .offset(offset), tail: position.tail) }
+    compressed = CompressedFile.isCompressed(path) ? CompressedFile(path: path, offset: offset) : nil
+    if compressed == nil { follower = FileFollower(path: path, start: .offset(offset), tail: position.tail) }
   }
 
   /// Whether the next file has lines: until then, the program may still write to the current one.
@@ -126,16 +126,16 @@ final class FollowedLog {
     return false
   }
 
-  private func goOn() -> [FollowerEvent] {
+  private func advance() -> [FollowerEvent] {
     begin(next.removeFirst())
     // Until it is open, another rotation could put an empty file in its place.
-    if whole == nil { follower.open() }
+    if compressed == nil { follower.open() }
     return [.fileEnded]
   }
 
   private func begin(_ path: String) {
-    whole = WholeFile.isCompressed(path) ? WholeFile(path: path) : nil
-    if whole == nil { follower = FileFollower(path: path, start: .beginning) }
+    compressed = CompressedFile.isCompressed(path) ? CompressedFile(path: path) : nil
+    if compressed == nil { follower = FileFollower(path: path, start: .beginning) }
   }
 
   /// Takes the log's files as they are now, the newest last.
@@ -146,7 +146,7 @@ final class FollowedLog {
     } else {
       // The current file was renamed, deleted or emptied: what was read of it may be there under another name.
       next += found.filter { file in
-        !files.contains(file) && !next.contains(file) && !WholeFile.isCompressed(file) && !hasRead(file)
+        !files.contains(file) && !next.contains(file) && !CompressedFile.isCompressed(file) && !hasRead(file)
       }
     }
   }

@@ -5,21 +5,21 @@ import Reading
 ///
 /// The bytes before the place identify the file: log lines have times, so no other file has the same bytes there.
 struct ReadPosition {
-  let place: FilePlace
+  let place: FileOffset
   /// The last bytes before the place.
   let tail: [UInt8]
 
   /// The files from the one that holds the place on; nil if none does.
   func rest(of files: [String]) -> [String]? {
     // The newest files are the most probable ones, and compressed ones take the longest to look into.
-    let plain = files.lastIndex { !WholeFile.isCompressed($0) && isInFile($0) }
-    let index = plain ?? files.lastIndex { WholeFile.isCompressed($0) && isInCompressed($0) }
+    let plain = files.lastIndex { !CompressedFile.isCompressed($0) && isInFile($0) }
+    let index = plain ?? files.lastIndex { CompressedFile.isCompressed($0) && isInCompressed($0) }
     return index.map { Array(files[$0...]) }
   }
 
   /// Whether a file of any name holds the place; false if that cannot be told.
   func isHeld(by path: String) -> Bool {
-    !tail.isEmpty && !WholeFile.isCompressed(path) && isInFile(path)
+    !tail.isEmpty && !CompressedFile.isCompressed(path) && isInFile(path)
   }
 
   private func isInFile(_ path: String) -> Bool {
@@ -30,7 +30,7 @@ struct ReadPosition {
 
   private func isInCompressed(_ path: String) -> Bool {
     guard !tail.isEmpty else { return false }
-    let file = WholeFile(path: path, offset: place.offset - tail.count)
+    let file = CompressedFile(path: path, offset: place.offset - tail.count)
     var found: [UInt8] = []
     while found.count < tail.count, let bytes = file.read() { found += bytes }
     return found.starts(with: tail)

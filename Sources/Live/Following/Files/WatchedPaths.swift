@@ -12,7 +12,7 @@ struct WatchedPaths {
   /// `words` are files, folders and patterns; `isFirstRun` is whether no earlier run has read any of the files.
   init(_ words: [String], isFirstRun: Bool) {
     self.words = words
-    if isFirstRun { others = Set(words.flatMap(Self.namesakes)).subtracting(words) }
+    if isFirstRun { others = Set(words.flatMap(Self.datedSiblings)).subtracting(words) }
   }
 
   /// Whether files that do not exist yet may belong to what was named.
@@ -23,7 +23,7 @@ struct WatchedPaths {
   /// The files and folders, each once.
   var current: [String] {
     var seen = others
-    return words.flatMap { Self.isPattern($0) ? Self.matches($0) : [$0] + Self.namesakes($0) }
+    return words.flatMap { Self.isPattern($0) ? Self.matches($0) : [$0] + Self.datedSiblings($0) }
       .filter { seen.insert($0).inserted }
   }
 
@@ -37,7 +37,7 @@ struct WatchedPaths {
     return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
   }
 
-  private static func namesakes(_ path: String) -> [String] {
+  private static func datedSiblings(_ path: String) -> [String] {
     datePattern(path).map(matches) ?? []
   }
 

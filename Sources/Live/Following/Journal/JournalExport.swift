@@ -13,8 +13,8 @@ public struct JournalExport {
   /// A name keeps the last folder, since that may name the member: `pg1/patroni.log`.
   public func write(_ take: (String, [UInt8]) throws -> Void) rethrows {
     var taken: Set<String> = []
-    let names = reader.inputs.enumerated().map { input, remembered in
-      let name = Self.name(of: remembered.identity)
+    let names = reader.inputs.enumerated().map { input, checkpoint in
+      let name = Self.name(of: checkpoint.identity)
       return taken.insert(name).inserted ? name : "\(input)/\(name)"
     }
     var lastBytes = [UInt8?](repeating: nil, count: names.count)

@@ -3,7 +3,7 @@ import Reading
 /// Reads what an earlier run has kept.
 public struct JournalReader: Sendable {
   /// The inputs of the earlier run, and how far each was read.
-  public private(set) var inputs: [RememberedInput] = []
+  public private(set) var inputs: [InputCheckpoint] = []
   /// Files of the journal that this version cannot read.
   public private(set) var unreadable: [String] = []
 
@@ -11,7 +11,7 @@ public struct JournalReader: Sendable {
   /// The files that are read.
   private let names: [String]
   /// Whether older files were left out or deleted: the first bytes of an input may then be the rest of a line.
-  private let isCut: Bool
+  private let isTruncated: Bool
 
   /// Looks through the journal in `folder`.
   ///
@@ -21,7 +21,7 @@ public struct JournalReader: Sendable {
     self.folder = folder
     let all = Segment.names(in: folder)
     names = Self.needed(all, in: folder, since: beginning)
-    isCut = names.first != Segment.name(1)
+    isTruncated = names.first != Segment.name(1)
     for name in names {
       var paths: [Int: String] = [:]
       var inputs = inputs
@@ -41,24 +41,24 @@ public struct JournalReader: Sendable {
       defer { size += state.size }
       let needed = start ?? beginning(state.writtenAt)
       start = needed
-      return size > leastSize && state.writtenAt < needed
+      return size > minimumSize && state.writtenAt < needed
     }
     return Array(names[(first.map { $0 + 1 } ?? 0)...])
   }
 
   /// So many bytes show where the logs were read and what the cluster was like.
-  private static let leastSize = 1 << 20
+  private static let minimumSize = 1 << 20
 
   /// Calls `take` with everything that was kept, in order; the index is that in `inputs`.
   public func replay(_ take: (Int, FollowerEvent) throws -> Void) rethrows {
-    var inputs: [RememberedInput] = []
+    var inputs: [InputCheckpoint] = []
     /// The inputs whose next bytes begin with a whole line.
     var begun: Set<Int> = []
     for name in names {
       _ = try Self.forEachRecord("\(folder)/\(name)", &inputs) { _, input, record in
         switch record {
         case .bytes(_, _, let bytes):
-          let isWhole = !begun.insert(input).inserted || !isCut
+          let isWhole = !begun.insert(input).inserted || !isTruncated
           try take(input, .bytes(isWhole ? bytes : Array(bytes.drop { $0 != 0x0A }.dropFirst())))
         case .place(_, _, let tail): if tail.last == 0x0A { begun.insert(input) }
         case .end: try take(input, .fileEnded)
@@ -73,8 +73,8 @@ public struct JournalReader: Sendable {
   /// False if the file cannot be read or has another format.
   private static func forEachRecord(
     _ path: String,
-    _ inputs: inout [RememberedInput],
-    _ take: (inout [RememberedInput], Int, JournalRecord) throws -> Void
+    _ inputs: inout [InputCheckpoint],
+    _ take: (inout [InputCheckpoint], Int, JournalRecord) throws -> Void
   ) rethrows -> Bool {
     guard let bytes = try? FileContents.decompressed(path) else { return false }
     var position = Segment.head.count
@@ -88,7 +88,7 @@ public struct JournalReader: Sendable {
     return true
   }
 
-  private static func index(of identity: InputIdentity, in inputs: inout [RememberedInput]) -> Int {
+  private static func index(of identity: InputIdentity, in inputs: inout [InputCheckpoint]) -> Int {
     var identity = identity
     let known = inputs.firstIndex { input in
       identity.index = input.identity.index
@@ -96,19 +96,19 @@ public struct JournalReader: Sendable {
     }
     if let known { return known }
     identity.index = inputs.count
-    inputs.append(RememberedInput(identity: identity))
+    inputs.append(InputCheckpoint(identity: identity))
     return identity.index
   }
 }
 
-extension RememberedInput {
+extension InputCheckpoint {
   /// Moves the place on; `path` is the file of the input's next bytes.
   fileprivate mutating func note(_ record: JournalRecord, path: inout String?) {
     switch record {
     case .input: return
     case .file(_, let file): path = file
     case .bytes(_, let offset, let bytes), .place(_, let offset, let bytes):
-      read(bytes, to: offset.flatMap { offset in path.map { FilePlace(path: $0, offset: offset) } })
+      read(bytes, to: offset.flatMap { offset in path.map { FileOffset(path: $0, offset: offset) } })
     case .end: endFile()
     }
   }

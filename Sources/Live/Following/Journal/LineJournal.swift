@@ -8,20 +8,20 @@ import Synchronization
 /// delay no alert.
 public final class LineJournal: Sendable {
   /// What was read of one input and is not written yet.
-  private struct Portion {
+  private struct Chunk {
     var input: InputIdentity
     var bytes: [UInt8]
-    var place: FilePlace?
+    var place: FileOffset?
     /// Whether the file ends after these bytes.
     var isEnd = false
   }
 
-  private struct Waiting {
-    var portions: [Portion] = []
+  private struct Backlog {
+    var chunks: [Chunk] = []
     var size = 0
     var isScheduled = false
     /// Sentences for the user.
-    var complaints: [String] = []
+    var warnings: [String] = []
   }
 
   /// How long the lines are kept at least, if their size allows it, in seconds.
@@ -29,13 +29,13 @@ public final class LineJournal: Sendable {
   /// The time between two writes, in seconds.
   private static let delay = 0.25
   /// Portions are joined up to so many bytes: whoever reads them again has each in memory at once.
-  private static let mostTogether = 1 << 18
+  private static let maximumChunkSize = 1 << 18
   /// If the disk does not take more than so many bytes, lines are left out of the journal.
-  private static let mostWaiting = 64 << 20
+  private static let maximumBacklog = 64 << 20
 
-  private let waiting = Mutex(Waiting())
+  private let backlog = Mutex(Backlog())
   /// The places at which inputs last paused.
-  private let idle = Mutex<[InputIdentity: FilePlace]>([:])
+  private let idle = Mutex<[InputIdentity: FileOffset]>([:])
   private let writer: Mutex<SegmentWriter>
   private let queue = DispatchQueue(label: "journal")
 
@@ -43,19 +43,19 @@ public final class LineJournal: Sendable {
   ///   - folder: an existing folder, which only this journal uses.
   ///   - limit: the most bytes that it may take there.
   ///   - inputs: what an earlier run has read.
-  public init(folder: String, limit: Int, inputs: [RememberedInput] = []) {
+  public init(folder: String, limit: Int, inputs: [InputCheckpoint] = []) {
     writer = Mutex(SegmentWriter(folder: folder, limit: limit, inputs: inputs))
   }
 
   /// Adds what has arrived, and returns at once.
   public func record(_ arrival: FollowedInputs.Arrival, of input: InputIdentity) {
     switch arrival.event {
-    case .bytes(let bytes): add(Portion(input: input, bytes: bytes, place: arrival.place))
-    case .fileEnded: add(Portion(input: input, bytes: [], place: nil, isEnd: true))
+    case .bytes(let bytes): add(Chunk(input: input, bytes: bytes, place: arrival.place))
+    case .fileEnded: add(Chunk(input: input, bytes: [], place: nil, isEnd: true))
     case .paused:
       // Of a log without new lines, the place is kept, too.
       guard let place = arrival.place, idle.withLock({ $0.updateValue(place, forKey: input) != place }) else { return }
-      add(Portion(input: input, bytes: [], place: place))
+      add(Chunk(input: input, bytes: [], place: place))
     case .note, .finished: return
     }
   }
@@ -66,10 +66,10 @@ public final class LineJournal: Sendable {
   }
 
   /// What could not be written since the last call.
-  public func takeComplaints() -> [String] {
-    waiting.withLock { waiting in
-      defer { waiting.complaints = [] }
-      return waiting.complaints
+  public func takeWarnings() -> [String] {
+    backlog.withLock { backlog in
+      defer { backlog.warnings = [] }
+      return backlog.warnings
     }
   }
 
@@ -91,45 +91,45 @@ public final class LineJournal: Sendable {
     }
   }
 
-  private func add(_ portion: Portion) {
-    let mustSchedule = waiting.withLock { waiting in
-      guard waiting.size <= Self.mostWaiting else {
-        if waiting.complaints.isEmpty { waiting.complaints.append("the disk is too slow to keep the lines.") }
+  private func add(_ chunk: Chunk) {
+    let mustSchedule = backlog.withLock { backlog in
+      guard backlog.size <= Self.maximumBacklog else {
+        if backlog.warnings.isEmpty { backlog.warnings.append("the disk is too slow to keep the lines.") }
         return false
       }
-      waiting.size += portion.bytes.count
-      let last = waiting.portions.lastIndex { $0.input == portion.input }
-      if let last, !waiting.portions[last].isEnd, waiting.portions[last].place?.path == portion.place?.path,
-        !portion.isEnd, waiting.portions[last].bytes.count < Self.mostTogether
+      backlog.size += chunk.bytes.count
+      let last = backlog.chunks.lastIndex { $0.input == chunk.input }
+      if let last, !backlog.chunks[last].isEnd, backlog.chunks[last].place?.path == chunk.place?.path,
+        !chunk.isEnd, backlog.chunks[last].bytes.count < Self.maximumChunkSize
       {
-        waiting.portions[last].bytes += portion.bytes
-        waiting.portions[last].place = portion.place
+        backlog.chunks[last].bytes += chunk.bytes
+        backlog.chunks[last].place = chunk.place
       } else {
-        waiting.portions.append(portion)
+        backlog.chunks.append(chunk)
       }
-      defer { waiting.isScheduled = true }
-      return !waiting.isScheduled
+      defer { backlog.isScheduled = true }
+      return !backlog.isScheduled
     }
     if mustSchedule { queue.asyncAfter(deadline: .now() + Self.delay) { [self] in flush() } }
   }
 
   private func flush() {
-    let portions = waiting.withLock { waiting in
+    let chunks = backlog.withLock { backlog in
       defer {
-        waiting.portions = []
-        waiting.size = 0
-        waiting.isScheduled = false
+        backlog.chunks = []
+        backlog.size = 0
+        backlog.isScheduled = false
       }
-      return waiting.portions
+      return backlog.chunks
     }
-    guard !portions.isEmpty else { return }
+    guard !chunks.isEmpty else { return }
     let failure = writer.withLock { writer in
-      for portion in portions {
-        writer.add(portion.bytes, of: portion.input, place: portion.place, isEnd: portion.isEnd)
+      for chunk in chunks {
+        writer.add(chunk.bytes, of: chunk.input, place: chunk.place, isEnd: chunk.isEnd)
       }
       return writer.write()
     }
     guard let failure else { return }
-    waiting.withLock { $0.complaints.append("the lines cannot be kept: \(failure).") }
+    backlog.withLock { $0.warnings.append("the lines cannot be kept: \(failure).") }
   }
 }

@@ -36,16 +36,16 @@ enum JournalRecord: Hashable {
   }
 
   private static func encoded(_ word: String, _ number: Int, _ offset: Int?, _ bytes: [UInt8]) -> [UInt8] {
-    let head = "\(word)\t\(number)\t\(offset.map(String.init) ?? "-")\t\(bytes.count)\t\(sum(of: bytes[...]))\n"
+    let head = "\(word)\t\(number)\t\(offset.map(String.init) ?? "-")\t\(bytes.count)\t\(checksum(of: bytes[...]))\n"
     return Array(head.utf8) + bytes + [0x0A]
   }
 
   /// Finds bytes that a power cut has left out or damaged (FNV-1a).
-  static func sum(of bytes: ArraySlice<UInt8>) -> String {
-    let sum = bytes.withUnsafeBytes {
+  static func checksum(of bytes: ArraySlice<UInt8>) -> String {
+    let checksum = bytes.withUnsafeBytes {
       $0.reduce(0xCBF2_9CE4_8422_2325 as UInt64) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
     }
-    return String(sum, radix: 16)
+    return String(checksum, radix: 16)
   }
 
   private static func escaped(_ text: String) -> String {
@@ -75,7 +75,7 @@ enum JournalRecord: Hashable {
     case ("file", 3): self = .file(number, Self.unescaped(words[2]))
     case ("bytes", 5), ("place", 5):
       guard let count = Int(words[3]), (0..<all.count - end).contains(count), all[end + count] == 0x0A,
-        Self.sum(of: all[end..<end + count]) == words[4]
+        Self.checksum(of: all[end..<end + count]) == words[4]
       else { return nil }
       let bytes = Array(all[end..<end + count])
       let offset = Int(words[2])

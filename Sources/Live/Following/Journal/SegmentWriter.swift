@@ -13,28 +13,28 @@ struct SegmentWriter: Sendable {
   private var begunAt = 0.0
   private var buffer: [UInt8] = []
   /// How far each input was read; every file begins with that, since the earlier ones may be deleted.
-  private var inputs: [RememberedInput]
+  private var inputs: [InputCheckpoint]
   /// The numbers of the inputs in the current file, and the paths that were last written for them.
   private var written: [InputIdentity: (number: Int, path: String?)] = [:]
   private var hasFailed = false
 
   /// A file that is older than so many seconds is followed by another one.
-  private static let longestTime = 600.0
+  private static let maximumAge = 600.0
   /// The number of files that the whole size allows.
   private static let files = 16
 
-  init(folder: String, limit: Int, inputs: [RememberedInput]) {
+  init(folder: String, limit: Int, inputs: [InputCheckpoint]) {
     self.folder = folder
     self.limit = limit
     self.inputs = inputs
   }
 
   /// Adds a record to the next write.
-  mutating func add(_ bytes: [UInt8], of input: InputIdentity, place: FilePlace?, isEnd: Bool) {
+  mutating func add(_ bytes: [UInt8], of input: InputIdentity, place: FileOffset?, isEnd: Bool) {
     let now = Double(time(nil))
-    if file < 0 || size + buffer.count >= limit / Self.files || now - begunAt > Self.longestTime { begin(now) }
+    if file < 0 || size + buffer.count >= limit / Self.files || now - begunAt > Self.maximumAge { rotate(now) }
     let index = inputs.firstIndex { $0.identity == input } ?? inputs.count
-    if index == inputs.count { inputs.append(RememberedInput(identity: input)) }
+    if index == inputs.count { inputs.append(InputCheckpoint(identity: input)) }
     if !isEnd, !bytes.isEmpty || place != inputs[index].place {
       let number = name(input, path: place?.path)
       append(.bytes(number, offset: place?.offset, bytes))
@@ -78,7 +78,7 @@ struct SegmentWriter: Sendable {
   private mutating func append(_ record: JournalRecord) { buffer += record.encoded }
 
   /// Begins the next file.
-  private mutating func begin(_ now: Double) {
+  private mutating func rotate(_ now: Double) {
     if file >= 0 { _ = put(buffer) }
     buffer = []
     close()

@@ -4,31 +4,31 @@ import Live
 /// Runs programs, calls webhooks and writes files when an incident changes.
 struct IncidentActions {
   /// Each receiver has a key that is the same in the next run.
-  private var receivers: [(key: String, courier: Courier)] = []
+  private var receivers: [(key: String, sender: AlertSender)] = []
   private var filter = DeliveryFilter()
   /// Writes `--report-dir`, also for changes that are not worth a notification.
-  private var keeper: Courier?
+  private var reportWriter: AlertSender?
   /// Where metrics are published; nil without `--metrics`.
-  private(set) var board: MetricsBoard?
+  private(set) var metrics: MetricsStore?
   /// Warnings from notifications that failed.
-  let complaints: ComplaintBox
+  let warnings: WarningQueue
   private let store: IncidentStore?
-  private let patience: Double
+  private let resolveDelay: Double
   private var lastReminder = -Double.infinity
 
   /// Alertmanager is told so often of an incident that goes on, in seconds.
   private static let reminderInterval = 60.0
   /// At the end, notifications are tried for so many seconds.
-  private static let lastTrial = 10.0
+  private static let shutdownTimeout = 10.0
 
   /// Sets up what the options ask for, and starts the metrics server.
   ///
   /// `patience` is how long the end of an incident is held back, in seconds. Throws `Failure` if something is not
   /// possible.
-  init(_ options: TailActionOptions, store: IncidentStore?, complaints: ComplaintBox, patience: Double) throws {
+  init(_ options: TailActionOptions, store: IncidentStore?, warnings: WarningQueue, resolveDelay: Double) throws {
     self.store = store
-    self.complaints = complaints
-    self.patience = patience
+    self.warnings = warnings
+    self.resolveDelay = resolveDelay
     for line in options.exec {
       guard let words = Command.words(of: line), let program = words.first else { continue }
       let command = Command(words: words, folder: System.temporaryFolder)
@@ -36,8 +36,8 @@ struct IncidentActions {
     }
     try addWebhooks(options)
     if let path = options.reportDir {
-      let (directory, box) = (ReportDirectory(path: path) { try System.replaceFile($0, with: $1) }, complaints)
-      keeper = Courier(name: path, complain: { box.add($0) }, attempt: { await directory.write($0) })
+      let (directory, queue) = (ReportDirectory(path: path) { try System.replaceFile($0, with: $1) }, warnings)
+      reportWriter = AlertSender(name: path, warn: { queue.add($0) }, attempt: { await directory.write($0) })
     }
     try addMetrics(options.metrics)
     resume()
@@ -46,27 +46,27 @@ struct IncidentActions {
   private mutating func add(
     _ name: String,
     key text: String,
-    mustRemind: Bool = false,
-    _ attempt: @escaping @Sendable (Delivered) async -> Courier.Outcome
+    needsReminders: Bool = false,
+    _ attempt: @escaping @Sendable (Alert) async -> AlertSender.Outcome
   ) {
     // The key may contain secrets, which do not belong into the state.
     let digest = text.utf8.reduce(0xCBF2_9CE4_8422_2325 as UInt64) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
     let key = String(digest, radix: 16)
-    var manners = Courier.Manners()
-    manners.patience = patience
-    manners.mustRemind = mustRemind
-    let (box, store) = (complaints, store)
-    let courier = Courier(
+    var policy = AlertSender.Policy()
+    policy.resolveDelay = resolveDelay
+    policy.needsReminders = needsReminders
+    let (queue, store) = (warnings, store)
+    let sender = AlertSender(
       name: name,
-      manners: manners,
-      complain: { box.add($0) },
-      keep: { store?.keep($1, for: key, about: $0) },
-      attempt: { delivered in
-        await store?.settle(delivered.id)
-        return await attempt(delivered)
+      policy: policy,
+      warn: { queue.add($0) },
+      persist: { store?.persist($1, for: key, about: $0) },
+      attempt: { alert in
+        await store?.waitUntilWritten(alert.id)
+        return await attempt(alert)
       }
     )
-    receivers.append((key, courier))
+    receivers.append((key, sender))
   }
 
   private mutating func addWebhooks(_ options: TailActionOptions) throws {
@@ -94,7 +94,7 @@ struct IncidentActions {
         folder: System.temporaryFolder,
         now: { System.now }
       )
-      add("webhook \(index + 1)", key: "\(format.rawValue) \(url)", mustRemind: format == .alertmanager) {
+      add("webhook \(index + 1)", key: "\(format.rawValue) \(url)", needsReminders: format == .alertmanager) {
         await hook.post($0)
       }
     }
@@ -102,26 +102,26 @@ struct IncidentActions {
 
   private mutating func addMetrics(_ text: String?) throws {
     guard let text, let address = MetricsServer.Address(text) else { return }
-    let board = MetricsBoard()
+    let metrics = MetricsStore()
     do {
-      _ = try MetricsServer(address: address, board: board)
+      _ = try MetricsServer(address: address, metrics: metrics)
     } catch {
       throw Failure("--metrics \(text): \(error.reason).")
     }
-    self.board = board
+    self.metrics = metrics
   }
 
   /// Takes what the last run has told, and delivers what it could not.
   private mutating func resume() {
     for record in store?.records ?? [] {
-      if let told = record.told { filter.restore(record.incident.id, told) }
+      if let reported = record.reported { filter.restore(record.incident.id, reported) }
       for (key, notices) in record.waiting {
         guard let receiver = receivers.first(where: { $0.key == key }) else {
-          store?.keep([], for: key, about: record.incident.id)
+          store?.persist([], for: key, about: record.incident.id)
           continue
         }
         for notice in notices {
-          receiver.courier.send(notice, age: notice.notedAt.map { System.now.seconds(since: $0) } ?? 0)
+          receiver.sender.send(notice, age: notice.notedAt.map { System.now.seconds(since: $0) } ?? 0)
         }
       }
     }
@@ -130,44 +130,44 @@ struct IncidentActions {
   // MARK: - Incidents
 
   /// Sends a change of an incident to all recipients.
-  mutating func take(_ notice: IncidentNotice, report: Report, now: Instant) {
-    var delivered = Delivered(notice, in: report)
-    delivered.notedAt = now
-    keeper?.send(delivered)
+  mutating func handle(_ notice: IncidentNotice, report: Report, now: Instant) {
+    var alert = Alert(notice, in: report)
+    alert.notedAt = now
+    reportWriter?.send(alert)
     let age = notice.incident.incident.endedAt.map { now.seconds(since: $0) }
-    if let news = filter.news(delivered, age: age) {
-      for receiver in receivers { receiver.courier.send(news) }
+    if let admitted = filter.admit(alert, age: age) {
+      for receiver in receivers { receiver.sender.send(admitted) }
     }
-    store?.note(notice.incident, told: filter.told(notice.incident.id))
+    store?.note(notice.incident, reported: filter.reported(notice.incident.id))
   }
 
   /// Tells receivers that would forget them of the incidents that go on.
   mutating func remind(_ state: LiveState, uptime: Double) {
     guard uptime - lastReminder >= Self.reminderInterval, let report = state.report else { return }
     lastReminder = uptime
-    for incident in state.open where filter.told(incident.id) != nil {
+    for incident in state.open where filter.reported(incident.id) != nil {
       let notice = IncidentNotice(action: .revised, incident: incident)
-      for receiver in receivers { receiver.courier.remind(filter.labelled(Delivered(notice, in: report))) }
+      for receiver in receivers { receiver.sender.remind(filter.labelled(Alert(notice, in: report))) }
     }
   }
 
   /// Notifications delivered, failed and waiting, per recipient.
-  var tallies: [(name: String, tally: Courier.Tally)] { couriers.map { ($0.name, $0.tally) } }
+  var tallies: [(name: String, tally: AlertSender.Tally)] { senders.map { ($0.name, $0.tally) } }
 
-  private var couriers: [Courier] { receivers.map(\.courier) + [keeper].compactMap { $0 } }
+  private var senders: [AlertSender] { receivers.map(\.sender) + [reportWriter].compactMap { $0 } }
 
   /// Tries to deliver what waits for up to ten seconds, or until another Ctrl-C; ends programs that still run.
   ///
   /// `isComplete` is whether the input has ended. Otherwise the next run knows better whether an incident is over.
   func finish(isComplete: Bool) {
-    for courier in couriers { courier.stop(holdsEnds: store != nil && !isComplete) }
-    wait(seconds: Self.lastTrial) { SignalQueue.isEndWanted }
-    for courier in couriers where !courier.isIdle {
-      let count = courier.tally.waiting
-      courier.cancel()
+    for sender in senders { sender.stop(defersResolved: store != nil && !isComplete) }
+    wait(seconds: Self.shutdownTimeout) { SignalQueue.isEndWanted }
+    for sender in senders where !sender.isIdle {
+      let count = sender.tally.waiting
+      sender.cancel()
       let notices = count == 1 ? "1 notice" : "\(count) notices"
-      let outcome = store != nil && courier !== keeper ? "left for the next run" : "not delivered"
-      if count > 0 { complaints.add("\(courier.name): \(notices) \(outcome).") }
+      let outcome = store != nil && sender !== reportWriter ? "left for the next run" : "not delivered"
+      if count > 0 { warnings.add("\(sender.name): \(notices) \(outcome).") }
     }
     // A program gets two seconds to end by itself.
     wait(seconds: 4) { false }
@@ -176,6 +176,6 @@ struct IncidentActions {
 
   private func wait(seconds: Double, until isEnough: () -> Bool) {
     let end = System.uptime + seconds
-    while !couriers.allSatisfy(\.isIdle), System.uptime < end, !isEnough() { System.sleep(milliseconds: 10) }
+    while !senders.allSatisfy(\.isIdle), System.uptime < end, !isEnough() { System.sleep(milliseconds: 10) }
   }
 }

@@ -3,7 +3,7 @@ import Model
 
 extension MetricsPage {
   /// The metrics of a live run.
-  init(_ state: LiveState, tallies: [(name: String, tally: Courier.Tally)]) {
+  init(_ state: LiveState, tallies: [(name: String, tally: AlertSender.Tally)]) {
     self.init()
     addCounts(state)
     addSources(state)
@@ -20,8 +20,8 @@ extension MetricsPage {
     if let latest = state.latest, let now = state.now {
       gauge("failscope_lag_seconds", "Age of the latest line in seconds.", now.seconds(since: latest))
     }
-    gauge("failscope_held_events", "Events in memory.", Double(state.heldEvents))
-    gauge("failscope_analysis_seconds", "Duration of the last analysis in seconds.", state.lookDuration)
+    gauge("failscope_held_events", "Events in memory.", Double(state.bufferedEvents))
+    gauge("failscope_analysis_seconds", "Duration of the last analysis in seconds.", state.passDuration)
   }
 
   private mutating func gauge(_ name: String, _ help: String, _ value: Double) {
@@ -38,7 +38,7 @@ extension MetricsPage {
     gauge(
       "failscope_source_unreadable",
       "1 for files that cannot be read.",
-      state.obstacles.map { (["source": $0.path], 1) }
+      state.unreadableFiles.map { (["source": $0.path], 1) }
     )
   }
 
@@ -62,13 +62,13 @@ extension MetricsPage {
 
   private mutating func addIncidents(_ state: LiveState) {
     let current = state.incidents.filter { !$0.isWithdrawn }.map(\.incident)
-    let packed = state.archive.entries
+    let archived = state.archive.entries
     let counts =
       (current.map { [$0.kind.rawValue, $0.status.rawValue] }
-      + packed.map { [$0.kind.rawValue, IncidentStatus.resolved.rawValue] })
+      + archived.map { [$0.kind.rawValue, IncidentStatus.resolved.rawValue] })
       .reduce(into: [:]) { $0[$1, default: 0.0] += 1 }
     let outage =
-      packed.reduce(0) { $0 + $1.outage }
+      archived.reduce(0) { $0 + $1.outage }
       + current.reduce(0) { $0 + Self.seconds(of: $1.impact, until: state.latest) }
     gauge(
       "failscope_incidents",
@@ -88,8 +88,8 @@ extension MetricsPage {
     }
   }
 
-  private mutating func addDelivery(_ tallies: [(name: String, tally: Courier.Tally)]) {
-    func samples(_ value: (Courier.Tally) -> Int) -> [Sample] {
+  private mutating func addDelivery(_ tallies: [(name: String, tally: AlertSender.Tally)]) {
+    func samples(_ value: (AlertSender.Tally) -> Int) -> [Sample] {
       tallies.enumerated().map { index, entry in
         (["to": entry.name, "number": String(index + 1)], Double(value(entry.tally)))
       }

@@ -26,14 +26,14 @@ enum SignalQueue {
   static func begin() {
     let writing = ends.writing
     guard writing >= 0 else { return }
-    var answered = sigset_t()
-    sigemptyset(&answered)
+    var handled = sigset_t()
+    sigemptyset(&handled)
     for entry in requests where entry.number != SIGHUP || !isIgnored(SIGHUP) {
       _ = signal(entry.number) { SignalQueue.note($0) }
-      sigaddset(&answered, entry.number)
+      sigaddset(&handled, entry.number)
     }
     // The parent process may have blocked them, and that is inherited.
-    pthread_sigmask(SIG_UNBLOCK, &answered, nil)
+    pthread_sigmask(SIG_UNBLOCK, &handled, nil)
   }
 
   /// Returns and clears the pending signals; `isReady` says whether the descriptor is readable.

@@ -79,27 +79,27 @@ struct TailCommand: ParsableCommand {
   func run() throws {
     keep_memory_small()
     SignalQueue.begin()
-    let complaints = ComplaintBox()
+    let warnings = WarningQueue()
     let isCommand = compose || kubernetes
     let words = try isCommand ? [] : namedPaths()
     let live = liveOptions
-    let memory = try TailMemory(
+    let storage = try TailStorage(
       state,
       recent: live.wholeIncidents,
       needsAllLines: words.contains("-"),
       analysis: bundleOptions
-    ) { complaints.add($0) }
-    let inputs = followedInputs(words, memory.earlier?.inputs ?? [])
+    ) { warnings.add($0) }
+    let inputs = followedInputs(words, storage.previousRun?.inputs ?? [])
     let diagnostics = isCommand ? [] : InputPlan(paths: words, awaitsMissing: true).diagnostics
     for diagnostic in diagnostics { Complaint.write(diagnostic) }
     if inputs.isEmpty { throw ExitStatus.notAnalyzed }
     let actions = try IncidentActions(
       action,
-      store: memory.store,
-      complaints: complaints,
-      patience: reading.quietPeriod
+      store: storage.store,
+      warnings: warnings,
+      resolveDelay: reading.quietPeriod
     )
-    var run = try TailRun(inputs: inputs, options: live, output: output, actions: actions, memory: memory)
+    var run = try TailRun(inputs: inputs, options: live, output: output, actions: actions, storage: storage)
     try run.run()
     if diagnostics.contains(where: \.isLoss) { throw ExitStatus.notAnalyzed }
   }
@@ -112,13 +112,13 @@ struct TailCommand: ParsableCommand {
     return paths.isEmpty ? ["-"] : paths
   }
 
-  private func followedInputs(_ words: [String], _ remembered: [RememberedInput]) -> FollowedInputs {
+  private func followedInputs(_ words: [String], _ checkpoints: [InputCheckpoint]) -> FollowedInputs {
     let time = since?.rfc3339
     if kubernetes {
-      return FollowedInputs(compose: .kubernetes(options: paths, since: time), remembered: remembered)
+      return FollowedInputs(compose: .kubernetes(options: paths, since: time), checkpoints: checkpoints)
     }
-    guard compose else { return FollowedInputs(paths: words, start: from.fileStart, remembered: remembered) }
-    return FollowedInputs(compose: .here(projectOptions: paths, since: time), remembered: remembered)
+    guard compose else { return FollowedInputs(paths: words, start: from.fileStart, checkpoints: checkpoints) }
+    return FollowedInputs(compose: .here(projectOptions: paths, since: time), checkpoints: checkpoints)
   }
 
   /// The options with which `failscope bundle` reads the same lines in the same way.

@@ -8,7 +8,7 @@ struct TailOutput {
   let screen: TerminalScreen?
   private let isJSON: Bool
   private let events: EventChoice
-  private var repetitions = Repetitions()
+  private var suppressor = RepeatSuppressor()
 
   init(_ options: TailOutputOptions) {
     isJSON = options.format == .ndjson
@@ -23,7 +23,7 @@ struct TailOutput {
     guard screen == nil else { return }
     var text = ""
     for message in messages where Self.isWanted(message, events) {
-      let line = isJSON ? message.json.line : events == .all ? message.line : repetitions.line(of: message)
+      let line = isJSON ? message.json.line : events == .all ? message.line : suppressor.line(of: message)
       if let line { text += line + "\n" }
     }
     if !text.isEmpty { try StandardOutput.writeUntilStopped(text) }
@@ -35,9 +35,9 @@ struct TailOutput {
   }
 
   /// Shows a warning on the screen, or prints it to standard error.
-  func complain(_ complaint: String) {
-    guard let screen, screen.isShown else { return Complaint.write(complaint) }
-    screen.show(complaint)
+  func warn(_ warning: String) {
+    guard let screen, screen.isShown else { return Complaint.write(warning) }
+    screen.show(warning)
   }
 
   /// Prints the state of the cluster at the end.
@@ -54,7 +54,7 @@ struct TailOutput {
 
   /// What stays on the terminal when the screen closes; nil if there was no incident.
   private static func last(_ state: LiveState) -> String? {
-    guard let report = state.wholeReport, !report.incidents.isEmpty else { return nil }
+    guard let report = state.fullReport, !report.incidents.isEmpty else { return nil }
     let width = Display.standardOutput.width(nil)
     return terminal(report, options: TerminalOptions(width: width, isBrief: true, rest: "failscope analyze --full"))
   }

@@ -11,33 +11,33 @@ struct TailRun: ~Copyable {
   private var analysis: LiveAnalysis
   private var output: TailOutput
   private var actions: IncidentActions
-  private var memory: TailMemory
+  private var storage: TailStorage
   private let reportPath: String?
   private let waker: Waker
-  private let look = Slot<Look.Outcome>()
-  private var isLooking = false
+  private let passOutcome = Slot<AnalysisPass.Outcome>()
+  private var isPassRunning = false
   private var inputCount = 0
   /// Whether more lines are waiting in files than were read at once.
   private var isBehind = false
-  private var lastPost = -Double.infinity
-  private var lastWatch = -Double.infinity
+  private var lastPublished = -Double.infinity
+  private var lastHousekeeping = -Double.infinity
 
   /// Seconds; signals are checked at least this often.
   private static let longestSleep = 0.1
   /// After so many bytes from one input, there are probably more.
-  private static let largePortion = 64 * 1024
+  private static let largeRead = 64 * 1024
 
   init(
     inputs: consuming FollowedInputs,
     options: LiveOptions,
     output: TailOutputOptions,
     actions: IncidentActions,
-    memory: TailMemory
+    storage: TailStorage
   ) throws {
     waker = try Waker()
     self.inputs = inputs
     self.actions = actions
-    self.memory = memory
+    self.storage = storage
     reportPath = output.report
     analysis = LiveAnalysis(
       catalogue: ParserDirectories.catalogue(options.analysis.parserDirectories),
@@ -45,8 +45,8 @@ struct TailRun: ~Copyable {
     )
     self.output = TailOutput(output)
     addInputs()
-    recall()
-    memory.store?.release()
+    replayJournal()
+    storage.store?.release()
   }
 
   /// Adds the inputs that have appeared.
@@ -58,28 +58,28 @@ struct TailRun: ~Copyable {
   }
 
   /// Reads the lines of the last run again, so that the analysis goes on where it was.
-  private mutating func recall() {
-    guard memory.isContinued else { return }
-    let (store, earlier) = (memory.store, memory.earlier)
-    analysis.beginRecall(store?.records.map(\.incident) ?? [], after: store?.archive ?? IncidentArchive())
-    earlier?.replay { input, event in
+  private mutating func replayJournal() {
+    guard storage.isResumed else { return }
+    let (store, previousRun) = (storage.store, storage.previousRun)
+    analysis.beginReplay(store?.records.map(\.incident) ?? [], after: store?.archive ?? IncidentArchive())
+    previousRun?.replay { input, event in
       switch event {
       case .bytes(let bytes):
         _ = analysis.feed(bytes, to: input, uptime: System.uptime)
-        inputs.recall(bytes, of: input)
+        inputs.replay(bytes, of: input)
       case .fileEnded: _ = analysis.endFile(input, uptime: System.uptime)
       case .paused, .note, .finished: return
       }
-      if analysis.isRecallFull {
-        _ = analysis.endLook(analysis.beginLook(uptime: System.uptime).run(), uptime: System.uptime)
+      if analysis.needsCompaction {
+        _ = analysis.endPass(analysis.beginPass(uptime: System.uptime).run(), uptime: System.uptime)
       }
     }
-    for (index, input) in (earlier?.inputs ?? []).enumerated() {
+    for (index, input) in (previousRun?.inputs ?? []).enumerated() {
       // A pipe does not go on inside a line.
       if input.place == nil { _ = analysis.endFile(index, uptime: System.uptime) }
       _ = analysis.pause(index, uptime: System.uptime)
     }
-    analysis.endRecall(uptime: System.uptime)
+    analysis.endReplay(uptime: System.uptime)
   }
 
   /// Runs until the input ends, a signal arrives, the user quits, or the reader of the output is gone.
@@ -88,7 +88,7 @@ struct TailRun: ~Copyable {
     defer { output.screen?.end() }
     var isStopped = false
     do {
-      while !isStopped, !inputs.isFinished { isStopped = try turn() }
+      while !isStopped, !inputs.isFinished { isStopped = try step() }
     } catch is ReaderGone {
       isStopped = true
     } catch {
@@ -100,12 +100,12 @@ struct TailRun: ~Copyable {
     inputs.stop()
     let last = analysis.finish(uptime: System.uptime, isComplete: inputs.isFinished)
     do {
-      try pass(on: last)
+      try emit(last)
       try output.finish(analysis.state)
     } catch is ReaderGone {}
     output.screen?.end()
     finishActions()
-    complain()
+    printWarnings()
     try writeReport()
     if analysis.state.lines == 0, !isStopped {
       throw Failure("the input is empty. Check the file or command that the log comes from.")
@@ -114,13 +114,13 @@ struct TailRun: ~Copyable {
 
   private mutating func finishActions() {
     actions.finish(isComplete: inputs.isFinished)
-    memory.bundles?.finish()
-    memory.journal?.finish()
+    storage.bundles?.finish()
+    storage.journal?.finish()
   }
 
   /// Handles whatever is ready; true if the run should end.
-  private mutating func turn() throws -> Bool {
-    let pause = analysis.nextLook.map { min(Self.longestSleep, max(0, $0 - System.uptime)) } ?? Self.longestSleep
+  private mutating func step() throws -> Bool {
+    let pause = analysis.nextPass.map { min(Self.longestSleep, max(0, $0 - System.uptime)) } ?? Self.longestSleep
     // If analyses cannot keep up, lines wait in the pipe or file instead of in memory.
     let isReading = !analysis.isFull
     let ready = System.wait(
@@ -135,48 +135,48 @@ struct TailRun: ~Copyable {
     if isReading {
       let arrivals = inputs.read(ready: ready, uptime: uptime)
       addInputs()
-      for arrival in arrivals { try take(arrival, uptime) }
+      for arrival in arrivals { try handle(arrival, uptime) }
       isBehind = arrivals.contains {
-        if case .bytes(let bytes) = $0.event { bytes.count >= Self.largePortion } else { false }
+        if case .bytes(let bytes) = $0.event { bytes.count >= Self.largeRead } else { false }
       }
       if isBehind { analysis.keepCatchingUp(uptime: uptime) }
     }
-    try takeLook()
+    try advancePass()
     analysis.note(now: System.now, uptime: uptime)
-    watch(uptime)
+    doHousekeeping(uptime)
     if let screen = output.screen, screen.handleKeys(ready: ready, state: analysis.state) { return true }
-    complain()
-    post()
+    printWarnings()
+    publishMetrics()
     try output.screen?.refresh(analysis.state, uptime: System.uptime)
     return false
   }
 
   // MARK: - Lines
 
-  private mutating func take(_ arrival: FollowedInputs.Arrival, _ uptime: Double) throws {
-    if let journal = memory.journal, inputs.identities.indices.contains(arrival.input) {
+  private mutating func handle(_ arrival: FollowedInputs.Arrival, _ uptime: Double) throws {
+    if let journal = storage.journal, inputs.identities.indices.contains(arrival.input) {
       journal.record(arrival, of: inputs.identities[arrival.input])
     }
     switch arrival.event {
     case .bytes(let bytes):
-      try pass(on: analysis.feed(bytes, to: arrival.input, uptime: uptime))
+      try emit(analysis.feed(bytes, to: arrival.input, uptime: uptime))
       // A pipe has no end of file between two lines: it is empty if it is not readable.
-      if !System.isReadable(inputs.descriptors) { try pass(on: analysis.pause(arrival.input, uptime: uptime)) }
-    case .paused: try pass(on: analysis.pause(arrival.input, uptime: uptime))
-    case .fileEnded: try pass(on: analysis.endFile(arrival.input, uptime: uptime))
+      if !System.isReadable(inputs.descriptors) { try emit(analysis.pause(arrival.input, uptime: uptime)) }
+    case .paused: try emit(analysis.pause(arrival.input, uptime: uptime))
+    case .fileEnded: try emit(analysis.endFile(arrival.input, uptime: uptime))
     case .note(let note):
-      analysis.complain(note)
-      actions.complaints.add(note)
+      analysis.warn(note)
+      actions.warnings.add(note)
     case .finished: return
     }
   }
 
-  private mutating func pass(on messages: [LiveMessage]) throws {
+  private mutating func emit(_ messages: [LiveMessage]) throws {
     guard !messages.isEmpty else { return }
     if let report = analysis.state.report {
       for case .incident(let notice) in messages {
-        actions.take(notice, report: report, now: System.now)
-        memory.bundles?.note(notice.incident, uptime: System.uptime)
+        actions.handle(notice, report: report, now: System.now)
+        storage.bundles?.note(notice.incident, uptime: System.uptime)
       }
     }
     try output.write(messages)
@@ -185,15 +185,15 @@ struct TailRun: ~Copyable {
   // MARK: - Looks
 
   /// Takes the result of the analysis that has finished, and starts the next one if it is due.
-  private mutating func takeLook() throws {
-    if let outcome = look.take() {
-      isLooking = false
-      try pass(on: analysis.endLook(outcome, uptime: System.uptime))
+  private mutating func advancePass() throws {
+    if let outcome = passOutcome.take() {
+      isPassRunning = false
+      try emit(analysis.endPass(outcome, uptime: System.uptime))
     }
-    guard !isLooking, analysis.isLookDue(uptime: System.uptime) else { return }
-    isLooking = true
-    let next = analysis.beginLook(uptime: System.uptime)
-    let (slot, waker) = (look, waker)
+    guard !isPassRunning, analysis.isPassDue(uptime: System.uptime) else { return }
+    isPassRunning = true
+    let next = analysis.beginPass(uptime: System.uptime)
+    let (slot, waker) = (passOutcome, waker)
     Task.detached {
       slot.fill(next.run())
       waker.wake()
@@ -218,32 +218,32 @@ struct TailRun: ~Copyable {
   }
 
   /// Does what has to be done about once a second.
-  private mutating func watch(_ uptime: Double) {
-    guard uptime - lastWatch >= 1 else { return }
-    lastWatch = uptime
-    analysis.watchSources(uptime: uptime, obstacles: inputs.obstacles)
-    for input in inputs.takeGone() { analysis.rest(input) }
+  private mutating func doHousekeeping(_ uptime: Double) {
+    guard uptime - lastHousekeeping >= 1 else { return }
+    lastHousekeeping = uptime
+    analysis.watchSources(uptime: uptime, unreadableFiles: inputs.unreadableFiles)
+    for input in inputs.takeDeleted() { analysis.suspend(input) }
     actions.remind(analysis.state, uptime: uptime)
-    memory.keepLines(of: analysis.state.open)
-    memory.bundles?.pack(uptime: uptime)
-    for complaint in memory.journal?.takeComplaints() ?? [] { actions.complaints.add(complaint) }
+    storage.keepLines(of: analysis.state.open)
+    storage.bundles?.pack(uptime: uptime)
+    for warning in storage.journal?.takeWarnings() ?? [] { actions.warnings.add(warning) }
   }
 
-  private mutating func complain() {
-    for complaint in actions.complaints.take() { output.complain(complaint) }
+  private mutating func printWarnings() {
+    for warning in actions.warnings.take() { output.warn(warning) }
   }
 
-  private mutating func post() {
-    guard let board = actions.board, System.uptime - lastPost >= 0.5 else { return }
-    lastPost = System.uptime
-    board.post(
+  private mutating func publishMetrics() {
+    guard let metrics = actions.metrics, System.uptime - lastPublished >= 0.5 else { return }
+    lastPublished = System.uptime
+    metrics.post(
       MetricsPage(analysis.state, tallies: actions.tallies),
       isHealthy: !inputs.isFinished,
-      problems: [analysis.state.oldness].compactMap { $0 } + analysis.state.sourceProblems
+      problems: [analysis.state.staleness].compactMap { $0 } + analysis.state.sourceProblems
     )
   }
 
   private func writeReport() throws {
-    if let reportPath { try analysis.state.wholeReport?.save(to: reportPath) }
+    if let reportPath { try analysis.state.fullReport?.save(to: reportPath) }
   }
 }

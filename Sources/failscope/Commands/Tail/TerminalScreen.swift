@@ -6,18 +6,18 @@ final class TerminalScreen {
   private static let enter = "\u{1b}[?1049h\u{1b}[?25l\u{1b}[2J"
   private static let leave = "\u{1b}[0m\u{1b}[?25h\u{1b}[?1049l"
   /// Seconds between two redraws: at least the first, at most the second, since durations on the screen keep growing.
-  private static let shortest = 0.1
-  private static let longest = 1.0
+  private static let minimumInterval = 0.1
+  private static let maximumInterval = 1.0
   /// After so many seconds, a sentence about something that happened may be wrong.
-  private static let messageLife = 30.0
-  private static let usualSize = ScreenSize(columns: 80, rows: 24)
+  private static let messageLifetime = 30.0
+  private static let defaultSize = ScreenSize(columns: 80, rows: 24)
 
   private let isColored: Bool
   private let reportPath: String?
   private let keyboard = TerminalKeyboard()
   private var view = ViewState()
   private var drawn: [String] = []
-  private var size = TerminalScreen.usualSize
+  private var size = TerminalScreen.defaultSize
   private var lastDrawn = -Double.infinity
   private var isDirty = true
   /// The sentence below the events, and since when it is there.
@@ -52,7 +52,7 @@ final class TerminalScreen {
   }
 
   func resize() {
-    size = System.size(of: System.standardOutput) ?? Self.usualSize
+    size = System.size(of: System.standardOutput) ?? Self.defaultSize
     drawn = []
     isDirty = true
   }
@@ -74,7 +74,7 @@ final class TerminalScreen {
   }
 
   private func save(_ state: LiveState) {
-    guard let report = state.wholeReport else {
+    guard let report = state.fullReport else {
       view.message = "There is no report to save yet."
       return
     }
@@ -104,9 +104,9 @@ final class TerminalScreen {
     guard isShown else { return }
     noteChanges(state)
     if view.message != message.text { message = (view.message, uptime) }
-    if uptime - message.since >= Self.messageLife { view.message = nil }
+    if uptime - message.since >= Self.messageLifetime { view.message = nil }
     let age = uptime - lastDrawn
-    guard age >= Self.longest || (isDirty && age >= Self.shortest) else { return }
+    guard age >= Self.maximumInterval || (isDirty && age >= Self.minimumInterval) else { return }
     lastDrawn = uptime
     isDirty = false
     let screen = LiveScreen(state: state, view: view, size: size)

@@ -9,7 +9,7 @@ struct BundleFolder {
   let journal: LineJournal
   /// Options with which the lines are read, such as time zones.
   let options: [String]
-  let complain: @Sendable (String) -> Void
+  let warn: @Sendable (String) -> Void
   /// The incidents to pack, by id, and when; as uptime in seconds.
   private(set) var due: [String: Double] = [:]
   private let queue = DispatchQueue(label: "bundles")
@@ -17,7 +17,7 @@ struct BundleFolder {
   /// So many seconds after a change, the lines about it have arrived.
   private static let delay = 60.0
   /// How long packing may take, in seconds.
-  private static let patience = 600
+  private static let timeout = 600
 
   /// An incident has changed; its bundle is packed again a minute after the last change.
   mutating func note(_ incident: TrackedIncident, uptime: Double) {
@@ -43,7 +43,7 @@ struct BundleFolder {
   private func pack(_ id: String) {
     let written = DispatchSemaphore(value: 0)
     journal.afterWriting { written.signal() }
-    guard written.wait(timeout: .now() + 30) == .success else { return complain("\(path): the disk does not respond.") }
+    guard written.wait(timeout: .now() + 30) == .success else { return warn("\(path): the disk does not respond.") }
     let target = "\(path)/\(ReportDirectory.fileName(id)).tar.zst"
     do {
       var folder = try ScratchFolder()
@@ -51,11 +51,11 @@ struct BundleFolder {
       let end = ShortProgram.run(
         "/proc/self/exe",
         ["bundle", "--output", target] + options + ["\(folder.path)/logs"],
-        seconds: Self.patience
+        seconds: Self.timeout
       )
-      if !end.isSuccess { complain("\(target) was not written: \(end.output)") }
+      if !end.isSuccess { warn("\(target) was not written: \(end.output)") }
     } catch {
-      complain("\(target) was not written: \(error).")
+      warn("\(target) was not written: \(error).")
     }
   }
 }

@@ -9,9 +9,16 @@ struct IncidentRecord: Codable, Sendable {
   var schema = Self.schema
   var incident: TrackedIncident
   /// What receivers were told; nil if nothing was.
-  var told: ToldIncident?
+  var reported: ReportedIncident?
   /// The notices that still have to be delivered, by receiver.
-  var waiting: [String: [Delivered]] = [:]
+  var waiting: [String: [Alert]] = [:]
+
+  private enum CodingKeys: String, CodingKey {
+    case schema
+    case incident
+    case reported = "told"
+    case waiting
+  }
 
   init(_ incident: TrackedIncident) {
     self.incident = incident

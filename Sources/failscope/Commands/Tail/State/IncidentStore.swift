@@ -9,16 +9,16 @@ import Synchronization
 /// Files are written on a queue of their own: a disk that hangs must delay no alert for long.
 final class IncidentStore: Sendable {
   /// What is remembered of an incident that is over and told; its file has the rest.
-  private struct Shelved {
+  private struct Evicted {
     var startedAt: Instant
-    var told: ToldIncident?
+    var reported: ReportedIncident?
   }
 
   private struct Content {
     /// The incidents that may still change, and those whose files are not written yet.
     var records: [String: IncidentRecord] = [:]
     /// The others.
-    var shelved: [String: Shelved] = [:]
+    var evicted: [String: Evicted] = [:]
     /// Whether nobody needs the records of the last run any more.
     var isReleased = false
     /// How often incidents have changed since their files were written, by id.
@@ -28,31 +28,31 @@ final class IncidentStore: Sendable {
     var isFailing = false
 
     /// If there are more than so many incidents that are over, shelves the one that began first, and returns it.
-    mutating func shelveOldest(beyond count: Int) -> TrackedIncident? {
+    mutating func evictOldest(beyond count: Int) -> TrackedIncident? {
       let over = records.values.filter(\.isDone)
       guard over.count > count else { return nil }
       let oldest = over.min { $0.incident.incident.startedAt < $1.incident.incident.startedAt }
-      if let oldest { shelve(oldest) }
+      if let oldest { evict(oldest) }
       return oldest?.incident
     }
 
     /// Shelves an incident that is over and told, unless the records of the last run are still needed.
-    mutating func shelve(_ id: String) {
-      if isReleased, let record = records[id], record.isDone { shelve(record) }
+    mutating func evict(_ id: String) {
+      if isReleased, let record = records[id], record.isDone { evict(record) }
     }
 
     /// Keeps only what decides about an incident's future.
-    private mutating func shelve(_ record: IncidentRecord) {
+    private mutating func evict(_ record: IncidentRecord) {
       let id = record.incident.id
-      shelved[id] = Shelved(startedAt: record.incident.incident.startedAt, told: record.told)
+      evicted[id] = Evicted(startedAt: record.incident.incident.startedAt, reported: record.reported)
       records[id] = nil
     }
 
-    mutating func forgetOldest(limit: Int) {
-      let surplus = records.count + shelved.count - limit
+    mutating func deleteOldest(limit: Int) {
+      let surplus = records.count + evicted.count - limit
       guard surplus > 0 else { return }
-      for (id, _) in shelved.sorted(by: { $0.value.startedAt < $1.value.startedAt }).prefix(surplus) {
-        shelved[id] = nil
+      for (id, _) in evicted.sorted(by: { $0.value.startedAt < $1.value.startedAt }).prefix(surplus) {
+        evicted[id] = nil
         changed[id, default: 0] += 1
       }
     }
@@ -64,7 +64,7 @@ final class IncidentStore: Sendable {
   private static let longestWait = 2000
 
   private let folder: String
-  private let complain: @Sendable (String) -> Void
+  private let warn: @Sendable (String) -> Void
   private let content = Mutex(Content())
   private let queue = DispatchQueue(label: "incidents")
 
@@ -74,9 +74,9 @@ final class IncidentStore: Sendable {
   /// Reads the files of the last run; sets aside those that cannot be read, and complains about them.
   ///
   /// Of the incidents that are over, the latest `recent` stay unpacked.
-  init(folder: StateFolder, recent: Int, complain: @escaping @Sendable (String) -> Void) {
+  init(folder: StateFolder, recent: Int, warn: @escaping @Sendable (String) -> Void) {
     self.folder = folder.incidents
-    self.complain = complain
+    self.warn = warn
     var archive = IncidentArchive()
     for name in (try? FileContents.names(inFolder: folder.incidents)) ?? [] where name.hasSuffix(".json") {
       let path = "\(folder.incidents)/\(name)"
@@ -84,12 +84,12 @@ final class IncidentStore: Sendable {
         let record = try IncidentRecord(try FileContents.decompressed(path))
         let old = content.withLock { content in
           content.records[record.incident.id] = record
-          return content.shelveOldest(beyond: recent)
+          return content.evictOldest(beyond: recent)
         }
         if let old, !old.isWithdrawn { archive.add(old.incident) }
       } catch {
         System.move(path, to: path + ".unreadable")
-        complain("\(path) cannot be read, and is now \(name).unreadable. Its incident may be told again.")
+        warn("\(path) cannot be read, and is now \(name).unreadable. Its incident may be told again.")
       }
     }
     self.archive = archive
@@ -104,35 +104,35 @@ final class IncidentStore: Sendable {
   func release() {
     content.withLock { content in
       content.isReleased = true
-      for id in content.records.keys where content.changed[id] == nil { content.shelve(id) }
+      for id in content.records.keys where content.changed[id] == nil { content.evict(id) }
     }
   }
 
   /// Notes an incident and what was told about it.
-  func note(_ incident: TrackedIncident, told: ToldIncident?) {
+  func note(_ incident: TrackedIncident, reported: ReportedIncident?) {
     change(incident.id) { record in
       record = record ?? IncidentRecord(incident)
       record?.incident = incident
-      record?.told = told
+      record?.reported = reported
     }
   }
 
   /// Notes which notices about an incident still wait for a receiver.
-  func keep(_ notices: [Delivered], for receiver: String, about id: String) {
+  func persist(_ notices: [Alert], for receiver: String, about id: String) {
     // Of an incident that has no record in memory, no notice waits.
     if notices.isEmpty, content.withLock({ $0.records[id] == nil }) { return }
-    let told = content.withLock { $0.shelved[id]?.told }
+    let reported = content.withLock { $0.evicted[id]?.reported }
     change(id) { record in
       if record == nil, let notice = notices.first {
         record = IncidentRecord(notice.notice.incident)
-        record?.told = told
+        record?.reported = reported
       }
       record?.waiting[receiver] = notices.isEmpty ? nil : notices
     }
   }
 
   /// Waits until an incident's file is up to date, but not for long.
-  func settle(_ id: String) async {
+  func waitUntilWritten(_ id: String) async {
     for _ in 0..<Self.longestWait / 5 where content.withLock({ $0.changed[id] != nil }) {
       try? await Task.sleep(for: .milliseconds(5))
     }
@@ -151,7 +151,7 @@ final class IncidentStore: Sendable {
   private func change(_ id: String, _ body: (inout IncidentRecord?) -> Void) {
     let mustSchedule = content.withLock { content in
       body(&content.records[id])
-      content.shelved[id] = nil
+      content.evicted[id] = nil
       content.changed[id, default: 0] += 1
       defer { content.isScheduled = true }
       return !content.isScheduled
@@ -162,21 +162,21 @@ final class IncidentStore: Sendable {
   private func write() {
     let records = content.withLock { content in
       content.isScheduled = false
-      content.forgetOldest(limit: Self.limit)
+      content.deleteOldest(limit: Self.limit)
       return content.changed.map { (id: $0.key, changes: $0.value, record: content.records[$0.key]) }
     }
     for (id, changes, record) in records {
       let failure = write(record, id)
-      let isNews = content.withLock { content in
+      let isNewFailure = content.withLock { content in
         // It may have changed again meanwhile.
         if content.changed[id] == changes {
           content.changed[id] = nil
-          if failure == nil { content.shelve(id) }
+          if failure == nil { content.evict(id) }
         }
         defer { content.isFailing = failure != nil }
         return failure != nil && !content.isFailing
       }
-      if isNews, let failure { complain("\(folder): \(failure). After a restart, incidents may be told again.") }
+      if isNewFailure, let failure { warn("\(folder): \(failure). After a restart, incidents may be told again.") }
     }
   }
 

@@ -5,40 +5,40 @@ import Reading
 /// Joins the events of several inputs as if they had been read one after another.
 ///
 /// The result does not depend on the order in which the inputs delivered their lines.
-struct Gathering {
+struct MergedInputs {
   /// The input for a report.
   private(set) var material = ReportMaterial(classified: Classified(), sources: [], bytes: 0)
   /// The positions of each input's events in the material.
   private(set) var ranges: [Range<Int>] = []
 
-  init(_ folds: [InputFold]) {
-    if folds.count == 1, let fold = folds.first {
-      ranges = [0..<fold.events.count]
-      material = ReportMaterial(classified: fold.classified, sources: fold.sources, bytes: fold.bytes)
+  init(_ inputs: [LiveInput]) {
+    if inputs.count == 1, let input = inputs.first {
+      ranges = [0..<input.events.count]
+      material = ReportMaterial(classified: input.classified, sources: input.sources, bytes: input.bytes)
       return
     }
     var arrivals = 0
-    for fold in folds {
-      add(fold, arrivals: arrivals)
-      arrivals += fold.lines
+    for input in inputs {
+      add(input, arrivals: arrivals)
+      arrivals += input.lines
     }
   }
 
-  private mutating func add(_ fold: InputFold, arrivals: Int) {
-    let ids = fold.sources.map { id(of: $0) }
-    ranges.append(material.classified.events.count..<material.classified.events.count + fold.events.count)
-    material.bytes += fold.bytes
-    material.classified.events.reserveCapacity(material.classified.events.count + fold.events.count)
-    for event in fold.events {
+  private mutating func add(_ input: LiveInput, arrivals: Int) {
+    let ids = input.sources.map { id(of: $0) }
+    ranges.append(material.classified.events.count..<material.classified.events.count + input.events.count)
+    material.bytes += input.bytes
+    material.classified.events.reserveCapacity(material.classified.events.count + input.events.count)
+    for event in input.events {
       material.classified.events.append(event.placed(in: ids[event.source.index], arrival: event.arrival + arrivals))
     }
-    for reading in fold.readings {
+    for reading in input.readings {
       var reading = reading
       reading.source = ids[reading.source.index]
       reading.arrival += arrivals
       material.classified.readings.append(reading)
     }
-    for (index, tally) in fold.tallies.enumerated() {
+    for (index, tally) in input.tallies.enumerated() {
       let target = ids[index].index
       while material.classified.tallies.count <= target { material.classified.tallies.append(SourceTally()) }
       material.classified.tallies[target].add(tally)

@@ -1,7 +1,7 @@
 import Model
 
 /// What `docker compose logs --timestamps` and `kubectl logs --timestamps` print before each line.
-struct ComposeHead {
+struct ComposePrefix {
   /// The container's name.
   let name: [UInt8]
   /// In nanoseconds since 1970.

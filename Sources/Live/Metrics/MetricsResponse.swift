@@ -1,5 +1,5 @@
 /// The HTTP response to one request (RFC 9112).
-struct MetricsAnswer {
+struct MetricsResponse {
   var status: String
   var type = "text/plain; charset=utf-8"
   var body: String
@@ -7,7 +7,7 @@ struct MetricsAnswer {
   var isHead = false
 
   /// The response to a request whose head is longer than the server reads.
-  static let headTooLong = MetricsAnswer(
+  static let headTooLong = MetricsResponse(
     status: "431 Request Header Fields Too Large",
     body: "the request is too long\n"
   )
@@ -22,18 +22,18 @@ struct MetricsAnswer {
   }
 }
 
-extension MetricsAnswer {
+extension MetricsResponse {
   /// `request` is the request's first line.
-  init(to request: String, board: MetricsBoard) {
+  init(to request: String, metrics: MetricsStore) {
     let words = request.split(separator: " ", omittingEmptySubsequences: false)
     let method = words.first ?? ""
     let target = words.count == 3 ? words[1].prefix { $0 != "?" } : ""
     switch (method, target) {
     case ("GET", "/metrics"), ("HEAD", "/metrics"):
-      self.init(status: "200 OK", type: "text/plain; version=0.0.4; charset=utf-8", body: board.text)
+      self.init(status: "200 OK", type: "text/plain; version=0.0.4; charset=utf-8", body: metrics.text)
     case ("GET", "/healthz"), ("HEAD", "/healthz"):
       // A silent source is no reason to restart this program, as orchestrators do after another status.
-      self.init(status: board.isHealthy ? "200 OK" : "503 Service Unavailable", body: board.health)
+      self.init(status: metrics.isHealthy ? "200 OK" : "503 Service Unavailable", body: metrics.health)
     case ("GET", _), ("HEAD", _):
       self.init(status: "404 Not Found", body: "only /metrics and /healthz exist\n")
     default:

@@ -1,10 +1,10 @@
 public import Reading
 
 /// How far an input was read, for the next run.
-public struct RememberedInput: Hashable, Sendable {
+public struct InputCheckpoint: Hashable, Sendable {
   public var identity: InputIdentity
   /// How far its file was read; nil for a pipe.
-  public private(set) var place: FilePlace?
+  public private(set) var place: FileOffset?
   /// The last bytes before the place.
   private(set) var tail: [UInt8] = []
 
@@ -33,7 +33,7 @@ public struct RememberedInput: Hashable, Sendable {
   private static func folder(of path: String) -> Substring { path[..<(path.lastIndex(of: "/") ?? path.startIndex)] }
 
   /// Adds bytes that were read up to a place.
-  mutating func read(_ bytes: [UInt8], to place: FilePlace?) {
+  mutating func read(_ bytes: [UInt8], to place: FileOffset?) {
     if self.place?.path != place?.path { tail = [] }
     tail = Array((tail + bytes.suffix(Self.tailLength)).suffix(Self.tailLength))
     self.place = place

@@ -1,12 +1,12 @@
 import Model
 
 /// Follows incidents from report to report and finds out what changed.
-struct IncidentLedger: Sendable {
+struct IncidentTracker: Sendable {
   /// All incidents that were reported, in the order in which they were opened.
   private(set) var incidents: [TrackedIncident] = []
 
   /// Lets go of incidents of which the next reports do not tell.
-  mutating func forget(_ isOld: (Incident) -> Bool) {
+  mutating func remove(_ isOld: (Incident) -> Bool) {
     incidents.removeAll { isOld($0.incident) }
   }
 
@@ -64,11 +64,11 @@ struct IncidentLedger: Sendable {
     if tracked.id == reported.id { return -1 }
     guard Self.overlap(tracked.incident, reported) else { return nil }
     let distance = abs(tracked.incident.startedAt.seconds(since: reported.startedAt))
-    return tracked.incident.kind == reported.kind ? distance : distance + Self.otherKind
+    return tracked.incident.kind == reported.kind ? distance : distance + Self.kindPenalty
   }
 
   /// Of incidents that began within so many seconds, the one of the same kind is the same.
-  private static let otherKind = 60.0
+  private static let kindPenalty = 60.0
 
   private static func overlap(_ left: Incident, _ right: Incident) -> Bool {
     let tolerance = 5.0
@@ -110,8 +110,8 @@ struct IncidentLedger: Sendable {
   }
 
   private mutating func withdraw(_ index: Int, in reported: [Incident], _ matches: [Int?]) -> [LiveMessage] {
-    let heir = zip(reported, matches).first { Self.overlap(incidents[index].incident, $0.0) }
-    incidents[index].mergedInto = heir.map { incident, match in match.map { incidents[$0].id } ?? incident.id }
+    let successor = zip(reported, matches).first { Self.overlap(incidents[index].incident, $0.0) }
+    incidents[index].mergedInto = successor.map { incident, match in match.map { incidents[$0].id } ?? incident.id }
     incidents[index].isWithdrawn = true
     incidents[index].isClosed = true
     incidents[index].revision += 1

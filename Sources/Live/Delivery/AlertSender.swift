@@ -4,7 +4,7 @@ import Synchronization
 ///
 /// The analysis never waits for it. Failed deliveries are tried again after growing pauses for as long as the incident
 /// lasts, and for a day after its end.
-public final class Courier: Sendable {
+public final class AlertSender: Sendable {
   /// The result of an attempt; the text says why it did not succeed.
   public enum Outcome: Sendable, Hashable {
     case delivered
@@ -23,15 +23,15 @@ public final class Courier: Sendable {
   }
 
   /// What a destination needs.
-  public struct Manners: Sendable {
+  public struct Policy: Sendable {
     /// The most incidents about which notices may wait.
     public var limit = 1000
     /// How long the end of an incident is held back, in seconds: a problem that comes back is the same incident.
-    public var patience = 0.0
+    public var resolveDelay = 0.0
     /// How long an end is held back at least that an earlier run has left: first its lines must be read again.
-    var leastPatience = 10.0
+    var minimumResolveDelay = 10.0
     /// Whether the receiver forgets an incident unless it is told of it again and again.
-    public var mustRemind = false
+    public var needsReminders = false
     var backoff = Backoff()
 
     public init() {}
@@ -42,49 +42,49 @@ public final class Courier: Sendable {
     var tally = Tally()
     var worker: Task<Void, Never>?
     /// The worker's pause until the next notice is due.
-    var nap: Task<Void, Never>?
+    var timer: Task<Void, Never>?
     var isStopping = false
-    var holdsEnds = false
+    var defersResolved = false
     /// Why deliveries fail; nil after a success.
-    var trouble: String?
+    var lastError: String?
   }
 
   /// What the worker does next.
   private enum Step {
-    case deliver(Delivered)
+    case deliver(Alert)
     case wait(Task<Void, Never>)
     case end
   }
 
   /// The destination without secrets, for messages.
   public let name: String
-  private let manners: Manners
-  private let attempt: @Sendable (Delivered) async -> Outcome
+  private let policy: Policy
+  private let attempt: @Sendable (Alert) async -> Outcome
   /// Called with a sentence when deliveries begin to fail, and when they succeed again.
-  private let complain: @Sendable (String) -> Void
+  private let warn: @Sendable (String) -> Void
   /// Called with an incident's id and the notices about it that still wait, whenever they change; it must not call the
   /// courier.
-  private let keep: @Sendable (String, [Delivered]) -> Void
+  private let persist: @Sendable (String, [Alert]) -> Void
   private let state: Mutex<State>
 
   /// When the program ends, it waits for nothing that is due later than in so many seconds.
-  private static let shortPause = 2.0
+  private static let shutdownWait = 2.0
   /// After the end of an incident, its notices are tried for so many seconds.
-  private static let longestTrial = 86_400.0
+  private static let retryPeriod = 86_400.0
 
   public init(
     name: String,
-    manners: Manners = Manners(),
-    complain: @escaping @Sendable (String) -> Void,
-    keep: @escaping @Sendable (String, [Delivered]) -> Void = { _, _ in },
-    attempt: @escaping @Sendable (Delivered) async -> Outcome
+    policy: Policy = Policy(),
+    warn: @escaping @Sendable (String) -> Void,
+    persist: @escaping @Sendable (String, [Alert]) -> Void = { _, _ in },
+    attempt: @escaping @Sendable (Alert) async -> Outcome
   ) {
     self.name = name
-    self.manners = manners
+    self.policy = policy
     self.attempt = attempt
-    self.complain = complain
-    self.keep = keep
-    state = Mutex(State(queue: DeliveryQueue(limit: manners.limit, backoff: manners.backoff)))
+    self.warn = warn
+    self.persist = persist
+    state = Mutex(State(queue: DeliveryQueue(limit: policy.limit, backoff: policy.backoff)))
   }
 
   /// The number of notices so far.
@@ -103,26 +103,26 @@ public final class Courier: Sendable {
   // MARK: - Notices
 
   /// Adds a notice to the queue and returns at once; `age` is how many seconds ago an earlier run has noted it.
-  public func send(_ delivered: Delivered, age: Double = 0) {
-    let patience = min(manners.patience, max(manners.leastPatience, manners.patience - age))
-    add(delivered, patience: delivered.isOver && !delivered.isWithdrawn ? patience : 0)
+  public func send(_ alert: Alert, age: Double = 0) {
+    let resolveDelay = min(policy.resolveDelay, max(policy.minimumResolveDelay, policy.resolveDelay - age))
+    add(alert, resolveDelay: alert.isOver && !alert.isWithdrawn ? resolveDelay : 0)
   }
 
   /// Tells the receiver again of an incident that goes on, unless news of it wait already.
-  public func remind(_ delivered: Delivered) {
-    guard manners.mustRemind, state.withLock({ $0.queue.notices(about: delivered.id).isEmpty }) else { return }
-    var reminder = delivered
+  public func remind(_ alert: Alert) {
+    guard policy.needsReminders, state.withLock({ $0.queue.notices(about: alert.id).isEmpty }) else { return }
+    var reminder = alert
     reminder.isReminder = true
-    add(reminder, patience: 0)
+    add(reminder, resolveDelay: 0)
   }
 
   /// Ends all long pauses; `holdsEnds` leaves the ends of incidents that are held back to the next run.
-  public func stop(holdsEnds: Bool = false) {
+  public func stop(defersResolved: Bool = false) {
     state.withLock { state in
       state.isStopping = true
-      state.holdsEnds = holdsEnds
-      if holdsEnds { state.queue.hurry() } else { state.queue.flush() }
-      state.nap?.cancel()
+      state.defersResolved = defersResolved
+      if defersResolved { state.queue.cancelBackoff() } else { state.queue.flush() }
+      state.timer?.cancel()
     }
   }
 
@@ -130,21 +130,21 @@ public final class Courier: Sendable {
   public func cancel() {
     state.withLock { state in
       state.worker?.cancel()
-      state.nap?.cancel()
+      state.timer?.cancel()
     }
   }
 
-  private func add(_ delivered: Delivered, patience: Double) {
+  private func add(_ alert: Alert, resolveDelay: Double) {
     state.withLock { state in
-      state.queue.add(delivered, due: state.isStopping && !state.holdsEnds ? -.infinity : Self.uptime + patience)
-      state.nap?.cancel()
+      state.queue.add(alert, due: state.isStopping && !state.defersResolved ? -.infinity : Self.uptime + resolveDelay)
+      state.timer?.cancel()
       if state.worker == nil, state.queue.count > 0 { state.worker = Task { await work() } }
-      keepNotices(about: delivered, in: state)
+      persistAlerts(about: alert, in: state)
     }
   }
 
-  private func keepNotices(about delivered: Delivered, in state: State) {
-    if !delivered.isReminder { keep(delivered.id, state.queue.notices(about: delivered.id)) }
+  private func persistAlerts(about alert: Alert, in state: State) {
+    if !alert.isReminder { persist(alert.id, state.queue.notices(about: alert.id)) }
   }
 
   // MARK: - Work
@@ -152,8 +152,8 @@ public final class Courier: Sendable {
   private func work() async {
     while !Task.isCancelled {
       switch nextStep() {
-      case .deliver(let notice): await deliver(notice)
-      case .wait(let nap): await nap.value
+      case .deliver(let alert): await deliver(alert)
+      case .wait(let timer): await timer.value
       case .end: return
       }
     }
@@ -163,64 +163,64 @@ public final class Courier: Sendable {
   private func nextStep() -> Step {
     state.withLock { state in
       let now = Self.uptime
-      if let notice = state.queue.next(at: now) { return .deliver(notice) }
-      guard let due = state.queue.nextDue, !state.holdsEnds || due - now < Self.shortPause else {
+      if let alert = state.queue.next(at: now) { return .deliver(alert) }
+      guard let due = state.queue.nextDue, !state.defersResolved || due - now < Self.shutdownWait else {
         state.worker = nil
         return .end
       }
-      let nap = Task<Void, Never> { _ = try? await Task.sleep(for: .seconds(max(0.001, due - now))) }
-      state.nap = nap
-      return .wait(nap)
+      let timer = Task<Void, Never> { _ = try? await Task.sleep(for: .seconds(max(0.001, due - now))) }
+      state.timer = timer
+      return .wait(timer)
     }
   }
 
-  private func deliver(_ delivered: Delivered) async {
-    let outcome = await attempt(delivered)
+  private func deliver(_ alert: Alert) async {
+    let outcome = await attempt(alert)
     guard !Task.isCancelled else { return }
     switch outcome {
     case .delivered:
-      finish(delivered) { $0.delivered += 1 }
+      finish(alert) { $0.delivered += 1 }
       recover()
     case .refused(let reason):
-      finish(delivered) { $0.failed += 1 }
-      complain("\(name): \(reason); the notice was not delivered.")
+      finish(alert) { $0.failed += 1 }
+      warn("\(name): \(reason); the notice was not delivered.")
     case .failed(let reason):
       // Another reminder will follow.
-      if delivered.isReminder { finish(delivered) { _ in } } else { retry(delivered, reason) }
+      if alert.isReminder { finish(alert) { _ in } } else { retry(alert, reason) }
       let isNew = state.withLock { state in
-        defer { state.trouble = reason }
-        return state.trouble != reason
+        defer { state.lastError = reason }
+        return state.lastError != reason
       }
-      if isNew { complain("\(name): \(reason); trying again.") }
+      if isNew { warn("\(name): \(reason); trying again.") }
     }
   }
 
-  private func finish(_ delivered: Delivered, count: (inout Tally) -> Void) {
+  private func finish(_ alert: Alert, count: (inout Tally) -> Void) {
     state.withLock { state in
       count(&state.tally)
-      state.queue.finish(delivered.id)
-      keepNotices(about: delivered, in: state)
+      state.queue.finish(alert.id)
+      persistAlerts(about: alert, in: state)
     }
   }
 
-  private func retry(_ delivered: Delivered, _ reason: String) {
-    let isHopeless = state.withLock { state in
+  private func retry(_ alert: Alert, _ reason: String) {
+    let isExpired = state.withLock { state in
       let now = Self.uptime
-      state.queue.retry(delivered.id, at: now, longest: state.isStopping ? 1 : .infinity)
-      return delivered.isOver && now - (state.queue.triedAt(delivered.id) ?? now) > Self.longestTrial
+      state.queue.retry(alert.id, at: now, longest: state.isStopping ? 1 : .infinity)
+      return alert.isOver && now - (state.queue.triedAt(alert.id) ?? now) > Self.retryPeriod
     }
-    guard isHopeless else { return }
-    finish(delivered) { $0.failed += 1 }
-    complain("\(name): \(reason); a notice was given up after a day.")
+    guard isExpired else { return }
+    finish(alert) { $0.failed += 1 }
+    warn("\(name): \(reason); a notice was given up after a day.")
   }
 
   private func recover() {
-    let hadTrouble = state.withLock { state in
-      state.queue.hurry()
-      defer { state.trouble = nil }
-      return state.trouble != nil
+    let wasFailing = state.withLock { state in
+      state.queue.cancelBackoff()
+      defer { state.lastError = nil }
+      return state.lastError != nil
     }
-    if hadTrouble { complain("\(name): notices arrive again.") }
+    if wasFailing { warn("\(name): notices arrive again.") }
   }
 
   private static let start = ContinuousClock.now

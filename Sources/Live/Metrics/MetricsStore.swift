@@ -1,7 +1,7 @@
 import Synchronization
 
 /// The current metrics, shared by the analysis and the HTTP server.
-public final class MetricsBoard: Sendable {
+public final class MetricsStore: Sendable {
   private struct Content {
     var page = MetricsPage()
     var isHealthy = true

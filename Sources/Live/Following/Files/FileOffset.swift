@@ -1,5 +1,5 @@
 /// How far a file was read.
-public struct FilePlace: Hashable, Sendable {
+public struct FileOffset: Hashable, Sendable {
   public var path: String
   /// The number of bytes before the next one; of a compressed file, decompressed bytes.
   public var offset: Int

@@ -8,15 +8,15 @@ struct LineClock {
   private static let day: Int64 = 86_400_000
 
   /// The time stamps of one source of one input, those with a time zone apart from those without.
-  private struct Place: Hashable {
+  private struct SourceKey: Hashable {
     var input: Int
     var source: SourceID
     var isZoned: Bool
   }
 
   /// In milliseconds.
-  private var shifts: [Place: Int64] = [:]
-  private var present = PresentTime()
+  private var shifts: [SourceKey: Int64] = [:]
+  private var present = LogTime()
   /// The latest time of a line, ignoring a single line far ahead of the others.
   var latest: Instant? { present.instant }
 
@@ -33,14 +33,14 @@ struct LineClock {
     let shift = at.milliseconds - stamp.time
     // A difference below a second comes from time stamps in whole seconds, not from the clock.
     let rounded = abs(shift) < 1000 && stamp.resolution >= 1000 ? 0 : shift
-    shifts[Place(input: input, source: event.source, isZoned: stamp.zoneOffset != nil)] = rounded
+    shifts[SourceKey(input: input, source: event.source, isZoned: stamp.zoneOffset != nil)] = rounded
   }
 
   private func estimate(_ event: Event, input: Int) -> Instant {
     guard let stamp = event.stamp else {
       return event.outer?.instant ?? latest ?? Instant(milliseconds: event.outer?.milliseconds ?? 0)
     }
-    let shift = shifts[Place(input: input, source: event.source, isZoned: stamp.zoneOffset != nil)]
+    let shift = shifts[SourceKey(input: input, source: event.source, isZoned: stamp.zoneOffset != nil)]
     let time = stamp.time + (shift ?? 0)
     switch stamp.missing {
     case .nothing: return Instant(milliseconds: time)

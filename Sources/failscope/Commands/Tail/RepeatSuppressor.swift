@@ -2,15 +2,15 @@ import Live
 import Model
 
 /// Suppresses repeated lines, so that an outage of an hour is not printed as thousands of equal errors.
-struct Repetitions {
+struct RepeatSuppressor {
   /// When a message was last printed, and how often it was suppressed since.
-  private struct Telling {
+  private struct Printed {
     var at: Instant
-    var unsaid = 0
+    var suppressed = 0
   }
 
   /// By source, component and message.
-  private var tellings: [[String]: Telling] = [:]
+  private var printed: [[String]: Printed] = [:]
   /// The last printed state of each incident.
   private var states: [String: String] = [:]
 
@@ -23,25 +23,25 @@ struct Repetitions {
   mutating func line(of message: LiveMessage) -> String? {
     switch message {
     case .phase: message.line
-    case .incident(let notice): isNews(notice) ? message.line : nil
-    case .event(let event): remark(on: event).map { message.line + $0 }
+    case .incident(let notice): hasChanged(notice) ? message.line : nil
+    case .event(let event): repeatSuffix(on: event).map { message.line + $0 }
     }
   }
 
-  private mutating func isNews(_ notice: IncidentNotice) -> Bool {
+  private mutating func hasChanged(_ notice: IncidentNotice) -> Bool {
     if states.count >= Self.limit { states.removeAll() }
     return states.updateValue(notice.state, forKey: notice.incident.id) != notice.state || notice.action != .revised
   }
 
   /// How many equal events were suppressed since the last one; nil if this one is to be suppressed, too.
-  private mutating func remark(on event: LiveEvent) -> String? {
+  private mutating func repeatSuffix(on event: LiveEvent) -> String? {
     let message = [event.source, event.event.component.name, event.event.message]
-    if let last = tellings[message], abs(event.at.seconds(since: last.at)) < Self.pause {
-      tellings[message]?.unsaid += 1
+    if let last = printed[message], abs(event.at.seconds(since: last.at)) < Self.pause {
+      printed[message]?.suppressed += 1
       return nil
     }
-    if tellings.count >= Self.limit { tellings.removeAll() }
-    let last = tellings.updateValue(Telling(at: event.at), forKey: message)
-    return last.map { $0.unsaid > 0 ? "  (×\($0.unsaid + 1) since \($0.at.timeOfDay))" : "" } ?? ""
+    if printed.count >= Self.limit { printed.removeAll() }
+    let last = printed.updateValue(Printed(at: event.at), forKey: message)
+    return last.map { $0.suppressed > 0 ? "  (×\($0.suppressed + 1) since \($0.at.timeOfDay))" : "" } ?? ""
   }
 }

@@ -3,12 +3,12 @@ import Model
 import Live
 
 /// What a live run keeps on disk: its state for the next run, and the lines of the last hour.
-struct TailMemory {
+struct TailStorage {
   /// The incidents; nil without a folder for the state.
   private(set) var store: IncidentStore?
   private(set) var journal: LineJournal?
   /// What the last run has read; nil without a folder for the state.
-  private(set) var earlier: JournalReader?
+  private(set) var previousRun: JournalReader?
   var bundles: BundleFolder?
 
   /// So many seconds before the end of the last run show what the cluster was like.
@@ -26,35 +26,35 @@ struct TailMemory {
     recent: Int,
     needsAllLines: Bool,
     analysis: [String],
-    complain: @escaping @Sendable (String) -> Void
+    warn: @escaping @Sendable (String) -> Void
   ) throws {
     let limit = options.keptLines << 20
     let state = try options.statePath.map { try StateFolder($0, option: "--state-dir") }
     if let state {
-      let store = IncidentStore(folder: state, recent: recent, complain: complain)
+      let store = IncidentStore(folder: state, recent: recent, warn: warn)
       self.store = store
-      earlier = JournalReader(folder: state.lines) { end in
+      previousRun = JournalReader(folder: state.lines) { end in
         guard !needsAllLines else { return -.infinity }
         let beginning = Instant(milliseconds: Int64((end - Self.context) * 1000))
         let quiet = store.records.map(\.incident.incident).quietInstant(before: beginning)
         return Double(quiet.milliseconds) / 1000
       }
-      for path in earlier?.unreadable ?? [] {
+      for path in previousRun?.unreadable ?? [] {
         System.move(path, to: path + ".unreadable")
-        complain("\(path) cannot be read, and is set aside.")
+        warn("\(path) cannot be read, and is set aside.")
       }
-      journal = LineJournal(folder: state.lines, limit: limit, inputs: earlier?.inputs ?? [])
+      journal = LineJournal(folder: state.lines, limit: limit, inputs: previousRun?.inputs ?? [])
     }
     guard let path = options.bundleDir else { return }
     if state != nil { try? System.makeFolder(path) }
     let lines = try state?.lines ?? StateFolder(path, option: "--bundle-dir").lines
     let journal = journal ?? LineJournal(folder: lines, limit: limit)
     self.journal = journal
-    bundles = BundleFolder(path: path, lines: lines, journal: journal, options: analysis, complain: complain)
+    bundles = BundleFolder(path: path, lines: lines, journal: journal, options: analysis, warn: warn)
   }
 
   /// Whether there was an earlier run.
-  var isContinued: Bool { earlier.map { !$0.inputs.isEmpty } ?? false || store.map { !$0.records.isEmpty } ?? false }
+  var isResumed: Bool { previousRun.map { !$0.inputs.isEmpty } ?? false || store.map { !$0.records.isEmpty } ?? false }
 
   /// Keeps the lines of incidents that are not over.
   func keepLines(of open: [TrackedIncident]) {

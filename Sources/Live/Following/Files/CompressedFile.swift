@@ -1,7 +1,7 @@
 import Reading
 
 /// A file that nobody writes to any more, such as a compressed piece of a rotated log; read once to its end.
-final class WholeFile {
+final class CompressedFile {
   let path: String
   /// How many decompressed bytes were read.
   private(set) var offset = 0

@@ -1,7 +1,7 @@
 public import Model
 
 /// What is delivered about an incident: the notice and the report.
-public struct Delivered: Sendable, Codable {
+public struct Alert: Sendable, Codable {
   public var notice: IncidentNotice
   /// The report at that time, with only this incident.
   public var report: Report
@@ -49,7 +49,7 @@ public struct Delivered: Sendable, Codable {
   public var key: String { "\(id)-\(notice.incident.revision)" }
 
   /// This notice in the place of an older one that nobody has got.
-  func replacing(_ older: Delivered) -> Delivered {
+  func replacing(_ older: Alert) -> Alert {
     var new = self
     new.notice.action = older.notice.action
     return new

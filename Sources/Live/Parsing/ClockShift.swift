@@ -12,22 +12,22 @@ struct ClockShift {
   /// When lines began to arrive with the candidate's distance, as uptime.
   private var since = 0.0
 
-  private static let quarter = 900.0
-  private static let greatestDelay = 60.0
-  private static let trial = 10.0
-  private static let farthestZone = 15 * 3600.0
+  private static let quarterHour = 900.0
+  private static let maximumDelay = 60.0
+  private static let confirmationTime = 10.0
+  private static let maximumZoneOffset = 15 * 3600.0
 
   /// Takes the time of the latest line, and the current one on this machine.
   mutating func note(_ line: Instant, now: Instant, uptime: Double) {
     guard line != latest else { return }
     latest = line
     let lag = now.seconds(since: line)
-    let nearest = (lag / Self.quarter).rounded() * Self.quarter
-    guard nearest == candidate, abs(lag - nearest) <= Self.greatestDelay else {
+    let nearest = (lag / Self.quarterHour).rounded() * Self.quarterHour
+    guard nearest == candidate, abs(lag - nearest) <= Self.maximumDelay else {
       (candidate, since) = (nearest, uptime)
       return
     }
-    let isPossible = abs(lag) <= Self.farthestZone || !line.hasDay
-    if isPossible, uptime - since >= Self.trial { seconds = lag }
+    let isPossible = abs(lag) <= Self.maximumZoneOffset || !line.hasDay
+    if isPossible, uptime - since >= Self.confirmationTime { seconds = lag }
   }
 }

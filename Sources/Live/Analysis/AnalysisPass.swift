@@ -6,20 +6,20 @@ import Reading
 /// One analysis of all events in memory.
 ///
 /// It is a copy, so that it can run while new lines are read.
-public struct Look: Sendable {
+public struct AnalysisPass: Sendable {
   private let maker: ReportMaker
   private let history: History
   private let present: Instant?
-  private let gathering: Gathering
+  private let merged: MergedInputs
   private let generations: [Int]
 
   /// `present` is the time of the latest line.
-  init(maker: ReportMaker, history: History, present: Instant?, folds: [InputFold]) {
+  init(maker: ReportMaker, history: History, present: Instant?, inputs: [LiveInput]) {
     self.maker = maker
     self.history = history
     self.present = present
-    gathering = Gathering(folds)
-    generations = folds.map(\.generation)
+    merged = MergedInputs(inputs)
+    generations = inputs.map(\.generation)
   }
 
   public struct Outcome: Sendable {
@@ -45,7 +45,7 @@ public struct Look: Sendable {
 
   public func run() -> Outcome {
     let start = ContinuousClock.now
-    let (material, events) = (gathering.material, gathering.material.classified.events)
+    let (material, events) = (merged.material, merged.material.classified.events)
     let result = maker.result(of: material, after: history)
     let isFull = history.isDue(events: events.count)
     let cut = isFull ? maker.cut(of: material, after: history, present: present ?? .undated) : nil
@@ -54,7 +54,7 @@ public struct Look: Sendable {
       duration: (ContinuousClock.now - start) / .seconds(1),
       cut: cut,
       generations: generations,
-      ranges: gathering.ranges,
+      ranges: merged.ranges,
       places: result.places(of: events)
     )
   }

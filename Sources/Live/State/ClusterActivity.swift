@@ -1,7 +1,7 @@
 import Model
 
 /// The state of clients, proxy and pooler, updated with every event so that the screen need not wait for a look.
-struct ClusterPulse: Sendable, Hashable {
+struct ClusterActivity: Sendable, Hashable {
   /// The operations of clients in one second.
   struct Second: Sendable, Hashable {
     var succeeded = 0

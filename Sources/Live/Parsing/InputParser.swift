@@ -5,7 +5,7 @@ import Reading
 /// Turns the bytes of one input into events.
 ///
 /// Inputs share nothing, so the result does not depend on the order in which they deliver their lines.
-struct Fold: ~Copyable {
+struct InputParser: ~Copyable {
   private(set) var table = SourceTable()
   private(set) var classified = Classified()
   private var scanner: InputScanner
@@ -22,13 +22,13 @@ struct Fold: ~Copyable {
   }
 
   /// Frees memory after the input's log is gone; it may come back.
-  mutating func rest() {
+  mutating func suspend() {
     classifier = nil
     scanner = InputScanner(input: identity)
   }
 
   /// Lets go of the looks at the clocks.
-  mutating func forgetClocks() { classified.readings = [] }
+  mutating func dropClockReadings() { classified.readings = [] }
 
   private mutating func classify(_ batch: borrowing LineBatch) {
     if classifier == nil {

@@ -8,27 +8,27 @@ import Reading
 /// input may pause before that, and its lines should be reported at once. The first lines are therefore parsed twice: at
 /// once by the early fold, and later by the lasting fold, in the same way as a file. Once the lasting fold has events, only
 /// those count, so that the report does not depend on pauses.
-final class InputFold {
+final class LiveInput {
   let identity: InputIdentity
   /// The number of bytes so far.
   private(set) var bytes = 0
   /// For each event, the time that was reported.
-  private(set) var announced: [Announcement] = []
+  private(set) var reportedTimes: [ReportedTime] = []
   /// Changes whenever the indices of the events change.
   private(set) var generation = 0
 
-  private var lasting: Fold
+  private var parser: InputParser
   /// Parses the first lines if the input pauses before the lasting fold has; otherwise nil.
-  private var early: Fold?
+  private var preview: InputParser?
   /// The bytes of the first lines, until the lasting fold has parsed them.
-  private var head: [UInt8] = []
-  private var isEarly = true
+  private var firstBytes: [UInt8] = []
+  private var isPreview = true
   private let catalogue: ParserCatalogue
   /// When the log was gone; nil while lines are expected.
-  private var restsSince: Instant?
+  private var suspendedAt: Instant?
 
   /// The reported time of an event, and how often it was corrected.
-  struct Announcement {
+  struct ReportedTime {
     var at: Instant
     var revision = 0
   }
@@ -36,103 +36,103 @@ final class InputFold {
   init(identity: InputIdentity, catalogue: ParserCatalogue) {
     self.identity = identity
     self.catalogue = catalogue
-    lasting = Fold(identity: identity, catalogue: catalogue)
+    parser = InputParser(identity: identity, catalogue: catalogue)
   }
 
   // MARK: Input
 
   func feed(_ new: [UInt8]) {
     bytes += new.count
-    restsSince = nil
-    lasting.feed(new)
-    guard isEarly else { return }
-    if early == nil { head += new } else { early?.feed(new) }
-    settle()
+    suspendedAt = nil
+    parser.feed(new)
+    guard isPreview else { return }
+    if preview == nil { firstBytes += new } else { preview?.feed(new) }
+    endPreview()
   }
 
   /// The input has nothing more at the moment.
   func pause() {
-    guard isEarly else { return }
-    if early == nil {
-      early = Fold(identity: identity, catalogue: catalogue)
-      early?.feed(head)
-      head = []
+    guard isPreview else { return }
+    if preview == nil {
+      preview = InputParser(identity: identity, catalogue: catalogue)
+      preview?.feed(firstBytes)
+      firstBytes = []
     }
-    early?.flush()
+    preview?.flush()
   }
 
   /// A file has ended, and another one of the same log follows.
   func endFile() {
-    lasting.endFile()
-    early?.endFile()
-    settle()
+    parser.endFile()
+    preview?.endFile()
+    endPreview()
   }
 
   /// The log is gone, but may come back; `now` is the time by the clock of the logs.
-  func rest(at now: Instant?) {
-    restsSince = now
-    if !isEarly || lines == 0 {
-      lasting.rest()
-      early = nil
+  func suspend(at now: Instant?) {
+    suspendedAt = now
+    if !isPreview || lines == 0 {
+      parser.suspend()
+      preview = nil
     }
   }
 
   /// Lets go of the looks at the clocks of a log that was gone before an instant, and of which no event is left.
-  func forgetClocks(before instant: Instant) {
-    guard let restsSince, restsSince < instant, !isEarly, lasting.classified.events.isEmpty else { return }
-    lasting.forgetClocks()
+  func dropClockReadings(before instant: Instant) {
+    guard let suspendedAt, suspendedAt < instant, !isPreview, parser.classified.events.isEmpty else { return }
+    parser.dropClockReadings()
   }
 
   func finish() {
-    lasting.finish()
-    settle(isLast: true)
+    parser.finish()
+    endPreview(isLast: true)
   }
 
-  private func settle(isLast: Bool = false) {
-    guard isEarly, isLast || lasting.lines > 0 else { return }
-    carried = Dictionary(zip(events.map(EventKey.init), announced), uniquingKeysWith: { $1 })
-    isEarly = false
+  private func endPreview(isLast: Bool = false) {
+    guard isPreview, isLast || parser.lines > 0 else { return }
+    previewTimes = Dictionary(zip(events.map(EventKey.init), reportedTimes), uniquingKeysWith: { $1 })
+    isPreview = false
     generation += 1
-    announced = []
-    early = nil
-    head = []
+    reportedTimes = []
+    preview = nil
+    firstBytes = []
   }
 
   /// Events of the early fold that were already reported.
-  private var carried: [EventKey: Announcement] = [:]
+  private var previewTimes: [EventKey: ReportedTime] = [:]
 
   // MARK: Results
 
-  var lines: Int { isEarly ? early?.lines ?? 0 : lasting.lines }
-  var classified: Classified { isEarly ? early?.classified ?? Classified() : lasting.classified }
+  var lines: Int { isPreview ? preview?.lines ?? 0 : parser.lines }
+  var classified: Classified { isPreview ? preview?.classified ?? Classified() : parser.classified }
   var events: [Event] { classified.events }
   var readings: [ClockReading] { classified.readings }
   var tallies: [SourceTally] { classified.tallies }
-  var sources: [Source] { isEarly ? early?.table.sources ?? [] : lasting.table.sources }
+  var sources: [Source] { isPreview ? preview?.table.sources ?? [] : parser.table.sources }
 
   /// Calls `announce` with each new event; it returns the time of the event.
-  func announceNew(_ announce: (Event) -> Instant) {
+  func reportNewEvents(_ report: (Event) -> Instant) {
     let all = events
-    while announced.count < all.count {
-      let event = all[announced.count]
-      announced.append(carried.removeValue(forKey: EventKey(event)) ?? Announcement(at: announce(event)))
+    while reportedTimes.count < all.count {
+      let event = all[reportedTimes.count]
+      reportedTimes.append(previewTimes.removeValue(forKey: EventKey(event)) ?? ReportedTime(at: report(event)))
     }
-    if !isEarly, !carried.isEmpty { carried = [:] }
+    if !isPreview, !previewTimes.isEmpty { previewTimes = [:] }
   }
 
   /// Corrects the reported time of an event; returns the number of the correction.
   func correct(_ index: Int, to instant: Instant) -> Int {
-    announced[index].at = instant
-    announced[index].revision += 1
-    return announced[index].revision
+    reportedTimes[index].at = instant
+    reportedTimes[index].revision += 1
+    return reportedTimes[index].revision
   }
 
   /// Discards events; `range` are their positions in the search for the cut.
   func discard(by cut: EventCut, range: Range<Int>) {
-    guard !isEarly else { return }
+    guard !isPreview else { return }
     generation += 1
-    lasting.discard(by: cut, range: range)
-    cut.shorten(&announced, range: range)
+    parser.discard(by: cut, range: range)
+    cut.shorten(&reportedTimes, range: range)
   }
 }
 
