@@ -4,7 +4,7 @@ import Subprocess
 ///
 /// All settings go through its standard input, so that URLs and keys do not show up in `ps`.
 public enum Curl {
-  /// Settings for a question that is answered with JSON: the answer ends with a line for the HTTP status.
+  /// Settings for a JSON request; the output ends with a line that has the HTTP status.
   public static let question = [
     "globoff", "silent", "verbose", "proto = \"=http,https\"", "write-out = \"\\n%{http_code}\"",
     "header = \"Accept: application/json\"",

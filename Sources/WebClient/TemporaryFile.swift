@@ -19,7 +19,7 @@ public struct TemporaryFile {
     }
   }
 
-  /// A file with a text, in shared memory if there is some: notifications must work even if the disk is full.
+  /// Prefers shared memory, because alerts must work even if the disk is full.
   init(holding text: String, orIn folder: String) throws {
     do {
       try self.init(text, in: "/dev/shm")
@@ -38,12 +38,12 @@ public struct TemporaryFile {
     return file
   }
 
-  /// A file without a name, which the caller closes.
+  /// An unlinked file, which the caller closes.
   public static func nameless(in folder: String) throws -> FileDescriptor {
     try TemporaryFile("", in: folder).withoutName()
   }
 
-  /// A file without a name to be a program's standard input; `folder` is used if there is no shared memory.
+  /// An unlinked file for a program's standard input; `folder` is used if there is no shared memory.
   ///
   /// Unlike a pipe, it never blocks the writer if the program does not read it.
   public static func nameless(holding text: String, orIn folder: String) throws -> FileDescriptor {

@@ -51,7 +51,7 @@ struct TailRestartTests {
     }
   }
 
-  @Test("an incident that outlives a run is told once, and ends once", arguments: [SIGTERM, SIGKILL])
+  @Test("an incident that outlives a run is reported once, and ends once", arguments: [SIGTERM, SIGKILL])
   func incident(end: Int32) throws {
     let scene = try Scene()
     let lines = try Self.lines()

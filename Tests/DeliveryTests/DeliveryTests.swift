@@ -46,7 +46,7 @@ private func notices(endingWith more: String) throws -> (notices: [IncidentNotic
 /// A minute after the recorded failover.
 private let now = Instant(milliseconds: 1_754_863_200_000)
 
-@Suite("What webhooks are told")
+@Suite("Webhook bodies")
 struct WebhookFormatTests {
   private func alert(isClosed: Bool = false) throws -> Alert {
     let (notices, report) = try notices()
@@ -135,7 +135,7 @@ struct WebhookFormatTests {
     #expect(incidents.count == 1)
   }
 
-  @Test("curl is told everything on standard input, quoted")
+  @Test("curl gets its options on standard input, quoted")
   func configuration() {
     let hook = Webhook(url: "http://h/\"x", format: .generic, headers: ["Authorization: Bearer a\\b"], now: { now })
     let text = hook.configuration(key: "i-2")
@@ -145,7 +145,7 @@ struct WebhookFormatTests {
   }
 }
 
-@Suite("Couriers")
+@Suite("Alert senders")
 struct AlertSenderTests {
   /// What was attempted.
   private final class Record: Sendable {
@@ -228,7 +228,7 @@ struct AlertSenderTests {
     #expect(kept.withLock { $0.last } == 0)
   }
 
-  @Test("the end is held back, and not told if the incident goes on meanwhile; stop ends the pause")
+  @Test("the end is held back, and not reported if the incident goes on meanwhile; stop ends the pause")
   func resolveDelay() async throws {
     let (reported, report) = try notices(endingWith: closing)
     let got = Mutex<[Bool]>([])
@@ -251,7 +251,7 @@ struct AlertSenderTests {
     #expect(got.withLock { $0 } == [false, false, true])
   }
 
-  @Test("an end that an earlier run has held back for long enough is told soon")
+  @Test("an end that an earlier run has held back for long enough is reported soon")
   func heldBefore() async throws {
     let (reported, report) = try notices(endingWith: closing)
     let closed = Alert(try #require(reported.last), in: report)

@@ -93,7 +93,7 @@ struct WebhookTests {
     }
   }
 
-  @Test("a server that hangs costs its patience and nothing else; one that is not there fails")
+  @Test("a server that hangs costs its timeout and nothing else; one that is not there fails")
   func hanging() async throws {
     let inbox = Inbox()
     let alert = try alert

@@ -21,7 +21,7 @@ struct ComposeFollowerTests {
     }
   }
 
-  @Test("of compose 1, what containers of `run` print and ends that are told again are left out")
+  @Test("of compose 1, what containers of `run` print and ends that are reported again are left out")
   func standalone() {
     var standalone = StandaloneCompose()
     let lines = [

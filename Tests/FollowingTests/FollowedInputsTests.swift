@@ -66,7 +66,7 @@ struct FollowedInputsTests {
     #expect(inputs.count == 1)
   }
 
-  @Test("a file that appears in a folder after an hour is an input of its own, and one that is deleted is let go")
+  @Test("a file that appears in a folder after an hour is an input of its own, and one that is deleted is released")
   func appearing() throws {
     let scratch = try ScratchDirectory()
     _ = try scratch.write(line(0), to: "pg1/patroni.log")

@@ -8,7 +8,7 @@ import TestSupport
 
 @testable import Live
 
-/// However the lines come, what is known in the end is what a file with these lines would tell.
+/// However the lines come, what is known in the end is what a file with these lines would give.
 ///
 /// A report is a pure function of its material, so most schedules compare the material, and some the report.
 @Suite("A tailed log gives the batch report")
@@ -108,7 +108,7 @@ struct LiveEqualsBatchTests {
       let inputs = InputPlan(paths: [path]).inputs.map(\.identity)
       let expected = Self.batch([path])
       for schedule in 0..<5 {
-        // Every fifth schedule pauses now and then; what is told early must leave no trace.
+        // Every fifth schedule pauses now and then; what is reported early must leave no trace.
         var run = LiveRun(inputs, catalogue: LiveRun.catalogue) { $0.pause = .infinity }
         for chunk in Self.chunks(bytes, &chance) {
           run.feed(chunk)
@@ -178,7 +178,7 @@ struct LiveEqualsBatchTests {
     #expect(try json(#require(run.analysis.state.report)) == json(batch))
   }
 
-  @Test("looks on the way change nothing about the last report", arguments: [1, 2, 3])
+  @Test("intermediate passes do not change the last report", arguments: [1, 2, 3])
   func intermediatePasses(seed: Int) throws {
     let path = Repository.root.appendingPathComponent(Log.failover).path
     var chance = Chance(seed: seed)
@@ -212,7 +212,7 @@ struct LiveEqualsBatchTests {
 
   /// What `tail` says if it holds so many events, with all notices of incidents.
   ///
-  /// `wait`: the seconds between two pieces; looks are a tenth of a second apart.
+  /// `wait`: the seconds between two pieces; passes are a tenth of a second apart.
   private static func tail(_ pieces: [String], window: Int, wait: Double) throws -> (Report, [IncidentNotice]) {
     var run = LiveRun {
       $0.eventLimit = window
@@ -263,12 +263,12 @@ struct LiveEqualsBatchTests {
 }
 
 extension LiveRun {
-  /// Tells of a pause without a look, which would take long.
+  /// Signals a pause without an analysis pass, which would take long.
   mutating func analysisPause() {
     _ = analysis.pause(0, uptime: 0)
   }
 
-  /// Ends the inputs without a last look.
+  /// Ends the inputs without a final pass.
   mutating func finishInputs() {
     analysis.finishInputs()
   }

@@ -7,9 +7,9 @@ import TestSupport
 
 @testable import Live
 
-@Suite("Looks, memory, and times")
+@Suite("Analysis passes, memory, and times")
 struct LiveStateTests {
-  @Test("lines that say nothing new are looked at later than news")
+  @Test("routine lines are analysed later than notable ones")
   func schedule() {
     var options = LiveOptions(analysis: .init())
     options.interval = 0.1
@@ -27,7 +27,7 @@ struct LiveStateTests {
     #expect(abs((schedule.due ?? 0) - 0.5) < 1e-9)
   }
 
-  /// Feeds lines as fast as they are taken; a look ends only when `lookLasts` pieces have come meanwhile, or when no
+  /// Feeds lines as fast as they are taken; a pass ends only when `passLength` pieces have come meanwhile, or when no
   /// more are taken.
   private static func flood(_ run: inout LiveRun, _ pieces: some Sequence<String>, passLength: Int) {
     var pass: AnalysisPass?
@@ -47,12 +47,12 @@ struct LiveStateTests {
         }
       }
       let isFull = run.analysis.isFull
-      #expect(!isFull, "a look has made room")
+      #expect(!isFull, "a pass has made room")
       run.feed(Array(piece.utf8))
     }
   }
 
-  @Test("lines that come faster than looks, with half of them unknown, pile up nowhere")
+  @Test("lines that come faster than passes, with half of them unknown, pile up nowhere")
   func flood() throws {
     let limit = 200
     var run = LiveRun { $0.eventLimit = limit }
@@ -97,7 +97,7 @@ struct LiveStateTests {
     #expect(run.analysis.state.lines == lines)
   }
 
-  @Test("old incidents that are over are packed, and the whole report has them as they were")
+  @Test("old incidents that are over are archived, and the full report has them as they were")
   func archivedIncidents() throws {
     func run(wholeIncidents: Int) throws -> LiveState {
       var run = LiveRun {
@@ -224,16 +224,16 @@ struct LiveStateTests {
     let start = Instant(milliseconds: 1_754_860_000_000)
     func at(_ seconds: Double) -> Instant { start.advanced(bySeconds: seconds) }
     var present = LogTime()
-    for reported in [0, 1, 1e9, 2, 0.5, 1e9, 3] { present.note(at(reported)) }
+    for second in [0, 1, 1e9, 2, 0.5, 1e9, 3] { present.note(at(second)) }
     #expect(present.instant == at(3))
-    for reported in 0..<40 { present.note(at(-90_000 + Double(reported))) }
+    for second in 0..<40 { present.note(at(-90_000 + Double(second))) }
     #expect(present.instant == at(3))
     // A log that stood still for a day goes on.
-    for reported in [86_400.0, 86_401] { present.note(at(reported)) }
+    for second in [86_400.0, 86_401] { present.note(at(second)) }
     #expect(present.instant == at(86_401))
     // A first line that was wrong is believed only until others say otherwise.
     var wrong = LogTime()
-    for reported in [1e9, 1, 2] { wrong.note(at(reported)) }
+    for second in [1e9, 1, 2] { wrong.note(at(second)) }
     #expect(wrong.instant == at(2))
   }
 
@@ -249,7 +249,7 @@ struct LiveStateTests {
     #expect(run.analysis.state.latest == Instant(rfc3339: "2025-08-10T21:57:39Z"))
   }
 
-  @Test("the first lines are told at once, and not again when their framing is settled")
+  @Test("the first lines are reported at once, and not again when their framing is settled")
   func firstLines() throws {
     var run = LiveRun()
     let lines = try Log.lines(Log.switchover)

@@ -54,7 +54,7 @@ struct LiveRun: ~Copyable {
     for identity in inputs { _ = analysis.addInput(identity) }
   }
 
-  /// Feeds bytes; a look is taken if one is due.
+  /// Feeds bytes; runs a pass if one is due.
   mutating func feed(_ bytes: [UInt8], to input: Int = 0, thenWait seconds: Double = 0) {
     messages += analysis.feed(bytes, to: input, uptime: uptime)
     wait(seconds, input: input)

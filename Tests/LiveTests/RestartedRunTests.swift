@@ -5,14 +5,14 @@ import Foundation
 @testable import Reading
 import Testing
 
-/// A live run that is ended and started again, with what the program keeps: lines, and incidents as they were told.
+/// A live run that is ended and started again, with what the program keeps: lines, and incidents as they were reported.
 private struct RestartedRun: ~Copyable {
   private let eventLimit: Int
   private var run: LiveRun
   private var taken = 0
   private var lines: [[UInt8]] = []
   private var incidents: [String: TrackedIncident] = [:]
-  /// What was told: the incidents' ids, and whether they were over.
+  /// What was reported: the incidents' ids, and whether they were over.
   private(set) var reported: [(id: String, isOver: Bool)] = []
 
   init(eventLimit: Int) {
@@ -67,7 +67,7 @@ private struct RestartedRun: ~Copyable {
 
 @Suite("Runs that are continued")
 struct RestartedRunTests {
-  @Test("each incident is told once and ends once, although its events were discarded", arguments: 0..<2)
+  @Test("each incident is reported once and ends once, although its events were discarded", arguments: 0..<2)
   func longLog(seed: Int) throws {
     var chance = Chance(seed: seed)
     let failovers = 20

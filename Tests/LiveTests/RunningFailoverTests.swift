@@ -45,7 +45,7 @@ struct RunningFailoverTests {
     #expect(open.runningPhases.contains { $0.name == .promotion && $0.member == "pg2" })
   }
 
-  @Test("one incident is told, under one name, with rising revisions, although kind and start change")
+  @Test("one incident is reported, under one name, with rising revisions, although kind and start change")
   func oneIncident() throws {
     let run = try run(through: "nothing")
     let ids = Set(run.notices.map(\.incident.id))
@@ -68,7 +68,7 @@ struct RunningFailoverTests {
     #expect(promotion.map(\.revision) == Array(0..<promotion.count))
   }
 
-  @Test("every event is told once, at once, and with the time that the report gives it")
+  @Test("every event is reported once, at once, and with the time that the report gives it")
   func events() throws {
     var run = LiveRun { $0.pause = 0 }
     for line in try Log.lines(Log.failover) { run.feed(line, thenWait: 0.2) }
@@ -84,7 +84,7 @@ struct RunningFailoverTests {
     }
   }
 
-  @Test("a finding is told within a quarter of a second after its last line, in time that looks take nothing of")
+  @Test("a finding is reported within a quarter of a second after its last line, not counting the time of the passes")
   func prompt() throws {
     var run = LiveRun()
     var found: Double?

@@ -150,7 +150,7 @@ struct ScreenTests {
     #expect(rows.dropLast().last?.hasSuffix("reading it.") == true)
   }
 
-  @Test("lost writes are told, and no command stands for a step of several")
+  @Test("lost writes are reported, and no command stands for a step of several")
   func loss() throws {
     var state = try Self.state(at: .recovered)
     state.incidents[0].incident.impact.lostWrites = LostWrites(verdict: .confirmed, explanation: "Three are missing.")

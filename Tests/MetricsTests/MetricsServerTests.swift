@@ -45,7 +45,7 @@ struct MetricsServerTests {
     return try MetricsServer(address: try #require(MetricsServer.Address("127.0.0.1:0")), metrics: metrics).port
   }
 
-  @Test("a port in use is told")
+  @Test("a port in use is reported")
   func takenPort() throws {
     let taken = try #require(MetricsServer.Address("127.0.0.1:\(try startServer())"))
     #expect(throws: MetricsServer.Unavailable.self) { try MetricsServer(address: taken, metrics: MetricsStore()) }

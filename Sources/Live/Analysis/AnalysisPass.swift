@@ -3,9 +3,9 @@ import Correlation
 import Model
 import Reading
 
-/// One analysis of all events in memory.
+/// One analysis of all buffered events.
 ///
-/// It is a copy, so that it can run while new lines are read.
+/// It works on a snapshot, so that it can run while new lines are read.
 public struct AnalysisPass: Sendable {
   private let maker: ReportMaker
   private let history: History
@@ -24,9 +24,9 @@ public struct AnalysisPass: Sendable {
 
   public struct Outcome: Sendable {
     let result: AnalysisResult
-    /// How long it took, in seconds.
+    /// In seconds.
     let duration: Double
-    /// What can be discarded, if there are too many events.
+    /// The events to evict; nil if there are not too many.
     let cut: EventCut?
     fileprivate let generations: [Int]
     fileprivate let ranges: [Range<Int>]
@@ -34,7 +34,7 @@ public struct AnalysisPass: Sendable {
 
     var eventCount: Int { places.count }
 
-    /// The positions of an input's events among all of them; nil if they have changed since the look began.
+    /// The positions of an input's events among all events; nil if its indices have changed since the pass began.
     func range(ofInput input: Int, generation: Int) -> Range<Int>? {
       generations.indices.contains(input) && generations[input] == generation ? ranges[input] : nil
     }

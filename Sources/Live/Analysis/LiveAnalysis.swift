@@ -5,9 +5,8 @@ public import Reading
 
 /// Analyzes logs while they are written.
 ///
-/// It uses no files, no clock and no threads. It reports events as soon as their line arrives. Incidents, phases and
-/// corrected times need all events together: a `Look` analyzes those that are in memory. The caller runs one when it is
-/// due, on another thread if it likes:
+/// It uses no files, clock or threads. Events are reported as soon as their line arrives. Incidents, phases and
+/// corrected times come from an `AnalysisPass` over all buffered events, which the caller runs on any thread:
 ///
 ///     messages += analysis.feed(bytes, to: input, uptime: now)
 ///     if analysis.isPassDue(uptime: now) {
@@ -15,7 +14,6 @@ public import Reading
 ///       messages += analysis.endPass(outcome, uptime: now)
 ///     }
 public struct LiveAnalysis: ~Copyable {
-  /// What is known so far.
   public private(set) var state = LiveState()
 
   private let options: LiveOptions
@@ -24,27 +22,27 @@ public struct LiveAnalysis: ~Copyable {
   private var inputs: [LiveInput] = []
   private var clock = LineClock()
   private var shift = ClockShift()
-  /// What discarded events have shown.
+  /// The incidents whose events were evicted.
   private var history: History
   private var tracker = IncidentTracker()
   private var schedule: PassSchedule
   private var members: [String: String] = [:]
   /// Problems with the input, for the report.
   private var warnings: [String] = []
-  /// Where the continuation of an earlier run stands; nil if there was none, or if it is complete.
+  /// Nil unless an earlier run is being resumed.
   private var replay: Replay?
   private var silenceDetector = SilenceDetector()
-  /// When the latest look began, as uptime.
+  /// Uptime at which the latest pass began.
   private var passStart = -Double.infinity
 
   private enum Replay {
-    /// Lines of the earlier run are read again; with its incidents until the first line is known.
+    /// The journal is being replayed; the incidents are nil once they are restored to the history.
     case running([Incident]?)
-    /// Lines that were written since then are read until this uptime at least.
+    /// Lines written since the earlier run are being read, at least until this uptime.
     case catchingUp(until: Double)
   }
 
-  /// After lines of an earlier run, incidents are judged only when no more old lines have come for so many seconds.
+  /// Seconds without a backlog after which a resumed run reports incidents again.
   private static let catchUpTime = 2.0
 
   public init(catalogue: ParserCatalogue, options: LiveOptions) {
@@ -70,10 +68,10 @@ public struct LiveAnalysis: ~Copyable {
     change(input, uptime) { $0.feed(bytes) }
   }
 
-  /// An input has nothing more at the moment.
+  /// Call when an input has no more bytes for now.
   public mutating func pause(_ input: Int, uptime: Double) -> [LiveMessage] { change(input, uptime) { $0.pause() } }
 
-  /// A file of an input has ended, and another one follows.
+  /// Call when an input continues in another file.
   public mutating func endFile(_ input: Int, uptime: Double) -> [LiveMessage] { change(input, uptime) { $0.endFile() } }
 
   private mutating func change(_ input: Int, _ uptime: Double, _ change: (LiveInput) -> Void) -> [LiveMessage] {
@@ -82,12 +80,11 @@ public struct LiveAnalysis: ~Copyable {
     return newEvents(input, uptime)
   }
 
-  /// Nothing is expected from an input at the moment, since its log was deleted.
+  /// Frees the memory of an input whose log was deleted.
   public mutating func suspend(_ input: Int) {
     if inputs.indices.contains(input) { inputs[input].suspend(at: clock.latest) }
   }
 
-  /// Adds a problem with an input to the report.
   public mutating func warn(_ warning: String) {
     warnings.append(warning)
     if warnings.count > 100 { warnings.removeFirst() }
@@ -130,12 +127,9 @@ public struct LiveAnalysis: ~Copyable {
     return messages
   }
 
-  /// The input for a report on all events in memory.
   var material: ReportMaterial { MergedInputs(inputs).material }
 
-  /// The number of values in memory.
-  ///
-  /// Tests check that it does not grow with the number of lines.
+  /// Buffer sizes, for tests that check that memory is bounded.
   var retained: (events: Int, reportedTimes: Int, readings: Int, samples: Int, incidents: Int) {
     (
       inputs.reduce(0) { $0 + $1.events.count },
@@ -148,9 +142,9 @@ public struct LiveAnalysis: ~Copyable {
 
   // MARK: - Earlier runs
 
-  /// Continues an earlier run with its incidents; its lines follow, and then `endRecall`.
+  /// Resumes an earlier run: feed its lines next, then call `endReplay`.
   ///
-  /// `archive` has those that began before `incidents` and are over.
+  /// `archive` has the closed incidents that began before `incidents`.
   public mutating func beginReplay(_ incidents: [TrackedIncident], after archive: IncidentArchive = IncidentArchive()) {
     state.archive = archive
     tracker = IncidentTracker(incidents: incidents)
@@ -158,10 +152,9 @@ public struct LiveAnalysis: ~Copyable {
     replay = .running(incidents.filter { !$0.isWithdrawn }.map(\.incident))
   }
 
-  /// Whether so many lines of an earlier run were fed that old events should be discarded before the next ones.
+  /// Whether a pass should evict events before more lines are replayed.
   public var needsCompaction: Bool { history.isDue(events: state.bufferedEvents) }
 
-  /// All lines of the earlier run were fed; those that were written since then follow.
   public mutating func endReplay(uptime: Double) {
     let outcome = beginPass(uptime: uptime).run()
     let now = uptime + outcome.duration
@@ -169,7 +162,7 @@ public struct LiveAnalysis: ~Copyable {
     catchUp(uptime: now)
   }
 
-  /// Old lines are still being read.
+  /// Call while a backlog is still being read.
   public mutating func keepCatchingUp(uptime: Double) {
     if case .catchingUp = replay { catchUp(uptime: uptime) }
   }
@@ -179,7 +172,7 @@ public struct LiveAnalysis: ~Copyable {
     schedule.note(isNotable: true, uptime: uptime + Self.catchUpTime)
   }
 
-  /// Notes which sources have had lines, and which files cannot be read; to be called about once a second.
+  /// Updates the silent sources and unreadable files; call about once a second.
   public mutating func watchSources(uptime: Double, unreadableFiles: [UnreadableFile]) {
     state.unreadableFiles = unreadableFiles
     for (input, live) in inputs.enumerated() {
@@ -190,36 +183,32 @@ public struct LiveAnalysis: ~Copyable {
     state.silent = silenceDetector.silent(uptime: uptime)
   }
 
-  /// Takes the time on this machine's clock, which shows how old the lines are.
+  /// Takes the system time, to know how old the lines are.
   public mutating func note(now: Instant, uptime: Double) {
     guard let latest = state.latest else { return }
     shift.note(latest, now: now, uptime: uptime)
     state.now = now.advanced(bySeconds: -shift.seconds)
   }
 
-  // MARK: - Looks
+  // MARK: - Analysis passes
 
-  /// Whether reading should pause until a look has discarded events.
-  ///
-  /// A backlog can deliver lines faster than looks discard them.
+  /// Whether reading must pause, because a backlog delivers events faster than passes evict them.
   public var isFull: Bool { state.bufferedEvents >= options.eventLimit * 2 }
 
-  /// Whether a look should begin now.
   public func isPassDue(uptime: Double) -> Bool {
     nextPass.map { $0 <= uptime } ?? false
   }
 
-  /// When the next look is due, as uptime; nil if there are no new events or a look is running.
+  /// Uptime at which the next pass is due; nil if there are no new events or a pass is running.
   public var nextPass: Double? { isFull && !schedule.isPassRunning ? -.infinity : schedule.due }
 
-  /// Begins an analysis of all events in memory.
   public mutating func beginPass(uptime: Double) -> AnalysisPass {
     schedule.begin(uptime: uptime)
     passStart = uptime
     return AnalysisPass(maker: maker, history: history, present: clock.latest, inputs: inputs)
   }
 
-  /// Stores the result of a look; returns corrected times, and what is new about incidents and their phases.
+  /// Applies the result of a pass; returns corrected times and changes to incidents and phases.
   public mutating func endPass(_ outcome: AnalysisPass.Outcome, uptime: Double) -> [LiveMessage] {
     schedule.end(took: outcome.duration, uptime: uptime)
     let report = outcome.result.report
@@ -238,10 +227,7 @@ public struct LiveAnalysis: ~Copyable {
     return messages
   }
 
-  /// What is new about incidents.
-  ///
-  /// Nothing until the lines of an earlier run, and those that were written since then, are read: with a part of them,
-  /// an incident would seem to be none, or not over.
+  /// Empty until a resumed run has caught up: with only some of its lines, an incident would seem withdrawn or open.
   private mutating func incidentChanges(_ outcome: AnalysisPass.Outcome) -> [LiveMessage] {
     switch replay {
     case .running: return []
@@ -255,7 +241,7 @@ public struct LiveAnalysis: ~Copyable {
     return messages
   }
 
-  /// Packs old incidents whose end was told.
+  /// Compresses old incidents whose end was reported.
   private mutating func archive() {
     let old = history.retire(beyond: options.wholeIncidents)
     guard !old.isEmpty else { return }
@@ -293,10 +279,10 @@ public struct LiveAnalysis: ~Copyable {
     return messages
   }
 
-  /// Discards the events that the look has found to be too many.
+  /// Evicts the events that the pass has selected.
   private mutating func compact(_ outcome: AnalysisPass.Outcome) {
     if case .running(let incidents?) = replay {
-      // The look did not know yet what the earlier run has left.
+      // This pass ran without the earlier run's incidents, so its cut must not be used.
       let archive = state.archive.entries
       history.restore(
         incidents,

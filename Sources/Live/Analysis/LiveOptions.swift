@@ -2,17 +2,17 @@ public import Analyzer
 
 public struct LiveOptions: Sendable {
   public var analysis: AnalysisOptions
-  /// The shortest time between the beginnings of two looks, in seconds.
+  /// Minimum seconds between the starts of two passes.
   public var interval = 0.1
-  /// The pause after a look as a multiple of its duration: with 3, looks use at most a quarter of the time.
+  /// The pause after a pass as a multiple of its duration: with 3, passes use at most a quarter of the time.
   public var pause = 3.0
-  /// How long after a routine event the next look may begin, in seconds.
+  /// Seconds by which a routine event delays its pass.
   public var routineInterval = 1.0
-  /// How many events are held before old ones are discarded.
+  /// The number of buffered events above which old ones are evicted.
   public var eventLimit = 20_000
-  /// So many incidents, the latest, are at hand; older ones that are over are packed.
+  /// How many of the latest incidents stay uncompressed.
   public var wholeIncidents = 50
-  /// The most incidents that are kept at all.
+  /// The most incidents to keep, including the compressed ones.
   public var incidentLimit = 1000
 
   public init(analysis: AnalysisOptions) {

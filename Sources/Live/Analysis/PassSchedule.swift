@@ -1,21 +1,19 @@
-/// Decides when the next look begins.
-///
-/// Looks are limited to a share of the time, however many lines arrive.
+/// Limits analysis passes to a share of the time, however many lines arrive.
 struct PassSchedule: Sendable {
-  /// When the next look should begin, as uptime in seconds; nil if there is nothing new.
+  /// Uptime at which the next pass should begin; nil if there are no new events.
   private(set) var due: Double?
 
   private let options: LiveOptions
   private var earliest = -Double.infinity
   private(set) var isPassRunning = false
-  /// Whether events that arrived during a look include more than routine; nil if none arrived.
+  /// Whether a notable event arrived during the pass; nil if no event arrived.
   private var pending: Bool?
 
   init(_ options: LiveOptions) {
     self.options = options
   }
 
-  /// New events have arrived; `isNews` if they include more than routine.
+  /// Call for new events; `isNotable` is false if all of them are routine.
   mutating func note(isNotable: Bool, uptime: Double) {
     guard !isPassRunning else {
       pending = (pending ?? false) || isNotable

@@ -1,20 +1,19 @@
 public import Model
 
-/// What is delivered about an incident: the notice and the report.
+/// A change of an incident with its report, as it is sent to receivers.
 public struct Alert: Sendable, Codable {
   public var notice: IncidentNotice
   /// The report at that time, with only this incident.
   public var report: Report
-  /// The cluster's name when the incident was first told.
+  /// The cluster's name in the incident's first alert.
   public var cluster: String?
-  /// The severities that the incident had in earlier notices.
+  /// The severities in the incident's earlier alerts.
   var earlierSeverities: [Severity] = []
-  /// When the change was noted, by this machine's clock; nil if an earlier version has noted it.
+  /// The system time of the change; nil in state from an older version.
   public var notedAt: Instant?
-  /// Whether the receiver was told the same before.
   var isReminder = false
 
-  /// The report tells of gaps in the logs from so many seconds before the incident on.
+  /// Gaps in the logs that ended more than this many seconds before the incident are left out.
   private static let context = 3600.0
 
   private enum CodingKeys: String, CodingKey {
@@ -45,10 +44,10 @@ public struct Alert: Sendable, Codable {
   var isWithdrawn: Bool { notice.incident.isWithdrawn }
   var isOpening: Bool { notice.action == .opened }
 
-  /// The same for each attempt to deliver this notice, and different for each other notice.
+  /// The idempotency key: the same for each attempt, and different for each alert.
   public var key: String { "\(id)-\(notice.incident.revision)" }
 
-  /// This notice in the place of an older one that nobody has got.
+  /// Takes over the action of an older alert that was never sent.
   func replacing(_ older: Alert) -> Alert {
     var new = self
     new.notice.action = older.notice.action

@@ -1,9 +1,8 @@
 import Synchronization
 
-/// Delivers notices to one destination, one after another.
+/// Sends alerts to one receiver in the background, one at a time.
 ///
-/// The analysis never waits for it. Failed deliveries are tried again after growing pauses for as long as the incident
-/// lasts, and for a day after its end.
+/// Failed attempts are retried with backoff while the incident lasts, and for a day after its end.
 public final class AlertSender: Sendable {
   /// The result of an attempt; the text says why it did not succeed.
   public enum Outcome: Sendable, Hashable {
@@ -14,7 +13,7 @@ public final class AlertSender: Sendable {
     case refused(String)
   }
 
-  /// The number of notices by result.
+  /// The number of alerts by result.
   public struct Tally: Sendable, Hashable {
     public var waiting = 0
     public var delivered = 0
@@ -22,15 +21,14 @@ public final class AlertSender: Sendable {
     public var dropped = 0
   }
 
-  /// What a destination needs.
   public struct Policy: Sendable {
-    /// The most incidents about which notices may wait.
+    /// The most incidents with queued alerts.
     public var limit = 1000
-    /// How long the end of an incident is held back, in seconds: a problem that comes back is the same incident.
+    /// Seconds to delay the alert that resolves an incident, because a problem that recurs is the same incident.
     public var resolveDelay = 0.0
-    /// How long an end is held back at least that an earlier run has left: first its lines must be read again.
+    /// The minimum of that delay after a restart, which leaves time to replay the journal.
     var minimumResolveDelay = 10.0
-    /// Whether the receiver forgets an incident unless it is told of it again and again.
+    /// Whether the receiver expires an alert that is not repeated.
     public var needsReminders = false
     var backoff = Backoff()
 
@@ -41,35 +39,34 @@ public final class AlertSender: Sendable {
     var queue: DeliveryQueue
     var tally = Tally()
     var worker: Task<Void, Never>?
-    /// The worker's pause until the next notice is due.
+    /// Sleeps until the next alert is due; cancel it to wake the worker.
     var timer: Task<Void, Never>?
     var isStopping = false
     var defersResolved = false
-    /// Why deliveries fail; nil after a success.
+    /// Nil after a success.
     var lastError: String?
   }
 
-  /// What the worker does next.
   private enum Step {
     case deliver(Alert)
     case wait(Task<Void, Never>)
     case end
   }
 
-  /// The destination without secrets, for messages.
+  /// The receiver's name for messages, without secrets.
   public let name: String
   private let policy: Policy
   private let attempt: @Sendable (Alert) async -> Outcome
-  /// Called with a sentence when deliveries begin to fail, and when they succeed again.
+  /// Called when deliveries begin to fail, and when they succeed again.
   private let warn: @Sendable (String) -> Void
-  /// Called with an incident's id and the notices about it that still wait, whenever they change; it must not call the
-  /// courier.
+  /// Called with an incident's id and its queued alerts when they change; it runs under the lock and must not call
+  /// back.
   private let persist: @Sendable (String, [Alert]) -> Void
   private let state: Mutex<State>
 
-  /// When the program ends, it waits for nothing that is due later than in so many seconds.
+  /// At shutdown, the worker only waits for alerts that are due within this many seconds.
   private static let shutdownWait = 2.0
-  /// After the end of an incident, its notices are tried for so many seconds.
+  /// Seconds after which the alert that resolves an incident is given up.
   private static let retryPeriod = 86_400.0
 
   public init(
@@ -87,7 +84,6 @@ public final class AlertSender: Sendable {
     state = Mutex(State(queue: DeliveryQueue(limit: policy.limit, backoff: policy.backoff)))
   }
 
-  /// The number of notices so far.
   public var tally: Tally {
     state.withLock { state in
       var tally = state.tally
@@ -97,18 +93,17 @@ public final class AlertSender: Sendable {
     }
   }
 
-  /// Whether no notice waits or is being delivered.
   public var isIdle: Bool { state.withLock { $0.worker == nil } }
 
-  // MARK: - Notices
+  // MARK: - Queueing
 
-  /// Adds a notice to the queue and returns at once; `age` is how many seconds ago an earlier run has noted it.
+  /// Queues an alert; `age` is the seconds since an earlier run created it.
   public func send(_ alert: Alert, age: Double = 0) {
     let resolveDelay = min(policy.resolveDelay, max(policy.minimumResolveDelay, policy.resolveDelay - age))
     add(alert, resolveDelay: alert.isOver && !alert.isWithdrawn ? resolveDelay : 0)
   }
 
-  /// Tells the receiver again of an incident that goes on, unless news of it wait already.
+  /// Repeats the alert for an open incident, unless one is already queued.
   public func remind(_ alert: Alert) {
     guard policy.needsReminders, state.withLock({ $0.queue.notices(about: alert.id).isEmpty }) else { return }
     var reminder = alert
@@ -116,7 +111,7 @@ public final class AlertSender: Sendable {
     add(reminder, resolveDelay: 0)
   }
 
-  /// Ends all long pauses; `holdsEnds` leaves the ends of incidents that are held back to the next run.
+  /// Makes queued alerts due for shutdown; `defersResolved` leaves the delayed ones to the next run.
   public func stop(defersResolved: Bool = false) {
     state.withLock { state in
       state.isStopping = true
@@ -126,7 +121,7 @@ public final class AlertSender: Sendable {
     }
   }
 
-  /// Gives up the attempt that is being made; a program that was started for it ends.
+  /// Cancels the current attempt, which also stops its program.
   public func cancel() {
     state.withLock { state in
       state.worker?.cancel()

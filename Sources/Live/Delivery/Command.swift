@@ -4,11 +4,11 @@ import Subprocess
 import SystemPackage
 import WebClient
 
-/// Runs a program for each notice, with the report on standard input and the main facts as environment variables.
+/// Runs a program for each alert, with the report on standard input and the main facts as environment variables.
 public struct Command: Sendable {
   /// The program and its arguments, which no shell interprets.
   private let words: [String]
-  /// How long the program may run, in seconds.
+  /// In seconds.
   private let timeout: Int
   /// The folder for temporary files.
   private let folder: String

@@ -1,14 +1,14 @@
 import Model
 
-/// What receivers were told about an incident.
+/// The state of an incident as receivers last got it.
 public struct ReportedIncident: Codable, Hashable, Sendable {
   var kind: IncidentKind
   var status: IncidentStatus
   var severity: Severity
   var isOver: Bool
-  /// The cluster's name when the incident was first told: labels that identify an alert must not change.
+  /// The cluster's name in the first alert, because the labels that identify an alert must not change.
   var cluster: String?
-  /// All severities that were told.
+  /// All severities reported so far.
   var severities: [Severity]
 
   private enum CodingKeys: String, CodingKey {
@@ -21,35 +21,32 @@ public struct ReportedIncident: Codable, Hashable, Sendable {
   }
 }
 
-/// Decides which notices may wake somebody: one for each new state of an incident.
+/// Lets one alert through for each new state of an incident.
 public struct DeliveryFilter: Sendable {
-  /// If an incident had ended so many seconds ago when it was found, nobody is notified.
+  /// An incident that ended more than this many seconds before it was found causes no alert.
   private static let maximumAge = 600.0
   private static let limit = 10_000
 
-  /// What was told about each incident.
   private var reported: [String: ReportedIncident] = [:]
   private var order: [String] = []
 
   public init() {}
 
-  /// What was told about an incident; nil if nothing was.
   public func reported(_ id: String) -> ReportedIncident? { reported[id] }
 
-  /// Takes what an earlier run has told.
   public mutating func restore(_ id: String, _ earlier: ReportedIncident) {
     remember(id, earlier)
   }
 
-  /// The notice to deliver if the incident has a new state; nil if nobody has to know.
+  /// The alert to send; nil if the incident has no new state.
   ///
-  /// `age` is how many seconds ago the incident ended, by the clock of this machine; nil if it is ongoing.
+  /// `age` is the seconds since the incident ended, by the system clock; nil if it is ongoing.
   public mutating func admit(_ alert: Alert, age: Double?) -> Alert? {
     guard passes(alert.notice, age: age, cluster: alert.report.cluster.name) else { return nil }
     return labelled(alert)
   }
 
-  /// A notice with what identifies the incident for receivers that were told of it before.
+  /// Adds the labels under which receivers already know the incident.
   public func labelled(_ alert: Alert) -> Alert {
     var alert = alert
     alert.cluster = reported[alert.id]?.cluster
@@ -57,7 +54,6 @@ public struct DeliveryFilter: Sendable {
     return alert
   }
 
-  /// Whether the incident has a new state that should be delivered.
   mutating func passes(_ notice: IncidentNotice, age: Double?, cluster: String? = nil) -> Bool {
     let incident = notice.incident
     var now = ReportedIncident(

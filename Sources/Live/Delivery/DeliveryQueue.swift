@@ -1,23 +1,22 @@
 import Model
 
-/// What one receiver still has to be told, in order for each incident.
+/// The undelivered alerts of one receiver, in order for each incident.
 ///
-/// A newer notice takes the place of one that was not tried yet, except that the beginning of an incident is always told
-/// before its end. A notice that was tried stays as it is: the receiver may have it, and knows it again by its key.
+/// A newer alert replaces one that was not tried yet, but an incident's opening is always sent before its end. An alert
+/// that was tried never changes, because the receiver may have it and deduplicates by key.
 struct DeliveryQueue: Sendable {
   private struct Item: Sendable {
     var alert: Alert
-    /// Not to be tried before this uptime, in seconds.
+    /// Uptime before which it is not tried.
     var due: Double
   }
 
-  /// The notices about one incident; there is at least one.
+  /// The alerts of one incident; never empty.
   private struct Entry: Sendable {
     var items: [Item]
     var backoff: Backoff
-    /// When the first one was first tried; nil if it was not.
+    /// Uptime of the first attempt at the first alert; nil before that.
     var triedAt: Double?
-    /// Not to be tried again before this uptime.
     var retryAt = -Double.infinity
     var isBusy = false
 
@@ -27,7 +26,7 @@ struct DeliveryQueue: Sendable {
   private let limit: Int
   private let backoff: Backoff
   private var entries: [String: Entry] = [:]
-  /// The number of notices that were dropped because too many incidents were waiting.
+  /// The number of alerts dropped because the queue was full.
   private(set) var dropped = 0
 
   init(limit: Int, backoff: Backoff = Backoff()) {
@@ -35,38 +34,33 @@ struct DeliveryQueue: Sendable {
     self.backoff = backoff
   }
 
-  /// The number of notices.
   var count: Int { entries.values.reduce(0) { $0 + $1.items.count } }
 
-  /// The notices about an incident that wait.
   func notices(about id: String) -> [Alert] { entries[id]?.items.map(\.alert) ?? [] }
 
-  /// When the next notice is due; nil if none waits.
   var nextDue: Double? { entries.values.lazy.filter { !$0.isBusy }.map(\.due).min() }
 
-  /// When the first notice about an incident was first tried.
   func triedAt(_ id: String) -> Double? { entries[id]?.triedAt }
 
-  /// Adds a notice, not to be tried before an uptime.
   mutating func add(_ new: Alert, due: Double) {
     var entry = entries[new.id] ?? Entry(items: [], backoff: backoff)
     let fixed = entry.triedAt == nil ? 0 : 1
     var waiting = Array(entry.items.dropFirst(fixed))
-    // An end that was not told is none if the incident goes on.
+    // The incident has reopened, so its unsent end is obsolete.
     if !new.isOver { waiting.removeAll { $0.alert.isOver } }
     if let last = waiting.last, last.alert.isOver == new.isOver {
       waiting[waiting.count - 1].alert = new.replacing(last.alert)
     } else {
       waiting.append(Item(alert: new, due: due))
     }
-    // What turned out to be no incident before anybody was told of it wakes nobody.
+    // An incident that was withdrawn before its opening was sent needs no alert.
     if fixed == 0, new.isWithdrawn, waiting.first?.alert.isOpening == true { waiting = [] }
     entry.items = entry.items.prefix(fixed) + waiting
     entries[new.id] = entry.items.isEmpty ? nil : entry
     if entries.count > limit { dropOldest(except: new.id) }
   }
 
-  /// The next notice to try, which stays in the queue; nil if none is due.
+  /// The next alert that is due; it stays queued until `finish` is called.
   mutating func next(at now: Double) -> Alert? {
     let due = entries.filter { !$0.value.isBusy && $0.value.due <= now }.min { $0.value.due < $1.value.due }
     guard let (id, waiting) = due else { return nil }
@@ -77,20 +71,18 @@ struct DeliveryQueue: Sendable {
     return entry.items.first?.alert
   }
 
-  /// The first notice of an incident is done with.
   mutating func finish(_ id: String) {
     let rest = Array(entries[id]?.items.dropFirst() ?? [])
     entries[id] = rest.isEmpty ? nil : Entry(items: rest, backoff: backoff)
   }
 
-  /// The first notice of an incident failed, and is tried again after a pause of at most `longest` seconds.
+  /// Schedules another attempt in at most `longest` seconds.
   mutating func retry(_ id: String, at now: Double, longest: Double = .infinity) {
     let pause = entries[id]?.backoff.next() ?? 0
     entries[id]?.retryAt = now + min(pause, longest)
     entries[id]?.isBusy = false
   }
 
-  /// The receiver answers: nothing waits any more because of a failed attempt.
   mutating func cancelBackoff() {
     for id in entries.keys { entries[id]?.retryAt = -.infinity }
   }
@@ -103,7 +95,7 @@ struct DeliveryQueue: Sendable {
     }
   }
 
-  /// Drops the oldest incident that is over and of which the receiver knows nothing, otherwise the oldest.
+  /// Drops the oldest closed incident whose opening is still queued, or else the oldest of all.
   private mutating func dropOldest(except new: String) {
     let old = entries.filter { $0.key != new && !$0.value.isBusy }
     let unknown = old.filter { _, entry in

@@ -1,10 +1,7 @@
 public import Model
 import WebClient
 
-/// Posts notices to a URL with the program `curl`.
-///
-/// `curl` supports the machine's certificates and proxies. It reads its options from standard input, so that no URL, header
-/// or key is visible in the list of processes.
+/// Posts alerts with `curl`, which supports the machine's certificates and proxies.
 public struct Webhook: Sendable {
   private let url: String
   private let format: WebhookFormat
@@ -12,11 +9,10 @@ public struct Webhook: Sendable {
   private let headers: [String]
   /// PagerDuty's routing key.
   private let secret: String?
-  /// How long an attempt may take, in seconds.
+  /// Per attempt, in seconds.
   private let timeout: Int
   /// The folder for temporary files.
   private let folder: String
-  /// The current time by the clock of this machine.
   private let now: @Sendable () -> Instant
 
   public init(
@@ -37,10 +33,8 @@ public struct Webhook: Sendable {
     self.now = now
   }
 
-  /// Whether `curl` is installed.
   public static func isAvailable() async -> Bool { await Curl.isAvailable() }
 
-  /// Tries to post a notice.
   public func post(_ alert: Alert) async -> AlertSender.Outcome {
     let body: String
     do {
@@ -56,15 +50,13 @@ public struct Webhook: Sendable {
     }
   }
 
-  /// The options for `curl` in the format of its configuration files.
-  ///
-  /// `key` is the same for each attempt to deliver one notice, so that a receiver can tell a repetition.
+  /// The options in the format of curl's configuration files.
   func configuration(key: String) -> String {
     var lines = [
       "url = \(Curl.quoted(url))", "request = \"POST\"", "silent", "show-error", "globoff",
       "max-time = \(timeout)", "output = \"/dev/null\"", "write-out = \"%{http_code}\"",
       "header = \"Content-Type: application/json\"", "header = \(Curl.quoted("Idempotency-Key: \(key)"))",
-      // Many receivers do not answer curl's question whether it may send a long body.
+      // Many receivers do not answer `Expect: 100-continue`.
       "header = \"Expect:\"",
     ]
     lines += headers.map { "header = \(Curl.quoted($0))" }
@@ -78,7 +70,7 @@ public struct Webhook: Sendable {
     }
     switch code {
     case 200...299: return .delivered
-    // These say that the content is wrong. All others may be over soon: a proxy without its server answers 404.
+    // Only these mean that the content is wrong; even a 404 may come from a proxy whose backend is down.
     case 400, 413, 415, 422: return .refused("the server answered \(code)")
     default: return .failed("the server answered \(code)")
     }

@@ -1,7 +1,6 @@
 public import Model
 import Reporting
 
-/// The formats of webhooks.
 public enum WebhookFormat: String, CaseIterable, Sendable {
   /// failscope's own format: the notice with the JSON report.
   case generic
@@ -12,10 +11,9 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
   /// Slack incoming webhooks; Mattermost and Rocket.Chat accept them, too.
   case slack
 
-  /// The body of the request.
+  /// `secret` is PagerDuty's routing key, `now` the system time.
   ///
-  /// `secret` is PagerDuty's routing key, `now` the current time by the clock of this machine. Throws `EncodingError`
-  /// for a number that JSON cannot hold.
+  /// Throws `EncodingError` for a number that JSON cannot hold.
   public func body(_ alert: Alert, secret: String?, now: Instant) throws -> JSONValue {
     switch self {
     case .generic: try generic(alert)
@@ -36,14 +34,14 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
     ])
   }
 
-  /// The event with the id with which the incident was opened, so that later events update the same alert.
+  /// Uses the id with which the incident was opened, so that later events update the same alert.
   private func pagerduty(_ alert: Alert, routingKey: String) throws -> JSONValue {
     var incident = alert.incident
     incident.id = alert.id
     return try incident.pagerDutyEvent(in: alert.report, routingKey: routingKey, isOver: alert.isOver)
   }
 
-  /// Without further posts, an alert ends after so many seconds: longer than a restart or a network failure takes.
+  /// Seconds until an alert that is not repeated expires; longer than a restart or a network failure takes.
   private static let alertLifetime = 3600.0
 
   /// In Alertmanager, labels identify an alert, annotations describe it, and `endsAt` in the past resolves it.

@@ -4,7 +4,6 @@ import Glibc
 struct Descriptor: ~Copyable {
   let number: Int32
 
-  /// Owns an open descriptor from now on.
   init(owning number: Int32) {
     self.number = number
   }
@@ -58,12 +57,11 @@ struct Descriptor: ~Copyable {
   }
 }
 
-/// The identity and the size of a file.
 struct FileState: Hashable {
   var device: UInt64
   var inode: UInt64
   var size: Int
-  /// Whether any folder still lists the file.
+  /// False once the file is unlinked.
   var hasName: Bool
   /// When it was last written, in seconds since 1970.
   var writtenAt: Double

@@ -2,12 +2,10 @@ public import Reading
 
 /// All inputs of a live run.
 public struct FollowedInputs: ~Copyable {
-  /// Something that was read, and the input that it is from.
   public struct Arrival: Sendable, Hashable {
-    /// The input's index, from 0.
     public var input: Int
     public var event: FollowerEvent
-    /// How far the input's file is read with it; nil for a pipe.
+    /// The file offset after the event; nil for a pipe.
     public var place: FileOffset?
   }
 
@@ -22,7 +20,7 @@ public struct FollowedInputs: ~Copyable {
   /// - Parameters:
   ///   - paths: what the user named; `-` is standard input.
   ///   - start: where to begin in files that already exist.
-  ///   - remembered: what an earlier run has read; these inputs keep their indices.
+  ///   - checkpoints: how far an earlier run has read; these inputs keep their indices.
   public init(paths: [String], start: FileFollower.Start, checkpoints: [InputCheckpoint] = []) {
     files = FollowedFiles(paths.filter { $0 != "-" }, start: start, checkpoints: checkpoints)
     pipe = paths.contains("-") ? (StandardInputFollower(), files.addStream(.standardInput)) : nil
@@ -36,16 +34,14 @@ public struct FollowedInputs: ~Copyable {
     compose = (ComposeFollower(command), input)
   }
 
-  /// The names of the inputs, by index; `read` may add some.
+  /// By input index; `read` may add more.
   public var identities: [InputIdentity] { files.identities }
 
   /// Whether there is nothing to read, now or later.
   public var isEmpty: Bool { pipe == nil && compose == nil && files.isEmpty }
 
-  /// Why files cannot be read, by path.
   public var unreadableFiles: [UnreadableFile] { files.unreadableFiles }
 
-  /// The descriptors to poll.
   public var descriptors: [Int32] {
     (pipe?.follower.descriptors ?? []) + (compose?.follower.descriptors ?? [])
   }
@@ -53,7 +49,7 @@ public struct FollowedInputs: ~Copyable {
   /// The inputs whose logs were deleted since the last call; they may come back.
   public func takeDeleted() -> [Int] { files.takeDeleted() }
 
-  /// Takes lines of an earlier run, so that a command that prints them again does not repeat them.
+  /// Takes lines from the journal, to skip them when a command prints them again.
   public mutating func replay(_ bytes: [UInt8], of input: Int) {
     if compose?.input == input { compose?.follower.replay(bytes) }
     if pipe?.input == input { pipe?.follower.replay(bytes) }
@@ -61,7 +57,7 @@ public struct FollowedInputs: ~Copyable {
 
   /// Reads at most a block of each input.
   ///
-  /// `ready` are the descriptors that can be read, `uptime` are seconds on a clock that never jumps.
+  /// `ready` are the readable descriptors; `uptime` is in seconds on a monotonic clock.
   public mutating func read(ready: Set<Int32>, uptime: Double) -> [Arrival] {
     var arrivals: [Arrival] = []
     if let input = pipe?.input, let events = pipe?.follower.read(ready: ready, uptime: uptime) {

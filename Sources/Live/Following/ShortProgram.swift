@@ -1,12 +1,11 @@
-/// Runs programs that end by themselves.
+/// Runs a program to its end, with a time limit.
 public enum ShortProgram {
   public struct End: Sendable, Hashable {
     public var isSuccess: Bool
-    /// What it printed, or of a program that failed, its last complaint.
+    /// Its standard output, or the reason if it failed.
     public var output: String
   }
 
-  /// Runs a program for at most so many seconds, and waits for it.
   public static func run(_ program: String, _ arguments: [String], seconds: Int) -> End {
     guard let child = ChildProcess(program: program, arguments: arguments) else {
       return End(isSuccess: false, output: "too many files are open")

@@ -1,4 +1,3 @@
-/// Reads standard input.
 struct StandardInputFollower {
   static let descriptor: Int32 = 0
   private static let blockSize = 64 * 1024
@@ -8,12 +7,10 @@ struct StandardInputFollower {
   /// The descriptor to poll; none after the end.
   var descriptors: [Int32] { isFinished ? [] : [Self.descriptor] }
 
-  /// Takes lines of an earlier run.
   mutating func replay(_ bytes: [UInt8]) {
     overlap.replay(bytes)
   }
 
-  /// Reads a block if the descriptor is ready.
   mutating func read(ready: Set<Int32>, uptime: Double) -> [FollowerEvent] {
     guard ready.contains(Self.descriptor), !isFinished else {
       let rest = overlap.pause(uptime: uptime)
@@ -31,19 +28,19 @@ struct StandardInputFollower {
   }
 }
 
-/// Leaves out the lines that a command prints again after a restart, as `kubectl logs --follow` does.
+/// Skips the lines that a piped command such as `kubectl logs --follow` prints again after failscope restarts.
 ///
-/// It compares lines until the command has printed everything old and pauses.
+/// It filters until the command pauses for the first time.
 struct OverlapFilter {
   /// How often each line of the earlier run is still expected, by its hash.
   private var expected: [Int: Int] = [:]
   private var fragment: [UInt8] = []
   private var lastArrival: Double?
 
-  /// So many seconds without a line end the repetition.
+  /// The overlap ends after this many seconds without a line.
   private static let silence = 1.0
 
-  /// Takes lines of the earlier run.
+  /// Takes lines from the journal.
   mutating func replay(_ bytes: [UInt8]) {
     let all = fragment + bytes
     let end = all.lastIndex(of: 0x0A) ?? all.startIndex
@@ -51,7 +48,6 @@ struct OverlapFilter {
     fragment = Array(all[end...].drop { $0 == 0x0A })
   }
 
-  /// The bytes without repeated lines.
   mutating func newBytes(in bytes: [UInt8], uptime: Double) -> [UInt8] {
     guard !expected.isEmpty else { return bytes }
     if lastArrival == nil { fragment = [] }
@@ -72,13 +68,13 @@ struct OverlapFilter {
     return expected.isEmpty || fragment.count > 1 << 20 ? newBytes + end() : newBytes
   }
 
-  /// Nothing has arrived; returns what was held back if that ends the repetition.
+  /// Call when nothing has arrived; returns the buffered bytes if the overlap is over.
   mutating func pause(uptime: Double) -> [UInt8] {
     guard let lastArrival, uptime - lastArrival > Self.silence else { return [] }
     return end()
   }
 
-  /// Ends the repetition, and returns what was held back.
+  /// Stops filtering, and returns the buffered bytes.
   mutating func end() -> [UInt8] {
     defer { self = OverlapFilter() }
     return fragment

@@ -5,15 +5,13 @@ struct IncidentTracker: Sendable {
   /// All incidents that were reported, in the order in which they were opened.
   private(set) var incidents: [TrackedIncident] = []
 
-  /// Lets go of incidents of which the next reports do not tell.
   mutating func remove(_ isOld: (Incident) -> Bool) {
     incidents.removeAll { isOld($0.incident) }
   }
 
-  /// Compares the incidents of a new report with the earlier ones.
+  /// Compares the incidents of a new report with the earlier ones, and returns the changes in order.
   ///
-  /// Those that began before `boundary` are told from memory: they cannot turn out to be others any more. Returns what
-  /// changed, in the order in which it should be reported.
+  /// Incidents that began before `boundary` have lost their events, so they only match by id.
   mutating func update(with reported: [Incident], settledBefore boundary: Instant) -> [LiveMessage] {
     var messages: [LiveMessage] = []
     let matches = matches(for: reported)
@@ -28,13 +26,13 @@ struct IncidentTracker: Sendable {
       incidents[index].isArchived = true
       if incidents[index].isClosed { incidents[index].phases = [:] }
     }
-    // The report has no room for more.
+    // The report has dropped these because of its size limit.
     let forgotten = missing.filter { incidents[$0].isArchived }
     if !forgotten.isEmpty { incidents = incidents.indices.filter { !forgotten.contains($0) }.map { incidents[$0] } }
     return messages
   }
 
-  /// Whether nothing can be new about an incident.
+  /// Whether the incident can no longer change.
   private func isDone(_ index: Int) -> Bool { incidents[index].isArchived && incidents[index].isClosed }
 
   // MARK: - Matching
@@ -57,9 +55,9 @@ struct IncidentTracker: Sendable {
     return result
   }
 
-  /// How much an incident of a report differs from a tracked one, in seconds; nil if they cannot be the same.
+  /// How much two incidents differ, in seconds; nil if they cannot be the same.
   ///
-  /// One that was ongoing when it was last seen overlaps all later ones, so that the beginning decides before the kind.
+  /// An ongoing incident overlaps all later ones, so the start time counts for more than the kind.
   private func distance(_ tracked: TrackedIncident, _ reported: Incident) -> Double? {
     if tracked.id == reported.id { return -1 }
     guard Self.overlap(tracked.incident, reported) else { return nil }
@@ -67,7 +65,7 @@ struct IncidentTracker: Sendable {
     return tracked.incident.kind == reported.kind ? distance : distance + Self.kindPenalty
   }
 
-  /// Of incidents that began within so many seconds, the one of the same kind is the same.
+  /// Seconds added to the distance between incidents of different kinds.
   private static let kindPenalty = 60.0
 
   private static func overlap(_ left: Incident, _ right: Incident) -> Bool {
@@ -94,7 +92,7 @@ struct IncidentTracker: Sendable {
 
   private mutating func revise(_ index: Int, with incident: Incident) -> [LiveMessage] {
     if isDone(index) {
-      // It may have been shortened.
+      // The history may have compacted it.
       incidents[index].incident = incident
       return []
     }

@@ -15,7 +15,7 @@ public struct TrackedIncident: Sendable, Hashable, Codable {
   public internal(set) var isWithdrawn = false
   /// The incident that it turned out to be a part of.
   var mergedInto: String?
-  /// Whether its first events were discarded, so that it can only end.
+  /// Whether its first events were evicted, so that it can only end.
   var isArchived = false
   var phases: [PhaseKey: TrackedPhase] = [:]
 

@@ -1,6 +1,5 @@
 public import Model
 
-/// What a live analysis reports.
 public enum LiveMessage: Sendable {
   case event(LiveEvent)
   case phase(PhaseNotice)

@@ -3,13 +3,12 @@ import Glibc
 /// A connection to a client, whose one request is answered on a thread of its own.
 struct MetricsClient {
   private static let maximumHeadSize = 8192
-  /// A client that is not done after this time is sent away.
   private static let timeout: Duration = .seconds(5)
 
   private let socket: Int32
   private let deadline = ContinuousClock.now + timeout
 
-  /// Owns an open socket from now on.
+  /// Takes ownership of the socket.
   init(socket: Int32) {
     self.socket = socket
   }
@@ -35,7 +34,7 @@ struct MetricsClient {
     return lines.dropLast().contains { $0.allSatisfy { $0 == 0x0D } }
   }
 
-  /// What has arrived; nil if nothing more will.
+  /// Nil at the end of the stream or after the deadline.
   private func receive() -> [UInt8]? {
     guard isReady(for: POLLIN) else { return nil }
     let bytes = [UInt8](unsafeUninitializedCapacity: 4096) { buffer, count in

@@ -6,12 +6,10 @@ public struct MetricsPage: Sendable, Hashable {
 
   public init() {}
 
-  /// Adds a metric that only grows.
   public mutating func counter(_ name: String, _ help: String, _ samples: [Sample]) {
     family(name, help, "counter", samples)
   }
 
-  /// Adds a metric that can also fall.
   public mutating func gauge(_ name: String, _ help: String, _ samples: [Sample]) {
     family(name, help, "gauge", samples)
   }

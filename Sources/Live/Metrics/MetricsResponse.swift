@@ -6,13 +6,11 @@ struct MetricsResponse {
   /// Whether the request was `HEAD`, whose response has no body.
   var isHead = false
 
-  /// The response to a request whose head is longer than the server reads.
   static let headTooLong = MetricsResponse(
     status: "431 Request Header Fields Too Large",
     body: "the request is too long\n"
   )
 
-  /// The response with its headers.
   var bytes: [UInt8] {
     let head = [
       "HTTP/1.1 \(status)", "Content-Type: \(type)", "Content-Length: \(body.utf8.count)", "Connection: close",
@@ -32,7 +30,7 @@ extension MetricsResponse {
     case ("GET", "/metrics"), ("HEAD", "/metrics"):
       self.init(status: "200 OK", type: "text/plain; version=0.0.4; charset=utf-8", body: metrics.text)
     case ("GET", "/healthz"), ("HEAD", "/healthz"):
-      // A silent source is no reason to restart this program, as orchestrators do after another status.
+      // A silent source must not cause a 503, or an orchestrator would restart failscope.
       self.init(status: metrics.isHealthy ? "200 OK" : "503 Service Unavailable", body: metrics.health)
     case ("GET", _), ("HEAD", _):
       self.init(status: "404 Not Found", body: "only /metrics and /healthz exist\n")

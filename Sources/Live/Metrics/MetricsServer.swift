@@ -21,21 +21,20 @@ public struct MetricsServer: Sendable {
     }
   }
 
-  /// The server cannot listen, for a reason.
   public struct Unavailable: Error {
     public var reason: String
   }
 
-  /// More clients wait until one of these is done.
+  /// Further clients wait in the listen backlog.
   private static let maximumClients = 100
 
   private let listener: Int32
 
-  /// Listens from now on; the host must be an IP address.
+  /// Starts listening; the host must be an IP address.
   public init(address: Address, metrics: MetricsStore) throws(Unavailable) {
     let listener = try Self.listen(on: address)
     self.listener = listener
-    // Threads of its own, because Swift's shared threads must never block.
+    // `accept` blocks, so it must stay off the cooperative pool.
     DispatchQueue(label: "metrics").async { Self.serve(listener, metrics) }
   }
 
@@ -46,7 +45,7 @@ public struct MetricsServer: Sendable {
       slots.wait()
       let socket = accept(listener, nil, nil)
       guard socket >= 0 else {
-        // Without free descriptors, the client goes on waiting, and `accept` would return at once.
+        // Without free descriptors, `accept` fails at once and this loop would spin.
         usleep(10_000)
         slots.signal()
         continue

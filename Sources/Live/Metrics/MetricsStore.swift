@@ -22,7 +22,7 @@ public final class MetricsStore: Sendable {
   /// Whether the analysis still has inputs.
   public var isHealthy: Bool { content.withLock { $0.isHealthy } }
 
-  /// What `/healthz` answers.
+  /// The body of `/healthz`.
   public var health: String {
     content.withLock { content in
       ([content.isHealthy ? "ok" : "all inputs have ended"] + content.problems).map { $0 + "\n" }.joined()

@@ -1,15 +1,15 @@
 import Model
 
-/// How far the clock of the logs is behind this machine's.
+/// Estimates how far the clock of the logs is behind the system clock.
 ///
-/// Logs without a time zone are off by quarters of an hour, those without a date by days. It shows only when lines arrive
-/// one by one: the times of a log that has ended are as far back, but it is just old.
+/// Logs without a time zone are off by quarter hours, those without a date by days. The offset only counts if lines
+/// keep arriving with it, since a log that has ended lags just as much.
 struct ClockShift {
   /// In seconds.
   private(set) var seconds = 0.0
   private var latest: Instant?
   private var candidate = 0.0
-  /// When lines began to arrive with the candidate's distance, as uptime.
+  /// Uptime since which lines have arrived with the candidate offset.
   private var since = 0.0
 
   private static let quarterHour = 900.0
@@ -17,7 +17,6 @@ struct ClockShift {
   private static let confirmationTime = 10.0
   private static let maximumZoneOffset = 15 * 3600.0
 
-  /// Takes the time of the latest line, and the current one on this machine.
   mutating func note(_ line: Instant, now: Instant, uptime: Double) {
     guard line != latest else { return }
     latest = line

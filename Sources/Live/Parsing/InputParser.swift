@@ -9,7 +9,7 @@ struct InputParser: ~Copyable {
   private(set) var table = SourceTable()
   private(set) var classified = Classified()
   private var scanner: InputScanner
-  /// Nil while nothing is expected from the input, since it takes much memory.
+  /// Nil while the input is suspended, because it takes much memory.
   private var classifier: Classifier?
   private let identity: InputIdentity
   private let catalogue: ParserCatalogue
@@ -21,13 +21,12 @@ struct InputParser: ~Copyable {
     classifier = Classifier(catalogue: catalogue, folding: .endless)
   }
 
-  /// Frees memory after the input's log is gone; it may come back.
+  /// Frees memory after the log was deleted; feeding more bytes resumes parsing.
   mutating func suspend() {
     classifier = nil
     scanner = InputScanner(input: identity)
   }
 
-  /// Lets go of the looks at the clocks.
   mutating func dropClockReadings() { classified.readings = [] }
 
   private mutating func classify(_ batch: borrowing LineBatch) {
@@ -44,7 +43,7 @@ struct InputParser: ~Copyable {
     if let batch = scanner.feed(bytes, into: &table) { classify(batch) }
   }
 
-  /// Parses lines that the scanner still buffers to find out what precedes each message.
+  /// Parses the lines that the scanner buffers to detect their prefix.
   mutating func flush() {
     if let batch = scanner.flush(into: &table) { classify(batch) }
   }
@@ -59,9 +58,7 @@ struct InputParser: ~Copyable {
     classifier?.finish(into: &classified)
   }
 
-  /// Discards events; `range` are their positions in the search for the cut.
-  ///
-  /// The classifier then reads clocks as often as at the beginning of a log.
+  /// Evicts events; `range` is their position among the events of all inputs.
   mutating func discard(by cut: EventCut, range: Range<Int>) {
     cut.shorten(&classified, range: range)
     classifier?.beginAnew(withEvents: classified.events.count)

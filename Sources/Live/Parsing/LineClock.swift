@@ -1,13 +1,12 @@
 import Model
 
-/// Estimates at once when a line was written.
+/// Estimates the time of a line as soon as it arrives.
 ///
-/// Comparing all clocks takes too long for every line. Between two comparisons, the last known offset of each source is
-/// used.
+/// Aligning all clocks is too slow for every line, so it uses each source's offset from the last analysis pass.
 struct LineClock {
   private static let day: Int64 = 86_400_000
 
-  /// The time stamps of one source of one input, those with a time zone apart from those without.
+  /// Time stamps with and without a zone have different offsets, even in one source.
   private struct SourceKey: Hashable {
     var input: Int
     var source: SourceID
@@ -20,7 +19,6 @@ struct LineClock {
   /// The latest time of a line, ignoring a single line far ahead of the others.
   var latest: Instant? { present.instant }
 
-  /// The estimated time of an event.
   mutating func instant(of event: Event, input: Int) -> Instant {
     let instant = estimate(event, input: input)
     present.note(instant)

@@ -4,30 +4,27 @@ import Reading
 
 /// One input of a live run.
 ///
-/// The scanner buffers the first lines, since it needs several of them to find out what precedes each message. A live
-/// input may pause before that, and its lines should be reported at once. The first lines are therefore parsed twice: at
-/// once by the early fold, and later by the lasting fold, in the same way as a file. Once the lasting fold has events, only
-/// those count, so that the report does not depend on pauses.
+/// The scanner buffers the first lines to detect their prefix, but they must be reported even if the input pauses
+/// there. So a preview parser reads them at once, and the main parser reads them as it would a file. Its events replace
+/// the preview's, so that the report does not depend on pauses.
 final class LiveInput {
   let identity: InputIdentity
-  /// The number of bytes so far.
   private(set) var bytes = 0
-  /// For each event, the time that was reported.
+  /// Parallel to `events`.
   private(set) var reportedTimes: [ReportedTime] = []
   /// Changes whenever the indices of the events change.
   private(set) var generation = 0
 
   private var parser: InputParser
-  /// Parses the first lines if the input pauses before the lasting fold has; otherwise nil.
+  /// Nil unless the input has paused before the main parser produced a line.
   private var preview: InputParser?
-  /// The bytes of the first lines, until the lasting fold has parsed them.
+  /// Buffered in case a preview is needed.
   private var firstBytes: [UInt8] = []
   private var isPreview = true
   private let catalogue: ParserCatalogue
-  /// When the log was gone; nil while lines are expected.
+  /// Nil unless the log was deleted.
   private var suspendedAt: Instant?
 
-  /// The reported time of an event, and how often it was corrected.
   struct ReportedTime {
     var at: Instant
     var revision = 0
@@ -50,7 +47,6 @@ final class LiveInput {
     endPreview()
   }
 
-  /// The input has nothing more at the moment.
   func pause() {
     guard isPreview else { return }
     if preview == nil {
@@ -61,14 +57,13 @@ final class LiveInput {
     preview?.flush()
   }
 
-  /// A file has ended, and another one of the same log follows.
   func endFile() {
     parser.endFile()
     preview?.endFile()
     endPreview()
   }
 
-  /// The log is gone, but may come back; `now` is the time by the clock of the logs.
+  /// Call when the log was deleted; `now` is in log time.
   func suspend(at now: Instant?) {
     suspendedAt = now
     if !isPreview || lines == 0 {
@@ -77,7 +72,7 @@ final class LiveInput {
     }
   }
 
-  /// Lets go of the looks at the clocks of a log that was gone before an instant, and of which no event is left.
+  /// Frees the clock readings of a log that was deleted before `instant` and has no events left.
   func dropClockReadings(before instant: Instant) {
     guard let suspendedAt, suspendedAt < instant, !isPreview, parser.classified.events.isEmpty else { return }
     parser.dropClockReadings()
@@ -98,7 +93,7 @@ final class LiveInput {
     firstBytes = []
   }
 
-  /// Events of the early fold that were already reported.
+  /// Events that the preview has reported, so that they are not reported twice.
   private var previewTimes: [EventKey: ReportedTime] = [:]
 
   // MARK: Results
@@ -110,7 +105,7 @@ final class LiveInput {
   var tallies: [SourceTally] { classified.tallies }
   var sources: [Source] { isPreview ? preview?.table.sources ?? [] : parser.table.sources }
 
-  /// Calls `announce` with each new event; it returns the time of the event.
+  /// Calls `report` with each new event; it returns the time of the event.
   func reportNewEvents(_ report: (Event) -> Instant) {
     let all = events
     while reportedTimes.count < all.count {
@@ -120,14 +115,14 @@ final class LiveInput {
     if !isPreview, !previewTimes.isEmpty { previewTimes = [:] }
   }
 
-  /// Corrects the reported time of an event; returns the number of the correction.
+  /// Returns the new revision.
   func correct(_ index: Int, to instant: Instant) -> Int {
     reportedTimes[index].at = instant
     reportedTimes[index].revision += 1
     return reportedTimes[index].revision
   }
 
-  /// Discards events; `range` are their positions in the search for the cut.
+  /// Evicts events; `range` is their position among the events of all inputs.
   func discard(by cut: EventCut, range: Range<Int>) {
     guard !isPreview else { return }
     generation += 1
@@ -136,7 +131,7 @@ final class LiveInput {
   }
 }
 
-/// Identifies an event of an input in both folds.
+/// Identifies the same event in the preview and the main parser.
 private struct EventKey: Hashable {
   var line: Int
   var message: String

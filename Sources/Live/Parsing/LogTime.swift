@@ -1,25 +1,24 @@
 import Model
 
-/// The current time by the clock of the logs, although some lines may have wrong times.
+/// The current time according to the logs, ignoring outliers.
 ///
-/// A line with a date in the future must not stop the clock, and a source that delivers old lines must not turn it back.
+/// A line with a date in the future must not stop the clock, and a source that delivers old lines must not turn it
+/// back.
 struct LogTime {
   /// Nil before the first line.
   private(set) var instant: Instant?
 
-  /// Successive lines with a time far from the present one, but close to each other.
+  /// The number of consecutive lines that agree with each other, but not with `instant`.
   private var outliers = 0
   private var outlier: Instant?
-  /// Whether only one line supports the present time.
+  /// Whether `instant` rests on a single line.
   private var isUnconfirmed = true
 
-  /// Times support each other if they are at most so many seconds apart.
+  /// Times agree if they are at most this many seconds apart.
   private static let tolerance = 3600.0
-  /// So many successive lines move the clock forwards, and so many move it backwards.
   private static let linesToAdvance = 2
   private static let linesToRewind = 50
 
-  /// Adds the time of a line.
   mutating func note(_ time: Instant) {
     guard let present = instant else {
       instant = time

@@ -6,9 +6,8 @@ import Reading
 ///
 /// The result does not depend on the order in which the inputs delivered their lines.
 struct MergedInputs {
-  /// The input for a report.
   private(set) var material = ReportMaterial(classified: Classified(), sources: [], bytes: 0)
-  /// The positions of each input's events in the material.
+  /// The positions of each input's events in `material`.
   private(set) var ranges: [Range<Int>] = []
 
   init(_ inputs: [LiveInput]) {

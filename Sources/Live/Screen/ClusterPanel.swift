@@ -7,7 +7,7 @@ struct ClusterPanel {
   let screen: LiveScreen
   private var state: LiveState { screen.state }
 
-  /// At most `most` lines, but always a heading.
+  /// At most `limit` lines, but always a heading.
   func lines(upTo limit: Int) -> [ScreenLine] {
     let cluster = state.report?.cluster
     let clients = [clientLine, sourceLine].compactMap { $0 }
@@ -29,7 +29,7 @@ struct ClusterPanel {
     let lock = lockHolder.map { "leader lock \($0)" }
     let timeline = cluster?.timelineAtEnd.map { "timeline \($0)" }
     let pool = state.activity.pool.map { pool in
-      // The time is there because the state may have changed since without a line.
+      // The time is shown because the pooler may have changed its state without logging it.
       "pooler \(pool.isConnected ? "connected" : "disconnected") \(pool.since.timeOfDay.prefix(8))"
     }
     let notes = [lock, timeline, cluster?.dcs, pool].compactMap { $0 }
@@ -62,7 +62,7 @@ struct ClusterPanel {
     return min(max(8, longest), screen.size.columns / 3)
   }
 
-  /// The member behind the proxy, without backends in which it has to be DOWN: a leader is no replica.
+  /// The member's proxy entries, except where DOWN is normal, such as the leader in the backend for replicas.
   private func servers(of member: Member) -> [ClusterActivity.ProxyServer] {
     state.activity.proxyServers.filter { server in
       let isOfMember =
@@ -73,7 +73,7 @@ struct ClusterPanel {
     }
   }
 
-  /// Which sources have no lines; nil if all have some.
+  /// Nil unless a source is silent or unreadable.
   private var sourceLine: ScreenLine? {
     let problems = state.sourceProblems
     guard !problems.isEmpty else { return nil }

@@ -30,7 +30,7 @@ struct IncidentPanel {
       + [text("cause", tracked.incident.rootCause.headline)] + waiting(tracked)
   }
 
-  /// Whether writes are lost, if anything speaks for it.
+  /// Empty unless there is evidence of lost writes.
   private func loss(_ lost: LostWrites, limit: Int) -> [ScreenLine] {
     switch lost.verdict {
     case .confirmed: wrapped("data", "CONFIRMED WRITES ARE LOST. \(lost.explanation)", .critical, limit: limit)
@@ -53,7 +53,7 @@ struct IncidentPanel {
     return line
   }
 
-  // MARK: - What it waits for
+  // MARK: - Current wait
 
   private func waiting(_ tracked: TrackedIncident) -> [ScreenLine] {
     guard !tracked.isClosed else { return [] }
@@ -68,7 +68,7 @@ struct IncidentPanel {
     return [text(label, "waiting for \(wait.waitingFor)\(length.isEmpty ? "" : ": \(length)")\(bound ?? "")", style)]
   }
 
-  // MARK: - In short
+  // MARK: - Summary
 
   /// The most important first, since a small screen cuts the last ones.
   private func summary(_ tracked: TrackedIncident) -> [ScreenLine] {
@@ -82,7 +82,7 @@ struct IncidentPanel {
     return phases.isEmpty ? [] : wrapped("running", phases.joined(separator: ", "), .plain, limit: 1)
   }
 
-  /// What the write outage was spent on, as soon as a new leader is elected or writes work.
+  /// The parts of the write outage, once a new leader is elected or writes work.
   private func spent(_ incident: Incident, limit: Int) -> [ScreenLine] {
     guard incident.milestones.leaderElectedAt != nil || incident.impact.writeOutage?.to != nil else { return [] }
     let parts = incident.downtime.compactMap { segment in
@@ -91,9 +91,9 @@ struct IncidentPanel {
     return parts.isEmpty ? [] : wrapped("waited", parts.joined(separator: ", "), .plain, limit: limit)
   }
 
-  /// The first step, with its conditions and its risk before the command; of what can wait, only what it is.
+  /// The first remedy; an urgent one also shows its conditions, risk and command.
   ///
-  /// The first of several commands would look like the whole step.
+  /// Several commands are only counted, because the first alone would look like the whole step.
   private func remedy(_ incident: Incident) -> [ScreenLine] {
     guard let remedy = incident.remediation.first else { return [] }
     guard remedy.urgency == .now else { return wrapped(remedy.urgency.rawValue, remedy.summary, .plain, limit: 2) }
@@ -110,7 +110,7 @@ struct IncidentPanel {
     incident.findings.min { $0.severity.rank < $1.severity.rank }.map { text("finding", $0.summary, $0.severity.style) }
   }
 
-  // MARK: - In full
+  // MARK: - Full page
 
   /// What to do, with conditions and risks before the commands.
   private func steps(_ incident: Incident) -> [ScreenLine] {

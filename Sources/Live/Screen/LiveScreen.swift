@@ -16,7 +16,7 @@ public struct LiveScreen {
   let state: LiveState
   let view: ViewState
   let size: ScreenSize
-  /// The time for which the screen tells the state, by the clock of the logs: that of the last line if it is old.
+  /// The log time that the screen describes: that of the last line if the logs are stale.
   let now: Instant?
 
   public init(state: LiveState, view: ViewState, size: ScreenSize) {
@@ -64,7 +64,7 @@ public struct LiveScreen {
     return body + EventsPanel(screen: self).lines(room - body.count)
   }
 
-  /// The state of the cluster; if the last line is old, first how old.
+  /// The state of the cluster, preceded by the age of the last line if the logs are stale.
   private var title: [ScreenLine] {
     guard let report = state.report else { return headline("failscope", .strong, "waiting for lines") }
     let status = report.verdict.status
@@ -124,7 +124,7 @@ public struct LiveScreen {
     return message + [line]
   }
 
-  /// Text in at most so many lines; the last one shows whether it goes on.
+  /// Wraps text to at most `limit` lines, and cuts the last one.
   func wrapped(_ words: String, to width: Int, limit: Int) -> [String] {
     let parts = visible(words, wrappedTo: width)
     guard parts.count > limit else { return parts }

@@ -1,6 +1,6 @@
 import Model
 
-/// The state of clients, proxy and pooler, updated with every event so that the screen need not wait for a look.
+/// The state of clients, proxy and pooler, updated with every event so that the screen need not wait for a pass.
 struct ClusterActivity: Sendable, Hashable {
   /// The operations of clients in one second.
   struct Second: Sendable, Hashable {
@@ -22,11 +22,11 @@ struct ClusterActivity: Sendable, Hashable {
     var since: Instant
   }
 
-  /// Results of clients stay in memory for so many seconds.
+  /// Seconds for which client results are kept.
   static let stripLength: Int64 = 600
-  /// Results that are more seconds ahead of the other lines are ignored.
+  /// Results more than this many seconds ahead of the other lines are ignored.
   private static let longestLead: Int64 = 60
-  /// The most names that are stored: a log may contain any number of them.
+  /// Bounds memory, since a log may contain any number of names.
   private static let nameLimit = 256
 
   /// Results of writes by second since the Unix epoch.
@@ -39,7 +39,7 @@ struct ClusterActivity: Sendable, Hashable {
   /// The pooler's open connections to servers.
   private var poolConnections: Set<String> = []
 
-  /// Adds an event; `now` is the current time by the clock of the logs.
+  /// `now` is in log time.
   mutating func note(_ event: Event, at instant: Instant, now: Instant) {
     switch event.kind {
     case .clientWriteSucceeded: count(instant, now, isGood: true)

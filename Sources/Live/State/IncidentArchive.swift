@@ -1,9 +1,9 @@
 public import Model
 import Reading
 
-/// Incidents that are over and about which nothing can be new, packed until a report on all of them is needed.
+/// Closed incidents that can no longer change, compressed until a full report is needed.
 public struct IncidentArchive: Sendable {
-  /// An incident, and what is counted without unpacking it.
+  /// A compressed incident, with the fields that the metrics need.
   public struct Entry: Sendable {
     public let startedAt: Instant
     public let kind: IncidentKind
@@ -34,11 +34,10 @@ public struct IncidentArchive: Sendable {
     entries.insert(entry, at: place)
   }
 
-  /// Forgets the oldest incidents beyond a number.
+  /// Drops the oldest incidents beyond `count`.
   public mutating func shorten(to count: Int) {
     entries.removeFirst(max(0, entries.count - count))
   }
 
-  /// All incidents, unpacked.
   public var incidents: [Incident] { entries.compactMap(\.incident) }
 }

@@ -1,12 +1,11 @@
 public import Model
 
-/// What a live analysis knows, for the screen, the metrics and the saved report.
+/// The state of a live analysis, for the screen, the metrics and the saved report.
 public struct LiveState: Sendable {
-  /// The last report, without the packed incidents; nil before the first look has ended.
+  /// The last report, without the archived incidents; nil before the first pass has ended.
   public internal(set) var report: Report?
-  /// The earliest incidents, which are over.
   public internal(set) var archive = IncidentArchive()
-  /// The other incidents, in the order in which they were opened.
+  /// The incidents that are not archived, in the order in which they were opened.
   public internal(set) var incidents: [TrackedIncident] = []
   /// The latest events, the newest last.
   public private(set) var recent: [LiveEvent] = []
@@ -19,14 +18,11 @@ public struct LiveState: Sendable {
   public internal(set) var latest: Instant?
   /// The current time by the clock of the logs; nil before the first line.
   public internal(set) var now: Instant?
-  /// How long the last look took, in seconds.
+  /// In seconds.
   public internal(set) var passDuration = 0.0
-  /// The number of events in memory.
   public internal(set) var bufferedEvents = 0
 
-  /// Sources that have no lines any more.
   public internal(set) var silent: [SilentSource] = []
-  /// Files that cannot be read.
   public internal(set) var unreadableFiles: [UnreadableFile] = []
 
   /// Sentences about sources without lines.
@@ -37,10 +33,10 @@ public struct LiveState: Sendable {
       + (neverLogged.isEmpty ? [] : ["no new line since failscope started: \(neverLogged)"])
   }
 
-  /// After so many seconds without a line that a parser knows, the logs say nothing about the present.
+  /// After this many seconds without a recognised line, the logs are stale.
   private static let longestSilence = 120.0
 
-  /// How old the latest line is, if it is too old to say anything about the present, or its age is not known.
+  /// A sentence about the age of the latest line; nil unless the logs are stale.
   public var staleness: String? {
     guard let now, let latest else { return nil }
     let age = now.seconds(since: latest)
@@ -49,7 +45,7 @@ public struct LiveState: Sendable {
     return "Last recognised line \(durationText(age)) ago (\(latest.dateAndTime))"
   }
 
-  /// The state of the cluster now: what was well when the lines ended may not be any more.
+  /// With stale logs, a healthy or recovered cluster counts as unknown.
   public var status: VerdictStatus? {
     report.map {
       staleness != nil && [.healthy, .recovered].contains($0.verdict.status) ? .unknown : $0.verdict.status
@@ -59,7 +55,7 @@ public struct LiveState: Sendable {
   /// The number of events that the screen can show.
   static let recentLimit = 1000
 
-  /// The last report with all incidents; it takes a millisecond for each that was packed.
+  /// The last report with all incidents; decompressing takes about a millisecond for each archived one.
   public var fullReport: Report? {
     guard var whole = report, !archive.entries.isEmpty else { return report }
     whole.incidents = (archive.incidents + whole.incidents).sorted { $0.startedAt < $1.startedAt }

@@ -1,7 +1,7 @@
-/// Runs `docker compose logs --follow` or `kubectl logs --follow`, and starts it again when it ends.
+/// Runs `docker compose logs --follow` or `kubectl logs --follow`, and restarts it when it ends.
 ///
-/// No line is lost or repeated: after a restart, the command prints lines from a little earlier, and known ones are skipped.
-/// So is a line that is incomplete because the command died; it is printed again.
+/// A restarted command begins a little earlier and known lines are skipped, so no line is lost or repeated. A line that
+/// was cut off when the command died is dropped, since it is printed again.
 public struct ComposeFollower {
   public struct Command: Hashable, Sendable {
     /// `docker`, found on the PATH, or a path.
@@ -44,11 +44,11 @@ public struct ComposeFollower {
     }
   }
 
-  /// After so many starts without any output, the follower gives up.
+  /// The follower gives up after this many starts without any output.
   private static let attempts = 5
   private static let shortestPause = 0.2
   private static let longestPause = 5.0
-  /// If the command prints nothing for so many seconds, all existing lines have arrived.
+  /// After this many seconds without output, all existing lines have arrived.
   private static let silence = 0.3
   private static let podDiscoveryInterval = 30.0
 
@@ -67,10 +67,10 @@ public struct ComposeFollower {
   private var isFinished = false
   /// When to start `kubectl` again, to find out whether there are new pods.
   private var nextPodDiscovery = Double.infinity
-  /// Why the command ended the last time; nil after it has printed something.
+  /// Why the command last ended; nil once it prints again.
   private var lastReason: String?
   private var standalone = StandaloneCompose()
-  /// The name before the lines of the container in which this program runs; nil outside of one.
+  /// The line prefix of the container in which failscope runs; nil outside a container.
   private let ownName: [UInt8]?
 
   public init(_ command: Command) {
@@ -82,19 +82,18 @@ public struct ComposeFollower {
     self.ownName = ownName.map { Array($0.utf8) }
   }
 
-  /// Takes whole lines that an earlier run of this program has read.
+  /// Takes whole lines from the journal, to skip them when the command prints them again.
   mutating func replay(_ bytes: [UInt8]) {
     for line in bytes.split(separator: 0x0A) { resumption.replay(line) }
   }
 
-  /// The descriptors to poll.
   public var descriptors: [Int32] { child.map { [$0.output.number, $0.errors.number] } ?? [] }
 
   public private(set) var starts = 0
 
   /// Reads at most a block, and starts the command if it is not running.
   ///
-  /// `ready` are the descriptors that can be read, `uptime` are seconds on a clock that never jumps.
+  /// `ready` are the readable descriptors; `uptime` is in seconds on a monotonic clock.
   public mutating func read(ready: Set<Int32>, uptime: Double) -> [FollowerEvent] {
     guard !isFinished else { return [] }
     guard let child else { return start(uptime) }
@@ -158,7 +157,7 @@ public struct ComposeFollower {
     return kept.isEmpty ? [] : [.bytes(kept)]
   }
 
-  /// Whether a line is new and was not printed by this program, which would read its own output for ever.
+  /// Skips repeated lines, and failscope's own output, which would otherwise be read in an endless loop.
   private mutating func isWanted(_ line: ArraySlice<UInt8>) -> Bool {
     guard resumption.isNew(line), !command.isStandalone || standalone.isWanted(line) else { return false }
     return ownName == nil || ComposePrefix(line)?.name != ownName

@@ -7,7 +7,7 @@ struct ComposePrefix {
   /// In nanoseconds since 1970.
   let time: Int64
 
-  /// Reads `pg1-1  | TIME text`, and of kubectl `[pod/pg1-0/patroni] TIME text`; nil if the line has no time.
+  /// Parses `pg1-1  | TIME text` or kubectl's `[pod/pg1-0/patroni] TIME text`; nil if the line has no time.
   init?(_ line: ArraySlice<UInt8>) {
     let mark = line.first == UInt8(ascii: "[") ? UInt8(ascii: "]") : UInt8(ascii: "|")
     guard let bar = line.firstIndex(of: mark), bar - line.startIndex <= 512 else { return nil }

@@ -11,17 +11,17 @@ struct LineResumption: Sendable {
   }
 
   private static let second: Int64 = 1_000_000_000
-  /// A restarted command begins so long before the last line, in nanoseconds.
+  /// How long before the last line a restarted command begins, in nanoseconds.
   private static let overlap = 10 * second
-  /// After a restart of this program, it begins so much earlier than that.
+  /// Added to the overlap after a restart of failscope itself.
   private static let longOverlap = 600 * second
-  /// The most containers: a log may contain any number of names.
+  /// Bounds memory, since a log may contain any number of container names.
   private static let limit = 4096
 
   private var positions: [[UInt8]: Position] = [:]
   /// During the overlap: how many lines with the last time each container has repeated.
   private var repeated: [[UInt8]: Int] = [:]
-  /// The places at the last restart.
+  /// The positions at the last restart.
   private var resumed: [[UInt8]: Position] = [:]
   private var latest: Int64?
   /// The time up to which the lines of all containers have arrived.
@@ -33,20 +33,18 @@ struct LineResumption: Sendable {
   /// all containers arrived.
   var since: String? { caughtUpAt.map { Instant.text(nanoseconds: $0 - Self.overlap) } }
 
-  /// Takes a line of an earlier run of this program.
+  /// Takes a line from the journal.
   ///
-  /// It is not known whether the lines of all containers had arrived, so that the command begins well before the last one.
+  /// The earlier run may not have caught up with all containers, so the command begins well before this line.
   mutating func replay(_ line: ArraySlice<UInt8>) {
     _ = isNew(line)
     caughtUpAt = latest.map { $0 - Self.longOverlap }
   }
 
-  /// The command has printed all existing lines.
   mutating func markCaughtUp() {
     caughtUpAt = latest
   }
 
-  /// The command was started again.
   mutating func restart() {
     resumed = positions
     repeated = [:]

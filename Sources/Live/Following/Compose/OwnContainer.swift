@@ -3,13 +3,12 @@ import Reading
 
 /// The container in which this program runs, if it is a service of a compose project.
 enum OwnContainer {
-  /// What `docker compose logs` prints before its lines: `failscope-1`, `failscope_1` with version 1, or the name that the
-  /// project file gives.
+  /// Its line prefix: `failscope-1`, `failscope_1` with version 1, or the name from the project file.
   static var name: String? { inspection.flatMap(name) }
 
   static var project: String? { inspection.flatMap(project) }
 
-  /// What Docker says about the container.
+  /// The output of `docker inspect`.
   private static var inspection: String? {
     guard let id else { return nil }
     let format = #"{{.Name}} {{index .Config.Labels "com.docker.compose.project"}}"#

@@ -16,7 +16,6 @@ struct StandaloneCompose {
   /// Whether to restart the command now, to find out whether containers are back.
   func isRestartDue(at uptime: Double) -> Bool { !names.isEmpty && uptime >= due }
 
-  /// The command was started.
   mutating func started(at uptime: Double) {
     due = uptime + pause
     pause = min(pause * 2, Self.longestPause)
@@ -35,7 +34,7 @@ struct StandaloneCompose {
     return names.insert(Array(line[..<end.lowerBound])).inserted
   }
 
-  /// Whether a container was created by `run`: its name ends with an id instead of a number.
+  /// The names of containers from `docker-compose run` end with an id instead of a number.
   private static func isOfRun(_ name: [UInt8]) -> Bool {
     let end = name.suffix(13)
     return end.count == 13 && end.first == UInt8(ascii: "_")

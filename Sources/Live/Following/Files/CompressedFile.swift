@@ -1,6 +1,6 @@
 import Reading
 
-/// A file that nobody writes to any more, such as a compressed piece of a rotated log; read once to its end.
+/// A compressed file of a rotated log, which is read once to its end.
 final class CompressedFile {
   let path: String
   /// How many decompressed bytes were read.
@@ -19,7 +19,7 @@ final class CompressedFile {
     }
   }
 
-  /// What the last skipped block had beyond the offset.
+  /// The part of the last skipped block that lies after the offset.
   private var rest: [UInt8] = []
 
   /// The next bytes; nil at the end, also where a compressed file is damaged.
@@ -32,7 +32,6 @@ final class CompressedFile {
 
   private func next() -> [UInt8]? { (try? blocks?.next()).map { Array($0) } }
 
-  /// Whether the name is that of a compressed file.
   static func isCompressed(_ path: String) -> Bool {
     [".gz", ".zst", ".zstd", ".xz", ".bz2", ".lz4"].contains { path.hasSuffix($0) }
   }

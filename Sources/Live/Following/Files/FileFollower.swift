@@ -8,12 +8,11 @@ public struct FileFollower: ~Copyable {
     /// At the first whole line within the last `bytes` bytes.
     case recent(bytes: Int)
     case end
-    /// After so many bytes, which were read before, even if that is inside a line.
+    /// At a saved offset, which may be inside a line.
     case offset(Int)
   }
 
   public let path: String
-  /// How many bytes of the file lie before the next one to be read.
   public private(set) var offset = 0
   /// Why the file cannot be opened, such as `permission denied`; nil while it is open.
   public private(set) var openError: String?
@@ -26,10 +25,10 @@ public struct FileFollower: ~Copyable {
   /// The last bytes before the offset.
   private var tail: [UInt8]
 
-  /// So many bytes show whether the file is still the one that was read.
+  /// This many bytes identify the file.
   private static let tailLength = 256
 
-  /// The file need not exist yet; `tail` has the last bytes before an offset at which to begin, if they are known.
+  /// The file need not exist yet; `tail` has the bytes before a saved offset, if they are known.
   init(path: String, start: Start, tail: [UInt8] = [], blockSize: Int = 256 * 1024) {
     self.path = path
     self.start = start
@@ -46,7 +45,6 @@ public struct FileFollower: ~Copyable {
     return isSameText(readTo: offset + bytes.count) ? deliver(bytes) : rewind()
   }
 
-  /// Whether the file was deleted while it was read.
   mutating func isDeleted() -> Bool {
     file?.status.map { !$0.hasName } ?? false
   }
@@ -90,13 +88,13 @@ public struct FileFollower: ~Copyable {
     file = consume opened
   }
 
-  /// Whether the bytes before the offset are those that were read there; goes on reading at `end`.
+  /// Whether the bytes before the offset are still those that were read; leaves the file position at `end`.
   private mutating func isSameText(readTo end: Int) -> Bool {
     guard !tail.isEmpty, tail.count <= offset else { return true }
     file?.seek(to: offset - tail.count)
     let found = file?.read(upTo: tail.count)
     file?.seek(to: end)
-    // A program that does not append goes on at its own place, with nothing before it.
+    // A writer without O_APPEND keeps its offset after a truncation, which leaves zeros before it.
     return found == tail || found?.allSatisfy { $0 == 0 } ?? true
   }
 

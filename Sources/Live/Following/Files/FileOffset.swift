@@ -1,4 +1,3 @@
-/// How far a file was read.
 public struct FileOffset: Hashable, Sendable {
   public var path: String
   /// The number of bytes before the next one; of a compressed file, decompressed bytes.

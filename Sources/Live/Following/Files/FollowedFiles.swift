@@ -1,17 +1,16 @@
 import Reading
 
-/// The logs among the files that the user named, also those that appear later.
+/// Follows the logs in the files, folders and patterns that the user named, including those that appear later.
 final class FollowedFiles {
-  /// The names of all inputs, by index.
   private(set) var identities: [InputIdentity]
-  /// What happened during the last scan.
+  /// Events from the last scan that `read` has not returned yet.
   private var pending: [FollowedInputs.Arrival] = []
 
   private let paths: WatchedPaths
   private var logs: [FollowedLog] = []
   /// Files that could not be read at the last scan.
   private var unreadable: [InputDiagnostic] = []
-  /// The inputs whose logs were deleted since the last call of `takeGone`.
+  /// The inputs whose logs were deleted since the last call of `takeDeleted`.
   private var deleted: [Int] = []
   /// Files that were read under another name.
   private var copies: Set<String> = []
@@ -21,7 +20,7 @@ final class FollowedFiles {
   private static let share = 0.05
   private static let shortestPause = 1.0
 
-  /// `words` are files, folders and patterns; `remembered` inputs keep their indices.
+  /// `words` are files, folders and patterns; inputs with a checkpoint keep their indices.
   init(_ words: [String], start: FileFollower.Start, checkpoints: [InputCheckpoint]) {
     identities = checkpoints.map(\.identity)
     paths = WatchedPaths(words, isFirstRun: checkpoints.isEmpty)
@@ -33,13 +32,12 @@ final class FollowedFiles {
   /// Whether there is nothing to follow, now or later.
   var isEmpty: Bool { logs.isEmpty && !paths.canGrow }
 
-  /// Why logs cannot be read, by path.
   var unreadableFiles: [UnreadableFile] {
     unreadable.map { UnreadableFile(path: $0.path, reason: $0.reason) }
       + logs.compactMap { log in log.openError.map { UnreadableFile(path: log.place.path, reason: $0) } }
   }
 
-  /// Adds an input that is no file, and returns its index.
+  /// Adds a pipe or command, and returns the index of its input.
   func addStream(_ identity: InputIdentity) -> Int {
     if let known = identities.firstIndex(where: { $0.path == identity.path }) { return known }
     return add(identity)
@@ -84,7 +82,7 @@ final class FollowedFiles {
     guard let log = logs.first(where: { !$0.files.isDisjoint(with: found.files) }) else {
       return add(found, .beginning, [])
     }
-    // An empty file has no time that shows its place among the others.
+    // An empty file has no time stamp to sort it by.
     let filled = found.files.filter { FileState(path: $0).map { $0.size > 0 } ?? false }
     guard filled.count < found.files.count else { return log.update(found.files) }
     if let files = InputPlan(paths: filled).inputs.first?.files { log.update(files) }
@@ -95,7 +93,7 @@ final class FollowedFiles {
       checkpoints.firstIndex { $0.isSameLog(as: found) } ?? checkpoints.firstIndex { $0.wasRenamed(to: found) }
     var files = found.files
     if index == nil, let last = files.lastIndex(where: { wasRead($0, checkpoints) }) {
-      // The older pieces of a log were read before.
+      // The older files of this log were already read.
       copies.insert(files[last])
       files.removeSubrange(...last)
       if files.isEmpty { return }
@@ -111,7 +109,7 @@ final class FollowedFiles {
       || checkpoints.contains { $0.position?.isHeld(by: file) ?? false }
   }
 
-  /// The input whose log is gone, if the new one has the same name: a pod that was started again.
+  /// The input of a deleted log with the same name, such as that of a restarted pod.
   private func successor(of identity: InputIdentity) -> Int? {
     let candidates = identities.indices.filter { index in
       identities[index].name == identity.name && identities[index].program == identity.program

@@ -1,20 +1,18 @@
 import Reading
 
-/// One log, followed through all of its files, whatever they are called.
+/// Follows one log across its rotated, renamed and compressed files.
 final class FollowedLog {
-  /// The index of the input.
   let input: Int
-  /// All files of the log that were seen.
   private(set) var files: Set<String>
   /// The files to read after the current one.
   private var next: [String]
   private var follower: FileFollower
-  /// A file that is complete, read before the current one.
+  /// Read before the current file.
   private var compressed: CompressedFile?
-  /// What happened before the first read.
+  /// Returned by the first `read`.
   private var events: [FollowerEvent] = []
 
-  /// `files` are the log's, the newest last; `position` is how far an earlier run has read it.
+  /// `files` has the newest last; `position` is how far an earlier run has read.
   ///
   /// Rotated files are read only if `start` is the beginning.
   init(input: Int, files: [String], start: FileFollower.Start, position: ReadPosition? = nil) {
@@ -30,7 +28,7 @@ final class FollowedLog {
       resume(at: position, in: rest)
       return
     }
-    // The files that the earlier run has read are gone: what follows is not the rest of its last line.
+    // The earlier run's files are gone, so the next bytes do not continue its last line.
     if position != nil { events = [.fileEnded] }
     next = start == .beginning && position == nil ? files : [last]
     let first = next.removeFirst()
@@ -54,7 +52,7 @@ final class FollowedLog {
   }
   private var isAtEnd = false
 
-  /// The last places in the files that were read before, and in the current one.
+  /// The end positions in the previous files.
   private(set) var positions: [ReadPosition] = []
   private var progress: InputCheckpoint
 
@@ -94,7 +92,7 @@ final class FollowedLog {
     return last.contains(.paused) ? (events + last).filter { $0 != .paused } + advance() : last
   }
 
-  /// Reads the current file; if it was renamed, or copied and truncated, what was not read of it comes first.
+  /// After a rename or `copytruncate`, reads the unread rest of the old file first.
   private func readFollower() -> [FollowerEvent] {
     let events = follower.read()
     guard events.contains(.fileEnded), let position = progress.position, !position.tail.isEmpty else { return events }
@@ -104,7 +102,7 @@ final class FollowedLog {
     return events.filter { $0 != .fileEnded } + readNext()
   }
 
-  /// Goes on after a place that the first of these files holds.
+  /// `position` must be in the first file of `rest`.
   private func resume(at position: ReadPosition, in rest: [String]) {
     next = Array(rest.dropFirst())
     let (path, offset) = (rest[0], position.place.offset)
@@ -138,13 +136,13 @@ final class FollowedLog {
     if compressed == nil { follower = FileFollower(path: path, start: .beginning) }
   }
 
-  /// Takes the log's files as they are now, the newest last.
+  /// `found` has the log's current files, the newest last.
   func update(_ found: [String]) {
     defer { files = Set(found).union([place.path]) }
     if let current = found.lastIndex(of: place.path) {
       next = Array(found[(current + 1)...])
     } else {
-      // The current file was renamed, deleted or emptied: what was read of it may be there under another name.
+      // The current file was renamed, deleted or emptied, so a new name may hold lines that were already read.
       next += found.filter { file in
         !files.contains(file) && !next.contains(file) && !CompressedFile.isCompressed(file) && !hasRead(file)
       }

@@ -1,23 +1,22 @@
 import Reading
 
-/// Finds the place up to which an earlier run has read a log, although its files may have been renamed, copied or
-/// compressed since.
+/// Finds a saved position in a log whose files may have been renamed, copied or compressed since.
 ///
-/// The bytes before the place identify the file: log lines have times, so no other file has the same bytes there.
+/// The bytes before the position identify the file: log lines have time stamps, so no other file has the same bytes
+/// there.
 struct ReadPosition {
   let place: FileOffset
-  /// The last bytes before the place.
   let tail: [UInt8]
 
-  /// The files from the one that holds the place on; nil if none does.
+  /// The file that contains the position and those after it; nil if none contains it.
   func rest(of files: [String]) -> [String]? {
-    // The newest files are the most probable ones, and compressed ones take the longest to look into.
+    // Try the newest first, and compressed files last because they are slow to search.
     let plain = files.lastIndex { !CompressedFile.isCompressed($0) && isInFile($0) }
     let index = plain ?? files.lastIndex { CompressedFile.isCompressed($0) && isInCompressed($0) }
     return index.map { Array(files[$0...]) }
   }
 
-  /// Whether a file of any name holds the place; false if that cannot be told.
+  /// Whether a file contains the position; false if that is unknown.
   func isHeld(by path: String) -> Bool {
     !tail.isEmpty && !CompressedFile.isCompressed(path) && isInFile(path)
   }
@@ -36,7 +35,7 @@ struct ReadPosition {
     return found.starts(with: tail)
   }
 
-  /// The files of the log that a path belongs to, the newest last: those beside it that begin with the same word.
+  /// The files of the log that `path` belongs to, the newest last, among its siblings with the same first word.
   static func pieces(ofLogAt path: String) -> [String] {
     let slash = path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex
     let stem = path[slash...].prefix { $0.isLetter }

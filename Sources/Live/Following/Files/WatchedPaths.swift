@@ -1,12 +1,12 @@
 import Glibc
 
-/// What the user named, and the files that it stands for at the moment.
+/// Expands the user's paths to the files that exist now.
 ///
-/// A folder stands for the logs in it, a pattern such as `/var/log/pg*/*.log` for the files that match it. A name with a
-/// date or a weekday in it also stands for the names that the same log gets later.
+/// A pattern such as `/var/log/pg*/*.log` expands to its matches. A name with a date or weekday also covers the names
+/// that the log gets on later days.
 struct WatchedPaths {
   private let words: [String]
-  /// Files that have the form of a dated name, but were there before and were not named.
+  /// Older files with a dated name that the user did not ask for.
   private var others: Set<String> = []
 
   /// `words` are files, folders and patterns; `isFirstRun` is whether no earlier run has read any of the files.
@@ -15,7 +15,7 @@ struct WatchedPaths {
     if isFirstRun { others = Set(words.flatMap(Self.datedSiblings)).subtracting(words) }
   }
 
-  /// Whether files that do not exist yet may belong to what was named.
+  /// Whether new files may match later.
   var canGrow: Bool {
     words.contains { Self.isPattern($0) || Self.isFolder($0) || Self.datePattern($0) != nil }
   }

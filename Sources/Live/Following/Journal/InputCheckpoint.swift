@@ -5,10 +5,10 @@ public struct InputCheckpoint: Hashable, Sendable {
   public var identity: InputIdentity
   /// How far its file was read; nil for a pipe.
   public private(set) var place: FileOffset?
-  /// The last bytes before the place.
+  /// The last bytes before `place`.
   private(set) var tail: [UInt8] = []
 
-  /// So many bytes identify a file.
+  /// This many bytes identify a file.
   private static let tailLength = 256
 
   init(identity: InputIdentity) {
@@ -17,12 +17,11 @@ public struct InputCheckpoint: Hashable, Sendable {
 
   var position: ReadPosition? { place.map { ReadPosition(place: $0, tail: tail) } }
 
-  /// Whether a log that was found has a file that this one had.
   func isSameLog(as found: InputPlan.Input) -> Bool {
     found.files.contains(identity.path) || place.map { found.files.contains($0.path) } ?? false
   }
 
-  /// Whether a log that was found is this one, whose file was renamed and has no successor yet.
+  /// Whether `found` is this log after a rename, with no new file under the old name yet.
   func wasRenamed(to found: InputPlan.Input) -> Bool {
     guard let position, !position.tail.isEmpty, FileState(path: position.place.path) == nil else { return false }
     return identity.name == found.identity.name && identity.program == found.identity.program
@@ -32,14 +31,13 @@ public struct InputCheckpoint: Hashable, Sendable {
 
   private static func folder(of path: String) -> Substring { path[..<(path.lastIndex(of: "/") ?? path.startIndex)] }
 
-  /// Adds bytes that were read up to a place.
+  /// `place` is the offset after `bytes`.
   mutating func read(_ bytes: [UInt8], to place: FileOffset?) {
     if self.place?.path != place?.path { tail = [] }
     tail = Array((tail + bytes.suffix(Self.tailLength)).suffix(Self.tailLength))
     self.place = place
   }
 
-  /// The file has ended, and another one follows.
   mutating func endFile() {
     tail = []
     place?.offset = 0

@@ -1,6 +1,6 @@
 import Reading
 
-/// The lines of a journal as files again.
+/// Turns a journal back into log files.
 public struct JournalExport {
   private let reader: JournalReader
 
@@ -8,7 +8,7 @@ public struct JournalExport {
     self.reader = reader
   }
 
-  /// Calls `take` with the name of a file and its next bytes, until all files are whole.
+  /// Calls `take` with each file's name and its bytes, block by block.
   ///
   /// A name keeps the last folder, since that may name the member: `pg1/patroni.log`.
   public func write(_ take: (String, [UInt8]) throws -> Void) rethrows {

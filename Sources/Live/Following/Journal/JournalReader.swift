@@ -1,6 +1,6 @@
 import Reading
 
-/// Reads what an earlier run has kept.
+/// Reads the journal of an earlier run.
 public struct JournalReader: Sendable {
   /// The inputs of the earlier run, and how far each was read.
   public private(set) var inputs: [InputCheckpoint] = []
@@ -8,15 +8,14 @@ public struct JournalReader: Sendable {
   public private(set) var unreadable: [String] = []
 
   private let folder: String
-  /// The files that are read.
   private let names: [String]
   /// Whether older files were left out or deleted: the first bytes of an input may then be the rest of a line.
   private let isTruncated: Bool
 
-  /// Looks through the journal in `folder`.
+  /// Scans the journal in `folder`.
   ///
-  /// `beginning` gets the time of the last write, and says since when the lines are needed; both are in seconds since 1970.
-  /// Some lines before that may be read, too.
+  /// `beginning` maps the time of the last write to the time from which lines are needed, both in seconds since 1970.
+  /// Some older lines may be read, too.
   public init(folder: String, since beginning: (_ end: Double) -> Double = { _ in -.infinity }) {
     self.folder = folder
     let all = Segment.names(in: folder)
@@ -33,7 +32,7 @@ public struct JournalReader: Sendable {
     }
   }
 
-  /// The latest files, as far as they have lines since an instant; at least some, for the places in the logs.
+  /// The segments with lines since `beginning`, and at least `minimumSize` bytes.
   private static func needed(_ names: [String], in folder: String, since beginning: (Double) -> Double) -> [String] {
     var (size, start) = (0, Double?.none)
     let first = names.lastIndex { name in
@@ -46,10 +45,10 @@ public struct JournalReader: Sendable {
     return Array(names[(first.map { $0 + 1 } ?? 0)...])
   }
 
-  /// So many bytes show where the logs were read and what the cluster was like.
+  /// Enough bytes to restore the file positions and the state of the cluster.
   private static let minimumSize = 1 << 20
 
-  /// Calls `take` with everything that was kept, in order; the index is that in `inputs`.
+  /// Calls `take` with each recorded event in order, and its index in `inputs`.
   public func replay(_ take: (Int, FollowerEvent) throws -> Void) rethrows {
     var inputs: [InputCheckpoint] = []
     /// The inputs whose next bytes begin with a whole line.
@@ -102,7 +101,7 @@ public struct JournalReader: Sendable {
 }
 
 extension InputCheckpoint {
-  /// Moves the place on; `path` is the file of the input's next bytes.
+  /// Advances the checkpoint; `path` is the file of the input's next bytes.
   fileprivate mutating func note(_ record: JournalRecord, path: inout String?) {
     switch record {
     case .input: return

@@ -2,12 +2,10 @@ import Dispatch
 public import Reading
 import Synchronization
 
-/// Keeps the latest lines of all inputs on disk, within a fixed size.
+/// Stores the latest lines of all inputs on disk, within a fixed size, for the next run to replay.
 ///
-/// The next run reads them again and goes on after them. Writing happens on a queue of its own: a disk that hangs must
-/// delay no alert.
+/// It writes on its own queue, so that a hanging disk delays no alert.
 public final class LineJournal: Sendable {
-  /// What was read of one input and is not written yet.
   private struct Chunk {
     var input: InputIdentity
     var bytes: [UInt8]
@@ -20,7 +18,6 @@ public final class LineJournal: Sendable {
     var chunks: [Chunk] = []
     var size = 0
     var isScheduled = false
-    /// Sentences for the user.
     var warnings: [String] = []
   }
 
@@ -28,13 +25,13 @@ public final class LineJournal: Sendable {
   public static let period = 3600.0
   /// The time between two writes, in seconds.
   private static let delay = 0.25
-  /// Portions are joined up to so many bytes: whoever reads them again has each in memory at once.
+  /// Limits how far chunks are joined, since a reader loads each chunk whole.
   private static let maximumChunkSize = 1 << 18
-  /// If the disk does not take more than so many bytes, lines are left out of the journal.
+  /// Above this many unwritten bytes, new lines are left out of the journal.
   private static let maximumBacklog = 64 << 20
 
   private let backlog = Mutex(Backlog())
-  /// The places at which inputs last paused.
+  /// The offset at which each input last paused.
   private let idle = Mutex<[InputIdentity: FileOffset]>([:])
   private let writer: Mutex<SegmentWriter>
   private let queue = DispatchQueue(label: "journal")
@@ -47,13 +44,13 @@ public final class LineJournal: Sendable {
     writer = Mutex(SegmentWriter(folder: folder, limit: limit, inputs: inputs))
   }
 
-  /// Adds what has arrived, and returns at once.
+  /// Queues an arrival for writing.
   public func record(_ arrival: FollowedInputs.Arrival, of input: InputIdentity) {
     switch arrival.event {
     case .bytes(let bytes): add(Chunk(input: input, bytes: bytes, place: arrival.place))
     case .fileEnded: add(Chunk(input: input, bytes: [], place: nil, isEnd: true))
     case .paused:
-      // Of a log without new lines, the place is kept, too.
+      // The position of an idle log must be saved, too.
       guard let place = arrival.place, idle.withLock({ $0.updateValue(place, forKey: input) != place }) else { return }
       add(Chunk(input: input, bytes: [], place: place))
     case .note, .finished: return
@@ -65,7 +62,6 @@ public final class LineJournal: Sendable {
     queue.async { [self] in writer.withLock { $0.keptSince = seconds } }
   }
 
-  /// What could not be written since the last call.
   public func takeWarnings() -> [String] {
     backlog.withLock { backlog in
       defer { backlog.warnings = [] }
@@ -73,7 +69,7 @@ public final class LineJournal: Sendable {
     }
   }
 
-  /// Writes what is waiting; gives up after some seconds if the disk hangs.
+  /// Writes the backlog; gives up after five seconds if the disk hangs.
   public func finish() {
     let done = DispatchSemaphore(value: 0)
     afterWriting { [self] in

@@ -1,15 +1,15 @@
 import Model
 import Reading
 
-/// What a file of the journal consists of: a line of text, and for `bytes` the bytes after it.
+/// A record in a segment: a line of text, followed by a payload for `bytes` and `place`.
 enum JournalRecord: Hashable {
   /// An input, and its number in this file.
   case input(Int, InputIdentity)
   /// The file from which the input's next bytes are.
   case file(Int, String)
-  /// Bytes of an input; `offset` is the place after them in their file.
+  /// `offset` is the position after the bytes in their file.
   case bytes(Int, offset: Int?, [UInt8])
-  /// A place that was read before, and the last bytes before it.
+  /// A position from an earlier segment, and the last bytes before it.
   case place(Int, offset: Int?, [UInt8])
   /// The input's file has ended, and another one follows.
   case end(Int)
@@ -40,7 +40,7 @@ enum JournalRecord: Hashable {
     return Array(head.utf8) + bytes + [0x0A]
   }
 
-  /// Finds bytes that a power cut has left out or damaged (FNV-1a).
+  /// FNV-1a, to detect records damaged by a power cut.
   static func checksum(of bytes: ArraySlice<UInt8>) -> String {
     let checksum = bytes.withUnsafeBytes {
       $0.reduce(0xCBF2_9CE4_8422_2325 as UInt64) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
@@ -56,7 +56,7 @@ enum JournalRecord: Hashable {
     text.replacing("%0A", with: "\n").replacing("%09", with: "\t").replacing("%25", with: "%")
   }
 
-  /// Reads the record at `position` and moves on behind it; nil if a power cut has left out or damaged a part of it.
+  /// Parses the record at `position` and advances past it; nil if it is incomplete or damaged.
   init?(_ all: [UInt8], at position: inout Int) {
     guard let feed = all[position...].firstIndex(of: 0x0A) else { return nil }
     let words = String(decoding: all[position..<feed], as: UTF8.self).split(

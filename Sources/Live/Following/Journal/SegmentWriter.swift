@@ -5,22 +5,22 @@ import Glibc
 struct SegmentWriter: Sendable {
   private let folder: String
   private let limit: Int
-  /// Lines that were read since then are kept, in seconds since 1970; nil if nothing asks for it.
+  /// Lines read since this time are not deleted for their age; in seconds since 1970.
   var keptSince: Double?
 
   private var file: Int32 = -1
   private var size = 0
   private var begunAt = 0.0
   private var buffer: [UInt8] = []
-  /// How far each input was read; every file begins with that, since the earlier ones may be deleted.
+  /// Every segment begins with these checkpoints, since earlier segments may be deleted.
   private var inputs: [InputCheckpoint]
   /// The numbers of the inputs in the current file, and the paths that were last written for them.
   private var written: [InputIdentity: (number: Int, path: String?)] = [:]
   private var hasFailed = false
 
-  /// A file that is older than so many seconds is followed by another one.
+  /// Seconds after which a new segment begins.
   private static let maximumAge = 600.0
-  /// The number of files that the whole size allows.
+  /// The size limit is divided among this many segments.
   private static let files = 16
 
   init(folder: String, limit: Int, inputs: [InputCheckpoint]) {
@@ -45,7 +45,7 @@ struct SegmentWriter: Sendable {
     inputs[index].endFile()
   }
 
-  /// The number of an input in the current file; writes what the next record needs.
+  /// Returns the input's number in this segment, after declaring the input and its path if they are new.
   private mutating func name(_ input: InputIdentity, path: String?) -> Int {
     let known = written[input] ?? (written.count, nil)
     if written[input] == nil { append(.input(known.number, input)) }
@@ -54,7 +54,7 @@ struct SegmentWriter: Sendable {
     return known.number
   }
 
-  /// Writes what was added; returns why that failed, once for each time that it begins to fail.
+  /// Writes the buffer; returns the error only for the first of consecutive failures.
   mutating func write() -> String? {
     defer { buffer.removeAll(keepingCapacity: buffer.capacity < 1 << 20) }
     guard file >= 0, put(buffer) else {
@@ -77,7 +77,6 @@ struct SegmentWriter: Sendable {
 
   private mutating func append(_ record: JournalRecord) { buffer += record.encoded }
 
-  /// Begins the next file.
   private mutating func rotate(_ now: Double) {
     if file >= 0 { _ = put(buffer) }
     buffer = []
@@ -97,7 +96,7 @@ struct SegmentWriter: Sendable {
     }
   }
 
-  /// Deletes the oldest files beyond the size, and those that nobody needs any more.
+  /// Deletes the oldest segments beyond the size limit, and expired ones.
   private func prune(_ names: [String], _ now: Double) {
     var total = limit / Self.files
     let needed = min(now - LineJournal.period, keptSince ?? .infinity)

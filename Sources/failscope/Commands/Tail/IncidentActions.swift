@@ -6,25 +6,23 @@ struct IncidentActions {
   /// Each receiver has a key that is the same in the next run.
   private var receivers: [(key: String, sender: AlertSender)] = []
   private var filter = DeliveryFilter()
-  /// Writes `--report-dir`, also for changes that are not worth a notification.
+  /// Writes `--report-dir`, also for changes that cause no alert.
   private var reportWriter: AlertSender?
-  /// Where metrics are published; nil without `--metrics`.
+  /// Nil without `--metrics`.
   private(set) var metrics: MetricsStore?
-  /// Warnings from notifications that failed.
   let warnings: WarningQueue
   private let store: IncidentStore?
   private let resolveDelay: Double
   private var lastReminder = -Double.infinity
 
-  /// Alertmanager is told so often of an incident that goes on, in seconds.
+  /// Seconds between repetitions of an open alert to Alertmanager.
   private static let reminderInterval = 60.0
-  /// At the end, notifications are tried for so many seconds.
+  /// Seconds for which queued alerts are tried at exit.
   private static let shutdownTimeout = 10.0
 
-  /// Sets up what the options ask for, and starts the metrics server.
+  /// Sets up the receivers and starts the metrics server.
   ///
-  /// `patience` is how long the end of an incident is held back, in seconds. Throws `Failure` if something is not
-  /// possible.
+  /// `resolveDelay` is the seconds to wait before reporting that an incident is over. Throws `Failure`.
   init(_ options: TailActionOptions, store: IncidentStore?, warnings: WarningQueue, resolveDelay: Double) throws {
     self.store = store
     self.warnings = warnings
@@ -49,7 +47,7 @@ struct IncidentActions {
     needsReminders: Bool = false,
     _ attempt: @escaping @Sendable (Alert) async -> AlertSender.Outcome
   ) {
-    // The key may contain secrets, which do not belong into the state.
+    // The key may contain secrets, so only its hash is stored.
     let digest = text.utf8.reduce(0xCBF2_9CE4_8422_2325 as UInt64) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
     let key = String(digest, radix: 16)
     var policy = AlertSender.Policy()
@@ -111,7 +109,7 @@ struct IncidentActions {
     self.metrics = metrics
   }
 
-  /// Takes what the last run has told, and delivers what it could not.
+  /// Restores what the last run has reported, and queues its undelivered alerts.
   private mutating func resume() {
     for record in store?.records ?? [] {
       if let reported = record.reported { filter.restore(record.incident.id, reported) }
@@ -129,7 +127,6 @@ struct IncidentActions {
 
   // MARK: - Incidents
 
-  /// Sends a change of an incident to all recipients.
   mutating func handle(_ notice: IncidentNotice, report: Report, now: Instant) {
     var alert = Alert(notice, in: report)
     alert.notedAt = now
@@ -141,7 +138,7 @@ struct IncidentActions {
     store?.note(notice.incident, reported: filter.reported(notice.incident.id))
   }
 
-  /// Tells receivers that would forget them of the incidents that go on.
+  /// Repeats open alerts to receivers that would let them expire.
   mutating func remind(_ state: LiveState, uptime: Double) {
     guard uptime - lastReminder >= Self.reminderInterval, let report = state.report else { return }
     lastReminder = uptime
@@ -151,14 +148,13 @@ struct IncidentActions {
     }
   }
 
-  /// Notifications delivered, failed and waiting, per recipient.
   var tallies: [(name: String, tally: AlertSender.Tally)] { senders.map { ($0.name, $0.tally) } }
 
   private var senders: [AlertSender] { receivers.map(\.sender) + [reportWriter].compactMap { $0 } }
 
-  /// Tries to deliver what waits for up to ten seconds, or until another Ctrl-C; ends programs that still run.
+  /// Tries to deliver queued alerts for up to ten seconds, or until another Ctrl-C; stops programs that still run.
   ///
-  /// `isComplete` is whether the input has ended. Otherwise the next run knows better whether an incident is over.
+  /// `isComplete` is whether the input has ended. If not, the next run decides whether an incident is over.
   func finish(isComplete: Bool) {
     for sender in senders { sender.stop(defersResolved: store != nil && !isComplete) }
     wait(seconds: Self.shutdownTimeout) { SignalQueue.isEndWanted }

@@ -2,7 +2,6 @@ import Live
 import Model
 
 extension MetricsPage {
-  /// The metrics of a live run.
   init(_ state: LiveState, tallies: [(name: String, tally: AlertSender.Tally)]) {
     self.init()
     addCounts(state)

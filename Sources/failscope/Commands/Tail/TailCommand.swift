@@ -104,7 +104,7 @@ struct TailCommand: ParsableCommand {
     if diagnostics.contains(where: \.isLoss) { throw ExitStatus.notAnalyzed }
   }
 
-  /// What the user named; without anything, standard input.
+  /// Defaults to standard input.
   private func namedPaths() throws -> [String] {
     if paths.isEmpty, System.isTerminal(System.standardInput) {
       throw Failure("there is no input. Name log files, pipe logs into failscope, or use --compose.", status: .usage)

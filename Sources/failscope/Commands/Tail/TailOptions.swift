@@ -122,7 +122,6 @@ struct TailActionOptions: ParsableArguments {
   }
 }
 
-/// What to keep for the next run, and for later.
 struct TailStateOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(

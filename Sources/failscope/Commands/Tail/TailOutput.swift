@@ -52,7 +52,7 @@ struct TailOutput {
     }
   }
 
-  /// What stays on the terminal when the screen closes; nil if there was no incident.
+  /// The summary that stays on the terminal when the screen closes; nil if there was no incident.
   private static func last(_ state: LiveState) -> String? {
     guard let report = state.fullReport, !report.incidents.isEmpty else { return nil }
     let width = Display.standardOutput.width(nil)

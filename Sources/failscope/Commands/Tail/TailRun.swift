@@ -24,7 +24,7 @@ struct TailRun: ~Copyable {
 
   /// Seconds; signals are checked at least this often.
   private static let longestSleep = 0.1
-  /// After so many bytes from one input, there are probably more.
+  /// A read of this many bytes suggests a backlog.
   private static let largeRead = 64 * 1024
 
   init(
@@ -57,7 +57,7 @@ struct TailRun: ~Copyable {
     }
   }
 
-  /// Reads the lines of the last run again, so that the analysis goes on where it was.
+  /// Replays the last run's lines, so that the analysis resumes where it stopped.
   private mutating func replayJournal() {
     guard storage.isResumed else { return }
     let (store, previousRun) = (storage.store, storage.previousRun)
@@ -75,7 +75,7 @@ struct TailRun: ~Copyable {
       }
     }
     for (index, input) in (previousRun?.inputs ?? []).enumerated() {
-      // A pipe does not go on inside a line.
+      // A new pipe does not continue the old one's last line.
       if input.place == nil { _ = analysis.endFile(index, uptime: System.uptime) }
       _ = analysis.pause(index, uptime: System.uptime)
     }
@@ -182,9 +182,9 @@ struct TailRun: ~Copyable {
     try output.write(messages)
   }
 
-  // MARK: - Looks
+  // MARK: - Analysis passes
 
-  /// Takes the result of the analysis that has finished, and starts the next one if it is due.
+  /// Applies the pass that has finished, and starts the next one if it is due.
   private mutating func advancePass() throws {
     if let outcome = passOutcome.take() {
       isPassRunning = false
@@ -200,7 +200,7 @@ struct TailRun: ~Copyable {
     }
   }
 
-  // MARK: - The rest
+  // MARK: - Signals and periodic work
 
   /// Handles pending signals; true if one asks the program to end.
   private mutating func handleSignals(isReady: Bool) throws -> Bool {
@@ -217,7 +217,6 @@ struct TailRun: ~Copyable {
     return false
   }
 
-  /// Does what has to be done about once a second.
   private mutating func doHousekeeping(_ uptime: Double) {
     guard uptime - lastHousekeeping >= 1 else { return }
     lastHousekeeping = uptime

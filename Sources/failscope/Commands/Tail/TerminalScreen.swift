@@ -8,7 +8,7 @@ final class TerminalScreen {
   /// Seconds between two redraws: at least the first, at most the second, since durations on the screen keep growing.
   private static let minimumInterval = 0.1
   private static let maximumInterval = 1.0
-  /// After so many seconds, a sentence about something that happened may be wrong.
+  /// Seconds after which a message is hidden, since it may be out of date.
   private static let messageLifetime = 30.0
   private static let defaultSize = ScreenSize(columns: 80, rows: 24)
 
@@ -33,7 +33,7 @@ final class TerminalScreen {
 
   var descriptors: [Int32] { keyboard.descriptor.map { [$0] } ?? [] }
 
-  // MARK: - Taking and giving back
+  // MARK: - Terminal setup
 
   func begin() {
     guard !isShown else { return }

@@ -1,7 +1,7 @@
 import Live
 import Dispatch
 
-/// Packs a bundle for each incident from the lines that were kept.
+/// Packs a bundle for each incident from the lines in the journal.
 struct BundleFolder {
   let path: String
   /// The folder of `journal`.
@@ -10,21 +10,21 @@ struct BundleFolder {
   /// Options with which the lines are read, such as time zones.
   let options: [String]
   let warn: @Sendable (String) -> Void
-  /// The incidents to pack, by id, and when; as uptime in seconds.
+  /// Uptime at which each incident is packed, by id.
   private(set) var due: [String: Double] = [:]
   private let queue = DispatchQueue(label: "bundles")
 
-  /// So many seconds after a change, the lines about it have arrived.
+  /// Seconds to wait after a change, so that the lines about it have arrived.
   private static let delay = 60.0
-  /// How long packing may take, in seconds.
+  /// In seconds.
   private static let timeout = 600
 
-  /// An incident has changed; its bundle is packed again a minute after the last change.
+  /// Each change postpones the incident's bundle.
   mutating func note(_ incident: TrackedIncident, uptime: Double) {
     due[incident.id] = incident.isWithdrawn ? nil : uptime + Self.delay
   }
 
-  /// Begins to pack what is due.
+  /// Packs the bundles that are due, in the background.
   mutating func pack(uptime: Double) {
     for id in due.filter({ $0.value <= uptime }).keys.sorted() {
       due[id] = nil
@@ -32,7 +32,7 @@ struct BundleFolder {
     }
   }
 
-  /// Packs everything that was noted, and waits for it.
+  /// Packs all pending bundles, and waits up to a minute for them.
   mutating func finish() {
     pack(uptime: .infinity)
     let done = DispatchSemaphore(value: 0)

@@ -1,16 +1,16 @@
 import Model
 import Live
 
-/// What the next run has to know about an incident, and what receivers still have to be told.
+/// The stored state of an incident, with its undelivered alerts.
 struct IncidentRecord: Codable, Sendable {
   /// The format and its version.
   static let schema = "failscope.state/1"
 
   var schema = Self.schema
   var incident: TrackedIncident
-  /// What receivers were told; nil if nothing was.
+  /// Nil if no alert was sent.
   var reported: ReportedIncident?
-  /// The notices that still have to be delivered, by receiver.
+  /// Undelivered alerts by receiver.
   var waiting: [String: [Alert]] = [:]
 
   private enum CodingKeys: String, CodingKey {
@@ -24,11 +24,8 @@ struct IncidentRecord: Codable, Sendable {
     self.incident = incident
   }
 
-  /// Whether the incident is over, and everybody was told.
   var isDone: Bool { incident.isClosed && waiting.isEmpty }
 
-  /// Reads a file of another run.
-  ///
   /// Throws `DecodingError` for another version or a damaged file.
   init(_ bytes: [UInt8]) throws {
     self = try Self(json: bytes)

@@ -4,11 +4,11 @@ import Dispatch
 import Reading
 import Synchronization
 
-/// Keeps a file for each incident, so that the next run knows it and delivers what still waits.
+/// Stores a file for each incident, so that the next run can resume it and deliver its queued alerts.
 ///
-/// Files are written on a queue of their own: a disk that hangs must delay no alert for long.
+/// It writes on its own queue, so that a hanging disk delays alerts only briefly.
 final class IncidentStore: Sendable {
-  /// What is remembered of an incident that is over and told; its file has the rest.
+  /// What stays in memory of a closed incident whose alerts are delivered.
   private struct Evicted {
     var startedAt: Instant
     var reported: ReportedIncident?
@@ -17,9 +17,8 @@ final class IncidentStore: Sendable {
   private struct Content {
     /// The incidents that may still change, and those whose files are not written yet.
     var records: [String: IncidentRecord] = [:]
-    /// The others.
     var evicted: [String: Evicted] = [:]
-    /// Whether nobody needs the records of the last run any more.
+    /// Whether the records of the last run have been restored and may be evicted.
     var isReleased = false
     /// How often incidents have changed since their files were written, by id.
     var changed: [String: Int] = [:]
@@ -27,7 +26,7 @@ final class IncidentStore: Sendable {
     /// Whether the last write failed.
     var isFailing = false
 
-    /// If there are more than so many incidents that are over, shelves the one that began first, and returns it.
+    /// Evicts and returns the oldest finished incident if there are more than `count`.
     mutating func evictOldest(beyond count: Int) -> TrackedIncident? {
       let over = records.values.filter(\.isDone)
       guard over.count > count else { return nil }
@@ -36,12 +35,10 @@ final class IncidentStore: Sendable {
       return oldest?.incident
     }
 
-    /// Shelves an incident that is over and told, unless the records of the last run are still needed.
     mutating func evict(_ id: String) {
       if isReleased, let record = records[id], record.isDone { evict(record) }
     }
 
-    /// Keeps only what decides about an incident's future.
     private mutating func evict(_ record: IncidentRecord) {
       let id = record.incident.id
       evicted[id] = Evicted(startedAt: record.incident.incident.startedAt, reported: record.reported)
@@ -58,9 +55,9 @@ final class IncidentStore: Sendable {
     }
   }
 
-  /// Closed incidents beyond this number are forgotten, the oldest first.
+  /// Closed incidents beyond this number are deleted, the oldest first.
   private static let limit = 1000
-  /// An alert waits at most so many milliseconds for the disk.
+  /// Milliseconds that an alert waits for the disk at most.
   private static let longestWait = 2000
 
   private let folder: String
@@ -68,12 +65,12 @@ final class IncidentStore: Sendable {
   private let content = Mutex(Content())
   private let queue = DispatchQueue(label: "incidents")
 
-  /// The earliest incidents of the last run, about which nothing can be new.
+  /// The oldest closed incidents of the last run.
   let archive: IncidentArchive
 
-  /// Reads the files of the last run; sets aside those that cannot be read, and complains about them.
+  /// Loads the files of the last run; renames unreadable ones and warns about them.
   ///
-  /// Of the incidents that are over, the latest `recent` stay unpacked.
+  /// The latest `recent` closed incidents stay uncompressed.
   init(folder: StateFolder, recent: Int, warn: @escaping @Sendable (String) -> Void) {
     self.folder = folder.incidents
     self.warn = warn
@@ -95,12 +92,12 @@ final class IncidentStore: Sendable {
     self.archive = archive
   }
 
-  /// What the last run has left, until `release` is called; in the order in which the incidents began.
+  /// The last run's records, ordered by start; complete only until `release` is called.
   var records: [IncidentRecord] {
     content.withLock { $0.records.values.sorted { $0.incident.incident.startedAt < $1.incident.incident.startedAt } }
   }
 
-  /// Lets go of the incidents that are over, now and later: their files have them.
+  /// Allows finished incidents to be evicted from memory, since their files have them.
   func release() {
     content.withLock { content in
       content.isReleased = true
@@ -108,7 +105,6 @@ final class IncidentStore: Sendable {
     }
   }
 
-  /// Notes an incident and what was told about it.
   func note(_ incident: TrackedIncident, reported: ReportedIncident?) {
     change(incident.id) { record in
       record = record ?? IncidentRecord(incident)
@@ -117,9 +113,9 @@ final class IncidentStore: Sendable {
     }
   }
 
-  /// Notes which notices about an incident still wait for a receiver.
+  /// Stores an incident's undelivered alerts for one receiver.
   func persist(_ notices: [Alert], for receiver: String, about id: String) {
-    // Of an incident that has no record in memory, no notice waits.
+    // An evicted incident has no queued alerts to clear.
     if notices.isEmpty, content.withLock({ $0.records[id] == nil }) { return }
     let reported = content.withLock { $0.evicted[id]?.reported }
     change(id) { record in
@@ -131,14 +127,14 @@ final class IncidentStore: Sendable {
     }
   }
 
-  /// Waits until an incident's file is up to date, but not for long.
+  /// Gives up after `longestWait`.
   func waitUntilWritten(_ id: String) async {
     for _ in 0..<Self.longestWait / 5 where content.withLock({ $0.changed[id] != nil }) {
       try? await Task.sleep(for: .milliseconds(5))
     }
   }
 
-  /// Writes all files; gives up after some seconds if the disk hangs.
+  /// Writes all files; gives up after five seconds if the disk hangs.
   func finish() {
     let done = DispatchSemaphore(value: 0)
     queue.async { [self] in
@@ -180,7 +176,7 @@ final class IncidentStore: Sendable {
     }
   }
 
-  /// Writes or deletes an incident's file; returns why that failed.
+  /// Writes or deletes an incident's file; returns the error, if any.
   private func write(_ record: IncidentRecord?, _ id: String) -> String? {
     let path = "\(folder)/\(ReportDirectory.fileName(id)).json"
     guard let record else {

@@ -1,4 +1,4 @@
-/// The folder in which a live run keeps what the next one needs; docs/live.md describes its format.
+/// The folder of `--state-dir`; docs/live.md describes its format.
 struct StateFolder {
   let path: String
 

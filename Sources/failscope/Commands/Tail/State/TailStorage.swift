@@ -2,24 +2,24 @@ import Analyzer
 import Model
 import Live
 
-/// What a live run keeps on disk: its state for the next run, and the lines of the last hour.
+/// The on-disk data of a live run: its state for the next run, and the lines of the last hour.
 struct TailStorage {
-  /// The incidents; nil without a folder for the state.
+  /// Nil without a state folder.
   private(set) var store: IncidentStore?
   private(set) var journal: LineJournal?
-  /// What the last run has read; nil without a folder for the state.
+  /// Nil without a state folder.
   private(set) var previousRun: JournalReader?
   var bundles: BundleFolder?
 
-  /// So many seconds before the end of the last run show what the cluster was like.
+  /// Seconds of the last run to replay, to restore the state of the cluster.
   private static let context = 900.0
 
   /// - Parameters:
   ///   - options: the folders.
-  ///   - recent: how many incidents that are over stay at hand.
+  ///   - recent: how many closed incidents stay uncompressed.
   ///   - needsAllLines: whether the input may repeat lines that the last run has read.
   ///   - analysis: the options with which `failscope bundle` reads the lines.
-  ///   - complain: called with sentences for the user.
+  ///   - warn: called with warnings for the user.
   /// - Throws: `Failure` if a folder cannot be used.
   init(
     _ options: TailStateOptions,
@@ -53,10 +53,9 @@ struct TailStorage {
     bundles = BundleFolder(path: path, lines: lines, journal: journal, options: analysis, warn: warn)
   }
 
-  /// Whether there was an earlier run.
   var isResumed: Bool { previousRun.map { !$0.inputs.isEmpty } ?? false || store.map { !$0.records.isEmpty } ?? false }
 
-  /// Keeps the lines of incidents that are not over.
+  /// Keeps the lines of open incidents from expiring.
   func keepLines(of open: [TrackedIncident]) {
     let first = open.map(\.incident.startedAt).min()
     journal?.keep(since: first.map { Double($0.milliseconds) / 1000 - 60 })
