@@ -13,7 +13,6 @@ struct ClusterActivity: Sendable, Hashable {
     var backend: String
     var server: String
     var isUp: Bool
-    var since: Instant
   }
 
   /// A pooler's connection to the server.
@@ -44,7 +43,7 @@ struct ClusterActivity: Sendable, Hashable {
     switch event.kind {
     case .clientWriteSucceeded: count(instant, now, isGood: true)
     case .clientWriteFailed, .clientConnectFailed: count(instant, now, isGood: false)
-    case .proxyServerUp, .proxyServerDown: noteServer(event, instant)
+    case .proxyServerUp, .proxyServerDown: noteServer(event)
     case .poolerServerConnected:
       if poolConnections.count < Self.nameLimit { poolConnections.insert(event[.pointer] ?? "") }
       pool = Pool(isConnected: true, since: instant)
@@ -69,11 +68,11 @@ struct ClusterActivity: Sendable, Hashable {
     if seconds.count > Self.stripLength * 2 { seconds = seconds.filter { shown.contains($0.key) } }
   }
 
-  private mutating func noteServer(_ event: Event, _ instant: Instant) {
+  private mutating func noteServer(_ event: Event) {
     guard let backend = event.fields[.backend], let server = event.fields[.server] else { return }
-    let current = ProxyServer(backend: backend, server: server, isUp: event.kind == .proxyServerUp, since: instant)
+    let current = ProxyServer(backend: backend, server: server, isUp: event.kind == .proxyServerUp)
     if let known = proxyServers.firstIndex(where: { $0.backend == backend && $0.server == server }) {
-      if proxyServers[known].isUp != current.isUp { proxyServers[known] = current }
+      proxyServers[known] = current
     } else if proxyServers.count < Self.nameLimit {
       proxyServers.append(current)
     }
