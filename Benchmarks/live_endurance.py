@@ -102,12 +102,12 @@ def main():
             next_sample += goal / 16
     process.stdin.close()
     process.wait()
-    told = len(json.load(open(report.name))["incidents"])
+    reported = len(json.load(open(report.name))["incidents"])
     middle, latest = max(samples[len(samples) // 4:len(samples) // 2]), max(samples[len(samples) // 2:])
-    print(f"{lines} lines, {number} hours of log, {failovers} failovers, {told} incidents in the report")
+    print(f"{lines} lines, {number} hours of log, {failovers} failovers, {reported} incidents in the report")
     print(f"second quarter at most {middle:.1f} MiB, second half at most {latest:.1f} MiB, status {process.returncode}")
     grows = latest > middle * 1.25 + 8
-    lost = told < min(failovers, KEPT_INCIDENTS)
+    lost = reported < min(failovers, KEPT_INCIDENTS)
     raise SystemExit(1 if grows or lost or process.returncode != 0 else 0)
 
 

@@ -4,7 +4,7 @@
 usage: live_latency.py [BINARY] [--lines N] [--findings N]
 
 One line at a time is written to a pipe; the time ends when its event has been read back from the other pipe. Prints p50
-and p99 of both programs in turns, and the time from the last line that a finding needs until the incident is told:
+and p99 of both programs in turns, and the time from the last line that a finding needs until the incident is reported:
 with the recorded failover alone, and with as many events before it as tail holds on to. Ends with status 1 if a goal
 is missed: p50 at most twice that of cat, p99 below 5 ms, a finding within 250 ms.
 """

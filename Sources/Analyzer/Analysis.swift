@@ -11,7 +11,7 @@ struct Analysis: ~Copyable {
   /// The running compaction, and the number of events at its start.
   ///
   /// Its result is applied after a quarter more events, so that the report does not depend on how long it took.
-  private var search: (count: Int, cut: BackgroundValue<EventCut?>)?
+  private var compaction: (count: Int, cut: BackgroundValue<EventCut?>)?
   /// Lines that arrived before this one were discarded.
   private var firstArrival = 0
 
@@ -35,8 +35,8 @@ struct Analysis: ~Copyable {
   mutating func consume(_ batch: borrowing LineBatch, sources: @autoclosure () -> [Source] = []) {
     classifier.consume(batch, into: &classified)
     let count = classified.events.count
-    if let search {
-      if count >= search.count + search.count / 4 { discard(by: search) }
+    if let compaction {
+      if count >= compaction.count + compaction.count / 4 { discard(by: compaction) }
     } else if history.isDue(events: count) {
       beginCompaction(sources())
     }
@@ -44,7 +44,7 @@ struct Analysis: ~Copyable {
 
   mutating func finish() {
     classifier.finish(into: &classified)
-    if let search { discard(by: search) }
+    if let compaction { discard(by: compaction) }
   }
 
   /// `unread` is the number of inputs that could not be read completely.
@@ -73,16 +73,16 @@ struct Analysis: ~Copyable {
     let cut = BackgroundValue(inBackground: compactsInBackground) { [maker, history] in
       maker.cut(of: material, after: history)
     }
-    search = (classified.events.count, cut)
+    compaction = (classified.events.count, cut)
   }
 
-  private mutating func discard(by search: (count: Int, cut: BackgroundValue<EventCut?>)) {
-    self.search = nil
-    let cut = search.cut.value
-    let since = classified.events.count - search.count
+  private mutating func discard(by compaction: (count: Int, cut: BackgroundValue<EventCut?>)) {
+    self.compaction = nil
+    let cut = compaction.cut.value
+    let since = classified.events.count - compaction.count
     if let cut {
-      firstArrival = cut.shorten(&classified, range: 0..<search.count)
-      classifier.beginAnew(withEvents: classified.events.count)
+      firstArrival = cut.shorten(&classified, range: 0..<compaction.count)
+      classifier.restart(withEvents: classified.events.count)
     }
     history.add(cut, eventsLeft: classified.events.count - since)
   }

@@ -114,9 +114,9 @@ struct FoldingTests {
     }
     let folding = RoutineFolding(allowance: 0)
     let lines = (beats + warnings).sorted { $0.0 < $1.0 }.map(\.1)
-    let (calm, slow) = (try Self.analysis(of: beats.map(\.1), folding), try Self.analysis(of: lines, folding))
+    let (idle, slow) = (try Self.analysis(of: beats.map(\.1), folding), try Self.analysis(of: lines, folding))
     #expect(slow.events.count { $0.event.kind == .dcsSlow } >= 3)
-    #expect(slow.events.count { $0.event.kind == .agentHeartbeat } == calm.events.count)
+    #expect(slow.events.count { $0.event.kind == .agentHeartbeat } == idle.events.count)
   }
 
   private static func clock(_ second: Int) -> String {

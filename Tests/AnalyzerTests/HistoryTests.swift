@@ -15,7 +15,7 @@ struct HistoryTests {
   }
 
   /// Three days on which all members say every ten seconds that they are well, and a client rests now and then.
-  private static let calm = (0..<3 * 86_400).map { second in
+  private static let idle = (0..<3 * 86_400).map { second in
     let time = "2025-08-1\(second / 86_400) \(clock(second % 86_400))"
     let write = second % 1500 < 5 ? "" : "monitor    | [\(time)] WRITE: ID=\(second + 1), Data='x'\n"
     guard second.isMultiple(of: 10) else { return write }
@@ -121,12 +121,12 @@ struct HistoryTests {
 
   @Test("where a log was cut, no silence is told that was none")
   func silences() throws {
-    #expect(try Self.report(on: Self.calm).coverage.flatMap(\.gaps) == [])
+    #expect(try Self.report(on: Self.idle).coverage.flatMap(\.gaps) == [])
   }
 
   @Test("of a member that falls silent for good, no time is made up")
   func silentMember() throws {
-    let lines = Self.calm.split(separator: "\n")
+    let lines = Self.idle.split(separator: "\n")
     let left = lines.filter { !$0.hasPrefix("pg2 ") || $0.contains(" 2025-08-10 ") }
     let report = try Self.report(on: left.joined(separator: "\n") + "\n")
     for source in report.coverage {

@@ -32,7 +32,7 @@ struct InputParser: ~Copyable {
   private mutating func classify(_ batch: borrowing LineBatch) {
     if classifier == nil {
       classifier = Classifier(catalogue: catalogue, folding: .endless)
-      classifier?.beginAnew(withEvents: classified.events.count)
+      classifier?.restart(withEvents: classified.events.count)
     }
     classifier?.consume(batch, into: &classified)
   }
@@ -61,6 +61,6 @@ struct InputParser: ~Copyable {
   /// Evicts events; `range` is their position among the events of all inputs.
   mutating func discard(by cut: EventCut, range: Range<Int>) {
     cut.shorten(&classified, range: range)
-    classifier?.beginAnew(withEvents: classified.events.count)
+    classifier?.restart(withEvents: classified.events.count)
   }
 }

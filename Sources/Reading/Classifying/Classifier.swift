@@ -71,7 +71,7 @@ public struct Classifier: ~Copyable {
   }
 
   /// Resets the sampling steps and message counts after a compaction that left so many events.
-  public mutating func beginAnew(withEvents count: Int) { events.restart(withEvents: count) }
+  public mutating func restart(withEvents count: Int) { events.restart(withEvents: count) }
 
   private mutating func finishBatch() {
     events.moveReadings()

@@ -134,11 +134,9 @@ struct Recognizer: ~Copyable {
     heads[number] = head
     return head
   }
-}
 
-// MARK: - Records in JSON or columns
+  // MARK: - Records in JSON or columns
 
-extension Recognizer {
   /// False if the line is no record of this head.
   private mutating func takeRecord(
     _ line: LineText,
@@ -186,11 +184,9 @@ extension Recognizer {
     texts.append(PaddedText(text))
     return texts[texts.count - 1].text.trimmed
   }
-}
 
-// MARK: - Events
+  // MARK: - Events
 
-extension Recognizer {
   func hasEvent(_ found: Recognition) -> Bool { found.isClaimed && tables.message(found.slot).routine != ROUTINE_NOISE }
 
   func level(of found: Recognition) -> Level? {

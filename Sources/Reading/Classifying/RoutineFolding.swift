@@ -19,12 +19,9 @@ public struct RoutineFolding: Hashable, Sendable {
   public static let outOfOrder = RoutineFolding(allowance: 100_000, readings: nil)
   public static let none = RoutineFolding(count: .max, window: .max, allowance: .max, readings: nil, limit: .max)
   /// For a caller that discards events itself.
-  public static let endless = RoutineFolding(
-    count: .max,
-    window: .max,
-    allowance: .max,
-    readings: nil,
-    limit: .max,
-    maximum: .max
-  )
+  public static var endless: RoutineFolding {
+    var folding = none
+    folding.maximum = .max
+    return folding
+  }
 }

@@ -121,9 +121,9 @@ struct Wrapping: Sendable {
     }
     return hidden <= records
   }
-}
 
-extension Wrapping {
+  // MARK: - Forms
+
   private static func forms(of text: [UInt8]) -> [Form] {
     let tables = ",;\t|^~".utf8.filter(text.contains)
     let patterns = patterns(text)
@@ -163,9 +163,9 @@ extension Wrapping {
     let patterns = sorted.prefix(6).map(\.key)
     return patterns + Set(patterns.compactMap(\.beforeCompose))
   }
-}
 
-extension Wrapping {
+  // MARK: - Columns
+
   /// Finds the columns by their content; nil if none has log lines.
   ///
   /// `isNested` also accepts records in the middle of a cell.

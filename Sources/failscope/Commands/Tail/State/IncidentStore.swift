@@ -86,7 +86,7 @@ final class IncidentStore: Sendable {
         if let old, !old.isWithdrawn { archive.add(old.incident) }
       } catch {
         System.move(path, to: path + ".unreadable")
-        warn("\(path) cannot be read, and is now \(name).unreadable. Its incident may be told again.")
+        warn("\(path) cannot be read, and is now \(name).unreadable. Its incident may be reported again.")
       }
     }
     self.archive = archive
@@ -172,7 +172,7 @@ final class IncidentStore: Sendable {
         defer { content.isFailing = failure != nil }
         return failure != nil && !content.isFailing
       }
-      if isNewFailure, let failure { warn("\(folder): \(failure). After a restart, incidents may be told again.") }
+      if isNewFailure, let failure { warn("\(folder): \(failure). After a restart, incidents may be reported again.") }
     }
   }
 
