@@ -77,7 +77,7 @@ instructions: build ## count the instructions that a line costs, and fail above 
 	@scripts/setup instructions
 	@scripts/count-instructions
 
-bench-live: build ## measure how soon an event is told, against cat
+bench-live: build ## measure how soon an event is reported, against cat
 	@Benchmarks/live_latency.py $(BINARY)
 
 endure: build    ## let tail watch 200 incidents as a service that is killed, with logs that are rotated and a receiver that is away; then feed it 50 million lines

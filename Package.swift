@@ -50,7 +50,7 @@ let package = Package(
     .target(name: "CLoading", linkerSettings: [.linkedLibrary("dl", .when(platforms: [.linux]))]),
 
     // MARK: From bytes to report, in the direction that data flows
-    .target(name: "JSON", swiftSettings: settings),
+    .target(name: "JSON", swiftSettings: optimized),
     .target(name: "Model", dependencies: ["JSON", "CByteScan", "CZstd"], swiftSettings: optimized),
     // SwiftPM compiles what a plugin's tool needs two more times, so this is apart from Reading.
     .target(name: "Parsers", dependencies: ["Model", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: optimized),
