@@ -171,7 +171,7 @@ struct LostWritesReader {
     let confirmed = facts.clients.writesSucceeded.before(index: firstLaterWrite(after: change)).within(
       Window(from: last.earliest - 600, to: until)
     )
-    guard !confirmed.isEmpty else { return unknown }
+    guard let newest = confirmed.last else { return unknown }
     let maybe = confirmed.filter { $0.latest.seconds(since: last.earliest) > 0.3 }
     let surely = maybe.filter { write in
       write.earliest.seconds(since: last.latest) - facts.observations.mostAhead(write.source) > 0.3
@@ -181,7 +181,16 @@ struct LostWritesReader {
     let isSame =
       surely.isEmpty && maybe.count == 1
       && maybe.allSatisfy { $0.earliest <= last.earliest + 0.05 && $0.uncertainty < 1 }
-    return verdict(surely.count...(isSame ? 0 : maybe.count), change.newPrimary, last: printed, by: evidence)
+    let judged = verdict(surely.count...(isSame ? 0 : maybe.count), change.newPrimary, last: printed, by: evidence)
+    return judged.verdict != .none || isLast(newest, before: change, lastCommit: last.earliest) ? judged : unknown
+  }
+
+  /// Whether a write was the client's last one before the failover, and not only the last before its log breaks off.
+  private func isLast(_ write: Occurrence, before change: LeadershipChange, lastCommit: Instant) -> Bool {
+    if facts.occurrences.contains(.clientWriteFailed, in: Window(from: write.at, to: facts.window.to)) { return true }
+    // A commit long after the write may be one of the client's own from a gap in its log.
+    let goesOn = !facts.clients.writesSucceeded.after(index: write.index).isEmpty
+    return goesOn ? lastCommit.seconds(since: write.latest) <= 5 : change.faultAt.seconds(since: write.latest) <= 2
   }
 
   /// The position of the first write that ended the outage: whatever the clocks say, it is on the new primary.
