@@ -116,9 +116,16 @@ extension Observations {
     case .promoting: return .running
     case .recovery:
       if let silence = silenceState(of: name) { return silence }
+      if isPromotedUnseen(name) { return .unknown }
       return replication[name]?.isStreamingAtEnd == true ? .streaming : running(name)
     case .unknown: return silenceState(of: name) ?? .unknown
     }
+  }
+
+  /// Whether only other logs show that a standby became the leader, after its own has ended.
+  private func isPromotedUnseen(_ name: String) -> Bool {
+    guard let term = leadership.terms.last, term.member == name, term.beginning == .implied else { return false }
+    return occurrences.last(of: name) { $0.role == .agent || $0.role == .server }.map { $0.at < term.from } ?? false
   }
 
   /// What the silence of a member tells; nil if it is not silent.

@@ -40,7 +40,7 @@ struct LeadershipChangeFinder {
     let reach = new.beginning == .implied && old.beginning == .found ? 1800.0 : 180
     let loss = PrimaryLoss(of: old.member, before: new.from, after: old.from, observations: observations, reach: reach)
     let isUndated = loss.evidence.allSatisfy { $0.at >= new.from - 2 }
-    if new.beginning == .implied, isUndated, let outage = outage(from: old.from, to: new.from),
+    if new.beginning == .implied, isUndated, let outage = outage(ending: old, before: new.from),
       let end = outage.firstGood?.at
     {
       // No line shows when the lock moved, but clients could not write during that time.
@@ -66,10 +66,14 @@ struct LeadershipChangeFinder {
     )
   }
 
-  /// The last outage of clients during an unseen change of the leader.
-  private func outage(from start: Instant, to end: Instant) -> ClientOutage? {
-    observations.clients.outages.of(.write, overlapping: Window(from: start, to: end)).last { outage in
-      !outage.failures.isEmpty && outage.firstGood.map { $0.at <= end } ?? false
+  /// The clients' outage in which an unseen change of the leader took place.
+  ///
+  /// It must have begun during the old leader's term, and lasted beyond that leader's last heartbeat.
+  private func outage(ending term: LeaderTerm, before end: Instant) -> ClientOutage? {
+    let beats = observations.agents[term.member]?.heartbeats.within(Window(from: term.from, to: end))
+    let since = beats?.last { $0[.role] == "leader" }?.at ?? term.from
+    return observations.clients.outages.of(.write, overlapping: Window(from: since, to: end)).last { outage in
+      !outage.failures.isEmpty && outage.window.from >= term.from && outage.firstGood.map { $0.at <= end } ?? false
     }
   }
 

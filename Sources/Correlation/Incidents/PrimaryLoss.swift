@@ -9,7 +9,10 @@ struct PrimaryLoss {
   /// Searches the last `reach` seconds if no line shows the primary working.
   init(of member: String, before end: Instant, after start: Instant, observations: Observations, reach: Double = 180) {
     let agent = observations.agents[member]
-    let healthy = agent?.heartbeats.within(Window(from: start, to: end)).last { $0[.role] == "leader" }
+    let renewed = observations.lastRenewal(by: member, upTo: end) ?? start
+    // If the lock was renewed long after the agent's last line, only its log has ended there.
+    let isLogCut = agent?.signs.last.map { renewed.seconds(since: $0.at) > 60 } ?? false
+    let healthy = isLogCut ? nil : agent?.heartbeats.within(Window(from: start, to: end)).last { $0[.role] == "leader" }
     let earliest = max(start, healthy?.at ?? end - reach)
     let window = Window(from: earliest, to: end)
     var signs = Self.signs(of: member, in: window, observations: observations)
@@ -22,7 +25,6 @@ struct PrimaryLoss {
     }
     evidence = Array(signs.prefix(6))
     let rhythm = agent?.rhythm ?? 10
-    let renewed = observations.lastRenewal(by: member, upTo: end) ?? start
     switch (signs.first, agent?.isRegular == true ? healthy : nil) {
     // An agent that gives up the lead was at work until then, and a leader whose lock was renewed long after its last
     // line has only lost its log.

@@ -55,6 +55,8 @@ public struct Leadership: Sendable {
   private var followers: Set<String> = []
   /// After a start, a proxy marks all standbys DOWN, which shows no lost leader.
   private var lastProxyStart: Instant?
+  /// The last UP or DOWN of each server in each of a proxy's write backends.
+  private var lastChecks: [String: [String: Occurrence]] = [:]
   /// Members whose first lines show a start, so there need not have been a leader before them.
   private var starters: Set<String> = []
   /// When the DCS last failed each member.
@@ -276,7 +278,16 @@ public struct Leadership: Sendable {
       begin(leader, .implied, by: occurrence)
     } else if !isOwn, !isLogging(leader, at: occurrence.at) || hasEnded(last, before: occurrence) {
       begin(leader, .implied, by: occurrence)
+    } else if !isOwn, hasLogEnded(leader, before: occurrence) {
+      // Just after a change, a third member with a fast clock may still seem to name the leader before.
+      let isSettled = isGone && occurrence.at.seconds(since: last.from) > Self.lockLifetime
+      if occurrence.member == last.member || isSettled { begin(leader, .implied, by: occurrence) }
     }
+  }
+
+  /// Whether the member's own log is over, so that only others can show that it leads.
+  private func hasLogEnded(_ member: String, before line: Occurrence) -> Bool {
+    logged[member].map { line.at.seconds(since: $0.upperBound) > Self.race } ?? true
   }
 
   /// Whether the member's own agent would tell at that time that it leads; its later file may be missing.
@@ -296,7 +307,7 @@ public struct Leadership: Sendable {
       let server = occurrence[.server].flatMap({ directory.canonical($0) })
     else { return }
     nameFormerLeader(server, by: occurrence)
-    guard isProxyAlone else { return }
+    guard isProxyAlone else { return applyRoutingAfterLogs(server, in: backend, by: occurrence) }
     if occurrence.kind == .proxyServerDown {
       // After a start all standbys fail the check, so only the last server that fails later was the leader.
       let isStart = lastProxyStart.map { occurrence.at.seconds(since: $0) < Self.race } ?? false
@@ -311,6 +322,18 @@ public struct Leadership: Sendable {
       if terms.isEmpty { find(Unnamed.formerPrimary) }
       begin(server, .implied, by: occurrence)
     }
+  }
+
+  /// After the last line of all agents, a server that replaces the leader in its backend has taken over.
+  private mutating func applyRoutingAfterLogs(_ server: String, in backend: String, by line: Occurrence) {
+    lastChecks[backend, default: [:]][server] = line
+    guard let last = terms.last, let end = logged.values.map(\.upperBound).max(), end < line.at,
+      line.integer(.active) == 1, let checks = lastChecks[backend], checks[last.member]?.kind == .proxyServerDown
+    else { return }
+    // The new primary may pass its check before the old one fails it.
+    let passed = checks.filter { $0.value.kind == .proxyServerUp && $0.value[.code] == "200" }
+    guard passed.count == 1, let (next, check) = passed.first, check.at >= last.from else { return }
+    begin(next, .implied, by: check)
   }
 
   /// The server that a proxy marks DOWN in its write backend after another member took the lock had been the primary.
