@@ -35,9 +35,17 @@ public struct ReportMaker: Sendable {
   public func result(of material: ReportMaterial, after history: History = History(window: nil)) -> AnalysisResult {
     var result = part(of: material, after: history)
     result.report = history.completed(by: result)
+    result.report.verdict = Self.verdict(result.report.verdict, given: result.report.cluster.members)
     result.discarded = history.sightings
     result.isPartlyUnread = material.unread > 0
     return result
+  }
+
+  /// Withdraws an all-clear if a member is out of service, although no incident counts it as lost.
+  private static func verdict(_ verdict: Verdict, given members: [Member]) -> Verdict {
+    let absent = members.first { [.stopped, .unreachable, .startFailed, .diverged].contains($0.stateAtEnd) }
+    guard verdict.status == .recovered, let absent else { return verdict }
+    return Verdict(status: .unknown, headline: "Writes work again, but no line shows that \(absent.name) is back.")
   }
 
   /// Chooses the events to discard; see `EventCut.init`.

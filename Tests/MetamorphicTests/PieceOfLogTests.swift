@@ -38,6 +38,27 @@ import Testing
     }
   }
 
+  /// Rotation, a filter or an export's limit has removed the lines of a failover.
+  @Test(arguments: LabelledLog.few)
+  func missingMiddle(label: LabelledLog) throws {
+    guard let lines = try Baseline(label).log.composeLines,
+      let promotion = lines.firstIndex(where: { $0.text.contains(Self.witnesses[0]) })
+    else { return }
+    for (before, after) in [(5, 60), (20, 120), (40, 160)] where promotion > before {
+      let rest = lines.dropFirst(promotion + after)
+      for end in [10, 40] {
+        let report = try Analyst.report(on: Array(lines[..<(promotion - before)] + rest.prefix(end)).log())
+        let piece = "\(label), without \(before) + \(after) lines, then \(end): \(report.verdict.headline)"
+        if [.healthy, .recovered].contains(report.verdict.status) {
+          #expect(!report.cluster.members.contains { $0.stateAtEnd == .stopped }, "\(piece)")
+        }
+        for incident in report.incidents where incident.status != .ongoing {
+          #expect(!incident.title.contains("no failover"), "\(piece)")
+        }
+      }
+    }
+  }
+
   /// A member may be unnamed in a piece; a wrong name is worse.
   private func expectTrueNames(_ baseline: Baseline, _ report: Report, _ piece: String) {
     let whole = baseline.report.incidents

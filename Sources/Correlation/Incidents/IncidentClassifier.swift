@@ -130,7 +130,11 @@ struct IncidentOutcome {
     // If the former primary has no name, its return cannot be recognised.
     let isNamed = draft.changes.allSatisfy { $0.isPlanned || $0.isStandby || Unnamed.name($0.oldPrimary) != nil }
     guard !draft.lostMembers.isEmpty || !isNamed else {
-      status = .resolved
+      // Clients may write again through a failover that the log does not show.
+      let isDown = draft.openInterruptions.compactMap(\.member).contains {
+        observations.memberState(of: $0) == .stopped
+      }
+      status = isDown ? .degraded : .resolved
       end = service
       return
     }

@@ -26,6 +26,9 @@ public struct IncidentDraft: Hashable, Sendable {
     !all(kind).isEmpty
   }
 
+  /// The interruptions after which no line shows the primary writable again.
+  var openInterruptions: [Disturbance] { all(.primaryInterruption).filter { $0.window.to == nil } }
+
   /// Whether it affects only replicas.
   var isReplicaOnly: Bool { disturbances.allSatisfy(\.isReplicas) }
 

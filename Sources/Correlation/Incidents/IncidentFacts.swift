@@ -123,6 +123,9 @@ struct PrimaryRoles {
 extension IncidentFacts {
   /// Whether the log continues long enough after the loss to prove that no other member took over.
   var showsNoTakeover: Bool {
-    observations.isLeaderRead(after: start) && (status != .ongoing || observations.lastAt.seconds(since: start) >= 30)
+    // If clients write again and the primary is not seen to return, another member may be serving them.
+    if let end = draft.serviceEnd, !draft.openInterruptions.isEmpty { return observations.isLeaderRead(after: end) }
+    return observations.isLeaderRead(after: start)
+      && (status != .ongoing || observations.lastAt.seconds(since: start) >= 30)
   }
 }

@@ -183,8 +183,9 @@ struct Segmentation {
 }
 
 extension IncidentDraft {
+  /// For a primary that was replaced several times, the last time: only a return after that restores it.
   func lossOf(_ member: String) -> Instant {
-    if let change = changes.first(where: { $0.oldPrimary == member }) { return change.acquiredAt }
+    if let change = changes.last(where: { $0.oldPrimary == member }) { return change.acquiredAt }
     return disturbances.first { $0.member == member }?.start ?? start
   }
 }

@@ -217,8 +217,8 @@ public struct ServerHistory: Sendable {
       default: return nil
       }
     }
-    // Patroni follows another leader only with a server in recovery.
-    if occurrence[.role] == "replica", let last = spans.last, last.state == .primary {
+    // Patroni follows another leader only with a running server in recovery, even if the lines of its start are missing.
+    if occurrence[.role] == "replica", let last = spans.last, last.state == .primary || last.state == .down {
       return occurrence.at.seconds(since: last.from) > 5 ? .recovery : nil
     }
     guard occurrence[.role] == "leader", let last = spans.last, last.state != .primary, last.state != .recovery else {
