@@ -69,6 +69,10 @@ enum RestartMember: MemberRepair {
         return
           "Start \(member.name) only when \(leader) leads again: alone, it could be promoted without the last writes."
       }
+      if advice.context.leader == member.name, advice.isOver {
+        // Clients write again, so another member may have newer writes.
+        return "Start \(member.name) again: it was the last leader that the log shows."
+      }
       return advice.context.leader == member.name
         ? "Start \(member.name) again: it was the last leader and has all committed writes."
         : advice.context.manager == .repmgr
