@@ -57,6 +57,17 @@ import Testing
     #expect(log.misplaced(result).isEmpty)
   }
 
+  @Test func theFirstLineWithAKnownDateComesDaysLater() {
+    var log = LogWriter()
+    let client = log.source("monitor", Self.monitor)
+    let pooler = log.source("pgbouncer")
+    let day: Int64 = 86_400_000
+    log.ticks(client, every: 600_000, to: 3 * day, event: .clientWriteSucceeded)
+    log.ticks(pooler, every: 200_000, from: 2 * day, to: 3 * day, event: .poolerStarting)
+    let result = log.chronology()
+    #expect(log.misplaced(result).isEmpty)
+  }
+
   /// Two servers lead and refuse writes one after the other, and each has its own file or block, so the second refusal
   /// is the second server's.
   @Test(arguments: [false, true])

@@ -178,10 +178,10 @@ extension TimeResolver {
     return TimeBracket(time, time + duration)
   }
 
-  /// Milliseconds from the first to the last mark, also over midnight and New Year.
-  func duration(of group: StampGroup) -> Int64 {
+  /// Milliseconds from the first mark to the last one or that at `position`, also over midnight and New Year.
+  func duration(of group: StampGroup, upTo position: Int = .max) -> Int64 {
     var wall = group.first.milliseconds
-    for mark in group.marks.dropFirst() {
+    for mark in group.marks.dropFirst().prefix(position) {
       if let stamp = stamp(mark, group) { wall = stamp.wallTime(following: wall) }
     }
     return max(0, wall - group.first.milliseconds)

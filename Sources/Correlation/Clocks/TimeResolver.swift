@@ -119,7 +119,10 @@ struct TimeResolver {
     startingPoint: Int64? = nil
   ) {
     var group = groups[index]
-    let start = brackets.lazy.compactMap { $0 }.first?.middle ?? startingPoint ?? 0
+    // The first line whose time is known may come days after the first line.
+    let known = brackets.firstIndex { $0 != nil }
+    let start =
+      known.flatMap { at in brackets[at].map { $0.middle - duration(of: group, upTo: at) } } ?? startingPoint ?? 0
     var readings = readings(of: group, offsets: offsets, brackets: brackets, startingPoint: start)
     readings.bringBeforeTheRepeatedHour()
     for reading in readings {
