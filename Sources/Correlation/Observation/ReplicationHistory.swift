@@ -9,8 +9,11 @@ public struct ReplicationHistory: Sendable {
   /// Breaks of the stream, in time order.
   public let breaks: [Occurrence]
 
+  /// `isDiverged` says that the server found its timeline forked afterwards, and was not restarted since.
+  private typealias Stream = (start: Occurrence, end: Occurrence?, isDiverged: Bool)
+
   public init(of member: String, in occurrences: Occurrences) {
-    var streams: [(start: Occurrence, end: Occurrence?)] = []
+    var streams: [Stream] = []
     var breaks: [Occurrence] = []
     let kinds: [EventKind] = [
       .replicationStreaming, .replicationBroken, .replicationTerminated, .replicationReceiverStopped,
@@ -25,10 +28,13 @@ public struct ReplicationHistory: Sendable {
     where !occurrence.isAgentKilled && !occurrence.isSaidByUpstream {
       if occurrence.kind == .replicationStreaming {
         if let last = streams.last, last.end == nil { continue }
-        streams.append((occurrence, nil))
+        streams.append((occurrence, nil, false))
       } else {
         if !ends.contains(occurrence.kind) { breaks.append(occurrence) }
         if let last = streams.last, last.end == nil { streams[streams.count - 1].end = occurrence }
+        if !streams.isEmpty, occurrence.kind == .timelineDiverged || ends.contains(occurrence.kind) {
+          streams[streams.count - 1].isDiverged = occurrence.kind == .timelineDiverged
+        }
       }
     }
     self.streams = Self.lasting(streams, logEnd: occurrences.all.last?.at)
@@ -37,7 +43,7 @@ public struct ReplicationHistory: Sendable {
   }
 
   /// Leaves out streams that ended at once, and one at the end of the log that only follows such streams.
-  private static func lasting(_ streams: [(start: Occurrence, end: Occurrence?)], logEnd: Instant?) -> [Window] {
+  private static func lasting(_ streams: [Stream], logEnd: Instant?) -> [Window] {
     let patience = 10.0
     var lastFailed = false
     return streams.compactMap { stream in
@@ -45,7 +51,8 @@ public struct ReplicationHistory: Sendable {
       let isShort = stream.end.map { $0.at.seconds(since: from) < patience } ?? false
       let isUnproven = lastFailed && stream.end == nil && (logEnd ?? from).seconds(since: from) < patience
       // A stream that the upstream ends regularly, as at the end of a timeline, or an operator, has not failed.
-      lastFailed = isShort && stream.end?.kind != .replicationTerminated && stream.end?.kind != .serverShutdownRequested
+      let isRegular = stream.end?.kind == .replicationTerminated || stream.end?.kind == .serverShutdownRequested
+      lastFailed = isShort && (!isRegular || stream.isDiverged)
       return isShort || isUnproven ? nil : Window(from: from, to: stream.end?.at)
     }
   }
