@@ -24,6 +24,37 @@ struct PieceTests {
     #expect(!crash.incidents.isEmpty || !crash.notable.isEmpty)
   }
 
+  @Test("Another member's word for the new leader does not give the time of the promotion")
+  func promotionAfterItsLog() throws {
+    let log = """
+      pg1 | 2026-05-12 10:00:50,000 INFO: no action. I am (pg1), the leader with the lock
+      pg2 | 2026-05-12 10:00:50,300 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)
+      pg1 | 2026-05-12 10:01:00,000 INFO: no action. I am (pg1), the leader with the lock
+      pg2 | 2026-05-12 10:01:00,300 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)
+      pg1 exited with code 137
+      pg1 | 2026-05-12 10:01:50,000 INFO: no action. I am (pg1), a secondary, and following a leader (pg2)
+
+      """
+    let text = try failscope(["analyze", "--width", "200"], input: .text(log)).output
+    #expect(text.contains("pg2 had taken over by 10:01:50."))
+  }
+
+  @Test("A lost leader is not said to have all writes if clients write again")
+  func writesWithoutKnownLeader() throws {
+    func writes(_ seconds: Range<Int>) -> String {
+      seconds.map { "monitor | [10:0\($0 / 60):\($0 % 60 / 10)\($0 % 10)] WRITE: ID=\($0 + 5), Data='x'\n" }.joined()
+    }
+    let loss = """
+      pg1 | 2026-05-12 10:00:20,000 INFO: no action. I am (pg1), the leader with the lock
+      pg1 exited with code 137
+      monitor | [10:00:22] WRITE ERROR: server closed the connection unexpectedly
+
+      """
+    let found = try report([], input: writes(0..<20) + loss + writes(50..<90))
+    let restart = found.incidents.first?.remediation.first { $0.code == .restartMember }
+    #expect(restart?.summary == "Start pg1 again: it was the last leader that the log shows.")
+  }
+
   @Test("Standard input is no host in a command")
   func hostOfAPipe() throws {
     let report = try report([], input: "2025-08-10 21:57:24.236 UTC [1] LOG got SIGTERM, fast exit\n")

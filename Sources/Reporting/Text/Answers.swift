@@ -36,8 +36,12 @@ enum Answers {
       at.seconds(since: taken) >= 1 ? " and accepted writes from \(incident.timeText(at))" : nil
     }
     // Other members notice the new leader only in their next HA loop or after a restart.
-    let hasLog = report.input.sources.contains { $0.member == new }
-    guard hasLog || !report.coverage.contains(where: { $0.member == new && $0.source == nil }) else {
+    let logs = report.input.sources.filter { $0.member == new }
+    let isInOwnLog =
+      logs.isEmpty
+      ? !report.coverage.contains { $0.member == new && $0.source == nil }
+      : logs.contains { ($0.firstAt ?? taken) <= taken && taken <= ($0.lastAt ?? taken) }
+    guard isInOwnLog else {
       return "\(start) \(new) had taken over by \(incident.timeText(taken))."
     }
     guard incident.milestones.writableAt != nil || incident.status != .ongoing else {
