@@ -1,3 +1,5 @@
+import Model
+
 /// The program's exit statuses; `failscope --help` documents them.
 ///
 /// Throw one to end a command that has already printed its message.
@@ -25,7 +27,7 @@ enum ExitStatus: Int32, Error {
       "      not be written; inputs that can be read are analyzed in any case",
     ]
     if let option { lines.append("  2   done, and \(option) applies") }
-    return (lines + ["  64  wrong arguments"]).joined(separator: "\n")
+    return (lines + ["  64  wrong arguments"]).list(separator: "\n")
   }
 }
 

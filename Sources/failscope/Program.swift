@@ -35,17 +35,21 @@ enum Program {
   private static func command(_ arguments: [String]) throws -> any ParsableCommand {
     let named = Array(arguments.dropFirst())
     if arguments.first == "analyze", let command = AnalyzeCommand(plain: named) { return command }
+    if let command = unnamed(arguments) { return command }
     for type in Failscope.configuration.subcommands where type.configuration.commandName == arguments.first {
       let command = try? type.parseAsRoot(named)
       if let command, Swift.type(of: command) == type { return command }
     }
-    return try unnamed(arguments) ?? Failscope.parseAsRoot(arguments)
+    return try Failscope.parseAsRoot(arguments)
   }
 
   /// Parses `failscope PATH…`; nil if there is an option or a command name.
   private static func unnamed(_ arguments: [String]) -> AnalyzeCommand? {
-    guard arguments.allSatisfy({ !$0.hasPrefix("-") && !Failscope.commandNames.contains($0) }) else { return nil }
-    return AnalyzeCommand(plain: arguments)
+    let arePaths = arguments.allSatisfy { word in
+      // Asking for the commands' names builds all their help texts.
+      !word.hasPrefix("-") && (word.contains { $0 == "." || $0 == "/" } || !Failscope.commandNames.contains(word))
+    }
+    return arePaths ? AnalyzeCommand(plain: arguments) : nil
   }
 
   private static func status(of error: any Error, arguments: [String]) -> ExitStatus {

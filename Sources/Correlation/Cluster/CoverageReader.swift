@@ -106,13 +106,13 @@ struct CoverageReader {
   private var missingStoreAndClients: [Coverage] {
     var result: [Coverage] = []
     let hasStoreLog = summaries.contains { $0.components.contains { $0.role == .dcs } }
-    let store = questions.store().prefix(3).joined(separator: "; ")
+    let store = Array(questions.store().prefix(3)).list(separator: "; ")
     if !hasStoreLog, !store.isEmpty {
       let name = storeName
       let command = name.map { ": " + access.command(for: nil, component: $0) } ?? "."
       result.append(Coverage(component: name ?? "dcs", wouldChange: "The log of the DCS would show \(store)\(command)"))
     }
-    let client = questions.client().prefix(3).joined(separator: "; ")
+    let client = Array(questions.client().prefix(3)).list(separator: "; ")
     if !observations.clients.isObserved, !client.isEmpty {
       let gain = "The log of an application or of a pooler would show \(client)."
       result.append(Coverage(component: "client", wouldChange: gain))
