@@ -13,6 +13,8 @@ public struct AnalysisResult: Sendable {
   public internal(set) var discarded: [EventPlace] = []
   /// When members came back that an earlier part of the log had lost.
   var returns: [String: Instant] = [:]
+  /// See `CorrelationContext.doubted`.
+  var doubted: [String: MemberState] = [:]
 
   /// Each event's position in time order, or nil if it was left out; events of one line share a position.
   public func places(of held: [Event]) -> [Int?] {

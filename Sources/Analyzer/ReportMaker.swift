@@ -73,13 +73,18 @@ public struct ReportMaker: Sendable {
         options: options.clocks
       )
     )
-    let parts = chronology.stretches(silence: Self.longSilence).map { report(on: $0, heard, correlation) }
+    let parts = chronology.stretches(silence: Self.longSilence).map { stretch in
+      // A member may have been repaired during a silence.
+      defer { correlation.earlier?.doubted = [:] }
+      return report(on: stretch, heard, correlation)
+    }
     return AnalysisResult(
       report: Self.continued(parts),
       events: chronology.events,
       sources: material.sources,
       complaints: material.complaints,
-      returns: parts.reduce(into: [:]) { $0.merge($1.returns) { first, _ in first } }
+      returns: parts.reduce(into: [:]) { $0.merge($1.returns) { first, _ in first } },
+      doubted: parts.last?.doubted ?? [:]
     )
   }
 
@@ -120,7 +125,14 @@ public struct ReportMaker: Sendable {
       settingsObserved: log.settings,
       verdict: log.verdict.besides(unexplained, incidents, steps)
     )
-    return AnalysisResult(report: report, events: [], sources: [], complaints: [], returns: log.returns)
+    return AnalysisResult(
+      report: report,
+      events: [],
+      sources: [],
+      complaints: [],
+      returns: log.returns,
+      doubted: log.doubted
+    )
   }
 
   /// Merges the reports on periods of one log that are separated by long silences.

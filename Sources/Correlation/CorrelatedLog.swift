@@ -13,6 +13,8 @@ public struct CorrelatedLog: Sendable {
   public let verdict: Verdict
   /// When members came back that an earlier part of the log had lost.
   public let returns: [String: Instant]
+  /// For the `CorrelationContext` of later lines.
+  public let doubted: [String: MemberState]
 
   /// Finds the incidents in the observations.
   ///
@@ -24,7 +26,7 @@ public struct CorrelatedLog: Sendable {
     let facts = zip(drafts, drafts.dropFirst().map(Optional.some) + [nil]).map { draft, next in
       IncidentFacts(draft: draft, observations: observations, until: next?.start)
     }
-    let cluster = ClusterReader(observations: observations, incidents: facts, summaries: summaries).cluster()
+    var cluster = ClusterReader(observations: observations, incidents: facts, summaries: summaries).cluster()
     let settings = SettingsReader(observations: observations, incidents: facts).settings()
     let earlier = options.earlier
     // Values from earlier parts of the log still hold; the first value of a setting is used.
@@ -38,8 +40,10 @@ public struct CorrelatedLog: Sendable {
         options: options
       ).incident()
     }
-    returns = (earlier?.losses ?? [:]).reduce(into: [:]) { returns, loss in
-      returns[loss.key] = observations.restoration(of: loss.key, after: loss.value)
+    let lost = LostMembers(observations, incidents: facts, earlier: earlier)
+    (returns, doubted) = (lost.returns, lost.doubted)
+    for (index, member) in cluster.members.enumerated() {
+      cluster.members[index].stateAtEnd = lost.doubted[member.name] ?? member.stateAtEnd
     }
     self.observations = observations
     self.facts = facts

@@ -30,16 +30,20 @@ public struct CorrelationContext: Hashable, Sendable {
   public var heardMembers: Set<String>
   /// When the members were lost that incidents have taken out of service and that had not come back.
   public var losses: [String: Instant]
+  /// The last states of lost members whose heartbeats prove no return, because they may be unable to replicate.
+  public var doubted: [String: MemberState]
 
   public init(
     clusterName: String?,
     settings: [ObservedSetting],
     heardMembers: Set<String>,
-    losses: [String: Instant] = [:]
+    losses: [String: Instant] = [:],
+    doubted: [String: MemberState] = [:]
   ) {
     self.clusterName = clusterName
     self.settings = settings
     self.heardMembers = heardMembers
     self.losses = losses
+    self.doubted = doubted
   }
 }

@@ -184,6 +184,36 @@ struct HistoryTests {
     #expect(loss.status == (returns ? .resolved : .degraded))
   }
 
+  @Test(
+    "a standby that cannot replicate is not taken to be back once its errors are discarded",
+    arguments: [false, true]
+  )
+  func brokenStandby(streamsAgain: Bool) throws {
+    func beats(_ seconds: Range<Int>) -> String {
+      stride(from: seconds.lowerBound, to: seconds.upperBound, by: 10).map { second in
+        """
+        pg1 | 2025-08-10 \(Self.clock(second)),000 INFO: no action. I am (pg1), the leader with the lock
+        pg2 | 2025-08-10 \(Self.clock(second)),100 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)
+
+        """
+      }.joined()
+    }
+    func line(_ second: Int, _ text: String) -> String {
+      "pg2 | 2025-08-10 \(Self.clock(second)).000 UTC [50] \(text)\n"
+    }
+    let removed =
+      "FATAL:  could not receive data from WAL stream: ERROR:  requested WAL segment 000000010000000000000004 has already been removed"
+    let trouble = (60..<66).map { beats($0 * 10..<$0 * 10 + 10) + line($0 * 10 + 5, removed) }.joined()
+    let repair = streamsAgain ? line(19_995, "LOG:  started streaming WAL from primary at 0/9000000 on timeline 1") : ""
+    let texts = [beats(0..<600) + trouble + beats(660..<20_000) + repair + beats(20_000..<30_000)]
+    let (whole, all) = try Self.analysis(texts, window: nil)
+    let (bounded, held) = try Self.analysis(texts, window: 1500, portion: 2000)
+    #expect(held * 2 < all)
+    #expect(bounded.report.verdict.status == (streamsAgain ? .recovered : .degraded))
+    #expect(bounded.report.incidents.map(\.status) == whole.report.incidents.map(\.status))
+    #expect(bounded.report.cluster.members.map(\.stateAtEnd) == whole.report.cluster.members.map(\.stateAtEnd))
+  }
+
   @Test("a log whose parts were joined one after another is not put away in parts")
   func joinedLogs() throws {
     let lines = try (0..<8).map(Self.failover).joined().split(separator: "\n", omittingEmptySubsequences: false)

@@ -9,6 +9,8 @@ public struct History: Sendable {
   private var incidents: [Incident] = []
   /// The report on the discarded part, without its incidents; nil if nothing was discarded.
   private var frame: Report?
+  /// See `CorrelationContext.doubted`.
+  private var doubted: [String: MemberState] = [:]
 
   /// Empty without `keepsSightings`.
   private(set) var sightings: [EventPlace] = []
@@ -42,10 +44,14 @@ public struct History: Sendable {
     nextCompaction = count < limit ? min(next, limit) : next
     if keepsSightings { sightings += cut?.discarded ?? [] }
     guard let cut, cut.boundary > boundary else { return }
-    settle(by: cut.result)
+    var result = cut.result
+    // A return among the kept events is judged later, when it has had time to fail.
+    result.returns = result.returns.filter { $0.value < cut.boundary }
+    settle(by: result)
     var part = cut.result.report
     incidents += news(in: part).filter { $0.startedAt < cut.boundary }
     boundary = cut.boundary
+    doubted = cut.result.doubted
     part.incidents = []
     frame = frame.map { part.following($0) } ?? part
     for index in 0..<shortened { incidents[index] = incidents[index].shortened }
@@ -107,7 +113,8 @@ public struct History: Sendable {
       clusterName: frame?.cluster.name,
       settings: frame?.settingsObserved ?? [],
       heardMembers: Set(frame?.coverage.compactMap { $0.source == nil ? nil : $0.member } ?? []),
-      losses: Dictionary(incidents.flatMap(\.losses), uniquingKeysWith: max)
+      losses: Dictionary(incidents.flatMap(\.losses), uniquingKeysWith: max),
+      doubted: doubted
     )
   }
 
@@ -118,7 +125,7 @@ public struct History: Sendable {
     earlier.settle(by: last)
     var report = frame.map { last.report.following($0) } ?? last.report
     report.incidents = earlier.incidents + earlier.news(in: last.report)
-    report.verdict = report.verdictOnWhole(besides: retired)
+    report.verdict = report.verdictOnWhole(besides: retired, doubted: Set(last.doubted.keys))
     if frame != nil {
       report.input.warnings.append(
         "there are more events than are held at once: incidents that began before \(boundary.rfc3339) are reported as they "

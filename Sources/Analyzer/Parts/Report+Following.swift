@@ -34,11 +34,13 @@ extension Report {
   }
 
   /// The verdict on a merged report; `earlier` is the number of resolved incidents that it no longer lists.
-  func verdictOnWhole(besides earlier: Int = 0) -> Verdict {
+  ///
+  /// The `doubted` members are not back, even if they run.
+  func verdictOnWhole(besides earlier: Int = 0, doubted: Set<String> = []) -> Verdict {
     guard verdict.status == .healthy || verdict.status == .recovered, let latest = incidents.last else {
       return verdict
     }
-    if let open = incidents.last(where: leavesMemberOut) {
+    if let open = incidents.last(where: { leavesMemberOut($0, doubted) }) {
       return Verdict(status: .degraded, headline: "Writes work, but not every member is back: \(open.title).")
     }
     let number = earlier + incidents.count
@@ -47,9 +49,10 @@ extension Report {
   }
 
   /// Whether a member that the incident lost is not running at the end.
-  private func leavesMemberOut(_ incident: Incident) -> Bool {
+  private func leavesMemberOut(_ incident: Incident, _ doubted: Set<String>) -> Bool {
     incident.losses.contains { name, _ in
-      cluster.members.first { $0.name == name }.map { ![.running, .streaming].contains($0.stateAtEnd) } ?? true
+      let state = cluster.members.first { $0.name == name }?.stateAtEnd
+      return doubted.contains(name) || ![.running, .streaming].contains(state)
     }
   }
 

@@ -16,7 +16,9 @@ extension Observations {
   ]
 
   /// When a lost member was back: it replicates, it leads, or a listing shows that; nil if the log does not show it.
-  public func restoration(of member: String, after instant: Instant) -> Instant? {
+  ///
+  /// `isDoubted` says that earlier lines showed trouble with its replication or its timeline.
+  public func restoration(of member: String, after instant: Instant, isDoubted: Bool = false) -> Instant? {
     let stream = replication[member]?.lastingStream(after: instant)
     let leads =
       servers[member]?.writableSpans.first(after: instant)?.from
@@ -34,7 +36,8 @@ extension Observations {
     }
     guard !showsReplication(of: member, in: later) else { return nil }
     if let beat = agents[member]?.heartbeats.within(later).first(where: { $0.at > instant && $0[.role] == "replica" }) {
-      return mayHaveDiverged(member, since: instant) ? nil : beat.at
+      let isUnproven = isDoubted ? !canFollow(member, since: instant) : mayHaveDiverged(member, since: instant)
+      return isUnproven ? nil : beat.at
     }
     // Without its own log, the proxy's check of replicas tells as much as the agent, which answers it.
     return isHeard(member) ? nil : proxies.firstUp(asReplica: member, in: later)?.at
@@ -58,12 +61,17 @@ extension Observations {
     guard let term = leadership.terms[..<next].last(where: { $0.member == member }), !term.isHandedOver else {
       return false
     }
+    return !canFollow(member, since: loss)
+  }
+
+  /// Whether Patroni has repaired a member's data, or found it to be behind the leader's timeline.
+  private func canFollow(_ member: String, since loss: Instant) -> Bool {
     let later = Window(from: loss, to: nil)
-    if occurrences.contains(.rewindSucceeded, .cloneSucceeded, member: member, in: later) { return false }
+    if occurrences.contains(.rewindSucceeded, .cloneSucceeded, member: member, in: later) { return true }
     let own = occurrences.first(.timelineLocal, member: member, in: later)?.integer(.timeline)
     let leaders = occurrences.first(.timelineOfLeader, member: member, in: later)?.integer(.timeline)
     // Two members that were promoted from the same timeline gave the new one the same number.
-    return own.map { own in leaders.map { own >= $0 } ?? false } ?? (leaders == nil)
+    return own.map { own in leaders.map { own < $0 } ?? true } ?? (leaders != nil)
   }
 }
 
