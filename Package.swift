@@ -115,7 +115,7 @@ let package = Package(
     // MARK: Tests
     .testTarget(
       name: "AnalyzerTests",
-      dependencies: ["Analyzer", "BundledParsers", "CByteScan", "Correlation", "Model", "Reading"],
+      dependencies: ["Analyzer", "BundledParsers", "CByteScan", "Correlation", "Model", "Reading", "TestSupport"],
       swiftSettings: settings
     ),
     .testTarget(name: "BundlingTests", dependencies: ["Reporting", "Model"], swiftSettings: settings),

@@ -6,6 +6,7 @@ struct Analysis: ~Copyable {
   private let maker: ReportMaker
   private var classifier: Classifier
   private var classified = Classified()
+  private var filter: EventFilter
   private var history: History
   private let compactsInBackground: Bool
   /// The running compaction, and the number of events at its start.
@@ -20,25 +21,29 @@ struct Analysis: ~Copyable {
     catalogue: ParserCatalogue,
     options: AnalysisOptions,
     folding: RoutineFolding = .none,
+    filter: EventFilter? = nil,
     window: Int? = nil,
     wholeIncidents: Int = 50,
     compactsInBackground: Bool = false
   ) {
     maker = ReportMaker(catalogue: catalogue, options: options)
     classifier = Classifier(catalogue: catalogue, folding: folding)
+    self.filter = filter ?? EventFilter(options)
     history = History(window: window, wholeIncidents: wholeIncidents, keepsSightings: options.keepsSightings)
     self.compactsInBackground = compactsInBackground
   }
 
   var heldEvents: Int { classified.events.count }
 
-  mutating func consume(_ batch: borrowing LineBatch, sources: @autoclosure () -> [Source] = []) {
+  mutating func consume(_ batch: borrowing LineBatch, sources: [Source] = []) {
+    let first = classified.events.count
     classifier.consume(batch, into: &classified)
+    filter.apply(to: &classified.events, from: first, sources: sources)
     let count = classified.events.count
     if let compaction {
       if count >= compaction.count + compaction.count / 4 { discard(by: compaction) }
     } else if history.isDue(events: count) {
-      beginCompaction(sources())
+      beginCompaction(sources)
     }
   }
 
@@ -51,6 +56,10 @@ struct Analysis: ~Copyable {
   borrowing func result(sources: [Source], bytes: Int, complaints: [String], unread: Int = 0) -> AnalysisResult {
     var material = ReportMaterial(classified: left, sources: sources, bytes: bytes, complaints: complaints)
     material.unread = unread
+    if filter.isFull {
+      material.unread += 1
+      material.complaints.append("there are too many events, and later ones are left out; choose a shorter time")
+    }
     return maker.result(of: material, after: history)
   }
 
@@ -82,7 +91,7 @@ struct Analysis: ~Copyable {
     let since = classified.events.count - compaction.count
     if let cut {
       firstArrival = cut.shorten(&classified, range: 0..<compaction.count)
-      classifier.restart(withEvents: classified.events.count)
+      classifier.restart()
     }
     history.add(cut, eventsLeft: classified.events.count - since)
   }

@@ -10,6 +10,8 @@ public struct AnalysisOptions: Sendable {
   public var parserDirectories: [String]
   public var version: String
   public var keepsRoutine: Bool
+  /// In a long log, other routine events are dropped in spite of `keepsRoutine`.
+  public var isSelected: @Sendable (Event) -> Bool = { _ in true }
   /// The number of events from which those of finished incidents are discarded; nil keeps all.
   public var window: Int?
   /// Whether the line numbers and times of discarded events are kept.

@@ -13,10 +13,12 @@ public struct BatchAnalysis: Sendable {
     let plan = InputPlan(paths: paths)
     // Only a single unfiltered input delivers lines near each other in time together, and the latest ones last.
     let isInOrder = plan.inputs.count == 1 && options.since == nil && options.until == nil
+    var folding: RoutineFolding = options.keepsRoutine ? .none : isInOrder ? .inOrder : .outOfOrder
+    (folding.since, folding.until) = (options.since, options.until)
     var analysis = Analysis(
       catalogue: catalogue,
       options: options,
-      folding: options.keepsRoutine ? .none : isInOrder ? .inOrder : .outOfOrder,
+      folding: folding,
       window: isInOrder && !options.keepsRoutine ? options.window : nil,
       compactsInBackground: options.threads > 1
     )

@@ -57,9 +57,6 @@ struct InputDescription {
       let rest = thinned.count - Self.shownOmissions
       omissions.append("most lines of \(rest) more kinds are only counted, too")
     }
-    if material.classified.isFull {
-      omissions.append("only the first million events are used; later ones are only counted")
-    }
     return omissions
   }
 

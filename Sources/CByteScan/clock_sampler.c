@@ -89,7 +89,7 @@ static inline bool is_due(struct clock_sampler *clock, struct retention_state *r
   }
   if (clock->epoch != retention->epoch) {
     clock->epoch = retention->epoch;
-    clock->until = later(time, retention->window);
+    clock->until = time + retention->window;
     clock->remaining = MOST_READINGS;
     flush(clock, retention);
   }

@@ -34,13 +34,10 @@ static const int64_t NEVER = INT64_MIN / 2;
 
 static inline int64_t distance(int64_t one, int64_t other) { return llabs(one - other); }
 
-/* Wraps instead of overflowing for an unlimited window. */
-static inline int64_t later(int64_t time, int64_t window) { return (int64_t)((uint64_t)time + (uint64_t)window); }
+static inline struct line_time stamp_of(const struct clock_reading *line) { return line->own.kind != TIME_NONE ? line->own : line->outer; }
 
 /* 0 if there is none. */
-static inline int64_t time_of(const struct clock_reading *reading) {
-  return (reading->own.kind != TIME_NONE ? reading->own : reading->outer).milliseconds;
-}
+static inline int64_t time_of(const struct clock_reading *reading) { return stamp_of(reading).milliseconds; }
 
 static inline bool is_recent(const struct retention_state *retention, int64_t time, int64_t now) {
   return (uint64_t)(now - time) <= (uint64_t)retention->window;

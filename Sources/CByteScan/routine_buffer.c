@@ -5,6 +5,7 @@ enum {
   MOST_BUFFERED_LINES = 256,
   /* Three events within so many milliseconds are a burst. */
   BURST = 10000,
+  HALF_HOUR = 1800000,
   DAY = 86400000,
 };
 
@@ -50,13 +51,19 @@ static inline bool has_rhythm(const struct routine_buffer *buffer) {
   return buffer->routine == ROUTINE_RHYTHMIC || buffer->routine == ROUTINE_REPEATING;
 }
 
-/* Whether a pause is unusually long, or the clock was set back; the limit is far below that of a silence. */
-static inline bool breaks_rhythm(const struct routine_buffer *buffer, const struct clock_reading *reading) {
+/* Whether a clock has passed an instant since `last` in any time zone, because its own zone is not known yet. */
+static inline bool has_passed(int64_t instant, int64_t last, struct line_time time) {
+  if (instant == 0 || time.missing == 2 || (time.missing == 0 && distance(time.milliseconds, instant) > 29 * HALF_HOUR)) return false;
+  return (time.milliseconds - instant % HALF_HOUR) / HALF_HOUR != (last - instant % HALF_HOUR) / HALF_HOUR;
+}
+
+/* Whether a pause is unusually long, the clock was set back, or the chosen period begins or ends. */
+static inline bool breaks_rhythm(const struct retention_state *retention, const struct routine_buffer *buffer, struct line_time time) {
   if (!has_rhythm(buffer) || buffer->last == NEVER) return has_rhythm(buffer);
+  if (has_passed(retention->since, buffer->last, time) || has_passed(retention->until, buffer->last, time)) return true;
   // Rounding of the printed time can make a pause seem longer.
-  const int64_t digit = (reading->own.kind != TIME_NONE ? reading->own : reading->outer).resolution;
-  const int64_t pause = pause_before(buffer, time_of(reading));
-  return pause < -1000 || (pause > buffer->rhythm * 2 && pause > buffer->rhythm + 1000 + (digit > 1 ? digit : 0));
+  const int64_t pause = pause_before(buffer, time.milliseconds), digit = time.resolution > 1 ? time.resolution : 0;
+  return pause < -1000 || (pause > buffer->rhythm * 2 && pause > buffer->rhythm + 1000 + digit);
 }
 
 /* A burst is kept, but is no disturbance for other buffers. */
@@ -77,13 +84,13 @@ static inline void follow_rhythm(struct routine_buffer *buffer, int64_t time) {
 
 bool routine_buffer_bypass(struct retention_state *retention, struct routine_buffer *buffer, const struct clock_reading *reading) {
   const int64_t time = time_of(reading);
-  const bool is_break = breaks_rhythm(buffer, reading), is_alone = !is_break && !is_burst(buffer, time);
+  const bool is_break = breaks_rhythm(retention, buffer, stamp_of(reading)), is_alone = !is_break && !is_burst(buffer, time);
   follow_rhythm(buffer, time);
   retention->epoch += is_break;
   if (buffer->epoch != retention->epoch) {
     buffer->epoch = retention->epoch;
     buffer->remaining = retention->count;
-    buffer->until = later(time, retention->window);
+    buffer->until = time + retention->window;
   }
   buffer->remaining -= is_alone;
   return is_break || (is_alone && buffer->pending.count > 0);
@@ -96,7 +103,7 @@ bool routine_buffer_add(
 ) {
   const int64_t time = time_of(reading);
   if (buffer->epoch != retention->epoch || buffer->remaining > 0 || time <= buffer->until) return false;
-  if (breaks_rhythm(buffer, reading) || is_burst(buffer, time)) return false;
+  if (breaks_rhythm(retention, buffer, stamp_of(reading)) || is_burst(buffer, time)) return false;
   follow_rhythm(buffer, time);
   retention->has_buffered_lines = true;
   struct buffered_line *buffered = ring_append(&buffer->pending, buffered_size);

@@ -18,7 +18,7 @@ struct InputParser: ~Copyable {
     self.identity = identity
     self.catalogue = catalogue
     scanner = InputScanner(input: identity)
-    classifier = Classifier(catalogue: catalogue, folding: .endless)
+    classifier = Classifier(catalogue: catalogue)
   }
 
   /// Frees memory after the log was deleted; feeding more bytes resumes parsing.
@@ -30,10 +30,7 @@ struct InputParser: ~Copyable {
   mutating func dropClockReadings() { classified.readings = [] }
 
   private mutating func classify(_ batch: borrowing LineBatch) {
-    if classifier == nil {
-      classifier = Classifier(catalogue: catalogue, folding: .endless)
-      classifier?.restart(withEvents: classified.events.count)
-    }
+    if classifier == nil { classifier = Classifier(catalogue: catalogue) }
     classifier?.consume(batch, into: &classified)
   }
 
@@ -61,6 +58,6 @@ struct InputParser: ~Copyable {
   /// Evicts events; `range` is their position among the events of all inputs.
   mutating func discard(by cut: EventCut, range: Range<Int>) {
     cut.shorten(&classified, range: range)
-    classifier?.restart(withEvents: classified.events.count)
+    classifier?.restart()
   }
 }

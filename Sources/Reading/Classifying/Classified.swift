@@ -10,8 +10,6 @@ public struct Classified: Sendable {
   public var tallies: [SourceTally] = []
   /// Messages that were so frequent that they have counted as routine since.
   public var thinned: [String] = []
-  /// Whether the limit on events was reached.
-  public var isFull = false
 
   public init() {}
 }

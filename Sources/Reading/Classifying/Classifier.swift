@@ -70,8 +70,8 @@ public struct Classifier: ~Copyable {
     finishBatch()
   }
 
-  /// Resets the sampling steps and message counts after a compaction that left so many events.
-  public mutating func restart(withEvents count: Int) { events.restart(withEvents: count) }
+  /// Resets the sampling steps and message counts after a compaction.
+  public mutating func restart() { events.restart() }
 
   private mutating func finishBatch() {
     events.moveReadings()
@@ -169,7 +169,7 @@ public struct Classifier: ~Copyable {
       events.retention.epoch += 1
       flushBuffered()
     }
-    for event in new { events.keep(event) }
+    events.output.events += new
   }
 
   /// Turns all buffered lines into events, in arrival order.
@@ -180,7 +180,8 @@ public struct Classifier: ~Copyable {
       let found =
         buffered.head < 0
         ? recognizer.headless(text) : recognizer.fitted(buffered.head, text, &source, slot: buffered.slot)
-      if let found, let event = recognizer.event(found, buffered.line, folded: buffered.folded) { events.keep(event) }
+      guard let found, let event = recognizer.event(found, buffered.line, folded: buffered.folded) else { continue }
+      events.output.events.append(event)
     }
   }
 }

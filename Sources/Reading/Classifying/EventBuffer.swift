@@ -13,7 +13,6 @@ struct EventBuffer: ~Copyable {
   private let tables: ParserTables
   private let folding: RoutineFolding
   private var counts: [Int]
-  private var kept = 0
 
   struct Decision {
     /// Whether the buffered lines must be kept, too.
@@ -32,6 +31,7 @@ struct EventBuffer: ~Copyable {
     retention.count = Int64(folding.count)
     retention.window = folding.window
     retention.allowance = Int64(folding.allowance)
+    (retention.since, retention.until) = (folding.since?.milliseconds ?? 0, folding.until?.milliseconds ?? 0)
     retention.readings = Int64(folding.readings ?? 0)
     retention.buffers_readings = folding.readings != nil
   }
@@ -41,17 +41,9 @@ struct EventBuffer: ~Copyable {
     retention_free(retention)
   }
 
-  /// `count` is the number of events that a compaction has left.
-  mutating func restart(withEvents count: Int) {
+  mutating func restart() {
     for index in sources.indices { clock_sampler_restart(&sources[index].clock) }
-    kept = count
     for slot in counts.indices { counts[slot] = 0 }
-  }
-
-  mutating func keep(_ event: Event) {
-    kept += 1
-    if kept <= folding.maximum { output.events.append(event) }
-    if kept == folding.maximum { output.isFull = true }
   }
 
   /// Decides on a line with a single message; nil if it was buffered.

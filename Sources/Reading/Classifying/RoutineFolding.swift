@@ -1,3 +1,5 @@
+public import Model
+
 /// The limits on routine lines in memory.
 public struct RoutineFolding: Hashable, Sendable {
   /// The lines of each message and source that are kept on both sides of a disturbance.
@@ -10,18 +12,13 @@ public struct RoutineFolding: Hashable, Sendable {
   var readings: Int? = 1024
   /// From so many events on, a message counts as routine.
   var limit = 10_000
-  /// A log of a hundred incidents has some ten thousand events.
-  public var maximum = 1_000_000
+  /// The lines around these are kept, as they show the cluster's state at both ends of a chosen period.
+  public var since: Instant?
+  public var until: Instant?
 
   /// For a single log, whose arrival order is its time order.
   public static let inOrder = RoutineFolding()
   /// For several logs, or one that is filtered by time.
-  public static let outOfOrder = RoutineFolding(allowance: 100_000, readings: nil)
-  public static let none = RoutineFolding(count: .max, window: .max, allowance: .max, readings: nil, limit: .max)
-  /// For a caller that discards events itself.
-  public static var endless: RoutineFolding {
-    var folding = none
-    folding.maximum = .max
-    return folding
-  }
+  public static let outOfOrder = RoutineFolding(allowance: 10_000, readings: nil)
+  public static let none = RoutineFolding(allowance: .max, readings: nil, limit: .max)
 }

@@ -12,12 +12,12 @@ struct AnalysisRun {
 
   /// Analyses every log that can be read, and warns about the others.
   ///
-  /// `hypotheses` are settings to recalculate outages with. `keepsRoutine` keeps routine events. `listsEvents` keeps
-  /// all events in memory, not only those that the report needs.
+  /// `hypotheses` are settings to recalculate outages with. Routine events are kept only for a `selection`.
+  /// `listsEvents` keeps all other events in memory, not only those that the report needs.
   init(
     _ fetched: consuming FetchedLogs,
     hypotheses: [HypotheticalSetting] = [],
-    keepsRoutine: Bool = false,
+    selection: EventSelection? = nil,
     listsEvents: Bool = true
   ) throws {
     let input = fetched.input
@@ -29,7 +29,7 @@ struct AnalysisRun {
       return
     }
     var options = try Self.dated(input, by: readable).analysisOptions(hypotheses: hypotheses)
-    options.keepsRoutine = keepsRoutine
+    if let selection { (options.keepsRoutine, options.isSelected) = (true, { selection.hasKindAndComponent(of: $0) }) }
     options.window = listsEvents ? nil : Self.window
     let found = fetched.named(Self.analyze(readable, options))
     let zones = Self.complaints(aboutZones: input.reading.timezones, sources: found.sources)

@@ -23,9 +23,13 @@ struct EventSelection: ParsableArguments {
 
   /// Whether an event is selected; `memberOfSource` is the member whose log it is in.
   func contains(_ event: Event, member memberOfSource: String?) -> Bool {
+    hasKindAndComponent(of: event) && (member.isEmpty || member.contains { concerns(event, $0, memberOfSource) })
+  }
+
+  /// What can be decided while the log is read; members are known only afterwards.
+  func hasKindAndComponent(of event: Event) -> Bool {
     (kind.isEmpty || kind.contains { Self.matches(event.kind, $0) })
       && (component.isEmpty || component.contains(event.component.name))
-      && (member.isEmpty || member.contains { concerns(event, $0, memberOfSource) })
   }
 
   private func concerns(_ event: Event, _ name: String, _ memberOfSource: String?) -> Bool {

@@ -42,7 +42,7 @@ struct EventsCommand: ParsableCommand {
   var showSecrets = false
 
   func run() throws {
-    let run = try AnalysisRun(FetchedLogs(input), keepsRoutine: true)
+    let run = try AnalysisRun(FetchedLogs(input), selection: selection)
     let members = SourceMembers(run.result)
     let events = run.result.events.filter { selection.contains($0.event, member: members.member(of: $0.event)) }
     if events.isEmpty, !run.result.events.isEmpty {

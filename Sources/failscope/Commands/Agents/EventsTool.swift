@@ -18,24 +18,20 @@ struct EventsTool: Tool {
   private static let defaultLimit = 50
 
   func answer(_ arguments: ToolArguments) throws -> String {
-    var result = try loader.analysis(of: arguments.texts(.paths), arguments, listsEvents: true)
-    let selection = try selection(arguments, in: result)
+    var selection = try EventSelection.parse(
+      arguments.texts(.kind).map { "--kind=\($0)" } + arguments.texts(.component).map { "--component=\($0)" }
+    )
+    var result = try loader.analysis(of: arguments.texts(.paths), arguments, selection: selection)
+    selection.member = try self.members(arguments.texts(.member), in: result)
     let members = SourceMembers(result)
     let found = result.events.filter { selection.contains($0.event, member: members.member(of: $0.event)) }
     let limit = arguments.number(.limit) ?? Self.defaultLimit
     result.events = Array(found.prefix(limit))
     let (_, events) = try loader.redaction.applied(to: result, listsEvents: true)
-    let lines = events.map { $0.agentLine + "\n" }.joined()
+    let gap = result.isPartlyUnread ? "Not all of the input could be read, so events may be missing.\n" : ""
+    let lines = events.map { $0.agentLine + "\n" }.joined() + gap
     guard found.count > limit else { return lines + "\(found.count) events.\n" }
     return lines + Self.hint(on: found, after: limit)
-  }
-
-  private func selection(_ arguments: ToolArguments, in result: AnalysisResult) throws -> EventSelection {
-    let names = try members(arguments.texts(.member), in: result)
-    return try EventSelection.parse(
-      arguments.texts(.kind).map { "--kind=\($0)" } + names.map { "--member=\($0)" }
-        + arguments.texts(.component).map { "--component=\($0)" }
-    )
   }
 
   /// The real names of members that the agent may know only by their pseudonyms.

@@ -17,7 +17,7 @@ struct LogLoader {
     of paths: [String],
     _ arguments: ToolArguments,
     hypotheses: [HypotheticalSetting] = [],
-    listsEvents: Bool = false
+    selection: EventSelection? = nil
   ) throws -> AnalysisResult {
     var options = parsers.parserDirectories.map { "--parsers=\($0)" }
     options += arguments.text(.since).map { ["--since=\($0)"] } ?? []
@@ -27,8 +27,8 @@ struct LogLoader {
     let run = try AnalysisRun(
       FetchedLogs(input),
       hypotheses: hypotheses,
-      keepsRoutine: listsEvents,
-      listsEvents: listsEvents
+      selection: selection,
+      listsEvents: selection != nil
     )
     var result = run.result
     guard result.isRecognised else {
