@@ -76,7 +76,7 @@ let package = Package(
     ),
     .target(
       name: "Analyzer",
-      dependencies: ["Model", "Reading", "BundledParsers", "Correlation", "Remediation"],
+      dependencies: ["CByteScan", "Model", "Reading", "BundledParsers", "Correlation", "Remediation"],
       swiftSettings: optimized
     ),
 

@@ -23,18 +23,22 @@ public struct BatchAnalysis: Sendable {
       compactsInBackground: options.threads > 1
     )
     var reader = LineReader(plan: plan, readsAhead: options.threads > 1 && plan.isLarge)
+    var pasted = PastedLines()
     while let batch = reader.next() {
+      pasted.consume(batch)
       analysis.consume(batch, sources: reader.sources)
       progress(AnalysisProgress(bytes: reader.bytesRead, lines: reader.linesRead))
     }
     analysis.finish()
     let complaints = mistakes.map(\.description) + reader.diagnostics.map(Self.line)
-    return analysis.result(
+    var result = analysis.result(
       sources: reader.sources,
       bytes: reader.bytesRead,
       complaints: complaints,
       unread: reader.diagnostics.count(where: \.isLoss)
     )
+    pasted.explain(in: &result, catalogue, options)
+    return result
   }
 
   private static func line(_ diagnostic: InputDiagnostic) -> String {

@@ -55,6 +55,18 @@ struct PieceTests {
     #expect(restart?.summary == "Start pg1 again: it was the last leader that the log shows.")
   }
 
+  @Test("A pasted line is explained even if it belongs to no incident; in a long log it is not")
+  func pastedLine() throws {
+    let line = "pg1 | 2025-08-10 21:57:43,740 ERROR: Cannot start PostgreSQL because one is already running.\n"
+    let notable = try #require(try report([], input: line).notable.first)
+    #expect(notable.meaning == "A start was asked for while a postmaster runs.")
+    #expect(notable.evidence.source == "pg1")
+    #expect(notable.evidence.at?.rfc3339 == "2025-08-10T21:57:43.740Z")
+    let logins = (10..<30).map { "pg1 | 2025-08-10 21:57:\($0).000 UTC [7] LOG:  connection received: host=[local]\n" }
+    #expect(try report([], input: logins.prefix(5).joined() + line).notable.map(\.evidence.line) == [6])
+    #expect(try report([], input: logins.joined() + line).notable.isEmpty)
+  }
+
   @Test("Standard input is no host in a command")
   func hostOfAPipe() throws {
     let report = try report([], input: "2025-08-10 21:57:24.236 UTC [1] LOG got SIGTERM, fast exit\n")
