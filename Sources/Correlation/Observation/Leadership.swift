@@ -188,6 +188,13 @@ public struct Leadership: Sendable {
       // The loser of the election logged it before the winner did.
       terms.removeLast()
     }
+    if terms.count == 1, terms[0].member == member, terms[0].beginning == .found, let read = terms[0].began,
+      read.kind == .agentLockOwner, read.member != member, occurrence.at.seconds(since: read.at) < 2,
+      Proof(of: occurrence)?.before == MemberFacts(leads: false, writes: false)
+    {
+      // Another member read the winner's name in the DCS before the winner logged it.
+      terms = []
+    }
     if let last = terms.last, last.member == member, last.ended == nil {
       if last.beginning == .implied || last.beginning == .found, occurrence.at.seconds(since: last.from) < 2 {
         terms[terms.count - 1].began = occurrence
@@ -310,8 +317,7 @@ public struct Leadership: Sendable {
     guard isProxyAlone else { return applyRoutingAfterLogs(server, in: backend, by: occurrence) }
     if occurrence.kind == .proxyServerDown {
       // After a start all standbys fail the check, so only the last server that fails later was the leader.
-      let isStart = lastProxyStart.map { occurrence.at.seconds(since: $0) < Self.race } ?? false
-      if terms.isEmpty, !isStart, occurrence.integer(.active) == 0 {
+      if terms.isEmpty, !followsProxyStart(occurrence), occurrence.integer(.active) == 0 {
         find(server)
       }
       guard terms.last?.member == server, terms.last?.ended == nil else { return }
@@ -319,9 +325,14 @@ public struct Leadership: Sendable {
     } else if terms.last?.member == server {
       terms[terms.count - 1].ended = nil
     } else {
-      if terms.isEmpty { find(Unnamed.formerPrimary) }
+      // A proxy that starts with the cluster waits for its first leader.
+      if terms.isEmpty, !followsProxyStart(occurrence) { find(Unnamed.formerPrimary) }
       begin(server, .implied, by: occurrence)
     }
+  }
+
+  private func followsProxyStart(_ line: Occurrence) -> Bool {
+    lastProxyStart.map { line.at.seconds(since: $0) < Self.race } ?? false
   }
 
   /// After the last line of all agents, a server that replaces the leader in its backend has taken over.
@@ -338,9 +349,9 @@ public struct Leadership: Sendable {
 
   /// The server that a proxy marks DOWN in its write backend after another member took the lock had been the primary.
   private mutating func nameFormerLeader(_ server: String, by line: Occurrence) {
-    let isStart = lastProxyStart.map { line.at.seconds(since: $0) < Self.race } ?? false
     let former = terms.count - 2
-    guard line.kind == .proxyServerDown, !isStart, former >= 0, terms[former].member == Unnamed.formerPrimary,
+    guard line.kind == .proxyServerDown, !followsProxyStart(line), former >= 0,
+      terms[former].member == Unnamed.formerPrimary,
       terms[former + 1].member != server, abs(line.at.seconds(since: terms[former + 1].from)) < 4 * Self.race
     else { return }
     terms[former].member = server
