@@ -93,7 +93,7 @@ extension FindingDetectors {
     let members = facts.membersWithAgentLog
     let affected = members.filter { !facts.store.unreachable(for: $0, in: facts.window).isEmpty }
     let refusal = facts.storeRefusal.flatMap(StoreRefusal.init)
-    guard affected.count == 1, members.count > 1 || facts.kind == .dcsOutage || refusal != nil,
+    guard affected.count == 1, members.count > 1 || [.dcsOutage, .failover].contains(facts.kind) || refusal != nil,
       let member = affected.first,
       let span = facts.store.unreachable(for: member, in: facts.window).first,
       [.failover, .dcsOutage, .splitBrain, .primaryOutage].contains(facts.kind)
