@@ -29,7 +29,8 @@ struct ImpactReader {
     outages.filter(\.window.from.isDated).map { outage in
       let earliest = outage.lastGood?.earliest ?? outage.window.from
       let latest = outage.lastGood?.latest ?? outage.window.from
-      let isOpen = outage.lastGood == nil && outage.window.from <= facts.firstAt
+      // Without a success before it, the client may have failed or waited for any time.
+      let isOpen = outage.lastGood == nil
       let minimum =
         isOpen
         ? outage.window.seconds : outage.firstGood.map { max(0, $0.earliest.seconds(since: latest) - outage.rhythm) }

@@ -15,6 +15,8 @@ public struct Refusal: Hashable, Sendable {
   public let reason: Reason
   /// The lines with the error, in time order.
   let lines: [Occurrence]
+  /// Whether no line shows that the leader ever accepted writes; Patroni calls it the leader before that.
+  private var mayBePromoting = false
 
   /// How PostgreSQL's errors begin, in lower case; farther on they may quote a client's data.
   private static let beginnings: [(reason: Reason, texts: [String])] = [
@@ -66,6 +68,8 @@ public struct Refusal: Hashable, Sendable {
     let primary = leader.map { PrimaryAttestation(leader: $0, window: window, observations: observations) }
     guard reason != .other || primary?.isWell == true else { return nil }
     (self.reason, lines) = (reason, most.value)
+    let span = leader.flatMap { observations.servers[$0]?.spans.last(upTo: draft.start) }
+    mayBePromoting = span?.began == nil && observations.clients.writesSucceeded.last(upTo: draft.start) == nil
   }
 
   private static func reason(of failure: Occurrence, isLeaderReadOnly: Bool) -> Reason? {
@@ -128,6 +132,8 @@ public struct Refusal: Hashable, Sendable {
     case .storage: "The disk or its file system failed: \(error)."
     case .corruption: "A file of the database is damaged: \(error)."
     case .login: "The login failed: \(error)."
+    case .readOnly where mayBePromoting:
+      "The leader itself refused writes: its promotion had not ended, or default_transaction_read_only is on."
     case .readOnly: "The leader itself refused writes as read-only, as it does with default_transaction_read_only."
     case .other: "Clients got this error: \(error)."
     }
@@ -148,7 +154,7 @@ public struct Refusal: Hashable, Sendable {
       }
     return code.map { code in
       var cause = Hypothesis(code, member: member, component: reason == .storage ? "host" : "postgresql")
-      cause.support(reason == .readOnly ? 0.6 : 0.9, by: lines.ends) { explanation }
+      cause.support(reason != .readOnly ? 0.9 : mayBePromoting ? 0.35 : 0.6, by: lines.ends) { explanation }
       return cause
     }
   }

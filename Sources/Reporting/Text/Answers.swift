@@ -60,7 +60,10 @@ enum Answers {
     }
     let start = incident.timeText(window.from)
     let span = window.to.map(incident.timeText).map { end in
-      if window.isOpenAtStart { return "from the beginning of the log to \(end)" }
+      if window.isOpenAtStart {
+        let isFirstLine = window.from.seconds(since: report.input.firstAt ?? window.from) < 1
+        return isFirstLine ? "from the beginning of the log to \(end)" : "from \(start) or earlier to \(end)"
+      }
       if window.isStartVague { return "from some time after \(start) to \(end)" }
       // A gap in all logs hides the exact end.
       let isVague = (window.duration ?? 0) - (window.minimum ?? .infinity) > 60
