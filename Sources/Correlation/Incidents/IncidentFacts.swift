@@ -123,6 +123,12 @@ struct PrimaryRoles {
 extension IncidentFacts {
   /// Whether the log continues long enough after the loss to prove that no other member took over.
   var showsNoTakeover: Bool {
+    // A leader without a log that others first name after the loss may be the one that took over.
+    if let term = observations.leadership.terms.first, term.beginning == .found, !observations.isHeard(term.member),
+      term.began?.at ?? start > start
+    {
+      return false
+    }
     // If clients write again and the primary is not seen to return, another member may be serving them.
     if let end = draft.serviceEnd, !draft.openInterruptions.isEmpty { return observations.isLeaderRead(after: end) }
     return observations.isLeaderRead(after: start)

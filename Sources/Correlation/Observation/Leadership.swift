@@ -284,11 +284,20 @@ public struct Leadership: Sendable {
     if isOwn, isGone || isRestored(leader, after: last) {
       begin(leader, .implied, by: occurrence)
     } else if !isOwn, !isLogging(leader, at: occurrence.at) || hasEnded(last, before: occurrence) {
-      begin(leader, .implied, by: occurrence)
+      begin(leader, .implied, by: passedCheck(of: leader, replacing: last) ?? occurrence)
     } else if !isOwn, hasLogEnded(leader, before: occurrence) {
       // Just after a change, a third member with a fast clock may still seem to name the leader before.
       let isSettled = isGone && occurrence.at.seconds(since: last.from) > Self.lockLifetime
       if occurrence.member == last.member || isSettled { begin(leader, .implied, by: occurrence) }
+    }
+  }
+
+  /// The line in which a proxy saw a member become primary, which may be long before an agent names it.
+  private func passedCheck(of member: String, replacing term: LeaderTerm) -> Occurrence? {
+    let passed = lastChecks.values.compactMap { $0[term.member]?.kind == .proxyServerDown ? $0[member] : nil }
+    let since = max(term.from, lastOwnBeats[term.member] ?? term.from)
+    return passed.filter { $0.kind == .proxyServerUp && $0[.code] == "200" && $0.at > since }.min {
+      $0.index < $1.index
     }
   }
 
