@@ -53,8 +53,9 @@ struct DualPrimaryReader {
     else { return .unknown }
     guard let (oldSpan, newSpan) = spans(of: change) else {
       // One of the two never accepted writes, unless the old one did before its first line.
-      let isOldKnown = [.down, .starting, .recovery].contains(old.state(at: change.acquiredAt))
-      return old.writableSpans.isEmpty && isOldKnown || new.writableSpans.isEmpty ? .excluded : .unknown
+      guard let first = new.writableSpans.first else { return .excluded }
+      let wasOldIdle = [.down, .starting, .recovery].contains(old.state(at: first.from))
+      return old.writableSpans.isEmpty && wasOldIdle ? .excluded : .unknown
     }
     guard let end = shownEnd(of: oldSpan, in: old) else { return .unknown }
     let isAgain = old.writableSpans.contains { $0.from > oldSpan.from && $0.window.overlaps(newSpan.window) }

@@ -68,7 +68,7 @@ enum Answers {
       // A gap in all logs hides the exact end.
       let isVague = (window.duration ?? 0) - (window.minimum ?? .infinity) > 60
       let span = start == end ? "at \(start)" : "from \(start) to \(isVague ? "some time before " : "")\(end)"
-      if window.maximum == nil { return "at least \(span)" }
+      if window.maximum == nil { return start == end ? "for an unknown time around \(start)" : "at least \(span)" }
       return start == end ? "for less than a second \(span)" : span
     }
     let failed = impact.failedWrites.map { $0 > 0 ? "; \(countText($0, "write")) failed" : "" } ?? ""
