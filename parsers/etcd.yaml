@@ -458,7 +458,7 @@ messages:
     meaning: Asking another member for its version failed (capnslog wording).
     versions: "3.3-3.4"
     origin: etcdserver/cluster_util.go
-    pattern: 'failed to reach the peerURL\((?<address>[^)\s]+)\) of member (?<peer>[0-9a-f]{1,16}) \((?<error>.{1,500})\)$'
+    pattern: 'failed to reach the peerURL\((?<address>[^)\s]+)\) of member (?<peer>[0-9a-f]{1,16}) \((?<error>.{1,500}?)\)?$'
     event: dcs.peer_lost
     examples:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: failed to reach the peerURL(http://etcd3:2380) of member 8664cabc218a3ab3 (Get http://etcd3:2380/version: dial tcp: connection refused)', fields: {address: 'http://etcd3:2380', peer: 8664cabc218a3ab3, error: 'Get http://etcd3:2380/version: dial tcp: connection refused'}}

@@ -1034,7 +1034,7 @@ messages:
     meaning: 'Patroni on another member could not be asked: the host''s name is not known any more, as after a container was removed.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:Name or service not known|NameResolutionError|name resolution|getaddrinfo|No address associated))(?<error>.*)\)$'
+    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:Name or service not known|NameResolutionError|name resolution|getaddrinfo|No address associated))(?<error>.*?)\)?$'
     event: candidate.peer_unreachable
     set: {reason: dns}
     examples:
@@ -1045,7 +1045,7 @@ messages:
     meaning: 'Patroni on another member did not answer in time: its host is dead, cut off or frozen.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:timed out|TimeoutError))(?<error>.*)\)$'
+    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:timed out|TimeoutError))(?<error>.*?)\)?$'
     event: candidate.peer_unreachable
     set: {reason: timeout}
     examples:
@@ -1056,7 +1056,7 @@ messages:
     meaning: Another member's host answers, but Patroni does not run there.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:Connection refused|ConnectionRefusedError))(?<error>.*)\)$'
+    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:Connection refused|ConnectionRefusedError))(?<error>.*?)\)?$'
     event: candidate.peer_unreachable
     set: {reason: refused}
     examples:
@@ -1066,7 +1066,7 @@ messages:
     meaning: A member's host cannot be reached over the network.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:No route to host|unreachable))(?<error>.*)\)$'
+    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:No route to host|unreachable))(?<error>.*?)\)?$'
     event: candidate.peer_unreachable
     set: {reason: no_route}
     examples:
@@ -1076,18 +1076,21 @@ messages:
     meaning: Patroni on another member could not be asked.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?<error>.*)\)$'
+    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?<error>.*?)\)?$'
     event: candidate.peer_unreachable
     set: {reason: other}
     examples:
       - line: '2026-11-23 01:43:21,083 WARNING: Request failed to pg1: GET http://pg1:8008/patroni (HTTPConnectionPool(host=''pg1'', port=8008): Max retries exceeded with url: /patroni (Caused by ProtocolError(''Connection aborted.'', ConnectionResetError(104, ''Connection reset by peer''))))'
         fields: {member: "pg1", host: "pg1", port: "8008", error: 'HTTPConnectionPool(host=''pg1'', port=8008): Max retries exceeded with url: /patroni (Caused by ProtocolError(''Connection aborted.'', ConnectionResetError(104, ''Connection reset by peer'')))', reason: other}
         real: true
+      # Cut off by a terminal.
+      - line: '2026-11-23 01:43:21,083 WARNING: Request failed to pg1: GET http://pg1:8008/patroni (HTTPConnectionPool(host=''pg1'', port=8008): Max ret'
+        fields: {member: "pg1", host: "pg1", port: "8008", error: 'HTTPConnectionPool(host=''pg1'', port=8008): Max ret', reason: other}
   - id: request_failed_no_url
     meaning: Patroni on another member could not be asked because its address is unknown.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) \S+ \((?<error>.*)\)$'
+    pattern: 'Request failed to (?<member>\S+): (?:GET|POST) \S+ \((?<error>.*?)\)?$'
     event: candidate.peer_unreachable
     set: {reason: other}
     examples:
