@@ -80,6 +80,9 @@ heads:
   - id: after_pg_ctl_start
     layout: 'waiting for server to start....{time YYYY-MM-DD hh:mm:ss[.S]} {zone}{skip}{level}:  {message}'
     example: 'waiting for server to start....2024-10-19 07:51:17.742 UTC [48] LOG:  entering standby mode'
+  - id: bare_after_pg_ctl_start
+    layout: 'waiting for server to start....{level}:  {message}'
+    example: 'waiting for server to start....LOG:  entering standby mode'
   - id: after_pg_ctl_stop
     layout: 'waiting for server to shut down....{time YYYY-MM-DD hh:mm:ss[.S]} {zone}{skip}{level}:  {message}'
     example: 'waiting for server to shut down....2024-10-19 07:51:18.203 UTC [48] LOG:  received fast shutdown request'
