@@ -92,6 +92,41 @@ messages:
     examples:
       - line: '<134>Nov 23 07:12:04 haproxy[14976]: 127.0.0.1:59770 [23/Nov/2026:07:12:04.420] stats stats/<STATS> 0/0/0/0/0 200 38010 - - LR-- 1/1/0/0/0 0/0 "GET / HTTP/1.0"'
         real: true
+  - id: session_without_server
+    meaning: HAProxy turned a client away because the backend had no server.
+    versions: '2.0-3.4'
+    origin: log.c
+    pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server><NOSRV>) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>SC) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
+    contains: '/-1/'
+    event: proxy.session_ended
+    set: {reason: no_server}
+    examples:
+      - line: '<134>Nov 23 07:12:19 haproxy[14976]: 127.0.0.1:41008 [23/Nov/2026:07:12:19.000] postgres_write postgres_primary/<NOSRV> -1/-1/0 0 SC 1/1/0/0/0 0/0'
+        fields: {peer: '127.0.0.1:41008', frontend: postgres_write, backend: postgres_primary, server: '<NOSRV>', duration_ms: '0', termination: SC, reason: no_server}
+        real: true
+  - id: session_not_connected
+    meaning: HAProxy could not connect a client to the server, which refused the connection or did not answer.
+    versions: '2.0-3.4'
+    origin: log.c
+    pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>[Ss]C) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
+    contains: '/-1/'
+    event: proxy.session_ended
+    set: {reason: connect_failed}
+    examples:
+      - line: '<134>Nov 23 01:53:57 haproxy[9]: 192.168.100.8:42496 [23/Nov/2026:01:53:42.046] postgres_write postgres_primary/pg1 1/-1/15002 0 sC 1/1/0/0/2 0/0'
+        fields: {peer: '192.168.100.8:42496', frontend: postgres_write, backend: postgres_primary, server: pg1, duration_ms: '15002', termination: sC, reason: connect_failed}
+        real: true
+  - id: session_queued_too_long
+    meaning: HAProxy turned a client away that had waited too long in the queue, because the server had reached its maxconn.
+    versions: '2.0-3.4'
+    origin: log.c
+    pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>sQ) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
+    contains: '/-1/'
+    event: proxy.session_ended
+    set: {reason: queue}
+    examples:
+      - line: '<134>Nov 23 07:12:49 haproxy[14976]: 127.0.0.1:41010 [23/Nov/2026:07:12:19.000] postgres_write postgres_primary/<NOSRV> 30001/-1/30001 0 sQ 101/101/100/0/0 0/1'
+        fields: {peer: '127.0.0.1:41010', frontend: postgres_write, backend: postgres_primary, server: '<NOSRV>', duration_ms: '30001', termination: sQ, reason: queue}
   - id: session_ended
     meaning: A TCP session ended; its termination state says who ended it and when.
     versions: '2.0-3.4'
@@ -103,14 +138,8 @@ messages:
       - line: '<134>Nov 23 01:53:41 haproxy[9]: 192.168.100.8:55734 [23/Nov/2026:01:53:24.696] postgres_write postgres_primary/pg1 1/0/17271 18286 -- 2/2/1/1/0 0/0'
         fields: {peer: '192.168.100.8:55734', frontend: postgres_write, backend: postgres_primary, server: pg1, duration_ms: '17271', termination: '--'}
         real: true
-      - line: '<134>Nov 23 01:53:57 haproxy[9]: 192.168.100.8:42496 [23/Nov/2026:01:53:42.046] postgres_write postgres_primary/pg1 1/-1/15002 0 sC 1/1/0/0/2 0/0'
-        fields: {peer: '192.168.100.8:42496', frontend: postgres_write, backend: postgres_primary, server: pg1, duration_ms: '15002', termination: sC}
-        real: true
       - line: '<134>Nov 23 01:54:12 haproxy[9]: 192.168.100.8:59370 [23/Nov/2026:01:53:57.050] postgres_write postgres_primary/pg1 1/-1/15004 0 DC 1/1/0/0/2 0/0'
         fields: {peer: '192.168.100.8:59370', frontend: postgres_write, backend: postgres_primary, server: pg1, duration_ms: '15004', termination: DC}
-        real: true
-      - line: '<134>Nov 23 07:12:19 haproxy[14976]: 127.0.0.1:41008 [23/Nov/2026:07:12:19.000] postgres_write postgres_primary/<NOSRV> -1/-1/0 0 SC 1/1/0/0/0 0/0'
-        fields: {peer: '127.0.0.1:41008', frontend: postgres_write, backend: postgres_primary, server: '<NOSRV>', duration_ms: '0', termination: SC}
         real: true
       - line: 'Feb  6 12:12:56 localhost haproxy[14387]: 10.0.1.2:33313 [06/Feb/2009:12:12:51.443] fnt bck/srv1 0/0/5007 212 -- 0/0/0/0/3 0/0'
         fields: {peer: '10.0.1.2:33313', frontend: fnt, backend: bck, server: srv1, duration_ms: '5007', termination: '--'}
@@ -873,6 +902,42 @@ messages:
       - line: 'Connect from 127.0.0.1:54562 to 127.0.0.1:15001 (plain/TCP)'
         fields: {peer: '127.0.0.1:54562', local_address: '127.0.0.1:15001', frontend: plain}
         real: true
+  - id: raw_session_without_server
+    meaning: HAProxy turned a client away because the backend had no server.
+    versions: '2.0-3.4'
+    origin: log.c
+    headless: true
+    pattern: '(?:<\d{1,3}>)?(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server><NOSRV>) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>SC) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
+    contains: '/-1/'
+    event: proxy.session_ended
+    set: {reason: no_server}
+    examples:
+      - line: '127.0.0.1:41008 [23/Nov/2026:07:12:19.000] postgres_write postgres_primary/<NOSRV> -1/-1/0 0 SC 1/1/0/0/0 0/0'
+        fields: {peer: '127.0.0.1:41008', frontend: postgres_write, backend: postgres_primary, server: '<NOSRV>', duration_ms: '0', termination: SC, reason: no_server}
+  - id: raw_session_not_connected
+    meaning: HAProxy could not connect a client to the server, which refused the connection or did not answer.
+    versions: '2.0-3.4'
+    origin: log.c
+    headless: true
+    pattern: '(?:<\d{1,3}>)?(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>[Ss]C) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
+    contains: '/-1/'
+    event: proxy.session_ended
+    set: {reason: connect_failed}
+    examples:
+      - line: '192.168.100.8:42496 [23/Nov/2026:01:53:42.046] postgres_write postgres_primary/pg1 1/-1/15002 0 sC 1/1/0/0/2 0/0'
+        fields: {peer: '192.168.100.8:42496', frontend: postgres_write, backend: postgres_primary, server: pg1, duration_ms: '15002', termination: sC, reason: connect_failed}
+  - id: raw_session_queued_too_long
+    meaning: HAProxy turned a client away that had waited too long in the queue, because the server had reached its maxconn.
+    versions: '2.0-3.4'
+    origin: log.c
+    headless: true
+    pattern: '(?:<\d{1,3}>)?(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>sQ) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
+    contains: '/-1/'
+    event: proxy.session_ended
+    set: {reason: queue}
+    examples:
+      - line: '127.0.0.1:41010 [23/Nov/2026:07:12:19.000] postgres_write postgres_primary/<NOSRV> 30001/-1/30001 0 sQ 101/101/100/0/0 0/1'
+        fields: {peer: '127.0.0.1:41010', frontend: postgres_write, backend: postgres_primary, server: '<NOSRV>', duration_ms: '30001', termination: sQ, reason: queue}
   - id: raw_session_ended
     meaning: A TCP session ended.
     versions: '2.0-3.4'
