@@ -19,7 +19,7 @@ heads:
 
 messages:
   - id: vip_state
-    meaning: 'vip-manager compares the virtual address of this node with what the leader lock says.'
+    meaning: vip-manager checked whether this node has the virtual IP address, and whether it should according to the leader lock.
     versions: "vip-manager"
     origin: ipmanager/ip_manager.go
     pattern: 'IP address \S{2,45} (?:state )?is \w+, (?:desired|must be) \w+'
@@ -27,14 +27,14 @@ messages:
       - {line: '2025/01/27 21:40:53 IP address 192.168.100.5/24 state is false, desired true'}
       - {line: '2025-05-02T19:34:59.978+0300 INFO IP address 192.168.100.5/24 is down, must be down'}
   - id: vip_note
-    meaning: What vip-manager does.
+    meaning: vip-manager logged its configuration, the current leader or a problem with ARP.
     versions: "vip-manager"
     origin: main.go
     pattern: '(?:current leader from DCS: |No arp client available|Problems with producing the arp client|This is the config that will be used)'
     examples:
       - {line: '2025/01/27 21:40:53 current leader from DCS: pg1'}
   - id: vip_moves
-    meaning: 'vip-manager sets or removes the virtual address of this node, as the leader lock says.'
+    meaning: vip-manager checked whether this node has the virtual IP address; it adds or removes the address to match the leader lock.
     versions: "vip-manager"
     origin: ipmanager/ip_manager.go
     headless: true
@@ -62,7 +62,7 @@ messages:
       - {line: '(VI_1) Entering FAULT STATE', fields: {error: Entering FAULT STATE}}
       - {line: 'VRRP_Instance(VI_1) Now in FAULT state', fields: {error: Now in FAULT state}}
   - id: master_state
-    meaning: The virtual address is on this node from here on.
+    meaning: keepalived put the virtual IP address on this node.
     versions: "keepalived"
     origin: keepalived/vrrp/vrrp.c
     headless: true
@@ -72,7 +72,7 @@ messages:
       - {line: '(VI_1) Entering MASTER STATE'}
       - {line: 'VRRP_Instance(VI_1) Entering MASTER STATE'}
   - id: backup_state
-    meaning: The virtual address is not on this node from here on.
+    meaning: 'keepalived is now in the BACKUP state: this node does not hold the virtual IP address.'
     versions: "keepalived"
     origin: keepalived/vrrp/vrrp.c
     headless: true
@@ -91,7 +91,7 @@ messages:
       - {line: 'VRRP_Script(chk_haproxy) failed (exited with status 1)'}
       - {line: 'Script `chk_haproxy` now returning 1'}
   - id: keepalived_note
-    meaning: What keepalived does.
+    meaning: keepalived logged a detail of its checks, priorities or VRRP messages.
     versions: "keepalived"
     origin: keepalived/vrrp
     headless: true

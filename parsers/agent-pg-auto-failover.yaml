@@ -36,7 +36,7 @@ messages:
     near_misses:
       - '08:14:18 29 INFO  Setting goal state of node 1 "db1" (db1:5432) to draining and node 2 "db2" (db2:5432) to prepare_promotion after node 1 "db1" (db1:5432) became unhealthy.'
   - id: given_up
-    meaning: The monitor found the primary unhealthy for too long, and has a standby promoted.
+    meaning: The monitor found the primary unhealthy for too long and started a failover.
     versions: "1.4-2.2"
     origin: group_state_machine.c
     pattern: 'Setting goal state of node \d+ (?:"(?<member>[^"\n]+)" )?\([^)\n]+\) to draining .{1,300} became unhealthy'
@@ -48,9 +48,10 @@ messages:
         real: true
       - {line: '08:14:18 29 INFO  Setting goal state of node 3 (10.0.0.13:5432) to draining after it became unhealthy.', fields: {reason: timeout}}
   - id: monitor
-    meaning: The monitor tells what it knows of a node. Only the monitor prints this, which is no member of the cluster.
+    meaning: The pg_auto_failover monitor logged the state of a node.
     versions: "1.4-2.2"
     origin: node_active_protocol.c
+    # Only the monitor prints this, and it is not a member of the cluster.
     pattern: '(?:New state is reported by node|Node node) \d+ "[^"\n]+"'
     event: dcs.member_changed
     set: {action: voters}
@@ -71,7 +72,7 @@ messages:
     near_misses:
       - '21:57:46 4711 INFO  FSM transition from "wait_primary" to "primary": A healthy secondary appeared'
   - id: promoting
-    meaning: The monitor has this standby promoted.
+    meaning: The monitor told this standby to promote.
     versions: "1.4-2.2"
     origin: keeper.c
     pattern: 'FSM transition from "[a-z_]+" to "stop_replication"'
@@ -79,7 +80,7 @@ messages:
     examples:
       - {line: '21:57:44 4711 INFO  FSM transition from "prepare_promotion" to "stop_replication": Prevent against split-brain situations.'}
   - id: demoting
-    meaning: The monitor takes the lead from this node, which stops its server.
+    meaning: The monitor is demoting this primary, so pg_autoctl stops PostgreSQL.
     versions: "1.4-2.2"
     origin: keeper.c
     pattern: 'FSM transition from "(?:primary|wait_primary|single|join_primary|apply_settings|draining)" to "(?:demote_timeout|draining|demoted)"'
@@ -97,7 +98,7 @@ messages:
     examples:
       - {line: '21:57:49 4711 INFO  Transition complete: current state is now "demoted"', fields: {reason: other}}
   - id: created
-    meaning: A new cluster is made, or the server of a new monitor.
+    meaning: pg_autoctl is creating a new data directory, for a new cluster or a new monitor.
     versions: "1.4-2.2"
     origin: pgctl.c
     pattern: 'Initialising a PostgreSQL cluster at '
@@ -105,7 +106,7 @@ messages:
     examples:
       - {line: '08:15:36 40 INFO  Initialising a PostgreSQL cluster at "/var/lib/postgresql/data"', real: true}
   - id: rewinding
-    meaning: The former primary is reset with pg_rewind, so that it can follow the new one.
+    meaning: pg_autoctl is rewinding the former primary with pg_rewind so that it can follow the new one.
     versions: "1.4-2.2"
     origin: fsm_transition.c
     pattern: 'Rewinding PostgreSQL to follow new primary'
@@ -121,7 +122,7 @@ messages:
     examples:
       - {line: '21:57:24 4711 WARN  PostgreSQL was not running, restarted with pid 4832', fields: {error: PostgreSQL was not running}}
   - id: server_unresponsive
-    meaning: pg_autoctl gets no answer from the node's own server.
+    meaning: pg_autoctl gets no answer from PostgreSQL on this node.
     versions: "1.4-2.2"
     origin: service_keeper.c
     pattern: '(?:pg_autoctl failed to ensure current state|Failed to connect to "[^"\n]{0,100}@/[^"\n]{0,200}" after)'
@@ -132,7 +133,7 @@ messages:
     near_misses:
       - '21:57:24 4711 WARN  Failed to connect to "postgres://postgres@/tmp:5432/postgres?", retrying until the server is ready'
   - id: monitor_lost
-    meaning: This node does not reach the monitor, without which nobody is promoted; a primary that sees no standby either stops itself.
+    meaning: This node cannot reach the monitor. No failover happens without the monitor, and a primary that also sees no standby stops itself.
     versions: "1.4-2.2"
     origin: service_keeper.c
     pattern: '(?<error>Failed to (?:get the goal state from the monitor|contact the monitor|connect to "[^"\n]{1,200}/pg_auto_failover\b[^"\n]{0,200}"))'
@@ -143,7 +144,7 @@ messages:
     near_misses:
       - '21:57:24 4711 WARN  Failed to connect to "postgres://postgres@/tmp:5432/postgres?", retrying until the server is ready'
   - id: isolated
-    meaning: The primary reaches neither the monitor nor a standby, and stops lest there be two primaries.
+    meaning: The primary can reach neither the monitor nor a standby, so it stops to prevent a split brain.
     versions: "1.4-2.2"
     origin: service_keeper.c
     pattern: 'Network in not healthy, switching to state'
@@ -161,7 +162,7 @@ messages:
     examples:
       - {line: '21:57:44 4711 FATAL This node with id 2 in formation "default" and group 0 has been dropped from the monitor', fields: {reason: other, error: 'This node with id 2 in formation "default" and group 0 has been dropped from the monitor'}}
   - id: no_transition
-    meaning: The monitor asks for a state that this node cannot get to from its own, so the node stays as it is.
+    meaning: pg_autoctl cannot get from the node's current state to the one the monitor assigned, so the node stays as it is.
     versions: "1.4-2.2"
     origin: fsm.c
     pattern: '(?<error>pg_autoctl does not know how to reach state "\w+" from "\w+")'
@@ -169,7 +170,7 @@ messages:
     examples:
       - {line: '21:57:44 4711 FATAL pg_autoctl does not know how to reach state "wait_primary" from "demote_timeout"', fields: {error: 'pg_autoctl does not know how to reach state "wait_primary" from "demote_timeout"'}}
   - id: is_standby
-    meaning: The node is a standby, and well.
+    meaning: pg_autoctl reports that this node is running as a standby.
     versions: "1.4-2.2"
     origin: service_keeper.c
     pattern: '(?:pg_autoctl managed to ensure current state|Transition complete: current state is now|pg_autoctl service is running, current state is) "(?:secondary|catchingup)"'
@@ -179,7 +180,7 @@ messages:
       - {line: '21:55:43 4711 INFO  pg_autoctl managed to ensure current state "secondary": PostgreSQL is running', fields: {role: replica}}
       - {line: '21:55:43 4711 INFO  Transition complete: current state is now "secondary"', fields: {role: replica}}
   - id: is_primary
-    meaning: The node is the primary, and well.
+    meaning: pg_autoctl reports that this node is running as the primary.
     versions: "1.4-2.2"
     origin: service_keeper.c
     pattern: '(?:(?:pg_autoctl managed to ensure current state|pg_autoctl service is running, current state is) "(?:primary|wait_primary|single)"|Transition complete: current state is now "primary")'
@@ -190,14 +191,14 @@ messages:
     near_misses:
       - '08:15:39 40 INFO  Transition complete: current state is now "single"'
   - id: subprocess_gone
-    meaning: A process of the server ended after pg_autoctl had stopped the server itself.
+    meaning: pg_autoctl saw a child process exit that it does not track. This happens after it has stopped PostgreSQL.
     versions: "1.4-2.2"
     origin: supervisor.c
     pattern: 'Unknown subprocess died with pid'
     examples:
       - {line: '08:16:16 1 ERROR Unknown subprocess died with pid 69', real: true}
   - id: note
-    meaning: What pg_autoctl does.
+    meaning: This is a general message from pg_autoctl.
     versions: "1.4-2.2"
     levels: [TRACE, DEBUG, INFO, WARN]
     examples:

@@ -21,7 +21,7 @@ messages:
     examples:
       - {line: '[2025-08-10 21:57:43] [NOTICE] 0 (of 1) child nodes are connected, but at least 1 child nodes required', fields: {error: '0 (of 1) child nodes are connected, but at least 1 child nodes required'}}
   - id: started
-    meaning: repmgrd began to watch its node.
+    meaning: repmgrd started on this node.
     versions: "4.0-5.5"
     origin: repmgrd.c
     pattern: 'repmgrd \([^)\n]{0,30}?(?<version>\d[\d.]*)\) starting up'
@@ -29,7 +29,7 @@ messages:
     examples:
       - {line: '[2025-08-10 21:50:02] [NOTICE] repmgrd (repmgrd 5.4.1) starting up', fields: {version: 5.4.1}}
   - id: upstream_lost
-    meaning: The node that this one follows does not answer; repmgrd tries again before it acts.
+    meaning: repmgrd cannot connect to the node that this standby follows; it retries before it acts.
     versions: "4.0-5.5"
     origin: repmgrd-physical.c
     pattern: 'unable to connect to upstream node "(?<host>[^"\n]+)"'
@@ -52,7 +52,7 @@ messages:
     near_misses:
       - '[2026-12-22 08:10:50] [WARNING] reconnection to node "db1" (ID: 1) failed'
   - id: server_lost
-    meaning: The node's own server does not answer. repmgrd never starts it.
+    meaning: repmgrd cannot connect to PostgreSQL on this node. repmgrd never starts PostgreSQL itself.
     versions: "4.0-5.5"
     origin: repmgrd-physical.c
     pattern: '(?<error>unable to (?:re)?connect to local node)'
@@ -62,7 +62,7 @@ messages:
     near_misses:
       - '[2026-12-22 08:10:55] [NOTICE] reconnected to local node after 5 seconds'
   - id: switchover
-    meaning: Somebody runs `repmgr standby switchover` on the standby that is to be the new primary.
+    meaning: Somebody ran `repmgr standby switchover` on the standby that will become the new primary.
     versions: "4.0-5.5"
     origin: repmgr-action-standby.c
     pattern: 'local node "(?<candidate>[^"\n]+)" \(ID: \d+\) will be promoted to primary; current primary "(?<leader>[^"\n]+)" \(ID: \d+\) will be demoted'
@@ -73,7 +73,7 @@ messages:
         fields: {action: switchover, candidate: db2, leader: db1}
         real: true
   - id: switchover_begins
-    meaning: The old primary is stopped for the switchover.
+    meaning: repmgr is stopping the old primary for the switchover.
     versions: "4.0-5.5"
     origin: repmgr-action-standby.c
     pattern: 'stopping current primary node "[^"\n]+"'
@@ -90,7 +90,7 @@ messages:
     examples:
       - {line: '[2026-12-22 08:20:59] [NOTICE] STANDBY SWITCHOVER has completed successfully', real: true}
   - id: promoted
-    meaning: The server has been promoted, by repmgrd or by somebody with `repmgr standby promote`.
+    meaning: This standby is being promoted, by repmgrd or by somebody running `repmgr standby promote`.
     versions: "4.0-5.5"
     origin: repmgr-action-standby.c
     pattern: 'promoting standby to primary'
@@ -101,7 +101,7 @@ messages:
     near_misses:
       - '[2026-12-22 08:09:39] [DETAIL] promoting server "db2" (ID: 2) using pg_promote()'
   - id: promoting
-    meaning: This standby was chosen as the new primary and promotes its server.
+    meaning: This standby was chosen as the new primary, and repmgrd is promoting it.
     versions: "4.0-5.5"
     origin: repmgrd-physical.c
     pattern: 'this node is (?:the only available candidate and will now promote itself|the winner, will now promote itself|promotion candidate, promoting)'
@@ -113,7 +113,7 @@ messages:
     near_misses:
       - '[2025-08-10 21:57:43] [NOTICE] this node is not configured for automatic failover'
   - id: promotion_failed
-    meaning: The standby could not be promoted; its server's log tells why.
+    meaning: The standby could not be promoted; the PostgreSQL log may show why.
     versions: "4.0-5.5"
     origin: repmgrd-physical.c
     pattern: '(?<error>promote command failed|STANDBY PROMOTE failed|unable to promote server from standby to primary)'
@@ -122,7 +122,7 @@ messages:
       - {line: '[2025-08-10 21:57:55] [ERROR] promote command failed', fields: {error: promote command failed}}
       - {line: '[2025-08-10 21:57:55] [ERROR] unable to promote server from standby to primary', fields: {error: unable to promote server from standby to primary}}
   - id: follows
-    meaning: This standby follows the new primary from here on.
+    meaning: This standby is trying to follow the new primary.
     versions: "4.0-5.5"
     origin: repmgrd-physical.c
     pattern: 'attempting to follow new primary "(?<leader>[^"\n]+)"'
@@ -139,7 +139,7 @@ messages:
     examples:
       - {line: '[2025-08-10 21:57:43] [NOTICE] unable to reach a qualified majority of nodes', fields: {reason: quorum}}
   - id: primary_visible
-    meaning: Other standbys still see the primary, so that nobody is promoted.
+    meaning: repmgrd cancelled the failover because other nodes can still see the primary.
     versions: "5.0-5.5"
     origin: repmgrd-physical.c
     pattern: 'cancelling failover as some nodes can still see the primary'
@@ -148,7 +148,7 @@ messages:
     examples:
       - {line: '[2025-08-10 21:57:43] [NOTICE] cancelling failover as some nodes can still see the primary', fields: {reason: primary_alive}}
   - id: not_automatic
-    meaning: Automatic failover is off for this node; somebody has to promote it by hand.
+    meaning: Automatic failover is off for this node, so repmgrd will not promote it.
     versions: "4.0-5.5"
     origin: repmgrd-physical.c
     pattern: '(?:this node is not configured for automatic failover|automatic failover disabled for this node)'
@@ -157,7 +157,7 @@ messages:
     examples:
       - {line: '[2025-08-10 21:57:43] [NOTICE] this node is not configured for automatic failover', fields: {reason: not_allowed}}
   - id: upstream_record_missing
-    meaning: The promotion is given up because repmgr's own table does not know the failed primary.
+    meaning: The promotion failed because repmgr could not read its metadata record for the failed primary.
     versions: "4.0-5.5"
     origin: repmgrd-physical.c
     pattern: '(?<error>unable to retrieve metadata record for failed upstream)'
@@ -165,7 +165,7 @@ messages:
     examples:
       - {line: '[2025-08-10 21:57:43] [ERROR] unable to retrieve metadata record for failed upstream (ID: -1)', fields: {error: unable to retrieve metadata record for failed upstream}}
   - id: superuser_missing
-    meaning: repmgrd may not do what its settings ask for, because its database user is no superuser.
+    meaning: repmgrd needs a superuser connection for this action, but its database user is not a superuser.
     versions: "4.4-5.5"
     origin: dbutils.c
     pattern: '(?<error>superuser connection required)'
@@ -173,7 +173,7 @@ messages:
     examples:
       - {line: '[2025-08-10 21:57:43] [ERROR] superuser connection required', fields: {error: superuser connection required}}
   - id: paused
-    meaning: repmgrd is paused, so that nobody is promoted.
+    meaning: repmgrd is paused on this node, so it will not carry out a failover.
     versions: "4.2-5.5"
     origin: repmgrd-physical.c
     pattern: 'repmgrd on this node is paused'
@@ -182,7 +182,7 @@ messages:
     examples:
       - {line: '[2025-08-10 21:57:43] [NOTICE] repmgrd on this node is paused', fields: {state: paused}}
   - id: watches_primary
-    meaning: The node is the primary, and well.
+    meaning: repmgrd reports that this node is the primary and in its normal state.
     versions: "4.0-5.5"
     origin: repmgrd-physical.c
     pattern: 'monitoring primary node "(?<name>[^"\n]+)" \(ID: \d+\) in normal state'
@@ -191,7 +191,7 @@ messages:
     examples:
       - {line: '[2025-08-10 21:55:02] [INFO] monitoring primary node "pg1" (ID: 1) in normal state', fields: {name: pg1, role: leader}}
   - id: watches_upstream
-    meaning: The node is a standby, and well.
+    meaning: repmgrd reports that this node is a standby and in its normal state.
     versions: "4.0-5.5"
     origin: repmgrd-physical.c
     pattern: 'node "(?<name>[^"\n]+)" \(ID: \d+\) monitoring upstream node "(?<leader>[^"\n]+)" \(ID: \d+\) in normal state'
@@ -209,7 +209,7 @@ messages:
       - {line: '[2026-12-22 08:10:54] [NOTICE] monitoring cluster primary "db2" (ID: 2)', fields: {leader: db2}, real: true}
       - {line: '[2026-12-22 08:09:42] [DETAIL] following new primary "db2" (ID: 2)', fields: {leader: db2}, real: true}
   - id: stopped
-    meaning: repmgrd ends, so that nobody watches this node.
+    meaning: repmgrd is exiting and no longer monitors this node.
     versions: "4.0-5.5"
     origin: repmgrd.c
     pattern: 'repmgrd terminating'
@@ -217,7 +217,7 @@ messages:
     examples:
       - {line: '[2025-08-10 22:10:43] [INFO] repmgrd terminating...'}
   - id: connection_note
-    meaning: A single attempt to connect failed. What follows from it is in other lines.
+    meaning: repmgrd logged the result of a single connection attempt or node check.
     versions: "4.0-5.5"
     origin: dbutils.c
     pattern: '(?:unable to ping |connection to (?:database failed|node )|reconnection to node |unable to determine if server is in recovery|node "[^"\n]+" (?:not found in|attached in state))'
@@ -229,7 +229,7 @@ messages:
       - {line: '[2026-12-22 08:09:12] [ERROR] unable to determine if server is in recovery', real: true}
       - {line: '[2026-12-22 08:09:41] [WARNING] node "db3" not found in "pg_stat_replication"', real: true}
   - id: note
-    meaning: What repmgrd does.
+    meaning: This is a general message from repmgrd.
     versions: "4.0-5.5"
     levels: [DEBUG, INFO, NOTICE, DETAIL, HINT]
     examples:

@@ -10,7 +10,7 @@ programs: [pgbackrest, wal-g]
 messages:
   # --- pgBackRest ---------------------------------------------------------------------------------------------------
   - id: repository_full
-    meaning: The backup repository, not the database's disk, has no space left, so that WAL cannot be archived; expire old backups or enlarge it.
+    meaning: WAL cannot be archived because the backup repository (not the database's disk) is full.
     versions: "pgBackRest 2"
     origin: src/common/io/fdWrite.c
     headless: true
@@ -21,7 +21,7 @@ messages:
       - {line: 'repo1: [FileWriteError] raised from remote-0 protocol on ''backup1'': unable to write to fd: [28] No space left on device', fields: {path: repo1, error: No space left on device, reason: repository_full}}
       - {line: '       repo1: [FileWriteError] unable to write ''/var/lib/pgbackrest/archive/shop/17-1/x.pgbackrest.tmp'': [28] No space left on device', fields: {path: repo1, error: No space left on device, reason: repository_full}}
   - id: repository_failed
-    meaning: The backup repository does not take WAL.
+    meaning: pgBackRest could not use the backup repository, so WAL cannot be archived there.
     versions: "pgBackRest 2"
     origin: src/command/archive/push/push.c
     headless: true
@@ -30,7 +30,7 @@ messages:
     examples:
       - {line: 'repo1: [HostConnectError] unable to connect to ''backup1:8432'': [111] Connection refused', fields: {path: repo1, error: '[HostConnectError] unable to connect to ''backup1:8432'': [111] Connection refused'}}
   - id: wal_dropped
-    meaning: 'WAL was thrown away unarchived because too much of it waited: no recovery to a point in time goes past it. Make a new full backup.'
+    meaning: pgBackRest dropped a WAL file without archiving it because the archive queue was over its limit. Point-in-time recovery cannot get past this gap.
     versions: "pgBackRest 2"
     origin: src/command/archive/push/push.c
     headless: true
@@ -42,7 +42,7 @@ messages:
 
   # --- What remains -------------------------------------------------------------------------------------------------
   - id: walg_done
-    meaning: The backup was unpacked.
+    meaning: WAL-G finished extracting the backup.
     versions: "WAL-G"
     origin: internal/databases/postgres
     headless: true
@@ -50,7 +50,7 @@ messages:
     examples:
       - {line: 'Backup extraction complete.'}
   - id: pgbackrest_note
-    meaning: What pgBackRest does.
+    meaning: pgBackRest logged a warning or a debug message.
     versions: "pgBackRest 2"
     headless: true
     pattern: '20\d\d-\d\d-\d\d [\d:.]{8,12} P\d+ +(?:DEBUG|TRACE|WARN): '
@@ -58,7 +58,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 P00   WARN: option ''repo1-retention-full'' is not set for ''repo1-retention-full-type=count'', the repository may run out of space'}
   - id: walg_note
-    meaning: What WAL-G does.
+    meaning: WAL-G logged an informational or debug message.
     versions: "WAL-G"
     headless: true
     pattern: '(?:INFO: |DEBUG: )20\d\d/\d\d/\d\d \d\d:'

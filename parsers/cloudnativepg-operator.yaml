@@ -14,7 +14,7 @@ heads:
 
 messages:
   - id: failing_over
-    meaning: The operator has given up the primary and looks for a new one.
+    meaning: The operator found the primary unhealthy and started a failover.
     versions: ">=1.15"
     origin: internal/controller/replicas.go
     pattern: 'Current primary isn''t healthy, initiating a failover'
@@ -31,7 +31,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:51.402276519Z","msg":"Waiting for the new primary to notice the promotion request","controller":"cluster","namespace":"default","name":"db","newPrimary":"db-2"}', fields: {name: db-2}}
   - id: leads
-    meaning: The operator sends the writes to this instance from here on.
+    meaning: The operator labelled this instance as the primary, so writes now go to it.
     versions: ">=1.15"
     origin: pkg/reconciler/instance/metadata.go
     pattern: 'Setting primary label'
@@ -41,7 +41,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:59.498150226Z","msg":"Setting primary label","controller":"cluster","namespace":"default","name":"db","pod":"db-2"}', fields: {name: db-2, reason: already_primary}}
   - id: moving
-    meaning: The operator waits until the chosen instance leads; until then the old one counts as primary.
+    meaning: A switchover or failover is in progress; the operator is waiting for the chosen instance to become primary.
     versions: ">=1.15"
     origin: internal/controller/cluster_controller.go
     pattern: 'There is a switchover or a failover in progress'
@@ -50,7 +50,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:51.498150226Z","msg":"There is a switchover or a failover in progress, waiting for the operation to complete","controller":"cluster","namespace":"default","name":"db","currentPrimary":"db-1","targetPrimary":"db-2"}', fields: {leader: db-1, candidate: db-2}}
   - id: note
-    meaning: What the operator does.
+    meaning: This is a general message from the CloudNativePG operator.
     versions: ">=1.15"
     origin: various
     levels: [debug, info, warning, warn]

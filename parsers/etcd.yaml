@@ -48,7 +48,7 @@ heads:
 messages:
   # --- raft: who leads ------------------------------------------------------------------------------------------
   - id: node_elected
-    meaning: The member knows a leader again; the store can be used.
+    meaning: This etcd member has a leader, so it can serve requests.
     versions: "3.3-3.6"
     origin: raft/node.go
     pattern: 'raft\.node: (?<id>[0-9a-f]{1,16}) elected leader (?<leader>[0-9a-f]{1,16}) at term (?<term>\d+)'
@@ -58,7 +58,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:49:43.104Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"raft.node: bd388e7810915853 elected leader ade526d28b1f92f7 at term 2"}', fields: {id: bd388e7810915853, leader: ade526d28b1f92f7, term: '2'}, real: true}
       - {line: '2021-03-04 05:06:07.890123 I | raft: raft.node: 91d25258d70ad868 elected leader 91d25258d70ad868 at term 12269', fields: {id: 91d25258d70ad868, leader: 91d25258d70ad868, term: '12269'}}
   - id: node_lost
-    meaning: This etcd member knows no leader; until there is one, nothing can be written to etcd, and no leader lock renewed.
+    meaning: This etcd member lost its leader. Until it has one again, it accepts no writes, so no leader lock can be renewed through it.
     versions: "3.3-3.6"
     origin: raft/node.go
     pattern: 'raft\.node: (?<id>[0-9a-f]{1,16}) lost leader (?<leader>[0-9a-f]{1,16}) at term (?<term>\d+)'
@@ -69,7 +69,7 @@ messages:
       - {line: 'raft.node: 91d25258d70ad868 lost leader 2a0965170762fd09 at term 12269', fields: {id: 91d25258d70ad868, leader: 2a0965170762fd09, term: '12269'}, real: true}
       - {line: "2025-08-10T21:57:31.402117Z\tinfo\traft/node.go:336\traft.node: 91d25258d70ad868 lost leader 8664cabc218a3ab3 at term 7", fields: {id: 91d25258d70ad868, leader: 8664cabc218a3ab3, term: '7'}}
   - id: node_changed
-    meaning: Leadership of the store moved to another member.
+    meaning: Another etcd member became etcd's leader.
     versions: "3.3-3.6"
     origin: raft/node.go
     pattern: 'raft\.node: (?<id>[0-9a-f]{1,16}) changed leader from [0-9a-f]{1,16} to (?<leader>[0-9a-f]{1,16}) at term (?<term>\d+)'
@@ -78,7 +78,7 @@ messages:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:31.402117Z","caller":"raft/node.go:1","msg":"raft.node: 91d25258d70ad868 changed leader from 8664cabc218a3ab3 to 91d25258d70ad868 at term 7"}', fields: {id: 91d25258d70ad868, leader: 91d25258d70ad868, term: '7'}}
       - {line: '2021-03-04 05:06:07.890123 I | raft: raft.node: 91d25258d70ad868 changed leader from 8664cabc218a3ab3 to 91d25258d70ad868 at term 7', fields: {id: 91d25258d70ad868, leader: 91d25258d70ad868, term: '7'}}
   - id: became_leader
-    meaning: The member won the election.
+    meaning: This etcd member won the election and is now etcd's leader.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '(?<leader>[0-9a-f]{1,16}) became leader at term (?<term>\d+)'
@@ -91,7 +91,7 @@ messages:
     near_misses:
       - 'raft2026/11/23 01:42:56 INFO: ade526d28b1f92f7 became candidate at term 2'
   - id: new_election
-    meaning: The member heard no leader for an election time-out and stands for election.
+    meaning: This etcd member is starting an election, usually because it has not heard from etcd's leader in time.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '(?<id>[0-9a-f]{1,16}) is starting a new election at term (?<term>\d+)'
@@ -102,7 +102,7 @@ messages:
       - {line: '{"level":"info","ts":"2021-09-16T05:38:00.587Z","caller":"raft/raft.go:870","msg":"2c93ddd62e188857 is starting a new election at term 898"}', fields: {id: 2c93ddd62e188857, term: '898'}, real: true}
       - {line: '2021-03-04 05:06:07.890123 I | raft: 2c93ddd62e188857 is starting a new election at term 898', fields: {id: 2c93ddd62e188857, term: '898'}}
   - id: stepped_down
-    meaning: 'etcd''s leader no longer reaches the majority of the members: nothing can be written to etcd.'
+    meaning: etcd's leader stepped down because it cannot reach a majority of the members. Without a leader, etcd accepts no writes.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '(?<id>[0-9a-f]{1,16}) stepped down to follower since quorum is not active'
@@ -122,7 +122,7 @@ messages:
       - {line: 'raft2026/11/23 01:28:06 INFO: ade526d28b1f92f7 no leader at term 2; dropping index reading msg', fields: {id: ade526d28b1f92f7, term: '2'}, real: true}
       - {line: '{"level":"info","ts":"2026-11-23T01:20:53.864Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"ade526d28b1f92f7 no leader at term 2; dropping index reading msg"}', fields: {id: ade526d28b1f92f7, term: '2'}, real: true}
   - id: higher_term_vote
-    meaning: Another member stands for election with a higher term.
+    meaning: Another etcd member started an election with a higher term.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[term: \d+\] received a Msg(?:Pre)?Vote message with higher term from (?<id>[0-9a-f]{1,16}) \[term: (?<term>\d+)\]'
@@ -134,7 +134,7 @@ messages:
     near_misses:
       - 'raft2026/11/23 01:29:16 INFO: d282ac2ce600c1ce [term: 3] received a MsgAppResp message with higher term from ade526d28b1f92f7 [term: 48]'
   - id: ignored_vote
-    meaning: Another member wants an election although this one still hears the leader; they see the network differently.
+    meaning: Another etcd member asked for an election; this one ignored it because it still hears from etcd's leader.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[logterm: \d+, index: \d+, vote: [0-9a-f]{1,16}\] ignored Msg(?:Pre)?Vote from (?<id>[0-9a-f]{1,16}) \[logterm: \d+, index: \d+\] at term (?<term>\d+): lease is not expired'
@@ -146,7 +146,7 @@ messages:
 
   # --- raft: chatter of an election -----------------------------------------------------------------------------
   - id: became
-    meaning: Candidate, pre-candidate or follower; the lines around it say why.
+    meaning: This etcd member became a candidate, pre-candidate or follower.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} became (?:pre-candidate|candidate|follower) at term \d+'
@@ -156,7 +156,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:49:40.287Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"bd388e7810915853 became pre-candidate at term 2"}', real: true}
       - {line: '2021-03-04 05:06:07.890123 I | raft: 91d25258d70ad868 became follower at term 7'}
   - id: sent_vote
-    meaning: A vote was asked for.
+    meaning: This etcd member asked another one for its vote.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[logterm: \d+, index: \d+\] sent Msg(?:Pre)?Vote request to '
@@ -165,7 +165,7 @@ messages:
       - {line: 'raft2026/11/23 01:42:56 INFO: ade526d28b1f92f7 [logterm: 1, index: 3] sent MsgVote request to bd388e7810915853 at term 2', real: true}
       - {line: '{"level":"info","ts":"2026-11-23T01:49:40.287Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"bd388e7810915853 [logterm: 2, index: 69] sent MsgPreVote request to ade526d28b1f92f7 at term 2"}', real: true}
   - id: received_vote
-    meaning: A vote or a refusal arrived.
+    meaning: This etcd member received a vote or a rejection in an election.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} received Msg(?:Pre)?VoteResp (?:rejection )?from '
@@ -174,7 +174,7 @@ messages:
       - {line: 'raft2026/11/23 01:29:17 INFO: ade526d28b1f92f7 received MsgVoteResp rejection from d282ac2ce600c1ce at term 49', real: true}
       - {line: '{"level":"info","ts":"2026-11-23T01:49:40.287Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"bd388e7810915853 received MsgPreVoteResp from bd388e7810915853 at term 2"}', real: true}
   - id: vote_count
-    meaning: The tally of votes.
+    meaning: This etcd member counted the votes it has received in an election.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} (?:has received \d+ Msg(?:Pre)?VoteResp|\[quorum: ?\d+\] has received \d+ Msg(?:Pre)?VoteResp) votes and \d+ vote rejections'
@@ -183,7 +183,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.907Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"bd388e7810915853 has received 2 MsgPreVoteResp votes and 0 vote rejections"}', real: true}
       - {line: '2021-03-04 05:06:07.890123 I | raft: 91d25258d70ad868 [quorum:2] has received 2 MsgVoteResp votes and 0 vote rejections'}
   - id: cast_vote
-    meaning: A vote was given.
+    meaning: This etcd member voted in an election.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[logterm: \d+, index: \d+, vote: [0-9a-f]{1,16}\] cast Msg(?:Pre)?Vote for '
@@ -191,7 +191,7 @@ messages:
     examples:
       - {line: 'raft2026/11/23 01:42:56 INFO: bd388e7810915853 [logterm: 1, index: 3, vote: 0] cast MsgVote for ade526d28b1f92f7 [logterm: 1, index: 3] at term 2', real: true}
   - id: rejected_vote
-    meaning: A vote was refused.
+    meaning: This etcd member refused to vote for a candidate.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[logterm: \d+, index: \d+, vote: [0-9a-f]{1,16}\] rejected Msg(?:Pre)?Vote from '
@@ -199,7 +199,7 @@ messages:
     examples:
       - {line: 'raft2026/11/23 01:29:17 INFO: d282ac2ce600c1ce [logterm: 3, index: 46, vote: 0] rejected MsgVote from ade526d28b1f92f7 [logterm: 2, index: 44] at term 49', real: true}
   - id: other_term
-    meaning: A message of another term, answered or ignored.
+    meaning: This etcd member received a Raft message from an older or newer election term.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[term: \d+\] (?:received|ignored) a Msg\w+ message with (?:higher|lower) term from '
@@ -208,7 +208,7 @@ messages:
       - {line: 'raft2026/11/23 01:29:16 INFO: d282ac2ce600c1ce [term: 3] received a MsgAppResp message with higher term from ade526d28b1f92f7 [term: 48]', real: true}
       - {line: 'raft2026/11/23 01:29:16 INFO: ade526d28b1f92f7 [term: 48] ignored a MsgVote message with lower term from d282ac2ce600c1ce [term: 3]', real: true}
   - id: configuration_switched
-    meaning: The raft group's voters as they are replayed or changed.
+    meaning: etcd logged its voting members, at startup or after a membership change.
     versions: "3.4-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} switched to configuration voters=\((?<members>\d[\d ]*)\)'
@@ -218,7 +218,7 @@ messages:
     examples:
       - {line: 'raft2026/11/23 01:42:55 INFO: ade526d28b1f92f7 switched to configuration voters=(12530464223947363063 13634804518189357139)', fields: {action: voters, members: '12530464223947363063 13634804518189357139'}, real: true}
   - id: configuration_empty
-    meaning: The raft group has no voters before its log is replayed.
+    meaning: etcd's list of voting members is empty, which is normal at startup before it replays its log.
     versions: "3.4-3.6"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} switched to configuration voters=\(\)'
@@ -226,7 +226,7 @@ messages:
     examples:
       - {line: 'raft2026/11/23 01:42:55 INFO: ade526d28b1f92f7 switched to configuration voters=()'}
   - id: raft_started_with_peers
-    meaning: The raft library starts with these members.
+    meaning: This etcd member is starting Raft with the listed members.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: 'newRaft [0-9a-f]{1,16} \[peers: \[(?<members>[0-9a-f][0-9a-f,]*)\]'
@@ -235,14 +235,14 @@ messages:
     examples:
       - {line: '2026-11-23 01:42:55.000000 I | raft: newRaft 8e9e05c52164694d [peers: [8e9e05c52164694d], term: 2, commit: 7, applied: 0, lastindex: 7, lastterm: 2]', fields: {action: voters, members: 8e9e05c52164694d}}
   - id: raft_started
-    meaning: The raft library starts with these indexes.
+    meaning: This etcd member is starting Raft and logged its term and log position.
     versions: "3.3-3.6"
     origin: raft/raft.go
     pattern: 'newRaft [0-9a-f]{1,16} \[peers: '
     examples:
       - {line: 'raft2026/11/23 01:42:55 INFO: newRaft ade526d28b1f92f7 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]', real: true}
   - id: leadership_transfer
-    meaning: The leader hands over before it stops, or has nothing to hand over.
+    meaning: This etcd member is handing over etcd's leadership before it stops, or skipped that step.
     versions: "3.4-3.6"
     origin: server/etcdserver/server.go
     pattern: '(?:skipped )?leadership transfer(?: starting| finished|;| for stopping)'
@@ -252,7 +252,7 @@ messages:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/server.go:1","msg":"skipped leadership transfer; local server is not leader","local-member-id":"91d25258d70ad868"}'}
       - {line: '2021-03-04 05:06:07.890123 I | etcdserver: skipped leadership transfer for stopping non-leader member'}
   - id: leadership_transfer_text
-    meaning: The leader hands over before it stops (capnslog wording).
+    meaning: etcd's leader is handing over its leadership before it stops.
     versions: "3.3-3.4"
     origin: etcdserver/server.go
     pattern: '[0-9a-f]{1,16} (?:starts|finished) leadership transfer from '
@@ -260,7 +260,7 @@ messages:
     examples:
       - {line: '2021-03-04 05:06:07.890123 I | etcdserver: 91d25258d70ad868 starts leadership transfer from 91d25258d70ad868 to 8664cabc218a3ab3'}
   - id: leadership_transfer_failed
-    meaning: The leader could not hand over before it stopped; an election follows.
+    meaning: etcd's leader could not hand over its leadership before stopping, so an election follows.
     versions: "3.4-3.6"
     origin: server/etcdserver/server.go
     pattern: 'leadership transfer failed'
@@ -269,7 +269,7 @@ messages:
 
   # --- slowness -------------------------------------------------------------------------------------------------
   - id: heartbeat_late
-    meaning: The leader sent its heartbeat late, mostly for a slow disk or a starved CPU; elections may follow.
+    meaning: etcd's leader sent a heartbeat late, usually because of a slow disk or a busy CPU. This can trigger an etcd election.
     versions: "3.4-3.6"
     origin: server/etcdserver/raft.go
     pattern: 'leader failed to send out heartbeat on time'
@@ -279,7 +279,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2026-11-23T01:49:43.104Z","caller":"etcdserver/raft.go:369","msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"d282ac2ce600c1ce","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"3.883339319s"}', fields: {reason: heartbeat, duration_ms: 3.883339319s, peer: d282ac2ce600c1ce}, real: true}
   - id: heartbeat_late_text
-    meaning: The leader sent its heartbeat late (capnslog wording).
+    meaning: etcd's leader sent a heartbeat late, usually because of a slow disk or a busy CPU. This can trigger an etcd election.
     versions: "3.3-3.4"
     origin: etcdserver/raft.go
     pattern: 'failed to send out heartbeat on time \(exceeded the [^) ]+ timeout for (?:(?<duration_ms>\d+(?:\.\d+)?)ms|(?<duration_s>\d+(?:\.\d+)?)s|[^ ,)]+)(?:, to (?<peer>[0-9a-f]{1,16}))?\)'
@@ -289,7 +289,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 245.6ms, to 91d25258d70ad868)', fields: {reason: heartbeat, duration_ms: '245.6', peer: 91d25258d70ad868}}
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 1.2s)', fields: {reason: heartbeat, duration_s: '1.2'}}
   - id: overloaded
-    meaning: Second line of a late heartbeat.
+    meaning: etcd's leader sent a heartbeat late and is probably overloaded.
     versions: "3.3-3.4"
     origin: etcdserver/raft.go
     pattern: 'server is likely overloaded'
@@ -307,7 +307,7 @@ messages:
     examples:
       - {line: '2019-03-04 05:06:07.890123 W | etcdserver: apply entries took too long [2.25s for 1 entries]', fields: {reason: apply, duration_s: '2.25'}}
   - id: apply_slow
-    meaning: etcd took longer than 100 ms for a request; its disk or host is slow, or, if there is an error, the request failed.
+    meaning: 'etcd took more than 100 ms for a request: its disk or host is slow, or the request failed if the line shows an error.'
     versions: "3.4-3.6"
     origin: server/etcdserver/util.go
     pattern: 'apply request took too long'
@@ -318,7 +318,7 @@ messages:
       - {line: '{"level":"warn","ts":"2026-11-23T01:49:39.849Z","caller":"etcdserver/util.go:166","msg":"apply request took too long","took":"602.397473ms","expected-duration":"100ms","prefix":"read-only range ","request":"key:\"/service/postgres-cluster/leader\" ","response":"","error":"context canceled"}', fields: {reason: apply, duration_ms: 602.397473ms, error: context canceled}, real: true}
       - {line: '{"level":"warn","ts":"2021-09-16T05:38:01.650Z","caller":"etcdserver/util.go:144","msg":"apply request took too long","took":"2.000055631s","expected-duration":"100ms","prefix":"read-only range ","request":"key:\"/c2462dd3282f842d5952fc998f2c5ff63/health\" ","response":"","error":"context deadline exceeded"}', fields: {reason: apply, duration_ms: 2.000055631s, error: context deadline exceeded}, real: true}
   - id: apply_slow_failed_text
-    meaning: A request took too long and failed (capnslog wording).
+    meaning: A request to etcd took too long and failed.
     versions: "3.3-3.4"
     origin: etcdserver/util.go
     pattern: '(?:read-only range )?request ".{0,2000}?" with result "error:(?<error>[^"]+)" took too long \((?:(?<duration_ms>\d+(?:\.\d+)?)ms|(?<duration_s>\d+(?:\.\d+)?)s|[^)]{1,20})\) to execute$'
@@ -328,7 +328,7 @@ messages:
       - {line: '2026-11-23 01:28:05.400686 W | etcdserver: read-only range request "key:\"/service/postgres-cluster/leader\" " with result "error:context canceled" took too long (599.898883ms) to execute', fields: {reason: apply, error: context canceled, duration_ms: '599.898883'}, real: true}
       - {line: '2026-11-23 01:29:08.539448 W | etcdserver: read-only range request "key:\"/service/postgres-cluster/\" range_end:\"/service/postgres-cluster0\" " with result "error:context canceled" took too long (3.290988563s) to execute', fields: {reason: apply, error: context canceled, duration_s: '3.290988563'}, real: true}
   - id: apply_slow_text
-    meaning: A request took longer than 100 ms (capnslog wording).
+    meaning: etcd took more than 100 ms for a request.
     versions: "3.3-3.4"
     origin: etcdserver/util.go
     pattern: '(?:read-only range )?request ".{0,2000}?" with result "[^"]{0,400}" took too long \((?:(?<duration_ms>\d+(?:\.\d+)?)ms|(?<duration_s>\d+(?:\.\d+)?)s|[^)]{1,20})\) to execute$'
@@ -348,7 +348,7 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"wal/wal.go:1","msg":"slow fdatasync","took":"1.483s","expected-duration":"1s"}', fields: {reason: fdatasync, duration_ms: 1.483s}}
       - {line: "2025-08-10T21:57:31.402117Z\twarn\twal/wal.go:805\tslow fdatasync\t{\"took\": \"1.483s\", \"expected-duration\": \"1s\"}", fields: {reason: fdatasync}}
   - id: fdatasync_slow_text
-    meaning: Syncing the store's log to disk took too long (capnslog wording).
+    meaning: etcd took too long to sync its write-ahead log to disk.
     versions: "3.3-3.4"
     origin: wal/wal.go
     pattern: 'sync duration of (?:(?<duration_ms>\d+(?:\.\d+)?)ms|(?<duration_s>\d+(?:\.\d+)?)s|[^ ,]+), expected less than '
@@ -357,7 +357,7 @@ messages:
     examples:
       - {line: '2021-03-04 05:06:07.890123 W | wal: sync duration of 1.483s, expected less than 1s', fields: {reason: fdatasync, duration_s: '1.483'}}
   - id: readindex_slow
-    meaning: A read waits for etcd's leader.
+    meaning: A read is waiting too long for an answer from etcd's leader; etcd is retrying.
     versions: "3.4-3.6"
     origin: server/etcdserver/v3_server.go
     pattern: 'waiting for ReadIndex response took too long, retrying'
@@ -367,7 +367,7 @@ messages:
       - {line: '{"level":"warn","ts":"2026-11-23T01:49:39.747Z","caller":"etcdserver/v3_server.go:815","msg":"waiting for ReadIndex response took too long, retrying","sent-request-id":6364608845450687125,"retry-timeout":"500ms"}', fields: {reason: read_index}, real: true}
       - {line: '2026-11-23 01:28:05.302097 W | etcdserver: waiting for ReadIndex response took too long, retrying (sent-request-id: 10590111195506859573, retry-timeout: 500ms)', fields: {reason: read_index}, real: true}
   - id: readindex_timeout
-    meaning: A consistent read failed after seconds of waiting for the leader.
+    meaning: A read from etcd timed out while waiting for etcd's leader.
     versions: "3.3-3.6"
     origin: server/etcdserver/v3_server.go
     pattern: 'timed out waiting for read index response'
@@ -377,7 +377,7 @@ messages:
       - {line: '{"level":"warn","ts":"2026-11-23T01:20:59.362Z","caller":"etcdserver/v3_server.go:827","msg":"timed out waiting for read index response (local node might have slow network)","timeout":"7s"}', fields: {reason: timeout}, real: true}
       - {line: '2026-11-23 01:28:11.801557 W | etcdserver: timed out waiting for read index response (local node might have slow network) timeout: 7s', fields: {reason: timeout}, real: true}
   - id: readindex_outdated
-    meaning: Consistent reads queue up while the member catches up with the leader.
+    meaning: Reads are queueing up while this etcd member catches up with etcd's leader.
     versions: "3.3-3.6"
     origin: server/etcdserver/v3_server.go
     pattern: 'ignored out-of-date read index response'
@@ -399,7 +399,7 @@ messages:
       - {line: '2026-11-23 01:28:04.748655 I | rafthttp: peer d282ac2ce600c1ce became inactive (message send to peer failed)', fields: {peer: d282ac2ce600c1ce}, real: true}
       - {line: '{"level":"warn","ts":"2026-11-23T01:20:52.188Z","caller":"rafthttp/peer_status.go:66","msg":"peer became inactive (message send to peer failed)","peer-id":"d282ac2ce600c1ce","error":"failed to read d282ac2ce600c1ce on stream MsgApp v2 (unexpected EOF)"}', fields: {peer: d282ac2ce600c1ce, error: failed to read d282ac2ce600c1ce on stream MsgApp v2 (unexpected EOF)}, real: true}
   - id: peer_active
-    meaning: Another member of the store is reached (again).
+    meaning: This etcd member can now reach another one.
     versions: "3.3-3.6"
     origin: server/etcdserver/api/rafthttp/peer_status.go
     pattern: 'peer (?:(?<peer>[0-9a-f]{1,16}) )?became active'
@@ -419,7 +419,7 @@ messages:
       - {line: '2026-11-23 01:28:04.748631 W | rafthttp: lost the TCP streaming connection with peer d282ac2ce600c1ce (stream MsgApp v2 reader)', fields: {peer: d282ac2ce600c1ce}, real: true}
       - {line: '{"level":"warn","ts":"2026-11-23T01:20:52.188Z","caller":"rafthttp/stream.go:421","msg":"lost TCP streaming connection with remote peer","stream-reader-type":"stream MsgApp v2","local-member-id":"bd388e7810915853","remote-peer-id":"d282ac2ce600c1ce","error":"unexpected EOF"}', fields: {peer: d282ac2ce600c1ce, error: unexpected EOF}, real: true}
   - id: stream_established
-    meaning: A raft stream to another member is up.
+    meaning: This etcd member established a connection to another one.
     versions: "3.3-3.6"
     origin: server/etcdserver/api/rafthttp/stream.go
     pattern: 'established (?:a )?TCP streaming connection with (?:remote peer|peer (?<peer>[0-9a-f]{1,16}))'
@@ -429,7 +429,7 @@ messages:
       - {line: '2026-11-23 01:42:55.962954 I | rafthttp: established a TCP streaming connection with peer ade526d28b1f92f7 (stream MsgApp v2 reader)', fields: {peer: ade526d28b1f92f7}, real: true}
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.510Z","caller":"rafthttp/stream.go:412","msg":"established TCP streaming connection with remote peer","stream-reader-type":"stream Message","local-member-id":"d282ac2ce600c1ce","remote-peer-id":"ade526d28b1f92f7"}', fields: {peer: ade526d28b1f92f7}, real: true}
   - id: stream_closed
-    meaning: An old raft stream gives way to a new one.
+    meaning: This etcd member closed a connection to another one, usually to replace it with a new one.
     versions: "3.3-3.6"
     origin: server/etcdserver/api/rafthttp/stream.go
     pattern: 'closed (?:an existing )?TCP streaming connection with (?:remote )?peer'
@@ -446,7 +446,7 @@ messages:
       - {line: '2026-11-23 01:28:04.748652 E | rafthttp: failed to read d282ac2ce600c1ce on stream MsgApp v2 (unexpected EOF)', fields: {peer: d282ac2ce600c1ce, error: unexpected EOF}, real: true}
       - {line: '2021-03-04 05:06:07.890123 E | rafthttp: failed to dial 8664cabc218a3ab3 on stream MsgApp v2 (dial tcp 10.0.0.3:2380: connect: connection refused)', fields: {peer: 8664cabc218a3ab3, error: 'dial tcp 10.0.0.3:2380: connect: connection refused'}}
   - id: failed_reach_url
-    meaning: This etcd member does not reach another one.
+    meaning: This etcd member cannot reach another one.
     versions: "3.4-3.6"
     origin: server/etcdserver/cluster_util.go
     pattern: 'failed to reach the peer URL'
@@ -455,7 +455,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/cluster_util.go:1","msg":"failed to reach the peer URL","address":"http://etcd3:2380/version","remote-member-id":"8664cabc218a3ab3","error":"dial tcp 10.0.0.3:2380: connect: connection refused"}', fields: {peer: 8664cabc218a3ab3, address: 'http://etcd3:2380/version', error: 'dial tcp 10.0.0.3:2380: connect: connection refused'}}
   - id: failed_reach_url_text
-    meaning: Asking another member for its version failed (capnslog wording).
+    meaning: This etcd member cannot reach another one.
     versions: "3.3-3.4"
     origin: etcdserver/cluster_util.go
     pattern: 'failed to reach the peerURL\((?<address>[^)\s]+)\) of member (?<peer>[0-9a-f]{1,16}) \((?<error>.{1,500}?)\)?$'
@@ -463,7 +463,7 @@ messages:
     examples:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: failed to reach the peerURL(http://etcd3:2380) of member 8664cabc218a3ab3 (Get http://etcd3:2380/version: dial tcp: connection refused)', fields: {address: 'http://etcd3:2380', peer: 8664cabc218a3ab3, error: 'Get http://etcd3:2380/version: dial tcp: connection refused'}}
   - id: failed_get_version
-    meaning: This etcd member reaches another one at none of its addresses.
+    meaning: This etcd member cannot reach another one at any of its addresses.
     versions: "3.4-3.6"
     origin: server/etcdserver/cluster_util.go
     pattern: 'failed to get version'
@@ -472,7 +472,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/cluster_util.go:1","msg":"failed to get version","remote-member-id":"8664cabc218a3ab3","error":"dial tcp 10.0.0.3:2380: connect: connection refused"}', fields: {peer: 8664cabc218a3ab3, error: 'dial tcp 10.0.0.3:2380: connect: connection refused'}}
   - id: failed_get_version_text
-    meaning: No address of another member answered (capnslog wording).
+    meaning: This etcd member cannot reach another one at any of its addresses.
     versions: "3.3-3.4"
     origin: etcdserver/cluster_util.go
     pattern: 'cannot get the version of member (?<peer>[0-9a-f]{1,16}) \((?<error>.{1,500})\)$'
@@ -489,7 +489,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2026-11-23T01:21:05.247Z","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status","round-tripper-name":"ROUND_TRIPPER_RAFT_MESSAGE","remote-peer-id":"bd388e7810915853","rtt":"779.68µs","error":"dial tcp: lookup etcd3 on 127.0.0.11:53: no such host"}', fields: {peer: bd388e7810915853, error: 'dial tcp: lookup etcd3 on 127.0.0.11:53: no such host'}, real: true}
   - id: prober_unhealthy_text
-    meaning: Another member does not answer the health probe (capnslog wording).
+    meaning: Another etcd member does not answer the health check.
     versions: "3.3-3.4"
     origin: rafthttp/probing_status.go
     pattern: 'health check for peer (?<peer>[0-9a-f]{1,16}) could not connect: (?<error>.{1,500})$'
@@ -497,7 +497,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:28:15.048475 W | rafthttp: health check for peer d282ac2ce600c1ce could not connect: dial tcp: lookup etcd2 on 127.0.0.11:53: no such host', fields: {peer: d282ac2ce600c1ce, error: 'dial tcp: lookup etcd2 on 127.0.0.11:53: no such host'}, real: true}
   - id: dropped_message
-    meaning: Messages to another member were dropped because the connection is full or dead.
+    meaning: etcd dropped messages to another member because the connection is overloaded or dead.
     versions: "3.4-3.6"
     origin: server/etcdserver/api/rafthttp/peer.go
     pattern: 'dropped internal Raft message since sending buffer is full'
@@ -506,7 +506,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"rafthttp/peer.go:1","msg":"dropped internal Raft message since sending buffer is full (overloaded network)","message-type":"MsgHeartbeat","local-member-id":"91d25258d70ad868","from":"91d25258d70ad868","remote-peer-id":"8664cabc218a3ab3","remote-peer-active":false}', fields: {peer: 8664cabc218a3ab3}}
   - id: dropped_message_text
-    meaning: Messages to another member were dropped (capnslog wording).
+    meaning: etcd dropped messages to another member because the connection is overloaded or dead.
     versions: "3.3-3.4"
     origin: rafthttp/peer.go
     pattern: 'dropped (?:internal raft message|\w+) to (?<peer>[0-9a-f]{1,16}) since \S+ sending buffer is full'
@@ -515,7 +515,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | rafthttp: dropped MsgHeartbeat to 8664cabc218a3ab3 since streamMsg''s sending buffer is full', fields: {peer: 8664cabc218a3ab3}}
       - {line: '2021-03-04 05:06:07.890123 W | rafthttp: dropped internal raft message to 8664cabc218a3ab3 since streamMsg''s sending buffer is full (bad/overloaded network)', fields: {peer: 8664cabc218a3ab3}}
   - id: clock_drift
-    meaning: Two members' clocks differ by more than a second; the order of lines of different hosts is doubtful.
+    meaning: The clocks of two etcd members differ by more than a second, so log lines from different hosts may appear out of order.
     versions: "3.4-3.6"
     origin: server/etcdserver/api/rafthttp/probing_status.go
     pattern: 'prober found high clock drift'
@@ -524,7 +524,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"rafthttp/probing_status.go:1","msg":"prober found high clock drift","round-tripper-name":"ROUND_TRIPPER_SNAPSHOT","remote-peer-id":"8664cabc218a3ab3","clock-drift":"2.1s","rtt":"1ms"}', fields: {peer: 8664cabc218a3ab3, duration_ms: 2.1s}}
   - id: clock_drift_text
-    meaning: Two members' clocks differ by more than a second (capnslog wording).
+    meaning: The clocks of two etcd members differ by more than a second, so log lines from different hosts may appear out of order.
     versions: "3.3-3.4"
     origin: rafthttp/probing_status.go
     pattern: 'the clock difference against peer (?<peer>[0-9a-f]{1,16}) is too high \[(?:(?<duration_ms>\d+(?:\.\d+)?)ms|(?<duration_s>\d+(?:\.\d+)?)s|[^ \]]+) > '
@@ -532,7 +532,7 @@ messages:
     examples:
       - {line: '2021-03-04 05:06:07.890123 W | rafthttp: the clock difference against peer 8664cabc218a3ab3 is too high [2.1s > 1s]', fields: {peer: 8664cabc218a3ab3, duration_s: '2.1'}}
   - id: cluster_id_mismatch
-    meaning: A member of another etcd cluster talks to this one; one of them is configured wrongly or was rebuilt.
+    meaning: Two etcd members have different cluster IDs; one of them is misconfigured or was rebuilt.
     versions: "3.3-3.6"
     origin: server/etcdserver/api/rafthttp/http.go
     pattern: 'request (?:sent was ignored \()?cluster ID mismatch'
@@ -545,7 +545,7 @@ messages:
 
   # --- errors that clients get ----------------------------------------------------------------------------------
   - id: error_no_leader
-    meaning: A request failed because the store has no leader.
+    meaning: A request failed because etcd has no leader.
     versions: "3.3-3.6"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?no leader$'
@@ -555,7 +555,7 @@ messages:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/v3_server.go:1","msg":"etcdserver: no leader"}', fields: {reason: no_leader}}
       - {line: '2021-03-04 05:06:07.890123 E | etcdserver: no leader', fields: {reason: no_leader}}
   - id: error_leader_changed
-    meaning: A request failed because the store changed its leader meanwhile.
+    meaning: A request failed because etcd's leader changed while it was running.
     versions: "3.3-3.6"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?leader changed$'
@@ -564,7 +564,7 @@ messages:
     examples:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/v3_server.go:1","msg":"etcdserver: leader changed"}', fields: {reason: leader_changed}}
   - id: error_timeout
-    meaning: A request failed for want of an answer in time.
+    meaning: A request to etcd timed out.
     versions: "3.3-3.6"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?(?<error>request timed out(?:, (?:possibly due to (?:previous leader failure|connection lost)|waiting for the applied index took too long))?)$'
@@ -575,7 +575,7 @@ messages:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/v3_server.go:1","msg":"etcdserver: request timed out, possibly due to previous leader failure"}', fields: {reason: timeout, error: 'request timed out, possibly due to previous leader failure'}}
       - {line: '2021-03-04 05:06:07.890123 E | etcdserver: request timed out, possibly due to connection lost', fields: {reason: timeout, error: 'request timed out, possibly due to connection lost'}}
   - id: error_lease_not_found
-    meaning: A client's lease had expired; its keys are gone.
+    meaning: A client's lease in etcd has expired or was revoked, so the keys attached to it are gone.
     versions: "3.3-3.6"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?requested lease not found'
@@ -584,7 +584,7 @@ messages:
     examples:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/v3_server.go:1","msg":"etcdserver: requested lease not found"}', fields: {reason: lease_not_found}}
   - id: error_too_many
-    meaning: Requests were turned away because too many wait to be applied.
+    meaning: etcd rejected a request because too many are waiting to be applied.
     versions: "3.3-3.6"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?too many requests'
@@ -593,7 +593,7 @@ messages:
     examples:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/v3_server.go:1","msg":"etcdserver: too many requests"}', fields: {reason: too_many}}
   - id: failed_revoke_lease
-    meaning: An expired lease could not be removed, for example because there is no leader.
+    meaning: etcd could not revoke an expired lease, for example because it has no leader.
     versions: "3.3-3.6"
     origin: server/etcdserver/server.go
     pattern: 'failed to revoke (?:lease|[0-9a-f]{16} \("(?<error>[^"]+)"\))'
@@ -604,7 +604,7 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/server.go:1","msg":"failed to revoke lease","lease-id":"694d71ddacfda227","error":"etcdserver: request timed out"}', fields: {reason: other, error: 'etcdserver: request timed out'}}
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: failed to revoke 694d71ddacfda227 ("etcdserver: request timed out")', fields: {reason: other, error: 'etcdserver: request timed out'}}
   - id: client_retry
-    meaning: A client such as etcdctl got no answer and tries again.
+    meaning: A request from an etcd client such as etcdctl failed; the client may retry it.
     versions: "3.4-3.6"
     origin: client/v3/retry_interceptor.go
     pattern: 'retrying of unary invoker failed'
@@ -614,7 +614,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402+0300","logger":"etcd-client","caller":"v3/retry_interceptor.go:62","msg":"retrying of unary invoker failed","target":"etcd-endpoints://0xc0002b8000/127.0.0.1:2379","attempt":0,"error":"rpc error: code = DeadlineExceeded desc = context deadline exceeded"}', fields: {reason: other, error: 'rpc error: code = DeadlineExceeded desc = context deadline exceeded'}}
   - id: endpoint_unhealthy
-    meaning: etcdctl found a member that cannot commit.
+    meaning: 'etcdctl found an unhealthy etcd member: it is unreachable or cannot commit.'
     versions: "3.3-3.6"
     origin: etcdctl/ctlv3/command/ep_command.go
     headless: true
@@ -625,7 +625,7 @@ messages:
     examples:
       - {line: 'http://etcd2:2379 is unhealthy: failed to commit proposal: context deadline exceeded', fields: {address: 'http://etcd2:2379', error: context deadline exceeded, reason: other}}
   - id: endpoint_healthy
-    meaning: etcdctl found a member that can commit.
+    meaning: etcdctl found this etcd member healthy.
     versions: "3.3-3.6"
     origin: etcdctl/ctlv3/command/ep_command.go
     headless: true
@@ -636,7 +636,7 @@ messages:
 
   # --- health end point, alarms, damage -------------------------------------------------------------------------
   - id: apply_no_space
-    meaning: The store's database is full, so that it cannot be written to.
+    meaning: etcd's database is full, so it accepts no writes.
     versions: "3.3-3.6"
     origin: etcdserver/apply.go
     pattern: 'failed to apply request ".{0,2000}err is etcdserver: no space'
@@ -644,7 +644,7 @@ messages:
     examples:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: failed to apply request "header:<ID:7587> put:<key:\"/service/main/leader\" value_size:3 >" with response "" took (5.1µs) to execute, err is etcdserver: no space', fields: {}}
   - id: space_exceeded
-    meaning: The store's database reached its quota and takes no writes; leader locks cannot be renewed.
+    meaning: etcd's database has reached its quota and accepts no writes; leader locks cannot be renewed.
     versions: "3.3-3.6"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?mvcc: database space exceeded'
@@ -653,7 +653,7 @@ messages:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/v3_server.go:1","msg":"etcdserver: mvcc: database space exceeded"}', fields: {}}
       - {line: '2021-03-04 05:06:07.890123 E | etcdserver: mvcc: database space exceeded', fields: {}}
   - id: alarm_corrupt_text
-    meaning: A member raised the alarm for damaged data (capnslog wording).
+    meaning: An etcd member raised the alarm for corrupt data.
     versions: "3.3-3.4"
     origin: etcdserver/apply.go
     pattern: 'alarm (?<value>CORRUPT) raised by peer (?<peer>[0-9a-f]{1,16})'
@@ -661,7 +661,7 @@ messages:
     examples:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: alarm CORRUPT raised by peer 8664cabc218a3ab3', fields: {value: CORRUPT, peer: 8664cabc218a3ab3}}
   - id: alarm_raised
-    meaning: An alarm (NOSPACE, rarely CORRUPT) stops all writes until somebody disarms it.
+    meaning: etcd raised an alarm (NOSPACE, rarely CORRUPT), which blocks writes until somebody disarms it.
     versions: "3.3-3.6"
     origin: server/etcdserver/apply.go
     pattern: 'alarm (?:(?<value>[A-Z]+) )?raised(?: by peer (?<peer>[0-9a-f]{1,16}))?'
@@ -671,7 +671,7 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/apply.go:1","msg":"alarm raised","alarm":"NOSPACE","from":"8664cabc218a3ab3"}', fields: {value: NOSPACE, peer: 8664cabc218a3ab3}}
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: alarm NOSPACE raised by peer 8664cabc218a3ab3', fields: {value: NOSPACE, peer: 8664cabc218a3ab3}}
   - id: alarm_disarmed
-    meaning: The alarm was cleared; the store takes writes again.
+    meaning: An etcd alarm was disarmed and no longer blocks writes.
     versions: "3.3-3.6"
     origin: server/etcdserver/apply.go
     pattern: 'alarm disarmed'
@@ -680,7 +680,7 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/apply.go:1","msg":"alarm disarmed","alarm":"NOSPACE","from":"8664cabc218a3ab3"}', fields: {}}
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: alarm disarmed NOSPACE', fields: {}}
   - id: health_alarm
-    meaning: The health end point says no because of an alarm.
+    meaning: etcd's health check failed because an alarm is active.
     versions: "3.4-3.6"
     origin: server/etcdserver/api/etcdhttp/health.go
     pattern: '(?:serving )?/health (?:false|error) due to (?:an alarm|(?<value>[A-Z]+))'
@@ -689,7 +689,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdhttp/metrics.go:1","msg":"serving /health false due to an alarm","alarm":"NOSPACE"}', fields: {value: NOSPACE}}
   - id: health_no_leader
-    meaning: The health end point says that there is no leader.
+    meaning: etcd's health check failed because this member has no leader.
     versions: "3.4-3.6"
     origin: server/etcdserver/api/etcdhttp/health.go
     pattern: '(?:serving )?/health (?:false|error); (?:local member has )?no leader'
@@ -698,7 +698,7 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdhttp/metrics.go:1","msg":"serving /health false; no leader"}', fields: {}}
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver/api/etcdhttp: /health error; no leader (status code 503)', fields: {}}
   - id: health_read_failed
-    meaning: The health end point's own read failed.
+    meaning: etcd's health check failed because its test read did not succeed.
     versions: "3.4-3.6"
     origin: server/etcdserver/api/etcdhttp/health.go
     pattern: '(?:serving )?/health (?:false|error)'
@@ -709,14 +709,14 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdhttp/metrics.go:1","msg":"serving /health false; QGET fails","error":"etcdserver: request timed out"}', fields: {reason: other, error: 'etcdserver: request timed out'}}
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver/api/etcdhttp: /health error; QGET failed etcdserver: request timed out (status code 503)', fields: {reason: other}}
   - id: health_ok
-    meaning: The health end point says yes.
+    meaning: etcd's health check passed.
     versions: "3.3-3.6"
     origin: server/etcdserver/api/etcdhttp/health.go
     pattern: '(?:serving )?/health (?:OK|true)'
     examples:
       - {line: '2021-03-04 05:06:07.890123 I | etcdserver/api/etcdhttp: /health OK (status code 200)'}
   - id: data_inconsistent
-    meaning: Members of the store hold different data at the same revision.
+    meaning: etcd members hold different data at the same revision.
     versions: "3.3-3.6"
     origin: server/etcdserver/corrupt.go
     pattern: 'found (?:data inconsistency with peers|different (?:compact )?hash|(?:compact )?hash mismatch|hash difference)'
@@ -726,7 +726,7 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/corrupt.go:1","msg":"found different hash values from remote peer","local-member-id":"91d25258d70ad868","remote-peer-id":"8664cabc218a3ab3"}', fields: {}}
       - {line: '2021-03-04 05:06:07.890123 C | etcdmain: found data inconsistency with peers', fields: {}}
   - id: log_lost
-    meaning: The member's log is shorter than what the leader knows it had; it was damaged, cut or lost.
+    meaning: This etcd member's Raft log is shorter than etcd's leader expects; it was corrupted, truncated or lost.
     versions: "3.3-3.6"
     origin: raft/log.go
     pattern: '(?<error>tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\])'
@@ -734,7 +734,7 @@ messages:
     examples:
       - {line: '{"level":"panic","ts":"2025-08-10T21:57:31.402117Z","logger":"raft","caller":"etcdserver/zap_raft.go:101","msg":"tocommit(1052) is out of range [lastIndex(1040)]. Was the raft log corrupted, truncated, or lost?"}', fields: {error: 'tocommit(1052) is out of range [lastIndex(1040)]'}}
   - id: wal_damaged
-    meaning: The store's write-ahead log or snapshot cannot be read.
+    meaning: etcd cannot read its write-ahead log or snapshot.
     versions: "3.3-3.6"
     origin: server/etcdserver/storage.go
     pattern: 'failed to (?:(?:read|open) WAL|recover (?:v\d )?(?:backend|store) from snapshot)'
@@ -745,7 +745,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 C | etcdserver: failed to recover v3 backend from snapshot', fields: {}}
       - {line: '{"level":"fatal","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/storage.go:1","msg":"failed to read WAL, cannot be repaired","error":"wal: crc mismatch"}', fields: {error: 'wal: crc mismatch'}}
   - id: wal_damaged_text
-    meaning: The store's write-ahead log cannot be read (capnslog wording).
+    meaning: etcd cannot read its write-ahead log.
     versions: "3.3-3.4"
     origin: etcdserver/storage.go
     pattern: '(?:read|open) wal error(?: \((?<error>[^)]{1,300})\))?'
@@ -753,7 +753,7 @@ messages:
     examples:
       - {line: '2021-03-04 05:06:07.890123 C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired', fields: {error: 'walpb: crc mismatch'}}
   - id: disk_full
-    meaning: The store's disk is full.
+    meaning: etcd's disk is full.
     versions: "3.3-3.6"
     origin: server/etcdserver
     pattern: '[^"]{0,400}no space left on device'
@@ -764,7 +764,7 @@ messages:
 
   # --- life of a member -----------------------------------------------------------------------------------------
   - id: starting
-    meaning: The store member's process starts.
+    meaning: This etcd member is starting.
     versions: "3.4-3.6"
     origin: server/embed/etcd.go
     pattern: 'starting an etcd server'
@@ -773,7 +773,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.413Z","caller":"embed/etcd.go:307","msg":"starting an etcd server","etcd-version":"3.5.1","git-sha":"e8732fb5f","go-version":"go1.16.3","go-os":"linux","go-arch":"amd64","max-cpu-set":2,"max-cpu-available":2,"member-initialized":true,"name":"etcd2","data-dir":"/etcd-data","heartbeat-interval":"100ms","election-timeout":"1s"}', fields: {version: 3.5.1, name: etcd2}}
   - id: starting_text
-    meaning: The store member's process starts (capnslog wording).
+    meaning: This etcd member is starting.
     versions: "3.3-3.4"
     origin: etcdmain/etcd.go
     pattern: 'etcd Version: (?<version>\S+)'
@@ -781,7 +781,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:42:55.785426 I | etcdmain: etcd Version: 3.4.23', fields: {version: 3.4.23}, real: true}
   - id: ready
-    meaning: The member joined, knows a leader and serves clients.
+    meaning: This etcd member has joined its cluster and is ready to serve clients.
     versions: "3.3-3.6"
     origin: server/embed/serve.go
     pattern: 'ready to serve client requests'
@@ -790,7 +790,7 @@ messages:
       - {line: '2026-11-23 01:42:56.135585 I | embed: ready to serve client requests', fields: {}, real: true}
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.911Z","caller":"embed/serve.go:98","msg":"ready to serve client requests"}', fields: {}, real: true}
   - id: signal
-    meaning: The member was told to stop and does so in order.
+    meaning: etcd received a signal to stop and is shutting down cleanly.
     versions: "3.3-3.6"
     origin: pkg/osutil/interrupt_unix.go
     pattern: 'received (?:(?<signal>\w+) )?signal[;,] shutting down'
@@ -801,7 +801,7 @@ messages:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:31.402117Z","caller":"osutil/interrupt_unix.go:64","msg":"received signal; shutting down","signal":"terminated"}', fields: {reason: signal, signal: terminated}}
       - {line: '2021-03-04 05:06:07.890123 N | pkg/osutil: received terminated signal, shutting down...', fields: {reason: signal, signal: terminated}}
   - id: removed_itself
-    meaning: The member was removed from the cluster and ends.
+    meaning: This etcd member was removed from the etcd cluster and is exiting.
     versions: "3.3-3.6"
     origin: server/etcdserver/server.go
     pattern: 'the member has been permanently removed from the cluster'
@@ -810,7 +810,7 @@ messages:
     examples:
       - {line: '2021-03-04 05:06:07.890123 E | etcdserver: the member has been permanently removed from the cluster', fields: {reason: removed}}
   - id: removed_data
-    meaning: The member was removed from the cluster; it can come back only with an empty data directory.
+    meaning: This etcd member was removed from the etcd cluster; it can rejoin only with an empty data directory.
     versions: "3.4-3.6"
     origin: server/etcdserver/server.go
     pattern: 'data-dir used by this member must be removed'
@@ -819,7 +819,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2020-11-21T22:28:51.439-0700","caller":"etcdserver/server.go:1096","msg":"data-dir used by this member must be removed"}', fields: {reason: removed}}
   - id: peer_unresolved
-    meaning: The name of another member does not resolve; the member tries again.
+    meaning: The host name of an etcd member does not resolve; etcd is retrying.
     versions: "3.3-3.6"
     origin: pkg/netutil/netutil.go
     pattern: 'failed resolving host (?<host>\S{1,253}):\d+ \((?<error>.{1,300})\); retrying'
@@ -827,7 +827,7 @@ messages:
     examples:
       - {line: '2018-05-24 04:26:25.520160 W | pkg/netutil: failed resolving host etcd2:2380 (lookup etcd2 on 127.0.0.11:53: no such host); retrying in 1s', fields: {host: etcd2, error: 'lookup etcd2 on 127.0.0.11:53: no such host'}}
   - id: member_removed
-    meaning: A member was removed from the store.
+    meaning: A member was removed from the etcd cluster.
     versions: "3.3-3.6"
     origin: server/etcdserver/api/membership/cluster.go
     pattern: 'removed member(?: (?<id>[0-9a-f]{1,16}) from cluster)?'
@@ -838,7 +838,7 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"membership/cluster.go:1","msg":"removed member","cluster-id":"8f2a2ec5c0087dcb","local-member-id":"91d25258d70ad868","removed-remote-peer-id":"8664cabc218a3ab3"}', fields: {action: removed, id: 8664cabc218a3ab3}}
       - {line: '2021-03-04 05:06:07.890123 N | etcdserver/membership: removed member 8664cabc218a3ab3 from cluster 8f2a2ec5c0087dcb', fields: {action: removed, id: 8664cabc218a3ab3}}
   - id: member_added
-    meaning: A member of the store, as it is replayed at start or was added by somebody.
+    meaning: A member was added to the etcd cluster. etcd also logs this for existing members at startup.
     versions: "3.3-3.6"
     origin: server/etcdserver/api/membership/cluster.go
     pattern: 'added (?:learner )?member(?: (?<id>[0-9a-f]{1,16}) \[(?<address>[^\]\s]*)\] to cluster)?'
@@ -849,7 +849,7 @@ messages:
       - {line: '2026-11-23 01:42:55.867238 I | etcdserver/membership: added member ade526d28b1f92f7 [http://etcd1:2380] to cluster 8f2a2ec5c0087dcb', fields: {action: added, id: ade526d28b1f92f7, address: 'http://etcd1:2380'}, real: true}
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.438Z","caller":"membership/cluster.go:421","msg":"added member","cluster-id":"8f2a2ec5c0087dcb","local-member-id":"d282ac2ce600c1ce","added-peer-id":"ade526d28b1f92f7","added-peer-peer-urls":["http://etcd1:2380"]}', fields: {action: added, id: ade526d28b1f92f7}, real: true}
   - id: publish_failed
-    meaning: At start the member found no majority to join.
+    meaning: This etcd member is starting but could not join its cluster, usually because it cannot reach a majority of the members.
     versions: "3.4-3.6"
     origin: server/etcdserver/server.go
     pattern: 'failed to publish local member to cluster through raft'
@@ -859,7 +859,7 @@ messages:
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/server.go:1","msg":"failed to publish local member to cluster through raft","local-member-id":"91d25258d70ad868","publish-timeout":"7s","error":"etcdserver: request timed out"}', fields: {reason: timeout, error: 'etcdserver: request timed out'}}
   - id: publish_failed_text
-    meaning: At start the member found no majority to join (capnslog wording).
+    meaning: This etcd member is starting but could not join its cluster, usually because it cannot reach a majority of the members.
     versions: "3.3-3.4"
     origin: etcdserver/server.go
     pattern: 'publish error: (?<error>.{1,500})$'
@@ -870,14 +870,14 @@ messages:
 
   # --- chatter --------------------------------------------------------------------------------------------------
   - id: published
-    meaning: The member told the cluster its name.
+    meaning: This etcd member announced its name and addresses to its cluster.
     versions: "3.3-3.6"
     origin: server/etcdserver/server.go
     pattern: 'published (?:local member to cluster through raft|\{Name:)'
     examples:
       - {line: '2026-11-23 01:42:56.135279 I | etcdserver: published {Name:etcd1 ClientURLs:[http://etcd1:2379]} to cluster 8f2a2ec5c0087dcb', real: true}
   - id: serving
-    meaning: A listener is up.
+    meaning: etcd is listening for connections.
     versions: "3.3-3.6"
     origin: server/embed/serve.go
     pattern: '(?:now )?serving (?:client traffic|insecure client requests|peer traffic|peer/client/metrics|client requests|metrics)'
@@ -885,35 +885,35 @@ messages:
       - {line: '2026-11-23 01:42:56.136797 N | embed: serving insecure client requests on [::]:2379, this is strongly discouraged!', real: true}
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.912Z","caller":"embed/serve.go:140","msg":"serving client traffic insecurely; this is strongly discouraged!","address":"[::]:2379"}', real: true}
   - id: member_unknown_yet
-    meaning: A peer connects before the starting member has read the member list.
+    meaning: etcd does not know a member that contacted it, which is normal at startup before it has read the member list.
     versions: "3.3-3.4"
     origin: rafthttp/http.go
     pattern: 'failed to find (?:remote )?(?:member|peer)'
     examples:
       - {line: '2026-11-23 01:29:15.880623 E | rafthttp: failed to find member d282ac2ce600c1ce in cluster 8f2a2ec5c0087dcb', real: true}
   - id: request_stats
-    meaning: Details of a slow request that another line reports.
+    meaning: etcd logged statistics for a slow request.
     versions: "3.4-3.6"
     origin: server/etcdserver/api/v3rpc/interceptor.go
     pattern: 'request stats'
     examples:
       - {line: '{"level":"warn","ts":"2026-11-23T01:49:39.849Z","caller":"v3rpc/interceptor.go:197","msg":"request stats","start time":"2026-11-23T01:49:39.246Z","time spent":"602.550702ms","remote":"127.0.0.1:50506","response type":"/etcdserverpb.KV/Range","request count":0,"request size":34,"response count":0,"response size":0,"request content":"key:\"/service/postgres-cluster/leader\" "}', real: true}
   - id: trace
-    meaning: Steps of a slow request that another line reports.
+    meaning: etcd logged the steps of a slow request.
     versions: "3.4-3.6"
     origin: pkg/traceutil/trace.go
     pattern: 'trace\[\d+\] '
     examples:
       - {line: '{"level":"info","ts":"2026-11-23T01:49:39.849Z","caller":"traceutil/trace.go:171","msg":"trace[1646252489] range","detail":"{range_begin:/service/postgres-cluster/leader; range_end:; }","duration":"602.498054ms","start":"2026-11-23T01:49:39.246Z","end":"2026-11-23T01:49:39.849Z","steps":["trace[1646252489] ''agreement among raft nodes before linearized reading''  (duration: 602.39454ms)"],"step_count":1}', real: true}
   - id: simple_token
-    meaning: A remark on authentication at every start.
+    meaning: etcd warns that its simple authentication tokens are not signed; it does so at every start.
     versions: "3.3-3.6"
     origin: server/auth/store.go
     pattern: 'simple token is not cryptographically signed'
     examples:
       - {line: '2026-11-23 01:42:55.800990 W | auth: simple token is not cryptographically signed', real: true}
   - id: refused_certificate
-    meaning: etcd and the program that connects to it do not accept each other's certificates.
+    meaning: A TLS connection with etcd failed because one side did not accept the other's certificate.
     versions: "3.3-3.6"
     origin: server/embed/config_logging.go
     pattern: '(?:rejected connection from "[^"]+" \(error ")?(?<error>(?:remote error: )?tls: [^"]{0,200}(?:certificate|unknown (?:certificate )?authority)[^"]{0,200}|(?:keys: )?[^"]{0,60}x509: [^"]{1,200})'
@@ -927,14 +927,14 @@ messages:
     near_misses:
       - '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"embed/config_logging.go:169","msg":"rejected connection","remote-addr":"10.0.0.7:41280","server-name":"","error":"tls: first record does not look like a TLS handshake"}'
   - id: rejected_connection
-    meaning: A connection was dropped before it spoke; port scans and health checks do that.
+    meaning: A connection to etcd ended before any request was sent, as happens with port scans and health checks.
     versions: "3.3-3.6"
     origin: server/embed/config_logging.go
     pattern: '(?:rejected connection|EOF$|tls: |read tcp )'
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"embed/config_logging.go:169","msg":"rejected connection","remote-addr":"10.0.0.7:41280","server-name":"","error":"EOF"}'}
   - id: compaction
-    meaning: The periodic compaction.
+    meaning: etcd finished a scheduled compaction.
     versions: "3.3-3.6"
     origin: server/storage/mvcc/kvstore_compaction.go
     pattern: 'finished scheduled compaction'
@@ -942,14 +942,14 @@ messages:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:31.402117Z","caller":"mvcc/kvstore_compaction.go:1","msg":"finished scheduled compaction","compact-revision":1234,"took":"1.483s"}'}
       - {line: '2021-03-04 05:06:07.890123 I | mvcc: finished scheduled compaction at 1234 (took 1.2ms)'}
   - id: grpc_reconnecting
-    meaning: The member's own gateway reconnects.
+    meaning: etcd's internal gRPC client could not connect and is retrying.
     versions: "3.3-3.4"
     origin: vendor/google.golang.org/grpc
     pattern: 'addrConn\.createTransport failed to connect'
     examples:
       - {line: 'WARNING: 2020/03/04 05:06:07 grpc: addrConn.createTransport failed to connect to {127.0.0.1:2379  <nil> 0 <nil>}. Err: connection refused. Reconnecting...'}
   - id: logger_deprecated
-    meaning: A remark on the command line at start.
+    meaning: etcd was started with a deprecated flag.
     versions: "3.4"
     origin: embed/config_logging.go
     headless: true
@@ -957,7 +957,7 @@ messages:
     examples:
       - {line: '[WARNING] Deprecated ''--logger=capnslog'' flag is set; use ''--logger=zap'' flag instead', real: true}
   - id: chatter
-    meaning: Information that no other message claims.
+    meaning: This is an informational or debug message from etcd.
     versions: "3.3-3.6"
     origin: server
     levels: [debug, info, DEBUG, INFO, D, I, N]
@@ -966,7 +966,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.508Z","caller":"api/capability.go:75","msg":"enabled capabilities for version","cluster-version":"3.5"}', real: true}
       - {line: 'raft2026/11/23 01:42:55 INFO: some remark of the raft library'}
   - id: fatal
-    meaning: The member meets an error that it cannot survive.
+    meaning: etcd hit a fatal error and is exiting.
     versions: "3.3-3.6"
     origin: server
     levels: [dpanic, panic, fatal, C, PANIC, FATAL]

@@ -43,7 +43,7 @@ heads:
     example: '{"type":"event","revision":0,"at":"2025-08-10T21:57:33.000Z","source":"haproxy","line":101,"member":null,"component":"haproxy","role":"proxy","kind":"proxy.server_down","message":"haproxy.server_down","level":null,"fields":{},"text":"<129>Aug 10 21:57:33 haproxy[8]: Server postgres_primary/pg1 is DOWN"}'
 messages:
   - id: event
-    meaning: failscope repeats a line that another component wrote.
+    meaning: failscope repeated a line from another component's log.
     versions: all
     levels: [agent, bootstrap, candidate, client, clone, cluster, dcs, fault, leader, operator, pooler, promotion, proxy, recovery, replication, rewind, runtime, server, timeline]
     examples:
@@ -51,7 +51,7 @@ messages:
         fields: {}
         real: true
   - id: phase
-    meaning: failscope says that a phase of an incident began or ended.
+    meaning: failscope reported that a phase of an incident began or ended.
     versions: all
     heads: [phase]
     pattern: '(?:BEGAN|ENDED) {5}'
@@ -60,7 +60,7 @@ messages:
         fields: {}
         real: true
   - id: incident
-    meaning: failscope opens, changes or closes an incident.
+    meaning: failscope opened, revised, closed or withdrew an incident.
     versions: all
     heads: [incident]
     pattern: '(?:OPENED|REVISED|CLOSED|WITHDRAWN) '
@@ -69,7 +69,7 @@ messages:
         fields: {}
         real: true
   - id: notice
-    meaning: failscope tells an event, a phase or an incident to a program.
+    meaning: failscope printed an event, a phase or an incident in machine-readable form.
     versions: all
     heads: [json]
     pattern: '(?:event|phase|incident)$'
@@ -78,7 +78,7 @@ messages:
         fields: {}
         real: true
   - id: end
-    meaning: failscope says how the cluster was when its input ended.
+    meaning: failscope reported the state of the cluster at the end of its input.
     versions: all
     headless: true
     pattern: 'END {2}(?:healthy|recovered|degraded|outage|unknown): '

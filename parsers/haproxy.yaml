@@ -61,7 +61,7 @@ messages:
 
   # Connections, the most frequent lines first.
   - id: connected
-    meaning: A client reached a listener; which server it will get is not yet known.
+    meaning: A client connected to HAProxy; the line does not show which server it got.
     versions: '2.0-3.4'
     origin: frontend.c
     pattern: 'Connect from (?<peer>\S+:\d+) to (?<local_address>\S+:\d+) \((?<frontend>[^/\s]+)/(?:TCP|HTTP)\)'
@@ -75,7 +75,7 @@ messages:
     near_misses:
       - '<134>Aug 10 21:57:24 haproxy[8]: Connect to unix:1 (postgres_write/TCP)'
   - id: connected_locally
-    meaning: A client reached a listener on a Unix socket.
+    meaning: A client connected to HAProxy through a Unix socket.
     versions: '2.0-3.4'
     origin: frontend.c
     pattern: 'Connect to unix:\d+ \((?<frontend>[^/\s]+)/(?:TCP|HTTP)\)'
@@ -84,7 +84,7 @@ messages:
       - line: '<134>Aug 10 21:57:24 haproxy[8]: Connect to unix:1 (postgres_write/TCP)'
         fields: {frontend: postgres_write}
   - id: answered_itself
-    meaning: 'The proxy answered itself: statistics page, redirect, health probe of a balancer above.'
+    meaning: HAProxy answered a request itself, such as for its statistics page, a redirect or a load balancer's health probe.
     versions: '2.0-3.4'
     origin: log.c
     pattern: '\S+:\d+ \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] \S+ [^/\s]+/<\w+> [-\d/+]+ \d+ \d+ \S+ \S+ [LP]R[-A-Z]{2} '
@@ -147,7 +147,7 @@ messages:
     near_misses:
       - '<134>Nov 23 07:12:04 haproxy[14976]: 127.0.0.1:59770 [23/Nov/2026:07:12:04.420] stats stats/<STATS> 0/0/0/0/0 200 38010 - - LR-- 1/1/0/0/0 0/0 "GET / HTTP/1.0"'
   - id: request_ended
-    meaning: An HTTP request ended; the first two characters of its termination state are those of a TCP session.
+    meaning: An HTTP request ended; the first two characters of its termination state say who ended it and when.
     versions: '2.0-3.4'
     origin: log.c
     pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-?\d+/-?\d+/-?\d+/\+?(?<duration_ms>-?\d+) (?<code>-?\d+) \+?\d+ \S+ \S+ (?<termination>[-A-Za-z]{2})[-A-Za-z]{2} '
@@ -158,7 +158,7 @@ messages:
         fields: {peer: '10.0.1.2:33317', frontend: http-in, backend: static, server: srv1, duration_ms: '109', code: '200', termination: '--'}
         real: true
   - id: session_refused
-    meaning: A client was gone before its session began, mostly in the TLS handshake.
+    meaning: A client's connection to HAProxy failed before its session began, usually in the TLS handshake.
     versions: '2.0-3.4'
     origin: session.c
     pattern: '\S+:\d+ \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] [^/\s]+/[^:\s]+: '
@@ -168,7 +168,7 @@ messages:
 
   # Servers go down. The count of active servers comes with most of these lines, not with all.
   - id: server_down
-    meaning: 'The health checks of a server failed often enough: it gets no new connections.'
+    meaning: HAProxy marked a server DOWN after failed health checks; it gets no new connections.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
@@ -198,7 +198,7 @@ messages:
     near_misses:
       - '[WARNING]  (14976) : SIGHUP: Server health/pg1 is DOWN. Conn: 0 act, 0 pend, 0 tot.'
   - id: server_down_plain
-    meaning: A server went down; with option log-health-checks the cause is in the check line just before.
+    meaning: HAProxy marked a server DOWN. With option log-health-checks, the preceding health check line gives the cause.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN(?=\.)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
@@ -214,7 +214,7 @@ messages:
     near_misses:
       - '[WARNING]  (14976) : SIGHUP: Server loghc/pg1 is DOWN. Conn: 0 act, 0 pend, 0 tot.'
   - id: server_down_tracked
-    meaning: A server was taken out because the check that it relies on failed elsewhere.
+    meaning: HAProxy marked a server DOWN because the server whose health check it tracks went down.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN via [^/\s]+/\S+?\. (?<active>\d+) active and (?<backup>\d+) backup servers left\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?'
@@ -225,7 +225,7 @@ messages:
         fields: {backend: tracked, server: pg1, active: '0', backup: '0', sessions: '0', reason: tracked}
         real: true
   - id: server_down_operator
-    meaning: Somebody set a server down by command.
+    meaning: Somebody manually marked a server DOWN in HAProxy.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN, changed from (?:CLI|Web interface|Lua script)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
@@ -236,7 +236,7 @@ messages:
         fields: {backend: postgres_primary, server: pg1, active: '0', backup: '0', sessions: '0', reason: maintenance}
         real: true
   - id: server_down_restored
-    meaning: A new process took over the state of a server that was down before the reload.
+    meaning: After a reload, HAProxy kept a server DOWN because it was down before.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN, changed from server-state after a reload(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
@@ -245,7 +245,7 @@ messages:
       - line: '<129>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is DOWN, changed from server-state after a reload. 0 active and 0 backup servers left. 0 sessions active, 0 requeued, 0 remaining in queue.'
         fields: {backend: postgres_primary, server: pg1, active: '0', backup: '0', sessions: '0'}
   - id: server_stopping
-    meaning: The check answered that the server may finish what it has, but should get nothing new.
+    meaning: HAProxy sends no new connections to a server that is stopping; existing ones continue.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is stopping(?:, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?|, changed from [^.]+| via [^/\s]+/\S+?(?=\. |$))?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
@@ -257,7 +257,7 @@ messages:
       - line: '[WARNING]  (8) : Server tracked/pg1 is stopping via postgres_primary/pg1. 0 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.'
         fields: {backend: tracked, server: pg1, active: '0', backup: '0', reason: drain}
   - id: going_down_unresolved
-    meaning: A server was taken out because its name no longer resolves, often the first sign of a stopped container.
+    meaning: HAProxy took a server out of service because its host name no longer resolves, often the first sign of a stopped container.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is going DOWN for maintenance \((?<error>[^)]*DNS[^)]*|No IP for server ?|entry removed from SRV record)\)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
@@ -268,7 +268,7 @@ messages:
         fields: {backend: dns, server: pgd, error: DNS NX status, active: '0', backup: '0', sessions: '0', reason: dns}
         real: true
   - id: going_down_for_maintenance
-    meaning: Somebody took a server out for maintenance.
+    meaning: Somebody put a server into maintenance in HAProxy; it gets no new connections.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is going DOWN for maintenance(?: \([^)]*\)| via [^/\s]+/\S+?(?=\. |$))?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
@@ -286,7 +286,7 @@ messages:
     near_misses:
       - '<129>Nov 23 07:13:41 haproxy[15763]: Server dns/pgd is going DOWN for maintenance (DNS NX status). 0 active and 0 backup servers left. 0 sessions active, 0 requeued, 0 remaining in queue.'
   - id: down_and_unresolved
-    meaning: A server that was down anyway lost its name as well.
+    meaning: The host name of a server that was already DOWN no longer resolves.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) was DOWN and now enters maintenance \((?<error>[^)]*DNS[^)]*|No IP for server ?|entry removed from SRV record)\)'
@@ -296,7 +296,7 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 was DOWN and now enters maintenance (DNS timeout status).'
         fields: {backend: postgres_primary, server: pg1, error: DNS timeout status, reason: dns}
   - id: down_enters_maintenance
-    meaning: A server that was down anyway was put into maintenance.
+    meaning: A server that was already DOWN was put into maintenance.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) was DOWN and now enters maintenance'
@@ -306,7 +306,7 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 was DOWN and now enters maintenance (changed from CLI).'
         fields: {backend: postgres_primary, server: pg1, reason: maintenance}
   - id: enters_drain
-    meaning: A server gets no new connections; those that it has go on.
+    meaning: 'HAProxy is draining a server: it gets no new connections, but existing ones continue.'
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) enters drain state(?: \([^)]*\)| via [^/\s]+/\S+?(?=\. |$))?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
@@ -324,7 +324,7 @@ messages:
 
   # Servers come up.
   - id: server_up
-    meaning: 'The health checks of a server succeeded often enough: it gets connections again.'
+    meaning: HAProxy marked a server UP after successful health checks; it gets connections again.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
@@ -340,7 +340,7 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is UP, reason: Layer4 check passed, check duration: 3ms. 1 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.'
         fields: {backend: postgres_primary, server: pg1, status: Layer4 check passed, duration_ms: '3', active: '1', backup: '0', reason: check}
   - id: server_up_plain
-    meaning: A server came up; with option log-health-checks the cause is in the check line just before.
+    meaning: HAProxy marked a server UP. With option log-health-checks, the preceding health check line gives the cause.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP(?=\.)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
@@ -353,7 +353,7 @@ messages:
     near_misses:
       - '[WARNING]  (14976) : SIGHUP: Server <HTTPCLIENT>/<HTTPSCLIENT> is UP. Conn: 0 act, 0 pend, 0 tot.'
   - id: server_up_tracked
-    meaning: A server came up because the one that it tracks did.
+    meaning: HAProxy marked a server UP because the server whose health check it tracks came up.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP via [^/\s]+/\S+?\. (?<active>\d+) active and (?<backup>\d+) backup servers online'
@@ -364,7 +364,7 @@ messages:
         fields: {backend: tracked, server: pg1, active: '1', backup: '0', reason: tracked}
         real: true
   - id: server_up_operator
-    meaning: Somebody set a server up by command.
+    meaning: Somebody manually marked a server UP in HAProxy.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP, changed from (?:CLI|Web interface|Lua script)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
@@ -374,7 +374,7 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is UP, changed from CLI. 1 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.'
         fields: {backend: postgres_primary, server: pg1, active: '1', backup: '0', reason: maintenance}
   - id: server_up_restored
-    meaning: A new process took over the state of a server that was up before the reload.
+    meaning: After a reload, HAProxy kept a server UP because it was up before.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP, changed from server-state after a reload(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
@@ -383,7 +383,7 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is UP, changed from server-state after a reload. 1 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.'
         fields: {backend: postgres_primary, server: pg1, active: '1', backup: '0'}
   - id: left_maintenance
-    meaning: The maintenance of a server is over.
+    meaning: A server left maintenance and is UP again in HAProxy.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP/READY \(leaving (?:forced )?maintenance\)'
@@ -399,7 +399,7 @@ messages:
     near_misses:
       - '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is DOWN/READY (leaving forced maintenance).'
   - id: resolves_again
-    meaning: 'The name of a server resolves again. HAProxy tries it until the next check, which decides whether it is UP.'
+    meaning: The host name of a server resolves again. HAProxy treats it as UP until the next health check decides.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) \(''(?<host>[^'']*)''\) is UP/READY \(resolves again\)'
@@ -440,14 +440,14 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is UP (leaving forced drain). 1 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.'
         fields: {backend: postgres_primary, server: pg1, active: '1', backup: '0', reason: drain}
   - id: left_drain_down
-    meaning: The drain ended, but the server is down.
+    meaning: HAProxy stopped draining a server, but the server is DOWN.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server [^/\s]+/\S+ is DOWN \(leaving '
     examples:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is DOWN (leaving drain).'
   - id: remains
-    meaning: One reason to keep a server out is over, another one is not.
+    meaning: 'A server stays in maintenance or drain mode: one reason for it has ended, but another still applies.'
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server [^/\s]+/\S+ (?:\(''[^'']*''\) )?(?:resolves again but |is leaving forced \w+ but )?remains in '
@@ -457,7 +457,7 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 remains in forced maintenance.'
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is leaving forced drain but remains in drain mode.'
   - id: administratively_ready
-    meaning: Echo of a name that resolves again; the line before told the state.
+    meaning: HAProxy took a server out of maintenance, usually because its host name resolves again.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server [^/\s]+/\S+ administratively READY'
@@ -465,7 +465,7 @@ messages:
       - line: '<133>Nov 23 07:13:34 haproxy[15763]: Server dns/pgd administratively READY thanks to valid DNS answer.'
         real: true
   - id: address_changed_quoted
-    meaning: The name of a server resolves to another address now (HAProxy 3.0 and later).
+    meaning: The host name of a server now resolves to a different address.
     versions: '3.0-3.4'
     origin: server.c
     pattern: '(?<backend>[^/\s]+)/(?<server>\S+): IP changed from ''[^'']*'' to ''(?<address>[^'']+)'
@@ -475,7 +475,7 @@ messages:
       - line: '<133>Nov 23 07:13:38 haproxy[15763]: dns/pgd: IP changed from ''127.0.0.1'' to ''127.0.0.2'', port changed from ''0'' to ''5432'' by ''d/n1''.'
         fields: {backend: dns, server: pgd, address: '127.0.0.2'}
   - id: address_changed
-    meaning: The name of a server resolves to another address now.
+    meaning: The host name of a server now resolves to a different address.
     versions: '2.0-2.8'
     origin: server.c
     pattern: '(?<backend>[^/\s]+)/(?<server>\S+) changed its IP from \S+ to (?<address>[^\s,]+)'
@@ -512,7 +512,7 @@ messages:
     near_misses:
       - '<133>Nov 23 07:12:19 haproxy[14976]: SIGHUP: Proxy postgres_primary has no server available ! Conn: act(FE+BE): 0+0, 0 pend (0 unass), tot(FE+BE): 0+3.'
   - id: states_dumped
-    meaning: A SIGHUP made the proxy list its servers.
+    meaning: HAProxy received SIGHUP and listed the state of its servers.
     versions: '2.0-3.4'
     origin: haproxy.c
     pattern: 'SIGHUP'
@@ -524,7 +524,7 @@ messages:
 
   # Single checks, with option log-health-checks. Health 2/3 UP: two more failures until the server is down.
   - id: check_failed
-    meaning: A check of a server failed; the counter says how far it is from being down.
+    meaning: A health check of a server failed; the counter shows how close HAProxy is to marking it DOWN.
     versions: '2.0-3.4'
     origin: check.c
     pattern: '(?:Health|Agent) check for (?:backup )?server (?<backend>[^/\s]+)/(?<server>\S+) failed, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?(?:, status: (?<value>\d+/\d+) (?<state>\w+))?'
@@ -539,7 +539,7 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Agent check for server postgres_primary/pg1 failed, reason: Layer4 timeout, check duration: 3003ms, status: 2/3 UP.'
         fields: {backend: postgres_primary, server: pg1, status: Layer4 timeout, duration_ms: '3003', value: '2/3', state: UP}
   - id: check_succeeded
-    meaning: A check of a server succeeded; the counter says how far it is from being up.
+    meaning: A health check of a server succeeded; the counter shows how close HAProxy is to marking it UP.
     versions: '2.0-3.4'
     origin: check.c
     pattern: '(?:Health|Agent) check for (?:backup )?server (?<backend>[^/\s]+)/(?<server>\S+) (?:conditionally )?succeeded, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?(?:, status: (?<value>\d+/\d+) (?<state>\w+))?'
@@ -554,7 +554,7 @@ messages:
   # The life of the process. Lines about a proxy of the configuration name it as frontend; after a reload they mean the
   # old process only.
   - id: new_worker
-    meaning: 'The master started a worker: start or reload.'
+    meaning: HAProxy started a worker process, at startup or for a reload.
     versions: '2.0-3.0'
     origin: mworker.c
     pattern: 'New worker (?:#\d+ )?\((?<pid>\d+)\) forked'
@@ -567,7 +567,7 @@ messages:
         fields: {pid: '1627'}
         real: true
   - id: initializing_worker
-    meaning: 'The master started a worker: start or reload.'
+    meaning: HAProxy started a worker process, at startup or for a reload.
     versions: '3.1-3.4'
     origin: mworker.c
     pattern: 'Initializing new worker \((?<pid>\d+)\)'
@@ -576,7 +576,7 @@ messages:
       - line: '[NOTICE]   (1) : Initializing new worker (8)'
         fields: {pid: '8'}
   - id: proxy_started
-    meaning: A proxy of the configuration was started.
+    meaning: HAProxy started one of its frontends or backends.
     versions: '2.0-2.2'
     origin: proxy.c
     pattern: 'Proxy (?<frontend>\S+) started\.'
@@ -585,7 +585,7 @@ messages:
       - line: '<133>Aug 10 21:52:02 haproxy[8]: Proxy postgres_write started.'
         fields: {frontend: postgres_write}
   - id: proxy_stopped
-    meaning: 'A proxy of the configuration ended: the process stops, or a reload replaced it.'
+    meaning: HAProxy stopped one of its frontends or backends, for a shutdown or a reload.
     versions: '2.0-3.4'
     origin: proxy.c
     pattern: 'Proxy (?<frontend>\S+) stopped \('
@@ -597,7 +597,7 @@ messages:
       - line: '<132>Aug 10 21:57:41 haproxy[8]: Proxy postgres_primary stopped (FE: 12 conns, BE: 12 conns).'
         fields: {frontend: postgres_primary}
   - id: stopping_proxy
-    meaning: A proxy of the configuration begins to stop.
+    meaning: HAProxy is stopping one of its frontends or backends.
     versions: '2.0-2.4'
     origin: proxy.c
     pattern: 'Stopping \S+ (?<frontend>\S+) in \d+ ms'
@@ -606,7 +606,7 @@ messages:
       - line: '<132>Aug 10 21:57:41 haproxy[8]: Stopping backend postgres_primary in 0 ms.'
         fields: {frontend: postgres_primary}
   - id: hard_stopped
-    meaning: The time for an orderly end is over; sessions are cut.
+    meaning: HAProxy ran out of time for a graceful stop and closed the remaining sessions.
     versions: '2.0-3.4'
     origin: proxy.c
     pattern: 'Proxy (?<frontend>\S+) hard-stopped \((?<sessions>\d+) remaining'
@@ -615,14 +615,14 @@ messages:
       - line: '<132>Aug 10 21:57:41 haproxy[8]: Proxy postgres_primary hard-stopped (1 remaining conns will be closed).'
         fields: {frontend: postgres_primary, sessions: '1'}
   - id: stop_takes_too_long
-    meaning: hard-stop-after is over.
+    meaning: HAProxy's graceful stop took longer than hard-stop-after, so it is stopping by force.
     versions: '2.0-3.4'
     origin: proxy.c
     pattern: 'soft-stop running for too long'
     examples:
       - line: '<132>Aug 10 21:57:41 haproxy[8]: soft-stop running for too long, performing a hard-stop.'
   - id: paused
-    meaning: A listener pauses or goes on for a reload.
+    meaning: HAProxy paused or re-enabled a frontend or backend, usually for a reload.
     versions: '2.0-2.2'
     origin: proxy.c
     pattern: '(?:Paus|Enabl)ing \S+ \S+\.'
@@ -630,7 +630,7 @@ messages:
       - line: '<132>Aug 10 21:57:41 haproxy[8]: Pausing backend postgres_primary.'
       - line: '<132>Aug 10 21:57:41 haproxy[8]: Enabling backend postgres_primary.'
   - id: worker_ended
-    meaning: The worker ended because the proxy is being stopped.
+    meaning: HAProxy's worker process exited because HAProxy is being stopped.
     versions: '2.0-3.4'
     origin: mworker.c
     pattern: 'Current worker (?:#\d+ )?\((?<pid>\d+)\) exited with code (?<code>0|130|143)(?!\d)'
@@ -645,7 +645,7 @@ messages:
     near_misses:
       - '[ALERT]    (14933) : Current worker (15338) exited with code 137 (Killed)'
   - id: worker_died
-    meaning: The worker was killed or crashed; all its connections are gone.
+    meaning: HAProxy's worker process was killed or crashed; all its connections are gone.
     versions: '2.0-3.4'
     origin: mworker.c
     pattern: 'Current worker (?:#\d+ )?\((?<pid>\d+)\) exited with code (?<code>\d+)(?: \((?<signal>[^)]*)\))?'
@@ -657,7 +657,7 @@ messages:
     near_misses:
       - '[ALERT]    (849) : Current worker (864) exited with code 143 (Terminated)'
   - id: former_worker_ended
-    meaning: A worker from before a reload ended.
+    meaning: An old HAProxy process from before a reload exited.
     versions: '2.0-3.4'
     origin: mworker.c
     pattern: 'Former (?:worker|program) '
@@ -665,7 +665,7 @@ messages:
       - line: '[WARNING]  (14933) : Former worker (14976) exited with code 0 (Exit)'
         real: true
   - id: exit_on_failure
-    meaning: The master ends because its worker died.
+    meaning: HAProxy is exiting because its worker process died.
     versions: '2.0-3.4'
     origin: mworker.c
     pattern: 'exit-on-failure: killing every process'
@@ -674,7 +674,7 @@ messages:
       - line: '[ALERT]    (14933) : exit-on-failure: killing every processes with SIGTERM'
         real: true
   - id: all_workers_ended
-    meaning: The proxy is gone.
+    meaning: All of HAProxy's worker processes have exited, and HAProxy has stopped.
     versions: '2.0-3.4'
     origin: mworker.c
     pattern: 'All workers exited\. Exiting\.\.\.(?: \((?<code>\d+)\))?'
@@ -687,7 +687,7 @@ messages:
         fields: {code: '137'}
         real: true
   - id: master_exiting
-    meaning: The proxy was told to stop.
+    meaning: HAProxy was told to stop.
     versions: '2.0-3.4'
     origin: mworker.c
     pattern: 'Exiting Master process'
@@ -696,7 +696,7 @@ messages:
       - line: '[WARNING]  (849) : Exiting Master process...'
         real: true
   - id: reloading
-    meaning: The configuration is being reloaded.
+    meaning: HAProxy is reloading its configuration.
     versions: '2.0-3.4'
     origin: mworker.c
     pattern: '(?:Reloading HAProxy|Reexecuting Master process)'
@@ -705,7 +705,7 @@ messages:
         real: true
       - line: '[WARNING]  (1) : Reexecuting Master process'
   - id: loaded
-    meaning: The worker took the configuration.
+    meaning: HAProxy loaded its configuration successfully.
     versions: '2.5-3.4'
     origin: haproxy.c
     pattern: 'Loading success\.'
@@ -713,7 +713,7 @@ messages:
       - line: '[NOTICE]   (849) : Loading success.'
         real: true
   - id: load_failed
-    meaning: The new configuration was refused; the old worker goes on.
+    meaning: HAProxy could not load the new configuration; the old worker process keeps running.
     versions: '2.5-3.4'
     origin: mworker.c
     pattern: '(?<error>Loading failure!|Failed to load worker)'
@@ -724,7 +724,7 @@ messages:
       - line: '[ALERT]    (1) : Failed to load worker (8) exited with code 1 (Exit)'
         fields: {error: Failed to load worker}
   - id: version
-    meaning: Printed once, before the first other line of a process, even when it ends.
+    meaning: HAProxy printed its version or path. It does so before its first other message, so this need not be a start.
     versions: '2.2-3.4'
     origin: errors.c
     pattern: '(?:haproxy version is|path to executable is) '
@@ -736,7 +736,7 @@ messages:
 
   # Faults of the configuration and of the host.
   - id: unresolved
-    meaning: A server name is unknown at start; the server begins in maintenance, or the start fails.
+    meaning: HAProxy could not resolve a server's host name at startup; it disables the server or fails to start.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:config : )?(?:parsing )?\[[^\]]+\] ?: ''server (?:(?<backend>[^/'' ]+)/)?(?<server>[^'' ]+)'' ?: could not resolve address ''(?<host>[^'']+)'''
@@ -751,7 +751,7 @@ messages:
       - line: '[ALERT] 250/123447 (44) : parsing [/etc/haproxy/haproxy.conf:353] : ''server pg1'' : could not resolve address ''pg1''.'
         fields: {server: pg1, host: pg1}
   - id: bind_failed
-    meaning: 'A listener cannot have its address: taken, or not on this host (a virtual address elsewhere).'
+    meaning: HAProxy cannot listen on an address, usually because it is in use or is not on this host (such as a virtual IP held elsewhere).
     versions: '2.0-3.4'
     origin: proto_tcp.c
     pattern: '(?:\[[^\]]+\] : )?Starting \S+ (?<frontend>[^\s:]+): (?<error>cannot bind (?:UNIX )?socket(?: \([^)]*\))?)'
@@ -761,7 +761,7 @@ messages:
       - line: '[ALERT]    (1) : Starting frontend postgres_write: cannot bind socket (Address already in use) [0.0.0.0:5432]'
         fields: {frontend: postgres_write, error: 'cannot bind socket (Address already in use)'}
   - id: nothing_listens
-    meaning: The proxy ends because a listener could not start.
+    meaning: HAProxy is exiting because it could not start a listener.
     versions: '2.0-3.4'
     origin: haproxy.c
     pattern: '\[\S+\.main\(\)\] (?<error>(?:Some protocols failed to start|No enabled listener found)[^.!(]*)'
@@ -771,7 +771,7 @@ messages:
       - line: '[ALERT]    (1) : [haproxy.main()] Some protocols failed to start their listeners! Exiting.'
         fields: {error: Some protocols failed to start their listeners}
   - id: limits
-    meaning: Hints about limits at start.
+    meaning: HAProxy logged a startup warning, usually about resource limits.
     versions: '2.0-3.4'
     origin: haproxy.c
     pattern: '\[\S+\.main\(\)\] '
@@ -779,7 +779,7 @@ messages:
     examples:
       - line: '[ALERT]    (1) : [haproxy.main()] Cannot raise FD limit to 8233, limit is 4096.'
   - id: no_file_descriptors
-    meaning: The proxy is out of file descriptors and accepts no connections.
+    meaning: HAProxy is out of file descriptors and accepts no new connections.
     versions: '2.0-3.4'
     origin: listener.c
     pattern: 'Proxy (?<frontend>\S+) (?<error>reached (?:process|system) FD limit)'
@@ -788,7 +788,7 @@ messages:
       - line: '<129>Aug 10 21:57:41 haproxy[8]: Proxy postgres_write reached process FD limit (maxsock=1024). Please check ''ulimit-n'' and restart.'
         fields: {frontend: postgres_write, error: reached process FD limit}
   - id: no_memory
-    meaning: The proxy is out of memory and accepts no connections.
+    meaning: HAProxy is out of memory and accepts no new connections.
     versions: '2.0-3.4'
     origin: listener.c
     pattern: 'Proxy (?<frontend>\S+) reached system memory limit'
@@ -797,7 +797,7 @@ messages:
       - line: '<129>Aug 10 21:57:41 haproxy[8]: Proxy postgres_write reached system memory limit (maxsock=1024). Please check system tunables.'
         fields: {frontend: postgres_write}
   - id: no_ports
-    meaning: The proxy has no local port left for connections to servers.
+    meaning: HAProxy has no local port left for connections to servers.
     versions: '2.0-3.4'
     origin: proto_tcp.c
     pattern: 'Connect\(\) failed for (?:backend|server) (?<backend>[^\s/:]+)\S*: (?<error>no free ports)'
@@ -806,7 +806,7 @@ messages:
       - line: '<128>Aug 10 21:57:41 haproxy[8]: Connect() failed for backend postgres_primary: no free ports.'
         fields: {backend: postgres_primary, error: no free ports}
   - id: configuration_refused
-    meaning: The configuration has errors; the proxy does not start, or goes on with the old one.
+    meaning: HAProxy's configuration has errors; it does not start, or keeps running with the old one.
     versions: '2.0-3.4'
     origin: haproxy.c
     pattern: '(?:config : )?(?:\[[^\]]+\] )?(?<error>Fatal errors found in configuration|Error\(s\) found in configuration file)'
@@ -818,7 +818,7 @@ messages:
       - line: '[ALERT] 222/215741 (8) : Error(s) found in configuration file : /etc/haproxy/haproxy.cfg'
         fields: {error: 'Error(s) found in configuration file'}
   - id: configuration_error
-    meaning: A line of the configuration is wrong.
+    meaning: A line in HAProxy's configuration is invalid.
     versions: '2.0-3.4'
     origin: cfgparse.c
     levels: [ALERT]
@@ -828,14 +828,14 @@ messages:
       - line: '[ALERT]    (1) : config : parsing [/usr/local/etc/haproxy/haproxy.cfg:12] : unknown keyword ''chek'' in ''backend'' section'
         fields: {path: '/usr/local/etc/haproxy/haproxy.cfg', error: 'unknown keyword ''chek'' in ''backend'' section'}
   - id: diagnostics
-    meaning: Advice about the configuration.
+    meaning: HAProxy logged a diagnostic hint about its configuration.
     versions: '2.4-3.4'
     origin: errors.c
     levels: [DIAG]
     examples:
       - line: '[DIAG]     (1) : config : This hides the warnings of the other lines.'
   - id: configuration_hint
-    meaning: The configuration is odd, but taken.
+    meaning: HAProxy warned about its configuration but accepted it.
     versions: '2.0-3.4'
     origin: cfgparse.c
     pattern: '(?:config : |parsing \[)'
@@ -843,7 +843,7 @@ messages:
       - line: '[WARNING]  (1) : config : missing timeouts for frontend ''controlPlane''.'
       - line: '[WARNING] 136/215823 (2359) : parsing [/etc/haproxy/haproxy.cfg:23] : ''option httplog'' not usable with frontend ''tcp'' (needs ''mode http''). Falling back to ''option tcplog''.'
   - id: logger_failed
-    meaning: A line could not be sent to a log target.
+    meaning: HAProxy could not send a line to one of its log targets.
     versions: '2.0-3.4'
     origin: log.c
     pattern: '(?:sendmsg\(\)/writev\(\)|socket\(\)) failed in logger '
@@ -853,7 +853,7 @@ messages:
 
   # log stdout format raw: no head at all, in a container whose name does not tell HAProxy. Only what routes.
   - id: raw_server_down
-    meaning: A server went down.
+    meaning: HAProxy marked a server DOWN; it gets no new connections.
     versions: '2.0-3.4'
     origin: server.c
     headless: true
@@ -866,7 +866,7 @@ messages:
         fields: {backend: health, server: pg1, status: Layer4 connection problem, error: Connection refused, duration_ms: '2', active: '0', backup: '0', sessions: '0', reason: check}
         real: true
   - id: raw_server_up
-    meaning: A server came up.
+    meaning: HAProxy marked a server UP; it gets connections again.
     versions: '2.0-3.4'
     origin: server.c
     headless: true
@@ -879,7 +879,7 @@ messages:
         fields: {backend: health, server: pg1, status: Layer7 check passed, code: '200', duration_ms: '1', active: '1', backup: '0', reason: check}
         real: true
   - id: raw_no_server
-    meaning: A backend has no usable server left.
+    meaning: 'HAProxy has no usable server left in this backend: every new connection fails.'
     versions: '2.0-3.4'
     origin: backend.c
     headless: true
@@ -891,7 +891,7 @@ messages:
         fields: {backend: health}
         real: true
   - id: raw_connected
-    meaning: A client reached a listener.
+    meaning: A client connected to HAProxy.
     versions: '2.0-3.4'
     origin: frontend.c
     headless: true

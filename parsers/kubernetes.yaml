@@ -43,7 +43,7 @@ messages:
 
   # --- systemd up to 229 --------------------------------------------------------------------------------------------
   - id: unit_killed_219
-    meaning: A unit's main process was killed with SIGKILL.
+    meaning: The main process of a systemd unit was killed with SIGKILL.
     versions: "systemd <=229"
     origin: systemd
     headless: true
@@ -54,7 +54,7 @@ messages:
     examples:
       - {line: 'patroni.service: main process exited, code=killed, status=9/KILL', fields: {reason: unit, code: '137', signal: '9', name: patroni}}
   - id: unit_exited_219
-    meaning: A unit's main process ended with an exit status.
+    meaning: The main process of a systemd unit exited with the status shown.
     versions: "systemd <=229"
     origin: systemd
     headless: true
@@ -65,7 +65,7 @@ messages:
     examples:
       - {line: 'patroni.service: main process exited, code=exited, status=1/FAILURE', fields: {reason: unit, name: patroni, code: '1'}}
   - id: unit_failed_219
-    meaning: The unit failed.
+    meaning: A systemd unit failed.
     versions: "systemd <=229"
     origin: systemd
     headless: true
@@ -75,16 +75,17 @@ messages:
     examples:
       - {line: 'Unit patroni.service entered failed state.', fields: {state: stopped, name: patroni}}
   - id: unit_note_219
-    meaning: The unit failed, told once more.
+    meaning: A systemd unit failed.
     versions: "systemd <=229"
     origin: systemd
     headless: true
+    # Repeats unit_failed_219.
     pattern: '[\w@.:\\-]+?\.service failed\.$'
     contains: '.service failed.'
     examples:
       - {line: 'patroni.service failed.'}
   - id: oomd_killed
-    meaning: systemd killed all processes of a unit because memory was short.
+    meaning: systemd-oomd killed the processes of a unit because memory was low.
     versions: "systemd >=247"
     origin: systemd-oomd
     headless: true
@@ -97,7 +98,7 @@ messages:
 
   # --- kubectl get events, with or without the time and the namespace -----------------------------------------------------
   - id: kubernetes_unschedulable
-    meaning: No node takes the pod, so that it does not start.
+    meaning: Kubernetes cannot schedule the pod on any node, so it does not start.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -107,7 +108,7 @@ messages:
     examples:
       - {line: '10m         Warning   FailedScheduling    pod/db-2      0/3 nodes are available: 1 node(s) had untolerated taint', fields: {name: db-2, error: '0/3 nodes are available: 1 node(s) had untolerated taint'}}
   - id: kubernetes_no_volume
-    meaning: The pod does not get its volume, so that it does not start.
+    meaning: Kubernetes cannot attach or mount the pod's volume, so the pod does not start.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -117,7 +118,7 @@ messages:
     examples:
       - {line: '3m          Warning   FailedMount         pod/db-2      MountVolume.SetUp failed for volume "pvc-1"', fields: {name: db-2, error: 'MountVolume.SetUp failed for volume "pvc-1"'}}
   - id: kubernetes_pod_node_lost
-    meaning: The pod's node no longer reports.
+    meaning: The Kubernetes node that runs this pod is not ready.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -128,7 +129,7 @@ messages:
     examples:
       - {line: '3m          Warning   NodeNotReady        pod/db-2      Node is not ready', fields: {state: disconnected, name: db-2}}
   - id: kubernetes_pod_thrown_out
-    meaning: The pod is deleted because its node is gone, drained or reserved.
+    meaning: Kubernetes is evicting the pod because its node is unreachable, not ready or otherwise tainted.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -139,7 +140,7 @@ messages:
     examples:
       - {line: '3m          Normal    TaintManagerEviction   pod/db-2      Marking for deletion Pod default/db-2', fields: {state: stopping, reason: node_gone, name: db-2}}
   - id: kubernetes_pod_replaced
-    meaning: The pod is deleted so that it can be made anew, as in a rolling update.
+    meaning: The StatefulSet deleted the pod, usually to recreate it in a rolling update.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -174,7 +175,7 @@ messages:
     examples:
       - {line: 'time="2025-08-10T21:57:23Z" level=info msg="moving pod \"db/shop-0\" out of the end-of-life node \"node-3\"" cluster-name=db/shop pkg=cluster', fields: {state: stopping, reason: drained, name: shop-0}}
   - id: kubernetes_node_rebooted
-    meaning: A node was restarted, and all pods on it.
+    meaning: A Kubernetes node was rebooted, and with it all its pods.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -185,7 +186,7 @@ messages:
     examples:
       - {line: '3m          Warning   Rebooted            node/node-3   Node node-3 has been rebooted, boot id: 1b2c', fields: {state: restarting, name: node-3}}
   - id: kubernetes_node_short
-    meaning: A node is short of memory or disk and will throw pods out.
+    meaning: A Kubernetes node is low on memory or disk space and may evict pods.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -195,7 +196,7 @@ messages:
     examples:
       - {line: '3m          Warning   EvictionThresholdMet   node/node-3   Attempting to reclaim memory', fields: {host: node-3, error: Attempting to reclaim memory}}
   - id: kubernetes_node_note
-    meaning: A node takes pods again, or no new ones.
+    meaning: A Kubernetes node became ready, was cordoned or uncordoned, or reported enough resources.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -206,7 +207,7 @@ messages:
 
   # --- what operators for PostgreSQL tell as events ---------------------------------------------------------------------
   - id: operator_failing_over
-    meaning: The operator has given up the primary and looks for a new one.
+    meaning: The operator found the primary unhealthy and started a failover.
     versions: "CloudNativePG >=1.15"
     origin: internal/controller/replicas.go
     headless: true
@@ -226,7 +227,7 @@ messages:
     examples:
       - {line: '3m          Normal    FailoverTarget      cluster/db    Failing over from db-1 to db-2', fields: {name: db-2}}
   - id: operator_switching_over
-    meaning: The operator moves the primary to another instance, for an update or because a node is emptied.
+    meaning: The operator is switching the primary over to another instance, for example for an update or a node drain.
     versions: "Zalando's postgres-operator 1, CloudNativePG >=1.20"
     origin: pkg/cluster/cluster.go
     headless: true
@@ -249,7 +250,7 @@ messages:
 
   # --- kubectl drain, describe and get pods ---------------------------------------------------------------------------
   - id: drain_evicting
-    meaning: Somebody empties a node, and this pod has to go.
+    meaning: This pod is being evicted because somebody is draining its node.
     versions: "all"
     origin: kubectl drain
     headless: true
@@ -259,7 +260,7 @@ messages:
     examples:
       - {line: 'evicting pod default/db-2', fields: {state: stopping, reason: drained, name: db-2}}
   - id: drain_evicted
-    meaning: The pod is gone from the node that somebody empties.
+    meaning: kubectl evicted or deleted this pod, as it does when a node is drained.
     versions: "all"
     origin: kubectl drain
     headless: true
@@ -269,7 +270,7 @@ messages:
     examples:
       - {line: 'pod/db-2 evicted', fields: {state: removed, name: db-2}}
   - id: drain_note
-    meaning: Somebody empties a node or opens it again.
+    meaning: Somebody cordoned, drained or uncordoned a Kubernetes node.
     versions: "all"
     origin: kubectl drain
     headless: true

@@ -65,7 +65,7 @@ messages:
     near_misses:
       - '[21:57:54] WRITE ERROR: cannot execute INSERT in a read-only transaction'
   - id: read_succeeded
-    meaning: 'A client''s read was answered; fewer rows than before an outage are lost rows.'
+    meaning: A client's read succeeded. If it counts fewer rows than before an outage, rows were lost.
     versions: 'all'
     pattern: 'READ: Total records=(?<total>\d+)(?:, Latest: ID=(?<row_id>\d+)(?:, Data=''(?<text>.*)'')?)?'
     event: client.read_succeeded
@@ -76,7 +76,7 @@ messages:
       - line: '[21:57:23] READ: Total records=0'
         fields: {total: '0'}
   - id: write_refused
-    meaning: 'A client''s write met a server that only reads: the old primary after its demotion, or the new one before the end of recovery.'
+    meaning: A client's write reached a read-only server, such as a demoted primary or a standby whose promotion has not finished.
     versions: 'all'
     pattern: 'WRITE ERROR: (?=.*(?:read-only transaction|read-only mode|session is read-only|hot standby mode|during recovery|(?<![0-9A-Z])25006(?![0-9A-Z])|ReadOnlySqlTransaction|read_only_sql_transaction))(?<error>.+)'
     event: client.write_failed
@@ -138,7 +138,7 @@ messages:
       - line: '[21:57:31] Connection failed: server closed the connection unexpectedly'
         fields: {error: server closed the connection unexpectedly}
   - id: connecting
-    meaning: A client connects.
+    meaning: A client is connecting or has connected.
     versions: 'all'
     pattern: '(?:Connecting|Reconnecting|Connected|Reconnected) to (?<host>[^\s:,]+)(?:(?::|, port )(?<port>\d+))?'
     event: client.connected
@@ -148,7 +148,7 @@ messages:
       - line: '[21:52:41] Connected to haproxy:5432'
         fields: {host: haproxy, port: '5432'}
   - id: restored
-    meaning: The first success after failures; the count is operations.
+    meaning: The client's connection works again; the count is the number of operations that failed.
     versions: 'all'
     pattern: '(?:Connection|CONNECTION) (?:restored|RESTORED)(?: after (?<count>\d+) failures?)?'
     event: client.restored
@@ -159,7 +159,7 @@ messages:
 
   # psql in a loop that prints the time in brackets before each answer.
   - id: psql_refused
-    meaning: 'A write reached a server that only takes reads: a standby, or a primary that has just been demoted.'
+    meaning: A write reached a read-only server, such as a standby or a primary that has just been demoted.
     versions: 'all'
     pattern: '(?:ERROR: +cannot execute )?(?<error>[A-Z][A-Z ]{2,30} in a read-only transaction)'
     contains: ' in a read-only transaction'
@@ -180,7 +180,7 @@ messages:
     examples:
       - line: '[21:57:22] INSERT 0 1'
   - id: psql_failed
-    meaning: psql could not connect, so that its statement was not run.
+    meaning: psql could not connect, so its statement was not run.
     versions: 'all'
     pattern: 'psql: (?:error: )?(?<error>[^\n]{1,300})'
     event: client.write_failed
@@ -191,19 +191,19 @@ messages:
 
   # The end of a run of failscope's own monitor: it counts, and says what of it the table holds.
   - id: summary
-    meaning: How many operations there were, and what became of them.
+    meaning: The test client summed up its reads and writes and how they ended.
     versions: 'all'
     pattern: 'SUMMARY: Writes=\d+, Acknowledged=\d+, Refused=\d+, Unknown=\d+, Reads=\d+, Failed reads=\d+$'
     examples:
       - line: '[21:58:02] SUMMARY: Writes=80, Acknowledged=75, Refused=5, Unknown=0, Reads=80, Failed reads=0'
   - id: verified
-    meaning: What the table holds of the writes that were acknowledged.
+    meaning: The test client compared the rows in the table with the writes that had been acknowledged.
     versions: 'all'
     pattern: 'VERIFY: Acknowledged=\d+, Found=\d+, Lost=\d+, Duplicated=\d+, Phantom=\d+, of unknown outcome=\d+$'
     examples:
       - line: '[21:58:02] VERIFY: Acknowledged=75, Found=74, Lost=1, Duplicated=0, Phantom=1, of unknown outcome=1'
   - id: verified_row
-    meaning: A write that was acknowledged and is not there, is there twice, or is there and was not acknowledged.
+    meaning: The test client found a write that is lost, duplicated, or in the table without having been acknowledged.
     versions: 'all'
     pattern: 'VERIFY (?:LOST|DUPLICATED|PHANTOM): IDs?=\d+'
     examples:

@@ -7,7 +7,7 @@ versions: "1.6 to 4.1"
 messages:
   # --- Consul ---------------------------------------------------------------------------------------------------
   - id: consul_session_gone
-    meaning: This member's session in Consul has expired, and with it the leader lock if it had it.
+    meaning: This member's Consul session has expired. If it held the leader lock, it has lost that too.
     versions: "1.6-4.1"
     origin: patroni/dcs/consul.py
     pattern: 'Our session disappeared from Consul[.,] (?:Will try to get a new one|Deadline exceeded|can not "touch_member")'
@@ -18,7 +18,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 ERROR: Our session disappeared from Consul. Deadline exceeded, giving up', fields: {store: consul, reason: session}}
       - {line: '2025-08-10 21:57:31,402 ERROR: Our session disappeared from Consul, can not "touch_member"', fields: {store: consul, reason: session}}
   - id: consul_recreate_leader
-    meaning: The leader key belongs to a session that is gone; it is made anew.
+    meaning: Patroni is recreating the leader lock in Consul because the lock belongs to a different session.
     versions: ">=2.1.6"
     origin: patroni/dcs/consul.py
     pattern: 'Recreating the leader key due to session mismatch'
@@ -27,7 +27,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 WARNING: Recreating the leader key due to session mismatch', fields: {store: consul, reason: session}}
   - id: consul_refresh_session
-    meaning: Renewing the Consul session failed; a traceback follows.
+    meaning: Patroni could not renew its Consul session; a traceback follows.
     versions: "1.6-4.1"
     origin: patroni/dcs/consul.py
     pattern: 'refresh_session$'
@@ -36,7 +36,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 ERROR: refresh_session', fields: {store: consul}}
   - id: store_waiting
-    meaning: Patroni starts, and the store cannot be reached or has no majority yet.
+    meaning: Patroni is starting and waits for the DCS, which is unreachable or has no quorum yet.
     versions: "1.6-4.1"
     origin: patroni/dcs/consul.py, patroni/dcs/raft.py
     pattern: 'waiting on (?<store>consul|raft|zookeeper|exhibitor)$'
@@ -47,21 +47,21 @@ messages:
     near_misses:
       - '2025-08-10 21:57:31,402 INFO: waiting on etcd'
   - id: consul_ttl
-    meaning: Consul's shortest session is longer than the configured ttl asks for.
+    meaning: Patroni changed its session TTL to the minimum that Consul allows.
     versions: "1.6-4.1"
     origin: patroni/dcs/consul.py
     pattern: 'Changing Session TTL from \S+ to \S+'
     examples:
       - {line: '2025-08-10 21:57:31,402 WARNING: Changing Session TTL from 15.0 to 10.0'}
   - id: consul_register
-    meaning: The member's entry in Consul's service catalogue, which DNS routing uses.
+    meaning: Patroni is registering this member in Consul's service catalogue, which DNS routing uses.
     versions: "1.6-4.1"
     origin: patroni/dcs/consul.py
     pattern: 'Register service \S+, params '
     examples:
       - {line: '2025-08-10 21:57:31,402 INFO: Register service postgres-cluster, params {''service_id'': ''postgres-cluster/pg2'', ''address'': ''192.168.100.7'', ''port'': 5432, ''tags'': [''replica'']}'}
   - id: consul_deregister
-    meaning: The member's entry is taken out of Consul's service catalogue.
+    meaning: Patroni is removing this member from Consul's service catalogue.
     versions: "1.6-4.1"
     origin: patroni/dcs/consul.py
     pattern: 'Deregister service \S+'
@@ -70,7 +70,7 @@ messages:
 
   # --- any store: errors whose traceback names the store ---------------------------------------------------------
   - id: store_get_cluster
-    meaning: Reading the cluster from the store failed; the last line of the traceback says why.
+    meaning: Patroni could not read the cluster state from the DCS; the last line of the traceback says why.
     versions: "1.6-4.1"
     origin: patroni/dcs/consul.py, patroni/dcs/zookeeper.py, patroni/dcs/kubernetes.py
     pattern: 'get_cluster$'
@@ -88,7 +88,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 ERROR: doTick', fields: {store: raft}}
 
   - id: consul_error
-    meaning: 'Consul answered with an error: last line of a traceback.'
+    meaning: A request from Patroni to Consul failed with this error.
     versions: "1.6-4.1"
     origin: python-consul
     headless: true
@@ -100,7 +100,7 @@ messages:
 
   # --- ZooKeeper and its client library kazoo --------------------------------------------------------------------
   - id: zookeeper_session_expired
-    meaning: This member's session in ZooKeeper has expired, and with it the leader lock if it had it.
+    meaning: This member's ZooKeeper session has expired. If it held the leader lock, it has lost that too.
     versions: "kazoo"
     origin: kazoo.client
     pattern: 'Zookeeper session lost, state: EXPIRED_SESSION'
@@ -109,7 +109,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 INFO: Zookeeper session lost, state: EXPIRED_SESSION', fields: {store: zookeeper, reason: session}}
   - id: zookeeper_not_owner
-    meaning: The leader node belongs to an older session of this member and is removed.
+    meaning: Patroni is removing the leader lock in ZooKeeper because it belongs to an older session of this member.
     versions: "<=2.1.5"
     origin: patroni/dcs/zookeeper.py
     pattern: 'I am leader but not owner of the session'
@@ -118,7 +118,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 INFO: I am leader but not owner of the session. Removing leader node', fields: {store: zookeeper, reason: session}}
   - id: zookeeper_recreate
-    meaning: A node belongs to a session that is gone; it is made anew.
+    meaning: Patroni is recreating its leader or member znode in ZooKeeper because the znode belongs to a different session.
     versions: ">=2.1.6"
     origin: patroni/dcs/zookeeper.py
     pattern: 'Recreating the (?:leader|member) ZNode due to ownership mismatch'
@@ -128,14 +128,14 @@ messages:
       - {line: '2025-08-10 21:57:31,402 WARNING: Recreating the leader ZNode due to ownership mismatch', fields: {store: zookeeper, reason: session}}
       - {line: '2025-08-10 21:57:31,402 WARNING: Recreating the member ZNode due to ownership mismatch', fields: {store: zookeeper, reason: session}}
   - id: zookeeper_lost_race
-    meaning: Another member made the node first.
+    meaning: Patroni could not create a znode in ZooKeeper because it already exists; usually another member was faster.
     versions: "1.6-4.1"
     origin: patroni/dcs/zookeeper.py
     pattern: 'Failed to create /[^\s:]+: NodeExistsError'
     examples:
       - {line: '2025-08-10 21:57:31,402 ERROR: Failed to create /service/postgres-cluster/leader: NodeExistsError()'}
   - id: zookeeper_create_failed
-    meaning: A node could not be made in ZooKeeper.
+    meaning: Patroni could not create a znode in ZooKeeper.
     versions: "1.6-4.1"
     origin: patroni/dcs/zookeeper.py
     pattern: 'Failed to create (?<path>/[^\s:]+): (?<error>.{1,500})$'
@@ -146,7 +146,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:31,402 ERROR: Failed to create physical replication slot ''pg2'''
   - id: zookeeper_update_failed
-    meaning: A node could not be written in ZooKeeper; a traceback follows.
+    meaning: Patroni could not update a znode in ZooKeeper; a traceback follows.
     versions: "1.6-4.1"
     origin: patroni/dcs/zookeeper.py
     pattern: 'Failed to update (?<path>/\S+)$'
@@ -165,7 +165,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 WARNING: Connection dropped: socket connection broken', fields: {store: zookeeper, error: socket connection broken}}
       - {line: '2025-08-10 21:57:31,402 WARNING: Connection dropped: socket connection error: Connection refused', fields: {store: zookeeper, error: 'socket connection error: Connection refused'}}
   - id: zookeeper_retries_spent
-    meaning: No ZooKeeper server took the connection for as long as the client tries.
+    meaning: Patroni could not connect to any ZooKeeper server and has used up its retries.
     versions: "kazoo"
     origin: kazoo.protocol.connection
     pattern: 'Failed connecting to Zookeeper within the connection retry policy'
@@ -174,7 +174,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 WARNING: Failed connecting to Zookeeper within the connection retry policy.', fields: {store: zookeeper}}
   - id: zookeeper_connected
-    meaning: The ZooKeeper session is up.
+    meaning: Patroni is connected to ZooKeeper.
     versions: "kazoo"
     origin: kazoo.client
     pattern: 'Zookeeper connection established, state: CONNECTED'
@@ -192,7 +192,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 WARNING: Cannot resolve zk1: [Errno -2] Name or service not known', fields: {store: zookeeper, host: zk1, error: '[Errno -2] Name or service not known'}}
   - id: zookeeper_connecting
-    meaning: The client tries a ZooKeeper server.
+    meaning: Patroni is connecting to a ZooKeeper server.
     versions: "kazoo"
     origin: kazoo.protocol.connection
     pattern: 'Connecting to \S{1,200}:\d+(?:, use_ssl: \w+)?$'
@@ -200,21 +200,21 @@ messages:
       - {line: '2025-08-10 21:57:31,402 INFO: Connecting to zk1(192.168.100.21):2181, use_ssl: False'}
       - {line: '2025-08-10 21:57:31,402 INFO: Connecting to zk1:2181'}
   - id: zookeeper_transition
-    meaning: The client's state while it reconnects.
+    meaning: Patroni is reconnecting to ZooKeeper.
     versions: "kazoo"
     origin: kazoo.client
     pattern: 'Transition to CONNECTING'
     examples:
       - {line: '2025-08-10 21:57:31,402 WARNING: Transition to CONNECTING'}
   - id: zookeeper_closed
-    meaning: The client closed its session in order.
+    meaning: Patroni closed its ZooKeeper session cleanly.
     versions: "kazoo"
     origin: kazoo.client
     pattern: 'Zookeeper session closed, state: CLOSED'
     examples:
       - {line: '2025-08-10 21:57:31,402 INFO: Zookeeper session closed, state: CLOSED'}
   - id: exhibitor_changed
-    meaning: Exhibitor named other ZooKeeper servers.
+    meaning: Exhibitor gave Patroni a new list of ZooKeeper servers.
     versions: "1.6-4.1"
     origin: patroni/dcs/exhibitor.py
     pattern: 'ZooKeeper connection string has changed: '
@@ -224,7 +224,7 @@ messages:
   # --- Kubernetes -------------------------------------------------------------------------------------------------
   # `Request to server … failed` is worded as for etcd and stands in patroni.yaml.
   - id: kubernetes_denied
-    meaning: The Kubernetes API refuses the call, mostly for want of rights; a traceback follows.
+    meaning: The Kubernetes API denied a request from Patroni, usually because of missing permissions; a traceback follows.
     versions: "1.6-4.1"
     origin: patroni/dcs/kubernetes.py
     pattern: '(?<error>Permission denied)$'
@@ -242,7 +242,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 ERROR: Unexpected error from Kubernetes API', fields: {store: kubernetes}}
   - id: kubernetes_leader_object
-    meaning: The object that holds the leader lock could not be read.
+    meaning: Patroni could not read the Kubernetes object that holds the leader lock.
     versions: ">=2.0.2"
     origin: patroni/dcs/kubernetes.py
     pattern: 'Failed to get the leader object "[^"]+": (?<error>.{1,500})$'
@@ -251,7 +251,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 ERROR: Failed to get the leader object "pg-cluster": K8sConnectionFailed(''No more API server nodes in the cluster'')', fields: {store: kubernetes, error: 'K8sConnectionFailed(''No more API server nodes in the cluster'')'}}
   - id: kubernetes_token
-    meaning: The service account's token cannot be read; the API will refuse the next calls.
+    meaning: Patroni could not refresh its service account token, so the Kubernetes API may reject its requests.
     versions: ">=2.1.4"
     origin: patroni/dcs/kubernetes.py
     pattern: 'Failed to refresh service account token: (?<error>.{1,500})$'
@@ -260,7 +260,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 ERROR: Failed to refresh service account token: FileNotFoundError(2, ''No such file or directory'')', fields: {store: kubernetes, error: 'FileNotFoundError(2, ''No such file or directory'')'}}
   - id: kubernetes_selected
-    meaning: Patroni talks to this server of the Kubernetes API.
+    meaning: Patroni selected this Kubernetes API server for its requests.
     versions: ">=2.0.0"
     origin: patroni/dcs/kubernetes.py
     pattern: 'Selected new K8s API server endpoint (?<address>\S+)'
@@ -269,28 +269,28 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 INFO: Selected new K8s API server endpoint https://192.168.100.31:6443', fields: {store: kubernetes, address: 'https://192.168.100.31:6443'}}
   - id: kubernetes_retrying
-    meaning: The next server of the store is tried.
+    meaning: Patroni is retrying a request to the DCS on another endpoint.
     versions: "1.6-4.1"
     origin: patroni/dcs/kubernetes.py
     pattern: 'Retrying on \S+'
     examples:
       - {line: '2025-08-10 21:57:31,402 INFO: Retrying on https://10.96.0.1:443'}
   - id: kubernetes_concurrent
-    meaning: Somebody else wrote the object first; it is read again.
+    meaning: Patroni's update of a Kubernetes object conflicted with another update.
     versions: ">=2.0.0"
     origin: patroni/dcs/kubernetes.py
     pattern: 'Concurrent update of \S+'
     examples:
       - {line: '2025-08-10 21:57:31,402 WARNING: Concurrent update of pg-cluster'}
   - id: kubernetes_bypass
-    meaning: Only the service address of the Kubernetes API is used.
+    meaning: Patroni may not read the endpoints of the Kubernetes API, so it turned bypass_api_service off and uses the service address.
     versions: ">=2.0.0"
     origin: patroni/dcs/kubernetes.py
     pattern: 'Kubernetes RBAC doesn''t allow GET access'
     examples:
       - {line: '2025-08-10 21:57:31,402 WARNING: Kubernetes RBAC doesn''t allow GET access to the ''kubernetes'' endpoint in the ''default'' namespace. Disabling ''bypass_api_service''.'}
   - id: kubernetes_cache
-    meaning: The thread that watches the objects broke and starts again.
+    meaning: Patroni's watch on Kubernetes objects failed and is being restarted.
     versions: "1.6-4.1"
     origin: patroni/dcs/kubernetes.py
     pattern: 'ObjectCache\.run '

@@ -216,7 +216,7 @@ messages:
 
   # One line per HA loop: nothing to do
   - id: no_action_leader
-    meaning: Heartbeat of the member that holds the leader lock; right after a promotion request its server may still be in recovery.
+    meaning: 'Patroni''s routine check: this member holds the leader lock. Right after a promotion, PostgreSQL may still be in recovery.'
     versions: ">=2.1.0"
     origin: patroni/ha.py
     pattern: 'no action\. I am \((?<name>[^)]+)\),? the leader with the lock$'
@@ -230,7 +230,7 @@ messages:
       - '2025-08-10 21:57:43,740 INFO: no action. I am (pg1), the standby leader with the lock'
       - '2025-08-10 21:57:43,740 INFO: no action. I am (pg1)'
   - id: no_action_secondary
-    meaning: Heartbeat of a replica; it names the owner of the lock, alive or not.
+    meaning: 'Patroni''s routine check: this member is a replica. The leader it names holds the leader lock but is not necessarily alive.'
     versions: ">=2.1.2"
     origin: patroni/ha.py
     pattern: 'no action\. I am \((?<name>[^)]+)\), a secondary, and following a (?:standby )?leader \((?:None|(?<leader>[^)]+))\)$'
@@ -243,7 +243,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: no action. I am (pg2)'
   - id: no_action_secondary_v21
-    meaning: Heartbeat of a replica in the words of 2.1.0 and 2.1.1.
+    meaning: 'Patroni''s routine check: this member is a replica. The leader it names holds the leader lock but is not necessarily alive.'
     versions: "2.1.0-2.1.1"
     origin: patroni/ha.py
     pattern: 'no action\. I am a secondary \((?<name>[^)]+)\) and following a (?:standby )?leader \((?:None|(?<leader>[^)]+))\)$'
@@ -253,7 +253,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: no action. I am a secondary (pg1) and following a leader (pg2)', fields: {name: "pg1", leader: "pg2", role: replica}}
       - {line: '2025-08-10 21:57:43,740 INFO: no action. I am a secondary (pg1) and following a standby leader (pg2)', fields: {name: "pg1", leader: "pg2", role: replica}}
   - id: no_action_standby_leader
-    meaning: Heartbeat of the member that leads a standby cluster.
+    meaning: 'Patroni''s routine check: this member leads a standby cluster.'
     versions: ">=2.1.0"
     origin: patroni/ha.py
     pattern: 'no action\. I am \((?<name>[^)]+)\),? the standby leader with the lock$'
@@ -263,7 +263,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: no action. I am (pg1), the standby leader with the lock', fields: {name: "pg1", role: standby_leader}}
       - {line: '2025-08-10 21:57:43,740 INFO: no action. I am (pg1) the standby leader with the lock', fields: {name: "pg1", role: standby_leader}}
   - id: no_action_plain
-    meaning: 'Heartbeat while paused: the member has nobody to follow and is left alone.'
+    meaning: 'Patroni''s routine check in maintenance mode: this member follows no leader, and Patroni leaves it alone.'
     versions: ">=2.1.0"
     origin: patroni/ha.py
     pattern: 'no action\. I am \((?<name>[^)]+)\)$'
@@ -272,7 +272,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:47:42,561 INFO: PAUSE: no action. I am (pg2)', fields: {name: "pg2", role: "none", paused: "true"}, real: true}
   - id: no_action_leader_v20
-    meaning: Heartbeat of the lock holder before 2.1, without its name.
+    meaning: 'Patroni''s routine check: this member holds the leader lock.'
     versions: "<=2.0.2"
     origin: patroni/ha.py
     pattern: 'no action\. {1,2}i am the leader with the lock$'
@@ -283,7 +283,7 @@ messages:
       # as copied from a web page
       - {line: '2025-08-10 21:57:43,740 INFO: no action. i am the leader with the lock', fields: {role: leader}}
   - id: no_action_secondary_v20
-    meaning: Heartbeat of a replica before 2.1, without names.
+    meaning: 'Patroni''s routine check: this member is a replica and follows a leader.'
     versions: "<=2.0.2"
     origin: patroni/ha.py
     pattern: 'no action\. {1,2}i am a secondary and i am following a (?:standby )?leader$'
@@ -293,7 +293,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: no action.  i am a secondary and i am following a leader', fields: {role: replica}}
       - {line: '2025-08-10 21:57:43,740 INFO: no action.  i am a secondary and i am following a standby leader', fields: {role: replica}}
   - id: no_action_standby_leader_v20
-    meaning: Heartbeat of a standby leader before 2.1.
+    meaning: 'Patroni''s routine check: this member leads a standby cluster.'
     versions: "<=2.0.2"
     origin: patroni/ha.py
     pattern: 'no action\. {1,2}i am the standby leader with the lock$'
@@ -302,7 +302,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: no action.  i am the standby leader with the lock', fields: {role: standby_leader}}
   - id: no_action_plain_v20
-    meaning: Heartbeat while paused, before 2.1.
+    meaning: 'Patroni''s routine check in maintenance mode: this member follows no leader, and Patroni leaves it alone.'
     versions: "<=2.0.2"
     origin: patroni/ha.py
     pattern: 'no action$'
@@ -311,9 +311,10 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: no action', fields: {role: "none"}}
   - id: paused_leader
-    meaning: Heartbeat of the lock holder in maintenance mode, where the head does not split off the prefix (JSON, own formats).
+    meaning: 'Patroni''s routine check in maintenance mode: this member holds the leader lock.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
+    # The paused_* messages are for heads that do not split off "PAUSE: " (JSON, custom formats).
     pattern: 'PAUSE: no action\. +(?:i am|I am \((?<name>[^)]+)\),?) the leader with the lock$'
     event: agent.heartbeat
     set: {role: leader, paused: "true"}
@@ -322,7 +323,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: PAUSE: no action. I am (pg1), the leader with the lock'
   - id: paused_secondary
-    meaning: Heartbeat of a replica in maintenance mode, prefix not split off.
+    meaning: 'Patroni''s routine check in maintenance mode: this member is a replica and follows a leader.'
     versions: ">=2.1.2"
     origin: patroni/ha.py
     pattern: 'PAUSE: no action\. I am \((?<name>[^)]+)\), a secondary, and following a (?:standby )?leader \((?:None|(?<leader>[^)]+))\)$'
@@ -332,7 +333,7 @@ messages:
       - line: '{"asctime": "2025-08-10 21:57:43,740", "levelname": "INFO", "message": "PAUSE: no action. I am (pg2), a secondary, and following a leader (pg1)"}'
         fields: {name: "pg2", leader: "pg1", role: replica, paused: "true"}
   - id: paused_standby_leader
-    meaning: Heartbeat of a standby leader in maintenance mode, prefix not split off.
+    meaning: 'Patroni''s routine check in maintenance mode: this member leads a standby cluster.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'PAUSE: no action\. +(?:i am|I am \((?<name>[^)]+)\),?) the standby leader with the lock$'
@@ -342,7 +343,7 @@ messages:
       - line: '{"asctime": "2025-08-10 21:57:43,740", "levelname": "INFO", "message": "PAUSE: no action. I am (pg1), the standby leader with the lock"}'
         fields: {name: "pg1", role: standby_leader, paused: "true"}
   - id: paused_plain
-    meaning: Heartbeat in maintenance mode of a member that follows nobody, prefix not split off.
+    meaning: 'Patroni''s routine check in maintenance mode: this member follows no leader, and Patroni leaves it alone.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'PAUSE: no action(?:\. I am \((?<name>[^)]+)\))?$'
@@ -351,7 +352,7 @@ messages:
     examples:
       - {line: '{"asctime": "2025-08-10 21:57:43,740", "levelname": "INFO", "message": "PAUSE: no action. I am (pg1)"}', fields: {name: "pg1", role: "none", paused: "true"}}
   - id: following_old_standby_leader
-    meaning: Heartbeat in a standby cluster whose lock names an unknown member.
+    meaning: 'Patroni''s routine check: this member of a standby cluster keeps following the last standby leader it knew.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?continue following the old known standby leader$'
@@ -360,7 +361,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: continue following the old known standby leader', fields: {role: replica}}
   - id: lock_free
-    meaning: 'The leader lock has no owner: it expired or was given back.'
+    meaning: 'Nobody holds the leader lock: it expired, was released or has not been taken yet.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Lock owner: (?:None)?; I am (?<name>\S+)$'
@@ -371,22 +372,23 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: Lock owner: pg2; I am pg2'
   - id: lock_owner
-    meaning: Who holds the leader lock, as this member sees it; held back until a line other than a heartbeat follows.
+    meaning: Patroni logged which member holds the leader lock, as seen from this member.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
+    # Patroni holds this line back until a line other than a heartbeat follows.
     pattern: 'Lock owner: (?<leader>\S+); I am (?<name>\S+)$'
     event: agent.lock_owner
     examples:
       - {line: '2026-11-23 01:31:23,983 INFO: Lock owner: pg1; I am pg2', fields: {leader: "pg1", name: "pg2"}, real: true}
   - id: does_not_have_lock
-    meaning: This member does not hold the lock.
+    meaning: This member does not hold the leader lock.
     versions: "<=2.0.2"
     origin: patroni/ha.py
     pattern: 'does not have lock$'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: does not have lock'}
   - id: loop_time_exceeded
-    meaning: 'Patroni''s last round took longer than loop_wait: the configuration store or the server answers slowly, or the host is overloaded.'
+    meaning: 'Patroni''s last cycle took longer than loop_wait: the DCS or PostgreSQL is answering slowly, or the host is overloaded.'
     versions: "all (>=1.6)"
     origin: patroni/__main__.py
     pattern: 'Loop time exceeded, rescheduling immediately\.'
@@ -394,7 +396,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:49:43,140 WARNING: Loop time exceeded, rescheduling immediately.', real: true}
   - id: reaped_killed
-    meaning: A process that Patroni had started was killed with SIGKILL, mostly because memory ran out.
+    meaning: A child process of Patroni was killed with SIGKILL, often because memory ran out.
     versions: "all (>=1.6)"
     origin: patroni/__main__.py
     pattern: 'Reaped pid=(?<pid>\d+), exit status=(?:-?9|137)$'
@@ -405,7 +407,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: Reaped pid=272, exit status=0'
   - id: reaped_pid
-    meaning: Patroni as process 1 reaped a child.
+    meaning: Patroni, running as PID 1, cleaned up a child process that had exited.
     versions: "all (>=1.6)"
     origin: patroni/__main__.py
     pattern: 'Reaped pid='
@@ -414,7 +416,7 @@ messages:
 
   # The leader lock: taken, kept, lost, given back
   - id: promoted_acquired_lock
-    meaning: This replica won the race for the lock and has its server promoted.
+    meaning: This replica acquired the leader lock, and Patroni is promoting it.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?promoted self to leader by acquiring session lock$'
@@ -428,7 +430,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: promoted self to a standby leader by acquiring session lock'
   - id: promoted_had_lock
-    meaning: 'Holds the lock while its server runs as a replica: promotes it now.'
+    meaning: This member holds the leader lock but PostgreSQL was running as a replica, so Patroni is promoting it.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?promoted self to leader because [Ii] had the session lock$'
@@ -438,7 +440,7 @@ messages:
       - {line: '2026-11-23 01:21:49,753 INFO: promoted self to leader because I had the session lock', fields: {role: leader, reason: held}, real: true}
       - {line: '2025-08-10 21:57:43,740 INFO: promoted self to leader because i had the session lock', fields: {role: leader, reason: held}}
   - id: acquired_lock_already_primary
-    meaning: A running primary took the lock that was free.
+    meaning: This member was already running as primary and acquired the free leader lock.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?acquired session lock as a leader$'
@@ -447,7 +449,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: acquired session lock as a leader', fields: {role: leader, reason: already_primary}}
   - id: promoted_standby_leader_acquired
-    meaning: Member of a standby cluster won the lock and leads it.
+    meaning: This member acquired the leader lock and now leads the standby cluster.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?promoted self to a standby leader by acquiring session lock$'
@@ -456,7 +458,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: promoted self to a standby leader by acquiring session lock', fields: {role: standby_leader, reason: lock}}
   - id: promoted_standby_leader_had_lock
-    meaning: Holds the lock of a standby cluster and takes the role that goes with it.
+    meaning: This member already held the leader lock of the standby cluster and is now its standby leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?promoted self to a standby leader because i had the session lock$'
@@ -465,7 +467,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: promoted self to a standby leader because i had the session lock', fields: {role: standby_leader, reason: held}}
   - id: updated_lock_during_demotion
-    meaning: The leader could renew its lock again, but it steps down already because the configuration store had been out of reach.
+    meaning: Patroni renewed the leader lock, but this primary is already stepping down because the DCS had been unreachable.
     versions: "2.1.6-3.3.6, 4.0.0-4.0.5"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?updated leader lock during (?<action>demoting self because DCS is not accessible and [Ii] was a leader)$'
@@ -475,7 +477,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 INFO: updated leader lock during demoting self because DCS is not accessible and I was a leader'
         fields: {action: 'demoting self because DCS is not accessible and I was a leader', reason: dcs}
   - id: updated_lock_during_recovery
-    meaning: The lock holder cannot take writes yet, because its server had crashed and recovers in single-user mode.
+    meaning: 'This member renewed the leader lock but cannot accept writes yet: PostgreSQL is recovering from a crash in single-user mode.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?updated leader lock during (?<action>doing crash recovery in a single user mode)$'
@@ -485,7 +487,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 INFO: updated leader lock during doing crash recovery in a single user mode'
         fields: {action: doing crash recovery in a single user mode, reason: single_user}
   - id: updated_lock_during
-    meaning: The lock holder renewed its lock while a long task runs.
+    meaning: Patroni renewed the leader lock while a long task was running.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?updated leader lock during (?<action>.+)$'
@@ -494,7 +496,7 @@ messages:
       - {line: '2026-11-23 01:43:21,280 INFO: updated leader lock during promote', fields: {action: promote}, real: true}
       - {line: '2025-08-10 21:57:43,740 INFO: updated leader lock during restart', fields: {action: restart}}
   - id: lost_lock_during
-    meaning: Another member took the leader lock while this primary was busy, so its server has been stopped.
+    meaning: This primary lost the leader lock while it was busy with a long task, so Patroni stopped PostgreSQL.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'lost leader lock during (?<action>.+)$'
@@ -502,7 +504,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: lost leader lock during promote', fields: {action: promote}}
   - id: lost_leader_before_promote
-    meaning: The lock was lost before the promotion had begun.
+    meaning: This member lost the leader lock before its promotion began.
     versions: ">=2.0.0"
     origin: patroni/ha.py
     pattern: 'lost leader before promote$'
@@ -511,7 +513,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: lost leader before promote', fields: {action: promote}}
   - id: failed_update_lock
-    meaning: 'The leader could not renew its lock: the configuration store is out of reach, or another member has the lock.'
+    meaning: 'Patroni could not renew the leader lock: the DCS is unreachable, or this member no longer holds the lock.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'failed to update leader lock$'
@@ -521,7 +523,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: demoted self because failed to update leader lock in DCS'
   - id: continue_primary_update_failed
-    meaning: 'Maintenance mode: the primary goes on although the lock could not be renewed.'
+    meaning: Patroni could not renew the leader lock, but the primary keeps running because the cluster is in maintenance mode.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?continue to run as (?:primary|master) after failing to update leader lock in DCS$'
@@ -531,7 +533,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: continue to run as primary after failing to update leader lock in DCS', fields: {reason: renew_failed}}
       - {line: '2025-08-10 21:57:43,740 INFO: continue to run as master after failing to update leader lock in DCS', fields: {reason: renew_failed}}
   - id: continue_primary_no_lock
-    meaning: 'Maintenance mode: the server stays primary without the lock.'
+    meaning: This member keeps running as primary without the leader lock because the cluster is in maintenance mode.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?continue to run as (?:primary|master) without lock$'
@@ -541,7 +543,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: continue to run as primary without lock', fields: {reason: paused}}
       - {line: '2025-08-10 21:57:43,740 INFO: continue to run as master without lock', fields: {reason: paused}}
   - id: failsafe_continue
-    meaning: The configuration store is out of reach; the primary goes on because all other members answered it.
+    meaning: The DCS is unreachable, but the primary keeps running because failsafe mode is on and all other members answered.
     versions: ">=3.0.0"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?continue to run as a leader because failsafe mode is enabled and all members are accessible$'
@@ -550,7 +552,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:28:12,330 INFO: continue to run as a leader because failsafe mode is enabled and all members are accessible', fields: {role: leader}, real: true}
   - id: leader_key_released
-    meaning: The leader gave its lock up on purpose, so that another member can take over at once.
+    meaning: Patroni released the leader lock on purpose, so another member can take over at once.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Leader key released$'
@@ -558,7 +560,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:37:36,712 INFO: Leader key released', real: true}
   - id: released_key_no_datadir
-    meaning: The leader gave its key back because its data directory is empty or cannot be read.
+    meaning: Patroni released the leader lock because the data directory is empty or cannot be read.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?released leader key voluntarily as data dir (?<state>empty|not accessible) and currently leader$'
@@ -567,7 +569,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: released leader key voluntarily as data dir empty and currently leader', fields: {state: empty, reason: no_data}}
   - id: released_key_sysid
-    meaning: The leader gave its key back because its data belong to another cluster.
+    meaning: Patroni released the leader lock because this member's data belongs to another cluster (system ID mismatch).
     versions: ">=2.0.1"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?released leader key voluntarily due to the system ID mismatch$'
@@ -576,7 +578,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: released leader key voluntarily due to the system ID mismatch', fields: {reason: system_id}}
   - id: removed_key_start_failed
-    meaning: The lock holder could not start its server and gave the lock up.
+    meaning: Patroni could not start PostgreSQL and released the leader lock.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?removed leader key after trying and failing to start postgres$'
@@ -585,7 +587,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: removed leader key after trying and failing to start postgres', fields: {reason: start_failed}}
   - id: removed_lock_not_running
-    meaning: 'Maintenance mode: the lock holder''s server is down or no primary, so the lock is removed.'
+    meaning: In maintenance mode, Patroni released the leader lock because PostgreSQL is down or is not running as primary.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?removed leader lock because postgres is not running(?: as (?:primary|master))?$'
@@ -596,7 +598,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: removed leader lock because postgres is not running as primary', fields: {reason: not_running}}
       - {line: '2025-08-10 21:57:43,740 INFO: removed leader lock because postgres is not running as master', fields: {reason: not_running}}
   - id: pre_promote_release
-    meaning: The pre_promote script failed, so the lock is given back.
+    meaning: Patroni is releasing the leader lock because the pre_promote script failed.
     versions: ">=2.0.0"
     origin: patroni/ha.py
     pattern: 'Releasing the leader key voluntarily because the pre-promote script failed$'
@@ -605,7 +607,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Releasing the leader key voluntarily because the pre-promote script failed', fields: {reason: pre_promote}}
   - id: could_not_take_lock
-    meaning: 'This member could not take the leader lock: another one was faster, or the store refused it.'
+    meaning: 'This member could not take the leader lock: another one was faster, or the DCS refused the request.'
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: 'Could not take out TTL lock$'
@@ -616,7 +618,7 @@ messages:
 
   # Demotion
   - id: demoting_offline
-    meaning: The primary steps down because the configuration store is out of reach; its server is stopped.
+    meaning: This primary is stepping down because the DCS is unreachable; Patroni stops PostgreSQL.
     versions: ">=2.1.2"
     origin: patroni/ha.py
     pattern: 'Demoting self \((?<mode>offline)\)$'
@@ -625,7 +627,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:19:25,677 INFO: Demoting self (offline)', fields: {mode: offline, reason: dcs}, real: true}
   - id: demoting_graceful
-    meaning: The primary steps down because somebody asked for it; its server is stopped in order.
+    meaning: This primary is stepping down on request; Patroni shuts PostgreSQL down cleanly.
     versions: ">=2.1.2"
     origin: patroni/ha.py
     pattern: 'Demoting self \((?<mode>graceful)\)$'
@@ -634,7 +636,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:37:35,404 INFO: Demoting self (graceful)', fields: {mode: graceful, reason: operator}, real: true}
   - id: demoting_immediate_nolock
-    meaning: The primary steps down because it has lost the leader lock; its server is stopped at once.
+    meaning: This primary is stepping down because it lost the leader lock; Patroni stops PostgreSQL immediately.
     versions: ">=2.1.2"
     origin: patroni/ha.py
     pattern: 'Demoting self \((?<mode>immediate-nolock)\)$'
@@ -643,7 +645,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:55:03,511 INFO: Demoting self (immediate-nolock)', fields: {mode: immediate-nolock, reason: lock_lost}, real: true}
   - id: demoting_cluster
-    meaning: Demotion begins because the cluster becomes a standby cluster.
+    meaning: This primary is stepping down because the cluster is becoming a standby cluster.
     versions: ">=4.1.0"
     origin: patroni/ha.py
     pattern: 'Demoting self \((?<mode>demote-cluster)\)$'
@@ -652,7 +654,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Demoting self (demote-cluster)', fields: {mode: demote-cluster, reason: standby_cluster}}
   - id: demoting_self_mode
-    meaning: Demotion begins; the mode says how the server is stopped.
+    meaning: This primary is stepping down; the mode in parentheses says how Patroni stops PostgreSQL.
     versions: ">=2.1.2"
     origin: patroni/ha.py
     pattern: 'Demoting self \((?<mode>[a-z-]+)\)$'
@@ -661,7 +663,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Demoting self (immediate)', fields: {mode: immediate, reason: other}}
   - id: demoting_dcs_primary
-    meaning: The primary begins to step down because the configuration store is out of reach.
+    meaning: This primary is stepping down because the DCS is unreachable.
     versions: ">=2.1.6"
     origin: patroni/ha.py
     pattern: 'demoting self because DCS is not accessible and [Ii] was a leader(?: in progress)?$'
@@ -670,7 +672,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:19:25,677 INFO: demoting self because DCS is not accessible and I was a leader', fields: {reason: dcs}, real: true}
   - id: demoted_dcs_primary
-    meaning: 'The primary has stepped down because the configuration store is out of reach: nobody takes writes until another member leads.'
+    meaning: This primary stepped down because the DCS is unreachable. Writes fail until a member becomes primary again.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'demoted self because DCS is not accessible and [Ii] was a leader$'
@@ -680,7 +682,7 @@ messages:
       - {line: '2026-11-23 01:19:26,451 INFO: demoted self because DCS is not accessible and I was a leader', fields: {reason: dcs}, real: true}
       - {line: '2025-08-10 21:57:43,740 INFO: demoted self because DCS is not accessible and i was a leader', fields: {reason: dcs}}
   - id: async_busy_demoting
-    meaning: The demotion after the loss of the store is repeated because the first one hangs.
+    meaning: Patroni must demote this primary while a background task is still running, so it does so from its main thread.
     versions: "2.1.6-3.3.6, 4.0.0-4.0.5"
     origin: patroni/ha.py
     pattern: 'AsyncExecutor is busy, demoting from the main thread$'
@@ -689,7 +691,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: AsyncExecutor is busy, demoting from the main thread', fields: {reason: dcs}}
   - id: demoted_update_lock_failed
-    meaning: The primary was stopped at once because its lock could not be renewed.
+    meaning: Patroni stopped this primary immediately because it could not renew the leader lock.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'demoted self because failed to update leader lock in DCS$'
@@ -708,7 +710,7 @@ messages:
       - {line: '2026-11-23 01:55:04,643 INFO: demoting self because I do not have the lock and I was a leader', fields: {reason: no_lock}, real: true}
       - {line: '2025-08-10 21:57:43,740 INFO: demoting self because i do not have the lock and i was a leader', fields: {reason: no_lock}}
   - id: demoted_lost_race
-    meaning: This primary had lost the leader lock, another member was faster in taking it, and this one's server was stopped.
+    meaning: This primary no longer held the leader lock and failed to take it again, so Patroni demoted it.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'demoted self after trying and failing to obtain lock$'
@@ -717,7 +719,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: demoted self after trying and failing to obtain lock', fields: {reason: no_lock}}
   - id: demoting_not_healthiest
-    meaning: This primary found that nobody had the leader lock and that another member has newer data, and stepped down.
+    meaning: 'This primary stepped down: nobody held the leader lock, and Patroni did not consider it the healthiest member.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'demoting self because i am not the healthiest node$'
@@ -726,7 +728,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: demoting self because i am not the healthiest node', fields: {reason: not_healthiest}}
   - id: demoting_not_allowed
-    meaning: A member tagged nofailover ran as primary without lock and was stopped.
+    meaning: Patroni demoted this primary because it does not hold the leader lock and is tagged nofailover.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'demoting self because I am not allowed to become (?:primary|master)$'
@@ -736,7 +738,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: demoting self because I am not allowed to become primary', fields: {reason: not_allowed}}
       - {line: '2025-08-10 21:57:43,740 INFO: demoting self because I am not allowed to become master', fields: {reason: not_allowed}}
   - id: demoting_primary_during
-    meaning: The lock was lost while the primary was busy with a long task.
+    meaning: Patroni is demoting this primary because it lost the leader lock during a long task.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Demoting (?:primary|master) during (?<action>.+)$'
@@ -746,7 +748,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: Demoting primary during promote', fields: {action: promote, reason: lock_lost}}
       - {line: '2025-08-10 21:57:43,740 INFO: Demoting master during promote', fields: {action: promote, reason: lock_lost}}
   - id: primary_crashed
-    meaning: 'The server crashed and primary_start_timeout is 0: the lock is given up at once.'
+    meaning: PostgreSQL crashed on the primary, and Patroni is failing over at once because primary_start_timeout is 0.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:Primary|Master) crashed\. Failing over\.'
@@ -756,7 +758,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: Primary crashed. Failing over.', fields: {reason: crash}}
       - {line: '2025-08-10 21:57:43,740 INFO: Master crashed. Failing over.', fields: {reason: crash}}
   - id: stopped_to_failover
-    meaning: The server was stopped so that another member takes over after the crash.
+    meaning: Patroni stopped PostgreSQL after a crash so that another member can take over.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?stopped PostgreSQL to fail over after a crash$'
@@ -765,7 +767,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: stopped PostgreSQL to fail over after a crash', fields: {reason: crash}}
   - id: crash_recovery_too_long
-    meaning: Crash recovery takes longer than primary_start_timeout and another member can take over.
+    meaning: This primary is stepping down because crash recovery is taking longer than primary_start_timeout and another member can take over.
     versions: ">=2.0.1"
     origin: patroni/ha.py
     pattern: 'Demoting self because crash recovery is taking too long$'
@@ -774,7 +776,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Demoting self because crash recovery is taking too long', fields: {reason: startup_timeout}}
   - id: crash_recovery_terminated
-    meaning: Crash recovery was broken off so that another member takes over.
+    meaning: Patroni aborted crash recovery after primary_start_timeout so that another member can take over.
     versions: ">=2.0.1"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?terminated crash recovery because of startup timeout$'
@@ -783,7 +785,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: terminated crash recovery because of startup timeout', fields: {reason: startup_timeout}}
   - id: startup_timeout_demote
-    meaning: The primary did not start within primary_start_timeout.
+    meaning: This primary is stepping down because PostgreSQL did not start within primary_start_timeout.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Demoting self because (?:primary|master) startup is taking too long$'
@@ -793,7 +795,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: Demoting self because primary startup is taking too long', fields: {reason: startup_timeout}}
       - {line: '2025-08-10 21:57:43,740 INFO: Demoting self because master startup is taking too long', fields: {reason: startup_timeout}}
   - id: startup_timeout_stopped
-    meaning: The primary that did not start in time was stopped.
+    meaning: Patroni stopped PostgreSQL on the primary because it did not finish starting in time.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?stopped PostgreSQL because of startup timeout$'
@@ -802,7 +804,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: stopped PostgreSQL because of startup timeout', fields: {reason: startup_timeout}}
   - id: lost_lock_starting
-    meaning: The lock was lost while the server starts.
+    meaning: This member lost the leader lock while PostgreSQL was starting, and is stepping down.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Lost lock while starting up\. Demoting self\.'
@@ -811,7 +813,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Lost lock while starting up. Demoting self.', fields: {reason: lock_lost}}
   - id: lost_lock_starting_result
-    meaning: The starting server was stopped because the lock was lost.
+    meaning: Patroni stopped PostgreSQL during its startup because this member lost the leader lock.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?stopped PostgreSQL while starting up because leader key was lost$'
@@ -841,7 +843,7 @@ messages:
 
   # The race for the lock: why this member does not take it
   - id: following_not_healthiest
-    meaning: 'Nobody leads, but this replica does not take over: another member has newer data, or failover is not allowed here.'
+    meaning: 'The cluster has no leader, but this replica does not take over: another member has newer data, or failover is not allowed here.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?following a different leader because i am not the healthiest node$'
@@ -850,7 +852,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:29:14,582 INFO: following a different leader because i am not the healthiest node', fields: {reason: not_healthiest}, real: true}
   - id: following_not_allowed
-    meaning: Nobody leads, but this member does not take over because it is tagged nofailover.
+    meaning: The cluster has no leader, but this member does not take over because it is tagged nofailover.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?following a different leader because I am not allowed to promote$'
@@ -859,7 +861,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: following a different leader because I am not allowed to promote', fields: {reason: tag}}
   - id: following_lost_race
-    meaning: This member could not take the leader lock, so it follows whoever leads.
+    meaning: This member could not take the leader lock, so it follows the new leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?following new leader after trying and failing to obtain lock$'
@@ -868,7 +870,7 @@ messages:
     examples:
       - {line: '2026-11-23 02:03:56,119 INFO: following new leader after trying and failing to obtain lock', fields: {reason: lost_race}, real: true}
   - id: not_healthy_enough
-    meaning: Nobody leads, but this member does not take over because it is busy with a long task.
+    meaning: The cluster has no leader, but this member does not take over because it is busy with a long task.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'not healthy enough for leader race$'
@@ -877,7 +879,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:42:58,212 INFO: not healthy enough for leader race', fields: {reason: waiting}, real: true}
   - id: exceeds_max_lag_me
-    meaning: This replica lacks more data than maximum_lag_on_failover allows, so it does not take over.
+    meaning: This replica lags by more than maximum_lag_on_failover, so it does not take over.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'My wal position exceeds maximum replication lag$'
@@ -923,7 +925,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 WARNING: Primary (pg2) is still alive', fields: {member: "pg2", reason: primary_alive}}
       - {line: '2025-08-10 21:57:43,740 WARNING: Master (pg2) is still alive', fields: {member: "pg2", reason: primary_alive}}
   - id: quorum_unreachable
-    meaning: Too few members answered for a safe failover in quorum mode.
+    meaning: Too few members answered for a safe failover in quorum mode, so this one does not take over.
     versions: ">=4.0.6"
     origin: patroni/ha.py
     pattern: 'Quorum requirement \d+ can not be reached$'
@@ -959,7 +961,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: My (pg1) wal position moved since last heart beat loop, 7 seconds until leader race', fields: {name: "pg1", duration_s: "7", reason: waiting}}
   - id: started_as_secondary
-    meaning: The server has just started and the member leaves this race out (Raft).
+    meaning: PostgreSQL has just started as a replica, so this member skips this leader race (with Patroni's built-in Raft).
     versions: ">=2.1.0"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?started as a secondary$'
@@ -968,7 +970,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: started as a secondary', fields: {reason: waiting}}
   - id: sync_postpone_promotion
-    meaning: The promotion waits one loop because the record of synchronous standbys changed.
+    meaning: Patroni postponed the promotion by one cycle because the list of synchronous standbys in the DCS changed.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?Postponing promotion because synchronous replication state was updated by somebody else$'
@@ -979,14 +981,14 @@ messages:
 
   # The race for the lock: the other members
   - id: failsafe_accepted
-    meaning: A member answered the primary's failsafe check with yes.
+    meaning: A member accepted the primary's failsafe check.
     versions: ">=3.0.0"
     origin: patroni/ha.py
     pattern: 'Got response from \S+ \S+/failsafe: Accepted$'
     examples:
       - {line: '2026-11-23 01:28:12,330 INFO: Got response from pg2 http://pg2:8008/failsafe: Accepted', real: true}
   - id: failsafe_rejected
-    meaning: 'A member answered the primary''s failsafe check with no: the primary must demote itself.'
+    meaning: A member rejected the primary's failsafe check, so the primary must step down.
     versions: ">=3.0.0"
     origin: patroni/ha.py
     pattern: 'Got response from (?<member>\S+) \S+/failsafe: (?<error>.+)$'
@@ -996,14 +998,14 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: Got response from pg2 http://pg2:8008/failsafe: Accepted'
   - id: failsafe_running_as_leader
-    meaning: The answer of a member that is asked for the failsafe check while it runs as primary.
+    meaning: This member received a failsafe check while it is running as leader itself.
     versions: ">=3.0.0"
     origin: patroni/ha.py
     pattern: 'Running as a leader$'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Running as a leader'}
   - id: got_response_primary
-    meaning: A member that was asked during the race says that it runs as primary.
+    meaning: Patroni asked another member for its state, and that member answered that it is running as primary.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?'
@@ -1013,7 +1015,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 INFO: Got response from pg1 http://pg1:8008/patroni: {"state": "running", "role": "primary", "server_version": 170005, "xlog": {"location": 67198648}, "timeline": 2}'
         fields: {member: "pg1", state: running, lsn: "67198648", timeline: "2", role: leader}
   - id: got_response
-    meaning: A member that was asked during the race tells its state; its WAL position is a plain number of bytes.
+    meaning: Patroni asked another member for its state and got this answer; the WAL positions are in bytes.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?<role>[^"]*)")?(?:.*?"received_location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?'
@@ -1023,7 +1025,7 @@ messages:
         fields: {member: "pg2", state: running, role: replica, lsn: "50414528", timeline: "1"}
         real: true
   - id: got_response_other
-    meaning: A member that was asked during the race answered in an unknown form.
+    meaning: Patroni asked another member for its state and got an answer in an unexpected format.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Got response from (?<member>\S+) '
@@ -1031,7 +1033,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Got response from pg2 http://pg2:8008/patroni: <html>502 Bad Gateway</html>', fields: {member: "pg2"}}
   - id: request_failed_dns
-    meaning: 'Patroni on another member could not be asked: the host''s name is not known any more, as after a container was removed.'
+    meaning: Patroni could not reach another member because its host name does not resolve, as happens when a container is removed.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:Name or service not known|NameResolutionError|name resolution|getaddrinfo|No address associated))(?<error>.*?)\)?$'
@@ -1053,7 +1055,7 @@ messages:
         fields: {member: "pg1", host: "pg1", port: "8008", error: 'HTTPConnectionPool(host=''pg1'', port=8008): Max retries exceeded with url: /patroni (Caused by ReadTimeoutError("HTTPConnectionPool(host=''pg1'', port=8008): Read timed out. (read timeout=2)"))', reason: timeout}
         real: true
   - id: request_failed_refused
-    meaning: Another member's host answers, but Patroni does not run there.
+    meaning: 'Another member''s host refused the connection: Patroni is not listening there.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?=.*?(?:Connection refused|ConnectionRefusedError))(?<error>.*?)\)?$'
@@ -1073,7 +1075,7 @@ messages:
       - line: '2025-08-10 21:57:43,597 WARNING: Request failed to pg1: GET http://pg1:8008/patroni (HTTPConnectionPool(host=''pg1'', port=8008): Max retries exceeded with url: /patroni (Caused by NewConnectionError(''<urllib3.connection.HTTPConnection object at 0x7fe6569076d0>: Failed to establish a new connection: [Errno 113] No route to host'')))'
         fields: {member: "pg1", host: "pg1", port: "8008", error: 'HTTPConnectionPool(host=''pg1'', port=8008): Max retries exceeded with url: /patroni (Caused by NewConnectionError(''<urllib3.connection.HTTPConnection object at 0x7fe6569076d0>: Failed to establish a new connection: [Errno 113] No route to host''))', reason: no_route}
   - id: request_failed
-    meaning: Patroni on another member could not be asked.
+    meaning: A request to Patroni on another member failed.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Request failed to (?<member>\S+): (?:GET|POST) https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S* \((?<error>.*?)\)?$'
@@ -1087,7 +1089,7 @@ messages:
       - line: '2026-11-23 01:43:21,083 WARNING: Request failed to pg1: GET http://pg1:8008/patroni (HTTPConnectionPool(host=''pg1'', port=8008): Max ret'
         fields: {member: "pg1", host: "pg1", port: "8008", error: 'HTTPConnectionPool(host=''pg1'', port=8008): Max ret', reason: other}
   - id: request_failed_no_url
-    meaning: Patroni on another member could not be asked because its address is unknown.
+    meaning: A request to Patroni on another member failed because its address is unknown.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Request failed to (?<member>\S+): (?:GET|POST) \S+ \((?<error>.*?)\)?$'
@@ -1096,7 +1098,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Request failed to pg2: GET None (must not be None)', fields: {member: "pg2", error: 'must not be None', reason: other}}
   - id: member_exceeds_lag
-    meaning: A candidate is too far behind.
+    meaning: A failover candidate lags by more than maximum_lag_on_failover.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Member (?<member>\S+) exceeds maximum replication lag$'
@@ -1105,7 +1107,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Member pg2 exceeds maximum replication lag', fields: {member: "pg2", reason: lag}}
   - id: member_timeline_behind
-    meaning: A candidate is on an older timeline.
+    meaning: A failover candidate is on an older timeline than the cluster.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Timeline (?<old_timeline>\d+) of member (?<member>\S+) is behind the cluster timeline (?<timeline>\d+)$'
@@ -1114,7 +1116,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Timeline 2 of member pg2 is behind the cluster timeline 3', fields: {old_timeline: "2", member: "pg2", timeline: "3", reason: timeline}}
   - id: member_no_wal_position
-    meaning: A candidate does not say how much WAL it has.
+    meaning: A failover candidate did not report its WAL position.
     versions: "2.1.2-3.0.2"
     origin: patroni/ha.py
     pattern: 'Member (?<member>\S+) does not report wal_position$'
@@ -1123,21 +1125,21 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Member pg2 does not report wal_position', fields: {member: "pg2", reason: no_position}}
   - id: ignore_former_leader_ahead
-    meaning: The former leader has more WAL but is left out of the race.
+    meaning: The former leader has more WAL than this member, but Patroni ignores it in the leader race.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Ignoring the former leader being ahead of us$'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Ignoring the former leader being ahead of us'}
   - id: ignore_former_leader_priority
-    meaning: The former leader's priority is not considered.
+    meaning: The former leader has a higher failover_priority, but Patroni ignores it in the leader race.
     versions: "3.3.7-3.3.11, >=4.0.6"
     origin: patroni/ha.py
     pattern: 'Ignoring former leader \S+ having priority '
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Ignoring former leader pg2 having priority 2 higher than this nodes 1 priority'}
   - id: quorum_vote
-    meaning: A member confirmed that it is not ahead (quorum mode).
+    meaning: Another member is not ahead of this one, which counts as a vote for this one in quorum mode.
     versions: ">=4.0.0"
     origin: patroni/ha.py
     pattern: 'Got quorum vote from '
@@ -1146,7 +1148,7 @@ messages:
 
   # Promotion
   - id: waiting_become_primary
-    meaning: Waits until the promotion that was asked for is done.
+    meaning: Patroni is waiting for PostgreSQL to finish its promotion.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?waiting to become (?:primary|master) after promote\.\.\.'
@@ -1155,7 +1157,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: waiting to become primary after promote...'}
       - {line: '2025-08-10 21:57:43,740 INFO: waiting to become master after promote...'}
   - id: promote_cancelled
-    meaning: The promotion was called off because the lock was lost first.
+    meaning: Patroni cancelled the promotion because this member lost the leader lock.
     versions: ">=2.0.0"
     origin: patroni/postgresql/__init__.py
     pattern: 'PostgreSQL promote cancelled\.'
@@ -1180,7 +1182,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: pre_promote script `/etc/patroni/script.sh` exited with 1', fields: {code: "1", reason: pre_promote}}
   - id: pre_promote_cancel
-    meaning: The promotion was called off because the pre_promote script failed.
+    meaning: Patroni cancelled the promotion because the pre_promote script failed.
     versions: ">=2.0.0"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?Promotion cancelled because the pre-promote script failed$'
@@ -1189,7 +1191,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Promotion cancelled because the pre-promote script failed', fields: {reason: pre_promote}}
   - id: not_promoting_update_lock_failed
-    meaning: The lock holder gave up promoting its replica because the lock could not be renewed.
+    meaning: Patroni is not promoting this replica because it could not renew the leader lock.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?not promoting because failed to update leader lock in DCS$'
@@ -1198,7 +1200,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: not promoting because failed to update leader lock in DCS', fields: {reason: lock_lost}}
   - id: watchdog_not_promoting
-    meaning: The lock was won and given back because the watchdog could not be activated.
+    meaning: Patroni released the leader lock instead of promoting this replica because the watchdog could not be activated.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?Not promoting self because watchdog could not be activated$'
@@ -1207,7 +1209,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Not promoting self because watchdog could not be activated', fields: {reason: watchdog}}
   - id: cleared_rewind_state
-    meaning: A new leader forgot its plans to rewind.
+    meaning: This member became the leader, so Patroni cleared its rewind state.
     versions: "<=3.0.4"
     origin: patroni/ha.py
     pattern: 'cleared rewind (?:state|flag) after becoming the leader$'
@@ -1216,7 +1218,7 @@ messages:
 
   # What people ask for
   - id: received_failover_request
-    meaning: The REST API got a request for a planned change.
+    meaning: Patroni received a request for a switchover or manual failover.
     versions: "all (>=1.6)"
     origin: patroni/api.py
     pattern: 'received (?<action>switchover|failover) request with leader=(?:None(?= )|(?<leader>\S+)) candidate=(?:None(?= )|(?<candidate>\S+)) scheduled_at=(?:None$|(?<scheduled_at>.+)$)'
@@ -1233,7 +1235,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: received failover request with leader specified - performing switchover instead'}
   - id: cleaning_failover_key_after
-    meaning: The new leader took the lock that a request had asked it to take.
+    meaning: This member took the leader lock, and Patroni is removing the switchover or failover request from the DCS.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Cleaning up failover key after acquiring leader lock\.\.\.'
@@ -1243,21 +1245,21 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: Cleaning up failover key'
   - id: updating_failover_key
-    meaning: 'Maintenance mode: the new leader rewrites the request so that the candidate comes next.'
+    meaning: In maintenance mode, this member took the leader lock and is updating the failover request so that the candidate can take over next.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Updating failover key after acquiring leader lock\.\.\.'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Updating failover key after acquiring leader lock...'}
   - id: cleaning_failover_key
-    meaning: The request is removed from the store without effect.
+    meaning: Patroni is removing a switchover or failover request from the DCS without carrying it out.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Cleaning up failover key$'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Cleaning up failover key'}
   - id: awaiting_scheduled
-    meaning: A planned change waits for its time.
+    meaning: Patroni is waiting for the time of a scheduled switchover, failover or restart.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Awaiting (?<action>[a-z ]+) at (?<scheduled_at>\S+) \(in -?\d+ seconds\)$'
@@ -1265,7 +1267,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Awaiting switchover at 2025-08-10T22:15:00+00:00 (in 17 seconds)', fields: {action: switchover, scheduled_at: "2025-08-10T22:15:00+00:00"}}
   - id: manual_scheduled
-    meaning: The time of a planned change has come.
+    meaning: A scheduled switchover, failover or restart is now due.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Manual scheduled (?<action>[a-z ]+) at (?<scheduled_at>\S+)$'
@@ -1273,7 +1275,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Manual scheduled failover at 2025-08-10T22:15:00+00:00', fields: {action: failover, scheduled_at: "2025-08-10T22:15:00+00:00"}}
   - id: stale_scheduled
-    meaning: The time of a planned change was missed.
+    meaning: Patroni discarded a scheduled switchover, failover or restart because its time had already passed.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Found a stale (?<action>[a-z ]+) value, cleaning up: (?<scheduled_at>\S+)$'
@@ -1283,7 +1285,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Found a stale restart value, cleaning up: 2025-08-10T22:15:00+00:00'
         fields: {action: restart, scheduled_at: "2025-08-10T22:15:00+00:00", reason: stale}
   - id: bad_scheduled
-    meaning: The time of a planned change cannot be read.
+    meaning: The time of a scheduled switchover, failover or restart is invalid.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:Incorrect value of scheduled_at: |Invalid scheduled \S+ time: )(?<error>.*)$'
@@ -1292,7 +1294,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Incorrect value of scheduled_at: 2025-08-10 22:15:00', fields: {error: '2025-08-10 22:15:00', reason: time}}
   - id: restart_initiated
-    meaning: The server is restarted because somebody asked for it.
+    meaning: Patroni is restarting PostgreSQL on request.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?restart initiated$'
@@ -1301,7 +1303,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: restart initiated', fields: {state: initiated}}
   - id: restarted_successfully
-    meaning: The server was restarted.
+    meaning: Patroni restarted PostgreSQL.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?restarted successfully$'
@@ -1310,7 +1312,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: restarted successfully', fields: {state: done}}
   - id: restart_failed
-    meaning: The server did not come back after a restart.
+    meaning: PostgreSQL did not come back after a restart.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?restart failed(?: \((?<error>.+)\))?$'
@@ -1320,7 +1322,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 WARNING: restart failed (<PostgresqlState.START_FAILED: ''start failed''>)', fields: {error: '<PostgresqlState.START_FAILED: ''start failed''>', state: failed}}
       - {line: '2025-08-10 21:57:43,740 INFO: restart failed', fields: {state: failed}}
   - id: not_proceeding_restart
-    meaning: A restart was asked for under conditions that do not hold.
+    meaning: Patroni skipped a requested restart because its conditions are not met.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'not proceeding with the restart: (?<error>.+)$'
@@ -1329,14 +1331,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: not proceeding with the restart: not reachable', fields: {error: 'not reachable', action: restart, reason: conditions}}
   - id: scheduled_restart_result
-    meaning: How a scheduled restart ended.
+    meaning: Patroni logged the result of a scheduled restart, or cancelled one.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:Scheduled restart: |Cancelling scheduled restart: )'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Scheduled restart: restarted successfully'}
   - id: reinit_no_leader
-    meaning: A reinit was asked for in a cluster without leader.
+    meaning: Patroni refused to reinitialize this member because the cluster has no leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Cluster has no leader, can not reinitialize$'
@@ -1345,7 +1347,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Cluster has no leader, can not reinitialize', fields: {action: reinit, reason: no_leader}}
   - id: reinit_i_am_leader
-    meaning: A reinit of the leader was asked for.
+    meaning: Patroni refused to reinitialize this member because it is the leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'I am the leader, can not reinitialize$'
@@ -1354,7 +1356,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: I am the leader, can not reinitialize', fields: {action: reinit, reason: leader}}
   - id: cancelling_task
-    meaning: A running task was called off, for example by a forced reinit.
+    meaning: Patroni is cancelling a running task, for example for a forced reinit.
     versions: "all (>=1.6)"
     origin: patroni/async_executor.py
     pattern: 'Cancelling long running task '
@@ -1373,7 +1375,7 @@ messages:
       - {line: '2026-11-23 02:06:15,284 INFO: reinitialize in progress', fields: {action: reinit}, real: true}
       - {line: '{"message": "reinitialize in progress", "@timestamp": "2026-11-23 01:54:59,894", "levelname": "INFO", "module": "__main__"}', fields: {action: reinit}, real: true}
   - id: task_clone
-    meaning: The member still copies another one's data.
+    meaning: This member is still copying another member's data.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?bootstrap from (?:leader|replica) ''(?<member>[^'']+)'' in progress$'
@@ -1382,7 +1384,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:24,074 INFO: bootstrap from leader ''pg1'' in progress', fields: {member: "pg1", action: clone}, real: true}
   - id: task_clone_without_leader
-    meaning: The member is still restored without a leader.
+    meaning: This member is still being restored from a backup, without a leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?bootstrap \(without leader\) in progress$'
@@ -1391,7 +1393,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: bootstrap (without leader) in progress', fields: {action: clone}}
   - id: task_clone_remote
-    meaning: The standby cluster's member still copies the remote primary.
+    meaning: This member of a standby cluster is still copying the remote primary's data.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?clone from remote (?:member|master) \S+ in progress$'
@@ -1409,7 +1411,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:42:58,261 INFO: bootstrap in progress', fields: {action: bootstrap}, real: true}
   - id: task_rewind
-    meaning: pg_rewind still runs.
+    meaning: pg_rewind is still running.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?running pg_rewind from (?<leader>\S+) in progress$'
@@ -1418,7 +1420,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:27:31,938 INFO: running pg_rewind from pg1 in progress', fields: {leader: "pg1", action: rewind}, real: true}
   - id: task_crash_recovery
-    meaning: Crash recovery in single-user mode still runs.
+    meaning: Crash recovery in single-user mode is still running.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?doing crash recovery in a single user mode in progress$'
@@ -1427,7 +1429,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:25:24,018 INFO: doing crash recovery in a single user mode in progress', fields: {action: crash_recovery}, real: true}
   - id: task_start
-    meaning: The server is still being started.
+    meaning: Patroni is still starting PostgreSQL.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?(?:starting after demotion|starting primary after failure) in progress$'
@@ -1436,7 +1438,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:55:04,689 INFO: starting after demotion in progress', fields: {action: start}, real: true}
   - id: task_restart
-    meaning: The server is still being restarted.
+    meaning: Patroni is still restarting PostgreSQL.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?(?:restart|restarting after failure|changing primary_conninfo and restarting) in progress$'
@@ -1445,7 +1447,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:51:35,934 INFO: restarting after failure in progress', fields: {action: restart}, real: true}
   - id: exception_in_bootstrap
-    meaning: The new cluster could not be initialised because of an error that nobody handles; a traceback follows.
+    meaning: Patroni could not initialise the new cluster because of an unhandled exception; a traceback follows.
     versions: "all (>=1.6)"
     origin: patroni/async_executor.py
     pattern: 'Exception during execution of long running task bootstrap$'
@@ -1455,7 +1457,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 ERROR: Exception during execution of long running task bootstrap from leader ''pg1'''
   - id: exception_in_task
-    meaning: A long task died of an error that nobody handles; a traceback follows.
+    meaning: One of Patroni's background tasks failed with an unhandled exception; a traceback follows.
     versions: "all (>=1.6)"
     origin: patroni/async_executor.py
     pattern: 'Exception during execution of long running task (?<action>.+)$'
@@ -1465,7 +1467,7 @@ messages:
 
   # The server as its agent sees it
   - id: postgresql_not_running
-    meaning: Patroni finds that PostgreSQL does not run on this node.
+    meaning: Patroni found that PostgreSQL is not running on this node.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'Postgresql is not running\.'
@@ -1474,7 +1476,7 @@ messages:
       - {line: '2026-11-23 01:44:03,121 WARNING: Postgresql is not running.', real: true}
       - {line: '{"message": "Postgresql is not running.", "@timestamp": "2026-11-23 01:54:21,696", "levelname": "WARNING", "module": "__init__"}', real: true}
   - id: postgres_is_not_running
-    meaning: 'Maintenance mode: the server is down and is left so.'
+    meaning: PostgreSQL is not running, and Patroni does not start it because the cluster is in maintenance mode.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?postgres is not running$'
@@ -1482,7 +1484,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: postgres is not running'}
   - id: postgres_comm_error
-    meaning: 'PostgreSQL on this node does not answer Patroni: it hangs, restarts or has no connection left.'
+    meaning: 'PostgreSQL on this node does not answer Patroni: it is hung, is restarting or has no free connections.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?Error communicating with PostgreSQL\. Will try again later$'
@@ -1490,7 +1492,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:16,936 INFO: Error communicating with PostgreSQL. Will try again later', real: true}
   - id: state_unknown_fallback
-    meaning: The local server does not answer; the agent goes by the role it remembers.
+    meaning: PostgreSQL on this node does not answer, so Patroni assumes that its role has not changed.
     versions: ">=2.1.2"
     origin: patroni/postgresql/__init__.py
     pattern: 'Failed to determine PostgreSQL state from the connection, falling back to cached role$'
@@ -1498,7 +1500,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:16,820 WARNING: Failed to determine PostgreSQL state from the connection, falling back to cached role', real: true}
   - id: get_postgresql_status
-    meaning: The REST API could not ask the local server for its state; a traceback follows.
+    meaning: Patroni's REST API could not get the state of PostgreSQL on this node; a traceback follows.
     versions: "all (>=1.6)"
     origin: patroni/api.py
     pattern: 'get_postgresql_status$'
@@ -1506,7 +1508,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:39,092 ERROR: get_postgresql_status', real: true}
   - id: last_operation_failed
-    meaning: The leader could not ask its server for the WAL position.
+    meaning: Patroni could not get the WAL position from PostgreSQL on the leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Exception when called state_handler\.last_operation\(\)$'
@@ -1514,7 +1516,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:16,822 ERROR: Exception when called state_handler.last_operation()', real: true}
   - id: failed_failsafe_slots
-    meaning: The leader could not ask its server for its slots.
+    meaning: Patroni could not get the replication slots from PostgreSQL on the leader.
     versions: ">=3.0.0"
     origin: patroni/ha.py
     pattern: 'Exception when called state_handler\.slots\(\)$'
@@ -1522,7 +1524,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Exception when called state_handler.slots()'}
   - id: retry_connection_problems
-    meaning: The local server refused or dropped the agent's connection again and again.
+    meaning: PostgreSQL on this node repeatedly refused or dropped Patroni's connection.
     versions: "all (>=1.6)"
     origin: patroni/utils.py
     pattern: 'Retry got exception: ''?(?<error>connection problems)''?$'
@@ -1531,7 +1533,7 @@ messages:
       - {line: '2026-11-23 01:31:16,794 WARNING: Retry got exception: connection problems', fields: {error: 'connection problems'}, real: true}
       - {line: '2025-08-10 21:57:43,740 WARNING: Retry got exception: ''connection problems''', fields: {error: 'connection problems'}}
   - id: running_query_failed
-    meaning: A query of the agent failed at the local server.
+    meaning: One of Patroni's queries to PostgreSQL on this node failed.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/config.py
     pattern: 'Exception (?<error>.+) when running query$'
@@ -1540,7 +1542,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Exception OperationalError(''server closed the connection unexpectedly'') when running query'
         fields: {error: 'OperationalError(''server closed the connection unexpectedly'')'}
   - id: starting_primary_after_failure
-    meaning: The lock holder starts its crashed server again as primary.
+    meaning: PostgreSQL crashed on the leader, and Patroni is starting it again as primary.
     versions: ">=3.0.4"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?starting primary after failure$'
@@ -1549,7 +1551,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:41:29,925 INFO: starting primary after failure', fields: {role: leader, reason: crash}, real: true}
   - id: starting_readonly_had_lock
-    meaning: The lock holder starts its stopped server as a replica and promotes it later.
+    meaning: This member holds the leader lock; Patroni is starting PostgreSQL read-only and will then promote it.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?starting as readonly because i had the session lock$'
@@ -1558,7 +1560,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: starting as readonly because i had the session lock', fields: {role: leader, reason: start}}
   - id: starting_as_secondary
-    meaning: The member starts its stopped server as a replica.
+    meaning: Patroni is starting PostgreSQL as a replica.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?starting as a secondary$'
@@ -1568,7 +1570,7 @@ messages:
       - {line: '2026-11-23 01:44:03,136 INFO: starting as a secondary', fields: {role: replica, reason: start}, real: true}
       - {line: '{"message": "starting as a secondary", "@timestamp": "2026-11-23 01:54:21,702", "levelname": "INFO", "module": "__main__"}', fields: {role: replica, reason: start}, real: true}
   - id: starting_standby_leader
-    meaning: The standby leader starts its stopped server.
+    meaning: Patroni is starting PostgreSQL as the leader of a standby cluster.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?starting as a standby leader because i had the session lock$'
@@ -1577,7 +1579,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: starting as a standby leader because i had the session lock', fields: {role: standby_leader, reason: start}}
   - id: starting_after_demotion
-    meaning: The demoted server is started as a replica.
+    meaning: Patroni is starting the demoted primary as a replica.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?starting after demotion$'
@@ -1586,7 +1588,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: starting after demotion', fields: {role: replica, reason: demotion}}
   - id: postmaster_pid
-    meaning: The agent started a postmaster.
+    meaning: Patroni launched PostgreSQL's main process (the postmaster).
     versions: "all (>=1.6)"
     origin: patroni/postgresql/postmaster.py
     pattern: 'postmaster pid=(?<pid>\d+)$'
@@ -1594,7 +1596,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:55:09,769 INFO: postmaster pid=104', fields: {pid: "104"}, real: true}
   - id: still_starting_up
-    meaning: The leader's server still starts; another member takes over when the seconds reach zero.
+    meaning: PostgreSQL on the leader is still starting; another member may take over when the timeout runs out.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?PostgreSQL is still starting up, (?<duration_s>-?\d+(?:\.\d+)?) seconds until timeout$'
@@ -1603,7 +1605,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: PostgreSQL is still starting up, 7 seconds until timeout', fields: {duration_s: "7", action: start}}
   - id: still_starting_standby
-    meaning: The replica's server does not accept connections yet.
+    meaning: PostgreSQL on this replica is still starting and does not accept connections yet.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Still starting up as a standby\.'
@@ -1612,7 +1614,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Still starting up as a standby.', fields: {action: start}}
   - id: startup_timeout_no_failover
-    meaning: The primary does not start in time, but nobody else could take over.
+    meaning: The primary did not start in time, but Patroni keeps waiting because no other member can take over.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?(?:primary|master) start has timed out, but continuing to wait because failover is not possible$'
@@ -1622,7 +1624,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: primary start has timed out, but continuing to wait because failover is not possible', fields: {reason: timeout}}
       - {line: '2025-08-10 21:57:43,740 INFO: master start has timed out, but continuing to wait because failover is not possible', fields: {reason: timeout}}
   - id: failed_to_start
-    meaning: The server could not be started; its own log tells why.
+    meaning: Patroni could not start PostgreSQL; the PostgreSQL log usually shows why.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?failed to start postgres$'
@@ -1633,7 +1635,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: removed leader key after trying and failing to start postgres'
   - id: timed_out_start
-    meaning: The server did not open its port in time.
+    meaning: Patroni timed out waiting for PostgreSQL to start.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'Timed out waiting for PostgreSQL to start$'
@@ -1642,7 +1644,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Timed out waiting for PostgreSQL to start', fields: {reason: timeout}}
   - id: postmaster_not_running
-    meaning: The postmaster died while the agent waited for it to start.
+    meaning: PostgreSQL exited while Patroni was waiting for it to start.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'postmaster is not running$'
@@ -1658,14 +1660,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Cannot start PostgreSQL because one is already running.'}
   - id: start_cancelled
-    meaning: A start was called off by a newer decision.
+    meaning: Patroni cancelled the start of PostgreSQL.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'PostgreSQL start cancelled\.'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: PostgreSQL start cancelled.'}
   - id: crash_recovery_single_user
-    meaning: 'The server had not been shut down cleanly: the agent recovers it in single-user mode first.'
+    meaning: PostgreSQL was not shut down cleanly, so Patroni first runs crash recovery in single-user mode.
     versions: ">=1.6.1"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?doing crash recovery in a single user mode$'
@@ -1683,14 +1685,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Crash recovery finished with code=1', fields: {code: "1", reason: other}}
   - id: skip_single_user
-    meaning: Crash recovery is left to the normal start.
+    meaning: Patroni skipped crash recovery in single-user mode because a backup_label file exists; PostgreSQL recovers when it starts.
     versions: "3.3.10-3.3.11, 4.0.9-4.0.10, >=4.1.3"
     origin: patroni/ha.py
     pattern: 'Skipping single-user crash recovery because backup_label exists'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Skipping single-user crash recovery because backup_label exists; PostgreSQL will handle it during normal startup'}
   - id: stop_failed
-    meaning: The server could not be stopped.
+    meaning: Patroni could not stop PostgreSQL.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'pg_ctl stop failed$'
@@ -1699,7 +1701,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: pg_ctl stop failed', fields: {reason: failed}}
   - id: stop_timeout_abort
-    meaning: The server did not stop in time and is aborted.
+    meaning: PostgreSQL did not stop in time, so Patroni is aborting it.
     versions: ">=1.6.5"
     origin: patroni/postgresql/__init__.py
     pattern: 'Timeout during postmaster stop, aborting Postgres\.'
@@ -1708,7 +1710,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Timeout during postmaster stop, aborting Postgres.', fields: {reason: timeout}}
   - id: sigkill_postmaster
-    meaning: The agent kills the server and its children.
+    meaning: Patroni is killing all PostgreSQL processes with SIGKILL.
     versions: ">=1.6.5"
     origin: patroni/postgresql/__init__.py
     pattern: 'Sending SIGKILL to Postmaster and its children$'
@@ -1717,7 +1719,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Sending SIGKILL to Postmaster and its children', fields: {reason: killed}}
   - id: wait_backends_alive
-    meaning: Sessions of clients went on after PostgreSQL's main process had stopped.
+    meaning: Some PostgreSQL backends were still running after Patroni had told PostgreSQL to stop.
     versions: ">=2.1.5"
     origin: patroni/postgresql/postmaster.py
     pattern: 'Backends still alive after (?<mode>[^:]+): '
@@ -1726,7 +1728,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Backends still alive after immediate-nolock: [''pg2'']', fields: {mode: immediate-nolock, reason: backends}}
   - id: stop_signal_failed
-    meaning: The agent could not signal the postmaster.
+    meaning: Patroni could not send PostgreSQL the signal to stop.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/postmaster.py
     pattern: '(?<error>(?:Could not send stop signal to PostgreSQL|Could not kill postmaster|Failed to suspend postmaster|Cannot stop server; single-user server is running).*)$'
@@ -1736,7 +1738,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Could not send stop signal to PostgreSQL (error: [Errno 1] Operation not permitted)'
         fields: {error: 'Could not send stop signal to PostgreSQL (error: [Errno 1] Operation not permitted)', reason: signal}
   - id: shutdown_failed
-    meaning: The agent ends but its server does not stop; the lock is left to expire.
+    meaning: Patroni is exiting but could not stop PostgreSQL, so it leaves the leader lock to expire.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'PostgreSQL shutdown failed, leader key not removed\.'
@@ -1745,7 +1747,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:23,904 ERROR: PostgreSQL shutdown failed, leader key not removed. Leaving watchdog running.', fields: {reason: shutdown}}
   - id: shutdown_paused
-    meaning: The agent ends in maintenance mode; the server and the lock stay.
+    meaning: Patroni is exiting in maintenance mode; it leaves PostgreSQL running and does not release the leader lock.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Leader key is not deleted and Postgresql is not stopped due paused state$'
@@ -1754,28 +1756,28 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Leader key is not deleted and Postgresql is not stopped due paused state', fields: {paused: "true"}}
   - id: before_stop_exit
-    meaning: Result of the before_stop script.
+    meaning: The before_stop script exited with the code shown.
     versions: ">=3.0.3"
     origin: patroni/postgresql/__init__.py
     pattern: 'before_stop script `[^`]*` exited with '
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: before_stop script `/etc/patroni/script.sh` exited with 1'}
   - id: pg_controldata
-    meaning: Head of a pg_controldata dump, printed before a start attempt.
+    meaning: Patroni logged the output of pg_controldata before trying to start PostgreSQL.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'pg_controldata:'
     examples:
       - {line: '2026-11-23 01:44:03,131 INFO: pg_controldata:', real: true}
   - id: controldata_fallback
-    meaning: The server still starts, so that its position is read from its control file.
+    meaning: PostgreSQL is still starting, so Patroni reads its WAL position from pg_controldata.
     versions: ">=4.1.4"
     origin: patroni/postgresql/__init__.py
     pattern: 'PostgreSQL is still starting, will use pg_controldata as a fallback'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: PostgreSQL is still starting, will use pg_controldata as a fallback'}
   - id: control_in_production
-    meaning: 'From the dump: the server went down as a primary without a shutdown.'
+    meaning: pg_controldata shows that PostgreSQL last ran as a primary and was not shut down cleanly.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     headless: true
@@ -1785,7 +1787,7 @@ messages:
       - {line: '  Database cluster state: in production', real: true}
       - {line: '  Database cluster state: in production'}
   - id: control_in_recovery
-    meaning: 'From the dump: the server went down in recovery without a shutdown.'
+    meaning: pg_controldata shows that PostgreSQL was last in recovery and was not shut down cleanly.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     headless: true
@@ -1796,7 +1798,7 @@ messages:
       - {line: '  Database cluster state: in archive recovery', fields: {role: replica}, real: true}
       - {line: '  Database cluster state: in archive recovery', fields: {role: replica}}
   - id: control_shut_down
-    meaning: 'From the dump: the server had been shut down in order.'
+    meaning: pg_controldata shows that PostgreSQL was shut down cleanly.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     headless: true
@@ -1808,7 +1810,7 @@ messages:
     near_misses:
       - '  Database cluster state: shutting down'
   - id: control_shut_down_in_recovery
-    meaning: 'From the dump: the server had been shut down in order while it was a replica.'
+    meaning: pg_controldata shows that PostgreSQL was shut down cleanly as a replica.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     headless: true
@@ -1819,7 +1821,7 @@ messages:
       - {line: '  Database cluster state: shut down in recovery', fields: {role: replica}, real: true}
       - {line: '  Database cluster state: shut down in recovery', fields: {role: replica}}
   - id: connections
-    meaning: The agent opens or closes its own sessions at the local server.
+    meaning: Patroni opened or closed one of its own connections to PostgreSQL.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/connection.py
     pattern: '(?:establishing a new|closed) patroni (?:\S+ )?connections? to '
@@ -1829,7 +1831,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: closed patroni connections to postgres'}
       - {line: '2025-08-10 21:57:43,740 INFO: closed patroni connection to the postgresql cluster'}
   - id: callback_failed
-    meaning: A callback script could not be run; addresses or names that it moves may be stale.
+    meaning: Patroni could not run a callback script; any virtual IP or DNS name that the script updates may be out of date.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: '(?<error>callback .+ failed)$'
@@ -1838,21 +1840,21 @@ messages:
       - line: '2025-08-10 21:57:43,740 ERROR: callback /etc/patroni/script.sh on_role_change primary postgres-cluster failed'
         fields: {error: 'callback /etc/patroni/script.sh on_role_change primary postgres-cluster failed'}
   - id: postmaster_checks
-    meaning: How the agent recognises and starts its postmaster.
+    meaning: Patroni logged a detail of how it finds or starts PostgreSQL's main process.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/postmaster.py
     pattern: '(?:Patroni \(pid=|Process \S+ is not postmaster, |Telling pg_ctl that it is safe to ignore postmaster\.pid|Garbage start time value in pid file|Failed to get a list of postmaster children)'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Telling pg_ctl that it is safe to ignore postmaster.pid for process 41'}
   - id: child_processes
-    meaning: The agent ends scripts that it started.
+    meaning: Patroni is stopping, or waiting for, a script or process that it started.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/cancellable.py
     pattern: '(?:Terminating |Killed .* because it was still running|Failed to (?:kill|suspend) (?:the |child )?process|Failed to kill the old callback|Killed the old callback process|Wait until callback end)'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Killed /etc/patroni/script.sh because it was still running'}
   - id: resuming_replay
-    meaning: Paused WAL replay is resumed after a change of settings on the primary.
+    meaning: Patroni is resuming WAL replay, which had paused after a settings change on the primary.
     versions: ">=2.1.0"
     origin: patroni/postgresql/__init__.py
     pattern: 'Resuming paused WAL replay for PostgreSQL 14\+'
@@ -1861,7 +1863,7 @@ messages:
 
   # Data directory and cluster identity
   - id: datadir_not_accessible
-    meaning: 'The data directory cannot be read: a lost mount, for example.'
+    meaning: Patroni cannot access the data directory, for example because its volume is not mounted.
     versions: ">=2.1.5"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?data directory is not accessible: (?<error>.+)$'
@@ -1869,7 +1871,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: data directory is not accessible: connection refused', fields: {error: 'connection refused'}}
   - id: running_empty_datadir
-    meaning: Maintenance mode with an empty data directory.
+    meaning: The data directory is empty, and Patroni does not rebuild it because the cluster is in maintenance mode.
     versions: ">=2.0.1"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?running with empty data directory$'
@@ -1877,7 +1879,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: running with empty data directory'}
   - id: datadir_invalid_sysid
-    meaning: The data directory is broken; the member needs a reinit.
+    meaning: The data directory is not empty, but Patroni cannot read a valid system ID from it.
     versions: ">=1.6.5"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?data dir for the cluster is not empty, but system ID is invalid; consider doing reinitialize$'
@@ -1886,7 +1888,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: data dir for the cluster is not empty, but system ID is invalid; consider doing reinitialize', fields: {reason: control_file}}
   - id: system_id_mismatch
-    meaning: The data of this member belong to another cluster than the store says; the agent exits.
+    meaning: Patroni is exiting because this member's data belongs to a different cluster than the one recorded in the DCS.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'system ID mismatch, node (?<name>\S+) belongs to a different cluster:(?: (?<system_id>\d+)(?: !=(?: (?<other_system_id>\d+))?)?)?\s*$'
@@ -1897,7 +1899,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 CRITICAL: system ID mismatch, node pg1 belongs to a different cluster: 7537073505429905430 != '
         fields: {name: "pg1", system_id: "7537073505429905430"}
   - id: system_id_mismatch_paused
-    meaning: The data belong to another cluster; the agent will exit when maintenance mode ends.
+    meaning: This member's data belongs to a different cluster; Patroni will exit when maintenance mode ends.
     versions: ">=2.0.1"
     origin: patroni/ha.py
     pattern: 'system ID has changed while in paused mode\. Patroni will exit when resuming unless system ID is reset: (?<system_id>\d+) != (?<other_system_id>\d+)$'
@@ -1906,7 +1908,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: system ID has changed while in paused mode. Patroni will exit when resuming unless system ID is reset: 7537073505429905430 != 7537073505429905999'
         fields: {system_id: "7537073505429905430", other_system_id: "7537073505429905999"}
   - id: no_initialize_key
-    meaning: The agent was started first on a replica of a cluster that it does not manage yet.
+    meaning: 'Patroni refuses to start: PostgreSQL is running as a replica, but the cluster is not yet recorded in the DCS.'
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?<error>No initialize key in DCS and PostgreSQL is running as replica, aborting start)$'
@@ -1916,14 +1918,14 @@ messages:
       - line: '2025-08-10 21:57:43,740 ERROR: No initialize key in DCS and PostgreSQL is running as replica, aborting start'
         fields: {error: 'No initialize key in DCS and PostgreSQL is running as replica, aborting start', reason: other}
   - id: start_on_primary_first
-    meaning: 'The advice that follows: start on the primary first.'
+    meaning: Patroni refuses to start on this replica until it has been started on the primary.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Please first start Patroni on the node running as (?:primary|master)$'
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Please first start Patroni on the node running as primary'}
   - id: name_conflict
-    meaning: Two nodes have the same name; this one exits.
+    meaning: Patroni is exiting because another running member has the same name.
     versions: ">=3.0.4"
     origin: patroni/__main__.py
     pattern: 'Can''t start; there is already a node named ''(?<member>[^'']+)'' running$'
@@ -1934,7 +1936,7 @@ messages:
 
   # Rewind
   - id: local_timeline_lsn
-    meaning: The member's own timeline and position, looked up before it follows.
+    meaning: Patroni logged this member's timeline and WAL position, which it checks before following a leader.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: 'Local timeline=(?:(?<timeline>\d+)|None) lsn=(?:(?<lsn>[0-9A-F]+/[0-9A-F]+)|None)$'
@@ -1942,7 +1944,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:26:36,090 INFO: Local timeline=1 lsn=0/4000028', fields: {timeline: "1", lsn: "0/4000028"}, real: true}
   - id: primary_timeline
-    meaning: The leader's timeline.
+    meaning: Patroni logged the leader's timeline.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: '(?:primary|master)_timeline=(?<timeline>\d+)$'
@@ -1951,7 +1953,7 @@ messages:
       - {line: '2026-11-23 01:26:36,122 INFO: primary_timeline=2', fields: {timeline: "2"}, real: true}
       - {line: '2025-08-10 21:57:43,740 INFO: master_timeline=2', fields: {timeline: "2"}}
   - id: primary_history
-    meaning: The leader's timeline history around the member's own timeline; more lines may follow.
+    meaning: Patroni logged the leader's timeline history around this member's timeline.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: '(?:primary|master): history=(?<text>.*)'
@@ -1961,7 +1963,7 @@ messages:
       - {line: "2025-08-10 21:59:03,133 INFO: primary: history=1\t0/3000060\tno recovery target specified", fields: {text: "1\t0/3000060\tno recovery target specified"}}
       - {line: "2020-10-12 09:51:11,418 INFO: master: history=1\t0/3000060\tno recovery target specified", fields: {text: "1\t0/3000060\tno recovery target specified"}}
   - id: history_line
-    meaning: 'One more line of the leader''s timeline history: parent timeline, switch point, reason.'
+    meaning: This entry of the leader's timeline history gives a timeline, the WAL position where it ended, and the reason.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     headless: true
@@ -1972,7 +1974,7 @@ messages:
       - {line: "2\t0/302E520\tno recovery target specified", fields: {text: "2\t0/302E520\tno recovery target specified"}, real: true}
       - {line: "2\t0/5000060\tno recovery target specified", fields: {text: "2\t0/5000060\tno recovery target specified"}}
   - id: reinit_diverged
-    meaning: The member's timeline has diverged and the settings say that it is rebuilt.
+    meaning: This member's timeline has diverged from the leader's, so Patroni is rebuilding it, as configured.
     versions: ">=1.6.1"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?reinitializing due to diverged timelines$'
@@ -1981,7 +1983,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: reinitializing due to diverged timelines', fields: {reason: agent}}
   - id: running_pg_rewind
-    meaning: pg_rewind starts, with the source's connection settings.
+    meaning: Patroni is running pg_rewind against the source server shown.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: 'running pg_rewind from (?=\S+=)(?:.*?\bhost=(?<host>\S+))?(?:.*?\bport=(?<port>\d+))?'
@@ -1989,7 +1991,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:26:36,254 INFO: running pg_rewind from dbname=postgres user=postgres host=pg2 port=5432 target_session_attrs=read-write', fields: {host: "pg2", port: "5432"}, real: true}
   - id: running_pg_rewind_from
-    meaning: pg_rewind is started from a member.
+    meaning: Patroni is running pg_rewind with the named member as the source.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?running pg_rewind from (?<leader>\S+)$'
@@ -2013,7 +2015,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: pg_rewind exit code=1', fields: {code: "1"}}
   - id: rewind_output_diverged
-    meaning: 'From pg_rewind''s output: where the histories part.'
+    meaning: pg_rewind found the WAL position where the two servers diverged.
     versions: ">=2.0.0"
     origin: patroni/postgresql/rewind.py
     pattern: ' ?std(?:out|err)=pg_rewind: (?:The )?servers diverged at WAL (?:location|position) (?<lsn>[0-9A-F]+/[0-9A-F]+) on timeline (?<timeline>\d+)'
@@ -2023,7 +2025,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO:  stdout=pg_rewind: servers diverged at WAL location 0/4015EB0 on timeline 2', fields: {lsn: "0/4015EB0", timeline: "2"}}
       - {line: '2025-08-10 21:57:43,740 INFO:  stderr=pg_rewind: servers diverged at WAL location 0/4015EB0 on timeline 2', fields: {lsn: "0/4015EB0", timeline: "2"}}
   - id: rewind_output_not_required
-    meaning: 'From pg_rewind''s output: there was nothing to rewind.'
+    meaning: pg_rewind found that no rewind is required.
     versions: ">=2.0.0"
     origin: patroni/postgresql/rewind.py
     pattern: ' ?std(?:out|err)=pg_rewind: no rewind required'
@@ -2031,7 +2033,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO:  stdout=pg_rewind: no rewind required'}
   - id: rewind_output_error
-    meaning: 'From pg_rewind''s output: why it failed.'
+    meaning: pg_rewind failed with this error.
     versions: ">=2.0.0"
     origin: patroni/postgresql/rewind.py
     pattern: ' ?std(?:out|err)=pg_rewind: (?:error|fatal): (?<error>.*)'
@@ -2040,21 +2042,21 @@ messages:
       - line: '2025-08-10 21:57:43,740 INFO:  stderr=pg_rewind: error: could not open file "/var/lib/postgresql/data/pg_wal/000000010000000000000003": No such file or directory'
         fields: {error: 'could not open file "/var/lib/postgresql/data/pg_wal/000000010000000000000003": No such file or directory'}
   - id: tool_output
-    meaning: Output of pg_rewind or of crash recovery.
+    meaning: Patroni logged the output of pg_rewind or of crash recovery.
     versions: ">=2.0.0"
     origin: patroni/postgresql/rewind.py
     pattern: ' ?std(?:out|err)='
     examples:
       - {line: '2026-11-23 01:26:36,976 INFO:  stdout=', real: true}
   - id: rewind_fetch_missing
-    meaning: pg_rewind lacked a WAL file; it is fetched from the archive.
+    meaning: pg_rewind needs a WAL file that is missing, so Patroni is fetching it from the archive.
     versions: ">=2.0.0"
     origin: patroni/postgresql/rewind.py
     pattern: 'Trying to fetch the missing wal: '
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Trying to fetch the missing wal: /etc/patroni/script.sh'}
   - id: rewind_fetch_failed
-    meaning: The WAL that pg_rewind needs is not in the archive either.
+    meaning: Patroni could not fetch a WAL file that pg_rewind needs from the archive.
     versions: ">=2.0.0"
     origin: patroni/postgresql/rewind.py
     pattern: 'Failed to fetch WAL segment (?<segment>[0-9A-F]{24}) required for pg_rewind$'
@@ -2063,7 +2065,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Failed to fetch WAL segment 000000020000000000000004 required for pg_rewind', fields: {segment: "000000020000000000000004", reason: archive}}
   - id: rewind_failed_primary
-    meaning: pg_rewind failed though the leader is fine.
+    meaning: pg_rewind failed although the primary is healthy.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: 'Failed to rewind from healt?h?y (?:primary|master): (?<leader>\S+)$'
@@ -2073,7 +2075,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 ERROR: Failed to rewind from healty primary: pg2', fields: {leader: "pg2"}}
       - {line: '2025-08-10 21:57:43,740 ERROR: Failed to rewind from healty master: pg2', fields: {leader: "pg2"}}
   - id: rewind_primary_unreachable
-    meaning: The leader went away during pg_rewind.
+    meaning: pg_rewind failed because the primary became unreachable.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: 'Failed to rewind because (?:primary|master) (?<leader>\S+) become unreachable$'
@@ -2083,7 +2085,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 WARNING: Failed to rewind because primary pg2 become unreachable', fields: {leader: "pg2", reason: unreachable}}
       - {line: '2025-08-10 21:57:43,740 WARNING: Failed to rewind because master pg2 become unreachable', fields: {leader: "pg2", reason: unreachable}}
   - id: rewind_wait_checkpoint
-    meaning: The rewind waits for the new leader's checkpoint.
+    meaning: Patroni is waiting for a checkpoint on the new leader before it runs pg_rewind.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: 'Waiting for checkpoint on (?<leader>\S+) before rewind$'
@@ -2092,7 +2094,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Waiting for checkpoint on pg2 before rewind', fields: {leader: "pg2", action: rewind}}
   - id: rewind_leader_in_recovery
-    meaning: The rewind waits until the leader's promotion is over.
+    meaning: Patroni cannot run pg_rewind yet because the leader is still in recovery.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: 'Leader is still in_recovery and therefore can''t be used for rewind$'
@@ -2101,7 +2103,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Leader is still in_recovery and therefore can''t be used for rewind', fields: {action: rewind}}
   - id: rewind_leader_unusable
-    meaning: The leader could not be asked before a rewind.
+    meaning: Patroni cannot use the leader as the source for pg_rewind; the line gives the reason.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: 'Can not use (?<leader>\S+) for rewind: (?<error>.*)$'
@@ -2110,7 +2112,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Can not use pg2 for rewind: connection refused', fields: {leader: "pg2", error: 'connection refused', reason: unreachable}}
   - id: rewind_still_running
-    meaning: The server did not stop before the rewind.
+    meaning: Patroni cannot run pg_rewind because PostgreSQL is still running.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: 'Can not run pg_rewind because postgres is still running$'
@@ -2119,7 +2121,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Can not run pg_rewind because postgres is still running', fields: {reason: running}}
   - id: rewind_check_failed
-    meaning: The leader could not be asked for its timeline; a traceback follows.
+    meaning: Patroni could not query the leader to decide whether a rewind is needed; a traceback follows.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: 'Exception when working with (?:primary via replication connection|master via replication connection|leader)$'
@@ -2130,28 +2132,28 @@ messages:
       - {line: '2025-08-10 21:57:43,740 ERROR: Exception when working with primary via replication connection', fields: {reason: unreachable}}
       - {line: '2025-08-10 21:57:43,740 ERROR: Exception when working with master via replication connection', fields: {reason: unreachable}}
   - id: local_timeline_failed
-    meaning: The member could not find out its own timeline.
+    meaning: Patroni could not determine this member's timeline.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: '(?:Can not fetch local timeline and lsn from replication connection|Failed to get local timeline and lsn from pg_controldata output|Failed to parse timeline from pg_controldata output)'
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Can not fetch local timeline and lsn from replication connection'}
   - id: rewind_waldump
-    meaning: Reading the last WAL records before a rewind failed.
+    meaning: Patroni could not read the last WAL records before a rewind.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: '(?:Exception when parsing (?:lsn|WAL pg_)|Failed to parse (?:lsn |pg_\S+ output|`)|Failed to execute `)'
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Exception when parsing lsn 0/4015EB0: ValueError()'}
   - id: archive_wal
-    meaning: A finished WAL file of the old primary is archived before the rewind.
+    meaning: Patroni is archiving WAL that the former primary had not archived yet, or is skipping that step.
     versions: ">=2.1.5"
     origin: patroni/postgresql/rewind.py
     pattern: '(?:Trying to archive |Not archiving latest checkpoint WAL file)'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Trying to archive 000000020000000000000004: cp pg_wal/000000020000000000000004 /archive'}
   - id: barman_archiving_failed
-    meaning: Barman, which archives WAL here, cannot put it into the object store, so pg_wal grows until the disk is full.
+    meaning: Barman cannot upload WAL to the object store, so pg_wal grows until the disk is full.
     versions: "Barman 2.11 to 3"
     origin: barman/clients/cloud_walarchive.py
     pattern: 'Barman cloud WAL archiver exception: (?<error>[^\n]{1,300})'
@@ -2159,16 +2161,17 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58,763 [4711] ERROR: Barman cloud WAL archiver exception: An error occurred (AccessDenied) when calling the PutObject operation', fields: {error: An error occurred (AccessDenied) when calling the PutObject operation}}
   - id: server_promoting
-    meaning: pg_ctl told the server to promote; a log viewer put a time before its line.
+    meaning: pg_ctl told PostgreSQL to promote.
     versions: "all (>=1.6)"
     origin: pg_ctl.c
     heads: [kibana, kibana_dash, kibana_month]
+    # A log viewer put a time before pg_ctl's line.
     pattern: 'server promoting\b'
     event: promotion.requested
     examples:
       - {line: '2025-08-10 @ 21:57:43.740 server promoting'}
   - id: server_signaled
-    meaning: pg_ctl told the server to read its settings again.
+    meaning: pg_ctl told PostgreSQL to reload its configuration.
     versions: "all (>=1.6)"
     origin: pg_ctl.c
     heads: [kibana, kibana_dash, kibana_month]
@@ -2176,7 +2179,7 @@ messages:
     examples:
       - {line: '2025-08-10 @ 21:57:43.740 server signaled'}
   - id: cloning_from_archive
-    meaning: A new cluster is made from another one's backup.
+    meaning: A new cluster is being created from another cluster's backup.
     versions: "Spilo"
     origin: clone_with_wale.py
     pattern: 'cloning cluster (?<scope>[\w.-]+) using '
@@ -2200,14 +2203,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Failed to archive WAL file with the shutdown checkpoint', fields: {error: 'Failed to archive WAL file with the shutdown checkpoint'}}
   - id: rewind_files
-    meaning: Files were tidied up for a rewind.
+    meaning: Patroni could not read, remove or rename a file while preparing a rewind or crash recovery.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: '(?:Unable to (?:clean|list|remove|rename) |Error when reading postmaster\.opts)'
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Unable to list /var/lib/postgresql/data/pg_wal/archive_status: FileNotFoundError()'}
   - id: checkpoint_exception
-    meaning: The agent's CHECKPOINT at the local server failed.
+    meaning: A CHECKPOINT that Patroni ran in PostgreSQL failed.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'Exception during CHECKPOINT$'
@@ -2225,7 +2228,7 @@ messages:
 
   # Rebuilding a member
   - id: remove_datadir_rewind_failure
-    meaning: The data directory will be removed because the rewind failed and the settings say so.
+    meaning: Patroni is removing the data directory because the rewind failed and remove_data_directory_on_rewind_failure is set.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: '(?<setting>remove_data_directory_on_rewind_failure) is set\. removing\.\.\.'
@@ -2234,7 +2237,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:59:09,004 WARNING: remove_data_directory_on_rewind_failure is set. removing...', fields: {setting: remove_data_directory_on_rewind_failure, reason: rewind_failed}}
   - id: remove_datadir_diverged
-    meaning: The data directory will be removed because the timelines diverged and the settings say so.
+    meaning: Patroni is removing the data directory because the timelines diverged and remove_data_directory_on_diverged_timelines is set.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/rewind.py
     pattern: '(?<setting>remove_data_directory_on_diverged_timelines) is set\. removing\.\.\.'
@@ -2243,7 +2246,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: remove_data_directory_on_diverged_timelines is set. removing...', fields: {setting: remove_data_directory_on_diverged_timelines, reason: diverged}}
   - id: removing_data_directory
-    meaning: The data directory is deleted.
+    meaning: Patroni is deleting the data directory.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'Removing data directory: (?<path>.+)$'
@@ -2254,14 +2257,14 @@ messages:
         fields: {path: "/var/lib/postgresql/data"}
         real: true
   - id: removing_other_directory
-    meaning: A separate WAL or tablespace directory is deleted too.
+    meaning: Patroni is deleting a separate WAL or tablespace directory along with the data directory.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'Removing (?:WAL|user defined tablespace) directory: '
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Removing WAL directory: /var/lib/postgresql/data'}
   - id: renaming_data_directory
-    meaning: The data directory is moved aside after a failed bootstrap.
+    meaning: Patroni is renaming the data directory after a failed bootstrap.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'renaming data directory to (?<path>.+)$'
@@ -2273,21 +2276,21 @@ messages:
         fields: {path: "/var/lib/postgresql/data.failed", reason: renamed}
         real: true
   - id: renaming_other_directory
-    meaning: A separate WAL or tablespace directory is moved aside too.
+    meaning: Patroni is renaming a separate WAL or tablespace directory along with the data directory.
     versions: ">=2.0.0"
     origin: patroni/postgresql/__init__.py
     pattern: 'renaming (?:WAL|user defined tablespace) directory and updating symlink: '
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: renaming WAL directory and updating symlink: /wal'}
   - id: could_not_remove
-    meaning: The data directory itself could not be removed or renamed, as usual for a mount point; what it held is gone.
+    meaning: Patroni could not remove or rename the data directory, as happens with a mount point. Its contents may already be deleted.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: 'Could not (?:remove|rename) data directory '
     examples:
       - {line: '2026-11-23 02:06:14,717 ERROR: Could not remove data directory /var/lib/postgresql/data', real: true}
   - id: trying_bootstrap_from_leader
-    meaning: An empty member begins to copy the leader.
+    meaning: This member has no data and is starting to copy it from the leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?trying to bootstrap from leader ''(?<leader>[^'']+)''$'
@@ -2295,7 +2298,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:01,185 INFO: trying to bootstrap from leader ''pg1''', fields: {leader: "pg1"}, real: true}
   - id: trying_bootstrap_from_replica
-    meaning: An empty member begins to copy a replica.
+    meaning: This member has no data and is starting to copy it from a replica.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?trying to bootstrap from replica ''(?<member>[^'']+)''$'
@@ -2303,7 +2306,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: trying to bootstrap from replica ''pg2''', fields: {member: "pg2"}}
   - id: trying_bootstrap_without_leader
-    meaning: An empty member is restored from a backup, without a leader.
+    meaning: This member has no data and is being restored from a backup, without a leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?trying to bootstrap \(without leader\)$'
@@ -2332,7 +2335,7 @@ messages:
         fields: {reason: basebackup}
         real: true
   - id: replica_created_method
-    meaning: The member was rebuilt by another method than pg_basebackup.
+    meaning: Patroni created this replica with a method other than pg_basebackup.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/bootstrap.py
     pattern: 'replica has been created using (?<reason>\S+)$'
@@ -2340,7 +2343,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: replica has been created using pgbackrest', fields: {reason: pgbackrest}}
   - id: bootstrapped_from
-    meaning: The copy is complete.
+    meaning: Patroni finished copying the data to this member.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'bootstrapped (?:from (?:leader|replica) ''(?<member>[^'']+)''|\(without leader\)|clone from remote (?:member|master) \S+|from remote (?:member|master) \S+)$'
@@ -2349,7 +2352,7 @@ messages:
       - {line: '2026-11-23 01:43:07,791 INFO: bootstrapped from leader ''pg1''', fields: {member: "pg1"}, real: true}
       - {line: '{"message": "bootstrapped from leader ''pg2''", "@timestamp": "2026-11-23 01:55:01,401", "levelname": "INFO", "module": "ha"}', fields: {member: "pg2"}, real: true}
   - id: failed_bootstrap_from_leader
-    meaning: The copy of the leader failed; it is tried again.
+    meaning: Patroni could not copy the leader's data to this member and will try again.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'failed to bootstrap from leader ''(?<leader>[^'']+)''$'
@@ -2357,7 +2360,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: failed to bootstrap from leader ''pg2''', fields: {leader: "pg2"}}
   - id: failed_bootstrap_from
-    meaning: The copy failed; it is tried again.
+    meaning: Patroni could not copy the data to this member and will try again.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'failed to bootstrap (?:from replica ''(?<member>[^'']+)''|\(without leader\)|clone from remote (?:member|master) \S+|from remote (?:member|master) \S+)$'
@@ -2373,7 +2376,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Error when fetching backup: pg_basebackup exited with code=1', fields: {code: "1"}}
   - id: basebackup_exception
-    meaning: pg_basebackup could not be run.
+    meaning: Patroni could not run pg_basebackup or WAL-E to fetch a backup.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/bootstrap.py
     pattern: 'Error when fetching backup with (?:pg_basebackup|WAL-E): (?<error>.*)$'
@@ -2381,14 +2384,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Error when fetching backup with pg_basebackup: connection refused', fields: {error: 'connection refused'}}
   - id: basebackup_retry
-    meaning: The base backup is tried once more.
+    meaning: Patroni will retry the base backup in 5 seconds.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/bootstrap.py
     pattern: 'Trying again in 5 seconds$'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Trying again in 5 seconds'}
   - id: create_replica_method_error
-    meaning: A method of rebuilding failed; the next one is tried.
+    meaning: One method of creating the replica failed; Patroni tries the next one, if there is one.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/bootstrap.py
     pattern: 'Error creating replica using method (?<reason>[^\s:]+)(?:: .* exited with code=(?<code>-?\d+))?$'
@@ -2396,14 +2399,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Error creating replica using method pgbackrest: /etc/patroni/script.sh exited with code=1', fields: {reason: pgbackrest, code: "1"}}
   - id: leaving_uncleaned
-    meaning: A failed copy's data directory is kept.
+    meaning: Patroni keeps the existing contents of the data directory while it creates the replica.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/bootstrap.py
     pattern: 'Leaving data directory uncleaned$'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Leaving data directory uncleaned'}
   - id: wal_e
-    meaning: The WAL-E restore script talks.
+    meaning: This is a message from Patroni's WAL-E restore script.
     versions: "all (>=1.6)"
     origin: patroni/scripts/wale_restore.py
     pattern: '(?:Thresholds are OK, using wal-e basebackup|continue with base backup from S3 since|wal-e (?:backup size diff|did not find|returned more than)|Unhandled exception when running WAL-E restore|could not query wal-e latest backup|unable to get some of WALE|could not determine difference with the|coul?d not create missing |could not remove broken |init error: )'
@@ -2412,7 +2415,7 @@ messages:
 
   # Bootstrap of a cluster
   - id: trying_bootstrap_new
-    meaning: The first member of a new cluster initialises it.
+    meaning: Patroni is initialising a new cluster on this member.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?trying to bootstrap a new cluster$'
@@ -2420,7 +2423,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:42:58,211 INFO: trying to bootstrap a new cluster', real: true}
   - id: trying_bootstrap_new_standby
-    meaning: The first member of a standby cluster is built.
+    meaning: Patroni is creating the first member of a standby cluster.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?trying to bootstrap a new standby leader$'
@@ -2429,7 +2432,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: trying to bootstrap a new standby leader', fields: {role: standby_leader}}
   - id: waiting_for_leader_bootstrap
-    meaning: A member without data waits for a leader; if it stays so, the record of an earlier cluster may be left in the store.
+    meaning: This member has no data and is waiting for a leader. If none appears, the DCS may still hold the state of an earlier cluster.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?waiting for (?:standby_)?leader to bootstrap$'
@@ -2437,7 +2440,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:00,806 INFO: waiting for leader to bootstrap', real: true}
   - id: failed_initialize_lock
-    meaning: Another member initialises the cluster.
+    meaning: This member could not take the lock for initialising the cluster, usually because another member is already doing that.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?failed to acquire initialize lock$'
@@ -2453,7 +2456,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:01,271 INFO: initialized a new cluster', real: true}
   - id: running_post_bootstrap
-    meaning: Users and settings of the new cluster are made.
+    meaning: Patroni is setting up the new cluster's users and running its post-bootstrap steps.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?running post_bootstrap$'
@@ -2471,7 +2474,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: waiting for end of recovery after bootstrap', fields: {action: recovery}}
   - id: failed_bootstrap_cluster
-    meaning: The new cluster could not be initialised; the agent exits.
+    meaning: Patroni could not initialise the new cluster and is exiting.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '''?Failed to bootstrap cluster''?$'
@@ -2479,17 +2482,18 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 CRITICAL: Failed to bootstrap cluster'}
   - id: failed_bootstrap_cluster_raw
-    meaning: 'The new cluster could not be initialised: last line of the traceback with which the agent exits.'
+    meaning: Patroni could not initialise the new cluster and is exiting.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     headless: true
+    # The last line of the traceback with which Patroni exits.
     pattern: 'patroni\.exceptions\.Patroni\w*Exception: ''?Failed to bootstrap cluster''?$'
     event: bootstrap.failed
     examples:
       - {line: 'patroni.exceptions.PatroniFatalException: Failed to bootstrap cluster'}
       - {line: 'patroni.exceptions.PatroniFatalException: ''Failed to bootstrap cluster'''}
   - id: removing_initialize_key
-    meaning: The failed bootstrap is undone in the store; another member may try.
+    meaning: The bootstrap failed, so Patroni is removing the initialize key from the DCS; another member may try.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'removing initialize key after failed attempt to bootstrap the cluster$'
@@ -2497,7 +2501,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: removing initialize key after failed attempt to bootstrap the cluster'}
   - id: cancelling_bootstrap
-    meaning: The bootstrap is called off because the watchdog could not be activated.
+    meaning: Patroni cancelled the bootstrap because the watchdog could not be activated.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Cancelling bootstrap because watchdog activation failed$'
@@ -2506,7 +2510,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Cancelling bootstrap because watchdog activation failed', fields: {reason: watchdog}}
   - id: custom_bootstrap
-    meaning: A script of one's own initialises the cluster.
+    meaning: Patroni is running a custom bootstrap script to initialise the cluster.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/bootstrap.py
     pattern: 'Running custom bootstrap script: '
@@ -2521,7 +2525,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: post_init script /etc/patroni/init.sh returned non-zero code 1', fields: {error: 'post_init script /etc/patroni/init.sh returned non-zero code 1'}}
   - id: trying_follow_remote
-    meaning: The standby leader turns to the remote primary.
+    meaning: The standby cluster has no leader, so this member is trying to follow the remote primary.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?trying to follow a remote (?:member|master) because standby cluster is unhealthy$'
@@ -2531,7 +2535,7 @@ messages:
 
   # Synchronous replication
   - id: sync_assigned
-    meaning: These members are synchronous now and can be promoted without loss.
+    meaning: The listed members are now synchronous standbys and can be promoted without data loss.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Synchronous standby status assigned to (?:\[\]|\[?''?(?<members>[^\]]+?)''?\]?)$'
@@ -2541,7 +2545,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: Synchronous standby status assigned to [''pg2'']', fields: {members: "pg2", reason: assigned}}
       - {line: '2025-08-10 21:57:43,740 INFO: Synchronous standby status assigned to [''pg2'', ''pg3'']', fields: {members: 'pg2'', ''pg3', reason: assigned}}
   - id: sync_assigning
-    meaning: The leader changes synchronous_standby_names.
+    meaning: Patroni is changing synchronous_standby_names on the leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Assigning (?:synchronous standby status|synchronous_standby_names) to '
@@ -2549,7 +2553,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: Assigning synchronous standby status to [''pg2'']'}
       - {line: '2025-08-10 21:57:43,740 INFO: Assigning synchronous_standby_names to [''pg2'']'}
   - id: sync_updating_temporarily
-    meaning: The record of synchronous standbys is narrowed while members change.
+    meaning: Patroni temporarily shortened the list of synchronous standbys in the DCS while it changes them.
     versions: "2.0.0-4.1.4"
     origin: patroni/ha.py
     pattern: 'Updating synchronous privilege temporarily from .+ to (?:\[\]|\[?''?(?<members>[^\]]+?)''?\]?)$'
@@ -2567,7 +2571,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Removing synchronous privilege from [''pg2'']', fields: {members: "pg2", reason: removed}}
   - id: sync_no_standbys
-    meaning: 'Strict synchronous mode is on and no standby is there: every commit waits until one comes back.'
+    meaning: 'Strict synchronous mode is on and no standby is available: every commit waits until one comes back.'
     versions: "<=4.1.4"
     origin: patroni/ha.py
     pattern: 'No standbys available!'
@@ -2592,7 +2596,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Replication factor 2 requested, but 1 synchronous standbys available. Commits will be delayed.', fields: {total: "2", count: "1", reason: too_few}}
   - id: sync_quorum_set
-    meaning: The voters of quorum mode changed.
+    meaning: Patroni changed the quorum or its voting members in quorum mode.
     versions: "4.0.0-4.1.4"
     origin: patroni/ha.py
     pattern: 'Setting leader to (?<leader>\S+), quorum to (?<count>\d+) of (?<total>\d+) \('
@@ -2601,7 +2605,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Setting leader to pg2, quorum to 1 of 2 ([''pg2''])', fields: {leader: "pg2", count: "1", total: "2", reason: quorum}}
   - id: sync_replication_set
-    meaning: synchronous_standby_names changes in quorum mode.
+    meaning: Patroni is changing synchronous_standby_names in quorum mode.
     versions: "4.0.0-4.1.4"
     origin: patroni/ha.py
     pattern: 'Setting synchronous replication to (?<count>\d+) of (?<total>\d+) \('
@@ -2628,7 +2632,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Enabled synchronous replication', fields: {reason: enabled}}
   - id: sync_key_other
-    meaning: Another leader changed the record of synchronous standbys.
+    meaning: Somebody else changed the list of synchronous standbys in the DCS while Patroni was updating it.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Synchronous replication key updated by someone else\.?$'
@@ -2637,7 +2641,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Synchronous replication key updated by someone else', fields: {reason: conflict}}
   - id: sync_inconsistent
-    meaning: The server's setting and the record in the store differ and are set right.
+    meaning: synchronous_standby_names does not match the list in the DCS, and Patroni is correcting that.
     versions: ">=3.1.2"
     origin: patroni/ha.py
     pattern: 'Inconsistent state (?:between synchronous_standby_names = |of /sync key detected)'
@@ -2648,14 +2652,14 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Inconsistent state between synchronous_standby_names = [''pg2''] and /sync = [''pg3''] key detected, updating synchronous replication key...'
         fields: {reason: inconsistent}
   - id: sync_update_failed
-    meaning: The record of synchronous standbys could not be written.
+    meaning: Patroni could not update the state of synchronous replication in the DCS.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:Updating sync state failed|Could not get cluster state|Updating member state failed, skipping synchronous standby disable)'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Updating sync state failed'}
   - id: sync_wait_release
-    meaning: A synchronous standby stops and waits until the primary lets it go.
+    meaning: Before it stops, this synchronous standby is waiting for the primary to remove it from synchronous replication.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Waiting for (?:primary|master) to release us from synchronous standby$'
@@ -2665,7 +2669,7 @@ messages:
 
   # Replication slots
   - id: slot_dropped
-    meaning: A slot was dropped.
+    meaning: Patroni dropped a replication slot.
     versions: ">=3.0.0"
     origin: patroni/postgresql/slots.py
     pattern: 'Dropped (?:unknown )?replication slot ''(?<slot>[^'']+)''$'
@@ -2675,7 +2679,7 @@ messages:
       - {line: '2026-11-23 02:05:40,649 INFO: Dropped unknown replication slot ''pg2''', fields: {slot: "pg2", reason: dropped}, real: true}
       - {line: '2025-08-10 21:57:43,740 INFO: Dropped replication slot ''pg1''', fields: {slot: "pg1", reason: dropped}}
   - id: slot_lost_wal
-    meaning: A slot that the server had invalidated is dropped; its consumer must be rebuilt.
+    meaning: Patroni is dropping a replication slot that PostgreSQL invalidated; the WAL that its consumer needs is no longer kept.
     versions: "4.0.10, >=4.1.4"
     origin: patroni/postgresql/slots.py
     pattern: 'Trying to drop replication slot ''(?<slot>[^'']+)'' with wal_status=lost$'
@@ -2684,14 +2688,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Trying to drop replication slot ''pg1'' with wal_status=lost', fields: {slot: "pg1", role: upstream}}
   - id: slot_try_drop
-    meaning: A slot is about to be dropped.
+    meaning: Patroni is about to drop a replication slot.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/slots.py
     pattern: 'Trying to drop (?:unknown )?replication slot ''[^'']+'''
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Trying to drop unknown replication slot ''pg1'''}
   - id: slot_drop_active
-    meaning: A slot could not be dropped because it is in use.
+    meaning: Patroni could not drop a replication slot because it is in use.
     versions: "3.3.3-3.3.11, >=4.0.2"
     origin: patroni/postgresql/slots.py
     pattern: 'Unable to drop replication slot ''(?<slot>[^'']+)'', slot is active$'
@@ -2700,7 +2704,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Unable to drop replication slot ''pg1'', slot is active', fields: {slot: "pg1", reason: active}}
   - id: slot_drop_failed
-    meaning: A slot could not be dropped.
+    meaning: Patroni could not drop a replication slot.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/slots.py
     pattern: 'Failed to drop replication slot ''(?<slot>[^'']+)''$'
@@ -2709,7 +2713,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Failed to drop replication slot ''pg1''', fields: {slot: "pg1", reason: failed}}
   - id: slot_create_failed
-    meaning: A slot could not be made.
+    meaning: Patroni could not create a replication slot.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/slots.py
     pattern: 'Failed to create (?:physical|logical) replication slot ''(?<slot>[^'']+)'''
@@ -2719,7 +2723,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 ERROR: Failed to create logical replication slot ''app'' plugin=''pgoutput'': UndefinedObject()', fields: {slot: app, reason: failed}}
       - {line: '2025-08-10 21:57:43,740 ERROR: Failed to create physical replication slot ''pg1''', fields: {slot: "pg1", reason: failed}}
   - id: slot_member_expired
-    meaning: The WAL of an absent member is no longer kept for it.
+    meaning: The replication slot of an absent member has expired, so WAL is no longer kept for that member.
     versions: ">=4.0.0"
     origin: patroni/dcs/__init__.py
     pattern: 'Replication slot ''(?<slot>[^'']+)'' for absent cluster member is expired after \d+ sec\.'
@@ -2728,7 +2732,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Replication slot ''pg1'' for absent cluster member is expired after 7 sec.', fields: {slot: "pg1", reason: expired}}
   - id: slot_dropping_foreign
-    meaning: A physical slot of foreign origin is dropped.
+    meaning: Patroni is dropping a physical replication slot; the line gives the reason.
     versions: ">=3.3.0"
     origin: patroni/postgresql/slots.py
     pattern: 'Dropping physical replication slot (?<slot>\S+) because '
@@ -2737,7 +2741,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Dropping physical replication slot pg2 because of its xmin value 741', fields: {slot: "pg2", reason: dropped}}
   - id: slot_missing_on_primary
-    meaning: A member's slot does not exist on the primary.
+    meaning: A member's replication slot does not exist on the primary.
     versions: ">=2.1.0"
     origin: patroni/postgresql/slots.py
     pattern: 'Physical slot (?<slot>\S+) does not exist on the primary$'
@@ -2746,7 +2750,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Physical slot pg2 does not exist on the primary', fields: {slot: "pg2", reason: missing}}
   - id: slot_name_shared
-    meaning: Members share one slot name, so one of them cannot replicate.
+    meaning: Several member names map to the same replication slot name, so only one of these members can use the slot.
     versions: "all (>=1.6)"
     origin: patroni/dcs/__init__.py
     pattern: '(?<error>Following cluster members share a replication slot name: .+)$'
@@ -2755,7 +2759,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 ERROR: Following cluster members share a replication slot name: "pg-1" maps to "pg_1", "pg_1" maps to "pg_1"'
         fields: {error: 'Following cluster members share a replication slot name: "pg-1" maps to "pg_1", "pg_1" maps to "pg_1"'}
   - id: slot_config
-    meaning: A permanent slot is configured wrongly.
+    meaning: A permanent replication slot is misconfigured.
     versions: "all (>=1.6)"
     origin: patroni/dcs/__init__.py
     pattern: '(?:Invalid permanent replication slot name ''|Bad value for slot ''|Slot name may only contain|Permanent logical replication slot)(?<error>.*)$'
@@ -2799,7 +2803,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 ERROR: Logical slot failover requires "hot_standby_feedback". Please check postgresql.auto.conf'
         fields: {error: 'Logical slot failover requires "hot_standby_feedback". Please check postgresql.auto.conf', setting: hot_standby_feedback}
   - id: slot_errors
-    meaning: Work on slots failed; it is repeated in the next loop.
+    meaning: An operation on replication slots failed; Patroni retries it in its next cycle.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/slots.py
     pattern: '(?:Exception when changing replication slots|Failed to advance (?:logical )?replication slots?|Error while advancing replication slot|Failed to check (?:\S+ physical slot|the hot_standby_feedback)|Failed to copy logical slots|Will not copy the logical slot|Failed to read \S+pg_replslot)'
@@ -2808,7 +2812,7 @@ messages:
 
   # Watchdog
   - id: watchdog_absent
-    meaning: There is no watchdog device; of no consequence unless the mode is required.
+    meaning: There is no watchdog device. This is harmless unless the watchdog mode is "required".
     versions: "all (>=1.6); WARNING up to 4.0.10"
     origin: patroni/watchdog/base.py
     pattern: 'Could not activate [^:]+: "?Can\''t open watchdog device: \[Errno 2\]'
@@ -2834,7 +2838,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 ERROR: Configuration requires watchdog, but watchdog could not be activated'
         fields: {error: 'Configuration requires watchdog, but watchdog could not be activated', reason: required}
   - id: watchdog_keepalive_error
-    meaning: The watchdog could not be fed; the host may be reset.
+    meaning: Patroni could not send a keepalive to the watchdog, or could not disable it; the watchdog may reset the host.
     versions: "all (>=1.6)"
     origin: patroni/watchdog/base.py
     pattern: 'Error while (?:sending keepalive|disabling watchdog): (?<error>.*)$'
@@ -2853,7 +2857,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Watchdog implementation can''t be disabled. System will reboot after 25 seconds when watchdog times out.'
         fields: {error: 'Watchdog implementation can''t be disabled. System will reboot after 25 seconds when watchdog times out.', reason: reset}
   - id: watchdog_unsafe_ttl
-    meaning: The watchdog would fire only after the lock has expired.
+    meaning: 'The watchdog timeout is too long: it might fire only after the leader lock has expired.'
     versions: "all (>=1.6)"
     origin: patroni/watchdog/base.py
     pattern: '(?<error>Watchdog timeout \S+ seconds does not ensure safe termination within \S+ seconds)'
@@ -2863,7 +2867,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Watchdog timeout 25 seconds does not ensure safe termination within 30 seconds'
         fields: {error: 'Watchdog timeout 25 seconds does not ensure safe termination within 30 seconds', reason: unsafe}
   - id: watchdog_timing
-    meaning: The watchdog's time limits do not go with the cluster's.
+    meaning: 'The watchdog cannot be used safely: its mode is invalid, or its timeout does not fit ttl and loop_wait.'
     versions: "all (>=1.6)"
     origin: patroni/watchdog/base.py
     pattern: '(?<error>Watchdog not supported because leader TTL .+|loop_wait of \S+ seconds is too long for watchdog .+|Watchdog mode \S+ not recognized, disabling watchdog|Disabling watchdog due to unsafe timeout\.)$'
@@ -2875,7 +2879,7 @@ messages:
 
   # Settings
   - id: pending_restart
-    meaning: A setting changed; it may need a restart of the server.
+    meaning: A PostgreSQL setting changed; it may need a restart to take effect.
     versions: ">=3.3.0"
     origin: patroni/postgresql/config.py
     pattern: 'Changed (?<setting>\S+) from ''(?<old_value>[^'']*)'' to ''(?<value>[^'']*)''(?: \(restart might be required\))?$'
@@ -2885,7 +2889,7 @@ messages:
         fields: {setting: log_min_duration_statement, old_value: "-1ms", value: "1000"}
         real: true
   - id: pending_restart_v32
-    meaning: A setting changed, in the words of 3.2 and before.
+    meaning: A PostgreSQL setting changed; it may need a restart to take effect.
     versions: "<=3.2.2"
     origin: patroni/postgresql/config.py
     pattern: 'Changed (?<setting>\S+) from (?<old_value>\S+) to (?<value>\S+)(?: \(restart (?:might be )?required\))?$'
@@ -2893,7 +2897,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:48:13,188 INFO: Changed log_min_duration_statement from -1 to 1000', fields: {setting: log_min_duration_statement, old_value: "-1", value: "1000"}, real: true}
   - id: reloading_config
-    meaning: The server's configuration is reloaded or left as it is.
+    meaning: Patroni checked the configuration for changes; it reloads PostgreSQL if there are any.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/config.py
     pattern: '(?:Reloading PostgreSQL configuration\.|No local configuration items changed\.|No PostgreSQL configuration items changed, nothing to reload\.|PostgreSQL configuration items changed, reloading configuration\.|Skipping PostgreSQL configuration update while in custom bootstrap\.|PostgreSQL configuration parameters requiring restart \()'
@@ -2902,7 +2906,7 @@ messages:
       - {line: '2026-11-23 01:49:03,082 INFO: No local configuration items changed.', real: true}
       - {line: '2025-08-10 21:57:43,740 INFO: Reloading PostgreSQL configuration.'}
   - id: ttl_rule
-    meaning: The timing settings contradict each other and were adjusted.
+    meaning: The settings break the rule loop_wait + 2 * retry_timeout <= ttl, so Patroni adjusted them.
     versions: ">=3.2.0"
     origin: patroni/config.py
     pattern: '(?<error>Violated the rule "loop_wait \+ 2\*retry_timeout <= ttl", where ttl=\d+)(?: and retry_timeout=\d+)?\. Adjusting loop_wait from (?<old_value>\d+) to (?<value>\d+)'
@@ -2914,7 +2918,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Violated the rule "loop_wait + 2*retry_timeout <= ttl", where ttl=20. Adjusting loop_wait from 10 to 1 and retry_timeout from 20 to 9'
         fields: {error: 'Violated the rule "loop_wait + 2*retry_timeout <= ttl", where ttl=20', old_value: "10", value: "1", setting: loop_wait}
   - id: config_invalid_param
-    meaning: A setting that this server does not know is dropped.
+    meaning: Patroni dropped a setting that this PostgreSQL version does not know.
     versions: ">=2.0.0"
     origin: patroni/postgresql/validator.py
     pattern: 'Removing unexpected parameter=(?<setting>\S+) value=(?<value>.*) from the config$'
@@ -2922,7 +2926,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Removing unexpected parameter=checkpoint_segments value=32 from the config', fields: {setting: checkpoint_segments, value: "32"}}
   - id: config_invalid_value
-    meaning: A setting with a wrong value is dropped.
+    meaning: Patroni dropped a PostgreSQL setting because its value is invalid.
     versions: ">=2.0.0"
     origin: patroni/postgresql/validator.py
     pattern: 'Removing \S+ parameter=(?<setting>\S+) from the config due to the invalid value=(?<value>.*)$'
@@ -2930,7 +2934,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Removing integer parameter=max_wal_senders from the config due to the invalid value=many', fields: {setting: max_wal_senders, value: many}}
   - id: failed_reload_config
-    meaning: The configuration file is broken and was not read again.
+    meaning: Patroni could not reload its configuration file.
     versions: "all (>=1.6)"
     origin: patroni/__main__.py
     pattern: '(?<error>Failed to reload config_file)=(?<path>.+)$'
@@ -2940,7 +2944,7 @@ messages:
 
   # The agent itself
   - id: agent_started
-    meaning: The agent has read its configuration and starts.
+    meaning: Patroni has read its configuration and is starting.
     versions: ">=4.1.0"
     origin: patroni/__main__.py
     pattern: 'Patroni global thread_pool_size = '
@@ -2949,7 +2953,7 @@ messages:
       - {line: '2026-11-23 01:15:55,553 INFO: Patroni global thread_pool_size = 5', real: true}
       - {line: '{"message": "Patroni global thread_pool_size = 5", "@timestamp": "2026-11-23 01:54:21,465", "levelname": "INFO", "module": "__main__"}', real: true}
   - id: agent_settings
-    meaning: The agent tells its settings while it starts.
+    meaning: Patroni logged a detail of its settings or environment at startup.
     versions: "all (>=1.6)"
     origin: patroni/daemon.py
     pattern: '(?:REST API thread_pool_size = |Using default value thread_stack_size = |Failed to set threading\.stack_size|Running under systemd but python-systemd|Failed to import [a-z])'
@@ -2957,7 +2961,7 @@ messages:
       - {line: '2026-11-23 01:15:55,541 INFO: Using default value thread_stack_size = 524288', real: true}
       - {line: '2026-11-23 01:15:55,640 INFO: REST API thread_pool_size = 5', real: true}
   - id: unexpected_exception
-    meaning: Patroni met an error that it does not handle; the lines below say which.
+    meaning: Patroni hit an unexpected exception; a traceback follows.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?<error>Unexpected exception(?: raised(?: from \w+)?, please report it as a BUG)?)$'
@@ -2966,7 +2970,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 ERROR: Unexpected exception', fields: {error: 'Unexpected exception'}}
       - {line: '2025-08-10 21:57:43,740 INFO: Unexpected exception raised, please report it as a BUG', fields: {error: 'Unexpected exception raised, please report it as a BUG'}}
   - id: shutdown_exception
-    meaning: The agent met an error while it ended.
+    meaning: Patroni hit an error while shutting down.
     versions: "all (>=1.6)"
     origin: patroni/__main__.py
     pattern: '(?<error>Exception during (?:Ha|RestApi)\.shutdown)$'
@@ -2974,7 +2978,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Exception during Ha.shutdown', fields: {error: 'Exception during Ha.shutdown'}}
   - id: api_bind_failed
-    meaning: The REST API cannot listen at its address.
+    meaning: Patroni's REST API cannot listen on its configured address.
     versions: "all (>=1.6)"
     origin: patroni/api.py
     pattern: '(?<error>Couldn''t start a service on ''(?<address>[^'']+)'', please check your `restapi\.listen` configuration)$'
@@ -2984,49 +2988,49 @@ messages:
       - line: '2025-08-10 21:57:43,740 ERROR: Couldn''t start a service on ''0.0.0.0:8008'', please check your `restapi.listen` configuration'
         fields: {error: 'Couldn''t start a service on ''0.0.0.0:8008'', please check your `restapi.listen` configuration', address: "0.0.0.0:8008", setting: "restapi.listen"}
   - id: api_thread
-    meaning: One REST request, such as a health check.
+    meaning: Patroni's REST API served a request, such as a health check.
     versions: ">=2.0.0"
     origin: patroni/api.py
     pattern: 'API thread: '
     examples:
       - {line: '2025-08-10 21:57:47,102 DEBUG: API thread: 192.168.100.7 - - "OPTIONS /primary HTTP/1.0" 200 - latency: 0.742 ms'}
   - id: api_exception
-    meaning: A REST client broke off; a traceback follows.
+    meaning: A request to Patroni's REST API failed, usually because the client disconnected; a traceback follows.
     versions: "all (>=1.6)"
     origin: patroni/api.py
     pattern: 'Exception happened during processing of request from '
     examples:
       - {line: '2026-11-23 01:43:04,821 WARNING: Exception happened during processing of request from 192.168.100.7:34736', real: true}
   - id: api_errors
-    meaning: A REST request could not be served.
+    meaning: Patroni's REST API could not serve a request, or found a problem in its settings.
     versions: "all (>=1.6)"
     origin: patroni/api.py
     pattern: '(?:Bad request$|Exception during restart$|Bad value in the "restapi\.|Invalid value "[^"]*" in the allowlist|Failed to resolve |Failed to get serial number from certificate )'
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Bad request'}
   - id: traceback_record
-    meaning: The traceback of a REST request, printed as a record.
+    meaning: Patroni logged a traceback, usually for a failed REST API request.
     versions: "all (>=1.6)"
     origin: patroni/api.py
     pattern: 'Traceback \(most recent call last\):'
     examples:
       - {line: '2026-11-23 01:43:04,824 WARNING: Traceback (most recent call last):', real: true}
   - id: log_settings
-    meaning: Remarks on the log settings; the JSON form needs a library and falls back to plain text.
+    meaning: Patroni found a problem with its log settings, such as a missing library for JSON logs.
     versions: ">=3.3.0"
     origin: patroni/log.py
     pattern: '(?:Failed to import "python-json-logger" library|Failed to initialize JsonFormatter|Expected (?:each item of |renamed )?log |Failed to close the old log handler )'
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Failed to import "python-json-logger" library: ModuleNotFoundError("No module named ''pythonjsonlogger''"). Falling back to the plain logger'}
   - id: agent_files
-    meaning: Files that the agent reads or writes.
+    meaning: Patroni could not read or handle a file, or could not run a command.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/misc.py
     pattern: '(?:Failed to read |Failed to execute |Exception when calling `|Can not (?:close|remove) temporary file |Can not (?:check permissions|set umask)|Exception when parsing timeline history line|Failed to parse cluster history)'
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Failed to read PG_VERSION from /var/lib/postgresql/data'}
   - id: no_space
-    meaning: 'No space is left for a file of the agent or its server: last line of a traceback.'
+    meaning: Patroni could not write a file because the disk is full.
     versions: "all (>=1.6)"
     origin: Python
     headless: true
@@ -3038,7 +3042,7 @@ messages:
     near_misses:
       - 'OSError: [Errno 13] Permission denied'
   - id: upgrade_paused
-    meaning: An upgrade to a new major version has switched automatic failover off, and switches it on again when it is done.
+    meaning: A major version upgrade turned automatic failover off; it turns it on again when it is done.
     versions: "Spilo"
     origin: inplace_upgrade.py
     pattern: 'Maintenance mode enabled$'
@@ -3047,14 +3051,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 inplace_upgrade INFO: Maintenance mode enabled', fields: {state: paused}}
   - id: upgrade_step
-    meaning: A step of an upgrade to a new major version.
+    meaning: A major version upgrade logged one of its steps.
     versions: "Spilo"
     heads: [upgrade]
     levels: [DEBUG, INFO]
     examples:
       - {line: '2025-08-10 21:57:43,740 inplace_upgrade INFO: Executing pg_upgrade'}
   - id: tool_without_space
-    meaning: A tool that ran beside the server found no space left for a file.
+    meaning: A command-line tool could not write a file because the disk is full.
     versions: "all"
     origin: shell commands, pg_basebackup, pg_rewind, initdb
     headless: true
@@ -3065,10 +3069,11 @@ messages:
     near_misses:
       - 'mkdir: cannot create directory ''/data/pg/tmp'': File exists'
   - id: etcd_space_exceeded
-    meaning: 'The database of etcd is full, so that it cannot be written to: last line of a traceback, or etcdctl''s answer.'
+    meaning: etcd's database is full, so it accepts no writes.
     versions: "all"
     origin: patroni/dcs/etcd3.py, etcdctl
     headless: true
+    # The last line of a traceback, or etcdctl's answer.
     pattern: '(?:Error: |patroni\.dcs\.etcd3\.\w{1,40}: [^\n]{1,100})etcdserver: mvcc: database space exceeded'
     event: dcs.space_exceeded
     examples:
@@ -3077,7 +3082,7 @@ messages:
     near_misses:
       - 'Error: etcdserver: request timed out'
   - id: etcd_alarm_listed
-    meaning: An alarm for want of space stops all writes to etcd until somebody disarms it.
+    meaning: etcd has a NOSPACE alarm, which blocks writes until somebody disarms it.
     versions: "all"
     origin: etcdctl
     headless: true
@@ -3088,7 +3093,7 @@ messages:
       - {line: 'memberID:9833455345347654321 alarm:NOSPACE', fields: {value: NOSPACE}}
       - {line: '|                |                  |         |         |           |     alarm:NOSPACE  |', fields: {value: NOSPACE}}
   - id: etcd_leader_key_gone
-    meaning: 'etcd no longer has the leader key, which had expired or was deleted: last line of a traceback.'
+    meaning: 'The leader lock is no longer in etcd: it expired or was deleted.'
     versions: "etcd 2"
     origin: etcd/client.py
     headless: true
@@ -3100,7 +3105,7 @@ messages:
     near_misses:
       - 'etcd.EtcdKeyNotFound: Key not found : /service/batman'
   - id: no_store_configured
-    meaning: The agent exits because its configuration names no store.
+    meaning: Patroni is exiting because its configuration names no usable DCS.
     versions: "all (>=1.6)"
     origin: patroni/dcs/__init__.py
     headless: true
@@ -3111,7 +3116,7 @@ messages:
       - line: 'patroni.exceptions.PatroniFatalException: Can not find suitable configuration of distributed configuration store'
         fields: {error: 'Can not find suitable configuration of distributed configuration store', reason: dcs_section}
   - id: config_syntax
-    meaning: The configuration file is no valid YAML; the agent exits.
+    meaning: Patroni is exiting because its configuration file is not valid YAML.
     versions: "all (>=1.6)"
     origin: patroni/config.py
     pattern: 'yaml\.(?:parser|scanner|reader|composer|constructor)\.\w+Error: (?<error>.+)'
@@ -3122,7 +3127,7 @@ messages:
     examples:
       - {line: 'yaml.parser.ParserError: while parsing a flow sequence', fields: {error: 'while parsing a flow sequence', reason: configuration}, real: true}
   - id: config_unreadable
-    meaning: The agent exits because its configuration cannot be used.
+    meaning: Patroni is exiting because it cannot use its configuration.
     versions: ">=2.0.0"
     origin: patroni/config.py
     headless: true
@@ -3134,7 +3139,7 @@ messages:
 
   # The configuration store, as the agent sees it
   - id: error_communicating_dcs
-    meaning: The state of the cluster could not be read from the store after all retries.
+    meaning: Patroni could not communicate with the DCS, even after retrying.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Error communicating with DCS$'
@@ -3142,7 +3147,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:19:25,676 ERROR: Error communicating with DCS', real: true}
   - id: dcs_not_accessible
-    meaning: The loop ended without the store; replicas wait.
+    meaning: Patroni cannot reach the DCS and will try again in its next cycle.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?DCS is not accessible$'
@@ -3150,7 +3155,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:19:32,461 INFO: DCS is not accessible', real: true}
   - id: can_not_get_cluster
-    meaning: At start the store is not reachable yet; tried again every 5 s.
+    meaning: Patroni is starting but cannot reach the DCS yet; it retries every 5 seconds.
     versions: "all (>=1.6)"
     origin: patroni/__main__.py
     pattern: 'Can not get cluster from dcs$'
@@ -3158,7 +3163,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Can not get cluster from dcs'}
   - id: waiting_on_store
-    meaning: At start the store is not reachable yet; tried again every 5 s.
+    meaning: Patroni is starting but cannot reach etcd yet; it retries every 5 seconds.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: 'waiting on etcd$'
@@ -3166,7 +3171,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: waiting on etcd'}
   - id: etcd_no_server_list
-    meaning: No etcd server answered, so that Patroni cannot read or write the configuration store.
+    meaning: No etcd server answered, so Patroni cannot read or write the cluster state.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: '(?<error>Could not get the list of servers), maybe you provided the wrong host\(s\) to connect to\?'
@@ -3174,7 +3179,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Could not get the list of servers, maybe you provided the wrong host(s) to connect to?', fields: {error: Could not get the list of servers}}
   - id: etcd_machines_failed
-    meaning: One etcd endpoint did not answer the question for its peers.
+    meaning: Patroni could not get the list of etcd members from one etcd server.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: 'Failed to get list of machines from (?<address>https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S*): (?<error>.+)$'
@@ -3184,9 +3189,10 @@ messages:
         fields: {address: "http://etcd3:2379/v3", host: "etcd3", port: "2379", error: 'ProtocolError(''Connection aborted.'', RemoteDisconnected(''Remote end closed connection without response''))'}
         real: true
   - id: kubernetes_request_failed
-    meaning: A server of the Kubernetes API failed a request; only the port tells it from etcd.
+    meaning: A request from Patroni to a Kubernetes API server failed.
     versions: ">=2.0.0"
     origin: patroni/dcs/kubernetes.py
+    # Only the port distinguishes this from etcd_request_failed.
     pattern: 'Request to server (?<address>https://(?<host>\[[^\]]+\]|[^/:\s]++):(?<port>6?443)) failed: (?<error>.+)$'
     event: dcs.unreachable
     set: {store: kubernetes}
@@ -3196,7 +3202,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 ERROR: Request to server https://etcd1:2379 failed: ReadTimeoutError()'
   - id: etcd_request_failed
-    meaning: One endpoint of the store failed a request.
+    meaning: A request from Patroni to one of the endpoints of the DCS failed.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: 'Request to server (?<address>https?://(?<host>\[[^\]]+\]|[^/:\s]++)(?::(?<port>\d++))?\S*) failed: (?<error>.+)$'
@@ -3206,7 +3212,7 @@ messages:
         fields: {address: "http://etcd1:2379", host: "etcd1", port: "2379", error: 'ReadTimeoutError("HTTPConnectionPool(host=''etcd1'', port=2379): Read timed out. (read timeout=1.78250085870377)")'}
         real: true
   - id: resolve_failed
-    meaning: A host name of the store does not resolve.
+    meaning: Patroni cannot resolve a host name of the DCS.
     versions: ">=1.6.4"
     origin: patroni/dcs/etcd.py
     pattern: 'failed to resolve host (?<host>[^\s:]+)(?:: (?<error>.+))?$'
@@ -3217,7 +3223,7 @@ messages:
         fields: {host: "etcd2", error: '[Errno -2] Name or service not known'}
         real: true
   - id: etcd_srv_failed
-    meaning: The DNS record that names the store's servers cannot be read.
+    meaning: Patroni cannot resolve the DNS SRV record that lists the etcd servers.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: '(?<error>Can not resolve SRV for (?<host>\S+))$'
@@ -3226,7 +3232,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Can not resolve SRV for _etcd-server._tcp.example.org'
         fields: {error: 'Can not resolve SRV for _etcd-server._tcp.example.org', host: "_etcd-server._tcp.example.org"}
   - id: store_selected
-    meaning: The agent turned to another endpoint of the store.
+    meaning: Patroni selected this etcd server for its requests.
     versions: ">=1.6.5"
     origin: patroni/dcs/etcd.py
     pattern: 'Selected new etcd server (?<address>\S+)$'
@@ -3237,14 +3243,14 @@ messages:
         fields: {address: "http://etcd3:2379"}
         real: true
   - id: store_retrying
-    meaning: Another endpoint of the store is tried.
+    meaning: Patroni is looking for another etcd server to retry a request.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: 'Reconnection allowed, looking for another server\.'
     examples:
       - {line: '2026-11-23 01:49:41,705 INFO: Reconnection allowed, looking for another server.', real: true}
   - id: consul_ttl_refused
-    meaning: Consul refuses a session as short as half of the configured ttl, so that no member can become leader.
+    meaning: Consul rejects Patroni's session TTL (half of ttl) as too short, so no member can become leader.
     versions: "1.6-4.1"
     origin: patroni/dcs/consul.py
     pattern: 'Retry got exception: (?<error>[^\n]{0,100}Invalid Session TTL [^\n]{1,100})'
@@ -3254,7 +3260,7 @@ messages:
       - line: '2025-08-10 21:57:31,402 WARNING: Retry got exception: 500 rpc error making call: Invalid Session TTL ''5000000000'', must be between [10s=24h0m0s]'
         fields: {setting: ttl, error: '500 rpc error making call: Invalid Session TTL ''5000000000'', must be between [10s=24h0m0s]'}
   - id: retry_exception
-    meaning: A request to the store failed after all retries.
+    meaning: A request from Patroni to the DCS failed after all retries.
     versions: "all (>=1.6)"
     origin: patroni/utils.py
     pattern: 'Retry got exception: (?<error>.+)$'
@@ -3262,7 +3268,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Retry got exception: connection refused', fields: {error: 'connection refused'}}
   - id: retry_deadline
-    meaning: 'A request to the store failed: out of time or of endpoints.'
+    meaning: A request from Patroni to the DCS failed after running out of time, retries or servers to try.
     versions: "all (>=1.6)"
     origin: patroni/utils.py
     pattern: '(?<error>Exceeded retry deadline|Too many retry attempts|No more machines in the cluster|Etcd is not responding properly|Kubernetes API is not responding properly|Consul is not responding properly|ZooKeeper in not responding properly)$'
@@ -3271,7 +3277,7 @@ messages:
       - {line: '2026-11-23 01:19:38,463 ERROR: Exceeded retry deadline', fields: {error: 'Exceeded retry deadline'}, real: true}
       - {line: '2025-08-10 21:57:43,740 ERROR: No more machines in the cluster', fields: {error: 'No more machines in the cluster'}}
   - id: etcd_request_unanswered
-    meaning: No endpoint of etcd answered a request.
+    meaning: No etcd server answered a request from Patroni.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: '(?<error>(?:GET|POST|PUT|DELETE) /\S+ request failed)$'
@@ -3279,7 +3285,7 @@ messages:
     examples:
       - {line: '2026-12-21 12:53:06,503 ERROR: POST /v3/kv/put request failed', fields: {error: 'POST /v3/kv/put request failed'}, real: true}
   - id: store_exception
-    meaning: A request to the store failed; a traceback follows.
+    meaning: A request from Patroni to the DCS failed; a traceback follows.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: '(?<error>touch_member|refresh_lease|session\.create|adjust_ttl)$'
@@ -3287,7 +3293,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: refresh_lease', fields: {error: refresh_lease}}
   - id: etcd_lease_gone
-    meaning: The member's lease in etcd is gone.
+    meaning: This member's lease in etcd is gone. If it held the leader lock, it has lost that too.
     versions: ">=2.0.0"
     origin: patroni/dcs/etcd3.py
     pattern: 'Our lease disappeared from Etcd[.,] '
@@ -3298,7 +3304,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 ERROR: Our lease disappeared from Etcd. Deadline exceeded, giving up', fields: {reason: disappeared}}
       - {line: '2025-08-10 21:57:43,740 ERROR: Our lease disappeared from Etcd, can not "touch_member"', fields: {reason: disappeared}}
   - id: etcd_leader_not_lease_owner
-    meaning: The leader key hangs on somebody else's lease and is made anew.
+    meaning: The leader lock in etcd names this member but is attached to a different lease, so Patroni recreates it.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd3.py
     pattern: 'I am the leader but not owner of the lease'
@@ -3307,7 +3313,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: I am the leader but not owner of the lease', fields: {reason: foreign}}
   - id: etcd_cluster_id_changed
-    meaning: 'The etcd cluster is not the one it was: it was rebuilt.'
+    meaning: 'etcd''s cluster ID changed: the etcd cluster was rebuilt, or Patroni is talking to a different one.'
     versions: "3.3.7-3.3.11, >=4.0.6"
     origin: patroni/dcs/etcd.py
     pattern: 'Etcd Cluster ID changed from (?<old_value>\S+) to (?<value>\S+)$'
@@ -3315,14 +3321,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Etcd Cluster ID changed from 14841639068965178418 to 7895810959607866176', fields: {old_value: "14841639068965178418", value: "7895810959607866176"}}
   - id: etcd_lower_term
-    meaning: The endpoint is a cut-off or stale etcd member; another one is used.
+    meaning: Patroni connected to an etcd member that is stale or cut off, and is switching to another one.
     versions: "3.3.7-3.3.11, >=4.0.6"
     origin: patroni/dcs/etcd.py
     pattern: 'Connected to Etcd node with term \d+\. Old known term \d+\. Switching to another node\.'
     examples:
       - {line: '2026-11-23 01:29:18,922 WARNING: Connected to Etcd node with term 2. Old known term 50. Switching to another node.', real: true}
   - id: etcd_kvcache_dead
-    meaning: The watch on the store found no endpoint at all.
+    meaning: Patroni's watch on etcd could not connect to any etcd server.
     versions: ">=2.0.0"
     origin: patroni/dcs/etcd3.py
     pattern: 'KVCache\.run (?<error>EtcdConnectionFailed\(.*)$'
@@ -3334,7 +3340,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 ERROR: KVCache.run ProtocolError(''Response ended prematurely'')'
   - id: etcd_watch
-    meaning: The watch on the store broke and is opened again.
+    meaning: Patroni's watch on etcd was interrupted and is being restarted.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd3.py
     pattern: '(?:watchprefix failed: |KVCache\.run |Watch request canceled|watch$)'
@@ -3343,7 +3349,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 ERROR: watchprefix failed: connection refused'}
       - {line: '2025-08-10 21:57:43,740 ERROR: KVCache.run connection refused'}
   - id: etcd_auth_failed
-    meaning: The agent exits because etcd does not accept its user or password.
+    meaning: Patroni is exiting because it could not authenticate to etcd.
     versions: ">=2.0.0"
     origin: patroni/dcs/etcd3.py
     pattern: '(?<error>Etcd3 authentication failed: .+|Username or password not set, authentication is not possible)$'
@@ -3352,14 +3358,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 CRITICAL: Etcd3 authentication failed: connection refused', fields: {error: 'Etcd3 authentication failed: connection refused', reason: configuration}}
   - id: etcd_auth
-    meaning: How the agent logs in to etcd.
+    meaning: Patroni logged a detail of how it connects or authenticates to etcd.
     versions: ">=2.0.0"
     origin: patroni/dcs/etcd3.py
     pattern: '(?:Trying to authenticate on Etcd\.\.\.|Etcd authentication is not enabled|Invalid auth token: |Auth token is for old revision|Detected Etcd version |retry = )'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Trying to authenticate on Etcd...'}
   - id: etcd_get_failed
-    meaning: A request to the store failed.
+    meaning: A request from Patroni to the DCS failed.
     versions: "all (>=1.6)"
     origin: patroni/dcs/etcd.py
     pattern: '(?<error>GET \S+)$'
@@ -3369,7 +3375,7 @@ messages:
 
   # Consul, ZooKeeper and Kubernetes: what patroni-stores.yaml leaves
   - id: store_keys
-    meaning: A key or a session could not be written to the store.
+    meaning: A request from Patroni to create, read or delete an entry in the DCS failed.
     versions: "all (>=1.6)"
     origin: patroni/dcs/zookeeper.py
     pattern: '(?<error>Failed to remove \S+: .+|Unable to delete initialize key|create_config_service failed|Failed to get "kubernetes" endpoint from \S+: .+)$'
@@ -3377,14 +3383,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Unable to delete initialize key', fields: {error: 'Unable to delete initialize key'}}
   - id: consul_service
-    meaning: The member's entry in Consul's directory of services.
+    meaning: Patroni logged a detail or an error about this member's entry in Consul's service catalogue.
     versions: "all (>=1.6)"
     origin: patroni/dcs/consul.py
     pattern: '(?:Could not register service: |Using \S+ as consul service name |update_service$)'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Could not register service: unknown role type demoted'}
   - id: kubernetes_settings
-    meaning: Remarks on the use of the Kubernetes API.
+    meaning: Patroni found an invalid Kubernetes setting or got an unexpected event from the Kubernetes API.
     versions: ">=3.0.0"
     origin: patroni/dcs/kubernetes.py
     pattern: '(?:Invalid value of retriable_http_codes|Unexpected event type: )'
@@ -3393,21 +3399,21 @@ messages:
 
   # Citus, cloud, libraries
   - id: coordinator_failed
-    meaning: The Citus coordinator could not be told or asked.
+    meaning: Patroni could not query or update the Citus coordinator.
     versions: ">=3.0.0"
     origin: patroni/postgresql/mpp/citus.py
     pattern: '(?:Request to \S+ coordinator leader |Failed to load \S+ coordinator cluster from |Exception when working with pg_dist_node|Exception when executing query "|Failed to parse connection url |Rolling back transaction\. |Discarding event )'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Request to Citus coordinator leader pg1 http://pg1:8008/citus failed: MaxRetryError()'}
   - id: aws
-    meaning: The AWS script could not read or set tags.
+    meaning: Patroni's AWS script could not read instance metadata or set tags.
     versions: "all (>=1.6)"
     origin: patroni/scripts/aws.py
     pattern: '(?:Unable to communicate to AWS|cannot query AWS meta-data|unable to fetch instance id and region from AWS)'
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: cannot query AWS meta-data'}
   - id: consul_request_repeated
-    meaning: A request to Consul got no answer and is repeated.
+    meaning: A request to Consul got no answer and is being retried.
     versions: "all"
     origin: urllib3/connectionpool.py
     pattern: 'Retrying \(Retry\(total=[^\n]{1,100}after connection broken by (?<error>[^\n]{1,400}): /v1/(?:kv|session)/'
@@ -3417,7 +3423,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Retrying (Retry(total=0, connect=None, read=None, redirect=0, status=None)) after connection broken by ''ReadTimeoutError("HTTPConnectionPool(host=''127.0.0.1'', port=8500): Read timed out. (read timeout=3.3)")'': /v1/kv/service/pg/?recurse=1'
         fields: {store: consul, error: '''ReadTimeoutError("HTTPConnectionPool(host=''127.0.0.1'', port=8500): Read timed out. (read timeout=3.3)")'''}
   - id: kubernetes_request_repeated
-    meaning: A request to the Kubernetes API got no answer and is repeated.
+    meaning: A request to the Kubernetes API got no answer and is being retried.
     versions: "all"
     origin: urllib3/connectionpool.py
     pattern: 'Retrying \(Retry\(total=[^\n]{1,100}after connection broken by (?<error>[^\n]{1,400}): /api/v1/'
@@ -3427,7 +3433,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: Retrying (Retry(total=2, connect=None, read=None, redirect=None, status=None)) after connection broken by ''NewConnectionError(''Connection refused'')'': /api/v1/namespaces/db/endpoints/batman'
         fields: {store: kubernetes, error: '''NewConnectionError(''Connection refused'')'''}
   - id: etcd_request_repeated
-    meaning: A request to etcd got no answer and is repeated.
+    meaning: A request to etcd got no answer and is being retried.
     versions: "all"
     origin: urllib3/connectionpool.py
     pattern: 'Retrying \(Retry\(total=[^\n]{1,100}after connection broken by (?<error>[^\n]{1,400}): /(?:v2/(?:keys|machines)|v3(?:alpha|beta)?/)'
@@ -3438,7 +3444,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 WARNING: Retrying (Retry(total=0, connect=None, read=None, redirect=0, status=None)) after connection broken by ''ReadTimeoutError("HTTPConnectionPool(host=''pg2'', port=8008): Read timed out. (read timeout=2)")'': /patroni'
   - id: urllib3
-    meaning: The HTTP library repeats a request; the result follows.
+    meaning: Patroni's HTTP library is retrying a request, or warns about its connection pool or a certificate.
     versions: "all"
     origin: urllib3/connectionpool.py
     pattern: '(?:Retrying \(Retry\(total=|Connection pool is full, discarding connection|Connection pool size: |Certificate did not match expected hostname)'
@@ -3447,7 +3453,7 @@ messages:
 
   # Messages whose beginning varies: tried last
   - id: priority_lower
-    meaning: Another member has the higher failover_priority.
+    meaning: Another member has a higher failover_priority, so this one does not take over.
     versions: ">=3.2.0"
     origin: patroni/ha.py
     pattern: '(?<member>\S+) has equally tolerable WAL position and priority \d+, while this node has priority \d+$'
@@ -3457,7 +3463,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: pg2 has equally tolerable WAL position and priority 2, while this node has priority 1', fields: {member: "pg2", reason: priority}}
   - id: member_not_reachable
-    meaning: A candidate is left out because its agent does not answer.
+    meaning: A failover candidate is ruled out because Patroni on it does not answer.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:[a-z][a-z ]*: m|M)ember (?<member>\S+) is not reachable$'
@@ -3467,7 +3473,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Member pg2 is not reachable', fields: {member: "pg2", reason: other}}
   - id: member_tagged
-    meaning: A candidate is left out because it is tagged nofailover.
+    meaning: A failover candidate is ruled out because it is tagged nofailover.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:[a-z][a-z ]*: m|M)ember (?<member>\S+) is not allowed to promote$'
@@ -3478,7 +3484,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: Member pg2 is not allowed to promote', fields: {member: "pg2", reason: tag}}
       - {line: '2025-08-10 21:57:43,740 WARNING: switchover: member pg2 is not allowed to promote', fields: {member: "pg2", reason: tag}}
   - id: member_no_watchdog
-    meaning: A candidate is left out because it has no usable watchdog.
+    meaning: A failover candidate is ruled out because it has no usable watchdog.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:[a-z][a-z ]*: m|M)ember (?<member>\S+) is not watchdog capable$'
@@ -3488,7 +3494,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Member pg2 is not watchdog capable', fields: {member: "pg2", reason: watchdog}}
   - id: manual_demoting
-    meaning: The leader steps down because it was asked to; up to 3.1 the words are "manual failover" for a switchover too.
+    meaning: The leader is stepping down for a switchover or manual failover. Up to version 3.1, Patroni logs both as "manual failover".
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?(?:(?<action>switchover)|[a-z]+(?: [a-z]+)?): demoting myself$'
@@ -3498,7 +3504,7 @@ messages:
       - {line: '2026-11-23 02:06:38,702 INFO: manual failover: demoting myself', real: true}
       - {line: '2026-11-23 01:37:35,403 INFO: switchover: demoting myself', fields: {action: switchover}, real: true}
   - id: manual_to
-    meaning: A replica leaves the race to the candidate that the request names.
+    meaning: This replica does not take over because the switchover or failover request names another candidate.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '[a-z]+(?: [a-z]+)?: to (?<member>\S+), i am (?<name>\S+)$'
@@ -3509,7 +3515,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: switchover: to pg1, i am pg3', fields: {member: "pg1", name: "pg3", reason: waiting}}
       - {line: '2025-08-10 21:57:43,740 INFO: manual failover: to pg1, i am pg3', fields: {member: "pg1", name: "pg3", reason: waiting}}
   - id: manual_already_leader
-    meaning: The request names the leader itself as the candidate.
+    meaning: Patroni dropped a switchover or failover request because the candidate is already the leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:(?<action>switchover)|[a-z]+(?: [a-z]+)?): I am already the leader, no need to '
@@ -3520,7 +3526,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 WARNING: switchover: I am already the leader, no need to switchover', fields: {action: switchover, reason: already_leader}}
       - {line: '2025-08-10 21:57:43,740 WARNING: manual failover: I am already the leader, no need to failover', fields: {reason: already_leader}}
   - id: manual_leader_mismatch
-    meaning: The request names a leader that is none.
+    meaning: Patroni dropped a switchover or failover request because the leader it names is not the current leader.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:(?<action>switchover)|[a-z]+(?: [a-z]+)?): leader name does not match: (?<leader>\S+) != (?<name>\S+)$'
@@ -3530,7 +3536,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: switchover: leader name does not match: pg2 != pg1', fields: {action: switchover, leader: "pg2", name: "pg1", reason: leader_mismatch}}
   - id: manual_no_healthy
-    meaning: No member is fit to take over, so the request is dropped.
+    meaning: Patroni dropped a switchover or failover request because no member is healthy enough to take over.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:(?<action>switchover)|[a-z]+(?: [a-z]+)?): no healthy members found, '
@@ -3541,7 +3547,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 WARNING: switchover: no healthy members found, switchover is not possible', fields: {action: switchover, reason: no_candidate}}
       - {line: '2025-08-10 21:57:43,740 WARNING: manual failover: no healthy members found, failover is not possible', fields: {reason: no_candidate}}
   - id: manual_candidates_empty
-    meaning: There is nobody who could take over.
+    meaning: The requested switchover or failover has no candidate that could take over.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:(?<action>switchover)|[a-z]+(?: [a-z]+)?): (?:candidates|members) list is empty$'
@@ -3552,7 +3558,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 WARNING: switchover: candidates list is empty', fields: {action: switchover, reason: no_candidate}}
       - {line: '2025-08-10 21:57:43,740 WARNING: manual failover: members list is empty', fields: {reason: no_candidate}}
   - id: manual_candidate_not_running
-    meaning: The candidate of the request is gone.
+    meaning: Patroni dropped a switchover or failover request because the candidate is not running.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:(?<action>switchover)|[a-z]+(?: [a-z]+)?): removing failover key because failover candidate is not running$'
@@ -3562,7 +3568,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: manual failover: removing failover key because failover candidate is not running', fields: {reason: candidate_down}}
   - id: candidate_not_sync
-    meaning: The candidate is no synchronous standby.
+    meaning: The candidate of the requested switchover or failover is not a synchronous standby.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '[A-Za-z]+(?: [A-Za-z]+)? candidate=(?<member>\S+) does not match with sync_standbys?='
@@ -3574,7 +3580,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 WARNING: Failover candidate=pg1 does not match with sync_standbys=[''pg3'']', fields: {member: "pg1", reason: sync}}
       - {line: '2025-08-10 21:57:43,740 WARNING: Failover candidate=pg1 does not match with sync_standby=[''pg3'']', fields: {member: "pg1", reason: sync}}
   - id: paused_needs_candidate
-    meaning: In maintenance mode a request must name its candidate.
+    meaning: In maintenance mode, a switchover or failover request must name a candidate.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '[A-Z][a-z]+(?: [A-Z][a-z]+)? is possible only to a specific candidate in a paused state$'
@@ -3584,7 +3590,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Manual Failover is possible only to a specific candidate in a paused state', fields: {reason: paused}}
   - id: already_in_progress
-    meaning: A request came while a task was still running.
+    meaning: Patroni refused a request because another task is still running.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?<action>.+) already in progress$'
@@ -3607,7 +3613,7 @@ messages:
       - {line: '2026-11-23 01:37:36,713 INFO: switchover: demote in progress', fields: {action: demote}, real: true}
       - {line: '2025-08-10 21:57:43,740 INFO: demoting to a standby cluster in progress', fields: {action: demote}}
   - id: action_in_progress
-    meaning: A long task is still under way.
+    meaning: Patroni is still busy with a long task.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: '(?:PAUSE: )?(?<action>.+) in progress$'
@@ -3616,7 +3622,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: promote in progress', fields: {action: promote}}
   - id: isready_status
-    meaning: pg_isready gave an unexpected exit code.
+    meaning: Patroni could not determine whether PostgreSQL has finished starting.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/__init__.py
     pattern: '(?:\S+ status returned from pg_isready|Can''t determine PostgreSQL startup status, assuming running|wait_for_startup\(\) called when not in starting state)'
@@ -3627,7 +3633,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Can''t determine PostgreSQL startup status, assuming running'}
   - id: watchdog_activated
-    meaning: The watchdog guards this primary.
+    meaning: Patroni activated the watchdog on this node, or updated its timeout.
     versions: "all (>=1.6)"
     origin: patroni/watchdog/base.py
     pattern: '[A-Za-z ]+ (?:activated|updated) with \S+ second timeout, timing slack '
@@ -3635,7 +3641,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Linux watchdog device activated with 25 second timeout, timing slack 15 seconds'}
   - id: controldata_value_used
-    meaning: A replica keeps the higher value that the primary recorded.
+    meaning: A setting is lower in the configuration than in pg_controldata, so this replica keeps the higher value and is marked "Pending restart".
     versions: ">=3.3.0"
     origin: patroni/postgresql/config.py
     pattern: '(?<setting>\S+) value in pg_controldata: (?<value>\d+), in the global configuration: (?<old_value>\d+)\.'
@@ -3645,7 +3651,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 INFO: max_connections value in pg_controldata: 200, in the global configuration: 100. pg_controldata value will be used. Setting ''Pending restart'' flag'
         fields: {setting: max_connections, value: "200", old_value: "100"}
   - id: config_adjusted
-    meaning: A setting out of its range is adjusted.
+    meaning: Patroni adjusted a setting that is invalid or out of range.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/validator.py
     pattern: '(?:Value=\S+ of parameter=\S+ is too (?:big|low), |postgresql parameter \S+=\S* failed validation, defaulting to |\S+=\d+ can\''t be smaller than \d+, adjusting)'
@@ -3654,7 +3660,7 @@ messages:
       - {line: '2026-11-23 01:37:24,291 WARNING: postgresql parameter wal_keep_size=0 failed validation, defaulting to 128MB', real: true}
       - {line: '2025-08-10 21:57:43,740 WARNING: Value=900000 of parameter=max_connections is too big, decreasing to 262143'}
   - id: config_other
-    meaning: Remarks on settings.
+    meaning: Patroni logged a warning about its settings.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/config.py
     pattern: '(?:Removing invalid parameter `|Conflicting configuration between |\S+ is missing from pg_controldata output|User creation (?:is not|via)|compress option for basebackup|Failed to remove some unwanted parameters|Faced an issue while parsing a validator|Ignored a non-YAML file|restapi\.server_tokens is set|Failed to parse (?:restapi\.)?thread_)'
@@ -3674,7 +3680,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Removing invalid parameter `foo` from postgresql.parameters'}
   - id: config_exceptions
-    meaning: The configuration could not be read or written.
+    meaning: Patroni could not read or write a configuration file or setting.
     versions: "all (>=1.6)"
     origin: patroni/config.py
     pattern: '(?<error>Exception when (?:loading file: |saving file: |parsing (?:dict|list) |reloading local configuration from |setting dynamic_configuration).*|config path .+ is neither directory nor file|.+ does not contain a dict|unable to (?:create backup copies of|restore) configuration files(?: from backup)?)$'
@@ -3688,7 +3694,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Exception when setting dynamic_configuration', fields: {error: 'Exception when setting dynamic_configuration'}}
   - id: etcd_error
-    meaning: The store failed a request and told why.
+    meaning: etcd answered a request from Patroni with this error.
     versions: ">=2.0.0"
     origin: patroni/dcs/etcd3.py
     pattern: '<\w+ error: ''(?<error>[^'']*)'', code: (?<code>\d+)>$'
@@ -3699,14 +3705,14 @@ messages:
 
   # What is left
   - id: debug
-    meaning: Whatever is printed at level DEBUG.
+    meaning: This is a debug message from Patroni.
     versions: "all"
     origin: patroni/log.py
     levels: [DEBUG]
     examples:
       - {line: '2025-08-10 21:57:43,740 DEBUG: Sending SIGTERM to process 41'}
   - id: unknown_critical
-    meaning: A reason to exit that this file does not know.
+    meaning: Patroni logged a critical error that failscope does not recognise.
     versions: "all"
     origin: patroni/log.py
     levels: [CRITICAL]

@@ -8,7 +8,7 @@ programs: [patronictl]
 messages:
   # --- patronictl list and topology, as a table ---------------------------------------------------------------------
   - id: list_title
-    meaning: A listing of the cluster begins; the number is its system identifier.
+    meaning: This is the title of patronictl's member list; the number is the cluster's system identifier.
     versions: ">=2.0"
     origin: patroni/ctl.py
     headless: true
@@ -21,25 +21,27 @@ messages:
       - {line: '+ Citus cluster: demo (group: 0, 7179854923829112860) ------+', fields: {scope: demo, system_id: '7179854923829112860'}}
       - {line: '+ Citus cluster: demo ----------+--------------+', fields: {scope: demo}}
   - id: list_title_row
-    meaning: A listing of the cluster begins; the title stands inside the frame.
+    meaning: This is the title of patronictl's member list.
     versions: "1.6-2.0"
     origin: patroni/ctl.py
     headless: true
+    # The title is inside the table's frame.
     pattern: '\| +Cluster: (?<scope>[^\s()|]+)(?: \((?:(?<system_id>\d{5,20})|[a-z ]+)\))? *\|'
     event: cluster.listed
     examples:
       - {line: '| Cluster: batman (6888600000123456789) |', fields: {scope: batman, system_id: '6888600000123456789'}}
   - id: list_header_cluster
-    meaning: A listing begins that names the cluster in its first column.
+    meaning: This is the header of patronictl's member list.
     versions: "1.6"
     origin: patroni/ctl.py
     headless: true
+    # With the cluster's name in the first column.
     pattern: '\| +Cluster +\| +(?:Group +\| +)?Member +\|'
     event: cluster.listed
     examples:
       - {line: '|      Cluster     | Member | Host |  Role  |  State  | TL | Lag in MB |', fields: {}}
   - id: list_header
-    meaning: Names of the columns.
+    meaning: This is the header of patronictl's member list.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -49,7 +51,7 @@ messages:
       - {line: '| Member      | Host           | Role    | State     | TL | Receive LSN | Lag | Replay LSN | Lag |', real: true}
       - {line: '| Group | Member | Host | Role | State | TL | Lag in MB |'}
   - id: member_leader
-    meaning: The member that holds the leader lock.
+    meaning: 'patronictl lists this member as the leader: it holds the leader lock.'
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -65,7 +67,7 @@ messages:
       - {line: '| pg1 | Leader | running |', fields: {role: leader, member: pg1, state: running}}
       - {line: '| patroni-1 | 172.18.0.4 | Leader | running | 2 |  |  |  |  |', fields: {role: leader, member: patroni-1, host: '172.18.0.4', state: running, timeline: '2'}}
   - id: member_starred
-    meaning: The member that holds the leader lock, which the earliest listings mark with a star.
+    meaning: 'patronictl lists this member as the leader (marked with a star): it holds the leader lock.'
     versions: "<=1.2"
     origin: patroni/ctl.py
     headless: true
@@ -76,7 +78,7 @@ messages:
     examples:
       - {line: '| batman | pg1 | 10.0.0.11 |   *    | running |         0 |', fields: {role: leader, scope: batman, member: pg1, host: '10.0.0.11', state: running, lag: '0'}}
   - id: member_standby_leader
-    meaning: The member that holds the lock of a standby cluster.
+    meaning: patronictl lists this member as the leader of a standby cluster.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -87,7 +89,7 @@ messages:
     examples:
       - {line: '| sb1 | 10.0.1.11 | Standby Leader | streaming | 3 | |', fields: {role: standby_leader, member: sb1, host: '10.0.1.11', state: streaming, timeline: '3'}}
   - id: member_sync_standby
-    meaning: A synchronous standby.
+    meaning: patronictl lists this member as a synchronous standby.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -99,7 +101,7 @@ messages:
       - {line: '| pg2 | pg2 | Sync Standby | streaming | 1 | 0 |', fields: {role: sync_standby, member: pg2, host: pg2, state: streaming, timeline: '1', lag: '0'}}
       - {line: '| batman | pg2 | 10.0.0.12 | Sync standby | running | 4 | 0.0 |', fields: {role: sync_standby, scope: batman, member: pg2, host: '10.0.0.12', state: running, timeline: '4', lag: '0'}}
   - id: member_quorum_standby
-    meaning: A standby whose confirmation counts towards the quorum of a commit.
+    meaning: patronictl lists this member as a standby that counts towards the quorum for synchronous commits.
     versions: ">=4.0"
     origin: patroni/ctl.py
     headless: true
@@ -110,7 +112,7 @@ messages:
     examples:
       - {line: '| pg2 | pg2 | Quorum Standby | streaming | 1 | 0 |', fields: {role: sync_standby, member: pg2, host: pg2, state: streaming, timeline: '1', lag: '0'}}
   - id: member_replica
-    meaning: Any other member.
+    meaning: patronictl lists this member as a replica.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -127,10 +129,11 @@ messages:
       - {line: '| pg2 | pg2 | Replica | streaming | 1 | 0/4000060 | 0 | 0/4000060 | 0 |', fields: {role: replica, member: pg2, host: pg2, state: streaming, timeline: '1', lsn: '0/4000060', lag: '0'}}
       - {line: '| pg2 | pg2 | Replica | streaming | 4 | 1/5000060 | 0 | 0/3000060 | 4128 |', fields: {role: replica, member: pg2, host: pg2, state: streaming, timeline: '4', lsn: '0/3000060', lag: '4128'}}
   - id: member_unnamed_running
-    meaning: A replica; 1.6 leaves its role empty.
+    meaning: patronictl lists this member as a running replica.
     versions: "1.6"
     origin: patroni/ctl.py
     headless: true
+    # 1.6 leaves the role of a replica empty.
     pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?\| +(?<state>running) +\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: 'running '
     event: cluster.member_listed
@@ -138,7 +141,7 @@ messages:
     examples:
       - {line: '| batman | pg2 | 10.0.0.12 |        | running |  4 |         0 |', fields: {role: replica, scope: batman, member: pg2, host: '10.0.0.12', state: running, timeline: '4', lag: '0'}}
   - id: member_unnamed_starting
-    meaning: A replica; 1.6 leaves its role empty.
+    meaning: patronictl lists this member as a replica that is starting or failed to start.
     versions: "1.6"
     origin: patroni/ctl.py
     headless: true
@@ -149,7 +152,7 @@ messages:
     examples:
       - {line: '| batman | pg2 | 10.0.0.12 |        | start failed |    |   unknown |', fields: {role: replica, scope: batman, member: pg2, host: '10.0.0.12', state: 'start failed', lag: unknown}}
   - id: member_unnamed_stopped
-    meaning: A replica; 1.6 leaves its role empty.
+    meaning: patronictl lists this member as a replica that is stopped, is stopping or failed to stop.
     versions: "1.6"
     origin: patroni/ctl.py
     headless: true
@@ -160,7 +163,7 @@ messages:
     examples:
       - {line: '| batman | pg2 | 10.0.0.12 |        | stopped |    |   unknown |', fields: {role: replica, scope: batman, member: pg2, host: '10.0.0.12', state: stopped, lag: unknown}}
   - id: member_unnamed_creating
-    meaning: A replica; 1.6 leaves its role empty.
+    meaning: patronictl lists this member as a replica that is still being created.
     versions: "1.6"
     origin: patroni/ctl.py
     headless: true
@@ -171,7 +174,7 @@ messages:
     examples:
       - {line: '| batman | pg2 | 10.0.0.12 |        | creating replica |    |   unknown |', fields: {role: replica, scope: batman, member: pg2, host: '10.0.0.12', state: 'creating replica', lag: unknown}}
   - id: border
-    meaning: A line of a table's frame.
+    meaning: This line is the border of a table.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -181,7 +184,7 @@ messages:
     near_misses:
       - '+ Cluster: postgres-cluster (7537073505429905430) -----+'
   - id: maintenance
-    meaning: Automatic failover is switched off.
+    meaning: 'The cluster is in maintenance mode: automatic failover is off.'
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -190,7 +193,7 @@ messages:
     examples:
       - {line: ' Maintenance mode: on', fields: {}}
   - id: switchover_scheduled
-    meaning: A switchover is due.
+    meaning: A switchover is scheduled for the time shown.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -200,7 +203,7 @@ messages:
     examples:
       - {line: ' Switchover scheduled at: 2025-08-11T02:00:00+00:00', fields: {action: switchover, time: '2025-08-11T02:00:00+00:00'}}
   - id: failover_scheduled
-    meaning: A failover is due.
+    meaning: A failover is scheduled for the time shown.
     versions: "1.6-2.0"
     origin: patroni/ctl.py
     headless: true
@@ -211,7 +214,7 @@ messages:
       - {line: ' Failover scheduled at: 2025-08-11T02:00:00+00:00', fields: {action: failover, time: '2025-08-11T02:00:00+00:00'}}
   # --- the same in machine formats ----------------------------------------------------------------------------------
   - id: tsv_header
-    meaning: A listing begins, separated by tabs.
+    meaning: This is the header of patronictl's member list in tab-separated format.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -220,7 +223,7 @@ messages:
     examples:
       - {line: "Cluster\tMember\tHost\tRole\tState\tTL\tLag in MB", fields: {}}
   - id: tsv_leader
-    meaning: The member that holds the leader lock.
+    meaning: 'patronictl lists this member as the leader: it holds the leader lock.'
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -232,7 +235,7 @@ messages:
       - {line: "postgres-cluster\tpg1\tpg1\tLeader\trunning\t1\t0", fields: {role: leader, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1', lag: '0'}}
       - {line: "postgres-cluster\tpg1\tpg1\tLeader\trunning\t1\t", fields: {role: leader, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1'}}
   - id: tsv_standby_leader
-    meaning: The member that holds the lock of a standby cluster.
+    meaning: patronictl lists this member as the leader of a standby cluster.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -243,7 +246,7 @@ messages:
     examples:
       - {line: "postgres-cluster\tpg1\tpg1\tStandby Leader\trunning\t1\t0", fields: {role: standby_leader, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1', lag: '0'}}
   - id: tsv_sync_standby
-    meaning: A synchronous standby.
+    meaning: patronictl lists this member as a synchronous standby.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -254,7 +257,7 @@ messages:
     examples:
       - {line: "postgres-cluster\tpg1\tpg1\tSync Standby\trunning\t1\t0", fields: {role: sync_standby, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1', lag: '0'}}
   - id: tsv_quorum_standby
-    meaning: A standby whose confirmation counts towards the quorum of a commit.
+    meaning: patronictl lists this member as a standby that counts towards the quorum for synchronous commits.
     versions: ">=4.0"
     origin: patroni/ctl.py
     headless: true
@@ -265,7 +268,7 @@ messages:
     examples:
       - {line: "postgres-cluster\tpg1\tpg1\tQuorum Standby\trunning\t1\t0", fields: {role: sync_standby, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1', lag: '0'}}
   - id: tsv_replica
-    meaning: Any other member.
+    meaning: patronictl lists this member as a replica.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -277,7 +280,7 @@ messages:
       - {line: "postgres-cluster\tpg1\tpg1\tReplica\trunning\t1\t0", fields: {role: replica, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1', lag: '0'}}
       - {line: "batman\tpg2\tpg2:5433\tReplica\tstreaming\t1\t0/4000060\t0\t0/4000060\t0", fields: {role: replica, scope: batman, member: pg2, host: pg2, port: '5433', state: streaming, timeline: '1', lsn: '0/4000060', lag: '0'}}
   - id: json_list
-    meaning: A listing on one line of JSON; its members are not read.
+    meaning: This is patronictl's member list in JSON; failscope does not read the members from it.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -286,7 +289,7 @@ messages:
     examples:
       - {line: '[{"Cluster": "postgres-cluster", "Member": "pg1", "Host": "pg1", "Role": "Leader", "State": "running", "TL": 1}]', fields: {scope: postgres-cluster}}
   - id: yaml_list
-    meaning: A member of a listing in YAML; its lines are not read.
+    meaning: This starts an entry of patronictl's member list in YAML; failscope does not read its details.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -297,7 +300,7 @@ messages:
       - {line: '- Cluster: postgres-cluster', fields: {scope: postgres-cluster}}
   # --- patronictl history -------------------------------------------------------------------------------------------
   - id: history_header
-    meaning: Names of the columns.
+    meaning: This is the header of patronictl's timeline history.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -348,7 +351,7 @@ messages:
     examples:
       - {line: '|  1 | 25623960 | reached consistency | 2025-08-10T21:57:59+00:00 | pg2 |', fields: {timeline: '1', lsn: '25623960', reason: 'reached consistency', time: '2025-08-10T21:57:59+00:00', leader: pg2}}
   - id: history_tsv
-    meaning: A timeline ended at this position; separated by tabs.
+    meaning: A timeline ended at this position (a decimal number of bytes).
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -359,7 +362,7 @@ messages:
       - {line: "2\t67198640\tno recovery target specified\t2025-08-10T21:57:59.104212+00:00\tpg2", fields: {timeline: '2', lsn: '67198640', reason: 'no recovery target specified', time: '2025-08-10T21:57:59.104212+00:00', leader: pg2}}
   # --- answers ------------------------------------------------------------------------------------------------------
   - id: upgrade_failed
-    meaning: pg_upgrade gave up, so that the cluster is still down; the file that it names below says why.
+    meaning: pg_upgrade failed, so the cluster is still down; the log file named in its output says why.
     versions: "all"
     origin: src/bin/pg_upgrade
     headless: true
@@ -391,7 +394,7 @@ messages:
     examples:
       - {line: '2025-08-10 22:10:09.11870 Successfully failed over to "pg1"', fields: {action: failover, state: done, time: '2025-08-10 22:10:09.11870', member: pg1}}
   - id: switched_elsewhere
-    meaning: The switchover ended at another member than was asked for.
+    meaning: The switchover promoted a different member than the one requested.
     versions: "1.6-4.1"
     origin: patroni/api.py
     headless: true
@@ -402,7 +405,7 @@ messages:
     examples:
       - {line: '2025-08-10 22:10:09.11870 Switched over to "pg3" instead of "pg2"', fields: {action: switchover, state: done, time: '2025-08-10 22:10:09.11870', member: pg3}}
   - id: failed_over_elsewhere
-    meaning: The failover ended at another member than was asked for.
+    meaning: The failover promoted a different member than the one requested.
     versions: "1.6-4.1"
     origin: patroni/api.py
     headless: true
@@ -423,7 +426,7 @@ messages:
     examples:
       - {line: 'Switchover failed, details: 412, leader name does not match', fields: {action: switchover, state: failed, code: '412', error: 'leader name does not match'}}
   - id: switchover_scheduled_ok
-    meaning: The switchover was put off to a later time.
+    meaning: The switchover was scheduled for later.
     versions: "1.6-4.1"
     origin: patroni/api.py
     headless: true
@@ -444,7 +447,7 @@ messages:
     examples:
       - {line: 'Failover failed, details: 412, leader name does not match', fields: {action: failover, state: failed, code: '412', error: 'leader name does not match'}}
   - id: failover_scheduled_ok
-    meaning: The failover was put off to a later time.
+    meaning: The failover was scheduled for later.
     versions: "1.6-4.1"
     origin: patroni/api.py
     headless: true
@@ -455,7 +458,7 @@ messages:
     examples:
       - {line: '2025-08-10 22:10:09.11870 Failover scheduled', fields: {action: failover, state: done, time: '2025-08-10 22:10:09.11870'}}
   - id: reinit_accepted
-    meaning: The member will be built anew; the copy runs in the background.
+    meaning: Patroni accepted the reinit; the member is being rebuilt in the background.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -465,7 +468,7 @@ messages:
     examples:
       - {line: 'Success: reinitialize for member pg1', fields: {action: reinit, state: done, member: pg1}}
   - id: reinit_refused
-    meaning: The request was refused.
+    meaning: The request to reinitialize the member failed.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -485,7 +488,7 @@ messages:
     examples:
       - {line: 'Success: restart on member pg1', fields: {action: restart, state: done, member: pg1}}
   - id: restart_refused
-    meaning: The request was refused.
+    meaning: The request to restart the member failed.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -495,7 +498,7 @@ messages:
     examples:
       - {line: 'Failed: restart on member pg1, status code=503, (restart already in progress)', fields: {action: restart, state: failed, member: pg1, code: '503', error: 'restart already in progress'}}
   - id: reload_accepted
-    meaning: The member will read its configuration again.
+    meaning: The member will reload its configuration.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -505,7 +508,7 @@ messages:
     examples:
       - {line: 'Success: reload on member pg1', fields: {action: reload, state: done, member: pg1}}
   - id: reload_refused
-    meaning: The request was refused.
+    meaning: The request to reload the member's configuration failed.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -515,7 +518,7 @@ messages:
     examples:
       - {line: 'Failed: reload on member pg1, status code=503, (restart already in progress)', fields: {action: reload, state: failed, member: pg1, code: '503', error: 'restart already in progress'}}
   - id: reinit_completed
-    meaning: The member was built anew.
+    meaning: 'The reinit is complete: the member has been rebuilt.'
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -525,7 +528,7 @@ messages:
     examples:
       - {line: 'Reinitialize is completed on: pg1', fields: {action: reinit, state: done, member: pg1}}
   - id: reinit_waiting
-    meaning: patronictl waits for the copy.
+    meaning: patronictl is waiting for the reinit to finish.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -533,7 +536,7 @@ messages:
     examples:
       - {line: 'Waiting for reinitialize to complete on: pg1'}
   - id: restart_scheduled
-    meaning: The restart was put off to a later time.
+    meaning: The restart was scheduled for later.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -543,7 +546,7 @@ messages:
     examples:
       - {line: 'Success: restart scheduled on member pg1', fields: {action: restart, state: done, member: pg1}}
   - id: restart_already_scheduled
-    meaning: Another restart is due already.
+    meaning: The restart was not scheduled because the member already has a scheduled restart.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -553,7 +556,7 @@ messages:
     examples:
       - {line: 'Failed: another restart is already scheduled on member pg1, status code=409, (Another restart is already scheduled)', fields: {action: restart, state: failed, member: pg1}}
   - id: paused
-    meaning: Automatic failover is switched off.
+    meaning: 'The cluster is in maintenance mode: automatic failover is off.'
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -573,7 +576,7 @@ messages:
     examples:
       - {line: 'Success: cluster management is resumed', fields: {action: resume, state: done}}
   - id: pause_waiting
-    meaning: patronictl waits until all members have seen it.
+    meaning: patronictl is waiting until all members have seen the pause or resume request.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -581,7 +584,7 @@ messages:
     examples:
       - {line: '''pause'' request sent, waiting until it is recognized by all nodes'}
   - id: reload_received
-    meaning: The member will read its configuration again.
+    meaning: The member will reload its configuration.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -601,7 +604,7 @@ messages:
     examples:
       - {line: 'Configuration changed', fields: {action: edit-config, state: done}}
   - id: flushed_switchover
-    meaning: A switchover that was due was called off.
+    meaning: A scheduled switchover was cancelled.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -611,7 +614,7 @@ messages:
     examples:
       - {line: 'Success: scheduled switchover deleted', fields: {action: flush, state: done}}
   - id: flushed_restart
-    meaning: A restart that was due was called off.
+    meaning: A scheduled restart was cancelled.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -642,7 +645,7 @@ messages:
     examples:
       - {line: 'Error: No candidates found to switchover to', fields: {state: failed, error: 'No candidates found to switchover to', action: switchover}}
   - id: error_configuration
-    meaning: patronictl was given no configuration of the store.
+    meaning: patronictl found no DCS settings in its configuration.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -652,7 +655,7 @@ messages:
     examples:
       - {line: 'Error: Can not find suitable configuration of distributed configuration store', fields: {state: failed, error: 'Can not find suitable configuration of distributed configuration store'}}
   - id: error_not_leader
-    meaning: The member that was named is not the leader.
+    meaning: The member named as leader in the command is not the leader.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -662,7 +665,7 @@ messages:
     examples:
       - {line: 'Error: Member pg2 is not the leader of cluster postgres-cluster', fields: {state: failed, member: pg2, error: 'Member pg2 is not the leader of cluster postgres-cluster'}}
   - id: error_candidate
-    meaning: The candidate that was named is unknown or unfit.
+    meaning: The candidate named in the command does not exist or cannot take over.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -672,7 +675,7 @@ messages:
     examples:
       - {line: 'Error: Candidate pg9 does not exist!', fields: {state: failed, member: pg9, error: 'Candidate pg9 does not exist!'}}
   - id: error_same
-    meaning: Candidate and leader are the same member.
+    meaning: patronictl refused the switchover because the candidate is already the leader.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -682,7 +685,7 @@ messages:
     examples:
       - {line: 'Error: Switchover target and source are the same.', fields: {action: switchover, state: failed, error: 'Switchover target and source are the same'}}
   - id: error_needs_candidate
-    meaning: A failover needs a candidate.
+    meaning: patronictl refused the failover because no candidate was named.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -692,7 +695,7 @@ messages:
     examples:
       - {line: 'Error: Failover could be performed only to a specific candidate', fields: {action: failover, state: failed, error: 'Failover could be performed only to a specific candidate'}}
   - id: error_already_paused
-    meaning: The cluster was paused before.
+    meaning: The cluster is already paused.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -702,7 +705,7 @@ messages:
     examples:
       - {line: 'Error: Cluster is already paused', fields: {action: pause, state: failed, error: 'Cluster is already paused'}}
   - id: error_not_paused
-    meaning: The cluster was not paused.
+    meaning: The cluster is not paused, so there is nothing to resume.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -712,7 +715,7 @@ messages:
     examples:
       - {line: 'Error: Cluster is not paused', fields: {action: resume, state: failed, error: 'Cluster is not paused'}}
   - id: error_aborted
-    meaning: The person or a failed check ended the command.
+    meaning: The patronictl command was aborted, by the user or by a failed check.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -733,7 +736,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:50,110 - ERROR - Failed to get list of machines from http://etcd1:2379/v3: MaxRetryError(''Connection refused'')', fields: {time: '2025-08-10 21:57:50,110', address: 'http://etcd1:2379/v3', error: 'MaxRetryError(''Connection refused'')'}}
   - id: error_store_request
-    meaning: One request to the store failed.
+    meaning: A request from patronictl to one of the endpoints of the DCS failed.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -744,7 +747,7 @@ messages:
       - {line: '2025-08-10 21:57:50,110 - ERROR - Request to server http://etcd1:2379 failed: MaxRetryError(''Connection refused'')', fields: {time: '2025-08-10 21:57:50,110', address: 'http://etcd1:2379', error: 'MaxRetryError(''Connection refused'')'}}
   # --- questions that patronictl asks -------------------------------------------------------------------------------
   - id: prompt_leader
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked for the name of the current primary.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -752,7 +755,7 @@ messages:
     examples:
       - {line: 'Primary [pg1]: pg1'}
   - id: prompt_candidate
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked which member should take over.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -760,7 +763,7 @@ messages:
     examples:
       - {line: 'Candidate [''pg2''] []: pg2'}
   - id: prompt_when
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked when the switchover, failover or restart should take place.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -768,7 +771,7 @@ messages:
     examples:
       - {line: 'When should the switchover take place (e.g. 2025-08-10T22:57 )  [now]:'}
   - id: prompt_sure
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked for confirmation.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -776,7 +779,7 @@ messages:
     examples:
       - {line: 'Are you sure you want to switchover cluster postgres-cluster, demoting current leader pg1? [y/N]: y'}
   - id: prompt_reinit
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked which member the command should apply to.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -784,7 +787,7 @@ messages:
     examples:
       - {line: 'Which member do you want to reinitialize [pg1, pg2]? []: pg1'}
   - id: prompt_version
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked whether to restart only members below a given PostgreSQL version.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -792,7 +795,7 @@ messages:
     examples:
       - {line: 'Restart if the PostgreSQL version is less than provided (e.g. 9.5.2)  []:'}
   - id: prompt_apply
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked whether to apply the configuration changes.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -800,7 +803,7 @@ messages:
     examples:
       - {line: 'Apply these changes? [y/N]: y'}
   - id: prompt_remove
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl warned that it is about to remove the cluster's state from the DCS.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -808,7 +811,7 @@ messages:
     examples:
       - {line: 'You are about to remove all information in DCS for postgres-cluster, please type: "Yes I am aware": Yes I am aware'}
   - id: prompt_remove_name
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked for the name of the cluster to confirm its removal.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -816,7 +819,7 @@ messages:
     examples:
       - {line: 'Please confirm the cluster name to remove: postgres-cluster'}
   - id: prompt_remove_leader
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked for the leader's name to confirm the removal of a healthy cluster.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -824,7 +827,7 @@ messages:
     examples:
       - {line: 'This cluster currently is healthy. Please specify the leader name to continue: pg1'}
   - id: topology_title
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl is about to print the current members of the cluster.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -832,7 +835,7 @@ messages:
     examples:
       - {line: 'Current cluster topology'}
   - id: version
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl printed its version.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -840,7 +843,7 @@ messages:
     examples:
       - {line: 'patronictl version 3.3.2'}
   - id: prompt_leader_v2
-    meaning: A question, a title or a remark of patronictl.
+    meaning: patronictl asked for the name of the current primary.
     versions: "<4.0"
     origin: patroni/ctl.py
     headless: true
@@ -849,7 +852,7 @@ messages:
       - {line: 'Master [pg1]: pg1'}
   # --- what surrounds a pasted transcript ---------------------------------------------------------------------------
   - id: markdown_fence
-    meaning: A code fence of Markdown that names its language.
+    meaning: This line opens a Markdown code block; it is not a log message.
     versions: "all"
     origin: Markdown
     headless: true
@@ -858,7 +861,7 @@ messages:
       - {line: '```bash'}
       - {line: '```text'}
   - id: configuration_line
-    meaning: A setting as patronictl show-config or edit-config prints it.
+    meaning: This is a cluster setting, as printed by patronictl show-config or edit-config.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -886,7 +889,7 @@ messages:
       - {line: 'ttl: 30'}
   # --- patronictl commands as typed ---------------------------------------------------------------------------------
   - id: command_list
-    meaning: Somebody looked at the members.
+    meaning: Somebody listed the cluster's members.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -901,7 +904,7 @@ messages:
       - {line: 'kubectl exec -it pg-0 -- patronictl list', fields: {action: list}}
       - {line: 'sudo -u postgres /opt/patroni/bin/patronictl -c /etc/patroni.yml list', fields: {action: list}}
   - id: command_topology
-    meaning: Somebody looked at who follows whom.
+    meaning: Somebody listed the cluster's replication topology.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -912,7 +915,7 @@ messages:
     examples:
       - {line: '$ patronictl -c /etc/patroni.yml topology', fields: {action: topology}}
   - id: command_history
-    meaning: Somebody looked at the past leaders.
+    meaning: Somebody listed the cluster's failover history.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -968,7 +971,7 @@ messages:
     examples:
       - {line: '$ patronictl -c /etc/patroni.yml edit-config -s failsafe_mode=true --force', fields: {action: edit-config}}
   - id: command_remove
-    meaning: Somebody removed the cluster from the store.
+    meaning: Somebody ran patronictl remove, which deletes the cluster's state from the DCS.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -979,7 +982,7 @@ messages:
     examples:
       - {line: '$ patronictl -c /etc/patroni.yml remove batman', fields: {action: remove, scope: batman}}
   - id: command_flush
-    meaning: Somebody called a planned change off.
+    meaning: Somebody cancelled a scheduled switchover or restart.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -1001,7 +1004,7 @@ messages:
     examples:
       - {line: '$ patronictl demote-cluster batman', fields: {action: demote-cluster, scope: batman}}
   - id: command_promote_cluster
-    meaning: Somebody turned a standby cluster into a cluster of its own.
+    meaning: Somebody promoted a standby cluster to a primary cluster.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -1012,7 +1015,7 @@ messages:
     examples:
       - {line: '$ patronictl promote-cluster batman', fields: {action: promote-cluster, scope: batman}}
   - id: command_reinit
-    meaning: Somebody had a member built anew; its data is removed.
+    meaning: Somebody ran patronictl reinit, which deletes a member's data and rebuilds it.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -1025,7 +1028,7 @@ messages:
       - {line: 'patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force', fields: {action: reinit, scope: postgres-cluster, member: pg1}}
       - {line: '[root@pg1 ~]# patronictl reinit --force batman pg2 --wait', fields: {action: reinit, scope: batman, member: pg2}}
   - id: command_restart
-    meaning: Somebody restarted a member's server.
+    meaning: Somebody restarted PostgreSQL with patronictl.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -1037,7 +1040,7 @@ messages:
       - {line: '$ patronictl -c /etc/patroni.yml restart batman pg2 --force', fields: {action: restart, scope: batman, member: pg2}}
       - {line: '$ patronictl restart batman -r replica --pending', fields: {action: restart, scope: batman}}
   - id: command_reload
-    meaning: Somebody had the configuration read again.
+    meaning: Somebody reloaded the configuration with patronictl.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -1048,7 +1051,7 @@ messages:
     examples:
       - {line: '$ patronictl -c /etc/patroni.yml reload batman pg2', fields: {action: reload, scope: batman, member: pg2}}
   - id: command_switchover
-    meaning: Somebody asked for a planned change of the leader.
+    meaning: Somebody requested a switchover.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -1072,7 +1075,7 @@ messages:
     examples:
       - {line: '$ patronictl -c /etc/patroni.yml failover --candidate pg2 --force # no leader left', fields: {action: failover, candidate: pg2}}
   - id: command_other
-    meaning: Another command of patronictl.
+    meaning: Somebody ran a patronictl command.
     versions: "1.6-4.1"
     origin: patroni/ctl.py
     headless: true
@@ -1082,7 +1085,7 @@ messages:
       - {line: '$ patronictl -c /etc/patroni.yml dsn batman'}
   # --- other commands as typed --------------------------------------------------------------------------------------
   - id: etcdctl
-    meaning: A command for the store.
+    meaning: Somebody ran an etcdctl command.
     versions: "all"
     origin: shell
     headless: true
@@ -1139,7 +1142,7 @@ messages:
     examples:
       - {line: '$ docker restart pg1', fields: {action: restart, member: pg1}}
   - id: docker_pause
-    meaning: Somebody froze a container.
+    meaning: Somebody paused a container, which freezes its processes.
     versions: "all"
     origin: shell
     headless: true
@@ -1150,7 +1153,7 @@ messages:
     examples:
       - {line: '$ docker pause pg1', fields: {action: pause, member: pg1}}
   - id: docker_unpause
-    meaning: Somebody thawed a container.
+    meaning: Somebody unpaused a container.
     versions: "all"
     origin: shell
     headless: true
@@ -1172,7 +1175,7 @@ messages:
     examples:
       - {line: '$ docker rm -f pg1', fields: {action: remove, member: pg1}}
   - id: docker_network_disconnect
-    meaning: Somebody took a container off a network.
+    meaning: Somebody disconnected a container from a network.
     versions: "all"
     origin: shell
     headless: true
@@ -1183,7 +1186,7 @@ messages:
     examples:
       - {line: '$ docker network disconnect -f app_default pg1', fields: {action: disconnect, member: pg1}}
   - id: docker_network_connect
-    meaning: Somebody put a container on a network.
+    meaning: Somebody connected a container to a network.
     versions: "all"
     origin: shell
     headless: true
@@ -1194,7 +1197,7 @@ messages:
     examples:
       - {line: '$ docker network connect app_default pg1', fields: {action: connect, member: pg1}}
   - id: compose_stop
-    meaning: Somebody stopped services.
+    meaning: Somebody stopped Docker Compose services.
     versions: "all"
     origin: shell
     headless: true
@@ -1206,7 +1209,7 @@ messages:
       - {line: '$ docker compose stop pg1', fields: {action: stop, member: pg1}}
       - {line: '$ docker-compose -f app.yml stop', fields: {action: stop}}
   - id: compose_kill
-    meaning: Somebody killed services.
+    meaning: Somebody killed Docker Compose services.
     versions: "all"
     origin: shell
     headless: true
@@ -1217,7 +1220,7 @@ messages:
     examples:
       - {line: '$ docker compose kill -s SIGKILL pg1', fields: {action: kill, member: pg1}}
   - id: compose_up
-    meaning: Somebody started services.
+    meaning: Somebody started Docker Compose services.
     versions: "all"
     origin: shell
     headless: true
@@ -1230,7 +1233,7 @@ messages:
       - {line: '$ docker compose up -d --force-recreate pg1', fields: {action: start, member: pg1}}
       - {line: '$ docker compose up', fields: {action: start}}
   - id: compose_start
-    meaning: Somebody started services.
+    meaning: Somebody started Docker Compose services.
     versions: "all"
     origin: shell
     headless: true
@@ -1241,7 +1244,7 @@ messages:
     examples:
       - {line: '$ docker compose start pg1', fields: {action: start, member: pg1}}
   - id: compose_restart
-    meaning: Somebody restarted services.
+    meaning: Somebody restarted Docker Compose services.
     versions: "all"
     origin: shell
     headless: true
@@ -1252,7 +1255,7 @@ messages:
     examples:
       - {line: '$ docker compose restart pgbouncer', fields: {action: restart, member: pgbouncer}}
   - id: compose_down
-    meaning: Somebody took the whole project down.
+    meaning: Somebody ran docker compose down, which stops and removes containers.
     versions: "all"
     origin: shell
     headless: true
@@ -1263,7 +1266,7 @@ messages:
     examples:
       - {line: '$ docker compose down -v', fields: {action: down}}
   - id: compose_pause
-    meaning: Somebody froze services.
+    meaning: Somebody paused Docker Compose services, which freezes their processes.
     versions: "all"
     origin: shell
     headless: true
@@ -1274,7 +1277,7 @@ messages:
     examples:
       - {line: '$ docker compose pause pg1', fields: {action: pause, member: pg1}}
   - id: compose_unpause
-    meaning: Somebody thawed services.
+    meaning: Somebody unpaused Docker Compose services.
     versions: "all"
     origin: shell
     headless: true
@@ -1285,7 +1288,7 @@ messages:
     examples:
       - {line: '$ docker compose unpause pg1', fields: {action: unpause, member: pg1}}
   - id: compose_rm
-    meaning: Somebody removed services.
+    meaning: Somebody removed the containers of Docker Compose services.
     versions: "all"
     origin: shell
     headless: true
@@ -1296,7 +1299,7 @@ messages:
     examples:
       - {line: '$ docker compose rm -sf pg1', fields: {action: remove, member: pg1}}
   - id: docker_other
-    meaning: A docker command that changes nothing in the cluster.
+    meaning: Somebody ran a docker command that failscope does not count as a change to the cluster.
     versions: "all"
     origin: shell
     headless: true
@@ -1340,7 +1343,7 @@ messages:
     examples:
       - {line: '$ kubectl scale statefulset pg-cluster --replicas=0', fields: {action: scale}}
   - id: kubectl_drain
-    meaning: Somebody emptied a node.
+    meaning: Somebody drained a Kubernetes node.
     versions: "all"
     origin: shell
     headless: true
@@ -1351,7 +1354,7 @@ messages:
     examples:
       - {line: '$ kubectl drain node-3 --ignore-daemonsets', fields: {action: drain, host: node-3}}
   - id: kubectl_other
-    meaning: A kubectl command that changes nothing in the cluster.
+    meaning: Somebody ran a kubectl command that failscope does not count as a change to the cluster.
     versions: "all"
     origin: shell
     headless: true
@@ -1420,7 +1423,7 @@ messages:
       - {line: '# systemctl reload patroni', fields: {action: reload, process: patroni}}
       - {line: '[root@pg1 ~]# systemctl reload patroni.service', fields: {action: reload, host: pg1, process: patroni}}
   - id: systemctl_other
-    meaning: A systemctl command that changes nothing in the cluster.
+    meaning: Somebody ran a systemctl command that does not start or stop anything by default.
     versions: "all"
     origin: shell
     headless: true
@@ -1463,7 +1466,7 @@ messages:
       - {line: '# pkill -9 postgres', fields: {action: kill, signal: '9', process: postgres}}
       - {line: '# killall -KILL patroni', fields: {action: kill, signal: KILL, process: patroni}}
   - id: pg_ctl
-    meaning: Somebody started, stopped or promoted the server past its agent.
+    meaning: Somebody controlled PostgreSQL directly with pg_ctl, bypassing any cluster manager such as Patroni.
     versions: "all"
     origin: shell
     headless: true
@@ -1474,7 +1477,7 @@ messages:
       - {line: '$ pg_ctl -D /var/lib/postgresql/data stop -m immediate', fields: {action: stop, mode: immediate}}
       - {line: '$ pg_ctl promote -D /var/lib/postgresql/data', fields: {action: promote}}
   - id: reboot
-    meaning: Somebody rebooted or switched off a host.
+    meaning: Somebody rebooted a host.
     versions: "all"
     origin: shell
     headless: true
@@ -1485,7 +1488,7 @@ messages:
     examples:
       - {line: '[root@pg1 ~]# reboot', fields: {action: reboot, host: pg1}}
   - id: iptables
-    meaning: Somebody changed a packet filter.
+    meaning: Somebody changed firewall rules with iptables.
     versions: "all"
     origin: shell
     headless: true

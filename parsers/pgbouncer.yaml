@@ -54,7 +54,7 @@ messages:
 
   # Connections towards the server.
   - id: server_connected
-    meaning: The pool opened a connection to the server or the proxy before it; the login is still to come.
+    meaning: PgBouncer opened a connection to PostgreSQL, or to a proxy in front of it, and has not logged in yet.
     versions: '1.12-1.25'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -69,7 +69,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@[2001:db8::7]:5432 new connection to server (from [2001:db8::8]:59828)'
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '[2001:db8::7]:5432', local_address: '[2001:db8::8]:59828'}
   - id: server_crashed
-    meaning: The server, or the proxy before it, cut the connection without a word. Equal small ages in a row mean that no attempt got through.
+    meaning: PostgreSQL, or a proxy in front of it, closed PgBouncer's connection unexpectedly. If this repeats with the same small age, no attempt is getting through.
     versions: '1.12-1.25'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -88,7 +88,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: server conn crashed? (age=15s)'
   - id: server_gone
-    meaning: The server had closed the connection when the pooler wanted to use it.
+    meaning: The server had already closed the connection when PgBouncer tried to use it.
     versions: '1.12-1.25'
     origin: client.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -99,7 +99,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: server connection closed (age=15s)'
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '15', reason: crashed}
   - id: server_connect_failed
-    meaning: The server or the proxy refused the connection, or could not be reached.
+    meaning: 'PgBouncer could not connect: PostgreSQL, or a proxy in front of it, refused the connection or was unreachable.'
     versions: '1.12-1.25'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -116,7 +116,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: cannot connect (age=0s)'
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '0', reason: connect_failed}
   - id: server_connect_timeout
-    meaning: Connecting and logging in took longer than server_connect_timeout.
+    meaning: PgBouncer could not connect and log in to the server within server_connect_timeout.
     versions: '1.12-1.25'
     origin: janitor.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -128,7 +128,7 @@ messages:
         fields: {pointer: '0x55e095728ef0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '5', reason: connect_timeout}
         real: true
   - id: server_unresolved
-    meaning: The name of the server did not resolve.
+    meaning: PgBouncer could not resolve the server's host name.
     versions: '1.13-1.25'
     origin: objects.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -140,7 +140,7 @@ messages:
         fields: {pointer: '0x5571eb4aceb0', database: nohost, user: postgres, peer: '(bad-af):0', age_s: '0', reason: dns}
         real: true
   - id: server_login_refused
-    meaning: The server turned the login away; the line before has its words.
+    meaning: PgBouncer closed a server connection because PostgreSQL rejected its login.
     versions: '1.12-1.25'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -152,7 +152,7 @@ messages:
         fields: {pointer: '0x560a0baa9ef0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '0', reason: login_failed}
         real: true
   - id: server_query_timeout
-    meaning: A query took longer than query_timeout.
+    meaning: PgBouncer closed a server connection because a query took longer than query_timeout.
     versions: '1.12-1.25'
     origin: janitor.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -164,7 +164,7 @@ messages:
         fields: {pointer: '0x55e9efe02d00', database: good, user: postgres, peer: '127.0.0.1:25004', age_s: '3', reason: query_timeout}
         real: true
   - id: server_lifetime
-    meaning: server_lifetime is over.
+    meaning: PgBouncer closed a server connection that had reached server_lifetime.
     versions: '1.12-1.25'
     origin: janitor.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -175,7 +175,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: server lifetime over (age=3600s)'
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '3600', reason: lifetime}
   - id: server_idle
-    meaning: server_idle_timeout is over.
+    meaning: PgBouncer closed a server connection that had been idle for server_idle_timeout.
     versions: '1.12-1.25'
     origin: janitor.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -186,7 +186,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: server idle timeout (age=615s)'
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '615', reason: idle}
   - id: server_obsolete
-    meaning: 'The target of the connection changed: RECONNECT, a reload, or another address behind the name.'
+    meaning: PgBouncer closed an outdated server connection after a RECONNECT, a configuration change or a DNS change.
     versions: '1.12-1.25'
     origin: objects.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -201,7 +201,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: connect string changed (age=15s)'
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '15', reason: obsolete}
   - id: server_closed
-    meaning: The pooler closed a connection for another reason.
+    meaning: PgBouncer closed a server connection; the line gives the reason.
     versions: '1.12-1.25'
     origin: objects.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -229,7 +229,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: evicted (age=15s)'
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', error: evicted, age_s: '15', reason: other}
   - id: login_failed
-    meaning: The server answered the login of the pooler with an error.
+    meaning: PostgreSQL rejected PgBouncer's login with this error.
     versions: '1.12-1.25'
     origin: server.c
     pattern: '(?:S: login failed|server login failed): (?:[A-Z]+:? )?(?<error>.+)'
@@ -247,7 +247,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: login failed (age=0s)'
   - id: packet_when_idle
-    meaning: A server spoke to a connection that no client uses, mostly its farewell.
+    meaning: PostgreSQL sent a message on an idle pooled connection, usually an error just before closing it.
     versions: '1.12-1.25'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -256,7 +256,7 @@ messages:
       - line: '2026-11-23 01:43:19.917 UTC [1] WARNING S-0x55a4dfdc9150: postgres/postgres@192.168.100.7:5432 got packet ''E'' from server when not linked'
         real: true
   - id: tls_established
-    meaning: TLS towards the server is up.
+    meaning: PgBouncer established a TLS connection to the server.
     versions: '1.12-1.25'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
@@ -264,14 +264,14 @@ messages:
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 SSL established: TLSv1.3/TLS_AES_256_GCM_SHA384/ECDH=X25519'
   - id: tls_failed
-    meaning: TLS could not be agreed; a closing line follows.
+    meaning: PgBouncer could not set up TLS on a connection.
     versions: '1.12-1.25'
     origin: sbuf.c
     pattern: '(?:TLS (?:handshake|accept|connect) error|TLS startup failed|server refused SSL)'
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] WARNING TLS handshake error: handshake failed: error:0A000126:SSL routines::unexpected eof while reading'
   - id: connect_failed
-    meaning: The cause of a failed connection; a closing line follows.
+    meaning: PgBouncer could not open a connection to the server; the line gives the reason.
     versions: '1.12-1.25'
     origin: sbuf.c
     pattern: 'sbuf_connect failed'
@@ -280,7 +280,7 @@ messages:
         real: true
       - line: '2025-08-10 21:57:39.244 UTC [1] WARNING sbuf_connect failed to connect to 192.168.100.7: Connection refused'
   - id: unresolved
-    meaning: The name of a server did not resolve.
+    meaning: PgBouncer could not resolve a server's host name.
     versions: '1.12-1.25'
     origin: dnslookup.c
     pattern: 'DNS lookup failed: (?<host>[^\s:]+)(?:: result=| - )'
@@ -292,7 +292,7 @@ messages:
 
   # Clients come and go.
   - id: login_attempt
-    meaning: A client connects.
+    meaning: A client is logging in to PgBouncer.
     versions: '1.12-1.25'
     origin: client.c
     pattern: 'login attempt: db='
@@ -312,7 +312,7 @@ messages:
       - line: '2025-08-10 21:57:22.191 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60872 closing because: client close request (age=0s)'
         real: true
   - id: client_vanished
-    meaning: 'A client went away without a word: it gave up, died, or was a health probe.'
+    meaning: 'A client disconnected without ending its session: it gave up, died, or was a health probe.'
     versions: '1.12-1.25'
     origin: client.c
     pattern: 'closing because: client unexpected eof '
@@ -320,7 +320,7 @@ messages:
       - line: '2026-11-23 07:14:10.578 UTC [15854] LOG C-0x55e9efdfb160: good/postgres@127.0.0.1:45208 closing because: client unexpected eof (age=1s)'
         real: true
   - id: client_idle
-    meaning: client_idle_timeout is over.
+    meaning: PgBouncer disconnected a client that had been idle for client_idle_timeout.
     versions: '1.12-1.25'
     origin: janitor.c
     pattern: '(?:closing because|pooler error): client_idle_timeout'
@@ -329,7 +329,7 @@ messages:
 
   # Clients that are sent away.
   - id: wait_timeout
-    meaning: A client waited in vain for a server connection until query_wait_timeout, or query_timeout, was over.
+    meaning: PgBouncer disconnected a client that had waited for the server longer than query_wait_timeout or query_timeout.
     versions: '1.12-1.25'
     origin: janitor.c
     pattern: '(?:closing because|pooler error): (?:query_wait_timeout|query_timeout)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -348,7 +348,7 @@ messages:
     near_misses:
       - '2026-11-23 07:14:16.898 UTC [15854] LOG C-0x55e9efdfb620: good/postgres@127.0.0.1:46170 closing because: query timeout (age=3s)'
   - id: login_timeout
-    meaning: A new client was not served in client_login_timeout because no server connection came up.
+    meaning: PgBouncer disconnected a new client because no server connection came up within client_login_timeout.
     versions: '1.12-1.25'
     origin: janitor.c
     pattern: '(?:closing because|pooler error): client_login_timeout \(server down\)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -360,7 +360,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 pooler error: client_login_timeout (server down)'
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', reason: login_timeout}
   - id: login_unfinished
-    meaning: A client did not finish its own login in time.
+    meaning: A client did not finish logging in to PgBouncer in time.
     versions: '1.12-1.25'
     origin: janitor.c
     pattern: '(?:closing because|pooler error): (?<error>client_login_timeout)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -376,7 +376,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: client_login_timeout (server down) (age=60s)'
   - id: login_failing
-    meaning: A client was sent away at once because the last login to the server failed and server_login_retry is not over.
+    meaning: PgBouncer rejected a client because its last login to the server failed and server_login_retry has not passed yet.
     versions: '1.17-1.25'
     origin: objects.c
     pattern: '(?:closing because|pooler error): server login has been failing, (?:try again later|cached error: (?<error>.+?)) \(server_login_retry\)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -392,7 +392,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: server login has been failing, cached error: the database system is starting up (server_login_retry) (age=15s)'
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', error: the database system is starting up, age_s: '15', reason: server_login}
   - id: cannot_connect
-    meaning: A client was sent away at once because the last login to the server failed.
+    meaning: PgBouncer rejected a client because its last login to the server failed.
     versions: '1.12-1.16'
     origin: objects.c
     pattern: '(?:closing because|pooler error): pgbouncer cannot connect to server(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -404,7 +404,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: pgbouncer cannot connect to server (age=15s)'
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', age_s: '15', reason: server_login}
   - id: server_login_failed
-    meaning: The waiting clients were sent away because the pooler cannot log in to the server at all.
+    meaning: PgBouncer disconnected a waiting client because it cannot log in to the server.
     versions: '1.12-1.25'
     origin: proto.c
     pattern: '(?:closing because|pooler error): server login failed: (?<error>.+?)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -416,7 +416,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 pooler error: server login failed: invalid server signature'
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', error: invalid server signature, reason: server_login}
   - id: server_refused
-    meaning: The waiting clients were sent away with the words in which the server refused the login.
+    meaning: PostgreSQL rejected PgBouncer's login, so PgBouncer disconnected a waiting client with the same error.
     versions: '1.12-1.25'
     origin: proto.c
     pattern: '(?:closing because|pooler error): (?<error>the database system is [^(]+?|no pg_hba\.conf entry .+?|password authentication failed for user .+?|(?:role|database) "[^"]*" does not exist|sorry, too many clients already|remaining connection slots are .+?)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -438,7 +438,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: password authentication failed (age=0s)'
   - id: too_many
-    meaning: A limit for clients is used up.
+    meaning: PgBouncer rejected a client because a limit on client connections was reached.
     versions: '1.12-1.25'
     origin: client.c
     pattern: '(?:closing because|pooler error): (?<error>no more connections allowed \(max_client_conn\)|client connections exceeded \(\w+\))(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -451,7 +451,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: client connections exceeded (max_user_client_connections) (age=15s)'
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', error: 'client connections exceeded (max_user_client_connections)', age_s: '15', reason: too_many}
   - id: no_database
-    meaning: A client asked for a database that the pooler does not know or that is disabled.
+    meaning: A client asked for a database that PgBouncer does not know or that is disabled.
     versions: '1.12-1.25'
     origin: client.c
     pattern: '(?:closing because|pooler error): (?<error>no such database: .+?|database ".*" is disabled|database does not allow connections: .+?)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -465,7 +465,7 @@ messages:
         fields: {pointer: '0x55e9efdfd040', database: good, user: postgres, peer: '127.0.0.1:37074', error: 'database "good" is disabled', reason: no_database}
         real: true
   - id: authentication
-    meaning: A client could not prove who it is.
+    meaning: A client failed to authenticate to PgBouncer.
     versions: '1.12-1.25'
     origin: client.c
     pattern: '(?:closing because|pooler error): (?<error>(?:"trust" |password |SASL |PAM |LDAP |GSSAPI |certificate )authentication failed|no such user|login rejected|unix socket login rejected|TLS certificate name mismatch|TLS connection required)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -484,7 +484,7 @@ messages:
     near_misses:
       - '2021-03-10 19:18:07.736 MSK [63738] WARNING C-0x2675d78: pgbouncer/pgbouncer@[::1]:57584 pooler error: password authentication failed for user "pgbouncer"'
   - id: client_cut
-    meaning: A client lost its session because the server connection under it broke.
+    meaning: A client lost its session because PgBouncer's connection to the server broke.
     versions: '1.12-1.25'
     origin: objects.c
     pattern: '(?:closing because|pooler error): server (?:conn crashed\?|connection closed)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -500,7 +500,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: server conn crashed? (age=15s)'
   - id: turned_away
-    meaning: The pooler is being stopped and takes no clients.
+    meaning: PgBouncer disconnected a client because it is shutting down.
     versions: '1.23-1.25'
     origin: client.c
     pattern: '(?:closing because|pooler error): (?:pooler is shutting down|server shutting down)(?: \(age=(?<age_s>\d+)s?\))?$'
@@ -512,7 +512,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 pooler error: server shutting down'
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', reason: shutting_down}
   - id: client_failed
-    meaning: A client was sent away for another reason.
+    meaning: PgBouncer disconnected a client; the line gives the reason.
     versions: '1.12-1.25'
     origin: objects.c
     pattern: 'closing because: (?<error>.+?) \(age=(?<age_s>\d+)s?\)$'
@@ -531,7 +531,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: admin forced disconnect (age=15s)'
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', error: admin forced disconnect, age_s: '15', reason: other}
   - id: client_told
-    meaning: A client was told why it is sent away, for another reason.
+    meaning: PgBouncer sent this error to a client and disconnected it.
     versions: '1.12-1.25'
     origin: objects.c
     pattern: 'pooler error: (?<error>.+)'
@@ -542,7 +542,7 @@ messages:
         fields: {pointer: '0x55e9efdfb160', database: good, user: postgres, peer: '127.0.0.1:45200', error: idle transaction timeout, reason: other}
         real: true
   - id: reserve_used
-    meaning: The pool is too small for the clients that wait; a reserve connection is taken.
+    meaning: Clients have waited too long for a pooled connection, so PgBouncer is using its reserve pool.
     versions: '1.12-1.25'
     origin: objects.c
     pattern: 'taking connection from reserve_pool'
@@ -553,7 +553,7 @@ messages:
         fields: {pointer: '0x55e9efdfb3c0', database: good, user: postgres, peer: '127.0.0.1:45216', reason: pool}
         real: true
   - id: login_echo
-    meaning: Details of a login that fails; a closing line follows.
+    meaning: PgBouncer logged a problem with a client's login or startup parameters.
     versions: '1.12-1.25'
     origin: client.c
     pattern: '(?:login failed: db=|no such user: |unsupported startup parameter: |ignoring startup parameter: )'
@@ -563,7 +563,7 @@ messages:
       - line: '2026-11-23 07:14:18.580 UTC [15854] LOG C-0x55e9efdfb620: (nodb)/(nouser)@127.0.0.1:46172 no such user: nosuchuser'
         real: true
   - id: database_registered
-    meaning: A database that is not in the configuration was added on demand, or dropped again.
+    meaning: PgBouncer added a database on demand that is not in its configuration, or dropped one.
     versions: '1.12-1.25'
     origin: objects.c
     pattern: '(?:registered new auto-database|dropping database '')'
@@ -573,7 +573,7 @@ messages:
 
   # The life of the process.
   - id: stats
-    meaning: Averages of the last stats_period.
+    meaning: PgBouncer logged its average traffic over the last stats_period.
     versions: '1.12-1.25'
     origin: stats.c
     pattern: 'stats: \d+ xacts/s'
@@ -582,7 +582,7 @@ messages:
         real: true
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG stats: 1 xacts/s, 1 queries/s, 0 client parses/s, 0 server parses/s, 0 binds/s, in 97 B/s, out 161 B/s, xact 2104 us, query 2104 us, wait 401 us'
   - id: started
-    meaning: The pooler started.
+    meaning: PgBouncer started.
     versions: '1.12-1.25'
     origin: main.c
     pattern: 'process up: (?:PgBouncer|pgbouncer) (?<version>[^\s,]+)'
@@ -592,7 +592,7 @@ messages:
         fields: {version: '1.18.0'}
         real: true
   - id: startup_notes
-    meaning: Notes at start.
+    meaning: PgBouncer logged its limits or listening sockets at startup.
     versions: '1.12-1.25'
     origin: pooler.c
     pattern: '(?:kernel file descriptor limit: |File descriptor limit: |listening on |sockets? passed from service manager)'
@@ -604,7 +604,7 @@ messages:
       - line: '2026-11-23 01:43:00.449 UTC [1] LOG listening on unix:/tmp/.s.PGSQL.6432'
         real: true
   - id: stopping
-    meaning: A signal told the pooler to stop; newer releases wait for clients or servers unless it is repeated.
+    meaning: PgBouncer received a signal to stop. Depending on the signal and version, it exits at once or waits for open connections.
     versions: '1.12-1.25'
     origin: main.c
     pattern: 'got SIG(?:INT|TERM|QUIT)(?:,| while )'
@@ -625,7 +625,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG got SIGQUIT, fast exit'
         fields: {reason: signal}
   - id: stopped
-    meaning: The pooler ends because its last connection is gone, or another process took over.
+    meaning: PgBouncer is exiting because its last connection has closed, or because it was stopped during a takeover or suspend.
     versions: '1.12-1.25'
     origin: janitor.c
     pattern: '(?:(?:server|client) connections dropped, exiting|(?:takeover|suspend) was in progress, going down immediately)'
@@ -637,7 +637,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG client connections dropped, exiting'
         fields: {reason: other}
   - id: shutdown_command
-    meaning: An operator told the pooler to stop.
+    meaning: Somebody told PgBouncer to shut down.
     versions: '1.12-1.25'
     origin: admin.c
     pattern: 'SHUTDOWN(?: \w+)? command issued'
@@ -650,7 +650,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG SHUTDOWN WAIT_FOR_CLIENTS command issued'
         fields: {reason: admin}
   - id: paused
-    meaning: 'An operator stopped the traffic: new queries wait, or are refused after DISABLE and KILL.'
+    meaning: 'Somebody stopped traffic through PgBouncer: new queries wait, or are refused after DISABLE and KILL.'
     versions: '1.12-1.25'
     origin: admin.c
     pattern: '(?<action>PAUSE|SUSPEND|DISABLE|KILL)(?: ''[^'']*'')? command issued'
@@ -669,7 +669,7 @@ messages:
         fields: {action: KILL}
         real: true
   - id: resumed
-    meaning: An operator let the traffic go on.
+    meaning: Somebody resumed traffic through PgBouncer.
     versions: '1.12-1.25'
     origin: admin.c
     pattern: '(?<action>RESUME|ENABLE)(?: ''[^'']*'')? command issued'
@@ -682,7 +682,7 @@ messages:
         fields: {action: ENABLE}
         real: true
   - id: paused_by_signal
-    meaning: A signal stopped the traffic.
+    meaning: PgBouncer received SIGUSR1 and is pausing all traffic.
     versions: '1.12-1.25'
     origin: main.c
     pattern: 'got SIGUSR1, pausing'
@@ -692,7 +692,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG got SIGUSR1, pausing all activity'
         fields: {action: PAUSE}
   - id: resumed_by_signal
-    meaning: A signal let the traffic go on.
+    meaning: PgBouncer received SIGUSR2 and resumed traffic.
     versions: '1.12-1.25'
     origin: main.c
     pattern: 'got SIGUSR2, continuing from '
@@ -702,14 +702,14 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG got SIGUSR2, continuing from PAUSE'
         fields: {action: RESUME}
   - id: signal_without_effect
-    meaning: A signal that changed nothing.
+    meaning: PgBouncer received a signal to pause or resume, but it had no effect.
     versions: '1.12-1.25'
     origin: main.c
     pattern: 'got SIGUSR[12], but '
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG got SIGUSR1, but already paused/suspended'
   - id: reloading
-    meaning: The configuration is being read again.
+    meaning: PgBouncer is reloading its configuration.
     versions: '1.12-1.25'
     origin: main.c
     pattern: 'got SIGHUP, re-reading config'
@@ -717,7 +717,7 @@ messages:
       - line: '2026-11-23 01:49:07.261 UTC [1] LOG got SIGHUP, re-reading config'
         real: true
   - id: commands
-    meaning: Commands on the console that do not stop the traffic.
+    meaning: Somebody ran a command on PgBouncer's admin console that does not pause traffic.
     versions: '1.12-1.25'
     origin: admin.c
     pattern: '(?:RELOAD|RECONNECT|WAIT_CLOSE|KILL_CLIENT)(?: [^'']\S*| ''[^'']*'')? command issued'
@@ -727,14 +727,14 @@ messages:
       - line: '2026-11-23 07:14:27.194 UTC [15854] LOG WAIT_CLOSE ''good'' command issued'
         real: true
   - id: takeover
-    meaning: A new process takes over the sockets of the old one.
+    meaning: A new PgBouncer process is taking over the sockets of the old one.
     versions: '1.12-1.25'
     origin: takeover.c
     pattern: '(?:disko over|old process killed|waiting for old pidfile|takeover_|socket takeover|canceling shutdown)'
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG disko over, going background'
   - id: no_file_descriptors
-    meaning: The pooler is out of file descriptors and takes no clients.
+    meaning: PgBouncer is out of file descriptors and accepts no new clients.
     versions: '1.12-1.25'
     origin: pooler.c
     pattern: 'accept\(\) failed: (?<error>Too many open files.*)'
@@ -743,7 +743,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] ERROR accept() failed: Too many open files'
         fields: {error: Too many open files}
   - id: accept_failed
-    meaning: The pooler could not take a client.
+    meaning: PgBouncer could not accept a client's connection.
     versions: '1.12-1.25'
     origin: pooler.c
     pattern: 'accept\(\) failed: (?<error>.+)'
@@ -754,14 +754,14 @@ messages:
     near_misses:
       - '2025-08-10 21:57:39.244 UTC [1] ERROR accept() failed: Too many open files'
   - id: accept_rests
-    meaning: After a failed accept the pooler rests for a while.
+    meaning: PgBouncer briefly stops accepting connections because accepting one failed.
     versions: '1.12-1.25'
     origin: pooler.c
     pattern: 'trying to sleep a bit'
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG trying to sleep a bit'
   - id: takeover_failed
-    meaning: A second pooler process could not take over from the running one, which goes on.
+    meaning: A new PgBouncer process could not take over from the old one, which keeps running.
     versions: '1.12-1.25'
     origin: takeover.c
     levels: [FATAL]
@@ -773,7 +773,7 @@ messages:
         fields: {error: login failed}
         real: true
   - id: fatal_at
-    meaning: The pooler ends because of an error inside.
+    meaning: PgBouncer is exiting because of an internal error.
     versions: '1.12-1.25'
     origin: util.c
     levels: [FATAL]
@@ -785,7 +785,7 @@ messages:
       - line: '2021-03-10 19:18:07.736 MSK [63738] FATAL @src/objects.c:512 in function put_in_order(): put_in_order: found existing elem'
         fields: {error: 'put_in_order: found existing elem', reason: fatal}
   - id: fatal
-    meaning: The pooler ends, or does not start.
+    meaning: PgBouncer hit a fatal error and is exiting or cannot start.
     versions: '1.12-1.25'
     origin: main.c
     levels: [FATAL]
@@ -797,7 +797,7 @@ messages:
       - line: '2022-08-10 08:31:28.124 UTC [1] FATAL pidfile exists, another instance running?'
         fields: {reason: fatal}
   - id: verbose
-    meaning: What verbose prints.
+    meaning: This is a debug message from PgBouncer.
     versions: '1.12-1.25'
     origin: util.c
     levels: [DEBUG, NOISE]

@@ -6,7 +6,7 @@ versions: "13 to 18"
 
 messages:
   - id: pgbackrest_push_failed
-    meaning: WAL cannot be archived, so that pg_wal grows on the primary until its disk is full.
+    meaning: pgBackRest cannot archive WAL, so pg_wal grows on the primary until its disk is full.
     versions: "pgBackRest 2"
     origin: src/command/archive/push/push.c
     pattern: '\[(?<code>\d+)\]: (?<error>unable to push WAL file ''(?<segment>[0-9A-F]{24})[^''\n]{0,20}'' to the archive[^\n]{0,100})'
@@ -16,7 +16,7 @@ messages:
       - {line: 'ERROR: [082]: unable to push WAL file ''000000030000001200000004'' to the archive asynchronously after 60 second(s)', fields: {code: '082', segment: '000000030000001200000004', error: 'unable to push WAL file ''000000030000001200000004'' to the archive asynchronously after 60 second(s)'}}
       - {line: '2025-08-10 21:57:58.763 P00  ERROR: [082]: unable to push WAL file ''000000030000001200000004'' to the archive asynchronously after 60 second(s)', fields: {code: '082', segment: '000000030000001200000004', error: 'unable to push WAL file ''000000030000001200000004'' to the archive asynchronously after 60 second(s)'}}
   - id: pgbackrest_no_repository
-    meaning: No backup repository answers or takes WAL; the lines below say why.
+    meaning: pgBackRest found no usable backup repository for WAL; the following lines say why.
     versions: "pgBackRest 2"
     origin: src/command/archive/push/push.c
     pattern: '\[(?<code>\d+)\]: (?<error>unable to find a valid repository)'
@@ -25,7 +25,7 @@ messages:
     examples:
       - {line: 'ERROR: [103]: unable to find a valid repository:', fields: {code: '103', error: unable to find a valid repository}}
   - id: pgbackrest_other_stanza
-    meaning: The backup repository belongs to another cluster or version, so that WAL cannot be archived there.
+    meaning: The backup repository belongs to another cluster or PostgreSQL version, so pgBackRest cannot archive WAL there.
     versions: "pgBackRest 2"
     origin: src/info/infoArchive.c
     pattern: '\[(?<code>\d+)\]: (?<error>PostgreSQL version \S+, system-id \d+ do(?:es)? not match [^\n]{0,200})'
@@ -34,7 +34,7 @@ messages:
     examples:
       - {line: 'ERROR: [044]: PostgreSQL version 16, system-id 7537039442393108501 do not match stanza version 16, system-id 7537039442393108999', fields: {code: '044', error: 'PostgreSQL version 16, system-id 7537039442393108501 do not match stanza version 16, system-id 7537039442393108999'}}
   - id: backup_awaits_archive
-    meaning: A finished base backup cannot be used before its WAL is archived, and archiving does not get on.
+    meaning: A base backup is still waiting for its WAL to be archived and is unusable until then; archiving is slow or stuck.
     versions: "10 to 18"
     origin: xlogfuncs.c, pg_basebackup
     pattern: '(?<error>(?:pg_backup_stop |pg_stop_backup )?still waiting for all required WAL segments to be archived) \(\d+ seconds elapsed\)'
@@ -43,7 +43,7 @@ messages:
     examples:
       - {line: 'WARNING:  still waiting for all required WAL segments to be archived (60 seconds elapsed)', fields: {error: 'still waiting for all required WAL segments to be archived'}}
   - id: walg_upload_failed
-    meaning: WAL-G cannot upload WAL, so that pg_wal grows on the primary until its disk is full.
+    meaning: WAL-G cannot upload WAL, so pg_wal grows on the primary until its disk is full.
     versions: "WAL-G 0.2 to 3"
     origin: internal/databases/postgres
     pattern: '20\d\d/\d\d/\d\d [\d:.]{8,15} (?<error>(?:failed to upload|Error of background uploader|upload: could not upload|Failed to (?:upload|archive))[^\n]{0,300})'

@@ -61,7 +61,7 @@ heads:
 messages:
   # --- Writes -------------------------------------------------------------------------------------------------------
   - id: write_refused
-    meaning: 'A write reached a server that only takes reads: a standby, or a primary that has just been demoted.'
+    meaning: A write reached a read-only server, such as a standby or a primary that has just been demoted.
     versions: all
     pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>cannot execute [^\n]{2,40}? in a read-only transaction|cannot set transaction read-write mode during recovery|session is read-only|server is in hot standby mode)'
     contains:
@@ -126,7 +126,7 @@ messages:
 
   # --- Connections --------------------------------------------------------------------------------------------------
   - id: pool_empty
-    meaning: 'An application waited in vain for a free connection of its own pool: the database is slow or away, or the pool too small.'
+    meaning: 'An application timed out waiting for a connection from its own pool: the database is slow or unreachable, or the pool is too small.'
     versions: HikariCP, Npgsql, SQLAlchemy
     pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>Connection is not available, request timed out after \d+ ?ms|The connection pool has been exhausted|QueuePool limit of size \d+ overflow \d+ reached, connection timed out)'
     contains:
@@ -138,7 +138,7 @@ messages:
       - {line: '2025-08-10 21:57:31,204 ERROR [pool-1-thread-3] shop.OrderStore - HikariPool-1 - Connection is not available, request timed out after 30000ms (total=10, active=10, idle=0, waiting=4)', fields: {error: 'Connection is not available, request timed out after 30000ms'}}
       - {line: '2025-08-10 21:57:31,204 - shop.orders - ERROR - QueuePool limit of size 5 overflow 10 reached, connection timed out, timeout 30.00', fields: {error: 'QueuePool limit of size 5 overflow 10 reached, connection timed out'}}
   - id: not_ready
-    meaning: 'The server answered that it takes no connections yet, or no more: it starts, stops or recovers.'
+    meaning: PostgreSQL rejected a client because it is starting, shutting down or recovering.
     versions: all
     pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>the database system is (?:starting up|shutting down|in recovery mode|not (?:yet )?accepting connections))'
     contains: 'the database system is '
@@ -150,7 +150,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:31.204 UTC [33] FATAL:  the database system is starting up'
   - id: too_many
-    meaning: 'The server or the pooler has no connection left for this client.'
+    meaning: PostgreSQL or PgBouncer has no connection left for this client.
     versions: all
     pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>sorry, too many clients already|remaining connection slots are reserved for [\w -]{1,60}|no more connections allowed \(max_client_conn\)|query_wait_timeout)'
     contains:
@@ -163,7 +163,7 @@ messages:
       - {line: '2025-08-10 21:57:31,204 ERROR [pool-1-thread-3] shop.OrderStore - org.postgresql.util.PSQLException: FATAL: sorry, too many clients already', fields: {error: 'sorry, too many clients already'}}
   # psql runs its statement anew each time, so that a failed connection is a statement that was not run.
   - id: psql_failed
-    meaning: psql could not connect, so that its statement was not run.
+    meaning: psql could not connect, so its statement was not run.
     versions: psql
     pattern: '(?:20\d\d )?(?:psql: )?error: (?<error>(?:connection to|could not (?:connect to|translate host name)) [^\n]{1,250})'
     contains: ['error: connection to ', 'error: could not connect to ', 'error: could not translate host name ']
@@ -212,7 +212,7 @@ messages:
     near_misses:
       - '2025-08-10T21:57:31.204Z error connect ECONNREFUSED 192.168.100.7:6379'
   - id: connection_lost
-    meaning: 'A client lost its connection to the database: the server stopped, crashed or was demoted, or something between them gave up.'
+    meaning: 'A client lost its database connection: PostgreSQL stopped, crashed or was demoted, or a proxy or the network dropped it.'
     versions: all
     pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>server closed the connection unexpectedly|terminating connection (?:due|because)[^\n"(]{1,80}[^\n"( ]|SSL connection has been closed unexpectedly|SSL SYSCALL error: [^\n"]{1,80}|could not receive data from server: [^\n"]{1,80}|connection to server was lost|no connection to the server|This connection has been closed|An I/O error occurred while sending to the backend|Exception while reading from stream|Connection terminated unexpectedly|connection was closed in the middle of operation|driver: bad connection|conn closed$|InterfaceError: connection already closed|OperationalError: the connection is closed)'
     contains:
@@ -248,7 +248,7 @@ messages:
 
   # --- Lines of their own, below the record of an application ----------------------------------------------------------
   - id: exception_refused
-    meaning: 'An application''s write reached a server that only takes reads: a standby, or a primary that has just been demoted.'
+    meaning: An application's write reached a read-only server, such as a standby or a primary that has just been demoted.
     versions: JDBC, Npgsql, psycopg
     headless: true
     pattern: ' {0,8}(?:org\.postgresql\.util\.PSQLException: ERROR: |Npgsql\.PostgresException \(0x80004005\): 25006: |psycopg2?\.errors\.ReadOnlySqlTransaction: )(?<error>cannot execute [^\n]{2,40}? in a read-only transaction)'
@@ -273,7 +273,7 @@ messages:
 
   # --- pgbench ------------------------------------------------------------------------------------------------------
   - id: pgbench_stalled
-    meaning: 'pgbench: not one transaction was committed since its last report.'
+    meaning: pgbench committed no transactions since its last progress report.
     versions: '12-18'
     origin: pgbench.c
     headless: true
@@ -281,7 +281,7 @@ messages:
     examples:
       - {line: 'progress: 12.0 s, 0.0 tps, lat 0.000 ms stddev 0.000, 0 failed'}
   - id: pgbench_progress
-    meaning: 'pgbench: transactions are committed.'
+    meaning: pgbench is committing transactions.
     versions: '12-18'
     origin: pgbench.c
     headless: true
@@ -292,7 +292,7 @@ messages:
     near_misses:
       - 'progress: 12.0 s, 0.0 tps, lat 0.000 ms stddev 0.000, 0 failed'
   - id: pgbench_refused
-    meaning: 'pgbench: a write reached a server that only takes reads.'
+    meaning: A write from pgbench reached a read-only server.
     versions: '12-18'
     origin: pgbench.c
     headless: true
@@ -302,7 +302,7 @@ messages:
     examples:
       - {line: 'pgbench: error: client 3 script 0 aborted in command 7 query 0: ERROR:  cannot execute UPDATE in a read-only transaction', fields: {error: cannot execute UPDATE in a read-only transaction, reason: read_only}}
   - id: pgbench_aborted
-    meaning: 'pgbench: a client gave up, mostly because its connection broke; it does not connect again.'
+    meaning: A pgbench client aborted, usually because its connection broke; it does not reconnect.
     versions: '12-18'
     origin: pgbench.c
     headless: true
@@ -314,7 +314,7 @@ messages:
     near_misses:
       - 'pgbench: error: client 3 script 0 aborted in command 7 query 0: ERROR:  cannot execute UPDATE in a read-only transaction'
   - id: pgbench_connect_failed
-    meaning: 'pgbench: a client could not connect.'
+    meaning: pgbench could not connect to the database.
     versions: '12-18'
     origin: pgbench.c
     headless: true
@@ -323,7 +323,7 @@ messages:
     examples:
       - {line: 'pgbench: error: connection to server at "haproxy" (192.168.100.7), port 5000 failed: Connection refused', fields: {error: 'connection to server at "haproxy" (192.168.100.7), port 5000 failed: Connection refused'}}
   - id: pgbench_other
-    meaning: pgbench speaks.
+    meaning: This is a message from pgbench.
     versions: '12-18'
     origin: pgbench.c
     headless: true
@@ -334,7 +334,7 @@ messages:
 
   # --- What remains -------------------------------------------------------------------------------------------------
   - id: other
-    meaning: What an application says of other things.
+    meaning: This is an application message that failscope does not recognise as a database problem.
     versions: all
     heads: [comma, comma_thread, comma_dashes, dated, slog, logstash]
     levels: [TRACE, DEBUG, INFO, WARN, WARNING, ERROR, CRITICAL, FATAL, debug, info, warn, error, ERR, WRN, INF, DBG, FTL]

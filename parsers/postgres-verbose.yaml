@@ -7,7 +7,7 @@ versions: "13 to 18"
 
 messages:
   - id: verbose_new_target_timeline
-    meaning: The standby follows a newer timeline from here on.
+    meaning: The standby now follows a newer timeline.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: new target timeline is (?<timeline>\d+)'
@@ -15,7 +15,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:44:04.026 UTC [27] LOG:  00000: new target timeline is 2', fields: {timeline: '2'}}
   - id: verbose_timeline_not_child
-    meaning: 'The WAL of this node left the history of the cluster''s timeline: rewind or rebuild.'
+    meaning: This node's WAL has diverged from the requested timeline, so the node cannot follow it.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'XX000: requested timeline (?<timeline>\d+) is not a child of this server\''s history'
@@ -24,7 +24,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  XX000: requested timeline 2 is not a child of this server''s history', fields: {timeline: '2', reason: 'not_child'}}
   - id: verbose_forked_before_recovery_point
-    meaning: 'The node has WAL that the new primary lacks: it cannot follow and needs pg_rewind or a rebuild.'
+    meaning: This node has WAL that the new primary lacks, so it has diverged and cannot follow the new timeline.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: new timeline (?<timeline>\d+) forked off current database system timeline (?<old_timeline>\d+) before current recovery point (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -33,7 +33,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:56:43.886 UTC [26] LOG:  00000: new timeline 2 forked off current database system timeline 1 before current recovery point 0/30AD538', fields: {timeline: '2', old_timeline: '1', lsn: '0/30AD538', reason: 'forked_before'}}
   - id: verbose_not_child_of_db_timeline
-    meaning: The new timeline does not descend from this node's.
+    meaning: The new timeline does not descend from this node's timeline, so the node cannot follow it.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: new timeline (?<timeline>\d+) is not a child of database system timeline (?<old_timeline>\d+)'
@@ -42,7 +42,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  00000: new timeline 2 is not a child of database system timeline 1', fields: {timeline: '2', old_timeline: '1', reason: 'not_child'}}
   - id: verbose_no_valid_checkpoint
-    meaning: 'WAL with the last checkpoint is missing or damaged: restore or rebuild.'
+    meaning: PostgreSQL cannot start because the WAL with its last checkpoint is missing or damaged.
     versions: 'LSN since 17'
     origin: xlogrecovery.c
     pattern: 'XX000: (?<error>could not locate a valid checkpoint record)(?: at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}))?'
@@ -51,7 +51,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] PANIC:  XX000: could not locate a valid checkpoint record', fields: {error: 'could not locate a valid checkpoint record', reason: 'checkpoint'}}
   - id: verbose_started_streaming
-    meaning: The standby streams; after a failover this ends its return.
+    meaning: The standby started streaming WAL from its upstream.
     versions: '13-18'
     origin: walreceiver.c
     pattern: '00000: started streaming WAL from primary at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<timeline>\d+)'
@@ -59,7 +59,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.554 UTC [43] LOG:  00000: started streaming WAL from primary at 0/3000000 on timeline 1', fields: {lsn: '0/3000000', timeline: '1'}}
   - id: verbose_restarted_streaming
-    meaning: The stream goes on, usually on the next timeline.
+    meaning: The standby resumed streaming WAL, usually on the next timeline.
     versions: '13-18'
     origin: walreceiver.c
     pattern: '00000: restarted WAL streaming at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<timeline>\d+)'
@@ -67,7 +67,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:16:49.566 UTC [40] LOG:  00000: restarted WAL streaming at 0/3000000 on timeline 2', fields: {lsn: '0/3000000', timeline: '2'}}
   - id: verbose_replication_terminated
-    meaning: 'The upstream ended the stream in an orderly way: it stops, or its timeline ended.'
+    meaning: 'The upstream ended replication cleanly: it is shutting down, or its timeline ended.'
     versions: '13-18'
     origin: walreceiver.c
     pattern: '00000: replication terminated by primary server'
@@ -75,7 +75,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:20.011 UTC [34] LOG:  00000: replication terminated by primary server'}
   - id: verbose_stream_wal_removed
-    meaning: 'The upstream no longer has the WAL that this standby needs: archive or rebuild.'
+    meaning: The upstream has already removed WAL that this standby needs.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: '08P01: could not receive data from WAL stream: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -92,7 +92,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:36.900 UTC [43] FATAL:  08006: could not receive data from WAL stream: server closed the connection unexpectedly', fields: {error: 'server closed the connection unexpectedly', reason: 'closed'}}
   - id: verbose_stream_timed_out
-    meaning: 'Nothing came from the primary any more: the network between the two hangs.'
+    meaning: 'The standby''s replication connection timed out: the network or the upstream is not responding.'
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: '08006: could not receive data from WAL stream: (?<error>.*(?:timed out|timeout expired).*)'
@@ -110,7 +110,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  08006: could not receive data from WAL stream: SSL error: unexpected eof while reading', fields: {error: 'SSL error: unexpected eof while reading', reason: 'other'}}
   - id: verbose_connect_unknown_host
-    meaning: The upstream's name does not resolve, as when its container is gone.
+    meaning: The standby cannot resolve its upstream's host name, as happens when a container is gone.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '08006: (?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?<error>could not translate host name "(?<host>[^"]+)" to address: .+)'
@@ -119,7 +119,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:26:03.958 UTC [54] FATAL:  08006: could not connect to the primary server: could not translate host name "pg1" to address: Name or service not known', fields: {error: 'could not translate host name "pg1" to address: Name or service not known', host: 'pg1', reason: 'dns'}}
   - id: verbose_connect_refused
-    meaning: The upstream's host is up and nothing listens there.
+    meaning: 'The standby''s connection was refused: the upstream''s host is up, but nothing is listening on the port.'
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '08006: (?:(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?(?<error>Connection refused))'
@@ -128,7 +128,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:20.027 UTC [46] FATAL:  08006: could not connect to the primary server: connection to server at "pg1" (192.168.100.6), port 5432 failed: Connection refused', fields: {host: 'pg1', address: '192.168.100.6', port: '5432', error: 'Connection refused', reason: 'refused'}}
   - id: verbose_connect_timed_out
-    meaning: The upstream's host or the network to it is gone.
+    meaning: 'The standby timed out connecting to its upstream: the host or the network is not responding.'
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '08006: (?:(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?(?<error>Connection timed out|timeout expired))'
@@ -137,7 +137,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  08006: could not connect to the primary server: connection to server at "db-2" (10.20.0.12), port 5432 failed: Connection timed out', fields: {host: 'db-2', address: '10.20.0.12', port: '5432', error: 'Connection timed out', reason: 'timeout'}}
   - id: verbose_connect_no_route
-    meaning: No way leads to the upstream's host.
+    meaning: The standby has no network route to its upstream's host.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '08006: (?:(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?(?<error>No route to host|Network is unreachable|Host is (?:unreachable|down)))'
@@ -146,7 +146,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  08006: could not connect to the primary server: connection to server at "db-2" (10.20.0.12), port 5432 failed: No route to host', fields: {host: 'db-2', address: '10.20.0.12', port: '5432', error: 'No route to host', reason: 'no_route'}}
   - id: verbose_connect_starting_up
-    meaning: The upstream is up but still in recovery.
+    meaning: The standby cannot connect because its upstream is still starting or recovering.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '08006: (?:(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?FATAL: +(?<error>the database system is (?:starting up|in recovery mode|not yet accepting connections|not accepting connections)))'
@@ -155,7 +155,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:36.940 UTC [53] FATAL:  08006: could not connect to the primary server: connection to server at "pg1" (192.168.100.6), port 5432 failed: FATAL:  the database system is in recovery mode', fields: {host: 'pg1', address: '192.168.100.6', port: '5432', error: 'the database system is in recovery mode', reason: 'starting_up'}}
   - id: verbose_connect_shutting_down
-    meaning: The upstream is stopping.
+    meaning: The standby cannot connect because its upstream is shutting down.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '08006: (?:(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?FATAL: +(?<error>the database system is shutting down))'
@@ -173,7 +173,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:37:35.550 UTC [71] FATAL:  08006: could not connect to the primary server: connection to server at "pg2" (192.168.100.5), port 5432 failed: server closed the connection unexpectedly', fields: {host: 'pg2', address: '192.168.100.5', port: '5432', error: 'server closed the connection unexpectedly', reason: 'other'}}
   - id: verbose_start_slot_missing
-    meaning: The standby's slot does not exist on the upstream, usual for some seconds after a failover.
+    meaning: The standby's replication slot does not exist on the upstream. This is normal for a few seconds after a failover.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: '08P01: could not start WAL streaming: ERROR: +replication slot "(?<slot>[^"]+)" does not exist'
@@ -182,7 +182,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:44:04.025 UTC [28] FATAL:  08P01: could not start WAL streaming: ERROR:  replication slot "pg1" does not exist', fields: {slot: 'pg1', reason: 'missing'}}
   - id: verbose_start_wal_removed
-    meaning: The upstream no longer has the WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this standby needs.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: '08P01: could not start WAL streaming: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -190,7 +190,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  08P01: could not start WAL streaming: ERROR:  requested WAL segment 000000010000000000000003 has already been removed', fields: {segment: '000000010000000000000003'}}
   - id: verbose_could_not_start_streaming
-    meaning: The upstream does not begin the stream.
+    meaning: A replication command that the standby sent to its upstream failed, so it is not streaming.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: '08P01: could not (?:start WAL streaming|receive (?:database system identifier and timeline ID from|timeline history file from) the primary server|end WAL streaming|send end-of-streaming): ?(?<error>.+)'
@@ -199,7 +199,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  08P01: could not start WAL streaming: ERROR:  unrecognized timeline', fields: {error: 'ERROR:  unrecognized timeline', reason: 'other'}}
   - id: verbose_terminating_walreceiver_admin
-    meaning: The WAL receiver was stopped by a promotion, a stop or a new upstream.
+    meaning: The standby stopped its WAL receiver because of a promotion, a shutdown or a change of upstream.
     versions: '13-18'
     origin: walreceiver.c
     pattern: '57P01: terminating walreceiver process due to administrator command'
@@ -208,7 +208,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:56:28.789 UTC [42] FATAL:  57P01: terminating walreceiver process due to administrator command', fields: {reason: 'admin'}}
   - id: verbose_terminating_walreceiver_timeout
-    meaning: 'Nothing came from the upstream for wal_receiver_timeout: a silent network or a frozen host.'
+    meaning: 'The standby heard nothing from its upstream for wal_receiver_timeout: the network or the upstream is not responding.'
     versions: '13-18'
     origin: walreceiver.c
     pattern: '08006: terminating walreceiver due to timeout'
@@ -226,7 +226,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:33.980 UTC [151] LOG:  00000: terminating walsender process due to replication timeout', fields: {reason: 'timeout'}}
   - id: verbose_standby_is_sync
-    meaning: A synchronous standby is there.
+    meaning: The named standby is now a synchronous standby.
     versions: '13-18'
     origin: syncrep.c
     pattern: '00000: standby "(?<members>[^"]+)" is now (?:a|the) synchronous standby with priority \d+'
@@ -235,7 +235,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  00000: standby "pg2" is now a synchronous standby with priority 1', fields: {members: 'pg2', reason: 'joined'}}
   - id: verbose_wal_segment_removed
-    meaning: 'A standby asks for WAL that is gone: archive or rebuild.'
+    meaning: A standby asked for WAL that this server has already removed.
     versions: '13-18'
     origin: xlogreader.c, walsender.c
     pattern: '58P01: requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -244,7 +244,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:37:30.404 UTC [82] ERROR:  58P01: requested WAL segment 000000010000000000000003 has already been removed', fields: {segment: '000000010000000000000003', role: 'upstream'}}
   - id: verbose_session_crash
-    meaning: The server ended this session because another server process crashed.
+    meaning: PostgreSQL ended this session because another of its processes crashed.
     versions: '13-18'
     origin: postgres.c
     pattern: '57P02: terminating connection because of crash of another server process'
@@ -253,7 +253,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] WARNING:  57P02: terminating connection because of crash of another server process', fields: {reason: 'crash'}}
   - id: verbose_session_admin
-    meaning: A session is ended by a fast shutdown or by pg_terminate_backend.
+    meaning: This session was ended by a fast shutdown or by pg_terminate_backend.
     versions: '13-18'
     origin: postgres.c
     pattern: '57P01: terminating connection due to administrator command'
@@ -262,7 +262,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:19.908 UTC [64] FATAL:  57P01: terminating connection due to administrator command', fields: {reason: 'admin'}}
   - id: verbose_starting_up
-    meaning: A client was turned away because the server is still starting or recovering.
+    meaning: A client was turned away because PostgreSQL is still starting or recovering.
     versions: '13-18'
     origin: postmaster.c, backend_startup.c
     pattern: '57P03: the database system is starting up'
@@ -271,7 +271,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.417 UTC [40] FATAL:  57P03: the database system is starting up', fields: {reason: 'starting_up'}}
   - id: verbose_not_accepting
-    meaning: A client was turned away because the standby has not replayed enough to be read, or hot_standby is off.
+    meaning: A client was turned away because the standby has not reached a consistent state yet, or hot_standby is off.
     versions: '>=14'
     origin: postmaster.c, backend_startup.c
     pattern: '57P03: the database system is not (?:yet )?accepting connections'
@@ -280,7 +280,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:30:43.261 UTC [77] FATAL:  57P03: the database system is not yet accepting connections', fields: {reason: 'not_accepting'}}
   - id: verbose_system_shutting_down
-    meaning: A client was turned away because the server is stopping.
+    meaning: A client was turned away because PostgreSQL is shutting down.
     versions: '13-18'
     origin: postmaster.c, backend_startup.c
     pattern: '57P03: the database system is shutting down'
@@ -289,7 +289,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:19.961 UTC [72] FATAL:  57P03: the database system is shutting down', fields: {reason: 'shutting_down'}}
   - id: verbose_in_recovery_mode
-    meaning: A client was turned away because the server recovers from a crash.
+    meaning: A client was turned away because PostgreSQL is recovering from a crash.
     versions: '13-18'
     origin: postmaster.c, backend_startup.c
     pattern: '57P03: the database system is in recovery mode'
@@ -298,7 +298,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:36.940 UTC [73] FATAL:  57P03: the database system is in recovery mode', fields: {reason: 'recovery'}}
   - id: verbose_read_only_transaction
-    meaning: 'A write reached a server in recovery, or a session that is read-only: writes are routed to a standby, or the promotion is not over.'
+    meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: utility.c
     pattern: '25006: cannot execute (?<action>[A-Za-z_][\w() ]{0,60}?) in a read-only transaction'
@@ -333,7 +333,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  28000: no pg_hba.conf entry for replication connection from host "192.168.100.9", user "replicator", no encryption', fields: {host: '192.168.100.9', user: 'replicator', reason: 'hba'}}
   - id: verbose_password_failed
-    meaning: Wrong password.
+    meaning: A login failed because the password was wrong.
     versions: '13-18'
     origin: auth.c
     pattern: '28P01: password authentication failed for user "(?<user>[^"]+)"'
@@ -342,7 +342,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:47:17.268 UTC [95] FATAL:  28P01: password authentication failed for user "postgres"', fields: {user: 'postgres', reason: 'password'}}
   - id: verbose_disk_full
-    meaning: No space is left for a file; if it is WAL, the server crashes.
+    meaning: PostgreSQL could not write a file because the disk is full. If the file is WAL, PostgreSQL crashes.
     versions: '13-18'
     origin: md.c, xlog.c, fd.c
     pattern: '53100: could not [^"]{1,60}"(?<path>[^"]+)"[^"]*: (?<error>No space left on device|Disk quota exceeded)'
@@ -350,7 +350,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:30:19.185 UTC [69] ERROR:  53100: could not extend file "base/5/16403": No space left on device', fields: {path: 'base/5/16403', error: 'No space left on device'}}
   - id: verbose_out_of_memory
-    meaning: The server could not get memory.
+    meaning: PostgreSQL ran out of memory.
     versions: '13-18'
     origin: mcxt.c, aset.c
     pattern: '53200: out of memory$'
@@ -366,7 +366,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  00000: archive command failed with exit code 1', fields: {code: '1'}}
   - id: verbose_starting
-    meaning: The postmaster begins to start, and tells its version.
+    meaning: PostgreSQL is starting and logged its version.
     versions: '13-18'
     origin: postmaster.c
     pattern: '00000: starting PostgreSQL (?<version>\d[0-9A-Za-z.]*)'
@@ -374,7 +374,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.292 UTC [35] LOG:  00000: starting PostgreSQL 15.20 (Debian 15.20-0+deb12u1) on x86_64-pc-linux-gnu, compiled by gcc (Debian 12.2.0-14+deb12u1) 12.2.0, 64-bit', fields: {version: '15.20'}}
   - id: verbose_was_shut_down_in_recovery
-    meaning: Start after a clean stop as a standby.
+    meaning: PostgreSQL is starting; it was last shut down cleanly as a standby.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: database system was shut down in recovery at (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -383,7 +383,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:37:25.343 UTC [38] LOG:  00000: database system was shut down in recovery at 2026-11-23 01:36:53 UTC', fields: {time: '2026-11-23 01:36:53 UTC', role: 'replica'}}
   - id: verbose_was_shut_down
-    meaning: Start after a clean stop as a primary.
+    meaning: PostgreSQL is starting; it was last shut down cleanly as a primary.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: database system was shut down at (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -391,7 +391,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:42:59.937 UTC [41] LOG:  00000: database system was shut down at 2026-11-23 01:42:59 UTC', fields: {time: '2026-11-23 01:42:59 UTC'}}
   - id: verbose_was_interrupted
-    meaning: Start after a crash or a kill, or the first start of a base backup; the time is that of the last checkpoint, not of the end.
+    meaning: PostgreSQL is starting after a crash or kill, or from a base backup. The time shown is that of the last checkpoint, not of the crash.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: database system was interrupted; last known up at (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -399,7 +399,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.309 UTC [38] LOG:  00000: database system was interrupted; last known up at 2026-11-23 01:31:21 UTC', fields: {time: '2026-11-23 01:31:21 UTC'}}
   - id: verbose_was_interrupted_in_recovery
-    meaning: A standby was killed, or pg_rewind has just worked on the directory.
+    meaning: PostgreSQL is starting after it crashed or was killed as a standby, or after pg_rewind.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: database system was interrupted while in recovery at log time (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -408,7 +408,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:26:37.632 UTC [55] LOG:  00000: database system was interrupted while in recovery at log time 2026-11-23 01:26:19 UTC', fields: {time: '2026-11-23 01:26:19 UTC', role: 'replica'}}
   - id: verbose_not_properly_shut_down
-    meaning: Crash recovery of a primary begins.
+    meaning: PostgreSQL was not shut down cleanly and is running crash recovery.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: database system was not properly shut down; automatic recovery in progress'
@@ -424,7 +424,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.516 UTC [35] LOG:  00000: database system is ready to accept read-only connections'}
   - id: verbose_ready_accept
-    meaning: 'The server accepts writes: a start as primary, a crash recovery or a promotion is over.'
+    meaning: PostgreSQL now accepts writes, after a start as primary, a crash recovery or a promotion.
     versions: '13-18'
     origin: postmaster.c
     pattern: '00000: database system is ready to accept connections'
@@ -432,7 +432,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:37.092 UTC [45] LOG:  00000: database system is ready to accept connections'}
   - id: verbose_entering_standby
-    meaning: The server starts as a standby.
+    meaning: PostgreSQL is starting as a standby.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: entering standby mode'
@@ -448,7 +448,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.516 UTC [38] LOG:  00000: redo starts at 0/2000028', fields: {lsn: '0/2000028'}}
   - id: verbose_redo_done
-    meaning: 'Replay is over: crash recovery ends, or a promotion goes on.'
+    meaning: WAL replay has finished, at the end of crash recovery or as part of a promotion.
     versions: 'usage since 14'
     origin: xlogrecovery.c
     pattern: '00000: redo done at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})(?: system usage: CPU: user: [\d.]+ s, system: [\d.]+ s, elapsed: (?<duration_s>\d+\.\d+) s)?'
@@ -456,7 +456,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:37.075 UTC [69] LOG:  00000: redo done at 0/3014450 system usage: CPU: user: 0.00 s, system: 0.00 s, elapsed: 0.00 s', fields: {lsn: '0/3014450', duration_s: '0.00'}}
   - id: verbose_consistent_state
-    meaning: From here on read-only clients are possible.
+    meaning: Recovery has reached a consistent state, so a hot standby can now accept read-only connections.
     versions: 'LSN not always up to 14'
     origin: xlogrecovery.c
     pattern: '00000: consistent recovery state reached(?: at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}))?$'
@@ -464,7 +464,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.516 UTC [38] LOG:  00000: consistent recovery state reached at 0/2000100', fields: {lsn: '0/2000100'}}
   - id: verbose_invalid_record_length
-    meaning: Reading met the end of the valid WAL.
+    meaning: Recovery reached the end of the valid WAL, which is usually harmless.
     versions: '"wanted" up to 15'
     origin: xlogreader.c
     pattern: '00000: invalid record length at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}): (?:expected at least|wanted) \d+, got \d+'
@@ -472,7 +472,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:36.902 UTC [38] LOG:  00000: invalid record length at 0/3014478: wanted 24, got 0', fields: {lsn: '0/3014478'}}
   - id: verbose_received_promote
-    meaning: The startup process saw the order to promote; it may still have to wait for its WAL receiver.
+    meaning: PostgreSQL received the request to promote; it may still have to wait for its WAL receiver to stop.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '00000: received promote request'
@@ -480,7 +480,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:21.192 UTC [29] LOG:  00000: received promote request'}
   - id: verbose_selected_timeline
-    meaning: The promotion chose its timeline; numbers whose history files exist are skipped.
+    meaning: PostgreSQL chose a new timeline for its promotion. It skips numbers that already have a history file.
     versions: '13-18'
     origin: xlog.c
     pattern: '00000: selected new timeline ID: (?<timeline>\d+)'
@@ -488,7 +488,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:21.238 UTC [29] LOG:  00000: selected new timeline ID: 2', fields: {timeline: '2'}}
   - id: verbose_archive_recovery_complete
-    meaning: Recovery is over and the server becomes a primary.
+    meaning: Recovery is complete, and PostgreSQL is becoming a primary.
     versions: '13-18'
     origin: xlog.c
     pattern: '00000: archive recovery complete'
@@ -496,7 +496,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:21.291 UTC [29] LOG:  00000: archive recovery complete'}
   - id: verbose_fast_shutdown
-    meaning: 'Orderly stop that ends the sessions: a switchover, restart, demotion or container stop.'
+    meaning: PostgreSQL was told to end all sessions and shut down cleanly, as in a switchover, restart, demotion or container stop.
     versions: '13-18'
     origin: postmaster.c
     pattern: '00000: received fast shutdown request'
@@ -505,7 +505,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:19.903 UTC [37] LOG:  00000: received fast shutdown request', fields: {mode: 'fast'}}
   - id: verbose_smart_shutdown
-    meaning: Stop that waits until the clients have gone.
+    meaning: PostgreSQL was told to shut down once all clients have disconnected.
     versions: '13-18'
     origin: postmaster.c
     pattern: '00000: received smart shutdown request'
@@ -514,7 +514,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:24:25.624 UTC [14596] LOG:  00000: received smart shutdown request', fields: {mode: 'smart'}}
   - id: verbose_immediate_shutdown
-    meaning: 'Abort without a checkpoint: the start that follows is a crash recovery.'
+    meaning: PostgreSQL was told to stop immediately, without a checkpoint; its next start needs crash recovery.
     versions: '13-18'
     origin: postmaster.c
     pattern: '00000: received immediate shutdown request'
@@ -531,7 +531,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:19.943 UTC [39] LOG:  00000: shutting down'}
   - id: verbose_is_shut_down
-    meaning: The server has stopped.
+    meaning: PostgreSQL has shut down.
     versions: '13-18'
     origin: miscinit.c
     pattern: '00000: database system is shut down$'
@@ -539,7 +539,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:20.021 UTC [37] LOG:  00000: database system is shut down'}
   - id: verbose_child_signal
-    meaning: 'A server process was killed: by signal 9 if memory ran out or somebody did it, 11 at a defect, 6 after a PANIC.'
+    meaning: 'A PostgreSQL process was killed by a signal: 9 usually means out of memory or a manual kill, 11 a segmentation fault, 6 a PANIC.'
     versions: '13-18'
     origin: postmaster.c
     pattern: '00000: (?<process>.{1,120}?) \(PID (?<pid>\d+)\) was terminated by signal (?<signal>\d+)'
@@ -547,7 +547,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:36.894 UTC [45] LOG:  00000: server process (PID 67) was terminated by signal 9: Killed', fields: {process: 'server process', pid: '67', signal: '9'}}
   - id: verbose_terminating_others
-    meaning: All sessions are cut because a server process died.
+    meaning: PostgreSQL is ending all sessions because one of its processes crashed.
     versions: '13-18'
     origin: postmaster.c
     pattern: '00000: terminating any other active server processes'
@@ -555,7 +555,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:36.894 UTC [45] LOG:  00000: terminating any other active server processes'}
   - id: verbose_reinitializing
-    meaning: The server starts over inside; crash recovery follows.
+    meaning: PostgreSQL is restarting itself after one of its processes crashed; crash recovery follows.
     versions: '13-18'
     origin: postmaster.c
     pattern: '00000: all server processes terminated; reinitializing'

@@ -16,7 +16,7 @@ messages:
       - line: '2026-12-22 08:16:16.290 UTC [330] LOG:  Setting goal state of node 1 "db1" (db1:5432) to draining and node 2 "db2" (db2:5432) to prepare_promotion after a user-initiated failover.'
         fields: {action: switchover, candidate: db2}
   - id: monitor_report
-    meaning: The monitor tells what it knows of a node.
+    meaning: The pg_auto_failover monitor logged the state of a node.
     versions: "pg_auto_failover 1.4-2.2"
     origin: node_active_protocol.c
     pattern: '(?:New state is reported by node|Node node) \d+ "[^"\n]+"'

@@ -26,7 +26,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:58.764Z","logger":"instance-manager","msg":"I''m the target primary, applying WALs and promoting my instance","logging_pod":"db-2"}', fields: {name: db-2}}
   - id: told_to_promote
-    meaning: The operator chose this instance as the new primary; it waits until nothing more arrives from the old one.
+    meaning: The operator chose this instance as the new primary; it waits until no more WAL arrives from the old one.
     versions: ">=1.15"
     origin: internal/management/controller/instance_controller.go
     pattern: 'I''m the target primary, (?:wait for the wal_receiver to be terminated|applying WALs and promoting my instance)'
@@ -35,7 +35,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:58.764Z","logger":"instance-manager","msg":"I''m the target primary, wait for the wal_receiver to be terminated","logging_pod":"db-2"}', fields: {name: db-2}}
   - id: leads
-    meaning: This instance is the primary from here on.
+    meaning: This instance is now the primary.
     versions: ">=1.15"
     origin: internal/management/controller/instance_controller.go
     pattern: 'Setting myself as (?:the current )?primary'
@@ -48,7 +48,7 @@ messages:
     near_misses:
       - '{"level":"info","ts":"2025-08-10T21:57:58.764Z","msg":"Setting myself as the current designated primary","logging_pod":"db-2"}'
   - id: steps_down
-    meaning: Another instance was chosen as primary, so that this one shuts its server down.
+    meaning: Another instance was chosen as primary, so this one is shutting PostgreSQL down.
     versions: ">=1.15"
     origin: internal/management/controller/instance_controller.go
     pattern: 'This is the former primary instance\. Shutting it down'
@@ -68,7 +68,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:58.764Z","msg":"Demoting instance","logging_pod":"db-1","pgpdata":"/var/lib/postgresql/data/pgdata"}', fields: {name: db-1, reason: other}}
   - id: old_primary_waits
-    meaning: The former primary came back and waits until the new one leads.
+    meaning: The former primary came back and is waiting for the new primary to take over.
     versions: ">=1.15"
     origin: internal/management/controller/instance_startup.go
     pattern: 'This is an old primary instance, waiting for the '
@@ -77,7 +77,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:58.764Z","msg":"This is an old primary instance, waiting for the switchover to finish","logging_pod":"db-1"}', fields: {name: db-1}}
   - id: no_wal_space
-    meaning: The volume for WAL is full, so that the server is not started; enlarge the volume, and never delete WAL by hand.
+    meaning: PostgreSQL is not being started because the volume that holds WAL is full or nearly full.
     versions: ">=1.21"
     origin: internal/cmd/manager/instance/run/lifecycle/run.go
     pattern: '(?<error>Detected low-disk space condition|Not enough WAL disk space)'
@@ -90,7 +90,7 @@ messages:
     near_misses:
       - '{"level":"info","ts":"2025-08-10T21:57:58.764Z","msg":"Checking for free disk space for WALs before starting PostgreSQL","logging_pod":"db-2"}'
   - id: fence
-    meaning: Somebody fenced this instance, so that its server is shut down and stays down.
+    meaning: Somebody fenced this instance, so PostgreSQL is being shut down and will stay down.
     versions: ">=1.16"
     origin: internal/cmd/manager/instance/run/lifecycle/lifecycle.go
     pattern: 'Fencing request received'
@@ -100,7 +100,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:58.764Z","msg":"Fencing request received, will proceed shutting down the instance","logging_pod":"db-2"}', fields: {name: db-2, action: fence}}
   - id: fenced
-    meaning: This instance is fenced, so that its server is not started; lift the fence to start it.
+    meaning: This instance is fenced, so PostgreSQL will not start until the fence is lifted.
     versions: ">=1.16"
     origin: internal/cmd/manager/instance/run/lifecycle/run.go
     pattern: 'Instance is fenced, won''t start postgres'
@@ -109,7 +109,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:58.764Z","msg":"Instance is fenced, won''t start postgres right now","logging_pod":"db-2"}', fields: {name: db-2}}
   - id: server_exited
-    meaning: The server's main process ended with an error.
+    meaning: PostgreSQL's main process exited with an error.
     versions: ">=1.15"
     origin: internal/cmd/manager/instance/run/lifecycle/lifecycle.go
     pattern: 'PostgreSQL process exited with errors|Error waiting on the PostgreSQL process'
@@ -118,7 +118,7 @@ messages:
     examples:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:58.764Z","msg":"PostgreSQL process exited with errors","logging_pod":"db-2","error":"exit status 1"}', fields: {name: db-2, error: exit status 1}}
   - id: fast_shutdown
-    meaning: The server is told to stop and to end all sessions.
+    meaning: The instance manager told PostgreSQL to shut down.
     versions: ">=1.15"
     origin: pkg/management/postgres/instance.go
     pattern: 'Requesting (?<mode>fast|smart|immediate) shutdown of the PostgreSQL instance'
@@ -127,7 +127,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:58.764Z","msg":"Requesting fast shutdown of the PostgreSQL instance","logging_pod":"db-2"}', fields: {name: db-2, mode: fast}}
   - id: rewinding
-    meaning: The former primary is made to match the new one, so that it can follow.
+    meaning: pg_rewind is rewinding the former primary so that it can follow the new one.
     versions: ">=1.15"
     origin: pkg/management/postgres/instance.go
     pattern: 'Starting up pg_rewind'
@@ -136,7 +136,7 @@ messages:
     examples:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:58.764Z","msg":"Starting up pg_rewind","logging_pod":"db-1","pgdata":"/var/lib/postgresql/data/pgdata"}', fields: {name: db-1}}
   - id: rewind_failed
-    meaning: The former primary could not be made to match the new one; if that goes on, its volume must be replaced.
+    meaning: pg_rewind failed, so the former primary cannot follow the new one yet.
     versions: ">=1.15"
     origin: pkg/management/postgres/instance.go
     pattern: 'Failed to execute pg_rewind'
@@ -145,7 +145,7 @@ messages:
     examples:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:58.764Z","msg":"Failed to execute pg_rewind","logging_pod":"db-1","error":"exit status 1"}', fields: {name: db-1, error: exit status 1}}
   - id: archiving_failed
-    meaning: WAL cannot be archived, so that pg_wal grows; look at the object store, its space and its credentials.
+    meaning: WAL archiving is failing, so pg_wal grows.
     versions: ">=1.15"
     origin: internal/cmd/manager/walarchive/cmd.go
     pattern: 'WAL archiving is not working|failed to run wal-archive command|Error while calling ArchiveWAL'
@@ -154,7 +154,7 @@ messages:
     examples:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:58.764Z","logger":"wal-archive","msg":"failed to run wal-archive command","logging_pod":"db-1","error":"unexpected failure invoking barman-cloud-wal-archive: exit status 1"}', fields: {name: db-1, error: 'unexpected failure invoking barman-cloud-wal-archive: exit status 1'}}
   - id: isolated
-    meaning: The primary reaches neither the Kubernetes API nor the other instances, and is restarted lest there be two primaries.
+    meaning: The primary can reach neither the Kubernetes API nor the other instances, so it fails its liveness probe and is restarted to prevent a split brain.
     versions: ">=1.26"
     origin: pkg/management/postgres/webserver/probes/liveness.go
     pattern: '(?<error>Instance connectivity error) - liveness probe failing'
@@ -163,7 +163,7 @@ messages:
     examples:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:58.764Z","msg":"Instance connectivity error - liveness probe failing","logging_pod":"db-1"}', fields: {name: db-1, error: Instance connectivity error}}
   - id: note
-    meaning: What the instance manager does.
+    meaning: This is a general message from the CloudNativePG instance manager.
     versions: ">=1.15"
     origin: various
     levels: [debug, info, warning, warn]

@@ -128,7 +128,7 @@ heads:
 messages:
   # Records that carry other people's words: an SQL statement must not pass for a message of the server
   - id: statement
-    meaning: The statement that the record before is about.
+    meaning: PostgreSQL logged the SQL statement that caused an error or another message.
     versions: '13-18'
     origin: elog.c
     levels: [STATEMENT, ANWEISUNG, ОПЕРАТОР, INSTRUCTION, SENTENCIA, 语句]
@@ -136,14 +136,14 @@ messages:
       - {line: '2026-11-23 01:44:04.024 UTC [80] STATEMENT:  START_REPLICATION SLOT "pg1" 0/3000000 TIMELINE 1', real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] ANWEISUNG:  SELECT 1'}
   - id: context
-    meaning: Where the record before happened.
+    meaning: PostgreSQL logged what it was doing when an error or another message occurred.
     versions: '13-18'
     origin: elog.c
     levels: [CONTEXT, QUERY, LOCATION, BACKTRACE, ZUSAMMENHANG, ANFRAGE, КОНТЕКСТ, ЗАПРОС, CONTEXTE, REQUÊTE]
     examples:
       - {line: '2026-11-23 01:48:50.797 UTC [158] CONTEXT:  while updating tuple (0,2) in relation "test_data"', real: true}
   - id: hint
-    meaning: Advice about the record before.
+    meaning: PostgreSQL added a hint to an error or another message.
     versions: '13-18'
     origin: elog.c
     levels: [HINT, TIPP, ПОДСКАЗКА, ASTUCE]
@@ -151,14 +151,14 @@ messages:
       - {line: '2026-11-23 01:30:19.185 UTC [69] HINT:  Check free disk space.', real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] ПОДСКАЗКА:  Выполните pg_wal_replay_resume() для продолжения.'}
   - id: notice
-    meaning: Words for whoever sent the statement.
+    meaning: PostgreSQL sent a notice to the client that ran a statement.
     versions: '13-18'
     origin: elog.c
     levels: [NOTICE]
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] NOTICE:  table "orders" does not exist, skipping'}
   - id: connection_received
-    meaning: A client connects (log_connections).
+    meaning: A client is connecting (logged because of log_connections).
     versions: '13-18'
     origin: various
     pattern: 'connection (?:received: |authorized: |authenticated: |ready: )'
@@ -182,7 +182,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:24:02.572 UTC [13417] LOG:  disconnection: session time: 0:00:00.017 user=postgres database=postgres host=127.0.0.1 port=38790', real: true}
   - id: duration
-    meaning: A statement with its time.
+    meaning: PostgreSQL logged how long a statement took.
     versions: '13-18'
     origin: postgres.c
     pattern: 'duration: \d+\.\d+ ms'
@@ -190,7 +190,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:48:26.300 UTC [84] LOG:  duration: 1501.892 ms  statement: SELECT pg_sleep(1.5)', real: true}
   - id: statement_logged
-    meaning: A statement (log_statement).
+    meaning: PostgreSQL logged a statement because of log_statement.
     versions: '13-18'
     origin: postgres.c
     pattern: '(?:statement|execute [^:]{1,200}|fastpath function call): '
@@ -198,7 +198,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  statement: SELECT 1'}
   - id: extension
-    meaning: An extension speaks.
+    meaning: This is a message from a PostgreSQL extension.
     versions: '13-18'
     origin: various
     pattern: '(?:AUDIT: (?:SESSION|OBJECT),|TimescaleDB |pg_stat_kcache\.|pg_cron |bgworker |pg_partman)'
@@ -208,7 +208,7 @@ messages:
 
   # Details that say more than their record
   - id: end_of_wal_detail
-    meaning: Where the stream of the upstream's timeline ended; also at an orderly stop of the upstream.
+    meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
     origin: walreceiver.c
     pattern: 'End of WAL reached on timeline (?<timeline>\d+) at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -217,7 +217,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:20.011 UTC [34] DETAIL:  End of WAL reached on timeline 1 at 0/3013740.', fields: {timeline: '1', lsn: '0/3013740'}, real: true}
   - id: end_of_wal_de
-    meaning: Where the stream of the upstream's timeline ended.
+    meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
     origin: src/backend/po/de.po
     pattern: 'WAL-Ende erreicht auf Zeitleiste (?<timeline>\d+) bei (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})\.$'
@@ -226,7 +226,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] DETAIL:  WAL-Ende erreicht auf Zeitleiste 1 bei 0/4015EB0.', fields: {timeline: '1', lsn: '0/4015EB0'}}
   - id: end_of_wal_ru
-    meaning: Where the stream of the upstream's timeline ended.
+    meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
     origin: src/backend/po/ru.po
     pattern: 'На линии времени (?<timeline>\d+) в (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) достигнут конец WAL\.$'
@@ -235,7 +235,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ПОДРОБНОСТИ:  На линии времени 1 в 0/4015EB0 достигнут конец WAL.', fields: {timeline: '1', lsn: '0/4015EB0'}}
   - id: end_of_wal_fr
-    meaning: Where the stream of the upstream's timeline ended.
+    meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
     origin: src/backend/po/fr.po
     pattern: 'Fin du WAL atteint sur la timeline (?<timeline>\d+) à (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})\.$'
@@ -244,7 +244,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] DÉTAIL:  Fin du WAL atteint sur la timeline 1 à 0/4015EB0.', fields: {timeline: '1', lsn: '0/4015EB0'}}
   - id: end_of_wal_es
-    meaning: Where the stream of the upstream's timeline ended.
+    meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
     origin: src/backend/po/es.po
     pattern: 'Se alcanzó el fin de WAL en el timeline (?<timeline>\d+) en la posición (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})\.$'
@@ -253,7 +253,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] DETALLE:  Se alcanzó el fin de WAL en el timeline 1 en la posición 0/4015EB0.', fields: {timeline: '1', lsn: '0/4015EB0'}}
   - id: end_of_wal_it
-    meaning: Where the stream of the upstream's timeline ended.
+    meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
     origin: src/backend/po/it.po
     pattern: 'Fine del WAL raggiunta sulla timeline (?<timeline>\d+) a (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})\.$'
@@ -262,7 +262,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] DETTAGLI:  Fine del WAL raggiunta sulla timeline 1 a 0/4015EB0.', fields: {timeline: '1', lsn: '0/4015EB0'}}
   - id: end_of_wal_ja
-    meaning: Where the stream of the upstream's timeline ended.
+    meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
     origin: src/backend/po/ja.po
     pattern: 'タイムライン(?<timeline>\d+)の(?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})でWALの最後に達しました$'
@@ -271,7 +271,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] 詳細:  タイムライン1の0/4015EB0でWALの最後に達しました', fields: {timeline: '1', lsn: '0/4015EB0'}}
   - id: end_of_wal_zh_cn
-    meaning: Where the stream of the upstream's timeline ended.
+    meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
     origin: src/backend/po/zh_CN.po
     pattern: '在时间线 (?<timeline>\d+) 的 (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) 处到达 WAL 末尾。$'
@@ -280,7 +280,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] 详情:  在时间线 1 的 0/4015EB0 处到达 WAL 末尾。', fields: {timeline: '1', lsn: '0/4015EB0'}}
   - id: timeline_not_child_detail
-    meaning: Where this node's last checkpoint lies and where the requested timeline left it.
+    meaning: This node's latest checkpoint is past the point where the requested timeline forked off, so the node has diverged.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'Latest checkpoint (?:in file "[^"]+" )?is at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<old_timeline>\d+), but in the history of the requested timeline, the server forked off from that timeline at (?<end_lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -290,7 +290,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] DETAIL:  Latest checkpoint is at 0/5000028 on timeline 1, but in the history of the requested timeline, the server forked off from that timeline at 0/4015EB0.', fields: {lsn: '0/5000028', old_timeline: '1', end_lsn: '0/4015EB0', reason: not_child}}
   - id: sysid_differs_detail
-    meaning: The identifiers of the two clusters.
+    meaning: 'The primary and the standby have different system identifiers: they belong to different clusters.'
     versions: '13-18'
     origin: walreceiver.c
     pattern: 'The primary\''s identifier is (?<other_system_id>\d+), the standby\''s identifier is (?<system_id>\d+)'
@@ -299,7 +299,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] DETAIL:  The primary''s identifier is 7537073505429905430, the standby''s identifier is 7537073505429905999.', fields: {other_system_id: '7537073505429905430', system_id: '7537073505429905999'}}
   - id: history_forked_detail
-    meaning: Where this server left its old timeline.
+    meaning: This server left the old timeline at the WAL position shown.
     versions: '13-18'
     origin: walsender.c
     pattern: 'This server\''s history forked from timeline (?<timeline>\d+) at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -308,7 +308,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] DETAIL:  This server''s history forked from timeline 1 at 0/4015E88.', fields: {timeline: '1', lsn: '0/4015E88'}}
   - id: lower_setting_detail
-    meaning: The setting that is lower than on the primary.
+    meaning: This setting is lower on the standby than on the primary.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '(?<setting>\w+) = (?<value>\S+) is a lower setting than on the (?:primary|master) server'
@@ -318,7 +318,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] DETAIL:  max_connections = 50 is a lower setting than on the primary server, where its value was 100.', fields: {setting: max_connections, value: '50'}}
   - id: detail
-    meaning: More about the record before.
+    meaning: PostgreSQL added details to an error or another message.
     versions: '13-18'
     origin: elog.c
     levels: [DETAIL, ПОДРОБНОСТИ, DÉTAIL, DETALLE, DETTAGLI, 詳細, 详情]
@@ -336,21 +336,21 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] DEBUG1:  "pg2" has now caught up with upstream server', fields: {member: 'pg2'}}
   - id: could_not_restore
-    meaning: A file is not in the archive.
+    meaning: PostgreSQL could not restore a file from the archive, usually because it is not there.
     versions: '13-18'
     origin: xlogarchive.c
     pattern: 'could not restore file "[^"]+" from archive'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] DEBUG2:  could not restore file "00000003.history" from archive: child process exited with exit code 1'}
   - id: switched_source
-    meaning: The standby looks for WAL elsewhere.
+    meaning: The standby switched its WAL source, for example from streaming to the archive.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'switched WAL source from '
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] DEBUG2:  switched WAL source from stream to archive after failure'}
   - id: debug
-    meaning: Words for developers.
+    meaning: This is a debug message from PostgreSQL.
     versions: '13-18'
     origin: elog.c
     levels: [DEBUG1, DEBUG2, DEBUG3, DEBUG4, DEBUG5]
@@ -359,7 +359,7 @@ messages:
 
   # Timelines that do not fit
   - id: new_target_timeline
-    meaning: The standby follows a newer timeline from here on.
+    meaning: The standby now follows a newer timeline.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'new target timeline is (?<timeline>\d+)'
@@ -375,7 +375,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:44:04.021 UTC [28] LOG:  fetching timeline history file for timeline 2 from primary server', fields: {timeline: '2'}, real: true}
   - id: timeline_not_child
-    meaning: 'The WAL of this node left the history of the cluster''s timeline: rewind or rebuild.'
+    meaning: This node's WAL has diverged from the requested timeline, so the node cannot follow it.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'requested timeline (?<timeline>\d+) is not a child of this server\''s history'
@@ -393,7 +393,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  requested timeline 2 does not contain minimum recovery point 0/4015EB0 on timeline 1', fields: {timeline: '2', lsn: '0/4015EB0', old_timeline: '1', reason: min_recovery}}
   - id: forked_before_recovery_point
-    meaning: 'The node has WAL that the new primary lacks: it cannot follow and needs pg_rewind or a rebuild.'
+    meaning: This node has WAL that the new primary lacks, so it has diverged and cannot follow the new timeline.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'new timeline (?<timeline>\d+) forked off current database system timeline (?<old_timeline>\d+) before current recovery point (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -402,7 +402,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:56:43.886 UTC [26] LOG:  new timeline 2 forked off current database system timeline 1 before current recovery point 0/30AD538', fields: {timeline: '2', old_timeline: '1', lsn: '0/30AD538', reason: forked_before}, real: true}
   - id: not_child_of_db_timeline
-    meaning: The new timeline does not descend from this node's.
+    meaning: The new timeline does not descend from this node's timeline, so the node cannot follow it.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'new timeline (?<timeline>\d+) is not a child of database system timeline (?<old_timeline>\d+)'
@@ -420,7 +420,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  highest timeline 2 of the primary is behind recovery timeline 3', fields: {timeline: '2', old_timeline: '3', reason: behind}}
   - id: out_of_sequence_timeline
-    meaning: WAL of an older timeline lies where a newer one was read.
+    meaning: PostgreSQL found WAL of an older timeline after WAL of a newer one.
     versions: 'LSN since 16'
     origin: xlogreader.c
     pattern: 'out-of-sequence timeline ID (?<old_timeline>\d+) \(after (?<timeline>\d+)\) in (?:WAL|log) segment (?<segment>[0-9A-F]{24})(?:, LSN (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}))?'
@@ -430,7 +430,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  out-of-sequence timeline ID 1 (after 2) in WAL segment 000000010000000000000004, LSN 0/4015EB0, offset 90112', fields: {old_timeline: '1', timeline: '2', segment: '000000010000000000000004', lsn: '0/4015EB0', reason: sequence}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  out-of-sequence timeline ID 1 (after 2) in log segment 000000010000000000000004, offset 0', fields: {old_timeline: '1', timeline: '2', segment: '000000010000000000000004', reason: sequence}}
   - id: wal_belongs_timeline
-    meaning: 'Recovery met WAL of another timeline than the history says: the node cannot follow and needs a rebuild.'
+    meaning: Recovery found WAL from a different timeline than the history file says, so this node cannot continue replaying.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'according to history file, WAL location (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) belongs to timeline (?<timeline>\d+), but previous recovered WAL file came from timeline (?<old_timeline>\d+)'
@@ -439,9 +439,10 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  according to history file, WAL location 0/4015EB0 belongs to timeline 2, but previous recovered WAL file came from timeline 3', fields: {lsn: '0/4015EB0', timeline: '2', old_timeline: '3', reason: sequence}}
   - id: wal_belongs_timeline_quoted
-    meaning: The same as people quote it.
+    meaning: Recovery found WAL from a different timeline than the history file says, so this node cannot continue replaying.
     versions: '13-18'
     origin: xlogrecovery.c
+    # wal_belongs_timeline as people quote it.
     pattern: '(?:[Ee]rror: +|ERROR: +|FATAL: +)?(?:according to history file, )?WAL location (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) belongs to timeline (?<timeline>\d+), but previous recovered WAL file came from timeline (?<old_timeline>\d+)'
     event: timeline.diverged
     set: {reason: sequence}
@@ -449,7 +450,7 @@ messages:
     examples:
       - {line: 'Error: WAL location 0/4000000 belongs to timeline 2, but previous recovered WAL file came from timeline 3', fields: {lsn: '0/4000000', timeline: '2', old_timeline: '3', reason: sequence}, real: true}
   - id: unexpected_timeline
-    meaning: A record that switches timelines does not fit the one before.
+    meaning: A WAL record has a different timeline ID than recovery expected.
     versions: '13-18'
     origin: xlog.c, xlogrecovery.c
     pattern: 'unexpected (?:previous )?timeline ID (?<timeline>\d+) \((?:should be|current timeline ID|after) (?<old_timeline>\d+)\) in (?:shutdown |online |end-of-recovery )?(?:checkpoint )?record'
@@ -459,7 +460,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] PANIC:  unexpected timeline ID 2 (should be 1) in end-of-recovery record', fields: {timeline: '2', old_timeline: '1', reason: other}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] PANIC:  unexpected previous timeline ID 1 (current timeline ID 2) in checkpoint record', fields: {timeline: '1', old_timeline: '2', reason: other}}
   - id: recovery_target_timeline_missing
-    meaning: The timeline that the node shall follow has no history file.
+    meaning: 'The recovery target timeline does not exist: PostgreSQL found no history file for it.'
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'recovery target timeline (?<timeline>\d+) does not exist'
@@ -477,7 +478,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  syntax error in history file: x', fields: {error: 'syntax error in history file', reason: history}}
   - id: no_valid_checkpoint
-    meaning: 'WAL with the last checkpoint is missing or damaged: restore or rebuild.'
+    meaning: PostgreSQL cannot start because the WAL with its last checkpoint is missing or damaged.
     versions: 'LSN since 17'
     origin: xlogrecovery.c
     pattern: '(?<error>could not locate a valid checkpoint record)(?: at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}))?'
@@ -517,7 +518,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  database system identifier differs between the primary and standby'}
   - id: wal_file_other_system
-    meaning: WAL of another cluster lies in the directory or the archive.
+    meaning: A WAL file in pg_wal or the archive belongs to a different cluster.
     versions: '13-18'
     origin: xlogreader.c
     pattern: 'WAL file is from different database system: WAL file database system identifier is (?<other_system_id>\d+), pg_control database system identifier is (?<system_id>\d+)'
@@ -527,7 +528,7 @@ messages:
 
   # Replication, seen by the standby
   - id: started_streaming
-    meaning: The standby streams; after a failover this ends its return.
+    meaning: The standby started streaming WAL from its upstream.
     versions: '13-18'
     origin: walreceiver.c
     pattern: 'started streaming WAL from primary at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<timeline>\d+)'
@@ -535,7 +536,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.554 UTC [43] LOG:  started streaming WAL from primary at 0/3000000 on timeline 1', fields: {lsn: '0/3000000', timeline: '1'}, real: true}
   - id: restarted_streaming
-    meaning: The stream goes on, usually on the next timeline.
+    meaning: The standby resumed streaming WAL, usually on the next timeline.
     versions: '13-18'
     origin: walreceiver.c
     pattern: 'restarted WAL streaming at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<timeline>\d+)'
@@ -543,7 +544,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:16:49.566 UTC [40] LOG:  restarted WAL streaming at 0/3000000 on timeline 2', fields: {lsn: '0/3000000', timeline: '2'}, real: true}
   - id: replication_terminated
-    meaning: 'The upstream ended the stream in an orderly way: it stops, or its timeline ended.'
+    meaning: 'The upstream ended replication cleanly: it is shutting down, or its timeline ended.'
     versions: '13-18'
     origin: walreceiver.c
     pattern: 'replication terminated by primary server'
@@ -551,14 +552,14 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:20.011 UTC [34] LOG:  replication terminated by primary server', real: true}
   - id: end_of_streaming_lost
-    meaning: After the orderly end of the stream the upstream was already gone.
+    meaning: The upstream had already closed the connection when the standby tried to confirm the end of streaming.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not send end-of-streaming message to primary: '
     examples:
       - {line: '2026-11-23 01:43:20.011 UTC [34] FATAL:  could not send end-of-streaming message to primary: server closed the connection unexpectedly', real: true}
   - id: stream_wal_removed
-    meaning: 'The upstream no longer has the WAL that this standby needs: archive or rebuild.'
+    meaning: The upstream has already removed WAL that this standby needs.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not receive data from WAL stream: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -579,7 +580,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not receive data from WAL stream: SSL connection has been closed unexpectedly', fields: {error: 'SSL connection has been closed unexpectedly', reason: closed}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not receive data from WAL stream: FATAL:  terminating connection due to administrator command', fields: {error: 'FATAL:  terminating connection due to administrator command', reason: closed}}
   - id: stream_timed_out
-    meaning: 'Nothing came from the primary any more: the network between the two hangs.'
+    meaning: 'The standby''s replication connection timed out: the network or the upstream is not responding.'
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not receive data from WAL stream: (?<error>.*(?:timed out|timeout expired).*)'
@@ -614,7 +615,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not send data to WAL stream: server closed the connection unexpectedly', fields: {error: 'server closed the connection unexpectedly', reason: other}}
   - id: connect_unknown_host
-    meaning: The upstream's name does not resolve, as when its container is gone.
+    meaning: The standby cannot resolve its upstream's host name, as happens when a container is gone.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?<error>could not translate host name "(?<host>[^"]+)" to address: .+)'
@@ -624,7 +625,7 @@ messages:
       - {line: '2026-11-23 01:26:03.958 UTC [54] FATAL:  could not connect to the primary server: could not translate host name "pg1" to address: Name or service not known', fields: {error: 'could not translate host name "pg1" to address: Name or service not known', host: 'pg1', reason: dns}, real: true}
       - {line: '2026-11-23 02:03:40.965 UTC [57] FATAL:  streaming replication receiver "postgres-cluster" could not connect to the primary server: could not translate host name "pg1" to address: Name or service not known', fields: {error: 'could not translate host name "pg1" to address: Name or service not known', host: 'pg1', reason: dns}, real: true}
   - id: connect_refused
-    meaning: The upstream's host is up and nothing listens there.
+    meaning: 'The standby''s connection was refused: the upstream''s host is up, but nothing is listening on the port.'
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?(?<error>Connection refused)'
@@ -636,7 +637,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: could not connect to server: Connection refused', fields: {error: 'Connection refused', reason: refused}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  streaming replication receiver "walreceiver" could not connect to the primary server: connection to server at "127.0.0.1", port 55510 failed: Connection refused', fields: {host: '127.0.0.1', port: '55510', error: 'Connection refused', reason: refused}}
   - id: connect_timed_out
-    meaning: The upstream's host or the network to it is gone.
+    meaning: 'The standby timed out connecting to its upstream: the host or the network is not responding.'
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?(?<error>Connection timed out|timeout expired)'
@@ -646,7 +647,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: connection to server at "db-2" (10.20.0.12), port 5432 failed: Connection timed out', fields: {host: 'db-2', address: '10.20.0.12', port: '5432', error: 'Connection timed out', reason: timeout}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: timeout expired', fields: {error: 'timeout expired', reason: timeout}}
   - id: connect_no_route
-    meaning: No way leads to the upstream's host.
+    meaning: The standby has no network route to its upstream's host.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?(?<error>No route to host|Network is unreachable|Host is (?:unreachable|down))'
@@ -655,7 +656,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: connection to server at "db-2" (10.20.0.12), port 5432 failed: No route to host', fields: {host: 'db-2', address: '10.20.0.12', port: '5432', error: 'No route to host', reason: no_route}}
   - id: connect_starting_up
-    meaning: The upstream is up but still in recovery.
+    meaning: The standby cannot connect because its upstream is still starting or recovering.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?FATAL: +(?<error>the database system is (?:starting up|in recovery mode|not yet accepting connections|not accepting connections))'
@@ -665,7 +666,7 @@ messages:
       - {line: '2026-11-23 01:31:36.940 UTC [53] FATAL:  could not connect to the primary server: connection to server at "pg1" (192.168.100.6), port 5432 failed: FATAL:  the database system is in recovery mode', fields: {host: 'pg1', address: '192.168.100.6', port: '5432', error: 'the database system is in recovery mode', reason: starting_up}, real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: FATAL:  the database system is starting up', fields: {error: 'the database system is starting up', reason: starting_up}}
   - id: connect_shutting_down
-    meaning: The upstream is stopping.
+    meaning: The standby cannot connect because its upstream is shutting down.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?FATAL: +(?<error>the database system is shutting down)'
@@ -674,7 +675,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: connection to server at "db-2" (10.20.0.12), port 5432 failed: FATAL:  the database system is shutting down', fields: {host: 'db-2', address: '10.20.0.12', port: '5432', error: 'the database system is shutting down', reason: shutting_down}}
   - id: connect_read_only
-    meaning: 'The upstream is a standby itself, but the connection asks for a primary: target_session_attrs.'
+    meaning: The standby's upstream is read-only, but target_session_attrs asks for a primary.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+) failed: )?(?<error>session is read-only|server is in hot standby mode)'
@@ -683,7 +684,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: connection to server at "10.20.0.12", port 5432 failed: session is read-only', fields: {host: '10.20.0.12', port: '5432', error: 'session is read-only', reason: other}}
   - id: connect_not_allowed
-    meaning: The upstream does not let this standby in.
+    meaning: The upstream rejected this standby's login.
     versions: 'receiver name since 18'
     origin: libpqwalreceiver.c
     pattern: '(?:streaming replication receiver "[^"]+" )?could not connect to the primary server: (?:connection to server (?:at "(?<host>[^"]+)"(?: \((?<address>[^)]+)\))?, port (?<port>\d+)|on socket "[^"]+") failed: |could not connect to server: )?(?<error>fe_sendauth: no password supplied|FATAL: +(?:password authentication failed|no pg_hba\.conf entry|pg_hba\.conf rejects|role "[^"]+" (?:does not exist|is not permitted)|must be superuser or replication role|permission denied to start WAL sender).*)'
@@ -703,7 +704,7 @@ messages:
       - {line: '2026-11-23 01:37:35.550 UTC [71] FATAL:  could not connect to the primary server: connection to server at "pg2" (192.168.100.5), port 5432 failed: server closed the connection unexpectedly', fields: {host: 'pg2', address: '192.168.100.5', port: '5432', error: 'server closed the connection unexpectedly', reason: other}, real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: FATAL:  sorry, too many clients already', fields: {error: 'FATAL:  sorry, too many clients already', reason: other}}
   - id: start_slot_missing
-    meaning: The standby's slot does not exist on the upstream, usual for some seconds after a failover.
+    meaning: The standby's replication slot does not exist on the upstream. This is normal for a few seconds after a failover.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not start WAL streaming: ERROR: +replication slot "(?<slot>[^"]+)" does not exist'
@@ -712,7 +713,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:44:04.025 UTC [28] FATAL:  could not start WAL streaming: ERROR:  replication slot "pg1" does not exist', fields: {slot: 'pg1', reason: missing}, real: true}
   - id: start_slot_active
-    meaning: The standby's slot is still held by an older connection.
+    meaning: The standby's replication slot is in use by another connection, usually an older one.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not start WAL streaming: ERROR: +replication slot "(?<slot>[^"]+)" is (?:already )?active for PID (?<pid>\d+)'
@@ -721,7 +722,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not start WAL streaming: ERROR:  replication slot "pg1" is active for PID 4711', fields: {slot: 'pg1', pid: '4711', reason: active}}
   - id: start_slot_lost
-    meaning: The standby's slot was invalidated.
+    meaning: The standby cannot stream because its replication slot was invalidated.
     versions: '>=17'
     origin: libpqwalreceiver.c
     pattern: 'could not start WAL streaming: ERROR: +(?<error>can no longer (?:access|get changes from) replication slot "(?<slot>[^"]+)")'
@@ -729,7 +730,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not start WAL streaming: ERROR:  can no longer access replication slot "pg1"', fields: {error: 'can no longer access replication slot "pg1"', slot: 'pg1'}}
   - id: start_ahead
-    meaning: The standby has more WAL than the server that it shall follow.
+    meaning: The standby has more WAL than the server that it is trying to follow.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not start WAL streaming: ERROR: +requested starting point (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) is ahead of the WAL flush position of this server (?<end_lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -737,7 +738,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not start WAL streaming: ERROR:  requested starting point 0/5000000 is ahead of the WAL flush position of this server 0/4015E88', fields: {lsn: '0/5000000', end_lsn: '0/4015E88'}}
   - id: start_not_in_history
-    meaning: The standby's timeline ended earlier on its upstream.
+    meaning: The standby has WAL past the point where its upstream left that timeline, so it has diverged.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not start WAL streaming: ERROR: +requested starting point (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<old_timeline>\d+) is not in this server\''s history'
@@ -746,7 +747,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not start WAL streaming: ERROR:  requested starting point 0/5000000 on timeline 1 is not in this server''s history', fields: {lsn: '0/5000000', old_timeline: '1', reason: not_in_history}}
   - id: start_wal_removed
-    meaning: The upstream no longer has the WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this standby needs.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not start WAL streaming: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -754,7 +755,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not start WAL streaming: ERROR:  requested WAL segment 000000010000000000000003 has already been removed', fields: {segment: '000000010000000000000003'}}
   - id: could_not_start_streaming
-    meaning: The upstream does not begin the stream.
+    meaning: A replication command that the standby sent to its upstream failed, so it is not streaming.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not (?:start WAL streaming|receive (?:database system identifier and timeline ID from|timeline history file from) the primary server|end WAL streaming|send end-of-streaming): ?(?<error>.+)'
@@ -763,7 +764,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not start WAL streaming: ERROR:  unrecognized timeline', fields: {error: 'ERROR:  unrecognized timeline', reason: other}}
   - id: terminating_walreceiver_admin
-    meaning: The WAL receiver was stopped by a promotion, a stop or a new upstream.
+    meaning: The standby stopped its WAL receiver because of a promotion, a shutdown or a change of upstream.
     versions: '13-18'
     origin: walreceiver.c
     pattern: 'terminating walreceiver process due to administrator command'
@@ -772,7 +773,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:56:28.789 UTC [42] FATAL:  terminating walreceiver process due to administrator command', fields: {reason: admin}, real: true}
   - id: terminating_walreceiver_timeout
-    meaning: 'Nothing came from the upstream for wal_receiver_timeout: a silent network or a frozen host.'
+    meaning: 'The standby heard nothing from its upstream for wal_receiver_timeout: the network or the upstream is not responding.'
     versions: '13-18'
     origin: walreceiver.c
     pattern: 'terminating walreceiver due to timeout'
@@ -821,7 +822,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  unexpected EOF on client connection with an open transaction'
   - id: standby_is_sync
-    meaning: A synchronous standby is there.
+    meaning: The named standby is now a synchronous standby.
     versions: '13-18'
     origin: syncrep.c
     pattern: 'standby "(?<members>[^"]+)" is now (?:a|the) synchronous standby with priority \d+'
@@ -839,7 +840,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  standby "pg2" is now a candidate for quorum synchronous standby', fields: {members: 'pg2', reason: joined}}
   - id: sync_wait_cancelled
-    meaning: 'A commit stopped waiting for its standby: it is on this server and may be nowhere else.'
+    meaning: A commit's wait for a synchronous standby was cancelled; the transaction is committed here but may not be on any standby.
     versions: '13-18'
     origin: syncrep.c
     pattern: 'canceling wait for synchronous replication due to user request'
@@ -857,7 +858,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] WARNING:  canceling the wait for synchronous replication and terminating connection due to administrator command', fields: {reason: terminated}}
   - id: wal_segment_removed
-    meaning: 'A standby asks for WAL that is gone: archive or rebuild.'
+    meaning: A standby asked for WAL that this server has already removed.
     versions: '13-18'
     origin: xlogreader.c, walsender.c
     pattern: 'requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -867,7 +868,7 @@ messages:
       - {line: '2026-11-23 01:37:30.404 UTC [82] ERROR:  requested WAL segment 000000010000000000000003 has already been removed', fields: {segment: '000000010000000000000003', role: upstream}, real: true}
       - {line: '2020-12-28 11:01:35 CET [1077-1] 10.10.11.5(29310) replicator@[unknown] ERROR:  requested WAL segment 00000004000000000000000B has already been removed', fields: {segment: 00000004000000000000000B, role: upstream, peer: 10.10.11.5}, real: true}
   - id: wal_segment_removed_de
-    meaning: The upstream no longer has the segment that a standby asked for.
+    meaning: A standby asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/de.po
     pattern: 'das angeforderte WAL-Segment (?<segment>[0-9A-F]{24}) wurde schon entfernt$'
@@ -876,7 +877,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FEHLER:  das angeforderte WAL-Segment 000000010000000000000003 wurde schon entfernt', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_ru
-    meaning: The upstream no longer has the segment that a standby asked for.
+    meaning: A standby asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/ru.po
     pattern: 'запрошенный сегмент WAL (?<segment>[0-9A-F]{24}) уже удалён$'
@@ -885,7 +886,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ОШИБКА:  запрошенный сегмент WAL 000000010000000000000003 уже удалён', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_fr
-    meaning: The upstream no longer has the segment that a standby asked for.
+    meaning: A standby asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/fr.po
     pattern: 'le segment demandé du journal de transaction, (?<segment>[0-9A-F]{24}), a déjà été supprimé$'
@@ -894,7 +895,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERREUR:  le segment demandé du journal de transaction, 000000010000000000000003, a déjà été supprimé', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_es
-    meaning: The upstream no longer has the segment that a standby asked for.
+    meaning: A standby asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/es.po
     pattern: 'el segmento de WAL solicitado (?<segment>[0-9A-F]{24}) ya ha sido eliminado$'
@@ -903,7 +904,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERROR:  el segmento de WAL solicitado 000000010000000000000003 ya ha sido eliminado', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_it
-    meaning: The upstream no longer has the segment that a standby asked for.
+    meaning: A standby asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/it.po
     pattern: 'il segmento WAL richiesto (?<segment>[0-9A-F]{24}) è stato già rimosso$'
@@ -912,7 +913,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERRORE:  il segmento WAL richiesto 000000010000000000000003 è stato già rimosso', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_ja
-    meaning: The upstream no longer has the segment that a standby asked for.
+    meaning: A standby asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/ja.po
     pattern: '要求された WAL セグメント (?<segment>[0-9A-F]{24}) はすでに削除されています$'
@@ -921,7 +922,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERROR:  要求された WAL セグメント 000000010000000000000003 はすでに削除されています', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_zh_cn
-    meaning: The upstream no longer has the segment that a standby asked for.
+    meaning: A standby asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/zh_CN.po
     pattern: '请求的 WAL 段 (?<segment>[0-9A-F]{24}) 已删除$'
@@ -948,7 +949,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  requested starting point 0/4015EB0 on timeline 2 is not in this server''s history', fields: {lsn: '0/4015EB0', timeline: '2', role: upstream}}
   - id: slot_not_exist
-    meaning: A standby asks for a slot that this server lacks, usual for some seconds after a failover.
+    meaning: A replication slot that was asked for does not exist on this server. This is normal for a few seconds after a failover.
     versions: '13-18'
     origin: slot.c
     pattern: 'replication slot "(?<slot>[^"]+)" does not exist'
@@ -959,7 +960,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] ERROR:  relation "replication slot" does not exist'
   - id: slot_active
-    meaning: The slot is still held by an older connection.
+    meaning: The replication slot is in use by another connection, usually an older one.
     versions: '13-18'
     origin: slot.c
     pattern: 'replication slot "(?<slot>[^"]+)" is (?:already )?active for PID (?<pid>\d+)'
@@ -968,14 +969,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  replication slot "pg1" is active for PID 4711', fields: {slot: 'pg1', pid: '4711', reason: active}}
   - id: slot_exists
-    meaning: The slot is there already.
+    meaning: The replication slot already exists.
     versions: '13-18'
     origin: slot.c
     pattern: 'replication slot "[^"]+" already exists'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  replication slot "pg1" already exists'}
   - id: slots_all_used
-    meaning: No free slot is left.
+    meaning: All replication slots are in use (max_replication_slots).
     versions: '13-18'
     origin: slot.c
     pattern: '(?<error>all replication slots are in use)'
@@ -984,7 +985,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  all replication slots are in use', fields: {error: 'all replication slots are in use', reason: failed}}
   - id: slot_invalidated
-    meaning: The slot was invalidated, so that what used it must be built anew; the DETAIL says why.
+    meaning: PostgreSQL invalidated a replication slot, so its standby or consumer can no longer use it; the DETAIL line says why.
     versions: '>=16'
     origin: slot.c
     pattern: 'invalidating obsolete replication slot "(?<slot>[^"]+)"'
@@ -993,7 +994,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  invalidating obsolete replication slot "pg1"', fields: {slot: 'pg1', role: upstream}}
   - id: slot_invalidated_15
-    meaning: The slot lost its WAL; its standby must be rebuilt unless an archive has the rest.
+    meaning: PostgreSQL invalidated a replication slot that exceeded max_slot_wal_keep_size; its standby can catch up only from a WAL archive.
     versions: '13-15'
     origin: slot.c
     pattern: 'invalidating slot "(?<slot>[^"]+)" because its restart_lsn (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) exceeds max_slot_wal_keep_size'
@@ -1002,7 +1003,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  invalidating slot "pg1" because its restart_lsn 0/4015EB0 exceeds max_slot_wal_keep_size', fields: {slot: 'pg1', lsn: '0/4015EB0', role: upstream}}
   - id: slot_unusable
-    meaning: Somebody asks for WAL through a slot that was invalidated.
+    meaning: A standby or another consumer tried to use a replication slot that was invalidated.
     versions: '13-18'
     origin: slot.c, logical.c
     pattern: 'can no longer (?:access|get changes from) replication slot "(?<slot>[^"]+)"'
@@ -1011,21 +1012,21 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  can no longer access replication slot "pg1"', fields: {slot: 'pg1', role: upstream}}
   - id: slot_terminating_process
-    meaning: The consumer of an obsolete slot is cut off.
+    meaning: PostgreSQL is terminating the process that uses a replication slot so that it can invalidate the slot.
     versions: '13-18'
     origin: slot.c
     pattern: 'terminating process \d+ to release replication slot "[^"]+"'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  terminating process 4711 to release replication slot "pg1"'}
   - id: slot_acquired
-    meaning: A standby took or gave back its slot.
+    meaning: A standby or another consumer acquired or released a replication slot.
     versions: '13-18'
     origin: slot.c
     pattern: '(?:acquired|released) (?:physical|logical) replication slot "'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  acquired physical replication slot "pg2"'}
   - id: replication_command
-    meaning: A standby or a backup tool speaks.
+    meaning: A standby or a backup tool sent a replication command.
     versions: '13-18'
     origin: walsender.c
     pattern: 'received replication command: '
@@ -1058,7 +1059,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  recovery still waiting after 1000.123 ms: recovery conflict on snapshot', fields: {duration_ms: '1000.123', reason: snapshot}}
   - id: recovery_finished_waiting
-    meaning: Replay goes on.
+    meaning: WAL replay continues after waiting for a conflicting query on the standby.
     versions: '>=14'
     origin: standby.c
     pattern: 'recovery finished waiting after '
@@ -1067,7 +1068,7 @@ messages:
 
   # Sessions cut or turned away
   - id: session_crash
-    meaning: The server ended this session because another server process crashed.
+    meaning: PostgreSQL ended this session because another of its processes crashed.
     versions: '13-18'
     origin: postgres.c
     pattern: 'terminating connection because of crash of another server process'
@@ -1076,7 +1077,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] WARNING:  terminating connection because of crash of another server process', fields: {reason: crash}}
   - id: session_admin
-    meaning: A session is ended by a fast shutdown or by pg_terminate_backend.
+    meaning: This session was ended by a fast shutdown or by pg_terminate_backend.
     versions: '13-18'
     origin: postgres.c
     pattern: 'terminating connection due to administrator command'
@@ -1085,7 +1086,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:19.908 UTC [64] FATAL:  terminating connection due to administrator command', fields: {reason: admin}, real: true}
   - id: session_immediate
-    meaning: The server ended this session because it was told to stop at once.
+    meaning: PostgreSQL ended this session because of an immediate shutdown.
     versions: '>=14'
     origin: postgres.c
     pattern: 'terminating connection due to immediate shutdown command'
@@ -1094,7 +1095,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] WARNING:  terminating connection due to immediate shutdown command', fields: {reason: immediate}}
   - id: session_postmaster_exit
-    meaning: This session ended because the server's main process was gone.
+    meaning: This session ended because PostgreSQL's main process exited unexpectedly.
     versions: '13-18'
     origin: latch.c
     pattern: 'terminating connection due to unexpected postmaster exit'
@@ -1119,7 +1120,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  terminating background worker "parallel worker" due to administrator command'}
   - id: starting_up
-    meaning: A client was turned away because the server is still starting or recovering.
+    meaning: A client was turned away because PostgreSQL is still starting or recovering.
     versions: '13-18'
     origin: postmaster.c, backend_startup.c
     pattern: 'the database system is starting up'
@@ -1128,7 +1129,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.417 UTC [40] FATAL:  the database system is starting up', fields: {reason: starting_up}, real: true}
   - id: not_accepting
-    meaning: A client was turned away because the standby has not replayed enough to be read, or hot_standby is off.
+    meaning: A client was turned away because the standby has not reached a consistent state yet, or hot_standby is off.
     versions: '>=14'
     origin: postmaster.c, backend_startup.c
     pattern: 'the database system is not (?:yet )?accepting connections'
@@ -1138,7 +1139,7 @@ messages:
       - {line: '2026-11-23 01:30:43.261 UTC [77] FATAL:  the database system is not yet accepting connections', fields: {reason: not_accepting}, real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  the database system is not accepting connections', fields: {reason: not_accepting}}
   - id: system_shutting_down
-    meaning: A client was turned away because the server is stopping.
+    meaning: A client was turned away because PostgreSQL is shutting down.
     versions: '13-18'
     origin: postmaster.c, backend_startup.c
     pattern: 'the database system is shutting down'
@@ -1147,7 +1148,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:19.961 UTC [72] FATAL:  the database system is shutting down', fields: {reason: shutting_down}, real: true}
   - id: in_recovery_mode
-    meaning: A client was turned away because the server recovers from a crash.
+    meaning: A client was turned away because PostgreSQL is recovering from a crash.
     versions: '13-18'
     origin: postmaster.c, backend_startup.c
     pattern: 'the database system is in recovery mode'
@@ -1156,7 +1157,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:36.940 UTC [73] FATAL:  the database system is in recovery mode', fields: {reason: recovery}, real: true}
   - id: read_only_transaction
-    meaning: 'A write reached a server in recovery, or a session that is read-only: writes are routed to a standby, or the promotion is not over.'
+    meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: utility.c
     pattern: 'cannot execute (?<action>[A-Za-z_][\w() ]{0,60}?) in a read-only transaction'
@@ -1164,7 +1165,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:19:26.795 UTC [84] ERROR:  cannot execute INSERT in a read-only transaction', fields: {action: 'INSERT'}, real: true}
   - id: read_only_transaction_de
-    meaning: A write reached a server that is in recovery.
+    meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: src/backend/po/de.po
     pattern: '(?<action>[A-Za-z_][\w() ]{0,60}?) kann nicht in einer Read-Only-Transaktion ausgeführt werden$'
@@ -1173,7 +1174,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FEHLER:  INSERT kann nicht in einer Read-Only-Transaktion ausgeführt werden', fields: {action: 'INSERT'}}
   - id: read_only_transaction_ru
-    meaning: A write reached a server that is in recovery.
+    meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: src/backend/po/ru.po
     pattern: 'в транзакции в режиме "только чтение" нельзя выполнить (?<action>[A-Za-z_][\w() ]{0,60}?)$'
@@ -1181,7 +1182,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ОШИБКА:  в транзакции в режиме "только чтение" нельзя выполнить INSERT', fields: {action: 'INSERT'}}
   - id: read_only_transaction_fr
-    meaning: A write reached a server that is in recovery.
+    meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: src/backend/po/fr.po
     pattern: 'ne peut pas exécuter (?<action>[A-Za-z_][\w() ]{0,60}?) dans une transaction en lecture seule$'
@@ -1189,7 +1190,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERREUR:  ne peut pas exécuter INSERT dans une transaction en lecture seule', fields: {action: 'INSERT'}}
   - id: read_only_transaction_es
-    meaning: A write reached a server that is in recovery.
+    meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: src/backend/po/es.po
     pattern: 'no se puede ejecutar (?<action>[A-Za-z_][\w() ]{0,60}?) en una transacción de sólo lectura$'
@@ -1197,7 +1198,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERROR:  no se puede ejecutar INSERT en una transacción de sólo lectura', fields: {action: 'INSERT'}}
   - id: read_only_transaction_it
-    meaning: A write reached a server that is in recovery.
+    meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: src/backend/po/it.po
     pattern: 'non è possibile eseguire (?<action>[A-Za-z_][\w() ]{0,60}?) in una transazione a sola lettura$'
@@ -1205,7 +1206,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERRORE:  non è possibile eseguire INSERT in una transazione a sola lettura', fields: {action: 'INSERT'}}
   - id: read_only_transaction_ja
-    meaning: A write reached a server that is in recovery.
+    meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: src/backend/po/ja.po
     pattern: 'リードオンリーのトランザクションでは (?<action>[A-Za-z_][\w() ]{0,60}?) を実行できません$'
@@ -1213,7 +1214,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERROR:  リードオンリーのトランザクションでは INSERT を実行できません', fields: {action: 'INSERT'}}
   - id: read_only_transaction_zh_cn
-    meaning: A write reached a server that is in recovery.
+    meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: src/backend/po/zh_CN.po
     pattern: '(?:不能在只读事务中执行 |不能在一个只读模式的事务中执行)(?<action>[A-Za-z_][\w() ]{0,60}?)$'
@@ -1222,7 +1223,7 @@ messages:
       - {line: '2025-08-10 21:57:58.763 UTC [33] 错误:  不能在只读事务中执行 INSERT', fields: {action: 'INSERT'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] 错误:  不能在一个只读模式的事务中执行INSERT', fields: {action: 'INSERT'}}
   - id: during_recovery
-    meaning: A command came that no standby allows.
+    meaning: PostgreSQL refused a command that is not allowed on a standby.
     versions: '13-18'
     origin: utility.c
     pattern: 'cannot execute (?<action>[A-Za-z_][\w() ]{0,60}?) during recovery'
@@ -1230,7 +1231,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  cannot execute VACUUM during recovery', fields: {action: 'VACUUM'}}
   - id: write_mode_refused
-    meaning: A session asked to write on a server in recovery.
+    meaning: A session asked for write access, but PostgreSQL is in recovery and read-only.
     versions: '13-18'
     origin: varsup.c, variable.c
     pattern: 'cannot (?<action>assign TransactionIds|set transaction read-write mode) during recovery'
@@ -1238,7 +1239,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  cannot set transaction read-write mode during recovery', fields: {action: 'set transaction read-write mode'}}
   - id: recovery_in_progress
-    meaning: A control function came that no standby allows.
+    meaning: A function was called that cannot run while PostgreSQL is in recovery.
     versions: '13-18'
     origin: xlogfuncs.c
     pattern: 'recovery is in progress$'
@@ -1265,7 +1266,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  remaining connection slots are reserved for roles with privileges of the "pg_use_reserved_connections" role', fields: {reason: reserved}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  remaining connection slots are reserved for non-replication superuser connections', fields: {reason: reserved}}
   - id: too_many_walsenders
-    meaning: A standby or a backup was turned away because max_wal_senders connections of this kind are in use.
+    meaning: A standby or a backup was turned away because all max_wal_senders connections are in use.
     versions: 'quotes since 17'
     origin: walsender.c, proc.c
     pattern: 'number of requested standby connections exceeds "?(?<setting>max_wal_senders)"? \(currently (?<value>\d+)\)'
@@ -1301,7 +1302,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  no pg_hba.conf entry for replication connection from host "192.168.100.9", user "replicator", no encryption', fields: {host: '192.168.100.9', user: replicator, reason: hba}}
   - id: password_failed
-    meaning: Wrong password.
+    meaning: A login failed because the password was wrong.
     versions: '13-18'
     origin: auth.c
     pattern: 'password authentication failed for user "(?<user>[^"]+)"'
@@ -1310,7 +1311,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:47:17.268 UTC [95] FATAL:  password authentication failed for user "postgres"', fields: {user: postgres, reason: password}, real: true}
   - id: authentication_failed
-    meaning: Somebody could not prove who they are.
+    meaning: A client failed to authenticate.
     versions: '13-18'
     origin: auth.c
     pattern: '(?<error>(?:Peer|Ident|LDAP|PAM|RADIUS|GSSAPI|SSPI|certificate|BSD|"trust"|OAuth bearer|MD5|SCRAM) authentication failed) for user "(?<user>[^"]+)"'
@@ -1340,7 +1341,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] ERROR:  role "app" does not exist'
   - id: role_not_replication
-    meaning: The role may not replicate.
+    meaning: The role lacks the REPLICATION privilege.
     versions: 'new words since 16'
     origin: postinit.c
     pattern: '(?:must be superuser or replication role to start walsender|permission denied to start WAL sender)'
@@ -1350,7 +1351,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  must be superuser or replication role to start walsender', fields: {reason: role}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  permission denied to start WAL sender', fields: {reason: role}}
   - id: database_unknown
-    meaning: Somebody connects to a database that does not exist; create it, or correct the name in the client's settings.
+    meaning: A client tried to connect to a database that does not exist.
     versions: '13-18'
     origin: postinit.c
     pattern: '(?<error>database "(?<database>[^"]+)" does not exist)'
@@ -1361,7 +1362,7 @@ messages:
     near_misses:
       - '2026-11-23 01:47:32.267 UTC [101] ERROR:  database "nosuchdb" does not exist'
   - id: database_missing
-    meaning: A client asks for a database that does not exist.
+    meaning: A database that was asked for does not exist, does not accept connections or is in use.
     versions: '13-18'
     origin: postinit.c
     pattern: 'database "[^"]+" (?:does not exist|is not currently accepting connections|is being)'
@@ -1371,7 +1372,7 @@ messages:
 
   # Resources
   - id: no_shared_memory
-    meaning: The server cannot get its shared memory or semaphores; the start fails.
+    meaning: PostgreSQL cannot start because it cannot get its shared memory or semaphores.
     versions: '13-18'
     origin: sysv_shmem.c
     pattern: 'could not (?:map anonymous shared memory|create shared memory segment|create semaphores): (?<error>.+)'
@@ -1381,7 +1382,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not map anonymous shared memory: Cannot allocate memory', fields: {error: 'Cannot allocate memory', reason: memory}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not create semaphores: No space left on device', fields: {error: 'No space left on device', reason: memory}}
   - id: shared_memory_full
-    meaning: /dev/shm is too small, as with the default of a container.
+    meaning: PostgreSQL could not get more shared memory because /dev/shm is too small, as it often is in containers.
     versions: '13-18'
     origin: dsm_impl.c
     pattern: 'could not resize shared memory segment "(?<path>[^"]+)" to \d+ bytes: (?<error>No space left on device)'
@@ -1390,7 +1391,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not resize shared memory segment "/PostgreSQL.1804289383" to 16777216 bytes: No space left on device', fields: {path: '/PostgreSQL.1804289383', error: 'No space left on device', reason: shared_memory}}
   - id: disk_full
-    meaning: No space is left for a file; if it is WAL, the server crashes.
+    meaning: PostgreSQL could not write a file because the disk is full. If the file is WAL, PostgreSQL crashes.
     versions: '13-18'
     origin: md.c, xlog.c, fd.c
     pattern: 'could not [^"]{1,60}"(?<path>[^"]+)"[^"]*: (?<error>No space left on device|Disk quota exceeded)'
@@ -1401,7 +1402,7 @@ messages:
       - {line: '2026-11-23 01:30:43.056 UTC [46] PANIC:  could not write to file "pg_logical/replorigin_checkpoint.tmp": No space left on device', fields: {path: 'pg_logical/replorigin_checkpoint.tmp', error: 'No space left on device'}, real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] PANIC:  could not write to file "pg_wal/xlogtemp.30": No space left on device', fields: {path: 'pg_wal/xlogtemp.30', error: 'No space left on device'}}
   - id: disk_full_short_write
-    meaning: 'No space is left: only a part of a block could be written.'
+    meaning: PostgreSQL could not extend a file because the disk is full.
     versions: '13-18'
     origin: md.c
     pattern: 'could not extend file "(?<path>[^"]+)"(?: with FileFallocate\(\))?: (?<error>wrote only \d+ of \d+ bytes)'
@@ -1409,7 +1410,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not extend file "base/5/16403": wrote only 4096 of 8192 bytes at block 1201', fields: {path: 'base/5/16403', error: 'wrote only 4096 of 8192 bytes'}}
   - id: disk_full_no_path
-    meaning: No space is left.
+    meaning: PostgreSQL could not write because the disk is full.
     versions: '13-18'
     origin: xlog.c, copyto.c
     pattern: 'could not [^"]{1,120}: (?<error>No space left on device|Disk quota exceeded)'
@@ -1417,7 +1418,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] PANIC:  could not write to log file 000000010000000000000003 at offset 8192, length 8192: No space left on device', fields: {error: 'No space left on device'}}
   - id: disk_full_translated
-    meaning: No space is left for a file; if it is WAL, the server crashes.
+    meaning: PostgreSQL could not write a file because the disk is full. If the file is WAL, PostgreSQL crashes.
     versions: '13-18'
     origin: md.c, xlog.c, fd.c; po/*.po of glibc
     pattern: '(?:[^"\n]{1,100}?(?:"|»|« ?)(?<path>[^"\n]{1,200}?)(?:"|«| ?»)[^\n]{0,100}|[^\n]{1,200}): (?<error>Auf dem Gerät ist kein Speicherplatz mehr verfügbar|На устройстве не осталось свободного места|Aucun espace disponible sur le périphérique|No queda espacio en el dispositivo|Spazio esaurito sul device|デバイスに空き領域がありません|设备上没有空间)$'
@@ -1435,7 +1436,7 @@ messages:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FEHLER:  konnte Datei »base/5/16403« nicht erweitern: Auf dem Gerät ist kein Speicherplatz mehr verfügbar', fields: {path: 'base/5/16403', error: 'Auf dem Gerät ist kein Speicherplatz mehr verfügbar'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] ОШИБКА:  не удалось расширить файл "base/5/16403": На устройстве не осталось свободного места', fields: {path: 'base/5/16403', error: 'На устройстве не осталось свободного места'}}
   - id: init_file_not_written
-    meaning: A session could not begin because its catalogue cache could not be stored, as on a full disk.
+    meaning: A session could not start because PostgreSQL could not write its catalogue cache file, as happens on a full disk.
     versions: '13-18'
     origin: relcache.c
     pattern: '(?<error>could not write init file(?:: .+)?)'
@@ -1443,7 +1444,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:30:42.576 UTC [71] FATAL:  could not write init file', fields: {error: 'could not write init file'}, real: true}
   - id: could_not_fork_memory
-    meaning: Memory is too short for another process.
+    meaning: PostgreSQL could not start a new process because there is not enough memory.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'could not fork (?:new process for connection|\S.{0,60} process): (?<error>Cannot allocate memory)'
@@ -1452,7 +1453,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not fork new process for connection: Cannot allocate memory', fields: {error: 'Cannot allocate memory', reason: fork}}
   - id: could_not_fork
-    meaning: The operating system does not let the server start another process.
+    meaning: The operating system did not let PostgreSQL start a new process.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'could not fork (?:new process for connection|\S.{0,60} process): (?<error>.+)'
@@ -1460,7 +1461,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not fork new process for connection: Resource temporarily unavailable', fields: {error: 'Resource temporarily unavailable'}}
   - id: out_of_memory
-    meaning: The server could not get memory.
+    meaning: PostgreSQL ran out of memory.
     versions: '13-18'
     origin: mcxt.c, aset.c
     pattern: 'out of memory$'
@@ -1470,7 +1471,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] ERROR:  out of shared memory'
   - id: out_of_shared_memory
-    meaning: The table for locks is full; raise max_locks_per_transaction.
+    meaning: PostgreSQL ran out of shared memory, usually because the lock table (sized by max_locks_per_transaction) is full.
     versions: '13-18'
     origin: lock.c
     pattern: 'out of shared memory$'
@@ -1479,7 +1480,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  out of shared memory', fields: {reason: shared_memory}}
   - id: too_many_files
-    meaning: The server or the host may not open any more files.
+    meaning: PostgreSQL or the host has reached its limit of open files.
     versions: '13-18'
     origin: fd.c
     pattern: '(?<error>out of file descriptors: .+|could not .{1,200}: Too many open files(?: in system)?)'
@@ -1488,7 +1489,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  out of file descriptors: Too many open files; release and retry', fields: {error: 'out of file descriptors: Too many open files; release and retry'}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not open file "base/5/16403": Too many open files', fields: {error: 'could not open file "base/5/16403": Too many open files'}}
   - id: wraparound
-    meaning: The server takes no writes until VACUUM has freed old transaction numbers.
+    meaning: PostgreSQL refuses writes to prevent transaction ID wraparound, until VACUUM has frozen old rows.
     versions: '13-18'
     origin: varsup.c
     pattern: '(?<error>database is not accepting commands (?:to avoid wraparound|that assign new).*)'
@@ -1497,7 +1498,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  database is not accepting commands to avoid wraparound data loss in database "shop"', fields: {error: 'database is not accepting commands to avoid wraparound data loss in database "shop"', reason: wraparound}}
   - id: wraparound_near
-    meaning: The server still takes writes, but only until that many more transactions unless VACUUM frees old numbers.
+    meaning: Transaction ID wraparound is near. PostgreSQL still accepts writes, but will refuse them unless VACUUM freezes old rows in time.
     versions: '13-18'
     origin: varsup.c, multixact.c
     pattern: '(?<error>database (?:with OID \d+|"[^"]+") must be vacuumed (?:within|before) .*)'
@@ -1523,7 +1524,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] WARNING:  archiving write-ahead log file "000000020000000000000004" failed too many times, will try again later', fields: {segment: '000000020000000000000004'}}
   - id: archive_not_configured
-    meaning: archive_mode is on and no command is set.
+    meaning: archive_mode is on, but no archive command or library is set.
     versions: '13-18'
     origin: pgarch.c
     pattern: '"?archive_mode"? enabled, yet archiving is not configured'
@@ -1571,7 +1572,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not read block 7 in file "base/5/16403": read only 0 of 8192 bytes', fields: {error: 'could not read block 7 in file', path: 'base/5/16403', reason: page}}
   - id: catalog_damaged
-    meaning: 'The data refers to something that is not there: it is damaged.'
+    meaning: 'The database is damaged: its data refers to something that does not exist.'
     versions: '13-18'
     origin: slru.c, heaptoast.c
     pattern: '(?<error>could not access status of transaction \d+|missing chunk number \d+ for toast value \d+.*|unexpected chunk number \d+.*|invalid memory alloc request size \d+|MultiXactId \d+ has not been created yet.*|xlog flush request \S+ is not satisfied.*)'
@@ -1599,7 +1600,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not read from WAL segment 000000010000000000000003, LSN 0/3002000, offset 8192: read 0 of 8192', fields: {error: 'could not read from WAL segment', segment: '000000010000000000000003', reason: wal}}
   - id: control_file_damaged
-    meaning: pg_control, which says what state the data is in, is damaged; the server does not start.
+    meaning: PostgreSQL cannot start because its control file, pg_control, is damaged.
     versions: '13-18'
     origin: xlog.c
     pattern: '(?<error>incorrect checksum in control file|invalid data in file "[^"]*pg_control"|calculated CRC checksum does not match value stored in (?:control )?file.*)'
@@ -1608,7 +1609,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  incorrect checksum in control file', fields: {error: 'incorrect checksum in control file', reason: control_file}}
   - id: control_file_short
-    meaning: The control file is there and too short.
+    meaning: PostgreSQL's control file, pg_control, is truncated.
     versions: '13-18'
     origin: controldata_utils.c, xlog.c
     pattern: 'could not read file "(?<path>[^"]*pg_control)": (?<error>read \d+ of \d+)'
@@ -1617,7 +1618,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] PANIC:  could not read file "global/pg_control": read 0 of 296', fields: {path: 'global/pg_control', error: 'read 0 of 296', reason: control_file}}
   - id: control_file_missing
-    meaning: The control file or the lock file vanished.
+    meaning: PostgreSQL cannot open pg_control, postmaster.pid or PG_VERSION in its data directory.
     versions: '13-18'
     origin: xlog.c, miscinit.c
     pattern: 'could not (?:open|read|access) (?:control )?file "(?<path>[^"]*(?:pg_control|postmaster\.pid|PG_VERSION))": (?<error>.+)'
@@ -1626,7 +1627,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] PANIC:  could not open file "global/pg_control": No such file or directory', fields: {path: 'global/pg_control', error: 'No such file or directory'}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not open file "postmaster.pid": No such file or directory', fields: {path: 'postmaster.pid', error: 'No such file or directory'}}
   - id: backup_label_invalid
-    meaning: The label of the base backup is damaged.
+    meaning: The base backup's backup_label or tablespace_map file is damaged.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '(?<error>invalid data in file "(?<path>backup_label|tablespace_map)")'
@@ -1655,7 +1656,7 @@ messages:
 
   # Faults of applications; what follows below is no ERROR
   - id: constraint
-    meaning: A row breaks a rule of the schema.
+    meaning: A statement violated a constraint or a row-level security policy.
     versions: '13-18'
     origin: various
     pattern: '.{1,200} violates (?:unique|foreign key|check|not-null|exclusion|row-level security)'
@@ -1664,7 +1665,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:46:57.276 UTC [84] ERROR:  duplicate key value violates unique constraint "test_data_pkey"', real: true}
   - id: syntax_error
-    meaning: A statement is no SQL.
+    meaning: A statement has a syntax error.
     versions: '13-18'
     origin: various
     pattern: 'syntax error at '
@@ -1681,7 +1682,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  relation "order" does not exist at character 15'}
   - id: deadlock
-    meaning: Two transactions waited for each other.
+    meaning: PostgreSQL detected a deadlock and aborted one of the transactions.
     versions: '13-18'
     origin: various
     pattern: 'deadlock detected'
@@ -1697,7 +1698,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:48:30.074 UTC [147] ERROR:  canceling statement due to statement timeout', real: true}
   - id: permission_denied
-    meaning: A statement is not allowed to the role.
+    meaning: A statement failed because the role lacks a privilege.
     versions: '13-18'
     origin: various
     pattern: 'permission denied for '
@@ -1705,7 +1706,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  permission denied for table orders'}
   - id: invalid_input
-    meaning: A value cannot be read.
+    meaning: A statement contained an invalid value.
     versions: '13-18'
     origin: various
     pattern: 'invalid (?:input (?:syntax|value)|byte sequence|value) for '
@@ -1713,7 +1714,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  invalid input syntax for type integer: "x"'}
   - id: transaction_aborted
-    meaning: Statements after a failure in a transaction.
+    meaning: A statement was ignored because its transaction had already failed.
     versions: '13-18'
     origin: various
     pattern: 'current transaction is aborted'
@@ -1721,7 +1722,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  current transaction is aborted, commands ignored until end of transaction block'}
   - id: serialization
-    meaning: Two transactions cannot be ordered.
+    meaning: A transaction failed because it conflicted with a concurrent one (serialization failure).
     versions: '13-18'
     origin: various
     pattern: 'could not serialize access'
@@ -1729,7 +1730,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not serialize access due to concurrent update'}
   - id: statement_failed
-    meaning: A statement failed for a reason that only its application knows.
+    meaning: A statement failed with an error that failscope does not recognise as a cluster problem.
     versions: '13-18'
     origin: elog.c
     levels: [ERROR, FEHLER, ОШИБКА, ERREUR, ERRORE, 错误]
@@ -1739,7 +1740,7 @@ messages:
 
   # The server starts
   - id: starting
-    meaning: The postmaster begins to start, and tells its version.
+    meaning: PostgreSQL is starting and logged its version.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'starting PostgreSQL (?<version>\d[0-9A-Za-z.]*)'
@@ -1748,28 +1749,28 @@ messages:
       - {line: '2026-11-23 01:31:23.292 UTC [35] LOG:  starting PostgreSQL 15.20 (Debian 15.20-0+deb12u1) on x86_64-pc-linux-gnu, compiled by gcc (Debian 12.2.0-14+deb12u1) 12.2.0, 64-bit', fields: {version: '15.20'}, real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  starting PostgreSQL 18beta1 on x86_64-pc-linux-gnu, compiled by gcc (GCC) 14.2.0, 64-bit', fields: {version: '18beta1'}}
   - id: no_ipv6
-    meaning: The host has no IPv6; the server listens on its other addresses.
+    meaning: The host has no IPv6; PostgreSQL listens on its other addresses.
     versions: '13-18'
     origin: pqcomm.c
     pattern: 'could not create IPv6 socket for address "[^"]+": Address family not supported by protocol'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not create IPv6 socket for address "::": Address family not supported by protocol'}
   - id: listening_ip
-    meaning: A TCP socket is open.
+    meaning: PostgreSQL is listening on this address and port.
     versions: '13-18'
     origin: pqcomm.c
     pattern: 'listening on IPv[46] address "[^"]+", port \d+'
     examples:
       - {line: '2026-11-23 01:31:23.294 UTC [35] LOG:  listening on IPv4 address "0.0.0.0", port 5432', real: true}
   - id: listening_unix
-    meaning: A Unix socket is open.
+    meaning: PostgreSQL is listening on this Unix socket.
     versions: '13-18'
     origin: pqcomm.c
     pattern: 'listening on Unix (?:domain )?socket "[^"]+"'
     examples:
       - {line: '2026-11-23 01:31:23.295 UTC [35] LOG:  listening on Unix socket "/var/run/postgresql/.s.PGSQL.5432"', real: true}
   - id: could_not_bind_in_use
-    meaning: Another program holds the port, so the server cannot start.
+    meaning: Another process is using the port, so PostgreSQL cannot listen on it.
     versions: '13-18'
     origin: pqcomm.c
     pattern: 'could not bind (?:IPv[46]|Unix) address "(?<address>[^"]+)": (?<error>Address already in use)'
@@ -1780,7 +1781,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  could not bind IPv6 address "::1": Cannot assign requested address'
   - id: could_not_bind
-    meaning: The server cannot listen on an address that it was told to use; it starts if another one works.
+    meaning: PostgreSQL cannot listen on one of its configured addresses; it still starts if another one works.
     versions: '13-18'
     origin: pqcomm.c
     pattern: 'could not bind (?:IPv[46]|Unix) address "(?<address>[^"]+)": (?<error>.+)'
@@ -1788,7 +1789,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not bind IPv4 address "10.20.0.100": Cannot assign requested address', fields: {address: '10.20.0.100', error: 'Cannot assign requested address'}}
   - id: no_listen_socket
-    meaning: No listening socket could be made at all; the start fails.
+    meaning: PostgreSQL cannot start because it could not create any listening socket.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'could not create any (?:TCP/IP|Unix-domain) sockets'
@@ -1797,7 +1798,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not create any TCP/IP sockets', fields: {reason: bind}}
   - id: listen_socket_skipped
-    meaning: One of several addresses is not listened on.
+    meaning: PostgreSQL could not listen on one of its configured addresses.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'could not create listen socket for "[^"]+"'
@@ -1813,7 +1814,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  lock file "postmaster.pid" already exists', fields: {path: 'postmaster.pid', reason: lock_file}}
   - id: lock_file_empty
-    meaning: 'The lock file is empty: another server is starting, or an earlier one crashed while it started.'
+    meaning: 'PostgreSQL''s lock file is empty: another instance is starting, or an earlier one crashed during startup.'
     versions: '13-18'
     origin: miscinit.c
     pattern: 'lock file "(?<path>[^"]+)" is empty'
@@ -1831,7 +1832,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  pre-existing shared memory block (key 16785, ID 32770) is still in use', fields: {reason: lock_file}}
   - id: data_directory_missing
-    meaning: The data directory is not there.
+    meaning: The data directory does not exist.
     versions: '13-18'
     origin: miscinit.c
     pattern: 'data directory "(?<path>[^"]+)" does not exist'
@@ -1839,7 +1840,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  data directory "/var/lib/postgresql/16/main" does not exist', fields: {path: '/var/lib/postgresql/16/main'}}
   - id: data_directory_invalid
-    meaning: The directory lacks the files of a data directory.
+    meaning: 'The directory is not a valid PostgreSQL data directory: required files are missing.'
     versions: '13-18'
     origin: miscinit.c
     pattern: '"(?<path>[^"]+)" is not a valid data directory'
@@ -1866,7 +1867,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not open directory "pg_wal": No such file or directory', fields: {path: pg_wal, error: 'No such file or directory'}}
   - id: data_directory_rights
-    meaning: The data directory has wrong owners or rights; the start fails.
+    meaning: PostgreSQL cannot start because the data directory has the wrong owner or permissions.
     versions: '13-18'
     origin: miscinit.c
     pattern: 'data directory "(?<path>[^"]+)" has (?:wrong ownership|invalid permissions|group or world access)'
@@ -1884,7 +1885,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  database files are incompatible with server', fields: {reason: version}}
   - id: library_missing
-    meaning: A library that the configuration names is not installed; the start fails.
+    meaning: PostgreSQL cannot start because it cannot load a library named in its configuration.
     versions: '13-18'
     origin: dfmgr.c
     pattern: 'could not (?:access file|load library) "(?<path>[^"]+)": (?<error>.+)'
@@ -1896,7 +1897,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not access file "$libdir/postgis-3": No such file or directory'
   - id: lock_file_not_made
-    meaning: The lock file cannot be made; the start fails.
+    meaning: PostgreSQL cannot start because it cannot create or read its lock file.
     versions: '13-18'
     origin: miscinit.c
     pattern: 'could not (?:create|open|write|read) lock file "(?<path>[^"]+)": (?<error>Permission denied|No such file or directory)'
@@ -1905,7 +1906,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not create lock file "/var/run/postgresql/.s.PGSQL.5432.lock": No such file or directory', fields: {path: '/var/run/postgresql/.s.PGSQL.5432.lock', error: 'No such file or directory', reason: lock_file}}
   - id: certificate_unusable
-    meaning: The server cannot use its certificate or key; the start fails.
+    meaning: PostgreSQL cannot start because it cannot use its TLS certificate or key.
     versions: '13-18'
     origin: be-secure-openssl.c
     pattern: '(?:could not load (?:server certificate|private key|root certificate) file|private key file) "(?<path>[^"]+)"'
@@ -1915,7 +1916,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  private key file "/etc/postgresql/server.key" has group or world access', fields: {path: '/etc/postgresql/server.key', reason: configuration}}
   - id: recovery_conf
-    meaning: A configuration from before version 12 lies in the data directory; the start fails.
+    meaning: PostgreSQL cannot start because the data directory contains recovery.conf, which version 12 and later do not support.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'using recovery command file "(?<path>[^"]+)" is not supported'
@@ -1924,7 +1925,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  using recovery command file "recovery.conf" is not supported', fields: {path: 'recovery.conf', reason: configuration}}
   - id: was_shut_down_in_recovery
-    meaning: Start after a clean stop as a standby.
+    meaning: PostgreSQL is starting; it was last shut down cleanly as a standby.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'database system was shut down in recovery at (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -1935,7 +1936,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  database system was shut down at 2025-08-10 21:57:20 UTC'
   - id: was_shut_down
-    meaning: Start after a clean stop as a primary.
+    meaning: PostgreSQL is starting; it was last shut down cleanly as a primary.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'database system was shut down at (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -1945,7 +1946,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  database system was shut down in recovery at 2025-08-10 21:57:20 UTC'
   - id: shutdown_interrupted
-    meaning: The last stop did not finish.
+    meaning: PostgreSQL is starting; its last shutdown did not finish.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'database system shutdown was interrupted; last known up at (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -1953,7 +1954,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  database system shutdown was interrupted; last known up at 2025-08-10 21:57:20 UTC', fields: {time: '2025-08-10 21:57:20 UTC'}}
   - id: was_interrupted
-    meaning: Start after a crash or a kill, or the first start of a base backup; the time is that of the last checkpoint, not of the end.
+    meaning: PostgreSQL is starting after a crash or kill, or from a base backup. The time shown is that of the last checkpoint, not of the crash.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'database system was interrupted; last known up at (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -1963,7 +1964,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  database system was interrupted while in recovery at 2025-08-10 21:57:20 UTC'
   - id: was_interrupted_in_recovery
-    meaning: A standby was killed, or pg_rewind has just worked on the directory.
+    meaning: PostgreSQL is starting after it crashed or was killed as a standby, or after pg_rewind.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'database system was interrupted while in recovery at log time (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -1972,7 +1973,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:26:37.632 UTC [55] LOG:  database system was interrupted while in recovery at log time 2026-11-23 01:26:19 UTC', fields: {time: '2026-11-23 01:26:19 UTC', role: replica}, real: true}
   - id: was_interrupted_crash_recovery
-    meaning: Crash recovery was itself interrupted.
+    meaning: PostgreSQL is starting; its previous crash recovery was interrupted.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'database system was interrupted while in recovery at (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -1982,7 +1983,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  database system was interrupted while in recovery at log time 2025-08-10 21:57:20 UTC'
   - id: not_properly_shut_down
-    meaning: Crash recovery of a primary begins.
+    meaning: PostgreSQL was not shut down cleanly and is running crash recovery.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'database system was not properly shut down; automatic recovery in progress'
@@ -2001,7 +2002,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  database system is ready to accept connections'
   - id: ready_accept
-    meaning: 'The server accepts writes: a start as primary, a crash recovery or a promotion is over.'
+    meaning: PostgreSQL now accepts writes, after a start as primary, a crash recovery or a promotion.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'database system is ready to accept connections'
@@ -2011,7 +2012,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  database system is ready to accept read-only connections'
   - id: config_file_errors_start
-    meaning: The server does not start because its configuration is wrong.
+    meaning: PostgreSQL cannot start because its configuration file contains errors.
     versions: '13-18'
     origin: guc-file.l
     pattern: 'configuration file "(?<path>[^"]+)" contains errors$'
@@ -2021,7 +2022,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  configuration file "/var/lib/postgresql/data/postgresql.conf" contains errors', fields: {path: '/var/lib/postgresql/data/postgresql.conf', reason: configuration}}
   - id: config_file_errors
-    meaning: A reload met mistakes in the configuration.
+    meaning: PostgreSQL found errors in its configuration file during a reload.
     versions: '13-18'
     origin: guc-file.l
     pattern: 'configuration file "(?<path>[^"]+)" contains errors; (?<error>.+)'
@@ -2029,7 +2030,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  configuration file "/var/lib/postgresql/data/postgresql.conf" contains errors; unaffected changes were applied', fields: {path: '/var/lib/postgresql/data/postgresql.conf', error: 'unaffected changes were applied'}}
   - id: config_syntax
-    meaning: A configuration file cannot be read as such.
+    meaning: A PostgreSQL configuration file has a syntax error.
     versions: '13-18'
     origin: guc-file.l
     pattern: 'syntax error in file "(?<path>[^"]+)" line \d+, near'
@@ -2037,7 +2038,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  syntax error in file "/var/lib/postgresql/data/postgresql.conf" line 12, near token "="', fields: {path: '/var/lib/postgresql/data/postgresql.conf'}}
   - id: config_value_invalid
-    meaning: A setting has a value that the server does not take.
+    meaning: A PostgreSQL setting has an invalid value.
     versions: '13-18'
     origin: guc.c
     pattern: 'invalid value for parameter "(?<setting>[^"]+)": (?<value>.+)'
@@ -2048,7 +2049,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] ERROR:  invalid value for parameter "DateStyle": "foo"'
   - id: config_value_range
-    meaning: A setting is out of its range.
+    meaning: A PostgreSQL setting is outside its valid range.
     versions: '13-18'
     origin: guc.c
     pattern: '\S+(?: \S{1,3})? is outside the valid range for parameter "(?<setting>[^"]+)"'
@@ -2067,7 +2068,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  unrecognized configuration parameter "wal_keep_segments" in file "/var/lib/postgresql/data/postgresql.conf" line 9', fields: {setting: wal_keep_segments}}
   - id: hba_not_loaded
-    meaning: pg_hba.conf has a mistake; the old rules stay in force.
+    meaning: PostgreSQL could not load pg_hba.conf. After a reload the old rules stay in force; at startup this is fatal.
     versions: '13-18'
     origin: postmaster.c
     pattern: '(?:/\S+/)?pg_hba\.conf was not reloaded|could not load (?:\S+/)?pg_hba\.conf'
@@ -2078,7 +2079,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  /var/lib/postgresql/data/pg_hba.conf was not reloaded', fields: {setting: hba_file}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not load /var/lib/postgresql/data/pg_hba.conf', fields: {setting: hba_file}}
   - id: sync_dir_progress
-    meaning: 'The start is slow: files are flushed to disk before recovery.'
+    meaning: 'Startup is slow: PostgreSQL is still syncing its data directory or resetting unlogged tables.'
     versions: '>=15'
     origin: fd.c
     pattern: '(?:syncing data directory \((?:fsync|syncfs|pre-fsync)\)|resetting unlogged relations \(\w+\)), elapsed time: (?<duration_s>\d+\.\d+) s, current path: (?<path>\S.*)'
@@ -2089,7 +2090,7 @@ messages:
 
   # Recovery
   - id: entering_standby
-    meaning: The server starts as a standby.
+    meaning: PostgreSQL is starting as a standby.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'entering standby mode'
@@ -2097,28 +2098,28 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:23.514 UTC [38] LOG:  entering standby mode', real: true}
   - id: starting_archive_recovery
-    meaning: Start with recovery.signal.
+    meaning: PostgreSQL is starting archive recovery because recovery.signal exists.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'starting archive recovery'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  starting archive recovery'}
   - id: starting_pitr
-    meaning: Recovery to a chosen target.
+    meaning: PostgreSQL is starting point-in-time recovery to the target shown.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'starting point-in-time recovery to '
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  starting point-in-time recovery to 2025-08-10 21:57:20+00'}
   - id: starting_backup_recovery
-    meaning: Start from a base backup, or after pg_rewind.
+    meaning: PostgreSQL is starting recovery from a base backup, or after pg_rewind.
     versions: '>=15, 13 and 14 since 2023'
     origin: xlogrecovery.c
     pattern: 'starting backup recovery with redo LSN [0-9A-F]{1,8}/[0-9A-F]{1,8}'
     examples:
       - {line: '2026-11-23 01:31:23.514 UTC [38] LOG:  starting backup recovery with redo LSN 0/2000028, checkpoint LSN 0/2000060, on timeline ID 1', real: true}
   - id: completed_backup_recovery
-    meaning: The backup is consistent.
+    meaning: PostgreSQL has replayed enough WAL to make the base backup consistent.
     versions: '>=15, 13 and 14 since 2023'
     origin: xlogrecovery.c
     pattern: 'completed backup recovery with redo LSN [0-9A-F]{1,8}/[0-9A-F]{1,8}'
@@ -2141,7 +2142,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  redo in progress, elapsed time: 10.00 s, current LSN: 0/4015EB0', fields: {duration_s: '10.00', lsn: '0/4015EB0'}}
   - id: redo_done
-    meaning: 'Replay is over: crash recovery ends, or a promotion goes on.'
+    meaning: WAL replay has finished, at the end of crash recovery or as part of a promotion.
     versions: 'usage since 14'
     origin: xlogrecovery.c
     pattern: 'redo done at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})(?: system usage: CPU: user: [\d.]+ s, system: [\d.]+ s, elapsed: (?<duration_s>\d+\.\d+) s)?'
@@ -2150,14 +2151,14 @@ messages:
       - {line: '2026-11-23 01:31:37.075 UTC [69] LOG:  redo done at 0/3014450 system usage: CPU: user: 0.00 s, system: 0.00 s, elapsed: 0.00 s', fields: {lsn: '0/3014450', duration_s: '0.00'}, real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  redo done at 0/4015EB0', fields: {lsn: '0/4015EB0'}}
   - id: redo_not_required
-    meaning: Nothing to replay.
+    meaning: PostgreSQL has no WAL to replay.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'redo is not required'
     examples:
       - {line: '2026-11-23 01:21:49.761 UTC [81] LOG:  redo is not required', real: true}
   - id: last_completed_transaction
-    meaning: 'Commit time of the last transaction that was replayed: what survives the failover.'
+    meaning: This is the commit time of the last transaction that was replayed; later commits are not on this server.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'last completed transaction was at log time (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
@@ -2167,7 +2168,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] DETAIL:  Last completed transaction was at log time 2026-11-23 01:31:55.448744+00.'
   - id: consistent_state
-    meaning: From here on read-only clients are possible.
+    meaning: Recovery has reached a consistent state, so a hot standby can now accept read-only connections.
     versions: 'LSN not always up to 14'
     origin: xlogrecovery.c
     pattern: 'consistent recovery state reached(?: at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}))?$'
@@ -2176,7 +2177,7 @@ messages:
       - {line: '2026-11-23 01:31:23.516 UTC [38] LOG:  consistent recovery state reached at 0/2000100', fields: {lsn: '0/2000100'}, real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  consistent recovery state reached'}
   - id: waiting_for_wal
-    meaning: The standby has no more WAL in pg_wal, archive or stream, and tries again.
+    meaning: The standby is waiting for more WAL; it found none in pg_wal, in the archive or by streaming.
     versions: '>=15'
     origin: xlogrecovery.c
     pattern: 'waiting for WAL to become available at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -2198,7 +2199,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  recovery stopping before commit of transaction 742, time 2025-08-10 21:57:20.118+00'}
   - id: pausing_end_recovery
-    meaning: The recovery target was reached and the server waits there instead of being promoted.
+    meaning: PostgreSQL reached the recovery target and has paused there instead of promoting.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'pausing at the end of recovery'
@@ -2207,7 +2208,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  pausing at the end of recovery', fields: {reason: target}}
   - id: recovery_paused
-    meaning: Replay is paused.
+    meaning: WAL replay is paused.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'recovery has paused'
@@ -2241,7 +2242,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  hot standby is not possible because max_connections = 50 is a lower setting than on the master server (its value was 100)', fields: {setting: max_connections, value: '50'}}
   - id: minimal_wal
-    meaning: The WAL was written with wal_level=minimal, which no recovery can use; pg_resetwal leaves such WAL, too. The node must be built anew.
+    meaning: Recovery cannot use this WAL because it was written with wal_level=minimal. pg_resetwal also leaves such WAL.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '(?<error>WAL was generated with (?<setting>wal_level)=minimal, (?:cannot continue recovering|data may be missing))'
@@ -2250,7 +2251,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  WAL was generated with wal_level=minimal, cannot continue recovering', fields: {setting: wal_level, error: 'WAL was generated with wal_level=minimal, cannot continue recovering', reason: other}}
   - id: hot_standby_wal_level
-    meaning: The primary writes too little WAL for a hot standby.
+    meaning: wal_level on the primary is too low for a hot standby.
     versions: '<=15'
     origin: xlog.c
     pattern: 'hot standby is not possible because wal_level was not set to'
@@ -2259,21 +2260,21 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  hot standby is not possible because wal_level was not set to "replica" or higher on the primary server', fields: {setting: wal_level}}
   - id: no_conninfo
-    meaning: The standby knows neither an upstream nor an archive, for example while the cluster has no leader.
+    meaning: The standby has neither primary_conninfo nor restore_command set, for example because the cluster has no leader.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'specified neither "?primary_conninfo"? nor "?restore_command"?'
     examples:
       - {line: '2026-11-23 01:19:26.394 UTC [78] WARNING:  specified neither primary_conninfo nor restore_command', real: true}
   - id: shutdown_at_target
-    meaning: Recovery reached its target and stops the server.
+    meaning: PostgreSQL reached the recovery target and is shutting down.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'shutdown at recovery target'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  shutdown at recovery target'}
   - id: target_not_reached
-    meaning: Recovery met the end of WAL before its target; the start fails.
+    meaning: PostgreSQL cannot start because the WAL ended before the recovery target was reached.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'recovery ended before configured recovery target was reached'
@@ -2282,7 +2283,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  recovery ended before configured recovery target was reached', fields: {reason: other}}
   - id: backup_label_mismatch
-    meaning: The label of the base backup does not fit the control file; the start fails.
+    meaning: PostgreSQL cannot start because backup_label does not match the control file.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '(?<error>backup_label contains data inconsistent with control file|requested recovery stop point is before consistent recovery point)'
@@ -2291,7 +2292,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  backup_label contains data inconsistent with control file', fields: {error: 'backup_label contains data inconsistent with control file', reason: other}}
   - id: wal_ends_early
-    meaning: The WAL ends before the backup is consistent; the start fails.
+    meaning: PostgreSQL cannot start because the WAL ends before the backup is consistent.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'WAL ends before (?<error>end of online backup|consistent recovery point)'
@@ -2302,7 +2303,7 @@ messages:
 
   # The end of WAL: normal on a standby at the end of replay or when the primary vanishes
   - id: zero_length_record
-    meaning: Reading met the end of the valid WAL.
+    meaning: Recovery reached the end of the valid WAL, which is usually harmless.
     versions: '<=9.4'
     origin: xlogreader.c
     pattern: 'record with zero length at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -2310,7 +2311,7 @@ messages:
     examples:
       - {line: '2015-08-10 21:57:58.721 UTC [33] LOG:  record with zero length at 0/4015EB0', fields: {lsn: '0/4015EB0'}}
   - id: invalid_record_length
-    meaning: Reading met the end of the valid WAL.
+    meaning: Recovery reached the end of the valid WAL, which is usually harmless.
     versions: '"wanted" up to 15'
     origin: xlogreader.c
     pattern: 'invalid record length at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}): (?:expected at least|wanted) \d+, got \d+'
@@ -2319,7 +2320,7 @@ messages:
       - {line: '2026-11-23 01:31:36.902 UTC [38] LOG:  invalid record length at 0/3014478: wanted 24, got 0', fields: {lsn: '0/3014478'}, real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  invalid record length at 0/4015EB0: expected at least 24, got 0', fields: {lsn: '0/4015EB0'}}
   - id: incorrect_prev_link
-    meaning: Reading met the end of the valid WAL in a recycled segment.
+    meaning: Recovery reached the end of the valid WAL and found old data in a recycled segment, which is usually harmless.
     versions: '13-18'
     origin: xlogreader.c
     pattern: 'record with incorrect prev-link [0-9A-F]{1,8}/[0-9A-F]{1,8} at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -2327,7 +2328,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  record with incorrect prev-link 0/4015EB0 at 0/4015E88', fields: {lsn: '0/4015E88'}}
   - id: unexpected_pageaddr
-    meaning: Reading met the end of the valid WAL in a recycled segment.
+    meaning: Recovery reached the end of the valid WAL and found old data in a recycled segment, which is usually harmless.
     versions: 'LSN since 16'
     origin: xlogreader.c
     pattern: 'unexpected pageaddr [0-9A-F]{1,8}/[0-9A-F]{1,8} in (?:WAL|log) segment [0-9A-F]+(?:, LSN (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}))?'
@@ -2336,7 +2337,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  unexpected pageaddr 0/4015EB0 in WAL segment 000000020000000000000004, LSN 0/4015E88, offset 90112', fields: {lsn: '0/4015E88'}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  unexpected pageaddr 0/3FB0000 in log segment 000000020000000000000004, offset 90112'}
   - id: invalid_magic_number
-    meaning: Reading met a page that was never written.
+    meaning: Recovery reached an invalid WAL page, usually one that was never written because the WAL ends there.
     versions: 'LSN since 16'
     origin: xlogreader.c
     pattern: 'invalid magic number [0-9A-F]+ in (?:WAL|log) segment [0-9A-F]+(?:, LSN (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}))?'
@@ -2345,7 +2346,7 @@ messages:
       - {line: '2026-11-23 01:29:14.530 UTC [38] LOG:  invalid magic number 0000 in log segment 000000010000000000000003, offset 303104', real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  invalid magic number 0000 in WAL segment 000000010000000000000003, LSN 0/304A000, offset 303104', fields: {lsn: '0/304A000'}}
   - id: incorrect_record_checksum
-    meaning: A WAL record is torn, or damaged if it repeats at one position.
+    meaning: 'A WAL record has a wrong checksum: it was only partly written, or it is damaged if this repeats at the same position.'
     versions: '13-18'
     origin: xlogreader.c
     pattern: 'incorrect resource manager data checksum in record at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -2353,7 +2354,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  incorrect resource manager data checksum in record at 0/4015EB0', fields: {lsn: '0/4015EB0'}}
   - id: invalid_resource_manager
-    meaning: Reading met the end of the valid WAL in a recycled segment.
+    meaning: Recovery reached the end of the valid WAL and found old data in a recycled segment, which is usually harmless.
     versions: '13-18'
     origin: xlogreader.c
     pattern: 'invalid resource manager ID \d+ at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -2361,7 +2362,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  invalid resource manager ID 48 at 0/4015EB0', fields: {lsn: '0/4015EB0'}}
   - id: contrecord
-    meaning: A WAL record that crosses a page goes nowhere.
+    meaning: Recovery found an incomplete WAL record at a page boundary, usually where the valid WAL ends.
     versions: '13-18'
     origin: xlogreader.c
     pattern: '(?:contrecord is requested by|there is no contrecord flag at|missing contrecord at|invalid contrecord length \d+(?: \(expected \d+\))? at) (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -2370,7 +2371,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  there is no contrecord flag at 0/5000000', fields: {lsn: '0/5000000'}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  invalid contrecord length 5413 (expected 12) at 0/5000000', fields: {lsn: '0/5000000'}}
   - id: record_too_long
-    meaning: Reading met the end of the valid WAL in a recycled segment.
+    meaning: Recovery reached the end of the valid WAL and found old data in a recycled segment, which is usually harmless.
     versions: '13-18'
     origin: xlogreader.c
     pattern: '(?:record length \d+|invalid record offset|invalid xlog switch record|invalid info bits|out-of-order block_id \d+|invalid block_id \d+|record with invalid length) (?:\S+ )?at (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -2379,7 +2380,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  record length 1952543827 at 0/4015EB0 too long', fields: {lsn: '0/4015EB0'}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  invalid record offset at 0/4015EB0', fields: {lsn: '0/4015EB0'}}
   - id: invalid_info_bits
-    meaning: Reading met a page that was written for another segment.
+    meaning: Recovery reached a WAL page with an invalid header, usually where the valid WAL ends.
     versions: '13-18'
     origin: xlogreader.c
     pattern: 'invalid info bits [0-9A-F]+ in (?:WAL|log) segment [0-9A-F]+(?:, LSN (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}))?'
@@ -2389,7 +2390,7 @@ messages:
 
   # Promotion
   - id: received_promote
-    meaning: The startup process saw the order to promote; it may still have to wait for its WAL receiver.
+    meaning: PostgreSQL received the request to promote; it may still have to wait for its WAL receiver to stop.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: 'received promote request'
@@ -2399,7 +2400,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] NOTICE:  received promote request'
   - id: promote_trigger_file
-    meaning: Promotion by a file.
+    meaning: PostgreSQL found the promote trigger file and is promoting.
     versions: '<=15'
     origin: xlogrecovery.c
     pattern: 'promote trigger file found: (?<path>\S.*)'
@@ -2407,7 +2408,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  promote trigger file found: /tmp/promote', fields: {path: '/tmp/promote'}}
   - id: selected_timeline
-    meaning: The promotion chose its timeline; numbers whose history files exist are skipped.
+    meaning: PostgreSQL chose a new timeline for its promotion. It skips numbers that already have a history file.
     versions: '13-18'
     origin: xlog.c
     pattern: 'selected new timeline ID: (?<timeline>\d+)'
@@ -2415,7 +2416,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:21.238 UTC [29] LOG:  selected new timeline ID: 2', fields: {timeline: '2'}, real: true}
   - id: archive_recovery_complete
-    meaning: Recovery is over and the server becomes a primary.
+    meaning: Recovery is complete, and PostgreSQL is becoming a primary.
     versions: '13-18'
     origin: xlog.c
     pattern: 'archive recovery complete'
@@ -2423,7 +2424,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:21.291 UTC [29] LOG:  archive recovery complete', real: true}
   - id: insufficient_params_promote
-    meaning: A promotion was asked for while replay is paused for a setting that is too low.
+    meaning: PostgreSQL cannot be promoted because a setting such as max_connections is lower here than on the primary.
     versions: '>=14'
     origin: xlogrecovery.c
     pattern: 'promotion is not possible because of insufficient parameter settings'
@@ -2434,7 +2435,7 @@ messages:
 
   # The server stops
   - id: fast_shutdown
-    meaning: 'Orderly stop that ends the sessions: a switchover, restart, demotion or container stop.'
+    meaning: PostgreSQL was told to end all sessions and shut down cleanly, as in a switchover, restart, demotion or container stop.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'received fast shutdown request'
@@ -2445,7 +2446,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] STATEMENT:  received fast shutdown request'
   - id: smart_shutdown
-    meaning: Stop that waits until the clients have gone.
+    meaning: PostgreSQL was told to shut down once all clients have disconnected.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'received smart shutdown request'
@@ -2457,7 +2458,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] STATEMENT:  received smart shutdown request'
   - id: immediate_shutdown
-    meaning: 'Abort without a checkpoint: the start that follows is a crash recovery.'
+    meaning: PostgreSQL was told to stop immediately, without a checkpoint; its next start needs crash recovery.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'received immediate shutdown request'
@@ -2468,7 +2469,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] STATEMENT:  received immediate shutdown request'
   - id: lock_file_invalid
-    meaning: postmaster.pid vanished or was overwritten (the directory was removed, or two servers use it), so the server aborts.
+    meaning: 'PostgreSQL is stopping immediately because postmaster.pid vanished or was overwritten: the data directory was removed, or two instances use it.'
     versions: '13-18'
     origin: postmaster.c
     pattern: 'performing immediate shutdown because data directory lock file is invalid'
@@ -2494,7 +2495,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  shutting down due to startup process failure'
   - id: is_shut_down
-    meaning: The server has stopped.
+    meaning: PostgreSQL has shut down.
     versions: '13-18'
     origin: miscinit.c
     pattern: 'database system is shut down$'
@@ -2505,7 +2506,7 @@ messages:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  database system was shut down at 2025-08-10 21:57:20 UTC'
       - '2025-08-10 21:57:58.721 UTC [33] ERROR:  database system is shut down'
   - id: killing_children
-    meaning: Server processes did not end within five seconds of a stop at once, and are killed.
+    meaning: PostgreSQL is killing processes that did not exit within five seconds of an immediate shutdown or a crash.
     versions: 'always SIGKILL up to 15'
     origin: postmaster.c
     pattern: 'issuing (?<signal>\w+) to recalcitrant children'
@@ -2514,7 +2515,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  issuing SIGKILL to recalcitrant children', fields: {signal: 'SIGKILL', reason: children}}
   - id: restart_after_crash_off
-    meaning: After a crash the server stays down, so that the agent beside it can decide.
+    meaning: PostgreSQL is shutting down after a crash instead of restarting, because restart_after_crash is off.
     versions: '>=14'
     origin: postmaster.c
     pattern: 'shutting down because "?restart_after_crash"? is off'
@@ -2524,7 +2525,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  shutting down because restart_after_crash is off', fields: {reason: crash}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  shutting down because "restart_after_crash" is off', fields: {reason: crash}}
   - id: abnormal_shutdown
-    meaning: The server ends after a crash of one of its processes, without a checkpoint.
+    meaning: PostgreSQL shut down abnormally, without a checkpoint, usually after one of its processes crashed.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'abnormal database system shutdown$'
@@ -2533,7 +2534,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  abnormal database system shutdown', fields: {reason: crash}}
   - id: startup_process_failed
-    meaning: Recovery failed; the reason is the FATAL or PANIC line before.
+    meaning: PostgreSQL is shutting down because recovery failed; an earlier FATAL or PANIC line usually gives the reason.
     versions: '"shutting down" since 14'
     origin: postmaster.c
     pattern: '(?:shutting down|aborting startup) due to startup process failure'
@@ -2554,7 +2555,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  startup process (PID 38) was terminated by signal 6: Aborted', fields: {pid: '38', signal: '6', reason: startup_process}}
   - id: startup_process_exited
-    meaning: The process that replays WAL gave up; the reason is the FATAL line before.
+    meaning: The process that replays WAL exited with an error; an earlier FATAL line usually gives the reason.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'startup process \(PID (?<pid>\d+)\) exited with exit code (?<code>\d+)'
@@ -2563,7 +2564,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  startup process (PID 38) exited with exit code 1', fields: {pid: '38', code: '1', reason: startup_process}}
   - id: child_signal
-    meaning: 'A server process was killed: by signal 9 if memory ran out or somebody did it, 11 at a defect, 6 after a PANIC.'
+    meaning: 'A PostgreSQL process was killed by a signal: 9 usually means out of memory or a manual kill, 11 a segmentation fault, 6 a PANIC.'
     versions: '13-18'
     origin: postmaster.c
     pattern: '(?<process>.{1,120}?) \(PID (?<pid>\d+)\) was terminated by signal (?<signal>\d+)'
@@ -2574,7 +2575,7 @@ messages:
       - {line: '2026-11-23 01:30:43.060 UTC [45] LOG:  checkpointer process (PID 46) was terminated by signal 6: Aborted', fields: {process: 'checkpointer process', pid: '46', signal: '6'}, real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  autovacuum launcher process (PID 13353) was terminated by signal 9: Killed', fields: {process: 'autovacuum launcher process', pid: '13353', signal: '9'}}
   - id: child_exception
-    meaning: A server process was killed (Windows).
+    meaning: A PostgreSQL process was terminated by a Windows exception.
     versions: '13-18'
     origin: postmaster.c
     pattern: '(?<process>.{1,120}?) \(PID (?<pid>\d+)\) was terminated by exception (?<code>0x[0-9A-Fa-f]+)'
@@ -2583,14 +2584,14 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  server process (PID 4711) was terminated by exception 0xC0000005', fields: {process: 'server process', pid: '4711', code: '0xC0000005'}}
   - id: worker_exit
-    meaning: A background worker ended; normal at a stop.
+    meaning: A background worker exited, which is normal during a shutdown.
     versions: '13-18'
     origin: postmaster.c
     pattern: '(?:background worker "[^"]*"|archiver(?: process)?|logger(?: process)?|autovacuum worker(?: process)?) \(PID \d+\) exited with exit code \d+'
     examples:
       - {line: '2026-11-23 01:43:19.930 UTC [37] LOG:  background worker "logical replication launcher" (PID 44) exited with exit code 1', real: true}
   - id: child_exit_code
-    meaning: A server process ended wrongly; the server ends all sessions lest shared memory is damaged.
+    meaning: A PostgreSQL process exited abnormally, so PostgreSQL ends all sessions in case shared memory is corrupt.
     versions: '13-18'
     origin: postmaster.c
     pattern: '(?<process>.{1,120}?) \(PID (?<pid>\d+)\) exited with exit code (?<code>\d+)'
@@ -2603,7 +2604,7 @@ messages:
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  background worker "logical replication launcher" (PID 44) exited with exit code 1'
       - '2025-08-10 21:57:58.721 UTC [33] LOG:  statement: SELECT ''server process (PID 1) exited with exit code 2'''
   - id: terminating_others
-    meaning: All sessions are cut because a server process died.
+    meaning: PostgreSQL is ending all sessions because one of its processes crashed.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'terminating any other active server processes'
@@ -2611,7 +2612,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:36.894 UTC [45] LOG:  terminating any other active server processes', real: true}
   - id: reinitializing
-    meaning: The server starts over inside; crash recovery follows.
+    meaning: PostgreSQL is restarting itself after one of its processes crashed; crash recovery follows.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'all server processes terminated; reinitializing'
@@ -2621,7 +2622,7 @@ messages:
 
   # Checkpoints
   - id: checkpoint_starting
-    meaning: A checkpoint begins; "force" alone follows a promotion.
+    meaning: A checkpoint or restartpoint is starting. One with only the flag "force" usually follows a promotion.
     versions: '13-18'
     origin: xlog.c
     pattern: '(?:checkpoint|restartpoint) starting: '
@@ -2647,7 +2648,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:31:55.454 UTC [36] LOG:  restartpoint complete: wrote 23 buffers (0.6%); 0 WAL file(s) added, 0 removed, 0 recycled; write=2.115 s, sync=0.002 s, total=2.120 s; sync files=14, longest=0.001 s, average=0.001 s; distance=16465 kB, estimate=16465 kB', real: true}
   - id: waits_for_upstream
-    meaning: The standby waits, as it has more WAL than the server that it follows. Behind the primary, its data has diverged; behind another standby, it waits until that one has caught up.
+    meaning: The standby is waiting because it has more WAL than its upstream. If that is the primary, the standby has diverged; if another standby, that one must catch up.
     versions: 'minor releases of 2026'
     origin: walreceiver.c
     pattern: 'walreceiver requested start point (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<timeline>\d+) is ahead of the upstream server''s flush position (?<end_lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
@@ -2656,14 +2657,14 @@ messages:
     examples:
       - {line: '2026-12-23 09:21:40.821 UTC [36] LOG:  walreceiver requested start point 0/04000000 on timeline 2 is ahead of the upstream server''s flush position 0/0303CEB8, waiting', fields: {lsn: 0/04000000, timeline: '2', end_lsn: 0/0303CEB8, reason: waiting}, real: true}
   - id: recovery_restart_point
-    meaning: Where a restart of the standby would begin.
+    meaning: If the standby restarts, it will replay WAL from this position.
     versions: '13-18'
     origin: xlog.c
     pattern: 'recovery restart point at '
     examples:
       - {line: '2026-11-23 01:31:55.454 UTC [36] LOG:  recovery restart point at 0/3014478', real: true}
   - id: checkpoints_too_frequent
-    meaning: max_wal_size is small for the load.
+    meaning: Checkpoints are happening too often because max_wal_size is small for the write load.
     versions: '13-18'
     origin: checkpointer.c
     pattern: '(?:checkpoints|restartpoints) are occurring too frequently'
@@ -2672,14 +2673,14 @@ messages:
 
   # Settings
   - id: sighup
-    meaning: A reload.
+    meaning: PostgreSQL is reloading its configuration files.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'received SIGHUP, reloading configuration files'
     examples:
       - {line: '2026-11-23 01:20:06.939 UTC [75] LOG:  received SIGHUP, reloading configuration files', real: true}
   - id: primary_conninfo_changed
-    meaning: The standby follows another upstream from here on.
+    meaning: primary_conninfo changed; the standby now follows the host it names.
     versions: '13-18'
     origin: guc-file.l
     pattern: 'parameter "(?<setting>primary_conninfo)" changed to "(?<value>(?:[^"]{0,400}? )?host=(?<host>[^\s",]+)[^"]*)"'
@@ -2704,7 +2705,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:29:14.526 UTC [35] LOG:  parameter "primary_conninfo" removed from configuration file, reset to default', fields: {setting: primary_conninfo}, real: true}
   - id: parameter_restart
-    meaning: A setting changes at the next restart only.
+    meaning: A changed setting takes effect only after PostgreSQL restarts.
     versions: '13-18'
     origin: guc.c
     pattern: 'parameter "(?<setting>[^"]+)" cannot be changed without restarting the server'
@@ -2728,21 +2729,21 @@ messages:
     examples:
       - {line: '2026-11-23 01:53:38.213 UTC [67] LOG:  could not receive data from client: Connection reset by peer', real: true}
   - id: client_lost
-    meaning: A client was gone when its answer was ready.
+    meaning: The client had already disconnected when PostgreSQL tried to answer.
     versions: '13-18'
     origin: various
     pattern: 'connection to client lost'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  connection to client lost'}
   - id: startup_packet
-    meaning: A port scan or a TCP health check.
+    meaning: A connection sent no valid startup packet, as happens with port scans and TCP health checks.
     versions: '13-18'
     origin: various
     pattern: '(?:incomplete|invalid length of|invalid) startup packet'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  incomplete startup packet'}
   - id: frontend_protocol
-    meaning: Something that is no PostgreSQL client.
+    meaning: A connection used an unsupported protocol; it was probably not from a PostgreSQL client.
     versions: '13-18'
     origin: various
     pattern: 'unsupported frontend protocol '
@@ -2763,7 +2764,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  canceling authentication due to timeout'}
   - id: temporary_file
-    meaning: A statement used disk for sorting.
+    meaning: A statement used a temporary file on disk, for example for sorting.
     versions: '13-18'
     origin: various
     pattern: 'temporary file: path '
@@ -2777,7 +2778,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  process 4711 still waiting for ShareLock on transaction 742 after 1000.123 ms'}
   - id: autovacuum
-    meaning: The autovacuum works.
+    meaning: Autovacuum vacuumed or analyzed a table.
     versions: '13-18'
     origin: various
     pattern: 'automatic (?:aggressive )?(?:vacuum|analyze)(?: to prevent wraparound)? of '
@@ -2791,7 +2792,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  logical replication launcher started'}
   - id: slot_sync_ends
-    meaning: A standby no longer copies the primary's slots, or does so with other settings.
+    meaning: The standby's replication slot synchronization is stopping or restarting, because of a promotion or a changed setting.
     versions: '>=17'
     origin: slotsync.c
     pattern: 'replication slot synchronization(?: worker)? (?:is shutting down|will stop) because promotion is triggered|replication slot synchronization worker will (?:shut down|restart) because '
@@ -2800,21 +2801,21 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  replication slot synchronization worker will shut down because "sync_replication_slots" is disabled'}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  replication slot synchronization worker will restart because of a parameter change'}
   - id: multixact
-    meaning: Internal bookkeeping.
+    meaning: PostgreSQL logged routine information about MultiXact limits.
     versions: '13-18'
     origin: various
     pattern: 'MultiXact member (?:wraparound protections are|stop limit is)'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  MultiXact member wraparound protections are now enabled'}
   - id: log_redirected
-    meaning: The log goes to another file from here on.
+    meaning: PostgreSQL now sends its log to the logging collector, so later lines are in another file.
     versions: '13-18'
     origin: various
     pattern: 'redirecting log output to logging collector process'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  redirecting log output to logging collector process'}
   - id: server_log_begins
-    meaning: A new server process begins; its own log is this one.
+    meaning: PostgreSQL is starting and writes its log to this file from now on.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'ending log output to '
@@ -2823,7 +2824,7 @@ messages:
     examples:
       - {line: '2021-02-25 11:52:48.982 CST,,,14570,,60371f10.38ea,1,,2021-02-25 11:52:48 CST,,0,LOG,00000,"ending log output to stderr",,"Future log output will go to log destination ""csvlog"".",,,,,,,""', real: true}
   - id: log_output_ends
-    meaning: The log goes to another place from here on.
+    meaning: PostgreSQL now writes its log to another destination.
     versions: '13-18'
     origin: various
     pattern: 'ending log output to '
@@ -2837,28 +2838,28 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  using stale statistics instead of current ones because stats collector is not responding'}
   - id: logical_decoding
-    meaning: Logical replication works.
+    meaning: This is a message about logical replication or logical decoding.
     versions: '13-18'
     origin: various
     pattern: '(?:starting logical decoding for|logical decoding (?:found|will begin)|logical replication) '
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  starting logical decoding for slot "cdc"'}
   - id: skipping
-    meaning: Something is left out.
+    meaning: PostgreSQL skipped a file, or skipped vacuuming or analyzing a table.
     versions: '13-18'
     origin: various
     pattern: 'skipping (?:unexpected|special|missing|vacuum|analyze)'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] WARNING:  skipping special file "./pg_log"'}
   - id: collation_version
-    meaning: The operating system's collations changed.
+    meaning: The operating system's collation version differs from the one recorded for this database.
     versions: '13-18'
     origin: various
     pattern: 'database "[^"]+" has a collation version mismatch'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] WARNING:  database "postgres" has a collation version mismatch'}
   - id: no_transaction
-    meaning: An application's COMMIT without BEGIN or the like.
+    meaning: An application sent COMMIT or ROLLBACK outside a transaction, or BEGIN inside one.
     versions: '13-18'
     origin: various
     pattern: 'there is (?:no|already a) transaction in progress'
@@ -2867,7 +2868,7 @@ messages:
 
   # Tools whose output lies bare in a container's stream
   - id: pg_isready_accepting
-    meaning: 'pg_isready: the server answers.'
+    meaning: pg_isready found that PostgreSQL accepts connections.
     versions: '13-18'
     origin: pg_isready.c
     pattern: '(?<host>\S{1,255}):(?<port>\d+) - accepting connections$'
@@ -2878,7 +2879,7 @@ messages:
     examples:
       - {line: 'localhost:5432 - accepting connections', fields: {host: localhost, port: '5432', state: accepting}, real: true}
   - id: pg_controldata
-    meaning: 'pg_controldata: what a stopped server knows of itself; the lines that follow belong to it.'
+    meaning: This is the start of pg_controldata's output, which shows the state recorded in the data directory.
     versions: '13-18'
     origin: pg_controldata.c
     pattern: 'pg_control version number: +\d+$'
@@ -2887,7 +2888,7 @@ messages:
     examples:
       - {line: 'pg_control version number:            1300', real: true}
   - id: pg_isready_rejecting
-    meaning: 'pg_isready: the server is up and turns clients away.'
+    meaning: pg_isready found that PostgreSQL is running but rejects connections.
     versions: '13-18'
     origin: pg_isready.c
     pattern: '(?<host>\S{1,255}):(?<port>\d+) - rejecting connections$'
@@ -2898,7 +2899,7 @@ messages:
     examples:
       - {line: 'localhost:5432 - rejecting connections', fields: {host: localhost, port: '5432', state: rejecting}, real: true}
   - id: pg_isready_no_response
-    meaning: 'pg_isready: nothing answers.'
+    meaning: pg_isready got no response from PostgreSQL.
     versions: '13-18'
     origin: pg_isready.c
     pattern: '(?<host>\S{1,255}):(?<port>\d+) - no response$'
@@ -2909,7 +2910,7 @@ messages:
     examples:
       - {line: 'localhost:5432 - no response', fields: {host: localhost, port: '5432', state: no_response}, real: true}
   - id: pg_isready_no_attempt
-    meaning: 'pg_isready: nothing was tried.'
+    meaning: pg_isready did not try to connect, for example because of invalid parameters.
     versions: '13-18'
     origin: pg_isready.c
     pattern: '\S+:\d+ - no attempt$'
@@ -2918,7 +2919,7 @@ messages:
     examples:
       - {line: 'localhost:5432 - no attempt'}
   - id: pg_ctl_promoting
-    meaning: pg_ctl told the server to promote.
+    meaning: pg_ctl told PostgreSQL to promote.
     versions: '13-18'
     origin: pg_ctl.c
     pattern: 'server promoting$'
@@ -2927,7 +2928,7 @@ messages:
     examples:
       - {line: 'server promoting', real: true}
   - id: pg_ctl_promoting_ru
-    meaning: pg_ctl told the server to promote.
+    meaning: pg_ctl told PostgreSQL to promote.
     versions: '11-18'
     origin: pg_ctl.c
     pattern: 'сервер повышается$'
@@ -2936,7 +2937,7 @@ messages:
     examples:
       - {line: 'сервер повышается'}
   - id: pg_ctl_waiting
-    meaning: pg_ctl waits.
+    meaning: pg_ctl is waiting for PostgreSQL to start, shut down or promote.
     versions: '13-18'
     origin: pg_ctl.c
     pattern: 'waiting for server to (?:start|shut down|promote)\.+(?: \w.*)?$'
@@ -2945,7 +2946,7 @@ messages:
       - {line: 'waiting for server to shut down.... done'}
       - {line: 'waiting for server to promote....'}
   - id: pg_ctl_done
-    meaning: pg_ctl is done.
+    meaning: pg_ctl carried out its command to start, stop, promote or signal PostgreSQL.
     versions: '13-18'
     origin: pg_ctl.c
     pattern: 'server (?:started|stopped|promoted|starting|signaled|shutting down)$'
@@ -2953,7 +2954,7 @@ messages:
     examples:
       - {line: 'server signaled', real: true}
   - id: pg_ctl_start_timeout
-    meaning: The server did not start in time.
+    meaning: PostgreSQL did not start before pg_ctl's timeout.
     versions: '13-18'
     origin: pg_ctl.c
     pattern: 'pg_ctl: (?<error>server did not start in time)'
@@ -2963,7 +2964,7 @@ messages:
     examples:
       - {line: 'pg_ctl: server did not start in time', fields: {error: 'server did not start in time', reason: timeout}}
   - id: pg_ctl_start_failed
-    meaning: The server did not start.
+    meaning: pg_ctl could not start PostgreSQL.
     versions: '13-18'
     origin: pg_ctl.c
     pattern: 'pg_ctl: (?<error>could not start server|не удалось запустить сервер)'
@@ -2974,7 +2975,7 @@ messages:
       - {line: 'pg_ctl: could not start server', fields: {error: 'could not start server', reason: other}}
       - {line: 'pg_ctl: не удалось запустить сервер', fields: {error: не удалось запустить сервер, reason: other}, real: true}
   - id: pg_ctl_stop_slow
-    meaning: The server did not stop in time.
+    meaning: PostgreSQL did not stop before pg_ctl's timeout.
     versions: '13-18'
     origin: pg_ctl.c
     pattern: 'pg_ctl: (?<error>server does not shut down)'
@@ -2984,7 +2985,7 @@ messages:
     examples:
       - {line: 'pg_ctl: server does not shut down', fields: {error: 'server does not shut down', reason: timeout}}
   - id: pg_ctl_promote_failed
-    meaning: The server could not be promoted.
+    meaning: pg_ctl could not promote PostgreSQL.
     versions: '13-18'
     origin: pg_ctl.c
     pattern: 'pg_ctl: (?<error>server did not promote in time|cannot promote server; .+)'
@@ -2993,7 +2994,7 @@ messages:
     examples:
       - {line: 'pg_ctl: cannot promote server; server is not in standby mode', fields: {error: 'cannot promote server; server is not in standby mode'}}
   - id: pg_ctl_no_directory
-    meaning: The directory is no data directory.
+    meaning: The directory given to pg_ctl does not exist or is not a PostgreSQL data directory.
     versions: '13-18'
     origin: pg_ctl.c
     pattern: 'pg_ctl: directory "(?<path>[^"]+)" (?<error>is not a database cluster directory|does not exist)'
@@ -3002,7 +3003,7 @@ messages:
     examples:
       - {line: 'pg_ctl: directory "/var/lib/postgresql/data" is not a database cluster directory', fields: {path: '/var/lib/postgresql/data', error: 'is not a database cluster directory'}}
   - id: pg_ctl
-    meaning: pg_ctl speaks.
+    meaning: This is a message from pg_ctl.
     versions: '13-18'
     origin: pg_ctl.c
     pattern: 'pg_ctl: '
@@ -3010,7 +3011,7 @@ messages:
     examples:
       - {line: 'pg_ctl: PID file "/var/lib/postgresql/data/postmaster.pid" does not exist'}
   - id: pg_rewind_connected
-    meaning: pg_rewind begins its work.
+    meaning: pg_rewind connected to the source server.
     versions: '13-18'
     origin: libpq_source.c
     pattern: 'pg_rewind: connected to server'
@@ -3019,7 +3020,7 @@ messages:
     examples:
       - {line: 'pg_rewind: connected to server'}
   - id: pg_rewind_diverged
-    meaning: pg_rewind found the point where the two servers parted.
+    meaning: pg_rewind found the WAL position where the two servers diverged.
     versions: '13-18'
     origin: pg_rewind.c
     pattern: 'pg_rewind: servers diverged at WAL location (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<timeline>\d+)'
@@ -3028,7 +3029,7 @@ messages:
     examples:
       - {line: 'pg_rewind: servers diverged at WAL location 0/3011C10 on timeline 1', fields: {lsn: '0/3011C10', timeline: '1'}, real: true}
   - id: pg_rewind_from
-    meaning: Where the rewind begins.
+    meaning: pg_rewind is rewinding from the last checkpoint that both servers share.
     versions: '13-18'
     origin: pg_rewind.c
     pattern: 'pg_rewind: rewinding from last common checkpoint at '
@@ -3036,7 +3037,7 @@ messages:
     examples:
       - {line: 'pg_rewind: rewinding from last common checkpoint at 0/2000060 on timeline 1', real: true}
   - id: pg_rewind_diverged_bare
-    meaning: pg_rewind found the point where the two servers parted.
+    meaning: pg_rewind found the WAL position where the two servers diverged.
     versions: '<=11'
     origin: pg_rewind.c
     pattern: '(?:The )?servers diverged at WAL (?:location|position) (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<timeline>\d+)'
@@ -3046,7 +3047,7 @@ messages:
       - {line: 'servers diverged at WAL location 0/3011C10 on timeline 1', fields: {lsn: '0/3011C10', timeline: '1'}}
       - {line: 'The servers diverged at WAL position 0/3011C10 on timeline 1.', fields: {lsn: '0/3011C10', timeline: '1'}}
   - id: pg_rewind_not_required_bare
-    meaning: pg_rewind found nothing to do.
+    meaning: pg_rewind found that no rewind is required.
     versions: '<=11'
     origin: pg_rewind.c
     pattern: '[Nn]o rewind required\.?$'
@@ -3056,7 +3057,7 @@ messages:
       - {line: 'no rewind required'}
       - {line: 'No rewind required.'}
   - id: pg_rewind_from_bare
-    meaning: Where the rewind begins.
+    meaning: pg_rewind is rewinding from the last checkpoint that both servers share.
     versions: '<=11'
     origin: pg_rewind.c
     pattern: '[Rr]ewinding from last common checkpoint at '
@@ -3073,7 +3074,7 @@ messages:
     examples:
       - {line: 'pg_rewind: Done!', real: true}
   - id: pg_rewind_not_required
-    meaning: pg_rewind found nothing to do.
+    meaning: pg_rewind found that no rewind is required.
     versions: '13-18'
     origin: pg_rewind.c
     pattern: 'pg_rewind: (?:no rewind required|source and target cluster are on the same timeline)'
@@ -3083,7 +3084,7 @@ messages:
       - {line: 'pg_rewind: no rewind required'}
       - {line: 'pg_rewind: source and target cluster are on the same timeline'}
   - id: pg_rewind_crash_recovery
-    meaning: pg_rewind lets the server recover from its unclean stop first.
+    meaning: pg_rewind first runs crash recovery because the target server was not shut down cleanly.
     versions: '13-18'
     origin: pg_rewind.c
     pattern: 'pg_rewind: executing "[^"]+" for target server to complete crash recovery'
@@ -3093,7 +3094,7 @@ messages:
     examples:
       - {line: 'pg_rewind: executing "/usr/lib/postgresql/16/bin/postgres" for target server to complete crash recovery', fields: {reason: rewind}}
   - id: pg_rewind_needs_hints
-    meaning: The server has neither checksums nor wal_log_hints, so pg_rewind cannot be used.
+    meaning: pg_rewind cannot be used because the target server has neither data checksums nor wal_log_hints.
     versions: 'fatal up to 14'
     origin: pg_rewind.c
     pattern: 'pg_rewind: (?:error|fatal): (?<error>target server needs to use either data checksums or .+)'
@@ -3103,7 +3104,7 @@ messages:
     examples:
       - {line: 'pg_rewind: error: target server needs to use either data checksums or "wal_log_hints = on"', fields: {error: 'target server needs to use either data checksums or "wal_log_hints = on"', reason: disabled}}
   - id: pg_rewind_running
-    meaning: The server runs or was not shut down cleanly, so pg_rewind does not touch it.
+    meaning: pg_rewind refused to run because the server is still running or was not shut down cleanly.
     versions: 'fatal up to 14'
     origin: pg_rewind.c
     pattern: 'pg_rewind: (?:error|fatal): (?<error>target server must be shut down cleanly|source data directory must be shut down cleanly|lock file .+)'
@@ -3133,7 +3134,7 @@ messages:
       - {line: 'pg_rewind: error: could not find common ancestor of the source and target cluster''s timelines', fields: {error: 'could not find common ancestor of the source and target cluster''s timelines'}}
       - {line: 'pg_rewind: fatal: could not find previous WAL record at 0/3000060', fields: {error: 'could not find previous WAL record at 0/3000060'}}
   - id: pg_rewind
-    meaning: pg_rewind speaks.
+    meaning: This is a message from pg_rewind.
     versions: '13-18'
     origin: pg_rewind.c
     pattern: 'pg_rewind: '
@@ -3141,7 +3142,7 @@ messages:
     examples:
       - {line: 'pg_rewind: need to copy 51 MB (total source directory size is 70 MB)', real: true}
   - id: copy_progress
-    meaning: The progress of pg_rewind or pg_basebackup.
+    meaning: pg_rewind or pg_basebackup reported how much it has copied.
     versions: '13-18'
     origin: pg_rewind.c, pg_basebackup.c
     pattern: '\s*\d+/\d+ kB \(\d+%\)'
@@ -3150,7 +3151,7 @@ messages:
     examples:
       - {line: '52428/52428 kB (100%) copied'}
   - id: pg_basebackup_password
-    meaning: The server to copy from refuses the login because of the password.
+    meaning: The source server rejected pg_basebackup's password.
     versions: '13-18'
     origin: pg_basebackup.c
     pattern: 'pg_basebackup: .{0,300}FATAL: +password authentication failed for user "(?<user>[^"]+)"'
@@ -3160,7 +3161,7 @@ messages:
     examples:
       - {line: 'pg_basebackup: error: connection to server at "10.20.0.12", port 5432 failed: FATAL:  password authentication failed for user "replicator"', fields: {user: replicator, reason: password}}
   - id: pg_basebackup_hba
-    meaning: The server to copy from refuses the login because of its pg_hba.conf.
+    meaning: pg_hba.conf on the source server does not allow pg_basebackup's replication connection.
     versions: '13-18'
     origin: pg_basebackup.c
     pattern: 'pg_basebackup: .{0,300}FATAL: +(?:no pg_hba\.conf entry for|pg_hba\.conf rejects) replication connection (?:from|for) host "(?<host>[^"]+)", user "(?<user>[^"]+)"'
@@ -3170,7 +3171,7 @@ messages:
     examples:
       - {line: 'pg_basebackup: error: FATAL:  no pg_hba.conf entry for replication connection from host "10.20.0.12", user "replicator", SSL off', fields: {host: 10.20.0.12, user: replicator, reason: hba}}
   - id: pg_basebackup_error
-    meaning: The copy of a server failed.
+    meaning: pg_basebackup failed.
     versions: '13-18'
     origin: pg_basebackup.c
     pattern: 'pg_basebackup: (?:error: |fatal: |(?=could not |directory "))(?<error>.+)'
@@ -3181,7 +3182,7 @@ messages:
       - {line: 'pg_basebackup: directory "/data/tablespace1" exists but is not empty', fields: {error: 'directory "/data/tablespace1" exists but is not empty'}}
       - {line: 'pg_basebackup: could not connect to server: SSL error: sslv3 alert bad certificate', fields: {error: 'could not connect to server: SSL error: sslv3 alert bad certificate'}}
   - id: pg_basebackup_started
-    meaning: The copy of a server begins.
+    meaning: pg_basebackup is starting a base backup.
     versions: '13-18'
     origin: pg_basebackup.c
     pattern: 'pg_basebackup: initiating base backup'
@@ -3190,7 +3191,7 @@ messages:
     examples:
       - {line: 'pg_basebackup: initiating base backup, waiting for checkpoint to complete'}
   - id: pg_basebackup_completed
-    meaning: The copy of a server is complete.
+    meaning: pg_basebackup completed the base backup.
     versions: '13-18'
     origin: pg_basebackup.c
     pattern: 'pg_basebackup: base backup completed'
@@ -3200,7 +3201,7 @@ messages:
     examples:
       - {line: 'pg_basebackup: base backup completed', fields: {reason: pg_basebackup}}
   - id: pg_basebackup
-    meaning: pg_basebackup speaks.
+    meaning: This is a message from pg_basebackup.
     versions: '13-18'
     origin: pg_basebackup.c
     pattern: 'pg_basebackup: '
@@ -3216,7 +3217,7 @@ messages:
     examples:
       - {line: 'waiting for checkpoint'}
   - id: initdb_started
-    meaning: A new data directory is being made.
+    meaning: initdb is creating a new data directory.
     versions: '13-18'
     origin: initdb.c
     pattern: 'The files belonging to this database system will be owned by user'
@@ -3226,7 +3227,7 @@ messages:
     examples:
       - {line: 'The files belonging to this database system will be owned by user "postgres".', real: true}
   - id: initdb_succeeded
-    meaning: A new data directory is made.
+    meaning: initdb created a new data directory.
     versions: '13-18'
     origin: initdb.c
     pattern: 'Success\. You can now start the database server using:'
@@ -3235,7 +3236,7 @@ messages:
     examples:
       - {line: 'Success. You can now start the database server using:', real: true}
   - id: initdb_failed
-    meaning: A new data directory could not be made.
+    meaning: initdb could not create the data directory.
     versions: '13-18'
     origin: initdb.c
     pattern: 'initdb: (?!warning: |hint: |detail: |removing |data directory )(?:(?:error|fatal): )?(?<error>.+)'
@@ -3247,7 +3248,7 @@ messages:
     near_misses:
       - 'initdb: removing data directory "/pgdata/main"'
   - id: initdb
-    meaning: initdb speaks.
+    meaning: This is a message from initdb.
     versions: '13-18'
     origin: initdb.c
     pattern: 'initdb: '
@@ -3266,7 +3267,7 @@ messages:
       - {line: 'psql: error: connection to server at "db-2" (10.20.0.12), port 5432 failed: Connection refused', fields: {error: 'connection to server at "db-2" (10.20.0.12), port 5432 failed: Connection refused'}}
       - {line: 'psql: FATAL:  the database system is starting up', fields: {error: 'FATAL:  the database system is starting up'}}
   - id: psql
-    meaning: psql speaks.
+    meaning: psql printed a message while running a script.
     versions: '13-18'
     origin: psql
     pattern: 'psql:\S+:\d+: '
@@ -3274,9 +3275,10 @@ messages:
     examples:
       - {line: 'psql:schema.sql:12: ERROR:  relation "orders" already exists'}
   - id: libpq_connect
-    meaning: A library's words about a connection that failed; the program that prints them says whose it was.
+    meaning: A client program could not connect to PostgreSQL.
     versions: '13-18'
     origin: fe-connect.c
+    # libpq's text; it does not say which program printed it.
     pattern: 'connection to server (?:at|on socket) "[^"]+".{0,80} failed: '
     headless: true
     block: true
@@ -3284,7 +3286,7 @@ messages:
       - {line: 'connection to server at "pg2" (192.168.100.7), port 5432 failed: Connection refused'}
       - {line: 'connection to server at "pg2" (192.168.100.7), port 5432 failed: session is read-only'}
   - id: libpq_unknown_host
-    meaning: A library's words about a name that does not resolve.
+    meaning: A client program could not resolve PostgreSQL's host name.
     versions: '13-18'
     origin: fe-connect.c
     pattern: 'could not translate host name "[^"]+" to address: '
@@ -3292,7 +3294,7 @@ messages:
     examples:
       - {line: 'could not translate host name "pg1" to address: Name or service not known', real: true}
   - id: libpq_could_not_connect
-    meaning: A library's words about a connection that failed.
+    meaning: A client program could not connect to PostgreSQL.
     versions: '<=13'
     origin: fe-connect.c
     pattern: 'could not connect to server: '
@@ -3301,7 +3303,7 @@ messages:
     examples:
       - {line: 'could not connect to server: Connection refused'}
   - id: libpq_closed
-    meaning: A library's words about a peer that is gone.
+    meaning: A client program's connection to PostgreSQL was closed unexpectedly.
     versions: '13-18'
     origin: fe-misc.c
     pattern: 'server closed the connection unexpectedly'
@@ -3310,7 +3312,7 @@ messages:
     examples:
       - {line: 'server closed the connection unexpectedly', real: true}
   - id: no_configuration
-    meaning: The server finds no configuration and does not start.
+    meaning: PostgreSQL cannot start because it cannot access its configuration file.
     versions: '13-18'
     origin: guc.c
     pattern: 'postgres: could not access the server configuration file "(?<path>[^"]+)": (?<error>.+)'
@@ -3320,7 +3322,7 @@ messages:
     examples:
       - {line: 'postgres: could not access the server configuration file "/var/lib/postgresql/data/postgresql.conf": No such file or directory', fields: {path: '/var/lib/postgresql/data/postgresql.conf', error: 'No such file or directory', reason: configuration}}
   - id: no_database_system
-    meaning: The data directory holds no database.
+    meaning: PostgreSQL found no database cluster in the data directory.
     versions: '13-18'
     origin: postmaster.c
     pattern: 'postgres: could not find the database system'
@@ -3330,7 +3332,7 @@ messages:
     examples:
       - {line: 'postgres: could not find the database system'}
   - id: started_as_root
-    meaning: The server does not run as root.
+    meaning: PostgreSQL refused to start because it was run as root.
     versions: '13-18'
     origin: main.c
     pattern: '"root" execution of the PostgreSQL server is not permitted'
@@ -3341,7 +3343,7 @@ messages:
     examples:
       - {line: '"root" execution of the PostgreSQL server is not permitted.', fields: {reason: other}}
   - id: image_init_done
-    meaning: The container's first start prepared its data directory.
+    meaning: The container's entrypoint initialised the data directory, or found it already initialised.
     versions: 'official image'
     origin: docker-entrypoint.sh
     pattern: 'PostgreSQL (?:init process complete|Database directory appears to contain a database)'
@@ -3351,7 +3353,7 @@ messages:
 
   # What remains
   - id: panic
-    meaning: The server gives up for a reason that no other message knows; it crashes.
+    meaning: PostgreSQL crashed with a PANIC; the line gives the reason.
     versions: '13-18'
     origin: elog.c
     event: fault.other

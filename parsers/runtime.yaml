@@ -39,7 +39,7 @@ messages:
     near_misses:
       - '   Active: active (running) since Tue 2026-07-07 09:31:10 CEST; 10s ago'
   - id: compose_exited
-    meaning: A container ended; 137 is SIGKILL, 143 SIGTERM, 0 an orderly end.
+    meaning: A container exited. Code 0 is a clean exit, 137 means SIGKILL and 143 SIGTERM.
     versions: "all"
     origin: docker/compose pkg/compose/printer.go
     headless: true
@@ -62,7 +62,7 @@ messages:
     examples:
       - {line: 'pg1-1 has been recreated', fields: {state: created, name: pg1-1}}
   - id: compose_attaching
-    meaning: The containers whose output follows.
+    meaning: Docker Compose is attaching to the output of these containers.
     versions: "all"
     origin: docker/compose pkg/compose/attach.go
     headless: true
@@ -71,7 +71,7 @@ messages:
     examples:
       - {line: 'Attaching to etcd1, etcd2, etcd3, haproxy, monitor, pg1, pg2, pgbouncer', fields: {members: 'etcd1, etcd2, etcd3, haproxy, monitor, pg1, pg2, pgbouncer'}, real: true}
   - id: compose_stopping_all
-    meaning: Somebody interrupted the attached run; everything stops.
+    meaning: Somebody interrupted docker compose up, so it is stopping all containers.
     versions: "all"
     origin: docker/compose pkg/compose/up.go
     headless: true
@@ -81,7 +81,7 @@ messages:
       - {line: 'Gracefully stopping... (press Ctrl+C again to force)', fields: {}}
       - {line: '^CGracefully Stopping... press Ctrl+C again to force', fields: {}}
   - id: compose_aborting
-    meaning: The project stops because one container ended.
+    meaning: Docker Compose is stopping all containers because one of them exited.
     versions: "all"
     origin: docker/compose pkg/compose/up.go
     headless: true
@@ -181,7 +181,7 @@ messages:
     examples:
       - {line: ' Container pg1  Restarted', fields: {state: started, name: pg1}}
   - id: compose_created
-    meaning: A container was made.
+    meaning: A container was created.
     versions: "Compose >=2.0"
     origin: docker/compose pkg/progress
     headless: true
@@ -214,7 +214,7 @@ messages:
     examples:
       - {line: ' Container pg1  Removed', fields: {state: removed, name: pg1}}
   - id: compose_pausing
-    meaning: A container is being frozen.
+    meaning: A container is being paused, which freezes its processes.
     versions: "Compose >=2.0"
     origin: docker/compose pkg/progress
     headless: true
@@ -225,7 +225,7 @@ messages:
     examples:
       - {line: ' Container pg1  Pausing', fields: {state: paused, name: pg1}}
   - id: compose_paused
-    meaning: A container was frozen.
+    meaning: A container was paused, which freezes its processes.
     versions: "Compose >=2.0"
     origin: docker/compose pkg/progress
     headless: true
@@ -236,7 +236,7 @@ messages:
     examples:
       - {line: ' Container pg1  Paused', fields: {state: paused, name: pg1}}
   - id: compose_unpaused
-    meaning: A container was thawed.
+    meaning: A container was unpaused.
     versions: "Compose >=2.0"
     origin: docker/compose pkg/progress
     headless: true
@@ -269,7 +269,7 @@ messages:
     examples:
       - {line: ' Container pg1  Unhealthy', fields: {state: unhealthy, name: pg1}}
   - id: compose_progress
-    meaning: Another step of Compose that changes nothing.
+    meaning: Docker Compose reported the status of a container.
     versions: "Compose >=2.0"
     origin: docker/compose pkg/progress
     headless: true
@@ -279,7 +279,7 @@ messages:
       - {line: ' Container pg1  Running'}
       - {line: ' Container pg1  Waiting'}
   - id: compose_network
-    meaning: A step that concerns no container.
+    meaning: Docker Compose reported on creating or removing a network.
     versions: "Compose >=2.0"
     origin: docker/compose pkg/progress
     headless: true
@@ -288,7 +288,7 @@ messages:
     examples:
       - {line: ' Network app_default  Created'}
   - id: compose_volume
-    meaning: A step that concerns no container.
+    meaning: Docker Compose reported on creating or removing a volume.
     versions: "Compose >=2.0"
     origin: docker/compose pkg/progress
     headless: true
@@ -297,7 +297,7 @@ messages:
     examples:
       - {line: ' Volume app_default  Created'}
   - id: compose_count
-    meaning: How many steps are done.
+    meaning: Docker Compose reported how many of its steps are done.
     versions: "Compose >=2.0"
     origin: docker/compose
     headless: true
@@ -405,7 +405,7 @@ messages:
     examples:
       - {line: 'Recreating pg1 ... ', fields: {state: created, name: pg1}}
   - id: compose1_creating_done
-    meaning: A container was made and started.
+    meaning: A container was created and started.
     versions: "docker-compose 1"
     origin: docker/compose compose/parallel.py
     headless: true
@@ -415,7 +415,7 @@ messages:
     examples:
       - {line: 'Creating pg1 ... done', fields: {state: started, name: pg1}}
   - id: compose1_creating
-    meaning: A container is being made and started.
+    meaning: A container is being created and started.
     versions: "docker-compose 1"
     origin: docker/compose compose/parallel.py
     headless: true
@@ -435,7 +435,7 @@ messages:
     examples:
       - {line: 'Removing pg1 ... done', fields: {state: removed, name: pg1}}
   - id: compose1_up_to_date
-    meaning: The container runs already.
+    meaning: The container is already running and up to date.
     versions: "docker-compose 1"
     origin: docker/compose compose/service.py
     headless: true
@@ -444,7 +444,7 @@ messages:
     examples:
       - {line: 'pg1 is up-to-date'}
   - id: compose1_network
-    meaning: A step that concerns no container.
+    meaning: Docker Compose is creating or removing a network.
     versions: "docker-compose 1"
     origin: docker/compose
     headless: true
@@ -453,7 +453,7 @@ messages:
       - {line: 'Creating network "app_default" with the default driver'}
   # --- docker events; the same without the time where the framing has taken it --------------------------------------
   - id: event_die
-    meaning: A container ended.
+    meaning: A container exited.
     versions: "all"
     origin: docker events
     pattern: 'die (?<id>[0-9a-f]{12,64}) \((?:[^()]*, )?exitCode=(?<code>\d+)(?:, [^()]*)?, name=(?<name>[A-Za-z0-9][\w.-]*)'
@@ -461,7 +461,7 @@ messages:
     examples:
       - {line: '2025-08-10T21:57:23.702004112Z container die 4f3c2b1a0d9e (exitCode=137, image=patroni, name=pg1)', fields: {id: 4f3c2b1a0d9e, code: '137', name: pg1}}
   - id: event_die_bare
-    meaning: A container ended.
+    meaning: A container exited.
     versions: "all"
     origin: docker events
     headless: true
@@ -565,7 +565,7 @@ messages:
     examples:
       - {line: 'container oom 4f3c2b1a0d9e (image=patroni, name=pg1)', fields: {state: oom, id: 4f3c2b1a0d9e, name: pg1}}
   - id: event_pause
-    meaning: A container was frozen.
+    meaning: A container was paused, which freezes its processes.
     versions: "all"
     origin: docker events
     pattern: 'pause (?<id>[0-9a-f]{12,64}) \((?:[^()]*, )?name=(?<name>[A-Za-z0-9][\w.-]*)'
@@ -574,7 +574,7 @@ messages:
     examples:
       - {line: '2025-08-10T21:57:23.702004112Z container pause 4f3c2b1a0d9e (image=patroni, name=pg1)', fields: {state: paused, id: 4f3c2b1a0d9e, name: pg1}}
   - id: event_pause_bare
-    meaning: A container was frozen.
+    meaning: A container was paused, which freezes its processes.
     versions: "all"
     origin: docker events
     headless: true
@@ -584,7 +584,7 @@ messages:
     examples:
       - {line: 'container pause 4f3c2b1a0d9e (image=patroni, name=pg1)', fields: {state: paused, id: 4f3c2b1a0d9e, name: pg1}}
   - id: event_unpause
-    meaning: A container was thawed.
+    meaning: A container was unpaused.
     versions: "all"
     origin: docker events
     pattern: 'unpause (?<id>[0-9a-f]{12,64}) \((?:[^()]*, )?name=(?<name>[A-Za-z0-9][\w.-]*)'
@@ -593,7 +593,7 @@ messages:
     examples:
       - {line: '2025-08-10T21:57:23.702004112Z container unpause 4f3c2b1a0d9e (image=patroni, name=pg1)', fields: {state: unpaused, id: 4f3c2b1a0d9e, name: pg1}}
   - id: event_unpause_bare
-    meaning: A container was thawed.
+    meaning: A container was unpaused.
     versions: "all"
     origin: docker events
     headless: true
@@ -622,7 +622,7 @@ messages:
     examples:
       - {line: 'container destroy 4f3c2b1a0d9e (image=patroni, name=pg1)', fields: {state: removed, id: 4f3c2b1a0d9e, name: pg1}}
   - id: event_create
-    meaning: A container was made.
+    meaning: A container was created.
     versions: "all"
     origin: docker events
     pattern: 'create (?<id>[0-9a-f]{12,64}) \((?:[^()]*, )?name=(?<name>[A-Za-z0-9][\w.-]*)'
@@ -631,7 +631,7 @@ messages:
     examples:
       - {line: '2025-08-10T21:57:23.702004112Z container create 4f3c2b1a0d9e (image=patroni, name=pg1)', fields: {state: created, id: 4f3c2b1a0d9e, name: pg1}}
   - id: event_create_bare
-    meaning: A container was made.
+    meaning: A container was created.
     versions: "all"
     origin: docker events
     headless: true
@@ -679,7 +679,7 @@ messages:
     examples:
       - {line: 'container health_status: unhealthy 4f3c2b1a0d9e (image=patroni, name=pg1)', fields: {state: unhealthy, id: 4f3c2b1a0d9e, name: pg1}}
   - id: event_disconnect
-    meaning: A container was taken off a network; only its id is printed.
+    meaning: A container was disconnected from a network; the line gives only its ID.
     versions: "all"
     origin: docker events
     pattern: 'disconnect [0-9a-f]{12,64} \((?:[^()]*, )?container=(?<name>[0-9a-f]{12,64})'
@@ -688,7 +688,7 @@ messages:
     examples:
       - {line: '2025-08-10T21:57:23.702004112Z network disconnect 5e2d8a61c7b4 (container=4f3c2b1a0d9e, name=app_default, type=bridge)', fields: {state: disconnected, name: 4f3c2b1a0d9e}}
   - id: event_connect
-    meaning: A container was put on a network.
+    meaning: A container was connected to a network.
     versions: "all"
     origin: docker events
     pattern: 'connect [0-9a-f]{12,64} \('
@@ -703,7 +703,7 @@ messages:
       - {line: '2025-08-10T21:57:23.702004112Z container exec_create: /bin/sh -c pg_isready 4f3c2b1a0d9e (image=patroni, name=pg1)'}
   # --- dockerd ------------------------------------------------------------------------------------------------------
   - id: dockerd_kill_after_timeout
-    meaning: A container did not end in its grace period and is killed.
+    meaning: A container did not stop within its grace period, so Docker is killing it.
     versions: "all"
     origin: moby daemon/stop.go
     pattern: '"Container (?:[0-9a-f]{12,64} )?failed to (?:exit|stop) within [^"]{1,80}using the force"(?:.{0,40} container=(?<name>[0-9a-f]{12,64}))?'
@@ -712,7 +712,7 @@ messages:
     examples:
       - {line: 'time="2025-08-10T21:57:33.702004112Z" level=info msg="Container failed to exit within 10s of signal 15 - using the force" container=4f3c2b1a0d9e', fields: {state: killing, name: 4f3c2b1a0d9e}}
   - id: dockerd_chatter
-    meaning: Information that no other message claims.
+    meaning: This is an informational or debug message from the Docker daemon.
     versions: "all"
     origin: moby
     levels: [debug, info]
@@ -720,7 +720,7 @@ messages:
       - {line: 'time="2025-08-10T21:57:23.702004112Z" level=info msg="ignoring event" container=4f3c2b1a0d9e module=libcontainerd namespace=moby topic=/tasks/delete type="*events.TaskDelete"'}
   # --- systemd ------------------------------------------------------------------------------------------------------
   - id: unit_killed
-    meaning: A unit's main process was killed with SIGKILL.
+    meaning: The main process of a systemd unit was killed with SIGKILL.
     versions: "all"
     origin: systemd
     headless: true
@@ -731,7 +731,7 @@ messages:
     examples:
       - {line: 'patroni.service: Main process exited, code=killed, status=9/KILL', fields: {reason: unit, code: '137', signal: '9', name: patroni}}
   - id: unit_killed_term
-    meaning: A unit's main process ended by SIGTERM.
+    meaning: The main process of a systemd unit was terminated by SIGTERM.
     versions: "all"
     origin: systemd
     headless: true
@@ -742,7 +742,7 @@ messages:
     examples:
       - {line: 'patroni.service: Main process exited, code=killed, status=15/TERM', fields: {reason: unit, code: '143', signal: '15', name: patroni}}
   - id: unit_killed_abrt
-    meaning: A unit's main process ended by SIGABRT.
+    meaning: The main process of a systemd unit aborted (SIGABRT).
     versions: "all"
     origin: systemd
     headless: true
@@ -753,7 +753,7 @@ messages:
     examples:
       - {line: 'patroni.service: Main process exited, code=dumped, status=6/ABRT', fields: {reason: unit, code: '134', signal: '6', name: patroni}}
   - id: unit_killed_segv
-    meaning: A unit's main process ended by SIGSEGV.
+    meaning: The main process of a systemd unit crashed with a segmentation fault (SIGSEGV).
     versions: "all"
     origin: systemd
     headless: true
@@ -764,7 +764,7 @@ messages:
     examples:
       - {line: 'patroni.service: Main process exited, code=dumped, status=11/SEGV', fields: {reason: unit, code: '139', signal: '11', name: patroni}}
   - id: unit_killed_bus
-    meaning: A unit's main process ended by SIGBUS.
+    meaning: The main process of a systemd unit crashed with a bus error (SIGBUS).
     versions: "all"
     origin: systemd
     headless: true
@@ -775,7 +775,7 @@ messages:
     examples:
       - {line: 'patroni.service: Main process exited, code=dumped, status=7/BUS', fields: {reason: unit, code: '135', signal: '7', name: patroni}}
   - id: unit_exited
-    meaning: A unit's main process ended with an exit status.
+    meaning: The main process of a systemd unit exited with the status shown.
     versions: "all"
     origin: systemd
     headless: true
@@ -787,7 +787,7 @@ messages:
       - {line: 'patroni.service: Main process exited, code=exited, status=1/FAILURE', fields: {reason: unit, name: patroni, code: '1'}}
       - {line: 'postgresql@15-main.service: Main process exited, code=exited, status=0/SUCCESS', fields: {reason: unit, name: 'postgresql@15-main', code: '0'}}
   - id: unit_killed_other
-    meaning: A unit's main process ended by another signal.
+    meaning: The main process of a systemd unit was terminated by the signal shown.
     versions: "all"
     origin: systemd
     headless: true
@@ -798,7 +798,7 @@ messages:
     examples:
       - {line: 'etcd.service: Main process exited, code=killed, status=1/HUP', fields: {reason: unit, name: etcd, signal: '1'}}
   - id: unit_oom
-    meaning: The kernel killed a process of the unit for memory.
+    meaning: The kernel's OOM killer killed a process of this systemd unit because memory ran out.
     versions: "all"
     origin: systemd
     headless: true
@@ -809,7 +809,7 @@ messages:
     examples:
       - {line: 'patroni.service: A process of this unit has been killed by the OOM killer.', fields: {state: oom, name: patroni}}
   - id: unit_failed_oom
-    meaning: The unit failed because the kernel killed it for memory.
+    meaning: A systemd unit failed because the kernel's OOM killer killed one of its processes.
     versions: "all"
     origin: systemd
     headless: true
@@ -820,7 +820,7 @@ messages:
     examples:
       - {line: 'patroni.service: Failed with result ''oom-kill''.', fields: {state: oom, name: patroni}}
   - id: unit_deactivated
-    meaning: The unit ended in order.
+    meaning: A systemd unit stopped cleanly.
     versions: "all"
     origin: systemd
     headless: true
@@ -831,7 +831,7 @@ messages:
     examples:
       - {line: 'patroni.service: Deactivated successfully.', fields: {state: stopped, name: patroni}}
   - id: unit_failed
-    meaning: The unit failed.
+    meaning: A systemd unit failed.
     versions: "all"
     origin: systemd
     headless: true
@@ -842,7 +842,7 @@ messages:
     examples:
       - {line: 'patroni.service: Failed with result ''exit-code''.', fields: {state: stopped, name: patroni}}
   - id: unit_restart_job
-    meaning: The unit will be started again.
+    meaning: systemd is restarting the unit.
     versions: "all"
     origin: systemd
     headless: true
@@ -853,7 +853,7 @@ messages:
     examples:
       - {line: 'patroni.service: Scheduled restart job, restart counter is at 1.', fields: {state: restarting, name: patroni}}
   - id: unit_stop_timeout
-    meaning: The unit did not stop or start in time and is killed.
+    meaning: The unit did not stop or start in time, so systemd is killing it.
     versions: "all"
     origin: systemd
     headless: true
@@ -864,7 +864,7 @@ messages:
     examples:
       - {line: 'patroni.service: State ''stop-sigterm'' timed out. Killing.', fields: {state: killing, name: patroni}}
   - id: unit_watchdog
-    meaning: The unit did not report in time and is killed.
+    meaning: The unit missed its systemd watchdog deadline, so systemd is killing it.
     versions: "all"
     origin: systemd
     headless: true
@@ -875,7 +875,7 @@ messages:
     examples:
       - {line: 'patroni.service: Watchdog timeout (limit 30s)!', fields: {state: killing, name: patroni}}
   - id: unit_killing
-    meaning: A process of the unit is killed.
+    meaning: systemd is killing a process of the unit with SIGKILL.
     versions: "all"
     origin: systemd
     headless: true
@@ -887,7 +887,7 @@ messages:
       - {line: 'patroni.service: Killing process 812 (patroni) with signal SIGKILL.', fields: {state: killing, name: patroni, process: patroni}}
       - {line: 'patroni.service: Killing process 4100 (postgres) with signal SIGKILL.', fields: {state: killing, name: patroni, process: postgres}}
   - id: unit_gave_up
-    meaning: systemd gives up starting the unit.
+    meaning: systemd gave up starting the unit because it was restarted too often in a short time.
     versions: "all"
     origin: systemd
     headless: true
@@ -898,7 +898,7 @@ messages:
     examples:
       - {line: 'patroni.service: Start request repeated too quickly.', fields: {state: stopped, name: patroni}}
   - id: unit_started
-    meaning: The unit started.
+    meaning: systemd started the unit.
     versions: "all"
     origin: systemd
     headless: true
@@ -909,17 +909,18 @@ messages:
       - {line: 'Started patroni.service - Runners to orchestrate a high-availability PostgreSQL.', fields: {state: started, name: patroni}}
       - {line: 'Started patroni.service', fields: {state: started, name: patroni}}
   - id: unit_started_patroni
-    meaning: The unit started; older systemd prints its description only.
+    meaning: systemd started Patroni.
     versions: "<=248"
     origin: systemd
     headless: true
+    # Older systemd prints only the unit's description, here and in the next four messages.
     pattern: 'Started Runners to orchestrate a high-availability PostgreSQL'
     event: runtime.state_changed
     set: {name: patroni, state: started}
     examples:
       - {line: 'Started Runners to orchestrate a high-availability PostgreSQL.', fields: {name: patroni, state: started}}
   - id: unit_started_etcd
-    meaning: The unit started; older systemd prints its description only.
+    meaning: systemd started etcd.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -929,7 +930,7 @@ messages:
     examples:
       - {line: 'Started etcd - highly-available key value store.', fields: {name: etcd, state: started}}
   - id: unit_started_haproxy
-    meaning: The unit started; older systemd prints its description only.
+    meaning: systemd started HAProxy.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -939,7 +940,7 @@ messages:
     examples:
       - {line: 'Started HAProxy Load Balancer.', fields: {name: haproxy, state: started}}
   - id: unit_started_pgbouncer
-    meaning: The unit started; older systemd prints its description only.
+    meaning: systemd started PgBouncer.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -949,7 +950,7 @@ messages:
     examples:
       - {line: 'Started connection pooler for PostgreSQL.', fields: {name: pgbouncer, state: started}}
   - id: unit_started_postgresql
-    meaning: The unit started; older systemd prints its description only.
+    meaning: systemd started PostgreSQL.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -959,7 +960,7 @@ messages:
     examples:
       - {line: 'Started PostgreSQL Cluster 15-main.', fields: {state: started, name: 15-main}}
   - id: unit_starting
-    meaning: The unit is being started.
+    meaning: systemd is starting the unit.
     versions: "all"
     origin: systemd
     headless: true
@@ -970,17 +971,18 @@ messages:
       - {line: 'Starting patroni.service - Runners to orchestrate a high-availability PostgreSQL.', fields: {state: starting, name: patroni}}
       - {line: 'Starting patroni.service', fields: {state: starting, name: patroni}}
   - id: unit_starting_patroni
-    meaning: The unit is being started; older systemd prints its description only.
+    meaning: systemd is starting Patroni.
     versions: "<=248"
     origin: systemd
     headless: true
+    # Older systemd prints only the unit's description, here and in the next four messages.
     pattern: 'Starting Runners to orchestrate a high-availability PostgreSQL'
     event: runtime.state_changed
     set: {name: patroni, state: starting}
     examples:
       - {line: 'Starting Runners to orchestrate a high-availability PostgreSQL...', fields: {name: patroni, state: starting}}
   - id: unit_starting_etcd
-    meaning: The unit is being started; older systemd prints its description only.
+    meaning: systemd is starting etcd.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -990,7 +992,7 @@ messages:
     examples:
       - {line: 'Starting etcd - highly-available key value store...', fields: {name: etcd, state: starting}}
   - id: unit_starting_haproxy
-    meaning: The unit is being started; older systemd prints its description only.
+    meaning: systemd is starting HAProxy.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1000,7 +1002,7 @@ messages:
     examples:
       - {line: 'Starting HAProxy Load Balancer...', fields: {name: haproxy, state: starting}}
   - id: unit_starting_pgbouncer
-    meaning: The unit is being started; older systemd prints its description only.
+    meaning: systemd is starting PgBouncer.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1010,7 +1012,7 @@ messages:
     examples:
       - {line: 'Starting connection pooler for PostgreSQL...', fields: {name: pgbouncer, state: starting}}
   - id: unit_starting_postgresql
-    meaning: The unit is being started; older systemd prints its description only.
+    meaning: systemd is starting PostgreSQL.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1020,7 +1022,7 @@ messages:
     examples:
       - {line: 'Starting PostgreSQL Cluster 15-main...', fields: {state: starting, name: 15-main}}
   - id: unit_stopping
-    meaning: The unit is being stopped.
+    meaning: systemd is stopping the unit.
     versions: "all"
     origin: systemd
     headless: true
@@ -1031,17 +1033,18 @@ messages:
       - {line: 'Stopping patroni.service - Runners to orchestrate a high-availability PostgreSQL.', fields: {state: stopping, name: patroni}}
       - {line: 'Stopping patroni.service', fields: {state: stopping, name: patroni}}
   - id: unit_stopping_patroni
-    meaning: The unit is being stopped; older systemd prints its description only.
+    meaning: systemd is stopping Patroni.
     versions: "<=248"
     origin: systemd
     headless: true
+    # Older systemd prints only the unit's description, here and in the next four messages.
     pattern: 'Stopping Runners to orchestrate a high-availability PostgreSQL'
     event: runtime.state_changed
     set: {name: patroni, state: stopping}
     examples:
       - {line: 'Stopping Runners to orchestrate a high-availability PostgreSQL...', fields: {name: patroni, state: stopping}}
   - id: unit_stopping_etcd
-    meaning: The unit is being stopped; older systemd prints its description only.
+    meaning: systemd is stopping etcd.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1051,7 +1054,7 @@ messages:
     examples:
       - {line: 'Stopping etcd - highly-available key value store...', fields: {name: etcd, state: stopping}}
   - id: unit_stopping_haproxy
-    meaning: The unit is being stopped; older systemd prints its description only.
+    meaning: systemd is stopping HAProxy.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1061,7 +1064,7 @@ messages:
     examples:
       - {line: 'Stopping HAProxy Load Balancer...', fields: {name: haproxy, state: stopping}}
   - id: unit_stopping_pgbouncer
-    meaning: The unit is being stopped; older systemd prints its description only.
+    meaning: systemd is stopping PgBouncer.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1071,7 +1074,7 @@ messages:
     examples:
       - {line: 'Stopping connection pooler for PostgreSQL...', fields: {name: pgbouncer, state: stopping}}
   - id: unit_stopping_postgresql
-    meaning: The unit is being stopped; older systemd prints its description only.
+    meaning: systemd is stopping PostgreSQL.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1081,7 +1084,7 @@ messages:
     examples:
       - {line: 'Stopping PostgreSQL Cluster 15-main...', fields: {state: stopping, name: 15-main}}
   - id: unit_stopped
-    meaning: The unit stopped.
+    meaning: systemd stopped the unit.
     versions: "all"
     origin: systemd
     headless: true
@@ -1092,17 +1095,18 @@ messages:
       - {line: 'Stopped patroni.service - Runners to orchestrate a high-availability PostgreSQL.', fields: {state: stopped, name: patroni}}
       - {line: 'Stopped patroni.service', fields: {state: stopped, name: patroni}}
   - id: unit_stopped_patroni
-    meaning: The unit stopped; older systemd prints its description only.
+    meaning: systemd stopped Patroni.
     versions: "<=248"
     origin: systemd
     headless: true
+    # Older systemd prints only the unit's description, here and in the next four messages.
     pattern: 'Stopped Runners to orchestrate a high-availability PostgreSQL'
     event: runtime.state_changed
     set: {name: patroni, state: stopped}
     examples:
       - {line: 'Stopped Runners to orchestrate a high-availability PostgreSQL.', fields: {name: patroni, state: stopped}}
   - id: unit_stopped_etcd
-    meaning: The unit stopped; older systemd prints its description only.
+    meaning: systemd stopped etcd.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1112,7 +1116,7 @@ messages:
     examples:
       - {line: 'Stopped etcd - highly-available key value store.', fields: {name: etcd, state: stopped}}
   - id: unit_stopped_haproxy
-    meaning: The unit stopped; older systemd prints its description only.
+    meaning: systemd stopped HAProxy.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1122,7 +1126,7 @@ messages:
     examples:
       - {line: 'Stopped HAProxy Load Balancer.', fields: {name: haproxy, state: stopped}}
   - id: unit_stopped_pgbouncer
-    meaning: The unit stopped; older systemd prints its description only.
+    meaning: systemd stopped PgBouncer.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1132,7 +1136,7 @@ messages:
     examples:
       - {line: 'Stopped connection pooler for PostgreSQL.', fields: {name: pgbouncer, state: stopped}}
   - id: unit_stopped_postgresql
-    meaning: The unit stopped; older systemd prints its description only.
+    meaning: systemd stopped PostgreSQL.
     versions: "<=248"
     origin: systemd
     headless: true
@@ -1142,7 +1146,7 @@ messages:
     examples:
       - {line: 'Stopped PostgreSQL Cluster 15-main.', fields: {state: stopped, name: 15-main}}
   - id: unit_remark
-    meaning: A remark on a unit.
+    meaning: systemd logged a detail about a unit.
     versions: "all"
     origin: systemd
     headless: true
@@ -1152,7 +1156,7 @@ messages:
       - {line: 'patroni.service: Consumed 1min 12.345s CPU time.'}
       - {line: 'patroni.service: Unit process 4711 (postgres) remains running after unit stopped.'}
   - id: boot
-    meaning: The host was started anew between the lines around this mark.
+    meaning: The host rebooted at this point in the journal.
     versions: "all"
     origin: journalctl
     headless: true
@@ -1162,7 +1166,7 @@ messages:
     examples:
       - {line: '-- Boot 3f2a8c0d1e4b4f6a9d2c7b5e8f1a0c3d --', fields: {name: host, state: restarting}}
   - id: reboot
-    meaning: The host was started anew between the lines around this mark.
+    meaning: The host rebooted at this point in the journal.
     versions: "systemd <250"
     origin: journalctl
     headless: true
@@ -1172,7 +1176,7 @@ messages:
     examples:
       - {line: '-- Reboot --', fields: {name: host, state: restarting}}
   - id: journal_begins
-    meaning: From when on the journal has lines.
+    meaning: This line shows when the journal begins.
     versions: "all"
     origin: journalctl
     headless: true
@@ -1181,7 +1185,7 @@ messages:
       - {line: '-- Logs begin at Sun 2025-08-10 09:00:01 UTC, end at Sun 2025-08-10 22:10:00 UTC. --'}
       - {line: '-- Journal begins at Sun 2025-08-10 09:00:01 UTC. --'}
   - id: journal_empty
-    meaning: The journal has no such lines.
+    meaning: journalctl found no matching entries.
     versions: "all"
     origin: journalctl
     headless: true
@@ -1214,7 +1218,7 @@ messages:
       - {line: 'Memory cgroup out of memory: Killed process 4711 (postgres) total-vm:4194304kB, anon-rss:3145728kB, file-rss:0kB, shmem-rss:131072kB, UID:999 pgtables:6789kB oom_score_adj:0', fields: {reason: cgroup, pid: '4711', process: postgres}}
       - {line: 'kernel: Memory cgroup out of memory: Kill process 4711 (postgres) score 1021 or sacrifice child', fields: {reason: cgroup, pid: '4711', process: postgres}}
   - id: oom_kill_cgroup
-    meaning: A process was chosen because its container or unit reached its memory limit.
+    meaning: The OOM killer chose a process to kill because its container or unit reached its memory limit.
     versions: "all"
     origin: Linux
     headless: true
@@ -1225,7 +1229,7 @@ messages:
     examples:
       - {line: 'oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),cpuset=4f3c2b1a0d9e,mems_allowed=0,oom_memcg=/docker/4f3c2b1a0d9e,task_memcg=/docker/4f3c2b1a0d9e,task=postgres,pid=4711,uid=999', fields: {reason: cgroup, process: postgres, pid: '4711'}}
   - id: oom_kill
-    meaning: A process was chosen because the host ran out of memory.
+    meaning: The OOM killer chose a process to kill because the host ran out of memory.
     versions: "all"
     origin: Linux
     headless: true
@@ -1236,7 +1240,7 @@ messages:
     examples:
       - {line: 'oom-kill:constraint=CONSTRAINT_NONE,nodemask=(null),cpuset=/,mems_allowed=0,global_oom,task_memcg=/system.slice/patroni.service,task=postgres,pid=4711,uid=999', fields: {reason: host, process: postgres, pid: '4711'}}
   - id: oom_invoked
-    meaning: A process asked for memory that there was not; the next lines say who was killed.
+    meaning: A process needed more memory than was available, which triggered the kernel's OOM killer.
     versions: "all"
     origin: Linux
     headless: true
@@ -1245,7 +1249,7 @@ messages:
     examples:
       - {line: 'postgres invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=0'}
   - id: oom_reaper
-    meaning: The memory of the killed process was taken back.
+    meaning: The kernel reclaimed the memory of a process that the OOM killer had killed.
     versions: "all"
     origin: Linux
     headless: true
@@ -1298,7 +1302,7 @@ messages:
     examples:
       - {line: 'XFS (sda1): Log I/O Error Detected. Shutting down filesystem', fields: {error: 'XFS (sda1): Log I/O Error Detected. Shutting down filesystem', reason: storage}}
   - id: remounted_readonly
-    meaning: The file system was made read-only after an error.
+    meaning: The file system was remounted read-only after an error.
     versions: "all"
     origin: Linux
     headless: true
@@ -1309,7 +1313,7 @@ messages:
     examples:
       - {line: 'EXT4-fs (sda1): Remounting filesystem read-only', fields: {error: 'EXT4-fs (sda1): Remounting filesystem read-only', reason: storage}}
   - id: hung_task
-    meaning: A process waited for more than two minutes, mostly for a disk.
+    meaning: The kernel reports that a process has been blocked for a long time, usually waiting for a disk.
     versions: "all"
     origin: Linux
     headless: true
@@ -1319,7 +1323,7 @@ messages:
     examples:
       - {line: '[ 8123.456789] INFO: task postgres:4711 blocked for more than 120 seconds.', fields: {error: 'task postgres:4711 blocked for more than 120 seconds'}}
   - id: soft_lockup
-    meaning: A processor was stuck.
+    meaning: The kernel reports that a CPU was stuck (soft lockup).
     versions: "all"
     origin: Linux
     headless: true
@@ -1329,7 +1333,7 @@ messages:
     examples:
       - {line: 'watchdog: BUG: soft lockup - CPU#1 stuck for 23s! [postgres:4711]', fields: {error: 'BUG: soft lockup - CPU#1 stuck for 23s!'}}
   - id: kernel_panic
-    meaning: The host's kernel gave up.
+    meaning: The host crashed with a kernel panic.
     versions: "all"
     origin: Linux
     headless: true
@@ -1339,7 +1343,7 @@ messages:
     examples:
       - {line: 'Kernel panic - not syncing: Fatal exception', fields: {error: 'Kernel panic - not syncing: Fatal exception'}}
   - id: conntrack_full
-    meaning: The host drops connections because its table of them is full.
+    meaning: The host is dropping packets because its connection tracking table (nf_conntrack) is full.
     versions: "all"
     origin: Linux
     headless: true
@@ -1404,7 +1408,7 @@ messages:
     examples:
       - {line: 'I0810 21:57:23.702004    1234 kubelet.go:1952] "SyncLoop (PLEG): event for pod" pod="default/pg-cluster-0" event={"ID":"1b2c","Type":"ContainerStarted","Data":"4f3c2b1a0d9e"}', fields: {state: started, name: pg-cluster-0}}
   - id: kubelet_chatter
-    meaning: Information that no other message claims.
+    meaning: This is an informational message from the kubelet.
     versions: "all"
     origin: kubelet
     levels: [I]
@@ -1444,7 +1448,7 @@ messages:
     examples:
       - {line: '2m1s        Normal    Started             pod/pg-cluster-0     Started container postgres', fields: {state: started, name: pg-cluster-0}}
   - id: kubernetes_created
-    meaning: A container of the pod was made.
+    meaning: A container of the pod was created.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -1455,7 +1459,7 @@ messages:
     examples:
       - {line: '2m1s        Normal    Created             pod/pg-cluster-0     Created container postgres', fields: {state: created, name: pg-cluster-0}}
   - id: kubernetes_unhealthy
-    meaning: A probe failed.
+    meaning: A Kubernetes health probe of the pod failed.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -1466,7 +1470,7 @@ messages:
     examples:
       - {line: '3m          Warning   Unhealthy           pod/pg-cluster-0     Readiness probe failed: HTTP probe failed with statuscode: 503', fields: {state: unhealthy, name: pg-cluster-0}}
   - id: kubernetes_back_off
-    meaning: A container fails again and again.
+    meaning: A container of the pod keeps failing, so Kubernetes waits before it tries again.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -1477,7 +1481,7 @@ messages:
     examples:
       - {line: '3m          Warning   BackOff             pod/pg-cluster-0     Back-off restarting failed container', fields: {state: restarting, name: pg-cluster-0}}
   - id: kubernetes_evicted
-    meaning: The node threw the pod out.
+    meaning: The pod was evicted from its node.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -1488,7 +1492,7 @@ messages:
     examples:
       - {line: '3m          Warning   Evicted             pod/pg-cluster-0     The node was low on resource: memory.', fields: {state: removed, reason: evicted, name: pg-cluster-0}}
   - id: kubernetes_preempted
-    meaning: The pod had to make room for another.
+    meaning: The pod was preempted to make room for one with a higher priority.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -1499,7 +1503,7 @@ messages:
     examples:
       - {line: '3m          Normal    Preempted           pod/pg-cluster-0     Preempted by default/other on node node-3', fields: {state: removed, reason: preempted, name: pg-cluster-0}}
   - id: kubernetes_oom
-    meaning: A node killed a process for memory.
+    meaning: A process on a Kubernetes node was killed because memory ran out.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -1509,7 +1513,7 @@ messages:
     examples:
       - {line: '5m          Warning   OOMKilling          node/node-3          Memory cgroup out of memory: Killed process 4711 (postgres)', fields: {host: node-3}}
   - id: kubernetes_node_lost
-    meaning: A node no longer reports.
+    meaning: A Kubernetes node is not ready.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -1520,7 +1524,7 @@ messages:
     examples:
       - {line: '5m          Normal    NodeNotReady        node/node-3          Node node-3 status is now: NodeNotReady', fields: {state: disconnected, name: node-3}}
   - id: kubernetes_pod_other
-    meaning: Another step in a pod's life.
+    meaning: Kubernetes reported on scheduling the pod, pulling its image or attaching its volume.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -1529,7 +1533,7 @@ messages:
     examples:
       - {line: '2m          Normal    Pulled              pod/pg-cluster-0     Container image "patroni" already present on machine'}
   - id: events_header
-    meaning: Names of the columns of kubectl get events.
+    meaning: This is the header of the output of kubectl get events.
     versions: "all"
     origin: kubectl get events
     headless: true
@@ -1537,7 +1541,7 @@ messages:
     examples:
       - {line: 'LAST SEEN   TYPE      REASON    OBJECT             MESSAGE'}
   - id: stern_joined
-    meaning: stern begins to read this container.
+    meaning: stern started following this container's log.
     versions: "all"
     origin: stern
     headless: true
@@ -1547,7 +1551,7 @@ messages:
     examples:
       - {line: '+ pg-cluster-0 › postgres', fields: {members: pg-cluster-0}}
   - id: stern_left
-    meaning: A container that stern read is gone.
+    meaning: stern stopped following this container's log because the container is gone.
     versions: "all"
     origin: stern
     headless: true
