@@ -33,23 +33,17 @@ enum Program {
   /// Parsing all commands takes longer than a small report, so the named command is parsed alone first. If that fails,
   /// all are parsed, for the help text or the error message.
   private static func command(_ arguments: [String]) throws -> any ParsableCommand {
-    let named = Array(arguments.dropFirst())
-    if arguments.first == "analyze", let command = AnalyzeCommand(plain: named) { return command }
-    if let command = unnamed(arguments) { return command }
-    for type in Failscope.configuration.subcommands where type.configuration.commandName == arguments.first {
-      let command = try? type.parseAsRoot(named)
-      if let command, Swift.type(of: command) == type { return command }
-    }
-    return try Failscope.parseAsRoot(arguments)
+    // Asking for the commands' names builds all their help texts, so the usual cases come first.
+    if arguments.first == "analyze", let command = parsed(AnalyzeCommand.self, arguments.dropFirst()) { return command }
+    let arePaths = arguments.allSatisfy { !$0.hasPrefix("-") && $0.contains { $0 == "." || $0 == "/" } }
+    if arePaths, let command = parsed(AnalyzeCommand.self, arguments[...]) { return command }
+    let named = Failscope.configuration.subcommands.first { $0.configuration.commandName == arguments.first }
+    return try named.flatMap { parsed($0, arguments.dropFirst()) } ?? Failscope.parseAsRoot(arguments)
   }
 
-  /// Parses `failscope PATH…`; nil if there is an option or a command name.
-  private static func unnamed(_ arguments: [String]) -> AnalyzeCommand? {
-    let arePaths = arguments.allSatisfy { word in
-      // Asking for the commands' names builds all their help texts.
-      !word.hasPrefix("-") && (word.contains { $0 == "." || $0 == "/" } || !Failscope.commandNames.contains(word))
-    }
-    return arePaths ? AnalyzeCommand(plain: arguments) : nil
+  private static func parsed(_ type: any ParsableCommand.Type, _ words: ArraySlice<String>) -> (any ParsableCommand)? {
+    let command = try? type.parseAsRoot(Array(words))
+    return command.flatMap { Swift.type(of: $0) == type ? $0 : nil }
   }
 
   private static func status(of error: any Error, arguments: [String]) -> ExitStatus {

@@ -51,14 +51,15 @@ struct KubeCommand: ParsableCommand {
 
   func run() throws {
     let name = ["kubernetes", namespace, cluster].compactMap { $0 }.joined(separator: "/")
-    let fetched = try FetchedLogs(read(), name: name, input: .defaults)
+    let input = try InputOptions.parse([])
+    let fetched = try FetchedLogs(read(), name: name, input: input)
     if let bundle {
       let written = try CaseFile(path: bundle, redaction: report.redaction).write(fetched)
       // Standard output is for the report.
       Complaint.write(written.summary)
     }
     let run = try AnalysisRun(fetched, listsEvents: report.format == .html)
-    try run.writeReport(report, threads: InputOptions.defaultThreads)
+    try run.writeReport(report, threads: input.threads)
   }
 
   private func read() -> StoredLog {

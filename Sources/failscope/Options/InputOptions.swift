@@ -5,8 +5,6 @@ import Model
 
 /// The input options that `analyze`, `events` and `bundle` share.
 struct InputOptions: ParsableArguments {
-  static let defaultThreads = 2
-
   @Argument(
     help: ArgumentHelp(
       "Log files (also .gz and .zst), directories with log files, log stores such as loki://host, or - for standard "
@@ -45,7 +43,7 @@ struct InputOptions: ParsableArguments {
     help: "Number of threads (1 or 2). The second reads ahead while the first parses. (default: 2)",
     transform: OptionValues.threads
   )
-  var threads: Int = InputOptions.defaultThreads
+  var threads = 2
 
   /// Throws `ValidationError` if `--until` is before `--since`, as far as both are known.
   func validate() throws {
