@@ -7,14 +7,22 @@ extension Classified {
   /// Patroni with two handlers prints each record without a time (`INFO:patroni.ha:…`) and with one, which is kept. Two
   /// collectors that feed one log repeat each line to the millisecond.
   var withoutDuplicates: Classified {
-    var recent: [[RecentEvent]] = []
+    // Of each source, the positions of its events so far.
+    var earlier: [[Int]] = []
     var duplicates: Set<Int> = []
+    let times = events.indices.map { events[$0].stamp?.milliseconds }
     for position in events.indices {
-      let source = max(0, events[position].source.index)
-      while recent.count <= source { recent.append([]) }
-      if let duplicate = duplicate(of: events[position], among: recent[source]) { duplicates.insert(duplicate) }
-      if recent[source].count == Self.reach { recent[source].removeFirst() }
-      recent[source].append((position, events[position].stamp?.milliseconds))
+      let (source, time) = (max(0, events[position].source.index), times[position])
+      while earlier.count <= source { earlier.append([]) }
+      // Duplicates have the same time, or only one of them has a time.
+      let others = earlier[source].suffix(Self.reach).filter { other in
+        ((time == nil) != (times[other] == nil) || time != nil && time == times[other])
+          && events[other].kind == events[position].kind
+      }
+      if !others.isEmpty, let duplicate = Self.duplicate(of: events[position], among: others.map { events[$0] }) {
+        duplicates.insert(duplicate)
+      }
+      earlier[source].append(position)
     }
     guard !duplicates.isEmpty else { return self }
     var result = self
@@ -27,17 +35,10 @@ extension Classified {
   }
 
   /// A duplicate is searched for among so many of the source's latest events.
-  private typealias RecentEvent = (position: Int, time: Int64?)
   private static let reach = 8
 
   /// The arrival of the redundant one of two equal events, which may be the earlier one.
-  private func duplicate(of event: Event, among recent: [RecentEvent]) -> Int? {
-    let time = event.stamp?.milliseconds
-    // Duplicates have the same time, or only one of them has a time.
-    let others = recent.filter {
-      ((time == nil) != ($0.time == nil) || time != nil && time == $0.time) && events[$0.position].kind == event.kind
-    }
-    .map { events[$0.position] }
+  private static func duplicate(of event: Event, among others: [Event]) -> Int? {
     if let earlier = others.last(where: { Self.isUndatedCopy($0, of: event) }) { return earlier.arrival }
     return others.contains { Self.isUndatedCopy(event, of: $0) || Self.isCopy(event, of: $0) } ? event.arrival : nil
   }

@@ -79,10 +79,8 @@ public struct ClientHistory: Sendable {
 
   /// Whether the client lines cover a span.
   public func areThere(in span: Window) -> Bool {
-    let writes = [writesSucceeded, writesFailed]
-    guard let first = writes.compactMap(\.first?.at).min(), let last = writes.compactMap(\.last?.at).max() else {
-      return false
-    }
+    let times = (writesSucceeded.ends + writesFailed.ends).map(\.at)
+    guard let first = times.min(), let last = times.max() else { return false }
     return last + patience >= span.from && span.to.map { first <= $0 } ?? true
   }
 

@@ -187,11 +187,11 @@ extension MemberDirectory {
 
   /// Adds members that only other members mention.
   private mutating func nameOthers(in events: [TimedEvent]) {
-    let naming: Set<EventKind> = [
+    let naming: [EventKind] = [
       .agentHeartbeat, .agentLockOwner, .candidatePeerAnswered, .candidatePeerUnreachable, .candidatePeerRefused,
       .clusterMemberListed, .operatorRequested, .operatorProceeding, .cloneStarted, .cloneFailed,
     ]
-    for event in events.lazy.map(\.event) where naming.contains(event.kind) {
+    for event in events.of(naming) {
       // A copy may come from a server that is no member.
       let isCopy = event.kind == .cloneStarted || event.kind == .cloneFailed
       for field in isCopy ? [.leader] : [Field.leader, .candidate, .member, .name] {
@@ -203,7 +203,7 @@ extension MemberDirectory {
 
   /// Without lines of an agent, the host that a standby replicates from is the only name of its primary.
   private mutating func nameUpstreams(in events: [TimedEvent]) {
-    for event in events.lazy.map(\.event) where event.kind == .replicationConnectFailed {
+    for event in events.of([.replicationConnectFailed]) {
       guard let host = event[.host], host.contains(where: \.isLetter), !host.contains(":"),
         canonical(host) == nil
       else { continue }
@@ -214,8 +214,7 @@ extension MemberDirectory {
   /// Servers in a proxy's write backends are members if the proxy uses the cluster's names, or if there are no other
   /// lines.
   private mutating func nameProxied(in events: [TimedEvent]) {
-    let lines = events.filter { $0.event.kind == .proxyServerUp || $0.event.kind == .proxyServerDown }.map(\.event)
-    let servers = lines.compactMap { line in
+    let servers = events.of([.proxyServerUp, .proxyServerDown]).compactMap { line in
       line[.backend].flatMap { backend in
         ProxyHistory.isForReads(backend) ? nil : line[.server].map { (backend: backend, name: $0) }
       }

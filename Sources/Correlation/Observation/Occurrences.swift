@@ -50,12 +50,12 @@ public struct Occurrences: Sendable {
 
   /// The first occurrence of some kinds in a window.
   public func first(_ kinds: EventKind..., member: String? = nil, in window: Window? = nil) -> Occurrence? {
-    each(kinds, member, window).compactMap(\.first).min { $0.index < $1.index }
+    each(kinds, member, window).compactMap { $0.first }.min { $0.index < $1.index }
   }
 
   /// The last occurrence of some kinds in a window.
   public func last(_ kinds: EventKind..., member: String? = nil, in window: Window? = nil) -> Occurrence? {
-    each(kinds, member, window).compactMap(\.last).max { $0.index < $1.index }
+    each(kinds, member, window).compactMap { $0.last }.max { $0.index < $1.index }
   }
 
   /// The last occurrence of some kinds up to an instant that meets a condition.

@@ -1,13 +1,15 @@
 /// The meaning of a log line, independent of the program that logged it.
 ///
-/// Most properties are in a shared box so that copies are cheap. The most frequently read ones are stored inline to
-/// avoid a cache miss.
+/// Most properties are in a shared box so that copies are cheap. Those that passes over all events read are stored
+/// inline or inlinable, because a call would retain the box and wait for its cache miss.
 public struct Event: Hashable, Sendable {
   public let kind: EventKind
+  public let role: ComponentRole
   public private(set) var source: SourceID
   /// Position among all lines of all inputs, in reading order.
   public private(set) var arrival: Int
-  private var parts: Parts
+  @usableFromInline let fieldBits: UInt64
+  @usableFromInline var parts: Parts
 
   public init(
     kind: EventKind,
@@ -24,12 +26,14 @@ public struct Event: Hashable, Sendable {
     text: String
   ) {
     self.kind = kind
+    role = component.role
     self.source = source
     self.arrival = arrival
+    fieldBits = fields.bits
     let values = Values(
-      line: line,
       stamp: stamp,
       outer: outer,
+      line: line,
       component: component,
       message: message,
       level: level,
@@ -43,22 +47,23 @@ public struct Event: Hashable, Sendable {
   /// 1-based number of the line in its input.
   public var line: Int { parts.values.line }
   /// The component's own time, if the line has one.
-  public var stamp: Stamp? { parts.values.stamp }
+  @inlinable public var stamp: Stamp? { parts.values.stamp }
   /// The collector's time (docker, journald, kubelet), if the line's wrapper has one.
-  public var outer: Stamp? { parts.values.outer }
+  @inlinable public var outer: Stamp? { parts.values.outer }
   public var component: Component { parts.values.component }
-  public var role: ComponentRole { parts.values.component.role }
   /// The parser's message, such as `patroni.promoted_acquired_lock`.
   public var message: String { parts.values.message }
   public var level: Level? { parts.values.level }
   public var processID: Int? { parts.values.processID }
   public var fields: Fields { parts.values.fields }
   /// Nil if the line does not contain the field.
-  public subscript(field: Field) -> String? { parts.values.fields[field] }
+  @inlinable public subscript(field: Field) -> String? { has(field) ? fields[field] : nil }
   /// The line without its wrapper; invalid UTF-8 is replaced, but control characters remain.
   public var text: String { parts.values.text }
   /// Similar events dropped since the last one kept.
-  public var folded: FoldedRun? { parts.values.folded }
+  @inlinable public var folded: FoldedRun? { parts.values.folded }
+
+  @inlinable func has(_ field: Field) -> Bool { fieldBits & field.bit != 0 }
 
   /// A copy that records the similar events dropped before it.
   public func telling(of folded: FoldedRun?) -> Event {
@@ -90,21 +95,21 @@ public struct Event: Hashable, Sendable {
     hasher.combine(parts.values)
   }
 
-  private struct Values: Hashable, Sendable {
+  @usableFromInline struct Values: Hashable, Sendable {
+    @usableFromInline var stamp: Stamp?
+    @usableFromInline var outer: Stamp?
     var line: Int
-    var stamp: Stamp?
-    var outer: Stamp?
     var component: Component
     var message: String
     var level: Level?
     var processID: Int?
     var fields: Fields
     var text: String
-    var folded: FoldedRun?
+    @usableFromInline var folded: FoldedRun?
   }
 
-  private final class Parts: Sendable {
-    let values: Values
+  @usableFromInline final class Parts: Sendable {
+    @usableFromInline let values: Values
 
     init(_ values: Values) { self.values = values }
   }
@@ -141,14 +146,14 @@ public struct Fields: Hashable, Sendable {
     }
   }
 
+  fileprivate var bits: UInt64 { entries.indices.reduce(0) { $0 | entries[$1].field.bit } }
+
   public func integer(_ field: Field) -> Int? { self[field].flatMap { Int($0) } }
 
   public func lsn(_ field: Field) -> LSN? { self[field].flatMap { LSN($0) } }
 
   /// All fields with their values, in the order of `Field`.
   public var all: [(field: Field, value: String)] {
-    entries.map { (Self.ranks[$0.field] ?? 0, $0) }.sorted { $0.0 < $1.0 }.map { ($0.1.field, $0.1.value) }
+    entries.sorted { $0.field.number < $1.field.number }.map { ($0.field, $0.value) }
   }
-
-  private static let ranks = Dictionary(uniqueKeysWithValues: zip(Field.allCases, 0...))
 }

@@ -273,7 +273,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   ///
   /// `slot`, `reason`: `created`, `dropped`, `expired`, `active`, `missing`, `failed`.
   case replicationSlotChanged = "replication.slot_changed"
-  /// The set of synchronous standbys changed. `members`, `reason`.
+  /// The set of synchronous standbys changed. `members`, `reason`, `mode`: `quorum`.
   case replicationSyncChanged = "replication.sync_changed"
   /// Synchronous mode has no standby. `reason`.
   case replicationSyncMissing = "replication.sync_missing"
@@ -317,7 +317,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case faultConnectionsExhausted = "fault.connections_exhausted"
   /// Memory ran out. `reason`.
   case faultOutOfMemory = "fault.out_of_memory"
-  /// File descriptors or processes ran out. `error`.
+  /// File descriptors ran out, or with the `reason` `processes` these. `error`.
   case faultFileDescriptors = "fault.file_descriptors"
   /// The data directory and the cluster's record have different system IDs. `system_id`, `other_system_id`, `name`.
   case faultSystemIDMismatch = "fault.system_id_mismatch"
@@ -382,7 +382,8 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case proxyConnected = "proxy.connected"
   /// A session through the proxy ended.
   ///
-  /// `peer`, `frontend`, `backend`, `server` (`<NOSRV>` if none), `termination`, `duration_ms`, `code`.
+  /// `peer`, `frontend`, `backend`, `server` (`<NOSRV>` if none), `termination`, `duration_ms`, `code`;
+  /// `reason`, if it reached no server: `no_server`, `connect_failed`, `queue`.
   case proxySessionEnded = "proxy.session_ended"
   /// A server's address changed by name resolution. `backend`, `server`, `address`.
   case proxyAddressChanged = "proxy.address_changed"
@@ -446,7 +447,7 @@ extension EventKind {
   /// The index in `allCases`, for lookup tables.
   ///
   /// An enum without payload is stored as this index in one byte, which is much faster than searching `allCases`.
-  public var number: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
+  @inlinable public var number: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
 
   public static let count = allCases.count
 

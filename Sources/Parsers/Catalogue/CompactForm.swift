@@ -99,7 +99,7 @@ extension MessageDefinition {
 }
 
 extension [FieldValue] {
-  fileprivate var texts: [String] { flatMap { ["\($0.field.ordinal)", $0.value] } }
+  fileprivate var texts: [String] { flatMap { ["\($0.field.number)", $0.value] } }
 
   fileprivate init(_ texts: [String]) {
     self = texts.pairs { FieldValue(field: Field.inOrder[Int($0) ?? 0], value: $1) }

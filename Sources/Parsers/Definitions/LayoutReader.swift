@@ -61,7 +61,7 @@ struct LayoutReader {
     } else if text.hasPrefix("time ") {
       try add(time: name.dropFirst(5))
     } else if let field = Field(rawValue: text) {
-      steps.append(LayoutStep(LAYOUT_FIELD, field.ordinal))
+      steps.append(LayoutStep(LAYOUT_FIELD, field.number))
     } else {
       throw Mistake(reason: "{\(text)} is neither a part of a layout nor a field")
     }
@@ -147,6 +147,4 @@ struct LayoutReader {
 
 extension Field {
   public static let inOrder = allCases
-
-  var ordinal: Int { Self.inOrder.firstIndex(of: self) ?? 0 }
 }
