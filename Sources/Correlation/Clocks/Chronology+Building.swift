@@ -23,7 +23,7 @@ public func chronology(
   let partners = raw.partners(by: sameInstants)
 
   var resolver = TimeResolver(
-    table: raw,
+    table: consume raw,
     events: events,
     partners: partners,
     sameInstants: sameInstants,

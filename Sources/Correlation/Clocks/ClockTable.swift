@@ -87,15 +87,13 @@ struct ClockTable {
       let source = line < events.count ? events[line].source : readings[line - events.count].source
       return max(0, min(source.index, sources.count - 1))
     }
-    func arrival(_ line: Int) -> Int {
-      line < events.count ? events[line].arrival : readings[line - events.count].arrival
-    }
-    var lines = Array(0..<events.count + readings.count).sorted(byNumber: { Int64(arrival($0)) })
+    let arrivals = events.indices.map { events[$0].arrival } + readings.map(\.arrival)
+    var lines = Array(arrivals.indices).sorted(byNumber: { Int64(arrivals[$0]) })
     if inputNumbers.count > 1 { lines = lines.sorted(byNumber: { Int64(inputOfSource[source($0)]) }) }
     marks.reserveCapacity(lines.count)
     for line in lines {
       let (arrival, source, reading) = (
-        arrival(line), source(line), line < events.count ? nil : readings[line - events.count]
+        arrivals[line], source(line), line < events.count ? nil : readings[line - events.count]
       )
       let (own, outer) = reading.map { ($0.stamp, $0.outer) } ?? (events[line].stamp, events[line].outer)
       if reading == nil || marks.last?.arrival != arrival || marks.last?.source != source {

@@ -72,13 +72,16 @@ struct TimeResolver {
     corrections = (offsetsByAllWitnesses(insteadOf: offsets) ?? offsets).map { $0.main?.correction ?? 0 }
   }
 
+  /// Milliseconds by which clocks may differ without any effect on zones and dates.
+  private static let harmless: Int64 = 10_000
+
   /// If two clocks that print a zone contradict each other, lets the clocks without a zone decide.
   ///
   /// Returns nil if they do not.
   private func offsetsByAllWitnesses(insteadOf offsets: [ClockOffset]) -> [ClockOffset]? {
     let printed = groups.filter { $0.origin != nil }
     let main = printed.max { $0.marks.count < $1.marks.count }?.mainOffset
-    guard let main, offsets.contains(where: { ($0.main?.correction ?? 0) != 0 }) else { return nil }
+    guard let main, offsets.contains(where: { abs($0.main?.correction ?? 0) > Self.harmless }) else { return nil }
     var trial = self
     for group in groups.indices
     where groups[group].origin == nil && groups[group].missing == .nothing {
