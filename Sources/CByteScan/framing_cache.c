@@ -7,7 +7,7 @@ static inline size_t read_time(struct time_cache *minute, const uint8_t *p, stru
   if (!time_cache_has(minute, p) && (p[4] != '-' || p[10] != 'T' || !time_cache_read(minute, p))) return 0;
   struct line_time found = {.milliseconds = minute->milliseconds, .kind = TIME_ZONED};
   const uint8_t *end = time_seconds(p + 16, &found, '.', true);
-  time_write(time, found);
+  time_write(time, found, 0);
   return end && *end == 'Z' ? (size_t)(end + 1 - p) : 0;
 }
 
@@ -69,6 +69,11 @@ __attribute__((noinline)) static size_t find_framing(
   return entry;
 }
 
+/* The next line's writer cannot be predicted, so a hash is faster than a search. */
+static inline uint8_t *hashed(struct framing_cache *cache, const uint8_t *p) {
+  return cache->by_hash + ((load_word(p) + load_word(p + 8) * 5) * 0x9E3779B97F4A7C15 >> 56);
+}
+
 size_t strip_framing(
   struct framing_cache *cache, const struct cached_framing *entries, size_t entry_count, const uint8_t *texts, uint8_t *bytes, size_t count,
   const struct line_range *lines, size_t line_count, int64_t number, struct line_record *records
@@ -76,16 +81,13 @@ size_t strip_framing(
   while (line_count > 0 && (size_t)lines[line_count - 1].end + TEXT_PADDING > count) line_count--;
   struct line_record *record = records;
   for (const struct line_range *line = lines; line < lines + line_count; line++, record++, number++) {
-    // The next line's writer cannot be predicted, so a hash is faster than a search.
-    const uint8_t *p = bytes + line->start;
-    uint8_t *slot = cache->by_hash + ((load_word(p) + load_word(p + 8) * 5) * 0x9E3779B97F4A7C15 >> 56);
-    size_t entry = *slot;
-    if (!LIKELY(try_framing(entries + entry, &cache->minute, texts, bytes, *line, number, record))) {
-      if ((entry = find_framing(entries, entry_count, &cache->minute, texts, bytes, *line, number, record)) == entry_count) break;
-      *slot = (uint8_t)entry;
-    }
-    cache->latest = (uint32_t)entry;
+    uint8_t *slot = hashed(cache, bytes + line->start);
+    if (LIKELY(try_framing(entries + *slot, &cache->minute, texts, bytes, *line, number, record))) continue;
+    const size_t entry = find_framing(entries, entry_count, &cache->minute, texts, bytes, *line, number, record);
+    if (entry == entry_count) break;
+    *slot = (uint8_t)entry;
   }
+  if (record > records) cache->latest = *hashed(cache, bytes + lines[record - records - 1].start);
   return (size_t)(record - records);
 }
 

@@ -212,17 +212,16 @@ static const uint8_t *read_zone(struct line_time *time, const uint8_t *p) {
 /* Caches a zone that fits into a word together with the byte that ends it. */
 static const uint8_t *zone(struct head_matcher *m, const uint8_t *p) {
   struct time_cache *minute = m->minute;
-  struct line_time found = {.kind = minute->zone_kind, .zone_offset = minute->zone_offset};
+  struct line_time found = minute->zone;
   const uint8_t *end = p + minute->zone_length;
-  if (end == p || (load_word(p) ^ minute->zone_text) << minute->zone_rest != 0) {
+  if (end == p || !time_cache_has_zone(minute, p)) {
     found = (struct line_time){.kind = TIME_UNZONED};
     end = read_zone(&found, p);
     if (end && end - p < 8 && !is_digit(*end) && (*end != ':' || is_letter(*p))) {
       minute->zone_text = load_word(p);
-      minute->zone_length = (uint8_t)(end - p);
-      minute->zone_rest = (uint8_t)(56 - minute->zone_length * 8);
-      minute->zone_kind = found.kind;
-      minute->zone_offset = found.zone_offset;
+      minute->zone_length = (size_t)(end - p);
+      minute->zone_other = ~(UINT64_MAX >> (56 - minute->zone_length * 8));
+      minute->zone = found;
     }
   }
   if (found.kind == TIME_ZONED) note_offset(&m->fit->time, found.zone_offset);

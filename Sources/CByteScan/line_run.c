@@ -75,7 +75,7 @@ struct line_run {
   struct line_found found;
 };
 
-/* Counts or buffers a line that the fast path did not take; false if Swift must handle it. `compiled`: its head function's result. */
+/* Counts or buffers a line that is not known to be noise; false if Swift must handle it. `compiled`: its head function's result. */
 __attribute__((noinline)) static bool absorb(
   struct line_run *run, struct line_source *source, const struct line_record *record, int32_t compiled, struct head_fit *fit
 ) {
@@ -88,7 +88,7 @@ __attribute__((noinline)) static bool absorb(
     source->program = record->program;
   }
   const struct line_text message = {fit->message, line.end};
-  int32_t slot = source->first_slot + compiled;
+  int32_t slot = source->first_slot + (compiled & (MESSAGE_IS_NOISE - 1));
   bool is_alarming = false;
   if (compiled == MESSAGE_UNDECIDED) {
     const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + source->heads[0];
@@ -99,19 +99,17 @@ __attribute__((noinline)) static bool absorb(
   }
   const bool is_known = slot != NO_MESSAGE;
   const enum line_routine routine = is_known ? table_message_at(tables, slot)->routine : is_alarming ? ROUTINE_NEVER : ROUTINE_NOISE;
-  const struct clock_reading reading = {fit->time, record->outer, record->number, run->arrival, record->source};
   if (routine != ROUTINE_NOISE) {
     const bool may_buffer = routine != ROUTINE_NEVER && run->retention->allowance <= 0 && record->length <= LONGEST_BUFFERED_LINE;
     struct routine_buffer *buffer =
       may_buffer ? routine_buffer_find(run->retention, &source->buffers, record->source, routine, slot, message) : NULL;
+    const struct clock_reading reading = {fit->time, record->outer, record->number, run->arrival, record->source};
     if (!buffer || !routine_buffer_add(run->retention, buffer, line, source->heads[0], &reading)) {
       run->found = (struct line_found){.head = source->heads[0], .slot = slot};
       return false;
     }
     source->events++;
   }
-  clock_sampler_add(&source->clock, run->retention, &reading);
-  source->lines++;
   source->recognized_lines += is_known;
   source->is_record_recognized = is_known;
   return true;
@@ -124,7 +122,6 @@ struct line_found line_run(
 ) {
   struct line_run run = {parsers, counts.functions > 0 ? functions : NULL, retention, programs, counts.programs, bytes};
   run.found = (struct line_found){.head = -1, .slot = NO_MESSAGE};
-  const struct table_message *messages = table_message_at(parsers.tables, 0);
   const struct line_record *record = lines + index, *last = lines + counts.lines;
   for (int64_t arrival = first_arrival + (int64_t)index; record < last; record++, arrival++) {
     const size_t end = (size_t)record->start + record->length;
@@ -137,18 +134,17 @@ struct line_found line_run(
     struct head_fit fit;
     const bool is_compiled = LIKELY(source->function && source->program == record->program);
     const int32_t compiled = is_compiled ? source->function(bytes + record->start, &source->minute, &fit) : HEAD_MISMATCH;
-    if (LIKELY(compiled >= 0 && messages[source->first_slot + compiled].routine == ROUTINE_NOISE)) {
-      if (!clock_sampler_skip(&source->clock, fit.time, record, arrival)) {
-        const struct clock_reading reading = {fit.time, record->outer, record->number, arrival, record->source};
-        clock_sampler_add(&source->clock, retention, &reading);
-      }
-      source->lines++;
+    if (LIKELY(compiled >= MESSAGE_IS_NOISE)) {
       source->recognized_lines++;
       source->is_record_recognized = true;
-      continue;
+    } else {
+      run.arrival = arrival;
+      if (!absorb(&run, source, record, compiled, &fit)) break;
     }
-    run.arrival = arrival;
-    if (!absorb(&run, source, record, compiled, &fit)) break;
+    source->lines++;
+    if (clock_sampler_skip(&source->clock, fit.time, record, arrival)) continue;
+    const struct clock_reading reading = {fit.time, record->outer, record->number, arrival, record->source};
+    clock_sampler_add(&source->clock, retention, &reading);
   }
   run.found.index = (size_t)(record - lines);
   return run.found;

@@ -42,7 +42,8 @@ final class CompiledHeadTests {
       let (level, bit) = (UInt64(1) << (quick.level & 63), UInt64(1) << head.index)
       let message = LineText(start: start, end: text.end)
       let slot = everyPattern.first(of: Int(head.component), claiming: message, level: level, head: bit)
-      if slot != group.first_slot + usual { Issue.record("the message of \(text.string()) is mistaken") }
+      let noise = Self.catalogue.tables.message(slot).routine == ROUTINE_NOISE ? Int32(MESSAGE_IS_NOISE) : 0
+      if slot + noise != group.first_slot + usual { Issue.record("the message of \(text.string()) is mistaken") }
       usualCount += 1
       return true
     }

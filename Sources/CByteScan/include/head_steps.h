@@ -15,8 +15,8 @@ struct head_cursor {
   int32_t level;
 };
 
-/* What a compiled head returns if it has no message. */
-enum { HEAD_MISMATCH = -2, MESSAGE_UNDECIDED = -1 };
+/* What a compiled head returns if it has no message, and what it adds for a message without an event. */
+enum { HEAD_MISMATCH = -2, MESSAGE_UNDECIDED = -1, MESSAGE_IS_NOISE = 1 << 30 };
 
 /* Returns the message's position in its group; of `fit`, it writes only time, level and message. */
 typedef int32_t (*head_function)(const uint8_t *start, const struct time_cache *minute, struct head_fit *fit);
@@ -57,10 +57,9 @@ HEAD_STEP bool head_more_blanks(struct head_cursor *c) {
   return *c->p > ' ';
 }
 
-/* Stores whole words, because a wide load soon after narrow stores stalls the processor. */
-HEAD_STEP void time_write(struct line_time *time, struct line_time value) {
-  uint64_t rest;
-  memcpy(&rest, &value.zone_offset, sizeof rest);
+/* Stores whole words, because a wide load soon after narrow stores stalls the processor; `zone` has bits of the second one. */
+HEAD_STEP void time_write(struct line_time *time, struct line_time value, uint64_t zone) {
+  uint64_t rest = load_word((const uint8_t *)&value.zone_offset) | zone;
   __asm__("" : "+r"(rest));
   time->milliseconds = value.milliseconds;
   memcpy(&time->zone_offset, &rest, sizeof rest);
@@ -83,12 +82,11 @@ HEAD_STEP const uint8_t *time_seconds(const uint8_t *p, struct line_time *time, 
 HEAD_STEP bool head_seconds(struct head_cursor *c, struct line_time time, uint8_t mark, bool is_optional, int zone) {
   if (!LIKELY((c->p = time_seconds(c->p, &time, mark, is_optional)) != NULL)) return false;
   if (zone >= 0) {
-    time.kind = c->minute->zone_kind;
-    time.zone_offset = c->minute->zone_offset;
+    time.kind = 0;
     if (zone > 0 && !head_literal(c, ' ', 1)) return false;
-    if (!head_take(c, (load_word(c->p) ^ c->minute->zone_text) << c->minute->zone_rest == 0, c->minute->zone_length)) return false;
+    if (!head_take(c, time_cache_has_zone(c->minute, c->p), c->minute->zone_length)) return false;
   }
-  time_write(&c->fit->time, time);
+  time_write(&c->fit->time, time, zone >= 0 ? load_word((const uint8_t *)&c->minute->zone.zone_offset) : 0);
   return true;
 }
 

@@ -31,13 +31,11 @@ struct line_record {
 struct time_cache {
   uint8_t text[16];
   int64_t milliseconds;
-  /* The zone's bytes with the one after them; `zone_rest` is the number of unused bits in the word. */
-  uint64_t zone_text;
-  uint8_t zone_rest;
-  uint8_t zone_length;
-  /* TIME_UNZONED for a name that several zones share. */
-  uint8_t zone_kind;
-  int32_t zone_offset;
+  /* The zone's bytes with the one after them, and the bits of the word that lie beyond them. */
+  uint64_t zone_text, zone_other;
+  size_t zone_length;
+  /* Only its offset and kind, which is TIME_UNZONED for a name that several zones share. */
+  struct line_time zone;
 };
 
 /* Parses and caches the `YYYY-MM-DD hh:mm` at p, with any separators in the date and before the time. */
@@ -45,6 +43,10 @@ bool time_cache_read(struct time_cache *_Nonnull minute, const uint8_t *_Nonnull
 
 static inline bool time_cache_has(const struct time_cache *_Nonnull minute, const uint8_t *_Nonnull p) {
   return vector_mask((byte_vector)(load_vector(minute->text) == load_vector(p))) == 0xFFFF;
+}
+
+static inline bool time_cache_has_zone(const struct time_cache *_Nonnull minute, const uint8_t *_Nonnull p) {
+  return ((load_word(p) ^ minute->zone_text) | minute->zone_other) == minute->zone_other;
 }
 
 enum {

@@ -42,6 +42,7 @@ extension ParserCatalogue {
     let bits = [(message.levels, "level"), (message.heads, "head")].filter { $0.0 != .max }.map {
       "has_bit(\($0), \($1))"
     }
-    return "    if \((["true"] + words + bits).joined(separator: ", ")) { return \(answer) }\n"
+    let noise = message.routine == ROUTINE_NOISE ? " + Int32(MESSAGE_IS_NOISE)" : ""
+    return "    if \((["true"] + words + bits).joined(separator: ", ")) { return \(answer)\(noise) }\n"
   }
 }

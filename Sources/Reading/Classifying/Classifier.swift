@@ -158,18 +158,20 @@ public struct Classifier: ~Copyable {
 
   /// A record with several messages is never routine.
   private mutating func emit(_ found: Recognition, _ line: LineContext) {
-    let messages = ([found] + recognizer.extras).filter { recognizer.hasEvent($0) }
-    events.sources[line.source].events += Int64(messages.count)
-    guard !messages.isEmpty,
+    let count = recognizer.extras.reduce(recognizer.hasEvent(found) ? 1 : 0) { $0 + (recognizer.hasEvent($1) ? 1 : 0) }
+    events.sources[line.source].events += Int64(count)
+    guard count > 0,
       let decision = recognizer.extras.isEmpty
         ? events.take(found, line, recognizer.dispatcher) : .init(isDisturbing: true)
     else { return }
-    let new = messages.compactMap { recognizer.event($0, line, folded: decision.folded) }
+    let first = recognizer.event(found, line, folded: decision.folded)
+    let further = recognizer.extras.compactMap { recognizer.event($0, line, folded: nil) }
     if decision.isDisturbing {
       events.retention.epoch += 1
       flushBuffered()
     }
-    events.output.events += new
+    if let first { events.output.events.append(first) }
+    for event in further { events.output.events.append(event) }
   }
 
   /// Turns all buffered lines into events, in arrival order.

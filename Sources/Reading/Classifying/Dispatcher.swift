@@ -42,7 +42,8 @@ final class Dispatcher {
     var parsers = line_parsers()
     parsers.patterns = Unmanaged.passUnretained(self).toOpaque()
     parsers.matches = { dispatcher, slot, text in
-      dispatcher.map { Unmanaged<Dispatcher>.fromOpaque($0).takeUnretainedValue().matches(slot, text) } ?? false
+      dispatcher.map { Unmanaged<Dispatcher>.fromOpaque($0)._withUnsafeGuaranteedRef { $0.matches(slot, text) } }
+        ?? false
     }
     return catalogue.tables.lend { tables in
       parsers.tables = tables
@@ -72,13 +73,14 @@ final class Dispatcher {
   }
 
   private func matches(_ slot: Int32, _ text: LineText) -> Bool {
-    rule(of: slot).pattern.map { patterns.match($0, in: text.bytes.span) == .matched } ?? true
+    (rules[Int(slot)]?.pattern ?? rule(of: slot).pattern).map { patterns.match($0, in: text.bytes.span) == .matched }
+      ?? true
   }
 
-  func captures(of slot: Int32, in text: LineText, _ body: (Field, LineText) -> Void) {
-    let captures = rule(of: slot).captures
-    guard !captures.isEmpty, matches(slot, text) else { return }
-    for (field, group) in captures {
+  func captures(of rule: Rule, in text: LineText, _ body: (Field, LineText) -> Void) {
+    guard !rule.captures.isEmpty, let pattern = rule.pattern, patterns.match(pattern, in: text.bytes.span) == .matched
+    else { return }
+    for (field, group) in rule.captures {
       if let range = patterns.capture(group), !range.isEmpty { body(field, text.part(range)) }
     }
   }

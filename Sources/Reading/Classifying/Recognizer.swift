@@ -227,7 +227,7 @@ struct Recognizer: ~Copyable {
     }
     let rule = dispatcher.rule(of: found.slot)
     for value in rule.message.set { fields[value.field] = value.value }
-    dispatcher.captures(of: found.slot, in: found.text) { fields[$0] = $1.string() }
+    dispatcher.captures(of: rule, in: found.text) { fields[$0] = $1.string() }
     for key in rule.message.keys {
       if let value = JSONWalker.text(of: key.value, in: line.bytes.span) { fields[key.field] = value }
     }
