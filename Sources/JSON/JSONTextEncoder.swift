@@ -2,19 +2,19 @@
 ///
 /// Every key is there; what is missing is `null`. Throws `EncodingError` for a number that JSON cannot hold.
 public func json(_ value: some Encodable) throws -> String {
-  var text = ""
+  var text: [UInt8] = []
   try json(value) { text += $0 }
-  return text
+  return String(decoding: text, as: UTF8.self)
 }
 
-/// Encodes JSON in chunks, so that the text of thousands of incidents is never in memory at once.
+/// Encodes JSON in chunks of UTF-8, so that the text of thousands of incidents is never in memory at once.
 ///
 /// Throws `EncodingError` for a number that JSON cannot hold, and what `take` throws.
-public func json(_ value: some Encodable, take: (String) throws -> Void) throws {
+public func json(_ value: some Encodable, take: ([UInt8]) throws -> Void) throws {
   try withoutActuallyEscaping(take) { take in
     let encoder = JSONTextEncoder(take: take)
     try encoder.add(value)
-    try take(encoder.writer.removeText() + "\n")
+    try take(encoder.writer.output + "\n".utf8)
   }
 }
 
@@ -35,17 +35,20 @@ private final class JSONTextEncoder: Encoder {
   /// The buffer is flushed when it exceeds this many bytes.
   private static let chunkSize = 1 << 16
 
-  var writer = JSONWriter()
-  private let take: (String) throws -> Void
+  // No access is reentrant, and checking each one takes a tenth of the time.
+  @exclusivity(unchecked) var writer = JSONWriter()
+  private let take: ([UInt8]) throws -> Void
 
-  init(take: @escaping (String) throws -> Void) { self.take = take }
+  init(take: @escaping ([UInt8]) throws -> Void) { self.take = take }
 
   /// Writes a value and closes the arrays and objects that it opened.
   func add(_ value: some Encodable) throws {
     let depth = writer.depth
     try value.encode(to: self)
     writer.close(to: depth)
-    if writer.length > Self.chunkSize { try take(writer.removeText()) }
+    guard writer.output.count > Self.chunkSize else { return }
+    try take(writer.output)
+    writer.output.removeAll(keepingCapacity: true)
   }
 
   // MARK: The encoder's interface
@@ -72,13 +75,16 @@ private struct Members<Key: CodingKey>: KeyedEncodingContainerProtocol {
 
   var codingPath: [any CodingKey] { [] }
 
-  private func value(of key: any CodingKey) -> JSONTextEncoder {
+  private func value(of key: Key) -> JSONTextEncoder {
     encoder.writer.close(to: depth)
     encoder.writer.write(key: key.stringValue)
     return encoder
   }
 
   func encode(_ value: some Encodable, forKey key: Key) throws { try self.value(of: key).add(value) }
+  func encode(_ value: String, forKey key: Key) { self.value(of: key).writer.write(.string(value)) }
+  func encode(_ value: Double, forKey key: Key) throws { try Scalar(encoder: self.value(of: key)).encode(value) }
+  func encode(_ value: Int, forKey key: Key) { self.value(of: key).writer.write(.integer(value)) }
   func encodeNil(forKey key: Key) { value(of: key).writer.write(.null) }
 
   private func encodeOrNull(_ value: (some Encodable)?, forKey key: Key) throws {
@@ -88,7 +94,9 @@ private struct Members<Key: CodingKey>: KeyedEncodingContainerProtocol {
   func encodeIfPresent(_ value: Bool?, forKey key: Key) throws { try encodeOrNull(value, forKey: key) }
   func encodeIfPresent(_ value: Int?, forKey key: Key) throws { try encodeOrNull(value, forKey: key) }
   func encodeIfPresent(_ value: Double?, forKey key: Key) throws { try encodeOrNull(value, forKey: key) }
-  func encodeIfPresent(_ value: String?, forKey key: Key) throws { try encodeOrNull(value, forKey: key) }
+  func encodeIfPresent(_ value: String?, forKey key: Key) {
+    self.value(of: key).writer.write(value.map(JSONValue.string) ?? .null)
+  }
   func encodeIfPresent<Value: Encodable>(_ value: Value?, forKey key: Key) throws {
     try encodeOrNull(value, forKey: key)
   }

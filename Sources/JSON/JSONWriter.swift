@@ -10,13 +10,13 @@ extension JSONValue {
   private func text(isCompact: Bool) -> String {
     var writer = JSONWriter(isCompact: isCompact)
     writer.write(self)
-    return writer.removeText()
+    return String(decoding: writer.output, as: UTF8.self)
   }
 }
 
 /// Writes JSON as UTF-8 bytes, since appending many small pieces to a string is slower.
 struct JSONWriter {
-  private var output: [UInt8] = []
+  var output: [UInt8] = []
   private let isCompact: Bool
   /// The closing bracket of each open array and object, and whether it has elements.
   private var opened: [(end: UInt8, hasItems: Bool)] = []
@@ -25,14 +25,6 @@ struct JSONWriter {
   init(isCompact: Bool = false) { self.isCompact = isCompact }
 
   var depth: Int { opened.count }
-
-  /// The length of the text so far, in bytes.
-  var length: Int { output.count }
-
-  mutating func removeText() -> String {
-    defer { output.removeAll(keepingCapacity: true) }
-    return String(decoding: output, as: UTF8.self)
-  }
 
   mutating func write(_ value: JSONValue) {
     beginItem()
@@ -59,7 +51,8 @@ struct JSONWriter {
   mutating func write(key: String) {
     beginItem()
     write(key)
-    append(isCompact ? ":" : ": ")
+    output.append(UInt8(ascii: ":"))
+    if !isCompact { output.append(UInt8(ascii: " ")) }
     isAfterKey = true
   }
 
@@ -102,8 +95,11 @@ struct JSONWriter {
 
   private mutating func breakLine() {
     guard !isCompact else { return }
-    output.append(UInt8(ascii: "\n"))
-    output.append(contentsOf: repeatElement(UInt8(ascii: " "), count: 2 * opened.count))
+    let indent = 2 * opened.count
+    output.append(addingCapacity: indent + 1) { room in
+      room.append(UInt8(ascii: "\n"))
+      room.append(repeating: UInt8(ascii: " "), count: indent)
+    }
   }
 
   // MARK: Texts and numbers
@@ -120,31 +116,33 @@ struct JSONWriter {
     output.append(UInt8(ascii: "\""))
   }
 
-  /// Writes valid UTF-8.
-  ///
-  /// Text between escaped characters is copied in whole pieces, since nearly all text is plain.
+  /// Writes valid UTF-8; what lies between escaped characters is copied in one piece.
   private mutating func write(_ text: UnsafeBufferPointer<UInt8>) {
-    var start = 0
-    var index = 0
-    while index < text.count {
-      guard !Self.isPlain(text[index]) else {
-        index += 1
-        continue
-      }
-      output.append(contentsOf: UnsafeBufferPointer(rebasing: text[start..<index]))
-      let length = max(1, (~text[index]).leadingZeroBitCount)
-      let end = min(text.count, index + length)
-      let character = String(decoding: UnsafeBufferPointer(rebasing: text[index..<end]), as: UTF8.self)
-      for scalar in character.unicodeScalars { write(scalar) }
-      index = end
-      start = end
+    var rest = text
+    while true {
+      let plain = Self.plainLength(of: rest)
+      output.append(contentsOf: UnsafeBufferPointer(rebasing: rest[..<plain]))
+      var scalars = rest[plain...].makeIterator()
+      var decoder = UTF8()
+      guard case .scalarValue(let scalar) = decoder.decode(&scalars) else { return }
+      write(scalar)
+      rest = UnsafeBufferPointer(rebasing: rest[(plain + UTF8.width(scalar))...])
     }
-    output.append(contentsOf: UnsafeBufferPointer(rebasing: text[start...]))
   }
 
-  /// Whether a byte is an ASCII character that needs no escaping.
-  private static func isPlain(_ byte: UInt8) -> Bool {
-    byte >= 0x20 && byte < 0x7F && byte != UInt8(ascii: "\"") && byte != UInt8(ascii: "\\")
+  /// The number of leading ASCII characters that need no escaping.
+  private static func plainLength(of text: UnsafeBufferPointer<UInt8>) -> Int {
+    var length = 0
+    // In each of eight bytes at once, one of these terms has the top bit set if the byte is not plain.
+    while length &+ 8 <= text.count {
+      let word = UnsafeRawBufferPointer(text).loadUnaligned(fromByteOffset: length, as: UInt64.self)
+      let ones: UInt64 = 0x0101_0101_0101_0101
+      let (quotes, backslashes) = ((word ^ (ones * 0x22)) &- ones, (word ^ (ones * 0x5C)) &- ones)
+      guard (word | (word &+ ones) | (word &- ones * 0x20) | quotes | backslashes) & (ones * 0x80) == 0 else { break }
+      length &+= 8
+    }
+    while length < text.count, 0x20..<0x7F ~= text[length], text[length] != 0x22, text[length] != 0x5C { length &+= 1 }
+    return length
   }
 
   private mutating func write(_ scalar: Unicode.Scalar) {

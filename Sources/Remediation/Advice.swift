@@ -94,7 +94,7 @@ extension [Finding] {
   ///
   /// Lost writes are always the old primary's; other findings without a member are about `unnamed`.
   func codes(about member: String, oldPrimary: String?, unnamed: String?) -> Set<FindingCode> {
-    let aboutWrites: Set<FindingCode> = [.writesLost, .writesAtRisk, .rowCountChanged]
+    let aboutWrites: [FindingCode] = [.writesLost, .writesAtRisk, .rowCountChanged]
     let own = filter { (aboutWrites.contains($0.code) ? oldPrimary : $0.member ?? unnamed) == member }
     return Set(own.map(\.code))
   }

@@ -45,10 +45,10 @@ struct JSONEncodingTests {
 
   @Test func areHandedOverInParts() throws {
     let texts = [String](repeating: String(repeating: "x", count: 1_000), count: 200)
-    var parts: [String] = []
+    var parts: [[UInt8]] = []
     try json(texts) { parts.append($0) }
     #expect(parts.count > 2)
-    #expect(JSONValue(parsing: parts.joined().utf8) == .array(texts.map { .string($0) }))
+    #expect(JSONValue(parsing: Array(parts.joined())) == .array(texts.map { .string($0) }))
   }
 
   @Test func areWrittenOnOneLineOrIndented() {

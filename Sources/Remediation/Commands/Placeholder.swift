@@ -58,9 +58,13 @@ enum Placeholder {
 
   /// Adds a comment for each placeholder in the commands.
   static func explained(_ commands: [String], by manager: ClusterManager) -> [String] {
-    let words = Set(commands.flatMap { $0.split { !$0.isASCII || !($0.isUppercase || $0.isNumber || $0 == "_") } })
+    let runs = commands.flatMap { command in
+      Array(command.utf8).split { !(0x41...0x5A ~= $0 || 0x30...0x39 ~= $0 || $0 == UInt8(ascii: "_")) }
+    }
+    let words = runs.filter { $0.count > 2 }.map { String(decoding: $0, as: UTF8.self) }
+    guard !words.isEmpty else { return commands }
     let others = manager == .patroni ? [:] : otherPlaces
     let known = places.filter { others[$0.word] == nil } + others.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
-    return commands + known.filter { words.contains($0.word[...]) }.map { "# \($0.word): \($0.place)" }
+    return commands + known.filter { words.contains($0.word) }.map { "# \($0.word): \($0.place)" }
   }
 }

@@ -2,7 +2,7 @@
 enum ReasonWords {
   /// A reason's code as a reader says it; a code without words of its own is only made readable.
   static func words(_ code: String) -> String {
-    table[code] ?? code.replacing("_", with: " ")
+    table[code] ?? String(decoding: code.utf8.map { $0 == UInt8(ascii: "_") ? UInt8(ascii: " ") : $0 }, as: UTF8.self)
   }
 
   private static let table = [
