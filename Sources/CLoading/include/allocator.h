@@ -5,3 +5,6 @@
  * Written in C because Swift's Glibc module lacks `mallopt`.
  */
 void keep_memory_small(void);
+
+/* Makes glibc reuse freed memory and take it in huge pages, since page faults cost a tenth of a long analysis. */
+void use_huge_pages(void);

@@ -1,4 +1,5 @@
 import Analyzer
+import CLoading
 import Reporting
 import Model
 import Correlation
@@ -120,7 +121,14 @@ struct AnalysisRun {
   static func analyze(_ paths: [String], _ options: AnalysisOptions) -> AnalysisResult {
     var progress = ProgressLine()
     defer { progress.erase() }
-    return BatchAnalysis(options: options).run(paths: paths) { progress.update($0) }
+    var isLong = false
+    return BatchAnalysis(options: options).run(paths: paths) { read in
+      progress.update(read)
+      // Clearing a huge page takes longer than the analysis of a short log gains.
+      guard !isLong, read.bytes > 2 << 20 else { return }
+      isLong = true
+      use_huge_pages()
+    }
   }
 
   // MARK: - Warnings
