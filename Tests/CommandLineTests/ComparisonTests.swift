@@ -40,6 +40,12 @@ struct ComparisonTests {
     }
   }
 
+  @Test("A log is refused by its first lines", arguments: ["pg1 | LOG:  started", #"{"log": "started"}"#])
+  func log(line: String) throws {
+    let log = String(repeating: line + "\n", count: 50)
+    #expect(try failscope(["stats", "-"], input: .text(log)).errors.contains("is not a report"))
+  }
+
   @Test("JSON that is a list is no report, but it is JSON")
   func list() throws {
     let scratch = try ScratchDirectory()

@@ -55,12 +55,24 @@ enum ReportInput {
   /// Reads the report at `path`, or from standard input for `-`.
   static func report(_ path: String) throws -> Report {
     do {
-      return try ReportFile.report(from: try FileContents.decompressed(path))
+      var (blocks, bytes) = (try FileBlocks(path), [UInt8]())
+      while let block = try blocks.next() {
+        // A log may be too large for the memory.
+        if bytes.isEmpty, isLog(block) { throw ReportFileError.noReport }
+        bytes += block
+      }
+      return try ReportFile.report(from: bytes)
     } catch let error as ReportFileError {
       throw Failure("\(path) \(error). Create a report with 'failscope analyze --format json'.")
     } catch {
       throw Failure("\(path): \(error). Check the name and the permissions.")
     }
+  }
+
+  /// Whether the first of many lines is plain text, or a complete object.
+  private static func isLog(_ start: ArraySlice<UInt8>) -> Bool {
+    let lines = start.split(separator: UInt8(ascii: "\n"), maxSplits: 20)
+    return lines.count > 20 && (!lines[0].contains(UInt8(ascii: "{")) || JSONValue(parsing: lines[0]) != nil)
   }
 
   /// Whether a file begins as a report in JSON does; its first key names the format.
