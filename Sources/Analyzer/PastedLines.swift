@@ -40,7 +40,7 @@ struct PastedLines {
             text: event.text
           ),
           count: same.count,
-          severity: .info,
+          severity: event.level ?? .info >= .error ? .warning : .info,
           meaning: catalogue.meaning(ofMessage: message)
         )
       }

@@ -61,6 +61,7 @@ struct PieceTests {
     let notable = try #require(try report([], input: line).notable.first)
     #expect(notable.meaning == "A start was asked for while a postmaster runs.")
     #expect(notable.evidence.source == "pg1")
+    #expect(notable.severity == .warning)
     #expect(notable.evidence.at?.rfc3339 == "2025-08-10T21:57:43.740Z")
     let logins = (10..<30).map { "pg1 | 2025-08-10 21:57:\($0).000 UTC [7] LOG:  connection received: host=[local]\n" }
     #expect(try report([], input: logins.prefix(5).joined() + line).notable.map(\.evidence.line) == [6])
@@ -122,7 +123,7 @@ struct PieceTests {
   func explainedLine() throws {
     let run = try failscope(["explain", "2026-11-23 01:47:32.267 UTC [101] FATAL:  database \"shop\" does not exist"])
     #expect(run.status == 0)
-    #expect(run.output.contains("connects to a database that does not exist"))
+    #expect(run.output.contains("tried to connect to a database that does not exist"))
     let quiet = "2026-11-23 01:36:54.394 UTC [46] LOG:  checkpoints are occurring too frequently (11 seconds apart)"
     #expect(try failscope(["explain", quiet]).output.contains("max_wal_size is small"))
     let compact = #"{"level":"info","ts":"2026-11-23T01:21:48.516Z","caller":"embed/etcd.go:552","msg":"cmux::serve"}"#
