@@ -24,6 +24,12 @@ struct ScenarioExpectation {
     case "framing": return []
     case "kind", "kinds": return kinds(report.incidents.map(\.kind.rawValue))
     case "verdict": return one(of: report.verdict.status.rawValue)
+    case "headline", "no_headline":
+      let headline = report.verdict.headline
+      return headline.contains(value) == (key == "headline") ? [] : ["\(key) \(value): \(headline)"]
+    case "notable":
+      let meanings = report.notable.map(\.meaning)
+      return meanings.contains { $0.contains(value) } ? [] : ["no notable line says \(value): \(meanings)"]
     case "top": return present(in: report.findings.map(\.code.rawValue))
     case "no_top": return absent(from: report.findings.map(\.code.rawValue))
     case "all_top": return all(of: report.findings.map(\.code.rawValue))
@@ -51,13 +57,24 @@ struct ScenarioExpectation {
     case "no_findings": return absent(from: incident.findings.map(\.code.rawValue))
     case "all_findings": return all(of: incident.findings.map(\.code.rawValue))
     case "remedies": return present(in: incident.remediation.map(\.code.rawValue))
+    case "first_remedy": return one(of: incident.remediation.first?.code.rawValue ?? "none")
     case "no_remedies": return absent(from: incident.remediation.map(\.code.rawValue))
     case "all_remedies":
       // Which logs are missing is seldom what a scenario is about.
       let found = incident.remediation.map(\.code.rawValue)
       return all(of: found.filter { $0 != "collect_more_logs" || codes.contains($0) })
     case "phases": return present(in: incident.phases.map(\.name.rawValue))
+    case "span":
+      let spans = incident.phases.map { phase in
+        let ends = [phase.from, phase.to].map { $0.map { "\($0.seconds(since: ScenarioLog.start))" } ?? "" }
+        return "\(phase.name.rawValue)="
+          + ends.map { $0.hasSuffix(".0") ? $0.dropLast(2) : $0[...] }.joined(separator: "..")
+      }
+      return present(in: spans)
     case "no_phases": return absent(from: incident.phases.map(\.name.rawValue))
+    case "waits":
+      let waits = incident.downtime.map(\.waitingFor)
+      return waits.contains(value) ? [] : ["\(key): \(value) not among \(waits)"]
     case "lost_writes": return one(of: incident.impact.lostWrites.verdict.rawValue)
     case "wal_bytes": return one(of: incident.impact.lostWrites.walBytes.map(String.init) ?? "null")
     case "says":

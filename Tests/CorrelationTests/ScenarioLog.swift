@@ -5,6 +5,9 @@ import Model
 struct ScenarioLog {
   let scenario: Scenario
 
+  /// Every log begins at the same moment.
+  static let start = Instant(rfc3339: "2026-05-12T10:00:00Z") ?? .undated
+
   /// One line of the log, before it is written.
   private struct Entry {
     var seconds: Double
@@ -17,10 +20,7 @@ struct ScenarioLog {
     var level: String?
     var message: String
 
-    /// The moment in milliseconds since 1970; every log begins at the same one.
-    var instant: Instant {
-      (Instant(rfc3339: "2026-05-12T10:00:00Z") ?? Instant(milliseconds: 0)).advanced(bySeconds: seconds + skew)
-    }
+    var instant: Instant { ScenarioLog.start.advanced(bySeconds: seconds + skew) }
   }
 
   /// The files of the log, by name.
