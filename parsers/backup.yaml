@@ -37,8 +37,9 @@ messages:
     pattern: '20\d\d-\d\d-\d\d [\d:.]{8,12} P\d+ +WARN: (?<error>dropped WAL file ''(?<segment>[0-9A-F]{24})[^''\n]{0,20}'' because archive queue exceeded [^\n]{1,40})'
     contains: 'WARN: dropped WAL file '''
     event: fault.archiving
+    set: {reason: dropped}
     examples:
-      - {line: '2025-08-10 21:57:58.763 P00   WARN: dropped WAL file ''000000030000001200000004'' because archive queue exceeded 10GB', fields: {segment: '000000030000001200000004', error: 'dropped WAL file ''000000030000001200000004'' because archive queue exceeded 10GB'}}
+      - {line: '2025-08-10 21:57:58.763 P00   WARN: dropped WAL file ''000000030000001200000004'' because archive queue exceeded 10GB', fields: {segment: '000000030000001200000004', error: 'dropped WAL file ''000000030000001200000004'' because archive queue exceeded 10GB', reason: dropped}}
 
   # --- What remains -------------------------------------------------------------------------------------------------
   - id: walg_done

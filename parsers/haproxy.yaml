@@ -767,9 +767,10 @@ messages:
     pattern: '\[\S+\.main\(\)\] (?<error>(?:Some protocols failed to start|No enabled listener found)[^.!(]*)'
     contains: ['Some protocols failed to start', 'No enabled listener found']
     event: fault.other
+    set: {reason: no_listener}
     examples:
       - line: '[ALERT]    (1) : [haproxy.main()] Some protocols failed to start their listeners! Exiting.'
-        fields: {error: Some protocols failed to start their listeners}
+        fields: {error: Some protocols failed to start their listeners, reason: no_listener}
   - id: limits
     meaning: HAProxy logged a startup warning, usually about resource limits.
     versions: '2.0-3.4'

@@ -263,6 +263,16 @@ messages:
     pattern: 'SSL established: '
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 SSL established: TLSv1.3/TLS_AES_256_GCM_SHA384/ECDH=X25519'
+  - id: tls_certificate
+    meaning: A TLS connection with PgBouncer failed because one side did not accept the other's certificate.
+    versions: '1.12-1.25'
+    origin: sbuf.c
+    pattern: 'TLS (?:handshake|accept|connect) error: .{0,120}?(?<error>certificate (?:expired|verify failed|unknown|revoked)|bad certificate|unknown ca)'
+    event: fault.other
+    set: {reason: certificate}
+    examples:
+      - line: '2025-08-10 21:57:39.244 UTC [1] WARNING TLS handshake error: handshake failed: error:0A000086:SSL routines::certificate verify failed'
+        fields: {error: certificate verify failed, reason: certificate}
   - id: tls_failed
     meaning: PgBouncer could not set up TLS on a connection.
     versions: '1.12-1.25'

@@ -836,9 +836,9 @@ messages:
     origin: syncrep.c
     pattern: 'standby "(?<members>[^"]+)" is now a candidate for quorum synchronous standby'
     event: replication.sync_changed
-    set: {reason: joined}
+    set: {reason: joined, mode: quorum}
     examples:
-      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  standby "pg2" is now a candidate for quorum synchronous standby', fields: {members: 'pg2', reason: joined}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  standby "pg2" is now a candidate for quorum synchronous standby', fields: {members: 'pg2', reason: joined, mode: quorum}}
   - id: sync_wait_cancelled
     meaning: A commit's wait for a synchronous standby was cancelled; the transaction is committed here but may not be on any standby.
     versions: '13-18'
@@ -1361,6 +1361,14 @@ messages:
       - {line: '2026-11-23 01:47:32.267 UTC [101] FATAL:  database "nosuchdb" does not exist', fields: {database: nosuchdb, error: 'database "nosuchdb" does not exist'}, real: true}
     near_misses:
       - '2026-11-23 01:47:32.267 UTC [101] ERROR:  database "nosuchdb" does not exist'
+  - id: database_closed
+    meaning: A client was turned away because the database is set to accept no connections (ALLOW_CONNECTIONS false).
+    versions: '13-18'
+    origin: postinit.c
+    pattern: '(?<error>database "(?!template0")(?<database>[^"]+)" is not currently accepting connections)'
+    event: fault.other
+    examples:
+      - {line: '2026-11-23 01:47:32.267 UTC [101] FATAL:  database "shop" is not currently accepting connections', fields: {database: shop, error: 'database "shop" is not currently accepting connections'}}
   - id: database_missing
     meaning: A database that was asked for does not exist, does not accept connections or is in use.
     versions: '13-18'
@@ -1458,8 +1466,9 @@ messages:
     origin: postmaster.c
     pattern: 'could not fork (?:new process for connection|\S.{0,60} process): (?<error>.+)'
     event: fault.file_descriptors
+    set: {reason: processes}
     examples:
-      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not fork new process for connection: Resource temporarily unavailable', fields: {error: 'Resource temporarily unavailable'}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not fork new process for connection: Resource temporarily unavailable', fields: {error: 'Resource temporarily unavailable', reason: processes}}
   - id: out_of_memory
     meaning: PostgreSQL ran out of memory.
     versions: '13-18'
@@ -1492,11 +1501,29 @@ messages:
     meaning: PostgreSQL refuses writes to prevent transaction ID wraparound, until VACUUM has frozen old rows.
     versions: '13-18'
     origin: varsup.c
-    pattern: '(?<error>database is not accepting commands (?:to avoid wraparound|that assign new).*)'
+    pattern: '(?<error>database is not accepting commands (?:to avoid wraparound|that assign new|that generate new).*)'
     event: fault.other
     set: {reason: wraparound}
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  database is not accepting commands to avoid wraparound data loss in database "shop"', fields: {error: 'database is not accepting commands to avoid wraparound data loss in database "shop"', reason: wraparound}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  database is not accepting commands that generate new MultiXactIds to avoid wraparound data loss in database "shop"', fields: {error: 'database is not accepting commands that generate new MultiXactIds to avoid wraparound data loss in database "shop"', reason: wraparound}}
+  - id: multixact_members
+    meaning: PostgreSQL refuses to lock rows for several transactions, as foreign keys need, until VACUUM has freed old multixacts.
+    versions: '13-18'
+    origin: multixact.c
+    pattern: '(?<error>multixact "members" limit exceeded)'
+    event: fault.other
+    set: {reason: wraparound}
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  multixact "members" limit exceeded', fields: {error: 'multixact "members" limit exceeded', reason: wraparound}}
+  - id: checkpoint_failed
+    meaning: A checkpoint failed, so WAL piles up and a restart will take longer. The error before this line gives the reason.
+    versions: '13-18'
+    origin: checkpointer.c
+    pattern: '(?<error>checkpoint request failed)'
+    event: fault.other
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  checkpoint request failed', fields: {error: checkpoint request failed}}
   - id: wraparound_near
     meaning: Transaction ID wraparound is near. PostgreSQL still accepts writes, but will refuse them unless VACUUM freezes old rows in time.
     versions: '13-18'
@@ -2749,6 +2776,15 @@ messages:
     pattern: 'unsupported frontend protocol '
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  unsupported frontend protocol 65363.19778: server supports 3.0 to 3.0'}
+  - id: ssl_certificate
+    meaning: A TLS connection with PostgreSQL failed because one side did not accept the other's certificate.
+    versions: '13-18'
+    origin: be-secure-openssl.c
+    pattern: 'could not accept SSL connection: (?<error>.{0,40}(?:certificate (?:expired|verify failed|unknown|revoked)|bad certificate|unknown ca))'
+    event: fault.other
+    set: {reason: certificate}
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not accept SSL connection: sslv3 alert certificate expired', fields: {error: 'sslv3 alert certificate expired', reason: certificate}}
   - id: ssl_accept
     meaning: A client broke off the TLS handshake.
     versions: '13-18'

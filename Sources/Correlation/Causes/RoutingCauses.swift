@@ -197,7 +197,7 @@ extension RootCauseReader {
       "The pooler reached its own connection limit and rejected \(full.clients) clients."
     }
     cause.support(0.7, by: [files.first, files.last]) {
-      "File descriptors ran out, so no connection could be accepted."
+      "\(files.first?.reason == "processes" ? "Processes" : "File descriptors") ran out, so no connection could be accepted."
     }
     cause.support(0.8, by: [queued.first, queued.last]) {
       "Other clients held all connections of the pooler: \(queued.clients) clients waited for one and got none."

@@ -71,10 +71,11 @@ struct VerdictReader {
   private func verdict(after last: Incident) -> Verdict {
     let count = incidents.count == 1 ? "one incident" : "\(incidents.count) incidents"
     guard service == .works else {
-      return Verdict(.unknown, "\(last.title). It ended, but the log does not show whether writes worked after that.")
+      let doubt = hindrance ?? "the log does not show whether writes worked after that"
+      return Verdict(.unknown, "\(last.title). It ended, but \(doubt).")
     }
     if let doubt { return Verdict(.unknown, "Writes work after \(count), but \(doubt).") }
-    if let storesWeakness { return Verdict(.degraded, "Writes work after \(count), but \(storesWeakness).") }
+    if let weakness { return Verdict(.degraded, "Writes work after \(count), but \(weakness).") }
     if let full = incidents.flatMap(\.findings).last(where: { $0.code == .diskFull }) {
       let doubt = "the log does not show whether \(full.member ?? "the server") has enough disk space again"
       return Verdict(.recovered, "Writes work after \(count), but \(doubt).")
@@ -107,9 +108,6 @@ struct VerdictReader {
       let doubt = "\(name) had no leader lock before \(lock.at.timeOfDay), and the log does not show why"
       return Verdict(.unknown, "Writes work, but \(doubt).")
     }
-    if let cut = observations.directory.members.first(where: observations.isCutOff) {
-      return Verdict(.degraded, "Writes work, but \(cut) cannot connect to its upstream.")
-    }
     if let silent = silence(of: observations.directory.members) { return unproven(silent) }
     if let disagreement = observations.disagreement { return unproven(disagreement) }
     if let hole = observations.holes.longest {
@@ -124,7 +122,11 @@ struct VerdictReader {
     let early = observations.directory.members.first(where: observations.endsEarly).flatMap { member in
       observations.lastLine(of: member).map { "; the log of \(member) ends at \($0.timeOfDay)" }
     }
-    return Verdict(.healthy, "No incident: \(proof)\(early ?? "").")
+    let idle = observations.clients.writesSucceeded.last.flatMap { last in
+      let isSilent = observations.silence(after: last) > max(observations.clients.longestPause, 30)
+      return isSilent ? "; no client has logged a write since \(last.at.timeOfDay)" : nil
+    }
+    return Verdict(.healthy, "No incident: \(proof)\(early ?? idle ?? "").")
   }
 
   private var leader: String? { Unnamed.name(observations.leadership.terms.last?.member) }
@@ -147,7 +149,7 @@ struct VerdictReader {
 
   /// The verdict if no line shows a working primary, with the log that would show it.
   private var unprovenVerdict: Verdict {
-    if let closed = observations.closedEntrance { return unproven(closed) }
+    if let hindrance { return unproven(hindrance) }
     if let silent = silence(of: [leader].compactMap(\.self)) { return unproven(silent) }
     if let leader, observations.unansweredSign(of: leader) != nil {
       return unproven("at its end PostgreSQL on \(leader) does not answer \(observations.agentName)")
@@ -156,9 +158,6 @@ struct VerdictReader {
     if promotions > 0, !observations.directory.members.contains(where: observations.isHeard) {
       let count = promotions == 1 ? "one promotion" : "\(promotions) promotions"
       return Verdict(.unknown, "The history lists \(count); only the members' logs from those times show why.")
-    }
-    if let member = observations.directory.members.first(where: observations.commitsWait) {
-      return unproven("commits on \(member) wait: too few synchronous standbys are connected")
     }
     if let leader, observations.isHeard(leader), let doubt = observations.doubt(about: leader), service != .fails {
       return Verdict(.unknown, "\(Verdict.unproven): see the line of \(leader) at \(doubt.at.timeOfDay).")
@@ -178,6 +177,14 @@ struct VerdictReader {
     return Verdict(.unknown, "\(Verdict.unproven)\(source).")
   }
 
+  /// What keeps clients from writing although the primary may run.
+  private var hindrance: String? {
+    observations.closedEntrance
+      ?? observations.directory.members.first(where: observations.commitsWait).map {
+        "commits on \($0) wait: too few synchronous standbys are connected"
+      }
+  }
+
   /// Why losing the primary now would cause an outage, by the agents' last lines.
   private var weakness: String? {
     let occurrences = observations.occurrences
@@ -186,7 +193,20 @@ struct VerdictReader {
       return "\(last?.member ?? "the primary") stays primary without a renewed leader lock"
     }
     let isPaused = last?[.paused] != nil || last?[.state] == "paused"
-    return isPaused ? "the cluster is paused: no standby takes over automatically" : storesWeakness
+    if isPaused { return "the cluster is paused: no standby takes over automatically" }
+    return storesWeakness ?? observations.directory.members.lazy.compactMap(weakness).first
+  }
+
+  /// Why a standby could not take over.
+  private func weakness(of member: String) -> String? {
+    guard member != leader else { return nil }
+    if observations.isCutOff(member) { return "\(member) cannot connect to its upstream" }
+    if let kill = observations.lastingKill(of: member) {
+      return "\(observations.agentName) on \(member) was killed at \(kill.at.timeOfDay), and no line shows it back"
+    }
+    return observations.failingRounds(of: member).map {
+      "\(member) has not worked as a standby since \($0.at.timeOfDay)"
+    }
   }
 
   /// A lost member of the DCS; if the log ends soon after the loss, the whole cluster may have been stopped.

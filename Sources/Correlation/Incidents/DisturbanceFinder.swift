@@ -98,7 +98,7 @@ struct DisturbanceFinder {
   /// A leader that holds the lock while its server is not running from the first line on.
   private func leaderFoundDown(_ term: LeaderTerm) -> Disturbance? {
     guard term.beginning == .found, let history = observations.servers[term.member], let first = history.spans.first,
-      [.starting, .down, .resetting].contains(first.state), let began = first.began,
+      [.starting, .stopping, .down, .resetting].contains(first.state), let began = first.began,
       !observations.occurrences.contains(.bootstrapStarted, .bootstrapSucceeded, .agentStarted, member: term.member)
     else { return nil }
     let back = history.writableSpans.first?.from
@@ -410,7 +410,10 @@ struct DisturbanceFinder {
     guard let end = found.window.to else { return true }
     let age = observations.lastAt.seconds(since: end)
     let isRefusal = found.kind == .poolerFailing || found.kind == .poolExhausted
-    return age < Self.lull && found.evidence.count > 2 && !isRefusal || age < 2 && observations.service != .works
+    guard isRefusal else {
+      return age < Self.lull && found.evidence.count > 2 || age < 2 && observations.service != .works
+    }
+    return (age < 2 || observations.goesOn(found.evidence)) && observations.service != .works
   }
 
   /// Failed operations of clients; a mere pause counts only as a part of another problem.

@@ -5,7 +5,7 @@ import Model
 /// Only a server that was reached can send such an error, so neither a proxy nor the network is to blame.
 public struct Refusal: Hashable, Sendable {
   public enum Reason: Hashable, Sendable {
-    case transactionIDs, memory, descriptors, connections, diskSpace, storage, corruption, login
+    case transactionIDs, memory, descriptors, processes, connections, diskSpace, storage, corruption, login
     /// The leader itself, not a standby that was reached by mistake.
     case readOnly
     /// An error that says nothing about the cluster, such as one of a statement.
@@ -52,7 +52,7 @@ public struct Refusal: Hashable, Sendable {
         lines.allSatisfy({ $0.role == .server }),
         first.member.map({ observations.serverState(of: $0, at: first.start) }) != .recovery
       else { return nil }
-      (self.reason, self.lines) = (reason, lines)
+      (self.reason, self.lines) = (lines.allSatisfy { $0.reason == "processes" } ? .processes : reason, lines)
       return
     }
     let window = Window(from: draft.start, to: draft.serviceEnd)
@@ -66,7 +66,7 @@ public struct Refusal: Hashable, Sendable {
     }
     // Statements also time out on a primary that hangs.
     let primary = leader.map { PrimaryAttestation(leader: $0, window: window, observations: observations) }
-    guard reason != .other || primary?.isWell == true else { return nil }
+    guard reason != .other || primary?.isWell == true || most.value.allSatisfy(\.isStatementError) else { return nil }
     (self.reason, lines) = (reason, most.value)
     let span = leader.flatMap { observations.servers[$0]?.spans.last(upTo: draft.start) }
     mayBePromoting = span?.began == nil && observations.clients.writesSucceeded.last(upTo: draft.start) == nil
@@ -91,7 +91,7 @@ public struct Refusal: Hashable, Sendable {
   /// Nil where the error does not tell it: a pooler may refuse a login, too.
   var kind: IncidentKind? {
     switch reason {
-    case .transactionIDs, .memory, .descriptors, .connections, .diskSpace: .saturation
+    case .transactionIDs, .memory, .descriptors, .processes, .connections, .diskSpace: .saturation
     case .storage, .corruption, .readOnly: .primaryOutage
     case .login, .other: nil
     }
@@ -104,6 +104,7 @@ public struct Refusal: Hashable, Sendable {
     case .other: "Clients got errors"
     case .connections: "Connections exhausted"
     case .descriptors: "Too many open files" + (primary.map { " on \($0)" } ?? "")
+    case .processes: "Too many processes" + (primary.map { " on \($0)" } ?? "")
     case .transactionIDs, .memory, .diskSpace, .storage, .corruption, .readOnly:
       "\(primary.map { "Primary \($0)" } ?? "The primary") \(isFailing ? "refuses" : "refused") writes"
     }
@@ -117,7 +118,7 @@ public struct Refusal: Hashable, Sendable {
     case .other: "the error to end"
     case .connections: "free connection slots"
     case .diskSpace: "free disk space"
-    case .memory, .descriptors, .storage, .corruption, .readOnly: "the primary to accept writes again"
+    case .memory, .descriptors, .processes, .storage, .corruption, .readOnly: "the primary to accept writes again"
     }
   }
 
@@ -127,6 +128,7 @@ public struct Refusal: Hashable, Sendable {
     case .transactionIDs: "PostgreSQL had used up its transaction IDs, as old tables had not been vacuumed."
     case .memory: "PostgreSQL ran out of memory: \(error)."
     case .descriptors: "PostgreSQL could not open any more files."
+    case .processes: "PostgreSQL could not start any more processes."
     case .connections: "Connection slots ran out."
     case .diskSpace: "The disk was full."
     case .storage: "The disk or its file system failed: \(error)."
@@ -145,7 +147,7 @@ public struct Refusal: Hashable, Sendable {
       switch reason {
       case .transactionIDs: .transactionWraparound
       case .memory: .outOfMemory
-      case .descriptors, .connections: .connectionsExhausted
+      case .descriptors, .processes, .connections: .connectionsExhausted
       case .diskSpace: .diskFull
       case .storage, .corruption: .dataCorruption
       case .login: .authenticationFailure
@@ -158,4 +160,14 @@ public struct Refusal: Hashable, Sendable {
       return cause
     }
   }
+}
+
+extension Occurrence {
+  private static let statementErrors: [StaticString] = [
+    "deadlock detected", "could not serialize access", "duplicate key value", "violates ", "syntax error at",
+    "due to lock timeout", "value too long for", "invalid input syntax", "division by zero",
+  ]
+
+  /// Whether a client's error is about its own statement, which only a server that accepts writes can answer.
+  var isStatementError: Bool { self[.error].map { Self.statementErrors.contains(where: $0.holds) } ?? false }
 }

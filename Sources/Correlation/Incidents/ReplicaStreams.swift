@@ -3,7 +3,7 @@ import Model
 // A replica that runs, or tries to, but does not follow its upstream.
 
 extension ReplicaTrouble {
-  var streams: [Disturbance] { failures + breaks }
+  var streams: [Disturbance] { failures + breaks + standstills }
 
   /// Lines that show that a member cannot follow until somebody repairs it.
   private var failures: [Disturbance] {
@@ -41,6 +41,23 @@ extension ReplicaTrouble {
     case .cloneFailed: 60
     case .serverStartFailed: 15
     default: 5
+    }
+  }
+
+  /// A standby that keeps trying to get past one position in the WAL, up to the end of the log.
+  ///
+  /// One that is fed from the archive waits, too, but at one position after the other.
+  private var standstills: [Disturbance] {
+    let stream = observations.replication[member]?.streams.last
+    guard stream.map({ $0.to != nil }) ?? true else { return [] }
+    let since = Window(from: stream?.to ?? observations.firstAt, to: nil)
+    return [EventKind.recoveryWaitingForWAL, .recoveryEndOfWAL, .timelineEnded].compactMap { kind in
+      let tries = occurrences.of(kind, member: member, in: since)
+      guard let first = tries.first, let last = tries.last, last.at.seconds(since: first.at) >= 80,
+        observations.goesOn(tries), tries.allSatisfy({ $0[.lsn] == first[.lsn] }), !isLeader(at: first.at),
+        let leader = observations.leadership.leader(at: first.at), isWorking(leader, after: first)
+      else { return nil }
+      return .replica(member, from: first.at, to: nil, by: first, last)
     }
   }
 

@@ -173,12 +173,12 @@ struct Segmentation {
     }
   }
 
-  /// A short failure of a client without any other sign is no incident.
+  /// A few short failures of a client without any other sign are no incident.
   private func isIncident(_ draft: IncidentDraft) -> Bool {
     guard draft.disturbances.allSatisfy({ $0.kind == .client }) else { return true }
-    return draft.disturbances.contains { disturbance in
-      disturbance.evidence.count > 3 || (disturbance.window.seconds ?? .infinity) > 10
-    }
+    let unanswered = draft.disturbances.filter { !$0.evidence.contains(where: \.isStatementError) }
+    return unanswered.count >= 5 || unanswered.contains { $0.window.to == nil }
+      || draft.disturbances.contains { $0.evidence.count > 3 || $0.window.seconds ?? 0 > 10 }
   }
 }
 

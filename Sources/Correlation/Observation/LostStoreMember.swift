@@ -12,7 +12,7 @@ public struct LostStoreMember: Sendable {
   /// Nil if the member came back, or if no line names it.
   init?(_ loss: Occurrence, _ occurrences: Occurrences, sources: [Source]) {
     let peer = loss[.peer]
-    source = loss.kind == .dcsStopping ? loss.source : nil
+    source = loss.isEndOfStore ? loss.source : nil
     by = loss
     guard let found = source.flatMap({ sources[$0]?.name }) ?? loss[.name] ?? Self.host(ofPeer: peer, occurrences)
     else {
@@ -36,5 +36,12 @@ public struct LostStoreMember: Sendable {
     let addresses = occurrences.of(.dcsPeerLost).lazy.filter { $0[.peer] == peer }.compactMap { $0[.address] }
     let parts = addresses.first?.split(separator: "/") ?? []
     return parts.count > 1 ? parts[1].split(separator: ":").first.map(String.init) : nil
+  }
+}
+
+extension Occurrence {
+  /// Whether a member of the DCS says itself that it ends.
+  var isEndOfStore: Bool {
+    kind == .dcsStopping || kind == .faultOther && role == .dcs && event.level ?? .info >= .fatal
   }
 }

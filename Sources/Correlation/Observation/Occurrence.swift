@@ -81,8 +81,6 @@ extension String {
 extension [Occurrence] {
   /// The first and the last line, or the only one.
   var ends: [Occurrence] { count > 2 ? [self[0], self[count - 1]] : self }
-
-  public func kind(at position: Int) -> EventKind { self[position].kind }
 }
 
 extension Occurrence {
@@ -91,6 +89,9 @@ extension Occurrence {
     guard role == .runtime, let name = self[.name], name.holds("patroni") else { return false }
     return reason == "unit" || (kind == .runtimeStateChanged && member.map { name.contains($0) } != true)
   }
+
+  /// When a session through a proxy began, which is logged at its end.
+  var sessionStart: Instant { at - Double(min(max(integer(.durationMilliseconds) ?? 0, 0), .init(Int32.max))) / 1000 }
 
   /// Whether a signal killed only the agent; its server may still be running.
   public var isAgentKilled: Bool {

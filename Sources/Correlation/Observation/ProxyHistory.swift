@@ -72,6 +72,14 @@ public struct ProxyHistory: Sendable {
   /// Whether a line is about a backend that does not lead to the cluster.
   public func isForeign(_ line: Occurrence) -> Bool { line[.backend].map(foreignBackends.contains) ?? false }
 
+  /// Whether a server of a session's backend was marked UP, or the proxy started, after the session began.
+  public func isReopened(after session: Occurrence) -> Bool {
+    // Times in whole seconds do not show which came first, but a line that follows does.
+    func isLater(_ line: Occurrence) -> Bool { line.index > session.index || line.at > session.sessionStart }
+    let up = transitions.last { $0.isUp && $0.backend == session[.backend] }
+    return [up?.by, starts.last].contains { $0.map(isLater) ?? false }
+  }
+
   /// The first time in the window that a write backend marks a member UP.
   public func firstUp(of member: String, in window: Window) -> ProxyTransition? {
     transitions.within(window).first { $0.isUp && isForWrites($0, to: member) }

@@ -134,6 +134,10 @@ public struct ServerHistory: Sendable {
     case .serverReadyReadOnly: return .recovery
     // Only a running standby replicates, even if the lines of its start are missing.
     case .replicationStreaming: return current == .down && !occurrence.isSaidByUpstream ? .recovery : nil
+    case .replicationBroken, .replicationConnectFailed:
+      // The last words of a server that stops may be logged after its end.
+      let isLater = spans.last.map { occurrence.at.seconds(since: $0.from) > 5 } ?? false
+      return current == .down && isLater && occurrence.role == .server && !occurrence.isSaidByUpstream ? .recovery : nil
     case .serverLaunched: return current == .primary || current == .recovery ? nil : .starting
     case .serverStarting, .serverWasShutDown, .serverWasInterrupted, .serverCrashRecovery:
       return stateFromStart(occurrence)
@@ -161,6 +165,9 @@ public struct ServerHistory: Sendable {
     case .agentTaskRunning:
       return (!hasServerLog || current == .down) && ["start", "restart"].contains(occurrence[.action] ?? "")
         ? stateFromStart(occurrence) : nil
+    case .leaderRenewed:
+      let isRestart = current == .primary && occurrence[.action]?.hasPrefix("restart") == true
+      return isRestart && !hasServerLog ? stateFromStart(occurrence) : nil
     case .recoveryCompleted:
       hasRecovered = current == .promoting
       return nil

@@ -55,11 +55,12 @@ public struct StoreHistory: Sendable {
   {
     let names = Set(storeSources.compactMap { sources[$0]?.name })
     var last: [String: Instant] = [:]
-    return occurrences.of(.runtimeExited, .runtimeStateChanged, .dcsStopping).filter { loss in
+    return occurrences.of(.runtimeExited, .runtimeStateChanged, .dcsStopping, .faultOther).filter { loss in
+      if loss.kind == .faultOther, !loss.isEndOfStore { return false }
       let host = sources[loss.source]?.name ?? ""
       let name = loss[.name] ?? host
       if loss.kind == .runtimeStateChanged, loss[.state] != "stopped" { return false }
-      guard loss.kind == .dcsStopping || names.contains(name) || isStoreName(name) else { return false }
+      guard loss.isEndOfStore || names.contains(name) || isStoreName(name) else { return false }
       let key = storePrograms.contains(name) ? host : name
       defer { last[key] = loss.at }
       return last[key].map { loss.at.seconds(since: $0) > 15 } ?? true

@@ -24,7 +24,7 @@ extension Observations {
     let lock = occurrences.last(.leaderAcquired, member: member)?.index ?? -1
     let refusals = occurrences.of(.serverRefusedWrite, member: member).after(index: lock)
     let harms =
-      occurrences.of(.faultDiskFull, .faultConnectionsExhausted, .faultOther, member: member)
+      occurrences.of(.faultDiskFull, .faultConnectionsExhausted, .faultFileDescriptors, .faultOther, member: member)
       + occurrences.of(.serverRefusedSession, member: member).after(index: lock)
     let repeated = (waits.count > 2 ? waits : []) + (refusals.count > 1 ? Array(refusals) : [])
     // A server that stopped for want of space says nothing more.
@@ -33,7 +33,7 @@ extension Observations {
       guard line.harmsWrites, line.index > written else { return false }
       let end = line.kind == .faultDiskFull ? seen ?? line.at : lastAt
       let isOver = line.kind != .faultOther && line.event.level != .panic && end.seconds(since: line.at) > 30
-      return !isOver && (line.reason == "wraparound" || line.index > saved)
+      return (!isOver || line == waits.last && goesOn(waits)) && (line.reason == "wraparound" || line.index > saved)
     }
   }
 
@@ -82,6 +82,7 @@ extension Occurrence {
   fileprivate var harmsWrites: Bool {
     switch kind {
     case .faultDiskFull: reason != "repository_full"
+    case .faultFileDescriptors: role == .server
     case .faultConnectionsExhausted, .replicationSyncMissing, .serverRefusedWrite, .serverRefusedSession: true
     default: event.level == .panic || reason == "storage" || reason == "wraparound"
     }

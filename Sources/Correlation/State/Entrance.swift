@@ -8,17 +8,16 @@ extension Observations {
       return "\(end[.name] ?? name(of: end.source)) has ended, and no line shows that it started again"
     }
     if let pause = openPause { return "\(name(of: pause.source)) has been paused since \(pause.at.timeOfDay)" }
-    let written = clients.writesSucceeded.last?.index ?? -1
-    guard let last = poolers.clientsFailed.last(where: Self.isRefusal), lastAt.seconds(since: last.at) < 300,
-      last.index > written, !isHeard(after: last)
-    else { return nil }
-    let recent = poolers.clientsFailed.within(Window(from: last.at - 60, to: nil)).filter(Self.isRefusal)
-    return recent.count < 3 ? nil : "\(name(of: last.source)) sent clients away until \(last.at.timeOfDay)"
+    return lastingRefusal
   }
 
   /// The end of a proxy or a pooler that did not start again, unless the whole cluster was stopped.
   public var lostEntrance: Occurrence? {
-    lost(proxies.stops) { $0[.frontend] == nil } ?? lost(occurrences.of(.runtimeExited)) { $0.entrance != nil }
+    // After a failed reload, the master process complains, and the old workers go on.
+    let reload = occurrences.of(.faultConfiguration).last { $0.role == .proxy }?.index ?? -1
+    let failedStarts = occurrences.of(.faultOther).after(index: reload).filter { $0.reason == "no_listener" }
+    return lost(proxies.stops + failedStarts) { $0[.frontend] == nil }
+      ?? lost(occurrences.of(.runtimeExited)) { $0.entrance != nil }
   }
 
   /// The last of some ends that nothing followed: no start, no further line and no client that works.
@@ -52,11 +51,6 @@ extension Observations {
     occurrences.last(.clientWriteSucceeded, .clientReadSucceeded).map { $0.at.seconds(since: line.at) >= 2 } ?? false
   }
 
-  /// Whether the pooler turned a client away for a reason that all others meet, too.
-  private static func isRefusal(_ line: Occurrence) -> Bool {
-    ["too_many", "wait_timeout", "login_timeout", "server_login"].contains(line.reason ?? "")
-  }
-
   /// Whether a program of the same kind began after an end; it may have nothing to log for a long time then.
   private func isStarted(after end: Occurrence) -> Bool {
     let start: EventKind = entrance(endedBy: end) == .proxy ? .proxyStarting : .poolerStarting
@@ -67,7 +61,7 @@ extension Observations {
   }
 
   /// Whether the program that a line is about went on.
-  private func isHeard(after line: Occurrence) -> Bool {
+  func isHeard(after line: Occurrence) -> Bool {
     let name = line[.name] ?? name(of: line.source)
     return sources.indices.contains { index in
       sources[index].name == name && sightings(of: SourceID(index)).last.map { $0 > line.at + 1 } ?? false

@@ -16,7 +16,10 @@ enum ServiceAtEnd: Hashable {
   private static let longestOutage = 600.0
 
   init(_ observations: Observations) {
-    let (good, bad) = (observations.clients.writesSucceeded.last, observations.clients.writesFailed.last)
+    let good = observations.clients.writesSucceeded.last
+    let bad = observations.clients.writesFailed.after(index: good?.index ?? -1).last {
+      good == nil || !$0.isStatementError
+    }
     // A client that usually writes every second and has been silent for a minute proves nothing any more.
     let end = Window(from: observations.lastAt, to: observations.lastAt)
     let isRecent =
@@ -29,7 +32,7 @@ enum ServiceAtEnd: Hashable {
     // Writes on the old primary prove nothing about the new one.
     let moved = observations.leadership.terms.last.flatMap { $0.beginning == .found ? nil : $0.from }
     // An application that logs only failures stops logging when writes work.
-    if let bad, bad.index > good?.index ?? -1, good != nil || !isAtWork,
+    if let bad, good != nil || !isAtWork,
       observations.lastAt.seconds(since: bad.at) <= Self.reach,
       observations.silence(after: bad) > 0 || observations.clients.areThere(in: end)
     {
@@ -138,7 +141,8 @@ enum ServiceAtEnd: Hashable {
   /// timeline since the failover.
   private static func hasNewStream(since term: LeaderTerm, _ observations: Observations) -> Bool {
     guard term.beginning != .found, term.ended == nil, !term.isStandbyLeader,
-      observations.harm(to: term.member) == nil, !isWaiting(observations)
+      observations.harm(to: term.member) == nil, !observations.commitsWait(on: term.member),
+      observations.closedEntrance == nil, !isWaiting(observations)
     else { return false }
     let recent = Window(from: max(term.from, observations.lastAt - reach), to: nil)
     let read = observations.occurrences.last(.timelineOfLeader, in: recent)
@@ -169,6 +173,7 @@ extension Observations {
 
   /// Whether a standby's last attempt to replicate failed shortly before the log ends.
   func isCutOff(_ member: String) -> Bool {
+    guard member != leadership.terms.last?.member, servers[member]?.finalState != .primary else { return false }
     let last = occurrences.last(.replicationStreaming, .replicationConnectFailed, member: member)
     return last.map { $0.kind == .replicationConnectFailed && lastAt.seconds(since: $0.at) < 30 } ?? false
   }
@@ -228,7 +233,13 @@ extension Observations {
     guard let term = leadership.terms.last, term.isStandbyLeader, term.beginning == .found, term.ended == nil else {
       return false
     }
-    let upstream = occurrences.last(.replicationStreaming, .replicationConnectFailed, member: term.member)
-    return ServiceAtEnd.isAtWork(term.member, as: .recovery, self) && upstream?.kind != .replicationConnectFailed
+    let kinds: [EventKind] = [
+      .replicationStreaming, .replicationConnectFailed, .replicationWALMissing, .replicationSlotChanged,
+    ]
+    let upstream = occurrences.of(kinds, member: term.member).last { line in
+      line.kind == .replicationSlotChanged ? line.reason == "missing" : !line.isSaidByUpstream
+    }
+    return ServiceAtEnd.isAtWork(term.member, as: .recovery, self)
+      && upstream.map { $0.kind == .replicationStreaming } ?? true
   }
 }

@@ -15,6 +15,24 @@ extension Observations {
 
   private static let longestRound = 10.0
 
+  /// The first of an agent's rounds that have ended without a heartbeat for a minute, up to the end of the log.
+  func failingRounds(of member: String) -> Occurrence? {
+    guard let agent = agents[member] else { return nil }
+    let rounds = agent.signs.after(index: agent.heartbeats.last?.index ?? -1).filter {
+      $0.kind == .agentTaskRunning || $0.kind == .agentException
+    }
+    guard let first = rounds.first, let last = rounds.last, goesOn(rounds) else { return nil }
+    return last.at.seconds(since: first.at) >= 50 ? first : nil
+  }
+
+  /// The kill of an agent that has logged nothing since, while the log went on.
+  func lastingKill(of member: String) -> Occurrence? {
+    guard let end = occurrences.last(.runtimeExited, member: member), end.isAgentKilled,
+      end.index > agents[member]?.signs.last?.index ?? -1, lastAt.seconds(since: end.at) > Self.longestRound
+    else { return nil }
+    return end
+  }
+
   /// Whether the file of a member that nobody misses ends long before the others.
   func endsEarly(_ member: String) -> Bool {
     guard let last = agents[member]?.signs.last, let end = lastLine(of: member), silence(after: last) < 1 else {

@@ -21,9 +21,10 @@ public struct LiveEvent: Hashable, Sendable {
   public var isRoutine: Bool {
     switch event.kind {
     case .agentHeartbeat, .agentLockOwner, .leaderRenewed, .serverCheckpoint, .clientWriteSucceeded,
-      .clientReadSucceeded, .clientConnected, .proxyConnected, .proxySessionEnded, .proxyCheckSucceeded,
-      .poolerServerConnected, .recoveryProgress:
+      .clientReadSucceeded, .clientConnected, .proxyConnected, .proxyCheckSucceeded, .poolerServerConnected,
+      .recoveryProgress:
       true
+    case .proxySessionEnded: event[.reason] == nil
     default: false
     }
   }

@@ -23,6 +23,15 @@ extension EventKind {
     default: .never
     }
   }
+
+  /// For some kinds, the reason tells the usual course from a failure.
+  public func routine(reason: String?) -> Routine {
+    switch (self, reason) {
+    case (.poolerServerClosed, "lifetime"), (.poolerServerClosed, "idle"): .passing
+    case (.proxySessionEnded, .some): .sporadic
+    default: routine
+    }
+  }
 }
 
 /// Routine events of one kind and source that were counted but dropped.

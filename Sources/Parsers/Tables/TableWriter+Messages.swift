@@ -41,11 +41,7 @@ extension TableWriter {
       wanted.isEmpty
         ? .max : known().enumerated().reduce(0) { wanted.contains($1.element) ? $0 | 1 << UInt64($1.offset) : $0 }
     }
-    // A pooler closes a server's connection for these reasons when all is in order.
-    let isOrdinary =
-      message.event == .poolerServerClosed
-      && message.set.contains { $0.field == .reason && ["lifetime", "idle"].contains($0.value) }
-    let routine = isOrdinary ? .passing : message.event?.routine
+    let routine = message.event?.routine(reason: message.set.first { $0.field == .reason }?.value)
     return table_message(
       levels: bits(message.levels, among: component.levels.prefix(63).map(\.word)),
       heads: bits(message.heads, among: component.heads.map(\.id)),

@@ -87,7 +87,15 @@ public struct LineAdvice: Hashable, Sendable {
           + "max_locks_per_transaction."
       )
     ],
+    .faultFileDescriptors: [
+      "processes": urgent("Raise the limit of processes for this service (nproc, TasksMax or pids.max).")
+    ],
+    .faultArchiving: [
+      "repository_full": warning("Expire old backups or enlarge the repository. Until then, pg_wal grows."),
+      "dropped": warning("Make a new full backup as soon as archiving works again."),
+    ],
     .faultOther: [
+      "no_listener": urgent("Free the address, or correct the bind line, and start the proxy again."),
       "storage": urgent(
         "Check this disk before anything else. Until it is known to be sound, copy no data from this server over that of "
           + "another one."
@@ -112,6 +120,14 @@ public struct LineAdvice: Hashable, Sendable {
       "paused": info("Resume the cluster first, or name the candidate of a manual failover."),
     ],
     .serverEndedSession: ["conflict": info("Raise max_standby_streaming_delay, or run long queries elsewhere.")],
+    .proxySessionEnded: [
+      "no_server": warning(
+        "Check with `patronictl list` which member is the leader, and send the proxy's health check to its Patroni "
+          + "yourself."
+      ),
+      "connect_failed": warning("Check that PostgreSQL listens at the address and port in the proxy's server line."),
+      "queue": warning("Raise the server's maxconn in the proxy, or find out why clients keep their connections."),
+    ],
     .proxyServerDown: [
       "maintenance": info("Someone took the server out of service: enable it again when the work is done.")
     ],

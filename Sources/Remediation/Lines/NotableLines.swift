@@ -31,8 +31,7 @@ public struct NotableLines {
     // If only a few lines were pasted, the user may be asking about any of them.
     let isPaste = all.count <= Self.paste
     let lasting = [observations.lostEntrance, observations.openPause].compactMap { $0?.index }
-    for position in all.indices where all.kind(at: position).routine.isRelevant {
-      let line = all[position]
+    for line in all where line.kind.routine(reason: line.reason).isRelevant {
       guard let advice = LineAdvice(for: line.event, isLasting: lasting.contains(line.index)),
         !observations.isOfNewData(line), !observations.proxies.isForeign(line)
       else { continue }
@@ -71,8 +70,9 @@ public struct NotableLines {
     (left.advice.severity.rank, left.first.index) < (right.advice.severity.rank, right.first.index)
   }
 
-  /// Whether the line belongs to a start that succeeded, to a standby that has streamed since, or to a pause that ended.
+  /// Whether the trouble is over: a start succeeded, a standby streams, a pause ended or a server is UP.
   private func isOver(_ line: Occurrence) -> Bool {
+    if line.kind == .proxySessionEnded { return observations.proxies.isReopened(after: line) }
     if line.kind == .poolerPaused { return observations.openPause == nil }
     if line.kind == .replicationAhead || line.kind == .replicationWALMissing {
       // The upstream does not name the standby.

@@ -64,6 +64,9 @@ enum InspectCluster: SingleRemedy {
     case .memory:
       return ("Find out which processes hold the memory of \(name).", shell("ps -eo rss,pid,args --sort=-rss"))
     case .descriptors: return ("Raise the limit of open files on \(name).", shell("cat /proc/sys/fs/file-nr"))
+    case .processes:
+      let summary = "Raise the limit of processes on \(name) (nproc, TasksMax or pids.max), or end idle sessions."
+      return (summary, shell("ps -u postgres -o pid,etime,args"))
     case .diskSpace:
       let command = shell("df -h \(leader.dataDirectoryWord)")
       return ("Free space on \(name), but never delete files from pg_wal yourself.", command)
