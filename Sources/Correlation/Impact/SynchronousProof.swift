@@ -7,10 +7,22 @@ extension Observations {
   /// Then every confirmed commit had reached it; in synchronous mode, Patroni promotes no other member.
   func synchronousProof(of change: LeadershipChange) -> Occurrence? {
     let before = Window(from: Window.always.from, to: change.acquiredAt)
-    let kinds: [EventKind] = [.replicationSyncChanged, .replicationSyncMissing]
+    let meanwhile = Window(from: change.faultAt, to: change.acquiredAt)
+    // An agent that finds its member unfit does not see it as synchronous, whatever older lines say.
+    let refusals = occurrences.of(.candidateRefused, member: change.newPrimary, in: meanwhile)
+    guard refusals.allSatisfy({ ["waiting", "lost_race"].contains($0.reason) }) else { return nil }
+    let settings = occurrences.of(.serverParameterChanged, member: change.oldPrimary, in: before)
+    let commit = settings.last { $0[.setting] == "synchronous_commit" }?[.value]
+    guard !["local", "off", "false", "no", "0"].contains(commit?.lowercased()) else { return nil }
+    let kinds: [EventKind] = [.replicationSyncChanged, .replicationSyncMissing, .serverParameterChanged]
     let reported = occurrences.of(kinds, member: change.oldPrimary, in: before)
     let ended = reported.last { Self.ends($0, for: change.newPrimary) }
-    return reported.last { $0.index > ended?.index ?? -1 && Self.names(change.newPrimary, in: $0) }
+    // Of a quorum, any other standby may have confirmed a commit; only Patroni's own election makes up for that.
+    let isElected = change.acquired?.kind == .leaderAcquired && !occurrences.contains(.operatorRequested, in: meanwhile)
+    return reported.last { line in
+      line.index > ended?.index ?? -1 && Self.names(change.newPrimary, in: line)
+        && (isElected || line[.mode] != "quorum")
+    }
   }
 
   private static func names(_ member: String, in occurrence: Occurrence) -> Bool {
@@ -20,6 +32,10 @@ extension Observations {
 
   /// Whether commits no longer wait for the member after this line.
   private static func ends(_ occurrence: Occurrence, for member: String) -> Bool {
+    if occurrence.kind == .serverParameterChanged {
+      let names = occurrence[.value]?.split { ", ()\"".contains($0) } ?? []
+      return occurrence[.setting] == "synchronous_standby_names" && !names.contains { $0 == member || $0 == "*" }
+    }
     guard occurrence.kind == .replicationSyncChanged else { return true }
     switch occurrence.reason {
     case "disabled", "inconsistent", "conflict": return true
