@@ -19,10 +19,13 @@ enum RestoreFromBackup: SingleRemedy {
     let isStuck = advice.has(.recoveryStuck, .waitingForLeader) && !advice.context.isLeaderHealthy && !advice.isOver
     guard damaged != nil || isStuck else { return nil }
     let member = damaged ?? advice.concerned.first
+    // A server that recovers may only need time: its log comes first.
+    let urgency: Urgency = damaged != nil ? .now : advice.has(.waitingForLeader) ? .soon : .later
+    // Even a standby that lags usually has newer data than a backup.
+    let hasStandby = member?.name == advice.incident.oldPrimary && PromoteManually.remedy(in: advice) != nil
     return Remedy(
       code: code,
-      // A server that recovers may only need time: its log comes first.
-      urgency: damaged != nil ? .now : advice.has(.waitingForLeader) ? .soon : .later,
+      urgency: hasStandby ? .later : urgency,
       summary: "If no member's data can be used, restore a backup next to the old data and start only that server.",
       commands: member.map { [SalvageDivergedWrites.copy($0, as: "damaged")] } ?? [],
       risk: "Loses everything that was written after the backup and its archived WAL. Do not use pg_resetwal, and do "
