@@ -28,7 +28,7 @@ extension RootCauseReader {
       See primary_outage
     """
 
-  var operatorCauses: [Hypothesis] { [handover, restart, promotedByHand].compactMap { $0 } }
+  var operatorCauses: [Hypothesis] { [handover, failedHandover, restart, promotedByHand].compactMap { $0 } }
 
   /// Patroni promotes only the holder of the leader lock, so a promotion without it was ordered by somebody else.
   private var promotedByHand: Hypothesis? {
@@ -52,6 +52,22 @@ extension RootCauseReader {
     }
     cause.support(0.5, by: [facts.of(.operatorProceeding).first]) {
       "\(change.oldPrimary) stepped down because of the request."
+    }
+    return cause
+  }
+
+  /// The leader stepped down on request, but no other member stayed the leader in its place.
+  private var failedHandover: Hypothesis? {
+    guard facts.change?.request == nil, let old = facts.oldPrimary,
+      let step = facts.of(.operatorProceeding, member: old).first, step.at <= facts.start + 5
+    else { return nil }
+    let request = facts.occurrences.last(.operatorRequested, in: Window(from: step.at - 90, to: step.at))
+    let isFailover = request?[.action] == "failover"
+    let code: RootCauseCode = isFailover ? .operatorFailover : .operatorSwitchover
+    var cause = Hypothesis(code, member: old, component: facts.manager.component)
+    cause.support(0.9, by: [request, step]) {
+      "\(old) stepped down for a requested \(isFailover ? "failover" : "switchover"), but no line shows that "
+        + "\(request?[.candidate].flatMap { $0 == "None" ? nil : $0 } ?? "the candidate") took over for good."
     }
     return cause
   }

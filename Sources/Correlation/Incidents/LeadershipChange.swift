@@ -53,7 +53,10 @@ struct LeadershipChangeFinder {
         faultEvidence: outage.failures
       )
     }
-    let request = plannedRequest(from: old, to: new).flatMap { wasLost(old.member, loss, before: $0) ? nil : $0 }
+    let request = plannedRequest(from: old, to: new).flatMap { request in
+      wasLost(old.member, loss, before: request) || wasSilent(old.member, before: request, until: new.from)
+        ? nil : request
+    }
     return LeadershipChange(
       oldPrimary: old.member,
       newPrimary: new.member,
@@ -82,6 +85,14 @@ struct LeadershipChangeFinder {
     guard !loss.evidence.isEmpty, loss.at < request.at - 5 else { return false }
     let after = observations.agents[member]?.signs.first(after: loss.at + 1)
     return after.map { $0.at <= request.at } != true
+  }
+
+  /// Whether the leader's agent had missed a round before the request, and did not answer it, while others went on.
+  private func wasSilent(_ member: String, before request: Occurrence, until takeover: Instant) -> Bool {
+    guard let agent = observations.agents[member], agent.isRegular,
+      let last = agent.signs.last(upTo: takeover + 5), last.kind == .agentHeartbeat
+    else { return false }
+    return request.at.seconds(since: last.at) > agent.patience && observations.silence(after: last) > agent.patience
   }
 
   /// A change is planned if there was a request, or the old leader stepped down for one, shortly before the lock moved.
