@@ -6,6 +6,9 @@ struct PrimaryLoss {
   /// The lines that show the loss, earliest first.
   let evidence: [Occurrence]
 
+  /// From the first question to another member until one takes the lock, in seconds.
+  private static let longestRace = 10.0
+
   /// Searches the last `reach` seconds if no line shows the primary working.
   init(of member: String, before end: Instant, after start: Instant, observations: Observations, reach: Double = 180) {
     let agent = observations.agents[member]
@@ -19,8 +22,11 @@ struct PrimaryLoss {
     if healthy == nil { signs = Self.sinceLastWork(signs, of: member, in: window, observations) }
     // A proxy logs an attempt when it gives up, so that it may have begun before the log did.
     let attempts = start > observations.firstAt ? window : Window(from: end - reach, to: end)
-    if signs.isEmpty, healthy == nil, let attempt = Self.failedAttempt(to: member, in: attempts, observations) {
-      (at, evidence) = (attempt.began, [attempt.by])
+    if healthy == nil, signs.allSatisfy({ $0.kind == .candidatePeerUnreachable }),
+      let attempt = Self.failedAttempt(to: member, in: attempts, observations),
+      attempt.began < signs.first?.at ?? end + 1
+    {
+      (at, evidence) = (attempt.began, [attempt.by] + signs.prefix(5))
       return
     }
     evidence = Array(signs.prefix(6))
@@ -32,12 +38,15 @@ struct PrimaryLoss {
     where sign.at.seconds(since: healthy.at) > rhythm * 1.5 + 1 && renewed.seconds(since: healthy.at) <= 60
       && !(sign.member == member && Self.steps.contains(sign.kind)):
       at = min(sign.at, max(healthy.at, renewed))
-    case (let sign?, _):
+    case (let sign?, _?):
       at = sign.at
     case (nil, let healthy?):
       at = max(healthy.at, renewed)
-    case (nil, nil):
-      at = end
+    case (let sign, nil):
+      // Standbys ask each other for their positions only when the lock is free already.
+      let race = Window(from: max(earliest, end - Self.longestRace), to: end)
+      let asked = observations.occurrences.of(.candidatePeerAnswered, .candidatePeerUnreachable, in: race)
+      at = min(sign?.at ?? end, asked.first { $0.member != member }?.at ?? end)
     }
   }
 

@@ -18,7 +18,8 @@ public struct AgentStall {
 extension Observations {
   /// Nil if there was no silence around the instant, or if the server stopped as well.
   public func agentStall(of member: String, around instant: Instant) -> AgentStall? {
-    guard !directory.isMixed(member), let agent = agents[member], let silence = agent.silence(reaching: instant),
+    guard !directory.isMixed(member), let agent = agents[member],
+      let silence = agent.silence(reaching: instant) ?? silence(afterKillOf: member, before: instant, agent),
       serverState(of: member, at: instant).isWritable
     else { return nil }
     let ends = occurrences.of(.runtimeExited, member: member, in: silence)
@@ -27,6 +28,14 @@ extension Observations {
     guard lifeSign != nil || wokeBesideServer(member, after: silence) else { return nil }
     let isDead = ends.isEmpty ? isAgentDead(member, in: silence, agent) : true
     return AgentStall(silence: silence, killed: ends.first, lifeSign: lifeSign, isDead: isDead)
+  }
+
+  /// From the kill of an agent to its next line, if it has had no heartbeat since; its usual rhythm need not be known.
+  private func silence(afterKillOf member: String, before instant: Instant, _ agent: AgentHistory) -> Window? {
+    guard let killed = occurrences.of(.runtimeExited, member: member).last(upTo: instant), killed.isAgentKilled,
+      agent.heartbeats.within(Window(from: killed.at, to: instant)).isEmpty
+    else { return nil }
+    return Window(from: killed.at, to: agent.signs.after(index: killed.index).first?.at)
   }
 
   /// The time in which a member's whole host stood still: its server was as silent as its agent, and woke up with it.

@@ -30,7 +30,7 @@ public struct Leadership: Sendable {
   public static let lockLifetime = 30.0
 
   public private(set) var terms: [LeaderTerm] = []
-  /// From the first to the last line of each member's agent.
+  /// From the first to the last line of each member's agent, unless it logs only warnings, which do not show who leads.
   private let logged: [String: ClosedRange<Instant>]
   /// When each member last reported itself as leader.
   private var lastOwnBeats: [String: Instant] = [:]
@@ -73,7 +73,9 @@ public struct Leadership: Sendable {
       && occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0[.status]?.holds("wrong status") == true }
     logged = occurrences.members.reduce(into: [:]) { logged, member in
       let signs = occurrences.list(ofMember: member).filter { $0.role == .agent }
-      if let first = signs.first, let last = signs.last { logged[member] = first.at...max(first.at, last.at) }
+      let isVerbose = signs.contains { $0.event.level.map { $0 < .warning } ?? Self.aboutLock.contains($0.kind) }
+      guard isVerbose, let first = signs.first, let last = signs.last else { return }
+      logged[member] = first.at...max(first.at, last.at)
     }
     for occurrence in occurrences.of(Self.relevant) { apply(occurrence, directory: directory, logStart: start) }
     if terms.allSatisfy({ Unnamed.name($0.member) == nil }), terms.last?.began?.reason == "lost_race" {
@@ -90,6 +92,9 @@ public struct Leadership: Sendable {
   public func leader(at instant: Instant) -> String? {
     (terms.last(upTo: instant) ?? terms.first)?.member
   }
+
+  /// Only a verbose agent logs these; its other lines without a level may be the rest of a warning.
+  private static let aboutLock: [EventKind] = [.agentHeartbeat, .agentLockOwner, .leaderAcquired, .leaderRenewed]
 
   /// The kinds of lines that help to find the leader.
   private static let relevant: [EventKind] = [
@@ -193,6 +198,12 @@ public struct Leadership: Sendable {
       Proof(of: occurrence)?.before == MemberFacts(leads: false, writes: false)
     {
       // Another member read the winner's name in the DCS before the winner logged it.
+      terms = []
+    }
+    if occurrence.reason == "held", terms.map(\.member) == [Unnamed.formerPrimary, member],
+      let request = terms[1].began, request.kind == .promotionRequested, occurrence.at.seconds(since: request.at) < 2
+    {
+      // The server logged its promotion before the agent said that it had the lock all along.
       terms = []
     }
     if let last = terms.last, last.member == member, last.ended == nil {
@@ -372,6 +383,8 @@ public struct Leadership: Sendable {
       isFirst || !isLogging(member, at: occurrence.at), terms.last?.member != member
     else { return }
     if terms.isEmpty {
+      // If standbys had followed it, and it never followed another, it had been the primary before.
+      if lastUpstream == member, !standbys.contains(member) { return find(member) }
       find(formerLeader(besides: member))
     }
     begin(member, .implied, by: occurrence)

@@ -39,12 +39,26 @@ extension PhaseReader {
         .dcsOutage,
         member: member,
         from: .init(span.by),
-        to: edge(at: span.window.to, .agentHeartbeat, .leaderRenewed, .dcsReconnected, .leaderAcquired),
+        to: edge(
+          at: answer(ending: span.window, of: member),
+          .agentHeartbeat,
+          .leaderRenewed,
+          .dcsReconnected,
+          .leaderAcquired
+        ),
         wait: path.graph?.wait(.store)?.end == span.window.to ? .store : nil
       ) {
         "\(member) could not use the DCS."
       }
     }
+  }
+
+  /// When the DCS answered again; another member that it had failed may notice that a round earlier.
+  private func answer(ending outage: Window, of member: String) -> Instant? {
+    guard let end = outage.to, let last = facts.occurrences.last(.dcsUnreachable, member: member, in: outage)
+    else { return outage.to }
+    let others = facts.store.unreachable.filter { $0.member != member }.compactMap(\.window.to)
+    return others.filter { $0 > last.at && $0 < end }.min() ?? end
   }
 
   var failsafe: Phase? {

@@ -96,7 +96,7 @@ struct IncidentWords {
   /// From whom to whom leadership went, as far as the lines name them.
   private var move: String {
     switch (facts.oldPrimary, facts.newPrimary) {
-    case (let old?, let new?) where old == new: " " + stations.joined(separator: " → ")
+    case (_?, _?) where facts.draft.changes.count > 1: " " + stations.joined(separator: " → ")
     case (let old?, let new?): " \(old) → \(new)"
     case (nil, let new?): " to \(new)"
     case (let old?, nil): " from \(old)"
@@ -104,10 +104,11 @@ struct IncidentWords {
     }
   }
 
-  /// The members that led one after the other, where leadership came back to the first; of many only the ends.
+  /// The members that led one after the other; of many only the ends.
   private var stations: [String] {
     let all = facts.draft.changes.prefix(1).map(\.oldPrimary) + facts.draft.changes.map(\.newPrimary)
-    return all.count <= 4 ? all : all.prefix(2) + ["…"] + all.suffix(2)
+    let names = all.map { Unnamed.name($0) ?? "…" }
+    return names.count <= 4 ? names : names.prefix(2) + ["…"] + names.suffix(2)
   }
 
   private var bothPrimaries: String? {

@@ -51,9 +51,15 @@ extension WaitList {
   private var returnOfNewPrimary: Occurrence? {
     guard let change = facts.change, !change.isPlanned, let free = milestones.lockFreeAt else { return nil }
     let span = Window(from: change.faultAt - 2, to: free)
-    let exit = facts.occurrences.last(.runtimeExited, member: change.newPrimary, in: span)
-    let back = exit.flatMap { facts.agents[change.newPrimary]?.signs.first(after: $0.at) }
-    return back.flatMap { (0..<5).contains(free.seconds(since: $0.at)) ? $0 : nil }
+    let signs = facts.agents[change.newPrimary]?.signs ?? []
+    if let exit = facts.occurrences.last(.runtimeExited, member: change.newPrimary, in: span) {
+      return signs.first(after: exit.at).flatMap { (0..<5).contains(free.seconds(since: $0.at)) ? $0 : nil }
+    }
+    // After a power failure, no line shows the end: its next line is that of a start, long after any lock had expired.
+    guard let back = signs.first(after: change.faultAt + 2), back.at.seconds(since: change.faultAt) > 90,
+      [.agentStarted, .dcsReconnected, .agentServerDown].contains(back.kind)
+    else { return nil }
+    return (0..<30).contains(free.seconds(since: back.at)) ? back : nil
   }
 
   /// Whether the cluster was paused until just before the new primary took the lock, which nobody had ordered.
