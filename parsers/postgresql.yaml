@@ -1356,9 +1356,10 @@ messages:
     origin: postinit.c
     pattern: '(?<error>database "(?<database>[^"]+)" does not exist)'
     event: fault.other
+    set: {reason: no_database}
     levels: [FATAL]
     examples:
-      - {line: '2026-11-23 01:47:32.267 UTC [101] FATAL:  database "nosuchdb" does not exist', fields: {database: nosuchdb, error: 'database "nosuchdb" does not exist'}, real: true}
+      - {line: '2026-11-23 01:47:32.267 UTC [101] FATAL:  database "nosuchdb" does not exist', fields: {reason: no_database, database: nosuchdb, error: 'database "nosuchdb" does not exist'}, real: true}
     near_misses:
       - '2026-11-23 01:47:32.267 UTC [101] ERROR:  database "nosuchdb" does not exist'
   - id: database_closed
@@ -2269,7 +2270,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  hot standby is not possible because max_connections = 50 is a lower setting than on the master server (its value was 100)', fields: {setting: max_connections, value: '50'}}
   - id: minimal_wal
-    meaning: Recovery cannot use this WAL because it was written with wal_level=minimal. pg_resetwal also leaves such WAL.
+    meaning: Recovery cannot use WAL that was written with wal_level=minimal or left by pg_resetwal, so this member has to be rebuilt.
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '(?<error>WAL was generated with (?<setting>wal_level)=minimal, (?:cannot continue recovering|data may be missing))'

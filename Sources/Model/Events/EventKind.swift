@@ -336,6 +336,9 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   /// A setting is wrong or breaks a rule. `setting`, `value`, `error`.
   case faultConfiguration = "fault.configuration"
   /// A fault that fits no other kind; the line is shown to the reader. `error`.
+  ///
+  /// `reason`, for the faults that have advice: `storage`, `wraparound`, `wraparound_near`, `certificate`,
+  /// `no_database`, `no_listener`.
   case faultOther = "fault.other"
 
   // MARK: Clients

@@ -95,6 +95,7 @@ public struct LineAdvice: Hashable, Sendable {
       "dropped": warning("Make a new full backup as soon as archiving works again."),
     ],
     .faultOther: [
+      "no_database": warning("Create the database, or correct its name in the client's settings."),
       "no_listener": urgent("Free the address, or correct the bind line, and start the proxy again."),
       "storage": urgent(
         "Check this disk before anything else. Until it is known to be sound, copy no data from this server over that of "
