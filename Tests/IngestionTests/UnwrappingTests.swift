@@ -223,6 +223,60 @@ import Testing
     }
   }
 
+  @Test(arguments: [600, 12_000])
+  func findsTheWritersBehindALongStream(length: Int) throws {
+    let form = try #require(Self.forms.first { $0.name == "a reply with streams and values" })
+    let log = [Entry](repeating: Self.log[0], count: length) + [Entry](repeating: Self.log[5], count: 100)
+    let lines = try Self.read("export.json", Array(form.write(log).utf8))
+    #expect(lines.map(\.source) == log.map(\.who))
+  }
+
+  @Test func takesNoOtherColumnForTheWriter() throws {
+    let rows = (0..<1000).map {
+      "\(Self.log[0].at),pg1,\($0 < 600 ? "info" : "error"),\(Self.quoted(Self.log[0].text))\n"
+    }
+    let lines = try Self.read("table.csv", Array(("at,host,level,line\n" + rows.joined()).utf8))
+    #expect(Set(lines.map(\.source)) == ["table"])
+  }
+
+  @Test(arguments: ["a reply with streams and values", "search hits over many lines", "a table, newest first"])
+  func keepsTheOrderOfLinesWithOneTime(name: String) throws {
+    let form = try #require(Self.forms.first { $0.name == name })
+    var log = Self.log.map { Entry(at: $0.at, who: "pg2", text: $0.text) }
+    log[0].who = "pg1"
+    log[3].at = log[2].at
+    let lines = try Self.read("export.txt", Array(form.write(log).utf8))
+    #expect(lines.map(\.payload) == log.map(\.text))
+  }
+
+  @Test(
+    arguments: [
+      #"{"level":"warn","ts":"2025-08-10T21:57:21.333Z","msg":"lost leader"}"#,
+      #"{"asctime": "2025-08-10 21:57:21,333", "levelname": "INFO", "message": "no action"}"#,
+    ],
+    ["a table, newest first", "search hits over many lines"]
+  )
+  func findsRecordsThatAreObjects(record: String, name: String) throws {
+    let form = try #require(Self.forms.first { $0.name == name })
+    let log = Self.log.map { Entry(at: $0.at, who: $0.who, text: record) }
+    #expect(try Self.read("export.txt", Array(form.write(log).utf8)).map(\.payload) == log.map(\.text))
+  }
+
+  @Test func sortsStreamsByTheDigitsBehindTheMilliseconds() throws {
+    let streams = [("pg1", 3, 0), ("pg2", 1, 2), ("monitor", 2, 1)].map { who, nanoseconds, index in
+      let values = "[[\"175486304133300000\(nanoseconds)\", \(Self.json(Self.log[index].text))]]"
+      return "{\"stream\": {\"container\": \"\(who)\"}, \"values\": \(values)}"
+    }
+    let lines = try Self.read("export.json", Array("{\"result\": [\(streams.joined(separator: ", "))]}".utf8))
+    #expect(lines.map(\.source) == ["pg2", "monitor", "pg1"])
+  }
+
+  @Test func findsAnObjectBehindATime() throws {
+    let record = #"{"message": "no action", "@timestamp": "2025-08-10 21:57:21,333", "levelname": "INFO"}"#
+    let lines = try Self.read("000000", Array(Self.log.map { "\($0.at) \(record)\n" }.joined().utf8))
+    #expect(lines.map(\.payload) == Self.log.map { _ in record })
+  }
+
   @Test func losesNoRowForWantOfQuotes() throws {
     let text = "at,who,line\n" + Self.log.map { "\($0.at),\($0.who),\($0.text)\n" }.joined()
     // The header is a line of nobody.

@@ -83,6 +83,7 @@ struct Framer: Sendable {
       self.width = width
     case .dockerTimestamps where found.fractionDigits < 7:
       return LineShape.beginsWithDate(bytes, found.payload) || LineShape.isRecord(bytes, found.payload)
+        || bytes.has("{\"", at: payload.at, end: payload.end)
         || current == .dockerTimestamps && found.outer?.zoneOffset == nil
     case .dockerTimestamps:
       // `docker events` prints nine digits, too, but is no collector.

@@ -44,7 +44,7 @@ struct LinePattern: Hashable, Sendable {
   /// They include the output of `failscope tail`, so that the lines that it quotes are not read twice.
   static let records = [
     "<N>J", "[K] W", "[G]_(", "[L] [G]", "L [N]", "L [N-", "L G [N]", "L G [N-", "L N G", "L G N G:", "L G | ", "L:",
-    "L G:", "L G G:", #"{"level":"#,
+    "L G:", "L G G:", #"{"level":"#, #"{""level"":"#, #"{\"level\":"#, #"{""asctime"":"#, #"{\"asctime\":"#,
     #"{"type":"event","revision""#, #"{"type":"phase","incident""#, #"{"type":"incident","action""#,
   ].map { LinePattern($0) }
 

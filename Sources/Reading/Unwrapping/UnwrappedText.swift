@@ -10,6 +10,8 @@ struct UnwrappedText: Sendable {
     var time: Stamp?
     /// The line number in the file.
     var number: Int
+    /// Where its cell begins in the file, which may be a single line, and where its time stands.
+    var cells = (line: 0, time: 0..<0)
   }
 
   private(set) var bytes: [UInt8] = []
@@ -34,10 +36,10 @@ struct UnwrappedText: Sendable {
     }
     // A larger sample shows the columns better than the first block did.
     let known = Wrapping(text.prefix(1 << 20)).flatMap { $0.isLike(wrapping) ? $0 : nil }
-    self = UnwrappedText(rows: text, known ?? wrapping)
+    self = UnwrappedText(rows: text, (known ?? wrapping).withWriters(of: text))
     guard !lines.isEmpty else { return nil }
     if wrapping.isNested, let inner = Wrapping(bytes.prefix(1 << 20)) { unwrap(inner) }
-    putInOrder()
+    putInOrder(text)
     if hasExportTimes { for index in lines.indices { lines[index].time = nil } }
   }
 
@@ -49,7 +51,8 @@ struct UnwrappedText: Sendable {
       guard let cell = row.last(where: { $0.column == wrapping.line }), !text[cell.text].elementsEqual(wrapping.title),
         cell.text.lowerBound != latest
       else { return }
-      let time = row.last { $0.column == wrapping.time }.flatMap { stamps.read(text.span, $0.text) }
+      let printed = row.last { $0.column == wrapping.time }?.text
+      let time = printed.flatMap { stamps.read(text.span, $0) }
       let writer = row.last { $0.column == wrapping.name }.map { text[$0.text] }
       if let writer, index[writer] == nil { index[writer] = index.count }
       // Continuation lines have no prefix.
@@ -63,7 +66,8 @@ struct UnwrappedText: Sendable {
       cell.encoding.append(cell.text, to: &plain, from: text.span)
       plain.removeLast(plain.count - EscapeSequences.strip(&plain, 0, plain.count))
       for line in plain.lines {
-        lines.append(Line(text: bytes.count..<bytes.count + line.count, name: name, time: time, number: number))
+        let place = bytes.count..<bytes.count + line.count
+        lines.append(Line(text: place, name: name, time: time, number: number, cells: (latest, printed ?? 0..<0)))
         bytes += plain[line] + [0x0A]
       }
     }
@@ -75,7 +79,7 @@ struct UnwrappedText: Sendable {
     var inner = UnwrappedText(rows: bytes, wrapping)
     for index in inner.lines.indices {
       let outer = lines[inner.lines[index].number - 1]
-      inner.lines[index].number = outer.number
+      (inner.lines[index].number, inner.lines[index].cells) = (outer.number, outer.cells)
       inner.lines[index].time = inner.lines[index].time ?? outer.time
       if inner.lines[index].name < 0, outer.name >= 0 { inner.lines[index].name = inner.names.count + outer.name }
     }
@@ -84,21 +88,22 @@ struct UnwrappedText: Sendable {
   }
 
   /// Viewers show the newest line first, and stores return one writer after the other.
-  private mutating func putInOrder() {
+  private mutating func putInOrder(_ file: [UInt8]) {
     let times = lines.compactMap { $0.time?.time }
-    guard times.count == lines.count, let first = times.first, let last = times.last else { return }
-    let order = lines.indices.sorted { left, right in
+    guard times.count == lines.count else { return }
+    let isNewestFirst = zip(times, times.dropFirst()).reduce(0) { $0 + ($1.0 - $1.1).signum() } > 0
+    lines = lines.indices.sorted { left, right in
       if times[left] != times[right] { return times[left] < times[right] }
-      // Lines of one row keep their order.
-      return first > last && lines[left].number != lines[right].number ? left > right : left < right
-    }
-    lines = order.map { lines[$0] }
+      // Digits behind the milliseconds decide, and lines of one row keep their order.
+      let (one, other) = (lines[left].cells, lines[right].cells)
+      if file[one.time] != file[other.time] { return file[one.time].lexicographicallyPrecedes(file[other.time]) }
+      return isNewestFirst && one.line != other.line ? left > right : left < right
+    }.map { lines[$0] }
   }
 
   /// Whether the times are those of the export, which span much less than the lines' own.
   private var hasExportTimes: Bool {
-    var stamps = StampReader()
-    var (own, outer): ([Int64], [Int64]) = ([], [])
+    var (stamps, own, outer) = (StampReader(), [Int64](), [Int64]())
     for line in lines {
       var cursor = LineCursor(line.text)
       if !LineShape.isRecord(bytes.span, line.text) {

@@ -34,6 +34,7 @@ struct Wrapping: Sendable {
   private(set) var isNested = false
   /// The number of cells that begin with a record.
   private var records = 0
+  private var titles: [UInt64: String] = [:]
 
   /// Nil for an ordinary log.
   init?(_ head: ArraySlice<UInt8>) {
@@ -45,15 +46,11 @@ struct Wrapping: Sendable {
     guard !Self.isLog(text) else { return nil }
     // The sample may end inside a string that holds a whole log.
     func nested(_ form: Form?) -> Wrapping? { form.flatMap { Wrapping($0, in: text + [.quote], isNested: true) } }
-    var found: [Wrapping] = []
     let isList = text.first == UInt8(ascii: "[") && text.count > 1 && !text[1].isNameByte
-    if isList || text.first == UInt8(ascii: "{") {
-      found = [Wrapping(.json, in: text) ?? nested(.json)].compactMap(\.self)
-    }
+    let isJSON = isList || text.first == UInt8(ascii: "{")
+    var found = isJSON ? [Wrapping(.json, in: text) ?? nested(.json)].compactMap(\.self) : []
     if found.isEmpty { found = Self.forms(of: text).compactMap { Wrapping($0, in: text) } }
-    if found.isEmpty {
-      found = [nested(.json), nested(Self.table(text, separator: UInt8(ascii: ",")))].compactMap(\.self)
-    }
+    if found.isEmpty { found = [.json, Self.table(text, separator: UInt8(ascii: ","))].compactMap(nested) }
     // The sample's last record is truncated, so the counts may differ a little.
     let most = found.map(\.records).max() ?? 0
     let good = found.filter { $0.records * 10 >= most * 9 - 10 }
@@ -174,10 +171,9 @@ struct Wrapping: Sendable {
     func holdsRecord(_ cell: Cell) -> Bool {
       cell.holdsRecord(text.span) || isNested && LineShape.record(in: text.span, cell.text) != nil
     }
-    var rows: [[Cell]] = []
-    var reader = RowReader(titles: [:])
+    var (reader, rows) = (RowReader(titles: [:]), [[Cell]]())
     guard reader.read(text, as: form, { rows.append($0) }), !rows.isEmpty else { return nil }
-    var titles = reader.titles ?? [:]
+    titles = reader.titles ?? [:]
     if case .table(_, let width) = form, let first = rows.firstIndex(where: { $0.count == width }) {
       rows.removeFirst(first)
       // Without a header, the first row is data.
@@ -205,15 +201,29 @@ struct Wrapping: Sendable {
     title = Array((titles[line] ?? "").utf8)
     records = rows.count { row in row.last { $0.column == line }.map(holdsRecord) ?? false }
     guard records > 0 else { return nil }
-    findTimeAndName(text, rows, columns, titles)
+    findTimeAndName(text, rows, columns)
   }
 
-  private mutating func findTimeAndName(
-    _ text: [UInt8],
-    _ rows: [[Cell]],
-    _ columns: [UInt64],
-    _ titles: [UInt64: String]
-  ) {
+  /// Stores return one writer after the other, so the first rows may show only one.
+  func withWriters(of text: [UInt8]) -> Wrapping {
+    let columns = titles.keys.filter { Self.place(of: titles[$0]) < Self.writers.count }.sorted()
+    guard name == nil, !columns.isEmpty else { return self }
+    var (reader, rows, next, spread) = (RowReader(), [[Cell]](), 0, self)
+    reader.read(text, as: form) { row in
+      guard let cell = row.last(where: { $0.column == line })?.text, cell.lowerBound >= next else { return }
+      if !text[cell].elementsEqual(title) { rows.append(row) }
+      next = cell.lowerBound + text.count / Self.samples
+    }
+    spread.findTimeAndName(text, rows, columns + [time].compactMap(\.self))
+    return spread.name == nil ? self : spread
+  }
+
+  private static func place(of title: String?) -> Int {
+    let letters = (title ?? "").lowercased().filter(\.isLetter)
+    return writers.firstIndex { letters.contains($0) } ?? writers.count
+  }
+
+  private mutating func findTimeAndName(_ text: [UInt8], _ rows: [[Cell]], _ columns: [UInt64]) {
     let sample = rows.prefix(Self.samples).filter { row in row.count > 1 && row.contains { $0.column == line } }
     var times: [(column: UInt64, distinct: Int, length: Int)] = []
     var names: [(column: UInt64, rank: (Int, Int, Int))] = []
@@ -225,9 +235,7 @@ struct Wrapping: Sendable {
       if readsTimes(text.span, cells) {
         times.append((column, distinct, texts[0].count))
       } else if 2..<max(8, sample.count / 4) ~= distinct, texts.count(where: Self.isName) * 10 >= texts.count * 9 {
-        let title = (titles[column] ?? "").lowercased().filter(\.isLetter)
-        let place = Self.writers.firstIndex { title.contains($0) } ?? Self.writers.count
-        names.append((column, (-distinct, place, texts.map(\.count).min() ?? 0)))
+        names.append((column, (-distinct, Self.place(of: titles[column]), texts.map(\.count).min() ?? 0)))
       }
     }
     // Prefers the time with the most distinct values, then the longest.
