@@ -34,7 +34,8 @@ struct ScenarioLog {
         files[name, default: ""] += text + "\n"
       }
     }
-    return files
+    guard scenario.value("framing") == "newest first" else { return files }
+    return files.mapValues { $0.split(separator: "\n").reversed().joined(separator: "\n") + "\n" }
   }
 
   private func entries(of line: String, order: Int) -> [Entry] {

@@ -36,11 +36,11 @@ extension PhaseReader {
   var rejoins: [Phase] {
     facts.draft.lostMembers.compactMap { member in
       let after = Window(from: facts.draft.lossOf(member), to: facts.window.to)
-      // Before version 12, PostgreSQL's first line is about how it had stopped.
-      let starts: [EventKind] = [
-        .serverStarting, .serverLaunched, .serverStartRequested, .serverWasInterrupted, .serverWasShutDown,
-      ]
-      guard let start = facts.occurrences.of(starts, member: member, in: after).first else { return nil }
+      let start =
+        facts.occurrences.first(.serverStarting, .serverLaunched, .serverStartRequested, member: member, in: after)
+        // Before version 12, PostgreSQL's first line is about how it had stopped.
+        ?? facts.occurrences.first(.serverWasInterrupted, .serverWasShutDown, member: member, in: after)
+      guard let start else { return nil }
       let back = facts.observations.restoration(of: member, after: after.from)
       let to = edge(at: back, .replicationStreaming, .agentHeartbeat, .clusterMemberListed)
       return phase(.rejoin, member: member, from: Edge(start), to: to) {
