@@ -52,6 +52,22 @@ import Testing
     #expect(clocks[1].offset == nil || clocks[1].offset == 0)
   }
 
+  /// The server's own file has no heartbeats, and the client never writes again after the second crash.
+  @Test func aCrashShowsThatTheServerWasRunning() {
+    var log = LogWriter()
+    let primary = log.source("pg1", framing: .plain)
+    let client = log.source("monitor", input: 1, framing: .plain)
+    for time: Int64 in [60_000, 90_000] {
+      log.line(primary, time, event: .serverBackendCrashed, role: .server)
+      log.line(primary, time + 300, event: .serverReady, role: .server)
+    }
+    for time in stride(from: Int64(500), to: 120_000, by: 1000) {
+      let fails = time == 60_500 || time > 90_000
+      log.line(client, time, event: fails ? .clientWriteFailed : .clientWriteSucceeded, role: .client)
+    }
+    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
+  }
+
   /// The standby starts, follows its primary and is promoted, but never logs the end of the stream.
   @Test func theStartOfAStandbyIsNoEndOfService() {
     var log = LogWriter()

@@ -21,6 +21,17 @@ import Testing
     #expect(result.events.map(\.event.arrival) == [0, 1, 2, 3])
   }
 
+  /// A spreadsheet keeps only the minutes of the collector's time.
+  @Test func toolOutputFollowsItsLineWithinTheCollectorsMinute() {
+    var log = LogWriter()
+    let member = log.source("pg2")
+    let minutes = Style(resolution: 60_000)
+    log.line(member, 20_000, outer: minutes)
+    log.line(member, 20_001, isStamped: false, outer: minutes)
+    log.line(member, 20_010, outer: minutes)
+    #expect(at(log.chronology(), 1) == 20_000)
+  }
+
   @Test func consoleLinesStandWithTheSyslogLineAfterThem() {
     var log = LogWriter()
     let proxy = log.source("haproxy")

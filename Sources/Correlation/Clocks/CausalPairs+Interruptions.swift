@@ -129,7 +129,10 @@ private struct Service {
       .serverShutDown, .serverBackendCrashed, .serverResettingSessions, .serverWasInterrupted, .serverWasShutDown,
       .replicationTerminated, .replicationBroken,
     ],
-    signs: [.agentHeartbeat, .serverReady, .serverReadyReadOnly, .replicationStreaming]
+    signs: [
+      .agentHeartbeat, .serverReady, .serverReadyReadOnly, .replicationStreaming, .serverBackendCrashed,
+      .serverResettingSessions, .serverShutdownRequested,
+    ]
   )
   static let proxy = Service(
     start: .proxyStarting,

@@ -32,10 +32,11 @@ struct Placement {
       if let own = corrected.own[index], own.isFine { return own.at }
       return corrected.outer(at: index).flatMap { $0.isFine ? $0.at : nil }
     }
+    func width(_ mark: Int) -> Int64 { corrected.own[mark] != nil ? marks[mark].ownWidth : marks[mark].outerWidth }
     let coarse = marks.indices.filter { index in
       // The collector's time may lack milliseconds, too.
       guard let time = corrected.own[index] ?? corrected.outer(at: index), !time.isFine else { return false }
-      return (corrected.own[index] != nil ? marks[index].ownWidth : marks[index].outerWidth) >= 900
+      return width(index) >= 900
     }
     guard !coarse.isEmpty else { return }
     // Their neighbours are from the same input if its lines are in order, else from the same source.
@@ -54,7 +55,8 @@ struct Placement {
         times[index] = Self.narrowed(time, from: other - Self.slack, to: other + Self.slack, best: other)
       } else {
         let before = Self.nearest(to: index, neighbours.before, fine)
-        times[index] = Self.narrowed(time, before: before, after: Self.nearest(to: index, neighbours.after, fine))
+        let after = Self.nearest(to: index, neighbours.after, fine)
+        times[index] = Self.narrowed(time, width: width(index), before: before, after: after)
       }
     }
   }
@@ -72,10 +74,11 @@ struct Placement {
 
   private static func narrowed(
     _ coarse: Time,
+    width: Int64,
     before: (time: Int64, later: Int64)?,
     after: (time: Int64, later: Int64)?
   ) -> Time {
-    let range = coarse.at...(coarse.at + 999)
+    let range = coarse.at...(coarse.at + width)
     func inRange(_ time: Int64?) -> Int64? { time.flatMap { range.contains($0) ? $0 : nil } }
     let best = inRange(before?.time) ?? inRange(after?.time) ?? coarse.at
     // The mark is not later than the next time, or the one after that if the next line is late.
