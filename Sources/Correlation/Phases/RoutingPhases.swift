@@ -129,7 +129,7 @@ extension IncidentFacts {
     guard let start = ready ?? (isStopped ? nil : milestones.faultAt ?? start) else { return nil }
     let limit = milestones.clientRecoveredAt ?? draft.serviceEnd ?? observations.lastAt
     let window = Window(from: start, to: limit).widened(bySeconds: 1)
-    let closed = observations.poolers.serverClosed.within(Window(from: window.from, to: limit))
+    let closed = observations.poolers.serverClosed.within(window)
     let ends = Dictionary(grouping: closed) { $0[.pointer] }
     // A connection that breaks before clients work again did not reach the primary.
     let reached = observations.poolers.serverConnected.within(window).filter { connection in
