@@ -321,7 +321,7 @@ struct DisturbanceFinder {
   }
 
   private func isExit(_ exit: Occurrence, of source: SourceID) -> Bool {
-    exit[.name] == observations.name(of: source)
+    exit[.name]?.isContainer(ofSource: observations.name(of: source)) ?? false
   }
 
   private func wasSeen(_ source: SourceID, before instant: Instant) -> Bool {

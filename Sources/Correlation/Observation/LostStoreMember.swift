@@ -23,7 +23,7 @@ public struct LostStoreMember: Sendable {
     let isBack = signs.contains { sign in
       guard sign.index > loss.index else { return false }
       if sign.kind == .dcsPeerRestored { return peer != nil && sign[.peer] == peer }
-      guard sources[sign.source]?.name == found else { return false }
+      guard let own = sources[sign.source]?.name, found.isContainer(ofSource: own) else { return false }
       // A member may still report a leader while it shuts down.
       return sign.kind == .dcsStarting || sign.kind == .dcsReady || sign.at.seconds(since: loss.at) > 10
     }
@@ -37,6 +37,11 @@ public struct LostStoreMember: Sendable {
     let parts = addresses.first?.split(separator: "/") ?? []
     return parts.count > 1 ? parts[1].split(separator: ":").first.map(String.init) : nil
   }
+}
+
+extension String {
+  /// Compose leaves the project's name out of its prefix, but not out of `shop_etcd2_1 exited`.
+  func isContainer(ofSource name: String) -> Bool { self == name || hasSuffix("_" + name) || hasSuffix("-" + name) }
 }
 
 extension Occurrence {

@@ -50,7 +50,7 @@ public final class Observations: Sendable {
     holes = LogHoles(chronology, contents)
     clients = ClientHistory(occurrences, logEnd: last, holes: holes)
     proxies = ProxyHistory(occurrences, directory: directory)
-    poolers = PoolerHistory(occurrences, sightings: chronology.sightings)
+    poolers = PoolerHistory(occurrences, sightings: chronology.sightings, contents: contents)
     store = StoreHistory(occurrences, contents: contents, sources: sources)
   }
 

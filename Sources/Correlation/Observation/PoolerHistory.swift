@@ -1,4 +1,4 @@
-public import Model
+import Model
 
 /// The events of all poolers.
 public struct PoolerHistory: Sendable {
@@ -10,15 +10,19 @@ public struct PoolerHistory: Sendable {
   /// Failed connection attempts to the server in time order.
   let failedAttempts: [PoolerAttempts.Attempt]
 
-  public init(_ occurrences: Occurrences, sightings: [[Instant]]) {
+  init(_ occurrences: Occurrences, sightings: [[Instant]], contents: [SourceContent]) {
     serverConnected = occurrences.of(.poolerServerConnected)
     serverClosed = occurrences.of(.poolerServerClosed)
     clientsFailed = occurrences.of(.poolerClientFailed)
     failedAttempts = PoolerAttempts.failures(in: occurrences.of(.poolerServerConnected, .poolerServerClosed))
-    downs = Self.downs(occurrences, sightings: sightings)
+    downs = Self.downs(occurrences, sightings, contents)
   }
 
-  private static func downs(_ occurrences: Occurrences, sightings: [[Instant]]) -> [(window: Window, by: Occurrence)] {
+  private static func downs(
+    _ occurrences: Occurrences,
+    _ sightings: [[Instant]],
+    _ contents: [SourceContent]
+  ) -> [(window: Window, by: Occurrence)] {
     var result: [(window: Window, by: Occurrence)] = []
     for occurrence in occurrences.of(.poolerStopping, .poolerStarting) {
       if let last = result.last, last.window.contains(occurrence.at) {
@@ -29,7 +33,8 @@ public struct PoolerHistory: Sendable {
       case .poolerStopping:
         result.append((Window(from: occurrence.at, to: nil), occurrence))
       default:
-        // A start without an earlier end means that the process died, unless the log begins here.
+        // A start without an earlier end means that the process died, unless its log begins here.
+        if contents[occurrence.source]?.poolersFirstLine == occurrence.event.arrival { continue }
         let seen = sightings[occurrence.source] ?? []
         let limit = occurrence.at - 0.5
         let earlier = seen[..<seen.partition { $0 >= limit }].last

@@ -13,6 +13,9 @@ struct SourceContent {
   /// Whether it has lines of an agent.
   private(set) var isAgents = false
   private(set) var isClients = false
+  /// The arrival of the pooler's first line, if other programs have logged here before it.
+  private(set) var poolersFirstLine: Int?
+  private var hasPooler = false
   private var hasServersTime = false
   private var hasFailedStart = false
   private var isOperated = false
@@ -40,8 +43,9 @@ struct SourceContent {
   var name: String? { names.count == 1 ? names.first : nil }
 
   private mutating func add(_ event: Event) {
-    isSilent = false
     let role = event.role
+    if role == .pooler, !hasPooler { (hasPooler, poolersFirstLine) = (true, isSilent ? nil : event.arrival) }
+    isSilent = false
     if event.kind == .dcsMemberChanged, role != .dcs { isStore = true }
     if role == .agent || role == .runtime { managers.insert(event.component.name) }
     // Only CloudNativePG's instance manager wraps its server's records.
