@@ -73,8 +73,7 @@ public struct Leadership: Sendable {
       && occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0[.status]?.holds("wrong status") == true }
     logged = occurrences.members.reduce(into: [:]) { logged, member in
       let signs = occurrences.list(ofMember: member).filter { $0.role == .agent }
-      let isVerbose = signs.contains { $0.event.level.map { $0 < .warning } ?? Self.aboutLock.contains($0.kind) }
-      guard isVerbose, let first = signs.first, let last = signs.last else { return }
+      guard signs.contains(where: Self.isVerbose), let first = signs.first, let last = signs.last else { return }
       logged[member] = first.at...max(first.at, last.at)
     }
     for occurrence in occurrences.of(Self.relevant) { apply(occurrence, directory: directory, logStart: start) }
@@ -91,6 +90,11 @@ public struct Leadership: Sendable {
   /// The leader at an instant, even if it had already stepped down.
   public func leader(at instant: Instant) -> String? {
     (terms.last(upTo: instant) ?? terms.first)?.member
+  }
+
+  /// Whether an agent's line shows that it logs more than warnings.
+  static func isVerbose(_ line: Occurrence) -> Bool {
+    line.event.level.map { $0 < .warning } ?? aboutLock.contains(line.kind)
   }
 
   /// Only a verbose agent logs these; its other lines without a level may be the rest of a warning.

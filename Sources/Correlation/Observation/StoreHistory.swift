@@ -123,8 +123,19 @@ public struct StoreHistory: Sendable {
         if occurrence.kind != .dcsReconnected { open[member] = nil }
       }
     }
-    for index in open.values { spans[index].window.to = nil }
+    for index in open.values where !hasFallenQuiet(spans[index], occurrences) { spans[index].window.to = nil }
     return spans
+  }
+
+  /// An agent that logs only warnings repeats its failure in every round, and does not say when the DCS is back.
+  private static func hasFallenQuiet(
+    _ span: (member: String, window: Window, by: Occurrence),
+    _ occurrences: Occurrences
+  ) -> Bool {
+    let lines = occurrences.list(ofMember: span.member)
+    guard let failure = span.window.to, !lines.contains(where: { $0.role == .agent && Leadership.isVerbose($0) })
+    else { return false }
+    return lines.contains { $0.source == span.by.source && $0.at.seconds(since: failure) > Leadership.lockLifetime }
   }
 
   private static func spansWithoutQuorum(_ occurrences: Occurrences) -> [(window: Window, by: Occurrence)] {
