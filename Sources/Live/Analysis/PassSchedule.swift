@@ -33,7 +33,6 @@ struct PassSchedule: Sendable {
   mutating func end(took seconds: Double, uptime: Double) {
     isPassRunning = false
     earliest = max(earliest, uptime + seconds * options.pause)
-    if let pending { note(isNotable: pending, uptime: uptime) }
-    pending = nil
+    if let isNotable = pending.take() { note(isNotable: isNotable, uptime: uptime) }
   }
 }

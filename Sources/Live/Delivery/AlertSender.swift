@@ -182,11 +182,8 @@ public final class AlertSender: Sendable {
     case .failed(let reason):
       // Another reminder will follow.
       if alert.isReminder { finish(alert) { _ in } } else { retry(alert, reason) }
-      let isNew = state.withLock { state in
-        defer { state.lastError = reason }
-        return state.lastError != reason
-      }
-      if isNew { warn("\(name): \(reason); trying again.") }
+      let lastError = state.withLock { exchange(&$0.lastError, with: reason) }
+      if reason != lastError { warn("\(name): \(reason); trying again.") }
     }
   }
 
@@ -212,8 +209,7 @@ public final class AlertSender: Sendable {
   private func recover() {
     let wasFailing = state.withLock { state in
       state.queue.cancelBackoff()
-      defer { state.lastError = nil }
-      return state.lastError != nil
+      return state.lastError.take() != nil
     }
     if wasFailing { warn("\(name): notices arrive again.") }
   }

@@ -43,15 +43,11 @@ final class FollowedFiles {
     return add(identity)
   }
 
-  func takeDeleted() -> [Int] {
-    defer { deleted = [] }
-    return deleted
-  }
+  func takeDeleted() -> [Int] { exchange(&deleted, with: []) }
 
   func read(uptime: Double) -> [FollowedInputs.Arrival] {
     if uptime >= nextScan, paths.canGrow || !unreadable.isEmpty { scan(uptime) }
-    defer { pending = [] }
-    return pending
+    return exchange(&pending, with: [])
       + logs.flatMap { log in
         log.read().map { FollowedInputs.Arrival(input: log.input, event: $0, place: log.place) }
       }

@@ -75,10 +75,7 @@ final class FollowedLog {
   }
 
   private func readNext() -> [FollowerEvent] {
-    if !events.isEmpty {
-      defer { events = [] }
-      return events
-    }
+    if !events.isEmpty { return exchange(&events, with: []) }
     if let file = compressed {
       if let bytes = file.read() { return [.bytes(bytes)] }
       compressed = nil

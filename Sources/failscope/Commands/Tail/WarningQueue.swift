@@ -10,10 +10,5 @@ final class WarningQueue: Sendable {
     waiting.withLock { if $0.count < Self.limit { $0.append(warning) } }
   }
 
-  func take() -> [String] {
-    waiting.withLock { list in
-      defer { list = [] }
-      return list
-    }
-  }
+  func take() -> [String] { waiting.withLock { exchange(&$0, with: []) } }
 }
