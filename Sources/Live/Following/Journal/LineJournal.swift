@@ -6,19 +6,10 @@ import Synchronization
 ///
 /// It writes on its own queue, so that a hanging disk delays no alert.
 public final class LineJournal: Sendable {
-  private struct Chunk {
-    var input: InputIdentity
-    var bytes: [UInt8]
-    var place: FileOffset?
-    /// Whether the file ends after these bytes.
-    var isEnd = false
-  }
-
   private struct Backlog {
-    var chunks: [Chunk] = []
+    /// A write is scheduled while there are any.
+    var chunks: [JournalChunk] = []
     var size = 0
-    var isScheduled = false
-    var warnings: [String] = []
   }
 
   /// How long the lines are kept at least, if their size allows it, in seconds.
@@ -31,6 +22,7 @@ public final class LineJournal: Sendable {
   private static let maximumBacklog = 64 << 20
 
   private let backlog = Mutex(Backlog())
+  private let warnings = Mutex<[String]>([])
   /// The offset at which each input last paused.
   private let idle = Mutex<[InputIdentity: FileOffset]>([:])
   private let writer: Mutex<SegmentWriter>
@@ -47,12 +39,12 @@ public final class LineJournal: Sendable {
   /// Queues an arrival for writing.
   public func record(_ arrival: FollowedInputs.Arrival, of input: InputIdentity) {
     switch arrival.event {
-    case .bytes(let bytes): add(Chunk(input: input, bytes: bytes, place: arrival.place))
-    case .fileEnded: add(Chunk(input: input, bytes: [], place: nil, isEnd: true))
+    case .bytes(let bytes): add(JournalChunk(input: input, bytes: bytes, place: arrival.place))
+    case .fileEnded: add(JournalChunk(input: input, bytes: [], place: nil, isEnd: true))
     case .paused:
       // The position of an idle log must be saved, too.
       guard let place = arrival.place, idle.withLock({ $0.updateValue(place, forKey: input) != place }) else { return }
-      add(Chunk(input: input, bytes: [], place: place))
+      add(JournalChunk(input: input, bytes: [], place: place))
     case .note, .finished: return
     }
   }
@@ -62,12 +54,7 @@ public final class LineJournal: Sendable {
     queue.async { [self] in writer.withLock { $0.keptSince = seconds } }
   }
 
-  public func takeWarnings() -> [String] {
-    backlog.withLock { backlog in
-      defer { backlog.warnings = [] }
-      return backlog.warnings
-    }
-  }
+  public func takeWarnings() -> [String] { warnings.withLock { exchange(&$0, with: []) } }
 
   /// Writes the backlog; gives up after five seconds if the disk hangs.
   public func finish() {
@@ -87,12 +74,13 @@ public final class LineJournal: Sendable {
     }
   }
 
-  private func add(_ chunk: Chunk) {
+  private func add(_ chunk: JournalChunk) {
     let mustSchedule = backlog.withLock { backlog in
       guard backlog.size <= Self.maximumBacklog else {
-        if backlog.warnings.isEmpty { backlog.warnings.append("the disk is too slow to keep the lines.") }
+        warnings.withLock { if $0.isEmpty { $0.append("the disk is too slow to keep the lines.") } }
         return false
       }
+      let isFirst = backlog.chunks.isEmpty
       backlog.size += chunk.bytes.count
       let last = backlog.chunks.lastIndex { $0.input == chunk.input }
       if let last, !backlog.chunks[last].isEnd, backlog.chunks[last].place?.path == chunk.place?.path,
@@ -103,29 +91,14 @@ public final class LineJournal: Sendable {
       } else {
         backlog.chunks.append(chunk)
       }
-      defer { backlog.isScheduled = true }
-      return !backlog.isScheduled
+      return isFirst
     }
     if mustSchedule { queue.asyncAfter(deadline: .now() + Self.delay) { [self] in flush() } }
   }
 
   private func flush() {
-    let chunks = backlog.withLock { backlog in
-      defer {
-        backlog.chunks = []
-        backlog.size = 0
-        backlog.isScheduled = false
-      }
-      return backlog.chunks
-    }
-    guard !chunks.isEmpty else { return }
-    let failure = writer.withLock { writer in
-      for chunk in chunks {
-        writer.add(chunk.bytes, of: chunk.input, place: chunk.place, isEnd: chunk.isEnd)
-      }
-      return writer.write()
-    }
-    guard let failure else { return }
-    backlog.withLock { $0.warnings.append("the lines cannot be kept: \(failure).") }
+    let chunks = backlog.withLock { exchange(&$0, with: Backlog()).chunks }
+    guard !chunks.isEmpty, let failure = writer.withLock({ $0.write(chunks) }) else { return }
+    warnings.withLock { $0.append("the lines cannot be kept: \(failure).") }
   }
 }

@@ -1,5 +1,15 @@
 import Reading
 import Glibc
+import SystemPackage
+
+/// Bytes of an input that wait to be written.
+struct JournalChunk {
+  var input: InputIdentity
+  var bytes: [UInt8]
+  var place: FileOffset?
+  /// Whether the file has ended; such a chunk has no bytes.
+  var isEnd = false
+}
 
 /// Writes the journal's files, and deletes the oldest ones.
 struct SegmentWriter: Sendable {
@@ -30,19 +40,18 @@ struct SegmentWriter: Sendable {
   }
 
   /// Adds a record to the next write.
-  mutating func add(_ bytes: [UInt8], of input: InputIdentity, place: FileOffset?, isEnd: Bool) {
+  private mutating func add(_ chunk: JournalChunk) {
     let now = Double(time(nil))
     if file < 0 || size + buffer.count >= limit / Self.files || now - begunAt > Self.maximumAge { rotate(now) }
-    let index = inputs.firstIndex { $0.identity == input } ?? inputs.count
-    if index == inputs.count { inputs.append(InputCheckpoint(identity: input)) }
-    if !isEnd, !bytes.isEmpty || place != inputs[index].place {
-      let number = name(input, path: place?.path)
-      append(.bytes(number, offset: place?.offset, bytes))
-      inputs[index].read(bytes, to: place)
+    let index = inputs.firstIndex { $0.identity == chunk.input } ?? inputs.count
+    if index == inputs.count { inputs.append(InputCheckpoint(identity: chunk.input)) }
+    if chunk.isEnd {
+      append(.end(name(chunk.input, path: nil)))
+      inputs[index].endFile()
+    } else if !chunk.bytes.isEmpty || chunk.place != inputs[index].place {
+      append(.bytes(name(chunk.input, path: chunk.place?.path), offset: chunk.place?.offset, chunk.bytes))
+      inputs[index].read(chunk.bytes, to: chunk.place)
     }
-    guard isEnd else { return }
-    append(.end(name(input, path: nil)))
-    inputs[index].endFile()
   }
 
   /// Returns the input's number in this segment, after declaring the input and its path if they are new.
@@ -54,8 +63,9 @@ struct SegmentWriter: Sendable {
     return known.number
   }
 
-  /// Writes the buffer; returns the error only for the first of consecutive failures.
-  mutating func write() -> String? {
+  /// Returns the error only for the first of consecutive failures.
+  mutating func write(_ chunks: [JournalChunk]) -> String? {
+    for chunk in chunks { add(chunk) }
     defer { buffer.removeAll(keepingCapacity: buffer.capacity < 1 << 20) }
     guard file >= 0, put(buffer) else {
       let reason = Descriptor.lastFailure
@@ -108,14 +118,5 @@ struct SegmentWriter: Sendable {
     }
   }
 
-  private func put(_ bytes: [UInt8]) -> Bool {
-    var written = 0
-    while written < bytes.count {
-      let count = bytes.withUnsafeBytes { Glibc.write(file, $0.baseAddress.map { $0 + written }, $0.count - written) }
-      if count < 0, errno == EINTR { continue }
-      guard count > 0 else { return false }
-      written += count
-    }
-    return true
-  }
+  private func put(_ bytes: [UInt8]) -> Bool { (try? FileDescriptor(rawValue: file).writeAll(bytes)) != nil }
 }
