@@ -23,11 +23,9 @@ public struct JournalReader: Sendable {
     isTruncated = names.first != Segment.name(1)
     for name in names {
       var paths: [Int: String] = [:]
-      var inputs = inputs
       let isReadable = Self.forEachRecord("\(folder)/\(name)", &inputs) { inputs, input, record in
         inputs[input].note(record, path: &paths[input])
       }
-      self.inputs = inputs
       if !isReadable { unreadable.append("\(folder)/\(name)") }
     }
   }
@@ -56,10 +54,10 @@ public struct JournalReader: Sendable {
     for name in names {
       _ = try Self.forEachRecord("\(folder)/\(name)", &inputs) { _, input, record in
         switch record {
-        case .bytes(_, _, let bytes):
+        case .bytes(_, let bytes):
           let isWhole = !begun.insert(input).inserted || !isTruncated
           try take(input, .bytes(isWhole ? bytes : Array(bytes.drop { $0 != 0x0A }.dropFirst())))
-        case .place(_, _, let tail): if tail.last == 0x0A { begun.insert(input) }
+        case .place(_, let tail): if tail.last == 0x0A { begun.insert(input) }
         case .end: try take(input, .fileEnded)
         case .input, .file: return
         }
@@ -80,9 +78,9 @@ public struct JournalReader: Sendable {
     // A power cut may have left less than the first line.
     if bytes.count >= position, !bytes.starts(with: Segment.head) { return false }
     var indices: [Int: Int] = [:]
-    while position < bytes.count, let record = JournalRecord(bytes, at: &position) {
-      if case .input(let number, let identity) = record { indices[number] = index(of: identity, in: &inputs) }
-      if let input = indices[record.number] { try take(&inputs, input, record) }
+    while position < bytes.count, let (number, record) = JournalRecord.parse(bytes, at: &position) {
+      if case .input(let identity) = record { indices[number] = index(of: identity, in: &inputs) }
+      if let input = indices[number] { try take(&inputs, input, record) }
     }
     return true
   }
@@ -105,8 +103,8 @@ extension InputCheckpoint {
   fileprivate mutating func note(_ record: JournalRecord, path: inout String?) {
     switch record {
     case .input: return
-    case .file(_, let file): path = file
-    case .bytes(_, let offset, let bytes), .place(_, let offset, let bytes):
+    case .file(let file): path = file
+    case .bytes(let offset, let bytes), .place(let offset, let bytes):
       read(bytes, to: offset.flatMap { offset in path.map { FileOffset(path: $0, offset: offset) } })
     case .end: endFile()
     }

@@ -1,37 +1,28 @@
 import Model
 import Reading
 
-/// A record in a segment: a line of text, followed by a payload for `bytes` and `place`.
-enum JournalRecord: Hashable {
-  /// An input, and its number in this file.
-  case input(Int, InputIdentity)
+/// A record in a segment: a line of text with the number of its input, followed by a payload for `bytes` and `place`.
+enum JournalRecord {
+  /// The input that has this number in the file.
+  case input(InputIdentity)
   /// The file from which the input's next bytes are.
-  case file(Int, String)
+  case file(String)
   /// `offset` is the position after the bytes in their file.
-  case bytes(Int, offset: Int?, [UInt8])
+  case bytes(offset: Int?, [UInt8])
   /// A position from an earlier segment, and the last bytes before it.
-  case place(Int, offset: Int?, [UInt8])
+  case place(offset: Int?, [UInt8])
   /// The input's file has ended, and another one follows.
-  case end(Int)
+  case end
 
-  /// The number of the input.
-  var number: Int {
+  func encoded(number: Int) -> [UInt8] {
     switch self {
-    case .input(let number, _), .file(let number, _), .bytes(let number, _, _), .place(let number, _, _),
-      .end(let number):
-      number
-    }
-  }
-
-  var encoded: [UInt8] {
-    switch self {
-    case .input(let number, let identity):
+    case .input(let identity):
       let program = identity.program.map { "\t" + Self.escaped($0) } ?? ""
       return Array("input\t\(number)\t\(Self.escaped(identity.path))\t\(Self.escaped(identity.name))\(program)\n".utf8)
-    case .file(let number, let path): return Array("file\t\(number)\t\(Self.escaped(path))\n".utf8)
-    case .bytes(let number, let offset, let bytes): return Self.encoded("bytes", number, offset, bytes)
-    case .place(let number, let offset, let bytes): return Self.encoded("place", number, offset, bytes)
-    case .end(let number): return Array("end\t\(number)\n".utf8)
+    case .file(let path): return Array("file\t\(number)\t\(Self.escaped(path))\n".utf8)
+    case .bytes(let offset, let bytes): return Self.encoded("bytes", number, offset, bytes)
+    case .place(let offset, let bytes): return Self.encoded("place", number, offset, bytes)
+    case .end: return Array("end\t\(number)\n".utf8)
     }
   }
 
@@ -57,34 +48,29 @@ enum JournalRecord: Hashable {
   }
 
   /// Parses the record at `position` and advances past it; nil if it is incomplete or damaged.
-  init?(_ all: [UInt8], at position: inout Int) {
+  static func parse(_ all: [UInt8], at position: inout Int) -> (number: Int, record: JournalRecord)? {
     guard let feed = all[position...].firstIndex(of: 0x0A) else { return nil }
-    let words = String(decoding: all[position..<feed], as: UTF8.self).split(
-      separator: "\t",
-      omittingEmptySubsequences: false
-    ).map(String.init)
+    let line = String(decoding: all[position..<feed], as: UTF8.self)
+    let words = line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
     guard words.count >= 2, let number = Int(words[1]) else { return nil }
-    var end = feed + 1
+    position = feed + 1
     switch (words[0], words.count) {
     case ("input", 4...5):
-      let program = words.count == 5 ? Self.unescaped(words[4]) : nil
-      self = .input(
-        number,
-        InputIdentity(path: Self.unescaped(words[2]), index: 0, name: Self.unescaped(words[3]), program: program)
-      )
-    case ("file", 3): self = .file(number, Self.unescaped(words[2]))
+      let texts = words.map(unescaped)
+      let program = texts.count == 5 ? texts[4] : nil
+      return (number, .input(InputIdentity(path: texts[2], index: 0, name: texts[3], program: program)))
+    case ("file", 3): return (number, .file(unescaped(words[2])))
     case ("bytes", 5), ("place", 5):
-      guard let count = Int(words[3]), (0..<all.count - end).contains(count), all[end + count] == 0x0A,
-        Self.checksum(of: all[end..<end + count]) == words[4]
+      guard let count = Int(words[3]), (0..<all.count - position).contains(count), all[position + count] == 0x0A,
+        checksum(of: all[position..<position + count]) == words[4]
       else { return nil }
-      let bytes = Array(all[end..<end + count])
+      let bytes = Array(all[position..<position + count])
       let offset = Int(words[2])
-      self = words[0] == "bytes" ? .bytes(number, offset: offset, bytes) : .place(number, offset: offset, bytes)
-      end += count + 1
-    case ("end", 2): self = .end(number)
+      position += count + 1
+      return (number, words[0] == "bytes" ? .bytes(offset: offset, bytes) : .place(offset: offset, bytes))
+    case ("end", 2): return (number, .end)
     default: return nil
     }
-    position = end
   }
 }
 

@@ -46,21 +46,21 @@ struct SegmentWriter: Sendable {
     let index = inputs.firstIndex { $0.identity == chunk.input } ?? inputs.count
     if index == inputs.count { inputs.append(InputCheckpoint(identity: chunk.input)) }
     if chunk.isEnd {
-      append(.end(name(chunk.input, path: nil)))
+      append(.end, of: chunk.input, path: nil)
       inputs[index].endFile()
     } else if !chunk.bytes.isEmpty || chunk.place != inputs[index].place {
-      append(.bytes(name(chunk.input, path: chunk.place?.path), offset: chunk.place?.offset, chunk.bytes))
+      append(.bytes(offset: chunk.place?.offset, chunk.bytes), of: chunk.input, path: chunk.place?.path)
       inputs[index].read(chunk.bytes, to: chunk.place)
     }
   }
 
-  /// Returns the input's number in this segment, after declaring the input and its path if they are new.
-  private mutating func name(_ input: InputIdentity, path: String?) -> Int {
+  /// Declares the input and its path first, if they are new in this segment.
+  private mutating func append(_ record: JournalRecord, of input: InputIdentity, path: String?) {
     let known = written[input] ?? (written.count, nil)
-    if written[input] == nil { append(.input(known.number, input)) }
+    if written[input] == nil { buffer += JournalRecord.input(input).encoded(number: known.number) }
     written[input] = (known.number, path ?? known.path)
-    if let path, path != known.path { append(.file(known.number, path)) }
-    return known.number
+    if let path, path != known.path { buffer += JournalRecord.file(path).encoded(number: known.number) }
+    buffer += record.encoded(number: known.number)
   }
 
   /// Returns the error only for the first of consecutive failures.
@@ -85,8 +85,6 @@ struct SegmentWriter: Sendable {
     file = -1
   }
 
-  private mutating func append(_ record: JournalRecord) { buffer += record.encoded }
-
   private mutating func rotate(_ now: Double) {
     if file >= 0 { _ = put(buffer) }
     buffer = []
@@ -102,7 +100,7 @@ struct SegmentWriter: Sendable {
     inputs.removeAll { input in input.place.map { FileState(path: $0.path) == nil } ?? false }
     for input in inputs {
       guard let position = input.position else { continue }
-      append(.place(name(input.identity, path: position.place.path), offset: position.place.offset, position.tail))
+      append(.place(offset: position.place.offset, position.tail), of: input.identity, path: position.place.path)
     }
   }
 
