@@ -415,13 +415,15 @@ struct CommandTests {
   }
 
   @Test("two files for each incident; an id cannot leave the directory")
-  func directory() async throws {
+  func directory() throws {
     let (notices, report) = try notices()
     let scratch = try ScratchDirectory()
-    let directory = ReportDirectory(path: scratch.url.path) { path, bytes in
-      try Data(bytes).write(to: URL(fileURLWithPath: path))
+    for notice in notices {
+      let outcome = ReportDirectory.write(Alert(notice, in: report), to: scratch.url.path) { path, bytes in
+        try Data(bytes).write(to: URL(fileURLWithPath: path))
+      }
+      #expect(outcome == .delivered)
     }
-    for notice in notices { #expect(await directory.write(Alert(notice, in: report)) == .delivered) }
     let id = try #require(notices.first?.incident.id)
     #expect(try scratch.names() == ["\(id).json", "\(id).md"])
     #expect(ReportDirectory.fileName("../../etc/x\n") == "------etc-x-")

@@ -2,20 +2,15 @@ import Model
 import Reporting
 
 /// Writes a JSON and a Markdown file for each incident into a directory.
-public struct ReportDirectory: Sendable {
-  /// The directory, which must exist.
-  private let path: String
-  /// Replaces a file atomically, so that nobody reads an incomplete one.
-  private let replaceFile: @Sendable (String, [UInt8]) throws -> Void
-
-  public init(path: String, replaceFile: @escaping @Sendable (String, [UInt8]) throws -> Void) {
-    self.path = path
-    self.replaceFile = replaceFile
-  }
-
-  public func write(_ alert: Alert) async -> AlertSender.Outcome {
+public enum ReportDirectory {
+  /// The directory at `path` must exist; `replaceFile` must be atomic, so that nobody reads an incomplete file.
+  public static func write(
+    _ alert: Alert,
+    to path: String,
+    replaceFile: (String, [UInt8]) throws -> Void
+  ) -> AlertSender.Outcome {
     do {
-      let name = path + "/" + Self.fileName(alert.id)
+      let name = path + "/" + fileName(alert.id)
       try replaceFile(name + ".json", Array(try json(alert.report).utf8))
       try replaceFile(name + ".md", Array(markdown(alert.report).utf8))
       return .delivered

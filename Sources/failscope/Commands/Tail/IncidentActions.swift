@@ -34,8 +34,9 @@ struct IncidentActions {
     }
     try addWebhooks(options)
     if let path = options.reportDir {
-      let (directory, queue) = (ReportDirectory(path: path) { try System.replaceFile($0, with: $1) }, warnings)
-      reportWriter = AlertSender(name: path, warn: { queue.add($0) }, attempt: { await directory.write($0) })
+      reportWriter = AlertSender(name: path, warn: warnings.add) { alert in
+        ReportDirectory.write(alert, to: path, replaceFile: System.replaceFile)
+      }
     }
     try addMetrics(options.metrics)
     resume()
@@ -53,11 +54,11 @@ struct IncidentActions {
     var policy = AlertSender.Policy()
     policy.resolveDelay = resolveDelay
     policy.needsReminders = needsReminders
-    let (queue, store) = (warnings, store)
+    let store = store
     let sender = AlertSender(
       name: name,
       policy: policy,
-      warn: { queue.add($0) },
+      warn: warnings.add,
       persist: { store?.persist($1, for: key, about: $0) },
       attempt: { alert in
         await store?.waitUntilWritten(alert.id)

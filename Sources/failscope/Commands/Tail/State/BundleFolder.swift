@@ -47,7 +47,7 @@ struct BundleFolder {
     let target = "\(path)/\(ReportDirectory.fileName(id)).tar.zst"
     do {
       var folder = try ScratchFolder()
-      try JournalExport(JournalReader(folder: lines)).write { try folder.append($1, to: "logs/\($0)") }
+      try JournalReader(folder: lines).export { try folder.append($1, to: "logs/\($0)") }
       let end = ShortProgram.run(
         "/proc/self/exe",
         ["bundle", "--output", target] + options + ["\(folder.path)/logs"],

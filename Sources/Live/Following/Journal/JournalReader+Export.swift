@@ -1,24 +1,17 @@
 import Reading
 
-/// Turns a journal back into log files.
-public struct JournalExport {
-  private let reader: JournalReader
-
-  public init(_ reader: JournalReader) {
-    self.reader = reader
-  }
-
-  /// Calls `take` with each file's name and its bytes, block by block.
+extension JournalReader {
+  /// Turns the journal back into log files: calls `take` with each file's name and its bytes, block by block.
   ///
   /// A name keeps the last folder, since that may name the member: `pg1/patroni.log`.
-  public func write(_ take: (String, [UInt8]) throws -> Void) rethrows {
+  public func export(_ take: (String, [UInt8]) throws -> Void) rethrows {
     var taken: Set<String> = []
-    let names = reader.inputs.enumerated().map { input, checkpoint in
+    let names = inputs.enumerated().map { input, checkpoint in
       let name = Self.name(of: checkpoint.identity)
       return taken.insert(name).inserted ? name : "\(input)/\(name)"
     }
     var lastBytes = [UInt8?](repeating: nil, count: names.count)
-    try reader.replay { input, event in
+    try replay { input, event in
       switch event {
       case .bytes(let bytes):
         lastBytes[input] = bytes.last ?? lastBytes[input]
