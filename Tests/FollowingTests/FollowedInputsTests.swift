@@ -289,7 +289,7 @@ struct FollowedInputsTests {
       let end = min(start + 200_001, text.count)
       let place = FileOffset(path: log, offset: end)
       journal.record(.init(input: 0, event: .bytes(Array(text[start..<end])), place: place), of: identity)
-      journal.afterWriting {}
+      #expect(journal.waitUntilWritten())
     }
     journal.finish()
     var read: [UInt8] = []

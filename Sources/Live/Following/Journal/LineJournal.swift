@@ -58,21 +58,14 @@ public final class LineJournal: Sendable {
 
   /// Writes the backlog; gives up after five seconds if the disk hangs.
   public func finish() {
-    let done = DispatchSemaphore(value: 0)
-    afterWriting { [self] in
+    queue.wait(seconds: 5) { [self] in
+      flush()
       writer.withLock { $0.close() }
-      done.signal()
     }
-    _ = done.wait(timeout: .now() + 5)
   }
 
-  /// Calls `body` on the queue on which the journal is written, after everything that was recorded is written.
-  public func afterWriting(_ body: @escaping @Sendable () -> Void) {
-    queue.async { [self] in
-      flush()
-      body()
-    }
-  }
+  /// Writes everything that was recorded; false if that takes more than 30 seconds.
+  public func waitUntilWritten() -> Bool { queue.wait(seconds: 30, for: flush) }
 
   private func add(_ chunk: JournalChunk) {
     let mustSchedule = backlog.withLock { backlog in

@@ -35,15 +35,11 @@ struct BundleFolder {
   /// Packs all pending bundles, and waits up to a minute for them.
   mutating func finish() {
     pack(uptime: .infinity)
-    let done = DispatchSemaphore(value: 0)
-    queue.async { done.signal() }
-    _ = done.wait(timeout: .now() + 60)
+    queue.wait(seconds: 60) {}
   }
 
   private func pack(_ id: String) {
-    let written = DispatchSemaphore(value: 0)
-    journal.afterWriting { written.signal() }
-    guard written.wait(timeout: .now() + 30) == .success else { return warn("\(path): the disk does not respond.") }
+    guard journal.waitUntilWritten() else { return warn("\(path): the disk does not respond.") }
     let target = "\(path)/\(ReportDirectory.fileName(id)).tar.zst"
     do {
       var folder = try ScratchFolder()

@@ -135,14 +135,7 @@ final class IncidentStore: Sendable {
   }
 
   /// Writes all files; gives up after five seconds if the disk hangs.
-  func finish() {
-    let done = DispatchSemaphore(value: 0)
-    queue.async { [self] in
-      write()
-      done.signal()
-    }
-    _ = done.wait(timeout: .now() + 5)
-  }
+  func finish() { queue.wait(seconds: 5) { [self] in write() } }
 
   private func change(_ id: String, _ body: (inout IncidentRecord?) -> Void) {
     let mustSchedule = content.withLock { content in
