@@ -137,7 +137,7 @@ struct WebhookFormatTests {
 
   @Test("curl gets its options on standard input, quoted")
   func configuration() {
-    let hook = Webhook(url: "http://h/\"x", format: .generic, headers: ["Authorization: Bearer a\\b"], now: { now })
+    let hook = Webhook(url: "http://h/\"x", format: .generic, secret: "a\\b", now: { now })
     let text = hook.configuration(key: "i-2")
     #expect(text.contains("url = \"http://h/\\\"x\"\n"))
     #expect(text.contains("header = \"Authorization: Bearer a\\\\b\"\n"))

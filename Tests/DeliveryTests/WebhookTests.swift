@@ -74,7 +74,7 @@ struct WebhookTests {
     let inbox = Inbox()
     let alert = try alert
     try await serve({ _ in .ok }, inbox) { url in
-      let hook = Webhook(url: url, format: .generic, headers: ["Authorization: Bearer t0k"], timeout: 60, now: { now })
+      let hook = Webhook(url: url, format: .generic, secret: "t0k", timeout: 60, now: { now })
       #expect(await hook.post(alert) == .delivered)
     }
     let body = try WebhookFormat.generic.body(alert, secret: nil, now: now).line

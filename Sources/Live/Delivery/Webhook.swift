@@ -5,9 +5,7 @@ import WebClient
 public struct Webhook: Sendable {
   private let url: String
   private let format: WebhookFormat
-  /// Further header lines, such as `Authorization: Bearer …`.
-  private let headers: [String]
-  /// PagerDuty's routing key.
+  /// PagerDuty's routing key; with the other formats, a bearer token.
   private let secret: String?
   /// Per attempt, in seconds.
   private let timeout: Int
@@ -18,7 +16,6 @@ public struct Webhook: Sendable {
   public init(
     url: String,
     format: WebhookFormat,
-    headers: [String] = [],
     secret: String? = nil,
     timeout: Int = 10,
     folder: String = "/tmp",
@@ -26,14 +23,11 @@ public struct Webhook: Sendable {
   ) {
     self.url = url
     self.format = format
-    self.headers = headers
     self.secret = secret
     self.timeout = timeout
     self.folder = folder
     self.now = now
   }
-
-  public static func isAvailable() async -> Bool { await Curl.isAvailable() }
 
   public func post(_ alert: Alert) async -> AlertSender.Outcome {
     let body: String
@@ -43,8 +37,7 @@ public struct Webhook: Sendable {
       return .refused("the notice could not be written as JSON: \(error)")
     }
     do {
-      let settings = configuration(key: alert.key)
-      return outcome(try await Curl.run(settings, body: body, limit: 4096, folder: folder))
+      return outcome(try await Curl.run(configuration(key: alert.key), body: body, limit: 4096, folder: folder))
     } catch {
       return .failed("curl could not be run: \(error)")
     }
@@ -59,7 +52,7 @@ public struct Webhook: Sendable {
       // Many receivers do not answer `Expect: 100-continue`.
       "header = \"Expect:\"",
     ]
-    lines += headers.map { "header = \(Curl.quoted($0))" }
+    if let secret, format != .pagerduty { lines.append("header = \(Curl.quoted("Authorization: Bearer \(secret)"))") }
     return lines.joined(separator: "\n") + "\n"
   }
 

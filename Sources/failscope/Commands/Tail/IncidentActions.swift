@@ -1,5 +1,6 @@
 import Model
 import Live
+import WebClient
 
 /// Runs programs, calls webhooks and writes files when an incident changes.
 struct IncidentActions {
@@ -70,29 +71,20 @@ struct IncidentActions {
 
   private mutating func addWebhooks(_ options: TailActionOptions) throws {
     guard !options.webhook.isEmpty else { return }
-    guard waitFor({ await Webhook.isAvailable() }) else {
+    guard waitFor({ await Curl.isAvailable() }) else {
       throw Failure("--webhook needs curl, which is not installed.")
     }
     let secret = try options.webhookSecret.map { try SecretText.read($0, option: "--webhook-secret") }
-    if options.webhookFormat == .pagerduty, secret == nil {
+    let format = options.webhookFormat
+    if format == .pagerduty, secret == nil {
       throw Failure("PagerDuty needs a routing key: add --webhook-secret env:NAME or file:PATH.", status: .usage)
     }
-    let isBearer = options.webhookFormat != .pagerduty
-    let headers = isBearer ? secret.map { ["Authorization: Bearer \($0)"] } ?? [] : []
-    let format = options.webhookFormat
     for (index, text) in options.webhook.enumerated() {
       let url = try SecretText.resolved(text, option: "--webhook")
       guard url.hasPrefix("https://") || url.hasPrefix("http://") else {
         throw Failure("--webhook: the URL must begin with https:// or http://.", status: .usage)
       }
-      let hook = Webhook(
-        url: url,
-        format: format,
-        headers: headers,
-        secret: secret,
-        folder: System.temporaryFolder,
-        now: { System.now }
-      )
+      let hook = Webhook(url: url, format: format, secret: secret, folder: System.temporaryFolder) { System.now }
       add("webhook \(index + 1)", key: "\(format.rawValue) \(url)", needsReminders: format == .alertmanager) {
         await hook.post($0)
       }
