@@ -50,23 +50,23 @@ public struct Command: Sendable {
     return words.isEmpty ? nil : words
   }
 
-  public static func environment(_ alert: Alert) -> [(name: String, value: String)] {
+  private static func environment(_ alert: Alert) -> [Environment.Key: String?] {
     let incident = alert.incident
     return [
-      ("FAILSCOPE_ACTION", alert.notice.action.rawValue),
-      ("FAILSCOPE_INCIDENT", alert.id),
-      ("FAILSCOPE_REVISION", String(alert.notice.incident.revision)),
-      ("FAILSCOPE_WITHDRAWN", alert.notice.incident.isWithdrawn ? "1" : "0"),
-      ("FAILSCOPE_KIND", incident.kind.rawValue),
-      ("FAILSCOPE_STATUS", incident.status.rawValue),
-      ("FAILSCOPE_SEVERITY", incident.severity.rawValue),
-      ("FAILSCOPE_TITLE", visible(incident.title)),
-      ("FAILSCOPE_STARTED_AT", incident.startedAt.rfc3339),
-      ("FAILSCOPE_ENDED_AT", incident.endedAt?.rfc3339 ?? ""),
-      ("FAILSCOPE_ROOT_CAUSE", incident.rootCause.code.rawValue),
-      ("FAILSCOPE_OLD_PRIMARY", visible(incident.oldPrimary ?? "")),
-      ("FAILSCOPE_NEW_PRIMARY", visible(incident.newPrimary ?? "")),
-      ("FAILSCOPE_CLUSTER", visible(alert.report.cluster.name ?? "")),
+      "FAILSCOPE_ACTION": alert.notice.action.rawValue,
+      "FAILSCOPE_INCIDENT": alert.id,
+      "FAILSCOPE_REVISION": String(alert.notice.incident.revision),
+      "FAILSCOPE_WITHDRAWN": alert.notice.incident.isWithdrawn ? "1" : "0",
+      "FAILSCOPE_KIND": incident.kind.rawValue,
+      "FAILSCOPE_STATUS": incident.status.rawValue,
+      "FAILSCOPE_SEVERITY": incident.severity.rawValue,
+      "FAILSCOPE_TITLE": visible(incident.title),
+      "FAILSCOPE_STARTED_AT": incident.startedAt.rfc3339,
+      "FAILSCOPE_ENDED_AT": incident.endedAt?.rfc3339 ?? "",
+      "FAILSCOPE_ROOT_CAUSE": incident.rootCause.code.rawValue,
+      "FAILSCOPE_OLD_PRIMARY": visible(incident.oldPrimary ?? ""),
+      "FAILSCOPE_NEW_PRIMARY": visible(incident.newPrimary ?? ""),
+      "FAILSCOPE_CLUSTER": visible(alert.report.cluster.name ?? ""),
     ]
   }
 
@@ -78,7 +78,7 @@ public struct Command: Sendable {
       return .refused("there is no program to run")
     }
     return await withTaskGroup(of: AlertSender.Outcome?.self) { group in
-      group.addTask { await start(program, text, Self.environment(alert)) }
+      group.addTask { await start(program, text, alert) }
       group.addTask {
         try? await Task.sleep(for: .seconds(timeout))
         return nil
@@ -89,15 +89,7 @@ public struct Command: Sendable {
     }
   }
 
-  private func start(
-    _ program: String,
-    _ text: String,
-    _ environment: [(name: String, value: String)]
-  ) async -> AlertSender.Outcome {
-    var variables: [Environment.Key: String?] = [:]
-    for (name, value) in environment {
-      if let key = Environment.Key(rawValue: name) { variables[key] = value }
-    }
+  private func start(_ program: String, _ text: String, _ alert: Alert) async -> AlertSender.Outcome {
     var options = PlatformOptions()
     options.processGroupID = 0
     options.teardownSequence = [.gracefulShutDown(toProcessGroup: true, allowedDurationToNextStep: .seconds(2))]
@@ -106,7 +98,7 @@ public struct Command: Sendable {
       let result = try await Subprocess.run(
         program.contains("/") ? .path(FilePath(program)) : .name(program),
         arguments: Arguments(Array(words.dropFirst())),
-        environment: .inherit.updating(variables),
+        environment: .inherit.updating(Self.environment(alert)),
         platformOptions: options,
         input: .fileDescriptor(report, closeAfterSpawningProcess: true),
         output: .discarded,
