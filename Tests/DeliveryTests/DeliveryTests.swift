@@ -322,9 +322,9 @@ struct AlertSenderTests {
 
   @Test("each state of an incident is delivered once; history is not")
   func filter() throws {
-    let (reported, _) = try notices()
+    let (reported, report) = try notices()
     var filter = DeliveryFilter()
-    let passed = reported.filter { filter.passes($0, age: nil) }
+    let passed = reported.filter { filter.admit(Alert($0, in: report), age: nil) != nil }
     let states = passed.map { notice in
       let incident = notice.incident.incident
       return "\(incident.kind) \(incident.status) \(incident.severity)"
@@ -336,11 +336,12 @@ struct AlertSenderTests {
     // What was over before it was first seen wakes nobody.
     var again = DeliveryFilter()
     let last = try #require(reported.last)
-    let isPassed = again.passes(last, age: nil)
+    let isPassed = again.admit(Alert(last, in: report), age: nil) != nil
     #expect(isPassed)
     let (closed, _) = try notices(endingWith: closing)
+    let end = try #require(closed.last { $0.incident.isClosed })
     var fresh = DeliveryFilter()
-    let isHistoryPassed = fresh.passes(try #require(closed.last { $0.incident.isClosed }), age: 3600)
+    let isHistoryPassed = fresh.admit(Alert(end, in: report), age: 3600) != nil
     #expect(!isHistoryPassed)
   }
 }

@@ -103,12 +103,10 @@ public final class AlertSender: Sendable {
     add(alert, resolveDelay: alert.isOver && !alert.isWithdrawn ? resolveDelay : 0)
   }
 
-  /// Repeats the alert for an open incident, unless one is already queued.
+  /// Queues a reminder of an open incident, unless an alert about it is already queued.
   public func remind(_ alert: Alert) {
     guard policy.needsReminders, state.withLock({ $0.queue.notices(about: alert.id).isEmpty }) else { return }
-    var reminder = alert
-    reminder.isReminder = true
-    add(reminder, resolveDelay: 0)
+    add(alert, resolveDelay: 0)
   }
 
   /// Makes queued alerts due for shutdown; `defersResolved` leaves the delayed ones to the next run.

@@ -1,4 +1,4 @@
-import Model
+public import Model
 
 /// The state of an incident as receivers last got it.
 public struct ReportedIncident: Codable, Hashable, Sendable {
@@ -19,6 +19,14 @@ public struct ReportedIncident: Codable, Hashable, Sendable {
     case cluster
     case severities
   }
+
+  /// Adds the labels under which receivers already know the incident.
+  fileprivate func labelling(_ alert: Alert) -> Alert {
+    var alert = alert
+    alert.cluster = cluster
+    alert.earlierSeverities = severities.filter { $0 != alert.incident.severity }
+    return alert
+  }
 }
 
 /// Lets one alert through for each new state of an incident.
@@ -34,52 +42,40 @@ public struct DeliveryFilter: Sendable {
 
   public func reported(_ id: String) -> ReportedIncident? { reported[id] }
 
-  public mutating func restore(_ id: String, _ earlier: ReportedIncident) {
-    remember(id, earlier)
+  public mutating func remember(_ id: String, _ state: ReportedIncident) {
+    if reported.updateValue(state, forKey: id) == nil { order.append(id) }
+    if order.count > Self.limit { reported[order.removeFirst()] = nil }
   }
 
   /// The alert to send; nil if the incident has no new state.
   ///
   /// `age` is the seconds since the incident ended, by the system clock; nil if it is ongoing.
   public mutating func admit(_ alert: Alert, age: Double?) -> Alert? {
-    guard passes(alert.notice, age: age, cluster: alert.report.cluster.name) else { return nil }
-    return labelled(alert)
-  }
-
-  /// Adds the labels under which receivers already know the incident.
-  public func labelled(_ alert: Alert) -> Alert {
-    var alert = alert
-    alert.cluster = reported[alert.id]?.cluster
-    alert.earlierSeverities = reported[alert.id]?.severities.filter { $0 != alert.incident.severity } ?? []
-    return alert
-  }
-
-  mutating func passes(_ notice: IncidentNotice, age: Double?, cluster: String? = nil) -> Bool {
-    let incident = notice.incident
     var now = ReportedIncident(
-      kind: incident.incident.kind,
-      status: incident.incident.status,
-      severity: incident.incident.severity,
-      isOver: incident.isClosed,
-      cluster: cluster,
-      severities: [incident.incident.severity]
+      kind: alert.incident.kind,
+      status: alert.incident.status,
+      severity: alert.incident.severity,
+      isOver: alert.isOver,
+      cluster: alert.report.cluster.name,
+      severities: [alert.incident.severity]
     )
-    guard let last = reported[incident.id] else {
-      if incident.isClosed { return false }
-      if incident.incident.status == .resolved, (age ?? 0) > Self.maximumAge { return false }
-      remember(incident.id, now)
-      return true
+    if let last = reported[alert.id] {
+      now.cluster = last.cluster
+      now.severities = last.severities.filter { $0 != now.severity } + [now.severity]
+      if now == last { return nil }
+    } else if now.isOver || now.status == .resolved && (age ?? 0) > Self.maximumAge {
+      return nil
     }
-    now.cluster = last.cluster
-    now.severities = last.severities.filter { $0 != now.severity } + [now.severity]
-    guard last != now else { return false }
-    reported[incident.id] = now
-    return true
+    remember(alert.id, now)
+    return now.labelling(alert)
   }
 
-  private mutating func remember(_ id: String, _ state: ReportedIncident) {
-    if reported.updateValue(state, forKey: id) == nil { order.append(id) }
-    guard order.count > Self.limit else { return }
-    reported[order.removeFirst()] = nil
+  /// The alert that repeats an open incident; nil if receivers do not know the incident.
+  public func reminder(of incident: TrackedIncident, in report: Report) -> Alert? {
+    var alert = reported[incident.id]?.labelling(
+      Alert(IncidentNotice(action: .revised, incident: incident), in: report)
+    )
+    alert?.isReminder = true
+    return alert
   }
 }

@@ -48,9 +48,4 @@ public struct IncidentNotice: Hashable, Sendable, Codable {
 
   public var action: Action
   public var incident: TrackedIncident
-
-  public init(action: Action, incident: TrackedIncident) {
-    self.action = action
-    self.incident = incident
-  }
 }

@@ -105,7 +105,7 @@ struct IncidentActions {
   /// Restores what the last run has reported, and queues its undelivered alerts.
   private mutating func resume() {
     for record in store?.records ?? [] {
-      if let reported = record.reported { filter.restore(record.incident.id, reported) }
+      if let reported = record.reported { filter.remember(record.incident.id, reported) }
       for (key, notices) in record.waiting {
         guard let receiver = receivers.first(where: { $0.key == key }) else {
           store?.persist([], for: key, about: record.incident.id)
@@ -135,9 +135,8 @@ struct IncidentActions {
   mutating func remind(_ state: LiveState, uptime: Double) {
     guard uptime - lastReminder >= Self.reminderInterval, let report = state.report else { return }
     lastReminder = uptime
-    for incident in state.open where filter.reported(incident.id) != nil {
-      let notice = IncidentNotice(action: .revised, incident: incident)
-      for receiver in receivers { receiver.sender.remind(filter.labelled(Alert(notice, in: report))) }
+    for reminder in state.open.compactMap({ filter.reminder(of: $0, in: report) }) {
+      for receiver in receivers { receiver.sender.remind(reminder) }
     }
   }
 
