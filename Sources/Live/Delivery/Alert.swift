@@ -46,11 +46,4 @@ public struct Alert: Sendable, Codable {
 
   /// The idempotency key: the same for each attempt, and different for each alert.
   public var key: String { "\(id)-\(notice.incident.revision)" }
-
-  /// Takes over the action of an older alert that was never sent.
-  func replacing(_ older: Alert) -> Alert {
-    var new = self
-    new.notice.action = older.notice.action
-    return new
-  }
 }

@@ -20,7 +20,8 @@ struct DeliveryQueue: Sendable {
     var retryAt = -Double.infinity
     var isBusy = false
 
-    var due: Double { max(items.first?.due ?? .infinity, retryAt) }
+    var due: Double { max(items[0].due, retryAt) }
+    var first: Alert { items[0].alert }
   }
 
   private let limit: Int
@@ -49,7 +50,8 @@ struct DeliveryQueue: Sendable {
     // The incident has reopened, so its unsent end is obsolete.
     if !new.isOver { waiting.removeAll { $0.alert.isOver } }
     if let last = waiting.last, last.alert.isOver == new.isOver {
-      waiting[waiting.count - 1].alert = new.replacing(last.alert)
+      waiting[waiting.count - 1].alert = new
+      waiting[waiting.count - 1].alert.notice.action = last.alert.notice.action
     } else {
       waiting.append(Item(alert: new, due: due))
     }
@@ -63,12 +65,10 @@ struct DeliveryQueue: Sendable {
   /// The next alert that is due; it stays queued until `finish` is called.
   mutating func next(at now: Double) -> Alert? {
     let due = entries.filter { !$0.value.isBusy && $0.value.due <= now }.min { $0.value.due < $1.value.due }
-    guard let (id, waiting) = due else { return nil }
-    var entry = waiting
-    entry.isBusy = true
-    entry.triedAt = entry.triedAt ?? now
-    entries[id] = entry
-    return entry.items.first?.alert
+    guard let (id, entry) = due else { return nil }
+    entries[id]?.isBusy = true
+    entries[id]?.triedAt = entry.triedAt ?? now
+    return entry.first
   }
 
   mutating func finish(_ id: String) {
@@ -98,13 +98,9 @@ struct DeliveryQueue: Sendable {
   /// Drops the oldest closed incident whose opening is still queued, or else the oldest of all.
   private mutating func dropOldest(except new: String) {
     let old = entries.filter { $0.key != new && !$0.value.isBusy }
-    let unknown = old.filter { _, entry in
-      entry.items.first?.alert.isOpening == true && entry.items.last?.alert.isOver == true
-    }
-    let oldest = (unknown.isEmpty ? old : unknown).min { left, right in
-      guard let first = left.value.items.first, let second = right.value.items.first else { return false }
-      return first.alert.incident.startedAt < second.alert.incident.startedAt
-    }
+    let unknown = old.filter { $0.value.first.isOpening && $0.value.items.last?.alert.isOver == true }
+    let candidates = unknown.isEmpty ? old : unknown
+    let oldest = candidates.min { $0.value.first.incident.startedAt < $1.value.first.incident.startedAt }
     guard let oldest else { return }
     dropped += oldest.value.items.count
     entries[oldest.key] = nil
