@@ -113,7 +113,7 @@ struct ComposeFollowerTests {
     let events = follow(&follower) { text($0).count >= 300 }
     let numbers = text(events).compactMap { $0.split(separator: " ").last.flatMap { Int($0) } }
     #expect(numbers == Array(100..<400))
-    #expect(follower.starts == 3)
+    #expect(try String(contentsOfFile: scratch.path("state"), encoding: .utf8) == "3\n")
     let notes = events.compactMap { if case .note(let note) = $0 { note } else { nil } }
     #expect(notes.count == 2)
     #expect(notes.allSatisfy { $0.contains("signal 9") && $0.contains("started again") })

@@ -334,12 +334,12 @@ struct FollowedInputsTests {
 
   @Test("the container of failscope itself")
   func ownContainer() {
-    #expect(OwnContainer.name(inspection: "/shop-failscope-1 shop\n") == "failscope-1")
-    #expect(OwnContainer.name(inspection: "/shop_failscope_1 shop\n") == "failscope_1")
-    #expect(OwnContainer.name(inspection: "/watcher shop\n") == "watcher")
-    #expect(OwnContainer.name(inspection: "/alone \n") == nil)
-    #expect(OwnContainer.project(inspection: "/shop-failscope-1 shop\n") == "shop")
-    #expect(OwnContainer.project(inspection: "/alone \n") == nil)
+    #expect(OwnContainer(inspection: "/shop-failscope-1 shop\n")?.name == "failscope-1")
+    #expect(OwnContainer(inspection: "/shop_failscope_1 shop\n")?.name == "failscope_1")
+    #expect(OwnContainer(inspection: "/watcher shop\n")?.name == "watcher")
+    #expect(OwnContainer(inspection: "/alone \n")?.name == nil)
+    #expect(OwnContainer(inspection: "/shop-failscope-1 shop\n")?.project == "shop")
+    #expect(OwnContainer(inspection: "/alone \n")?.project == nil)
     let id = String(repeating: "0123456789abcdef", count: 4)
     let mounts = "700 6 254:1 /var/lib/docker/containers/\(id)/hostname /etc/hostname rw - ext4 /dev/vda1 rw\n"
     #expect(OwnContainer.id(mounts: mounts) == id)

@@ -11,8 +11,10 @@ public struct FollowedInputs: ~Copyable {
 
   public private(set) var isFinished = false
 
-  private var pipe: (follower: StandardInputFollower, input: Int)?
-  private var compose: (follower: ComposeFollower, input: Int)?
+  private var pipe: StandardInputFollower?
+  private var compose: ComposeFollower?
+  /// The input of the pipe or the command; there is at most one of them.
+  private var stream = 0
   private let files: FollowedFiles
 
   /// Follows files, folders, patterns and standard input.
@@ -23,15 +25,17 @@ public struct FollowedInputs: ~Copyable {
   ///   - checkpoints: how far an earlier run has read; these inputs keep their indices.
   public init(paths: [String], start: FileFollower.Start, checkpoints: [InputCheckpoint] = []) {
     files = FollowedFiles(paths.filter { $0 != "-" }, start: start, checkpoints: checkpoints)
-    pipe = paths.contains("-") ? (StandardInputFollower(), files.addStream(.standardInput)) : nil
+    guard paths.contains("-") else { return }
+    stream = files.addStream(.standardInput)
+    pipe = StandardInputFollower()
   }
 
   /// Follows `docker compose logs` or `kubectl logs`.
   public init(compose command: ComposeFollower.Command, checkpoints: [InputCheckpoint] = []) {
     files = FollowedFiles([], start: .beginning, checkpoints: checkpoints)
     let name = command.isKubernetes ? "kubernetes" : "compose"
-    let input = files.addStream(InputIdentity(path: command.name, index: 0, name: name))
-    compose = (ComposeFollower(command), input)
+    stream = files.addStream(InputIdentity(path: command.name, index: 0, name: name))
+    compose = ComposeFollower(command, ownName: command.isKubernetes ? nil : OwnContainer.current?.name)
   }
 
   /// By input index; `read` may add more.
@@ -42,37 +46,30 @@ public struct FollowedInputs: ~Copyable {
 
   public var unreadableFiles: [UnreadableFile] { files.unreadableFiles }
 
-  public var descriptors: [Int32] {
-    (pipe?.follower.descriptors ?? []) + (compose?.follower.descriptors ?? [])
-  }
+  public var descriptors: [Int32] { pipe?.descriptors ?? compose?.descriptors ?? [] }
 
   /// The inputs whose logs were deleted since the last call; they may come back.
   public func takeDeleted() -> [Int] { files.takeDeleted() }
 
   /// Takes lines from the journal, to skip them when a command prints them again.
   public mutating func replay(_ bytes: [UInt8], of input: Int) {
-    if compose?.input == input { compose?.follower.replay(bytes) }
-    if pipe?.input == input { pipe?.follower.replay(bytes) }
+    guard input == stream else { return }
+    compose?.replay(bytes)
+    pipe?.replay(bytes)
   }
 
   /// Reads at most a block of each input.
   ///
   /// `ready` are the readable descriptors; `uptime` is in seconds on a monotonic clock.
   public mutating func read(ready: Set<Int32>, uptime: Double) -> [Arrival] {
-    var arrivals: [Arrival] = []
-    if let input = pipe?.input, let events = pipe?.follower.read(ready: ready, uptime: uptime) {
-      arrivals += events.map { Arrival(input: input, event: $0) }
-    }
-    if let input = compose?.input, let events = compose?.follower.read(ready: ready, uptime: uptime) {
-      arrivals += events.map { Arrival(input: input, event: $0) }
-    }
-    arrivals += files.read(uptime: uptime)
+    let events = pipe?.read(ready: ready, uptime: uptime) ?? compose?.read(ready: ready, uptime: uptime) ?? []
+    let arrivals = events.map { Arrival(input: stream, event: $0) } + files.read(uptime: uptime)
     if arrivals.contains(where: { $0.event == .finished }) { isFinished = files.isEmpty }
     return arrivals
   }
 
   /// Ends the command that was started, if there is one.
   public mutating func stop() {
-    compose?.follower.stop()
+    compose?.stop()
   }
 }

@@ -4,7 +4,7 @@ extension ComposeFollower.Command {
   /// In a container of a compose project, which has no project file, it is the project of the container itself.
   public static func here(projectOptions: [String], since: String?) -> Self {
     var command = Self(projectOptions: projectOptions, since: since)
-    if projectOptions.isEmpty, let project = OwnContainer.project { command.projectOptions = ["-p", project] }
+    if projectOptions.isEmpty, let project = OwnContainer.current?.project { command.projectOptions = ["-p", project] }
     return command
   }
 
@@ -14,9 +14,6 @@ extension ComposeFollower.Command {
       !ShortProgram.run(program, ["compose", "version"], seconds: 5).isSuccess,
       ShortProgram.run("docker-compose", ["version"], seconds: 5).isSuccess
     else { return nil }
-    var command = self
-    command.program = "docker-compose"
-    command.isStandalone = true
-    return command
+    return Self(program: "docker-compose", isStandalone: true, projectOptions: projectOptions, since: since)
   }
 }

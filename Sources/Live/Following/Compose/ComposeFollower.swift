@@ -5,31 +5,23 @@
 public struct ComposeFollower {
   public struct Command: Hashable, Sendable {
     /// `docker`, found on the PATH, or a path.
-    public var program: String
+    var program = "docker"
     /// Whether the program is `docker-compose`, version 1, which has no `--since`.
-    public var isStandalone = false
+    var isStandalone = false
     /// Whether the program is `kubectl`, which does not follow pods that are created later.
-    public var isKubernetes = false
+    var isKubernetes = false
     /// Options between `docker compose` and `logs`, such as `-p NAME` or `-f FILE`; for `kubectl`, those that choose pods.
-    public var projectOptions: [String]
+    var projectOptions: [String] = []
     /// The value of `--since` for the first start: a time or a duration.
-    public var since: String?
-
-    public init(program: String = "docker", projectOptions: [String] = [], since: String? = nil) {
-      self.program = program
-      self.projectOptions = projectOptions
-      self.since = since
-    }
+    var since: String?
 
     /// `kubectl logs` for the pods that `options` choose, such as `-n NAMESPACE -l app=pg`; `since` is a time.
     public static func kubernetes(options: [String], since: String?) -> Self {
-      var command = Self(program: "kubectl", projectOptions: options, since: since)
-      command.isKubernetes = true
-      return command
+      Self(program: "kubectl", isKubernetes: true, projectOptions: options, since: since)
     }
 
     /// The command's name, for messages.
-    public var name: String { isKubernetes ? "kubectl logs" : "docker compose logs" }
+    var name: String { isKubernetes ? "kubectl logs" : "docker compose logs" }
 
     /// The arguments; `since` replaces the value for the first start.
     func arguments(since: String?) -> [String] {
@@ -73,11 +65,7 @@ public struct ComposeFollower {
   /// The line prefix of the container in which failscope runs; nil outside a container.
   private let ownName: [UInt8]?
 
-  public init(_ command: Command) {
-    self.init(command, ownName: command.isKubernetes ? nil : OwnContainer.name)
-  }
-
-  init(_ command: Command, ownName: String?) {
+  init(_ command: Command, ownName: String? = nil) {
     self.command = command
     self.ownName = ownName.map { Array($0.utf8) }
   }
@@ -87,14 +75,12 @@ public struct ComposeFollower {
     for line in bytes.split(separator: 0x0A) { resumption.replay(line) }
   }
 
-  public var descriptors: [Int32] { child.map { [$0.output.number, $0.errors.number] } ?? [] }
-
-  public private(set) var starts = 0
+  var descriptors: [Int32] { child.map { [$0.output.number, $0.errors.number] } ?? [] }
 
   /// Reads at most a block, and starts the command if it is not running.
   ///
   /// `ready` are the readable descriptors; `uptime` is in seconds on a monotonic clock.
-  public mutating func read(ready: Set<Int32>, uptime: Double) -> [FollowerEvent] {
+  mutating func read(ready: Set<Int32>, uptime: Double) -> [FollowerEvent] {
     guard !isFinished else { return [] }
     guard let child else { return start(uptime) }
     if ready.contains(child.errors.number), let bytes = child.errors.read(upTo: 4096) {
@@ -115,7 +101,7 @@ public struct ComposeFollower {
   }
 
   /// Ends the command and waits until it has exited.
-  public mutating func stop() {
+  mutating func stop() {
     child?.stop()
     child = nil
     isFinished = true
@@ -123,7 +109,6 @@ public struct ComposeFollower {
 
   private mutating func start(_ uptime: Double) -> [FollowerEvent] {
     guard uptime >= nextStart else { return [] }
-    starts += 1
     lastOutput = uptime
     standalone.started(at: uptime)
     if command.isKubernetes { nextPodDiscovery = uptime + Self.podDiscoveryInterval }

@@ -2,34 +2,26 @@ import Glibc
 import Reading
 
 /// The container in which this program runs, if it is a service of a compose project.
-enum OwnContainer {
+struct OwnContainer {
   /// Its line prefix: `failscope-1`, `failscope_1` with version 1, or the name from the project file.
-  static var name: String? { inspection.flatMap(name) }
+  let name: String
+  let project: String
 
-  static var project: String? { inspection.flatMap(project) }
-
-  /// The output of `docker inspect`.
-  private static var inspection: String? {
+  static var current: OwnContainer? {
     guard let id else { return nil }
     let format = #"{{.Name}} {{index .Config.Labels "com.docker.compose.project"}}"#
     let end = ShortProgram.run("docker", ["inspect", "--format", format, id], seconds: 5)
-    return end.isSuccess ? end.output : nil
+    return end.isSuccess ? OwnContainer(inspection: end.output) : nil
   }
 
-  /// The name in `/PROJECT-SERVICE-NUMBER PROJECT`, without the project.
-  static func name(inspection: String) -> String? {
+  /// Reads `/PROJECT-SERVICE-NUMBER PROJECT`, the output of `docker inspect`.
+  init?(inspection: String) {
     let words = inspection.split(whereSeparator: \.isWhitespace).map(String.init)
     guard words.count == 2 else { return nil }
-    let (container, project) = (words[0].drop { $0 == "/" }, words[1])
-    for mark in ["-", "_"] where container.hasPrefix(project + mark) {
-      return String(container.dropFirst(project.count + 1))
-    }
-    return String(container)
-  }
-
-  static func project(inspection: String) -> String? {
-    let words = inspection.split(whereSeparator: \.isWhitespace)
-    return words.count == 2 ? String(words[1]) : nil
+    project = words[1]
+    let container = words[0].drop { $0 == "/" }
+    let hasProject = ["-", "_"].contains { container.hasPrefix(words[1] + $0) }
+    name = String(hasProject ? container.dropFirst(project.count + 1) : container)
   }
 
   /// The container's id, from the files that Docker and podman mount into it; else its host name if that is an id.
