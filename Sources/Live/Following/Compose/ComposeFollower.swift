@@ -38,8 +38,7 @@ public struct ComposeFollower {
 
   /// The follower gives up after this many starts without any output.
   private static let attempts = 5
-  private static let shortestPause = 0.2
-  private static let longestPause = 5.0
+  private static let pauses = Backoff(first: 0.2, longest: 5)
   /// After this many seconds without output, all existing lines have arrived.
   private static let silence = 0.3
   private static let podDiscoveryInterval = 30.0
@@ -50,7 +49,7 @@ public struct ComposeFollower {
   private var fragment: [UInt8] = []
   private var errorOutput: [UInt8] = []
   private var failures = 0
-  private var pause = shortestPause
+  private var backoff = pauses
   private var nextStart = -Double.infinity
   private var lastOutput = -Double.infinity
   /// Whether the command has printed anything since its last start, and since the first.
@@ -118,7 +117,7 @@ public struct ComposeFollower {
     errorOutput = []
     child = ChildProcess(program: command.program, arguments: command.arguments(since: resumption.since))
     guard child == nil else { return [] }
-    nextStart = uptime + Self.longestPause
+    nextStart = uptime + backoff.longest
     return [.note("\(command.name) could not be started: too many files are open.")]
   }
 
@@ -138,7 +137,7 @@ public struct ComposeFollower {
     hasEverPrinted = true
     failures = 0
     lastReason = nil
-    pause = Self.shortestPause
+    backoff = Self.pauses
     return kept.isEmpty ? [] : [.bytes(kept)]
   }
 
@@ -152,8 +151,7 @@ public struct ComposeFollower {
     child.finish()
     self.child = nil
     failures += 1
-    nextStart = uptime + pause
-    pause = min(pause * 2, Self.longestPause)
+    nextStart = uptime + backoff.next()
     let reason = child.end?.reason(errorOutput) ?? "it does not respond"
     if !hasEverPrinted, let other = command.standalone {
       command = other

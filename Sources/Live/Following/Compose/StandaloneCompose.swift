@@ -6,19 +6,17 @@ struct StandaloneCompose {
   /// Containers that have stopped.
   private var names: Set<[UInt8]> = []
   private var due = Double.infinity
-  private var pause = shortestPause
+  private var backoff = pauses
 
   /// Each start of the command prints the whole log, so it must be rare.
-  private static let shortestPause = 10.0
-  private static let longestPause = 60.0
+  private static let pauses = Backoff(first: 10, longest: 60)
   private static let words = Array(" exited with code ".utf8)
 
   /// Whether to restart the command now, to find out whether containers are back.
   func isRestartDue(at uptime: Double) -> Bool { !names.isEmpty && uptime >= due }
 
   mutating func started(at uptime: Double) {
-    due = uptime + pause
-    pause = min(pause * 2, Self.longestPause)
+    due = uptime + backoff.next()
   }
 
   /// Whether to keep a line; false for the output of `run`, and for the repeated message that a container has stopped.
@@ -30,7 +28,7 @@ struct StandaloneCompose {
       return true
     }
     guard let end = line.firstRange(of: Self.words) else { return true }
-    pause = Self.shortestPause
+    backoff = Self.pauses
     return names.insert(Array(line[..<end.lowerBound])).inserted
   }
 
