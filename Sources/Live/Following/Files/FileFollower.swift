@@ -76,13 +76,9 @@ public struct FileFollower: ~Copyable {
     case .recent(let bytes): offset = max(0, size - bytes)
     case .offset(let place): offset = place
     }
-    if case .offset = start {
-      isInsideLine = false
-    } else {
-      // The byte before shows whether a line begins here.
-      isInsideLine = offset > 0
-      if isInsideLine { offset -= 1 }
-    }
+    // Except at a saved offset, the byte before shows whether a line begins here.
+    isInsideLine = offset > 0 && start != .offset(offset)
+    if isInsideLine { offset -= 1 }
     if offset > 0 { opened.seek(to: offset) }
     start = .beginning
     file = consume opened

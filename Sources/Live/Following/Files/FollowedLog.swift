@@ -79,8 +79,7 @@ final class FollowedLog {
     if let file = compressed {
       if let bytes = file.read() { return [.bytes(bytes)] }
       compressed = nil
-      guard !next.isEmpty else { return [.paused] }
-      return advance()
+      return next.isEmpty ? [.paused] : advance()
     }
     let events = readFollower()
     guard events.contains(.paused), hasSuccessor else { return events }
@@ -102,20 +101,13 @@ final class FollowedLog {
   /// `position` must be in the first file of `rest`.
   private func resume(at position: ReadPosition, in rest: [String]) {
     next = Array(rest.dropFirst())
-    let (path, offset) = (rest[0], position.place.offset)
-    compressed = CompressedFile.isCompressed(path) ? CompressedFile(path: path, offset: offset) : nil
-    if compressed == nil { follower = FileFollower(path: path, start: .offset(offset), tail: position.tail) }
+    begin(rest[0], at: position.place.offset, tail: position.tail)
   }
 
   /// Whether the next file has lines: until then, the program may still write to the current one.
   private var hasSuccessor: Bool {
     while let file = next.first {
-      guard let state = FileState(path: file) else {
-        next.removeFirst()
-        continue
-      }
-      if state.size > 0 { return true }
-      guard next.count > 1 else { return false }
+      if let size = FileState(path: file)?.size, size > 0 || next.count == 1 { return size > 0 }
       next.removeFirst()
     }
     return false
@@ -128,9 +120,9 @@ final class FollowedLog {
     return [.fileEnded]
   }
 
-  private func begin(_ path: String) {
-    compressed = CompressedFile.isCompressed(path) ? CompressedFile(path: path) : nil
-    if compressed == nil { follower = FileFollower(path: path, start: .beginning) }
+  private func begin(_ path: String, at offset: Int = 0, tail: [UInt8] = []) {
+    compressed = CompressedFile.isCompressed(path) ? CompressedFile(path: path, offset: offset) : nil
+    if compressed == nil { follower = FileFollower(path: path, start: .offset(offset), tail: tail) }
   }
 
   /// `found` has the log's current files, the newest last.
