@@ -27,7 +27,7 @@ private func notices(endingWith more: String) throws -> (notices: [IncidentNotic
   var options = LiveOptions(analysis: AnalysisOptions())
   options.pause = 0
   var analysis = LiveAnalysis(catalogue: catalogue, options: options)
-  _ = analysis.addInput(.standardInput)
+  analysis.addInputs(from: [.standardInput])
   var messages: [LiveMessage] = []
   var uptime = 0.0
   for line in (try Repository.text("samples/seed-failover/compose.log") + more).split(separator: "\n") {

@@ -60,7 +60,7 @@ struct WebhookTests {
         catalogue: ParserCatalogue.bundled,
         options: .init(analysis: .init())
       )
-      _ = analysis.addInput(.standardInput)
+      analysis.addInputs(from: [.standardInput])
       _ = analysis.feed(Array(try Repository.text("samples/seed-failover/compose.log").utf8), to: 0, uptime: 0)
       let notice = analysis.finish(uptime: 1).lazy.compactMap {
         if case .incident(let notice) = $0 { notice } else { nil }

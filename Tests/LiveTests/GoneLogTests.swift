@@ -18,8 +18,11 @@ struct GoneLogTests {
       $0.pause = 0
     }
     var retained: [Int] = []
+    var identities: [InputIdentity] = [.standardInput]
     for pod in 1...60 {
-      let input = run.analysis.addInput(InputIdentity(path: "/pods/\(pod).log", index: pod, name: "pg\(pod)"))
+      let input = identities.count
+      identities.append(InputIdentity(path: "/pods/\(pod).log", index: pod, name: "pg\(pod)"))
+      run.analysis.addInputs(from: identities)
       let seconds = pod * 100..<(pod + 1) * 100
       let beats = seconds.map { "\(Self.time($0)),100 INFO: no action. I am (pg\(pod)), a secondary\n" }
       run.feed(Array(beats.joined().utf8), to: input, thenWait: 1)

@@ -51,7 +51,7 @@ struct LiveRun: ~Copyable {
     var options = LiveOptions(analysis: AnalysisOptions(version: "test"))
     change(&options)
     analysis = LiveAnalysis(catalogue: catalogue, options: options)
-    for identity in inputs { _ = analysis.addInput(identity) }
+    analysis.addInputs(from: inputs)
   }
 
   /// Feeds bytes; runs a pass if one is due.

@@ -55,10 +55,9 @@ public struct LiveAnalysis: ~Copyable {
 
   // MARK: - Lines
 
-  /// Adds an input and returns its index; the order must be that in which `analyze` would read them.
-  public mutating func addInput(_ identity: InputIdentity) -> Int {
-    inputs.append(LiveInput(identity: identity, catalogue: catalogue))
-    return inputs.count - 1
+  /// Adds those of all inputs that are new; the order must be that in which `analyze` would read them.
+  public mutating func addInputs(from identities: [InputIdentity]) {
+    inputs += identities.dropFirst(inputs.count).map { LiveInput(identity: $0, catalogue: catalogue) }
   }
 
   /// Adds the next bytes of an input, which may end inside a line, and returns the events in them.

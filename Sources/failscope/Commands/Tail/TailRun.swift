@@ -15,8 +15,6 @@ struct TailRun: ~Copyable {
   private let reportPath: String?
   private let waker: Waker
   private let passOutcome = Slot<AnalysisPass.Outcome>()
-  private var isPassRunning = false
-  private var inputCount = 0
   /// Whether more lines are waiting in files than were read at once.
   private var isBehind = false
   private var lastPublished = -Double.infinity
@@ -44,17 +42,9 @@ struct TailRun: ~Copyable {
       options: options
     )
     self.output = TailOutput(output)
-    addInputs()
+    analysis.addInputs(from: self.inputs.identities)
     replayJournal()
     storage.store?.release()
-  }
-
-  /// Adds the inputs that have appeared.
-  private mutating func addInputs() {
-    for identity in inputs.identities.dropFirst(inputCount) {
-      _ = analysis.addInput(identity)
-      inputCount += 1
-    }
   }
 
   /// Replays the last run's lines, so that the analysis resumes where it stopped.
@@ -106,7 +96,7 @@ struct TailRun: ~Copyable {
     output.screen?.end()
     finishActions()
     printWarnings()
-    try writeReport()
+    if let reportPath { try analysis.state.fullReport?.save(to: reportPath) }
     if analysis.state.lines == 0, !isStopped {
       throw Failure("the input is empty. Check the file or command that the log comes from.")
     }
@@ -128,17 +118,14 @@ struct TailRun: ~Copyable {
         + (output.screen?.descriptors ?? []),
       seconds: isBehind ? 0 : pause
     )
-    if try handleSignals(isReady: ready.contains(SignalQueue.descriptor)) { return true }
+    if handleSignals(isReady: ready.contains(SignalQueue.descriptor)) { return true }
     if ready.contains(waker.descriptor) { waker.drain() }
     let uptime = System.uptime
     isBehind = false
     if isReading {
       let arrivals = inputs.read(ready: ready, uptime: uptime)
-      addInputs()
+      analysis.addInputs(from: inputs.identities)
       for arrival in arrivals { try handle(arrival, uptime) }
-      isBehind = arrivals.contains {
-        if case .bytes(let bytes) = $0.event { bytes.count >= Self.largeRead } else { false }
-      }
       if isBehind { analysis.keepCatchingUp(uptime: uptime) }
     }
     try advancePass()
@@ -159,6 +146,7 @@ struct TailRun: ~Copyable {
     }
     switch arrival.event {
     case .bytes(let bytes):
+      if bytes.count >= Self.largeRead { isBehind = true }
       try emit(analysis.feed(bytes, to: arrival.input, uptime: uptime))
       // A pipe has no end of file between two lines: it is empty if it is not readable.
       if !System.isReadable(inputs.descriptors) { try emit(analysis.pause(arrival.input, uptime: uptime)) }
@@ -187,11 +175,9 @@ struct TailRun: ~Copyable {
   /// Applies the pass that has finished, and starts the next one if it is due.
   private mutating func advancePass() throws {
     if let outcome = passOutcome.take() {
-      isPassRunning = false
       try emit(analysis.endPass(outcome, uptime: System.uptime))
     }
-    guard !isPassRunning, analysis.isPassDue(uptime: System.uptime) else { return }
-    isPassRunning = true
+    guard analysis.isPassDue(uptime: System.uptime) else { return }
     let next = analysis.beginPass(uptime: System.uptime)
     let (slot, waker) = (passOutcome, waker)
     Task.detached {
@@ -203,7 +189,7 @@ struct TailRun: ~Copyable {
   // MARK: - Signals and periodic work
 
   /// Handles pending signals; true if one asks the program to end.
-  private mutating func handleSignals(isReady: Bool) throws -> Bool {
+  private mutating func handleSignals(isReady: Bool) -> Bool {
     for signal in SignalQueue.take(isReady: isReady) {
       switch signal {
       case .end: return true
@@ -240,9 +226,5 @@ struct TailRun: ~Copyable {
       isHealthy: !inputs.isFinished,
       problems: [analysis.state.staleness].compactMap { $0 } + analysis.state.sourceProblems
     )
-  }
-
-  private func writeReport() throws {
-    if let reportPath { try analysis.state.fullReport?.save(to: reportPath) }
   }
 }
