@@ -29,8 +29,10 @@ struct RunningFailoverTests {
     let run = try run(through: "pg2        | 2025-08-10 21:57:33,834")
     let open = try #require(run.analysis.state.open.last)
     #expect(open.incident.kind == .primaryOutage)
-    let wait = try #require(CurrentWait(of: open.incident, settings: run.analysis.state.report?.settingsObserved ?? []))
-    #expect(wait.waitingFor == "the leader lock to expire")
+    let wait = try #require(
+      CurrentWait.find(in: open.incident, settings: run.analysis.state.report?.settingsObserved ?? [])
+    )
+    #expect(wait.subject == "the leader lock to expire")
     #expect(wait.since == Instant(rfc3339: "2025-08-10T21:57:23.629Z"))
     #expect(wait.atMost == 30)
     #expect(wait.isAssumed)
@@ -41,7 +43,7 @@ struct RunningFailoverTests {
     let run = try run(through: "pg2        | 2025-08-10 21:57:50,639")
     let open = try #require(run.analysis.state.open.last)
     #expect(open.incident.kind == .failover)
-    #expect(CurrentWait(of: open.incident, settings: [])?.waitingFor == "pg2 to finish its promotion")
+    #expect(CurrentWait.find(in: open.incident, settings: [])?.subject == "pg2 to finish its promotion")
     #expect(open.runningPhases.contains { $0.name == .promotion && $0.member == "pg2" })
   }
 

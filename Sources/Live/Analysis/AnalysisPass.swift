@@ -7,20 +7,12 @@ import Reading
 ///
 /// It works on a snapshot, so that it can run while new lines are read.
 public struct AnalysisPass: Sendable {
-  private let maker: ReportMaker
-  private let history: History
-  private let present: Instant?
-  private let merged: MergedInputs
-  private let generations: [Int]
-
-  /// `present` is the time of the latest line.
-  init(maker: ReportMaker, history: History, present: Instant?, inputs: [LiveInput]) {
-    self.maker = maker
-    self.history = history
-    self.present = present
-    merged = MergedInputs(inputs)
-    generations = inputs.map(\.generation)
-  }
+  let maker: ReportMaker
+  let history: History
+  /// The time of the latest line.
+  let present: Instant?
+  let merged: MergedInputs
+  let generations: [Int]
 
   public struct Outcome: Sendable {
     let result: AnalysisResult

@@ -204,7 +204,9 @@ public struct LiveAnalysis: ~Copyable {
   public mutating func beginPass(uptime: Double) -> AnalysisPass {
     schedule.begin(uptime: uptime)
     passStart = uptime
-    return AnalysisPass(maker: maker, history: history, present: clock.latest, inputs: inputs)
+    let merged = MergedInputs(inputs)
+    let generations = inputs.map(\.generation)
+    return AnalysisPass(maker: maker, history: history, present: clock.latest, merged: merged, generations: generations)
   }
 
   /// Applies the result of a pass; returns corrected times and changes to incidents and phases.
@@ -260,19 +262,14 @@ public struct LiveAnalysis: ~Copyable {
       let sources = live.sources
       for (index, position) in range.enumerated() where index < live.reportedTimes.count {
         guard let timed = outcome.event(at: position) else { continue }
-        clock.learn(timed.at, of: events[index], input: input)
+        let event = events[index]
+        clock.learn(timed.at, of: event, input: input)
         let distance = abs(timed.at.seconds(since: live.reportedTimes[index].at))
         guard distance > max(1, timed.uncertainty) else { continue }
         let revision = live.correct(index, to: timed.at)
-        let name = sources[events[index].source.index].name
-        let event = LiveEvent(
-          event: events[index],
-          at: timed.at,
-          revision: revision,
-          source: name,
-          member: members[name]
-        )
-        messages.append(.event(event))
+        let name = sources[event.source.index].name
+        let corrected = LiveEvent(event: event, at: timed.at, revision: revision, source: name, member: members[name])
+        messages.append(.event(corrected))
       }
     }
     return messages

@@ -5,13 +5,9 @@ struct MetricsClient {
   private static let maximumHeadSize = 8192
   private static let timeout: Duration = .seconds(5)
 
-  private let socket: Int32
+  /// Closed by `serve`.
+  let socket: Int32
   private let deadline = ContinuousClock.now + timeout
-
-  /// Takes ownership of the socket.
-  init(socket: Int32) {
-    self.socket = socket
-  }
 
   func serve(_ metrics: MetricsStore) {
     defer { close(socket) }

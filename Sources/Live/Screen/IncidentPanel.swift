@@ -58,14 +58,14 @@ struct IncidentPanel {
   private func waiting(_ tracked: TrackedIncident) -> [ScreenLine] {
     guard !tracked.isClosed else { return [] }
     let settings = screen.state.report?.settingsObserved ?? []
-    guard let wait = CurrentWait(of: tracked.incident, settings: settings) else { return [] }
+    guard let wait = CurrentWait.find(in: tracked.incident, settings: settings) else { return [] }
     let length = screen.age(wait.since)
     let bound = wait.atMost.map { seconds in
       ", at most \(LiveScreen.wholeSeconds(seconds))\(wait.isAssumed ? " (default)" : "")"
     }
     let style = tracked.incident.status.style
     let label = screen.state.staleness == nil ? "now" : "then"
-    return [text(label, "waiting for \(wait.waitingFor)\(length.isEmpty ? "" : ": \(length)")\(bound ?? "")", style)]
+    return [text(label, "waiting for \(wait.subject)\(length.isEmpty ? "" : ": \(length)")\(bound ?? "")", style)]
   }
 
   // MARK: - Summary

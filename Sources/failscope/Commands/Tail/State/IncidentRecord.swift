@@ -20,18 +20,15 @@ struct IncidentRecord: Codable, Sendable {
     case waiting
   }
 
-  init(_ incident: TrackedIncident) {
-    self.incident = incident
-  }
-
   var isDone: Bool { incident.isClosed && waiting.isEmpty }
 
   /// Throws `DecodingError` for another version or a damaged file.
-  init(_ bytes: [UInt8]) throws {
-    self = try Self(json: bytes)
-    guard schema == Self.schema else {
-      throw DecodingError.dataCorrupted(.init(codingPath: [], debugDescription: "format \(schema)"))
+  static func read(_ bytes: [UInt8]) throws -> IncidentRecord {
+    let record = try IncidentRecord(json: bytes)
+    guard record.schema == schema else {
+      throw DecodingError.dataCorrupted(.init(codingPath: [], debugDescription: "format \(record.schema)"))
     }
+    return record
   }
 
   var bytes: [UInt8] {

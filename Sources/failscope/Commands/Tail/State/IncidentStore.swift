@@ -78,7 +78,7 @@ final class IncidentStore: Sendable {
     for name in (try? FileContents.names(inFolder: folder.incidents)) ?? [] where name.hasSuffix(".json") {
       let path = "\(folder.incidents)/\(name)"
       do {
-        let record = try IncidentRecord(try FileContents.decompressed(path))
+        let record = try IncidentRecord.read(try FileContents.decompressed(path))
         let old = content.withLock { content in
           content.records[record.incident.id] = record
           return content.evictOldest(beyond: recent)
@@ -107,7 +107,7 @@ final class IncidentStore: Sendable {
 
   func note(_ incident: TrackedIncident, reported: ReportedIncident?) {
     change(incident.id) { record in
-      record = record ?? IncidentRecord(incident)
+      record = record ?? IncidentRecord(incident: incident)
       record?.incident = incident
       record?.reported = reported
     }
@@ -120,8 +120,7 @@ final class IncidentStore: Sendable {
     let reported = content.withLock { $0.evicted[id]?.reported }
     change(id) { record in
       if record == nil, let notice = notices.first {
-        record = IncidentRecord(notice.notice.incident)
-        record?.reported = reported
+        record = IncidentRecord(incident: notice.notice.incident, reported: reported)
       }
       record?.waiting[receiver] = notices.isEmpty ? nil : notices
     }
