@@ -11,8 +11,8 @@ struct InputParser: ~Copyable {
   private var scanner: InputScanner
   /// Nil while the input is suspended, because it takes much memory.
   private var classifier: Classifier?
-  private let identity: InputIdentity
-  private let catalogue: ParserCatalogue
+  let identity: InputIdentity
+  let catalogue: ParserCatalogue
 
   init(identity: InputIdentity, catalogue: ParserCatalogue) {
     self.identity = identity

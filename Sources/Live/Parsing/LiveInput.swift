@@ -8,7 +8,6 @@ import Reading
 /// there. So a preview parser reads them at once, and the main parser reads them as it would a file. Its events replace
 /// the preview's, so that the report does not depend on pauses.
 final class LiveInput {
-  let identity: InputIdentity
   private(set) var bytes = 0
   /// Parallel to `events`.
   private(set) var reportedTimes: [ReportedTime] = []
@@ -21,7 +20,6 @@ final class LiveInput {
   /// Buffered in case a preview is needed.
   private var firstBytes: [UInt8] = []
   private var isPreview = true
-  private let catalogue: ParserCatalogue
   /// Nil unless the log was deleted.
   private var suspendedAt: Instant?
 
@@ -31,8 +29,6 @@ final class LiveInput {
   }
 
   init(identity: InputIdentity, catalogue: ParserCatalogue) {
-    self.identity = identity
-    self.catalogue = catalogue
     parser = InputParser(identity: identity, catalogue: catalogue)
   }
 
@@ -50,7 +46,7 @@ final class LiveInput {
   func pause() {
     guard isPreview else { return }
     if preview == nil {
-      preview = InputParser(identity: identity, catalogue: catalogue)
+      preview = InputParser(identity: parser.identity, catalogue: parser.catalogue)
       preview?.feed(firstBytes)
       firstBytes = []
     }
