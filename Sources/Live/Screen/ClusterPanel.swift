@@ -13,12 +13,10 @@ struct ClusterPanel {
     let clients = [clientLine, sourceLine].compactMap { $0 }
     let members = cluster?.members ?? []
     let shown = members.prefix(max(1, limit - 2 - clients.count))
-    var result = [heading(cluster)]
     guard !members.isEmpty else {
-      result.append(screen.line(" No line has named a member yet.", .faint))
-      return result + clients
+      return [heading(cluster), screen.line(" No line has named a member yet.", .faint)] + clients
     }
-    result += shown.map { member($0, isHolder: $0.name == lockHolder) }
+    var result = [heading(cluster)] + shown.map { member($0, isHolder: $0.name == lockHolder) }
     if shown.count < members.count {
       result[result.count - 1] = screen.line(" and \(members.count - shown.count + 1) more members", .faint)
     }

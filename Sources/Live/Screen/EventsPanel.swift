@@ -12,10 +12,8 @@ struct EventsPanel {
     var result = [heading(events.count)]
     let chosen = events.count - 1 - screen.view.distance
     let isPaused = screen.view.frozen != nil
-    var detail: [ScreenLine] = []
-    if isPaused, screen.view.isExpanded, events.indices.contains(chosen) {
-      detail = self.detail(events[chosen], upTo: max(1, count / 2))
-    }
+    let hasDetail = isPaused && screen.view.isExpanded && events.indices.contains(chosen)
+    let detail = hasDetail ? detail(events[chosen], upTo: max(1, count / 2)) : []
     let room = max(1, count - 1 - detail.count)
     let end = max(min(events.count, chosen + 1 + room / 3), min(events.count, room))
     let visible = isPaused ? end : events.count

@@ -7,10 +7,12 @@ struct IncidentPanel {
 
   private static let label = 9
 
-  /// The incident in a few lines, the most important first.
+  /// The incident in a few lines, the most important first, since a small screen cuts the last ones.
   func overview(upTo limit: Int) -> [ScreenLine] {
     guard let (index, tracked) = screen.view.incident(of: screen.state) else { return [] }
-    let lines = beginning(tracked, index, limit: 2) + summary(tracked)
+    let incident = tracked.incident
+    let summary = remedy(incident) + running(tracked) + spent(incident, limit: 2) + worst(incident)
+    let lines = beginning(tracked, index, limit: 2) + summary
     return Array(lines.prefix(max(0, limit)))
   }
 
@@ -70,12 +72,6 @@ struct IncidentPanel {
 
   // MARK: - Summary
 
-  /// The most important first, since a small screen cuts the last ones.
-  private func summary(_ tracked: TrackedIncident) -> [ScreenLine] {
-    let incident = tracked.incident
-    return remedy(incident) + running(tracked) + spent(incident, limit: 2) + [worst(incident)].compactMap { $0 }
-  }
-
   /// The phases that are ongoing, and since when.
   private func running(_ tracked: TrackedIncident) -> [ScreenLine] {
     let phases = tracked.runningPhases.map { "\($0.label) \(screen.age($0.from))" }
@@ -106,8 +102,9 @@ struct IncidentPanel {
     return result
   }
 
-  private func worst(_ incident: Incident) -> ScreenLine? {
-    incident.findings.min { $0.severity.rank < $1.severity.rank }.map { text("finding", $0.summary, $0.severity.style) }
+  private func worst(_ incident: Incident) -> [ScreenLine] {
+    guard let finding = incident.findings.min(by: { $0.severity.rank < $1.severity.rank }) else { return [] }
+    return [text("finding", finding.summary, finding.severity.style)]
   }
 
   // MARK: - Full page

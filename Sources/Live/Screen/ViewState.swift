@@ -42,8 +42,8 @@ public struct ViewState: Hashable, Sendable {
       return nil
     }
     switch key {
-    case .character("q"): return page == .overview ? .quit : leave()
-    case .escape: return leave()
+    case .character("q") where page == .overview: return .quit
+    case .character("q"), .escape: leave()
     case .character("s"): return .saveReport
     case .character("?"), .character("h"): open(.help)
     case .character(" "), .character("p"): togglePause(state)
@@ -100,13 +100,8 @@ public struct ViewState: Hashable, Sendable {
     scrolledLines = 0
   }
 
-  private mutating func leave() -> Action? {
-    if page != .overview {
-      page = .overview
-    } else {
-      resume()
-    }
-    return nil
+  private mutating func leave() {
+    if page == .overview { resume() } else { page = .overview }
   }
 
   private mutating func togglePause(_ state: LiveState) {
