@@ -24,14 +24,14 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
   }
 
   private func generic(_ alert: Alert) throws -> JSONValue {
-    .object([
-      JSONMember("schema", "failscope.notice/1"),
-      JSONMember("action", .string(alert.notice.action.rawValue)),
-      JSONMember("id", .string(alert.id)),
-      JSONMember("revision", .integer(alert.notice.incident.revision)),
-      JSONMember("withdrawn", .boolean(alert.notice.incident.isWithdrawn)),
-      JSONMember("report", try JSONValue(encoding: alert.report)),
-    ])
+    [
+      "schema": "failscope.notice/1",
+      "action": .string(alert.notice.action.rawValue),
+      "id": .string(alert.id),
+      "revision": .integer(alert.notice.incident.revision),
+      "withdrawn": .boolean(alert.notice.incident.isWithdrawn),
+      "report": try JSONValue(encoding: alert.report),
+    ]
   }
 
   /// Uses the id with which the incident was opened, so that later events update the same alert.
@@ -52,12 +52,12 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
     let start = min(incident.startedAt, now)
     let end = max(start, min(incident.endedAt ?? now, now))
     func entry(_ severity: Severity, until end: Instant) -> JSONValue {
-      .object([
-        JSONMember("labels", Self.labels(of: alert, severity)),
-        JSONMember("annotations", Self.annotations(of: incident)),
-        JSONMember("startsAt", .string(start.rfc3339)),
-        JSONMember("endsAt", .string(end.rfc3339)),
-      ])
+      [
+        "labels": Self.labels(of: alert, severity),
+        "annotations": Self.annotations(of: incident),
+        "startsAt": .string(start.rfc3339),
+        "endsAt": .string(end.rfc3339),
+      ]
     }
     let current = entry(incident.severity, until: alert.isOver ? end : now.advanced(bySeconds: Self.alertLifetime))
     let earlier = alert.isReminder ? [] : alert.earlierSeverities
@@ -65,23 +65,23 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
   }
 
   private static func labels(of alert: Alert, _ severity: Severity) -> JSONValue {
-    .object([
-      JSONMember("alertname", "FailscopeIncident"),
-      JSONMember("incident", .string(alert.id)),
-      JSONMember("cluster", .string(alert.cluster ?? "")),
-      JSONMember("severity", .string(severity.rawValue)),
-    ])
+    [
+      "alertname": "FailscopeIncident",
+      "incident": .string(alert.id),
+      "cluster": .string(alert.cluster ?? ""),
+      "severity": .string(severity.rawValue),
+    ]
   }
 
   private static func annotations(of incident: Incident) -> JSONValue {
-    .object([
-      JSONMember("kind", .string(incident.kind.rawValue)),
-      JSONMember("severity", .string(incident.severity.rawValue)),
-      JSONMember("status", .string(incident.status.rawValue)),
-      JSONMember("summary", .string(incident.title)),
-      JSONMember("description", .string(incident.summary)),
-      JSONMember("command", .string(incident.remediation.first?.script.joined(separator: "\n") ?? "")),
-    ])
+    [
+      "kind": .string(incident.kind.rawValue),
+      "severity": .string(incident.severity.rawValue),
+      "status": .string(incident.status.rawValue),
+      "summary": .string(incident.title),
+      "description": .string(incident.summary),
+      "command": .string(incident.remediation.first?.script.joined(separator: "\n") ?? ""),
+    ]
   }
 
   private func slack(_ alert: Alert) -> JSONValue {
@@ -94,7 +94,7 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
       if !remedy.script.isEmpty { lines.append("```\(remedy.script.map(Self.escaped).joined(separator: "\n"))```") }
     }
     lines.append("`\(alert.id)`")
-    return .object([JSONMember("text", .string(lines.joined(separator: "\n")))])
+    return ["text": .string(lines.joined(separator: "\n"))]
   }
 
   /// Escapes Slack's three control characters and the end of a code block.

@@ -60,13 +60,13 @@ struct TailOutput {
   }
 
   private static func end(_ state: LiveState, _ verdict: Verdict) -> JSONValue {
-    .object([
-      JSONMember("type", "end"),
-      JSONMember("lines", .integer(state.lines)),
-      JSONMember("events", .integer(state.events)),
-      JSONMember("unrecognised_lines", .integer(state.unrecognizedLines)),
-      JSONMember("verdict", .string(verdict.status.rawValue)),
-      JSONMember("headline", .string(verdict.headline)),
-    ])
+    [
+      "type": "end",
+      "lines": .integer(state.lines),
+      "events": .integer(state.events),
+      "unrecognised_lines": .integer(state.unrecognizedLines),
+      "verdict": .string(verdict.status.rawValue),
+      "headline": .string(verdict.headline),
+    ]
   }
 }
