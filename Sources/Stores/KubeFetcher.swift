@@ -4,33 +4,21 @@ import SystemPackage
 /// Fetches a PostgreSQL cluster's pod logs, operator logs and events from Kubernetes.
 public struct KubeFetcher: Sendable {
   /// Nil for the context's default namespace.
-  public var namespace: String?
+  private let namespace: String?
   /// Nil if the namespace has only one.
-  public var cluster: String?
-  public var context: String?
+  private let cluster: String?
+  private let kubectl: Kubectl
   /// Nil to read everything that Kubernetes still has.
-  public var since: Instant?
-  public var folder: String
-  public var isStopped: @Sendable () -> Bool
-  /// Called with the bytes and lines so far.
-  public var progress: @Sendable (Int, Int) -> Void
+  private let since: Instant?
+  /// The directory for temporary files.
+  private let folder: String
 
-  public init(
-    namespace: String?,
-    cluster: String?,
-    context: String?,
-    since: Instant?,
-    folder: String,
-    isStopped: @escaping @Sendable () -> Bool,
-    progress: @escaping @Sendable (Int, Int) -> Void
-  ) {
+  public init(namespace: String?, cluster: String?, context: String?, since: Instant?, folder: String) {
     self.namespace = namespace
     self.cluster = cluster
-    self.context = context
+    kubectl = Kubectl(context: context)
     self.since = since
     self.folder = folder
-    self.isStopped = isStopped
-    self.progress = progress
   }
 
   /// Number of container logs fetched concurrently.
@@ -42,15 +30,15 @@ public struct KubeFetcher: Sendable {
     var owner: ClusterOperator?
   }
 
-  public func run() async -> StoredLog {
+  public func run(progress: ProgressHandler) async -> StoredLog {
     do throws(StoreError) {
-      return try await read(Kubectl(context: context))
+      return try await read(progress)
     } catch {
       return StoredLog(losses: [error.reason])
     }
   }
 
-  private func read(_ kubectl: Kubectl) async throws(StoreError) -> StoredLog {
+  private func read(_ progress: ProgressHandler) async throws(StoreError) -> StoredLog {
     let namespace = if let namespace { namespace } else { try await kubectl.defaultNamespace() }
     let members = try self.members(of: try await kubectl.pods(in: namespace), in: namespace)
     var tasks = members.pods.flatMap { pod in
@@ -61,17 +49,17 @@ public struct KubeFetcher: Sendable {
         return container.hasRestarted ? [previous, task] : [task]
       }
     }
-    tasks += await operatorTasks(members, kubectl)
+    tasks += await operatorTasks(members)
     var sorter = LineSorter(folder: folder)
     var losses: [String] = []
-    while !tasks.isEmpty, !isStopped() {
+    while !tasks.isEmpty, !Interruption.isRequested {
       let batch = Array(tasks.prefix(Self.concurrency))
       tasks.removeFirst(batch.count)
-      for (task, result) in await logs(batch, kubectl) { try add(result, of: task, to: &sorter, &losses) }
+      for (task, result) in await logs(batch) { try add(result, of: task, to: &sorter, &losses) }
       progress(sorter.byteCount, sorter.lineCount)
     }
     if !tasks.isEmpty { losses.append("\(tasks.count) more logs are missing: \(StoreError.stopped.reason)") }
-    let events = try await addEvents(kubectl, members, namespace, to: &sorter, &losses)
+    let events = try await addEvents(members, namespace, to: &sorter, &losses)
     let count = sorter.lineCount
     let summary =
       "Read \(count) lines of \(members.name) in the namespace \(namespace): \(members.pods.count) pods and "
@@ -107,7 +95,7 @@ public struct KubeFetcher: Sendable {
   }
 
   /// The operator's logs; empty if the user lacks permission to list its pods.
-  private func operatorTasks(_ members: Members, _ kubectl: Kubectl) async -> [ContainerLog] {
+  private func operatorTasks(_ members: Members) async -> [ContainerLog] {
     for selector in members.owner?.selectors ?? [] {
       let pods = (try? await kubectl.pods(in: nil, selector: selector)) ?? []
       guard !pods.isEmpty else { continue }
@@ -129,15 +117,15 @@ public struct KubeFetcher: Sendable {
 
   private typealias LogResult = Result<FileDescriptor, StoreError>
 
-  private func logs(_ tasks: [ContainerLog], _ kubectl: Kubectl) async -> [(ContainerLog, LogResult)] {
+  private func logs(_ tasks: [ContainerLog]) async -> [(ContainerLog, LogResult)] {
     await withTaskGroup(of: (Int, LogResult).self) { group in
-      for (index, task) in tasks.enumerated() { group.addTask { (index, await log(task, kubectl)) } }
+      for (index, task) in tasks.enumerated() { group.addTask { (index, await log(task)) } }
       let results = await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
       return tasks.indices.compactMap { index in results[index].map { (tasks[index], $0) } }
     }
   }
 
-  private func log(_ task: ContainerLog, _ kubectl: Kubectl) async -> LogResult {
+  private func log(_ task: ContainerLog) async -> LogResult {
     do throws(StoreError) {
       let file = try UnlinkedFile.make(in: folder)
       do throws(StoreError) {
@@ -159,7 +147,7 @@ public struct KubeFetcher: Sendable {
     switch result {
     case .failure(let error):
       // Kubernetes removes a previous log when it needs the space, and a container that never ran has none.
-      if isStopped() {
+      if Interruption.isRequested {
         losses.append("the log of \(name) is missing: \(StoreError.stopped.reason)")
       } else if !task.isPrevious, !error.reason.contains("waiting to start") {
         losses.append("the log of \(name) is missing: \(error.reason)")
@@ -181,13 +169,12 @@ public struct KubeFetcher: Sendable {
 
   /// Adds the events of the cluster's objects, and returns their number.
   private func addEvents(
-    _ kubectl: Kubectl,
     _ members: Members,
     _ namespace: String,
     to sorter: inout LineSorter,
     _ losses: inout [String]
   ) async throws(StoreError) -> Int {
-    guard !isStopped() else { return 0 }
+    guard !Interruption.isRequested else { return 0 }
     let events: [Kubectl.Event]
     do throws(StoreError) {
       events = try await kubectl.events(in: namespace)

@@ -3,61 +3,45 @@ import WebClient
 
 /// Fetches logs from a store in two passes: it searches for markers, then reads all lines around them.
 public struct StoreFetcher: Sendable {
-  public var address: StoreAddress
+  private let address: StoreAddress
   /// In milliseconds since 1970.
-  public var range: Range<Int64>
+  private let range: Range<Int64>
   /// Reads the whole range instead of what is near changes and outages.
-  public var readsAll: Bool
-  /// The directory for temporary files.
-  public var folder: String
-  public var environment: @Sendable (String) -> String?
-  public var isStopped: @Sendable () -> Bool
-  /// Called with the bytes and lines so far.
-  public var progress: @Sendable (Int, Int) -> Void
+  private let readsAll: Bool
 
-  public init(
-    address: StoreAddress,
-    range: Range<Int64>,
-    readsAll: Bool,
-    folder: String,
-    environment: @escaping @Sendable (String) -> String?,
-    isStopped: @escaping @Sendable () -> Bool,
-    progress: @escaping @Sendable (Int, Int) -> Void
-  ) {
+  public init(address: StoreAddress, range: Range<Int64>, readsAll: Bool) {
     self.address = address
     self.range = range
     self.readsAll = readsAll
-    self.folder = folder
-    self.environment = environment
-    self.isStopped = isStopped
-    self.progress = progress
   }
 
   /// Time read before and after each marker.
   static let margin = 10 * Int64.nanosecondsPerMinute
 
-  public func run() async -> StoredLog {
+  /// `folder` is for temporary files.
+  public func run(folder: String, environment: (String) -> String?, progress: ProgressHandler) async -> StoredLog {
     do throws(StoreError) {
-      return try await read(from: try await store())
+      return try await read(from: try await store(environment), folder: folder, progress: progress)
     } catch {
       return StoredLog(losses: [error.reason])
     }
   }
 
-  private func store() async throws(StoreError) -> any LogStore {
+  private func store(_ environment: (String) -> String?) async throws(StoreError) -> any LogStore {
     if address.kind != .cloudwatch, await !Curl.isAvailable() {
       throw .failed("this needs the program 'curl', which is not installed")
     }
     switch address.kind {
-    case .cloudwatch: return try CloudWatch(address, isStopped: isStopped)
-    case .loki: return try Loki(address, environment: environment, isStopped: isStopped)
-    case .victorialogs: return try VictoriaLogs(address, environment: environment, isStopped: isStopped)
-    case .elasticsearch, .opensearch:
-      return try await Elasticsearch(address, environment: environment, isStopped: isStopped)
+    case .cloudwatch: return try CloudWatch(address)
+    case .loki: return try Loki(address, environment: environment)
+    case .victorialogs: return try VictoriaLogs(address, environment: environment)
+    case .elasticsearch, .opensearch: return try await Elasticsearch(address, environment: environment)
     }
   }
 
-  private func read(from store: any LogStore) async throws(StoreError) -> StoredLog {
+  private func read(from store: any LogStore, folder: String, progress: ProgressHandler)
+    async throws(StoreError) -> StoredLog
+  {
     let whole = range.lowerBound * 1_000_000..<range.upperBound * 1_000_000
     var losses: [String] = []
     var found = SearchResult(spans: [whole], scope: .everything)
@@ -170,6 +154,9 @@ public struct StoreFetcher: Sendable {
     bytes < 100_000 ? "\((bytes + 999) / 1000) kB" : "\(bytes / 1_000_000).\(bytes / 100_000 % 10) MB"
   }
 }
+
+/// Called with the bytes and lines fetched so far.
+public typealias ProgressHandler = @Sendable (_ bytes: Int, _ lines: Int) -> Void
 
 /// The result of fetching logs from a store.
 public struct StoredLog: Sendable {

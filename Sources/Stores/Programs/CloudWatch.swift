@@ -6,14 +6,12 @@ struct CloudWatch: LogStore {
   let group: String
   /// Prefix of the stream names; empty for all streams.
   let streams: String
-  let isStopped: @Sendable () -> Bool
 
   private static let pageSize = 10_000
 
-  init(_ address: StoreAddress, isStopped: @escaping @Sendable () -> Bool) throws(StoreError) {
+  init(_ address: StoreAddress) throws(StoreError) {
     group = address.host + address.path
     streams = address.selection
-    self.isStopped = isStopped
     guard !group.isEmpty else { throw .failed("name the log group, as in 'cloudwatch:///aws/eks/db'") }
   }
 
@@ -46,7 +44,7 @@ struct CloudWatch: LogStore {
     reached = span.lowerBound
     var expirations = 0
     while count < query.maxLines {
-      if isStopped() { throw .stopped }
+      try Interruption.check()
       guard let response = try await page(query, progress) else {
         // The token expired, so restart from the last timestamp read.
         expirations += 1
@@ -104,7 +102,7 @@ struct CloudWatch: LogStore {
         request(query, progress),
       ]
     )
-    if isStopped() { throw .stopped }
+    try Interruption.check()
     guard end.status == 0 else {
       if progress.token != nil, end.errors.contains("InvalidParameterException") { return nil }
       throw .failed(end.errorSummary)

@@ -13,9 +13,7 @@ struct Elasticsearch: PagedStore {
 
   private static let defaultIndices = "logs-*,filebeat-*,logstash-*,fluent*"
 
-  init(_ address: StoreAddress, environment: (String) -> String?, isStopped: @escaping @Sendable () -> Bool)
-    async throws(StoreError)
-  {
+  init(_ address: StoreAddress, environment: (String) -> String?) async throws(StoreError) {
     let prefixes = address.kind == .opensearch ? ["OPENSEARCH"] : ["ELASTICSEARCH", "ELASTIC"]
     let names = StoreAccess.Names(url: prefixes.map { "\($0)_URL" }, prefixes: prefixes, defaultPort: 9200)
     // The last path component is the index; anything before it is a reverse proxy's prefix.
@@ -24,7 +22,7 @@ struct Elasticsearch: PagedStore {
     server.path = parts.dropLast().map { "/\($0)" }.joined()
     var access = try StoreAccess(server, names: names, environment: environment)
     try await access.sign(environment)
-    client = StoreClient(access: access, isStopped: isStopped)
+    client = StoreClient(access: access)
     index = parts.last.map(String.init) ?? Self.defaultIndices
     selection = address.selection
   }

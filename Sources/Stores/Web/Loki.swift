@@ -10,13 +10,11 @@ struct Loki: PagedStore {
   /// `max_query_length` is 30 days and one hour by default.
   let maxSpan = 30 * 24 * 60 * Int64.nanosecondsPerMinute
 
-  init(_ address: StoreAddress, environment: (String) -> String?, isStopped: @escaping @Sendable () -> Bool)
-    throws(StoreError)
-  {
+  init(_ address: StoreAddress, environment: (String) -> String?) throws(StoreError) {
     let names = StoreAccess.Names(url: ["LOKI_ADDR"], prefixes: ["LOKI"], defaultPort: 3100)
     var access = try StoreAccess(address, names: names, environment: environment)
     if let tenant = environment("LOKI_ORG_ID") { access.add(header: "X-Scope-OrgID: \(tenant)") }
-    client = StoreClient(access: access, isStopped: isStopped)
+    client = StoreClient(access: access)
     guard address.selection.hasPrefix("{") else {
       throw .failed("say which streams to read, as in 'loki://\(address.host)/?{namespace=\"db\"}'")
     }

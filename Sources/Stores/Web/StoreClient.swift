@@ -4,7 +4,6 @@ import WebClient
 /// Sends HTTP requests to a store, and retries if the server is busy or the connection drops.
 struct StoreClient: Sendable {
   let access: StoreAccess
-  let isStopped: @Sendable () -> Bool
 
   /// Larger responses are requested again in smaller pages.
   private static let maxResponseBytes = 128 << 20
@@ -31,7 +30,7 @@ struct StoreClient: Sendable {
     }
     var problem = ""
     for attempt in 0..<Self.attempts {
-      if isStopped() { throw .stopped }
+      try Interruption.check()
       let signed = access.signatureLines(body == nil ? "GET" : "POST", path, query: query, body: body?.text ?? "")
       let response = try await send(lines + signed, &problem)
       if let response {
@@ -59,9 +58,9 @@ struct StoreClient: Sendable {
       let text = (lines + defaults + access.configuration).joined(separator: "\n") + "\n"
       end = try await Curl.run(text, limit: Self.maxResponseBytes, readsUserFile: false)
     } catch {
-      throw isStopped() ? .stopped : .tooManyLines(limit: nil)
+      throw Interruption.isRequested ? .stopped : .tooManyLines(limit: nil)
     }
-    if isStopped() { throw .stopped }
+    try Interruption.check()
     guard end.status == 0 else {
       problem = try Self.retryReason(end)
       return nil
@@ -126,7 +125,7 @@ struct StoreClient: Sendable {
   private func pause(_ seconds: Double) async throws(StoreError) {
     let end = ContinuousClock.now + .seconds(seconds)
     while ContinuousClock.now < end {
-      if isStopped() { throw .stopped }
+      try Interruption.check()
       try? await Task.sleep(for: .milliseconds(50))
     }
   }

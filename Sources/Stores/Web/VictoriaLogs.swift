@@ -8,14 +8,12 @@ struct VictoriaLogs: PagedStore {
   let pageSize = 10_000
   let maxSpan = 366 * 24 * 60 * Int64.nanosecondsPerMinute
 
-  init(_ address: StoreAddress, environment: (String) -> String?, isStopped: @escaping @Sendable () -> Bool)
-    throws(StoreError)
-  {
+  init(_ address: StoreAddress, environment: (String) -> String?) throws(StoreError) {
     let names = StoreAccess.Names(url: ["VICTORIALOGS_URL"], prefixes: ["VICTORIALOGS"], defaultPort: 9428)
     var access = try StoreAccess(address, names: names, environment: environment)
     if let account = environment("VICTORIALOGS_ACCOUNT_ID") { access.add(header: "AccountID: \(account)") }
     if let project = environment("VICTORIALOGS_PROJECT_ID") { access.add(header: "ProjectID: \(project)") }
-    client = StoreClient(access: access, isStopped: isStopped)
+    client = StoreClient(access: access)
     selection = address.selection.isEmpty ? "*" : address.selection
   }
 

@@ -52,7 +52,9 @@ struct KubeCommand: ParsableCommand {
   func run() throws {
     let name = ["kubernetes", namespace, cluster].compactMap { $0 }.joined(separator: "/")
     let input = try InputOptions.parse([])
-    let fetched = try FetchedLogs(read(), name: name, input: input)
+    let folder = System.temporaryFolder
+    let fetcher = KubeFetcher(namespace: namespace, cluster: cluster, context: context, since: since, folder: folder)
+    let fetched = try FetchedLogs(FetchedLogs.fetching(fetcher.run), name: name, input: input)
     if let bundle {
       let written = try CaseFile(path: bundle, redaction: report.redaction).write(fetched)
       // Standard output is for the report.
@@ -60,20 +62,5 @@ struct KubeCommand: ParsableCommand {
     }
     let run = try AnalysisRun(fetched, listsEvents: report.format == .html)
     try run.writeReport(report, threads: input.threads)
-  }
-
-  private func read() -> StoredLog {
-    FetchedLogs.fetching { [namespace, cluster, context, since] progress in
-      let fetcher = KubeFetcher(
-        namespace: namespace,
-        cluster: cluster,
-        context: context,
-        since: since,
-        folder: System.temporaryFolder,
-        isStopped: { Interruption.isRequested },
-        progress: progress
-      )
-      return await fetcher.run()
-    }
   }
 }

@@ -42,10 +42,12 @@ struct FetchedLogs: ~Copyable {
           status: .usage
         )
       }
-      add(
-        Self.read(address, range.start.milliseconds..<range.end.milliseconds, all: input.readsAll),
-        name: address.displayName
-      )
+      let milliseconds = range.start.milliseconds..<range.end.milliseconds
+      let fetcher = StoreFetcher(address: address, range: milliseconds, readsAll: input.readsAll)
+      let log = Self.fetching {
+        await fetcher.run(folder: System.temporaryFolder, environment: System.environment, progress: $0)
+      }
+      add(log, name: address.displayName)
     }
     if self.input.paths.isEmpty { throw ExitStatus.notAnalyzed }
   }
@@ -88,25 +90,8 @@ struct FetchedLogs: ~Copyable {
     return (start, end)
   }
 
-  private static func read(_ address: StoreAddress, _ range: Range<Int64>, all: Bool) -> StoredLog {
-    fetching { progress in
-      let fetcher = StoreFetcher(
-        address: address,
-        range: range,
-        readsAll: all,
-        folder: System.temporaryFolder,
-        environment: { System.environment($0) },
-        isStopped: { Interruption.isRequested },
-        progress: progress
-      )
-      return await fetcher.run()
-    }
-  }
-
   /// Runs `work` with a progress line, until it ends or Ctrl-C is pressed.
-  static func fetching(_ work: @escaping @Sendable (@escaping @Sendable (Int, Int) -> Void) async -> StoredLog)
-    -> StoredLog
-  {
+  static func fetching(_ work: @escaping @Sendable (ProgressHandler) async -> StoredLog) -> StoredLog {
     let progress = Mutex(ProgressLine())
     defer { progress.withLock { $0.erase() } }
     return Interruption.catching {

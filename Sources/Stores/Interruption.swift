@@ -2,15 +2,20 @@ import Synchronization
 import Glibc
 
 /// Makes the first Ctrl-C stop fetching; the second one ends the program.
-enum Interruption {
+public enum Interruption {
   private static let wasReceived = Atomic(false)
 
   static var isRequested: Bool { wasReceived.load(ordering: .relaxed) }
 
-  static func catching<Result>(_ work: () throws -> Result) rethrows -> Result {
+  /// Throws `stopped` after Ctrl-C.
+  static func check() throws(StoreError) {
+    if isRequested { throw .stopped }
+  }
+
+  public static func catching(_ work: () -> StoredLog) -> StoredLog {
     let previous = signal(SIGINT) { Interruption.handle($0) }
     defer { _ = signal(SIGINT, previous) }
-    return try work()
+    return work()
   }
 
   /// The signal handler, which may only call async-signal-safe functions.
