@@ -10,13 +10,6 @@ struct StoreClient: Sendable {
   private static let attempts = 6
   private static let maxRetryDelay = 60.0
 
-  private struct Response {
-    var status: Int
-    var text: String
-    /// The `Retry-After` header, in seconds.
-    var retryAfter: Double?
-  }
-
   /// Returns the body of a successful response; with `body`, the request is a POST.
   func request(_ path: String, _ fields: [(String, String)] = [], body: (type: String, text: String)? = nil)
     async throws(StoreError)
@@ -32,41 +25,31 @@ struct StoreClient: Sendable {
     for attempt in 0..<Self.attempts {
       try Interruption.check()
       let signed = access.signatureLines(body == nil ? "GET" : "POST", path, query: query, body: body?.text ?? "")
-      let response = try await send(lines + signed, &problem)
-      if let response {
-        if response.status == 200 { return response.text }
-        problem = "HTTP status \(response.status)\(detail(response.text))"
-        guard response.status == 429 || response.status >= 500 else { throw storeError(response, problem) }
-        // A search that timed out would time out again.
-        if response.status == 504 || response.text.contains("deadline exceeded") { throw .rangeTooLong(problem) }
+      let end = try await send(lines + signed)
+      var delay = 0.25 * Double(1 << attempt)
+      if end.status == 0 {
+        let (status, text) = end.answer ?? (0, "")
+        if status == 200 { return text }
+        problem = try retryReason(status: status, text: text)
+        delay = Self.retryAfter(end.errors) ?? delay
+      } else {
+        problem = try Self.retryReason(end)
       }
-      if attempt + 1 < Self.attempts {
-        try await pause(min(Self.maxRetryDelay, response?.retryAfter ?? 0.25 * Double(1 << attempt)))
-      }
+      if attempt + 1 < Self.attempts { try await pause(min(Self.maxRetryDelay, delay)) }
     }
     throw .failed("\(problem), also after \(Self.attempts) attempts")
   }
 
   // MARK: - One request
 
-  /// Nil if the connection failed and a retry may help, with the reason in `problem`.
-  private func send(_ lines: [String], _ problem: inout String) async throws(StoreError) -> Response? {
+  private func send(_ lines: [String]) async throws(StoreError) -> ProgramEnd {
     // Redirects stay off, so that no other host gets the credentials.
     let defaults = Curl.question + ["connect-timeout = 10", "max-time = 600"]
-    let end: ProgramEnd
-    do {
-      let text = (lines + defaults + access.configuration).joined(separator: "\n") + "\n"
-      end = try await Curl.run(text, limit: Self.maxResponseBytes, readsUserFile: false)
-    } catch {
-      throw Interruption.isRequested ? .stopped : .tooManyLines(limit: nil)
-    }
+    let text = (lines + defaults + access.configuration).joined(separator: "\n") + "\n"
+    let end = try? await Curl.run(text, limit: Self.maxResponseBytes, readsUserFile: false)
     try Interruption.check()
-    guard end.status == 0 else {
-      problem = try Self.retryReason(end)
-      return nil
-    }
-    let (status, text) = end.answer ?? (0, "")
-    return Response(status: status, text: text, retryAfter: Self.retryAfter(end.errors))
+    guard let end else { throw .tooManyLines(limit: nil) }
+    return end
   }
 
   /// Describes a curl error; throws if a retry would not help (curl's manual, "EXIT CODES").
@@ -83,6 +66,7 @@ struct StoreClient: Sendable {
     }
   }
 
+  /// The `Retry-After` header, in seconds.
   private static func retryAfter(_ log: String) -> Double? {
     let header = log.split(whereSeparator: \.isNewline).last { $0.lowercased().hasPrefix("< retry-after:") }
     return header.flatMap { Double($0.dropFirst(14).filter { !$0.isWhitespace }) }.flatMap { $0 >= 0 ? $0 : nil }
@@ -90,20 +74,22 @@ struct StoreClient: Sendable {
 
   // MARK: - Error responses
 
-  private func storeError(_ response: Response, _ problem: String) -> StoreError {
-    switch response.status {
-    case 401, 403: return .failed("\(problem); check \(access.credentialsHint)")
-    case 300..<400: return .failed("\(problem): it sends to another address, which failscope does not follow")
-    default: break
+  /// Describes an HTTP error; throws if a retry would not help.
+  private func retryReason(status: Int, text: String) throws(StoreError) -> String {
+    let problem = "HTTP status \(status)\(detail(text))"
+    switch status {
+    case 429, 500...:
+      // A search that timed out would time out again.
+      if status == 504 || text.contains("deadline exceeded") { throw .rangeTooLong(problem) }
+      return problem
+    case 401, 403: throw .failed("\(problem); check \(access.credentialsHint)")
+    case 300..<400: throw .failed("\(problem): it sends to another address, which failscope does not follow")
+    case _ where text.contains("max entries limit") || text.contains("esult window is too large"):
+      throw .tooManyLines(limit: Self.limit(in: text))
+    case _ where text.contains("range exceeds the limit") || text.contains("too many outstanding requests"):
+      throw .rangeTooLong(problem)
+    default: throw .failed(problem)
     }
-    let text = response.text
-    if text.contains("max entries limit") || text.contains("esult window is too large") {
-      return .tooManyLines(limit: Self.limit(in: text))
-    }
-    if text.contains("range exceeds the limit") || text.contains("too many outstanding requests") {
-      return .rangeTooLong(problem)
-    }
-    return .failed(problem)
   }
 
   /// Extracts the limit from `(10000 > 5000)` or `less than or equal to: [10000]`.
