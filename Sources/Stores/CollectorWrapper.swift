@@ -26,6 +26,13 @@ enum CollectorWrapper {
 }
 
 extension StoredLine {
+  /// The line in a collector's document, whose other fields are its labels.
+  init(time: Int64, document fields: [String: String]) {
+    let key = CollectorWrapper.keys.first { fields[$0] != nil }
+    let stream = Stream(labels: fields.filter { $0.key != key })
+    self = StoredLine(time: time, stream: stream, text: key.flatMap { fields[$0] } ?? "").unwrapped
+  }
+
   var unwrapped: StoredLine {
     let (text, labels) = CollectorWrapper.unwrapped(text)
     guard text.utf8.count != self.text.utf8.count else { return self }

@@ -140,7 +140,7 @@ public struct StoreFetcher: Sendable {
     let time = "\(start) to \((range.upperBound * 1_000_000).minute) UTC"
     let lines = "\(count) \(count == 1 ? "line" : "lines") (\(size)) of \(address.displayName)"
     if readsAll { return "Read everything from \(time): \(lines)." }
-    let streams = found.scope.sorted.map { " with \($0.key) \($0.values.joined(separator: ", "))" }.joined()
+    let streams = found.scope.labels.map { " with \($0.key) \($0.values.joined(separator: ", "))" }.joined()
     let places =
       switch found.changes {
       case 0: "Found no change or outage, and read the last 10 minutes"

@@ -1,8 +1,9 @@
 /// Restricts a query to the clusters in which markers were found.
 ///
 /// Streams that lack these labels, such as those of a proxy or client, are included.
-struct Scope: Hashable, Sendable {
-  private(set) var labels: [String: Set<String>] = [:]
+struct Scope: Sendable {
+  /// Sorted by key, each with sorted values.
+  private(set) var labels: [(key: String, values: [String])] = []
 
   /// Labels that say to which cluster a stream belongs.
   private static let keys = [
@@ -11,21 +12,15 @@ struct Scope: Hashable, Sendable {
   ]
   private static let maxValues = 20
 
-  static let everything = Scope()
-
-  private init() {}
+  static let everything = Scope(of: [], selection: "")
 
   /// Leaves out labels that the user's selection already filters on.
   init(of streams: Set<Stream>, selection: String) {
     guard !streams.isEmpty else { return }
-    for key in Self.keys where !selection.contains(key) {
+    for key in Self.keys.sorted() where !selection.contains(key) {
       let values = Set(streams.compactMap { $0.labels[key] })
       let isInAll = streams.allSatisfy { $0.labels[key] != nil }
-      if isInAll, values.count <= Self.maxValues { labels[key] = values }
+      if isInAll, values.count <= Self.maxValues { labels.append((key, values.sorted())) }
     }
-  }
-
-  var sorted: [(key: String, values: [String])] {
-    labels.sorted { $0.key < $1.key }.map { ($0.key, $0.value.sorted()) }
   }
 }

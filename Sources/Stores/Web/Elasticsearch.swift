@@ -15,12 +15,11 @@ struct Elasticsearch: PagedStore {
 
   init(_ address: StoreAddress, environment: (String) -> String?) async throws(StoreError) {
     let prefixes = address.kind == .opensearch ? ["OPENSEARCH"] : ["ELASTICSEARCH", "ELASTIC"]
-    let names = StoreAccess.Names(url: prefixes.map { "\($0)_URL" }, prefixes: prefixes, defaultPort: 9200)
     // The last path component is the index; anything before it is a reverse proxy's prefix.
     var server = address
     let parts = address.path.split(separator: "/")
     server.path = parts.dropLast().map { "/\($0)" }.joined()
-    var access = try StoreAccess(server, names: names, environment: environment)
+    var access = try StoreAccess(server, prefixes: prefixes, defaultPort: 9200, environment: environment)
     try await access.sign(environment)
     client = StoreClient(access: access)
     index = parts.last.map(String.init) ?? Self.defaultIndices
@@ -34,7 +33,7 @@ struct Elasticsearch: PagedStore {
         ("ignore_unavailable", "true"), ("allow_no_indices", "true"),
         ("filter_path", "timed_out,_shards.failed,hits.hits._source,hits.hits.sort"),
       ],
-      body: (type: "application/json", text: try body(query, in: span, limit: limit))
+      body: (type: "application/json", text: body(query, in: span, limit: limit))
     )
     // Every response has `timed_out`, but `hits` is missing if nothing matched.
     guard let reply = JSONValue(parsing: text.utf8), let isTimedOut = reply["timed_out"]?.boolean else {
@@ -50,15 +49,12 @@ struct Elasticsearch: PagedStore {
   private static func line(_ hit: JSONValue) throws(StoreError) -> StoredLine {
     // The first sort key is the time in nanoseconds.
     guard let time = hit["sort"]?[0]?.integer else { throw .failed("it sorts by something other than the time") }
-    let fields = hit["_source"]?.fields ?? [:]
-    let key = CollectorWrapper.keys.first { fields[$0] != nil }
-    let stream = Stream(labels: fields.filter { $0.key != key })
-    return StoredLine(time: Int64(time), stream: stream, text: key.flatMap { fields[$0] } ?? "").unwrapped
+    return StoredLine(time: Int64(time), document: hit["_source"]?.fields ?? [:])
   }
 
   // MARK: - Request body
 
-  private func body(_ query: LogQuery, in span: TimeSpan, limit: Int) throws(StoreError) -> String {
+  private func body(_ query: LogQuery, in span: TimeSpan, limit: Int) -> String {
     let range: JSONValue = [
       "range": [
         "@timestamp": [
@@ -72,7 +68,7 @@ struct Elasticsearch: PagedStore {
     if !selection.isEmpty { filter.append(["query_string": ["query": .string(selection)]]) }
     switch query {
     case .markers: filter.append(Self.any(of: Markers.all.map(Self.phrase)))
-    case .everything(let scope): filter += scope.sorted.map { Self.belongs($0.key, $0.values) }
+    case .everything(let scope): filter += scope.labels.map { Self.belongs($0.key, $0.values) }
     }
     let body: JSONValue = [
       "size": .integer(limit), "track_total_hits": false,

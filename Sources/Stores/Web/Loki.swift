@@ -11,8 +11,13 @@ struct Loki: PagedStore {
   let maxSpan = 30 * 24 * 60 * Int64.nanosecondsPerMinute
 
   init(_ address: StoreAddress, environment: (String) -> String?) throws(StoreError) {
-    let names = StoreAccess.Names(url: ["LOKI_ADDR"], prefixes: ["LOKI"], defaultPort: 3100)
-    var access = try StoreAccess(address, names: names, environment: environment)
+    var access = try StoreAccess(
+      address,
+      prefixes: ["LOKI"],
+      urlName: "ADDR",
+      defaultPort: 3100,
+      environment: environment
+    )
     if let tenant = environment("LOKI_ORG_ID") { access.add(header: "X-Scope-OrgID: \(tenant)") }
     client = StoreClient(access: access)
     guard address.selection.hasPrefix("{") else {
@@ -54,7 +59,7 @@ struct Loki: PagedStore {
     case .everything(let scope):
       guard !scope.labels.isEmpty, let end = Self.endOfSelector(selection) else { return selection }
       // An empty value also matches streams that do not have the label.
-      let matchers = scope.sorted.map { key, values in
+      let matchers = scope.labels.map { key, values in
         "\(key)=~\(Self.quoted((values.map(Self.pattern) + [""]).joined(separator: "|")))"
       }
       let isEmpty = selection[..<end].allSatisfy { "{ ".contains($0) }

@@ -16,26 +16,25 @@ struct StoreAccess: Sendable {
   /// Set for Amazon's services, which require signed requests.
   private(set) var signature: AmazonSignature?
 
-  /// The environment variables that the store's own tools read.
-  struct Names {
-    var url: [String]
-    var prefixes: [String]
-    var defaultPort: Int
-  }
-
-  init(_ address: StoreAddress, names: Names, environment: (String) -> String?) throws(StoreError) {
-    func value(_ name: String) -> String? { names.prefixes.compactMap { environment("\($0)_\(name)") }.first }
-    let given = names.url.compactMap(environment).first
+  /// The names of the store's environment variables begin with one of `prefixes`; `urlName` ends that of its URL.
+  init(
+    _ address: StoreAddress,
+    prefixes: [String],
+    urlName: String = "URL",
+    defaultPort: Int,
+    environment: (String) -> String?
+  ) throws(StoreError) {
+    func value(_ name: String) -> String? { prefixes.compactMap { environment("\($0)_\(name)") }.first }
     if address.host.isEmpty {
-      guard var found = given else {
-        throw .failed("no host is given; write it into the address or set \(names.url[0])")
+      guard var found = value(urlName) else {
+        throw .failed("no host is given; write it into the address or set \(prefixes[0])_\(urlName)")
       }
       if !found.contains("://") { found = "http://\(found)" }
       while found.last == "/" { found.removeLast() }
       url = found + address.path
     } else {
       let hasPort = address.host.last != "]" && address.host.contains(":")
-      let port = hasPort || address.isEncrypted ? "" : ":\(names.defaultPort)"
+      let port = hasPort || address.isEncrypted ? "" : ":\(defaultPort)"
       url = "\(address.isEncrypted ? "https" : "http")://\(address.host)\(port)\(address.path)"
     }
     extractLoginFromURL()

@@ -9,8 +9,7 @@ struct VictoriaLogs: PagedStore {
   let maxSpan = 366 * 24 * 60 * Int64.nanosecondsPerMinute
 
   init(_ address: StoreAddress, environment: (String) -> String?) throws(StoreError) {
-    let names = StoreAccess.Names(url: ["VICTORIALOGS_URL"], prefixes: ["VICTORIALOGS"], defaultPort: 9428)
-    var access = try StoreAccess(address, names: names, environment: environment)
+    var access = try StoreAccess(address, prefixes: ["VICTORIALOGS"], defaultPort: 9428, environment: environment)
     if let account = environment("VICTORIALOGS_ACCOUNT_ID") { access.add(header: "AccountID: \(account)") }
     if let project = environment("VICTORIALOGS_PROJECT_ID") { access.add(header: "ProjectID: \(project)") }
     client = StoreClient(access: access)
@@ -23,16 +22,12 @@ struct VictoriaLogs: PagedStore {
       "/select/logsql/query",
       body: (type: "application/x-www-form-urlencoded", text: "query=\(percentEncoded(logsQL))")
     )
-    var lines: [StoredLine] = []
-    for row in text.utf8.split(separator: UInt8(ascii: "\n")) {
+    return try text.utf8.split(separator: UInt8(ascii: "\n")).map { row throws(StoreError) in
       guard let fields = JSONValue(parsing: row)?.fields, let time = fields["_time"].flatMap(Instant.nanoseconds) else {
         throw .failed("the answer is not that of VictoriaLogs")
       }
-      let key = CollectorWrapper.keys.first { fields[$0] != nil } ?? "_msg"
-      let stream = Stream(labels: fields.filter { $0.key != key })
-      lines.append(StoredLine(time: time, stream: stream, text: fields[key] ?? "").unwrapped)
+      return StoredLine(time: time, document: fields)
     }
-    return lines
   }
 
   private func queryText(_ query: LogQuery, in span: TimeSpan) -> String {
@@ -42,7 +37,7 @@ struct VictoriaLogs: PagedStore {
     case .markers:
       text += " (\(Markers.all.map(Loki.quoted).joined(separator: " or ")))"
     case .everything(let scope):
-      for (key, values) in scope.sorted {
+      for (key, values) in scope.labels {
         let field = Loki.quoted(key)
         // An empty value also matches lines that do not have the field.
         text += " (\((values + [""]).map { "\(field):=\(Loki.quoted($0))" }.joined(separator: " or ")))"
