@@ -1,5 +1,4 @@
 public import SystemPackage
-import WebClient
 
 /// Fetches logs from a store in two passes: it searches for markers, then reads all lines around them.
 public struct StoreFetcher: Sendable {
@@ -28,9 +27,7 @@ public struct StoreFetcher: Sendable {
   }
 
   private func store(_ environment: (String) -> String?) async throws(StoreError) -> any LogStore {
-    if address.kind != .cloudwatch, await !Curl.isAvailable() {
-      throw .failed("this needs the program 'curl', which is not installed")
-    }
+    if address.kind != .cloudwatch { try await ExternalProgram.require("curl") }
     switch address.kind {
     case .cloudwatch: return try CloudWatch(address)
     case .loki: return try Loki(address, environment: environment)
@@ -50,12 +47,8 @@ public struct StoreFetcher: Sendable {
     for span in found.spans {
       var reached = span.lowerBound
       do throws(StoreError) {
-        try await store.read(
-          .everything(found.scope),
-          in: span,
-          reached: &reached,
-          losses: &losses
-        ) { (lines: [StoredLine]) throws(StoreError) in
+        try await store.read(.everything(found.scope), in: span, reached: &reached, losses: &losses) {
+          lines throws(StoreError) in
           for line in lines { try sorter.add(line) }
           progress(sorter.byteCount, sorter.lineCount)
         }
@@ -89,12 +82,7 @@ public struct StoreFetcher: Sendable {
     while start < whole.upperBound {
       var reached = start
       do throws(StoreError) {
-        try await store.read(
-          .markers,
-          in: start..<whole.upperBound,
-          reached: &reached,
-          losses: &losses
-        ) { (lines: [StoredLine]) throws(StoreError) in
+        try await store.read(.markers, in: start..<whole.upperBound, reached: &reached, losses: &losses) { lines in
           for line in lines where Markers.areIn(line.text) {
             Self.add(line.time - Self.margin..<line.time + Self.margin, to: &spans)
             streams.insert(line.stream)

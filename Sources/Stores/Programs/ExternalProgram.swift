@@ -8,7 +8,7 @@ enum ExternalProgram {
   private static let maxErrorBytes = 1 << 20
 
   static func run(_ name: String, _ arguments: [String]) async throws(StoreError) -> ProgramEnd {
-    try await requireProgram(name)
+    try await require(name)
     do {
       let result = try await Subprocess.run(
         .name(name),
@@ -26,7 +26,7 @@ enum ExternalProgram {
   static func run(_ name: String, _ arguments: [String], writingTo file: FileDescriptor)
     async throws(StoreError) -> ProgramEnd
   {
-    try await requireProgram(name)
+    try await require(name)
     do {
       let result = try await Subprocess.run(
         .name(name),
@@ -40,10 +40,8 @@ enum ExternalProgram {
     }
   }
 
-  private static func requireProgram(_ name: String) async throws(StoreError) {
-    do {
-      _ = try await Executable.name(name).resolveExecutablePath(in: .inherit)
-    } catch {
+  static func require(_ name: String) async throws(StoreError) {
+    guard (try? await Executable.name(name).resolveExecutablePath(in: .inherit)) != nil else {
       throw .failed("this needs the program '\(name)', which is not installed")
     }
   }
