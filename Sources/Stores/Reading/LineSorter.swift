@@ -11,8 +11,6 @@ struct LineSorter: ~Copyable {
     var length: Int
   }
 
-  private static let defaultMemory = 64 << 20
-
   private let folder: String
   private let memory: Int
   private var bytes: [UInt8] = []
@@ -21,7 +19,7 @@ struct LineSorter: ~Copyable {
   private(set) var lineCount = 0
   private(set) var byteCount = 0
 
-  init(folder: String, memory: Int = LineSorter.defaultMemory) {
+  init(folder: String, memory: Int = 64 << 20) {
     self.folder = folder
     self.memory = memory
   }
@@ -47,56 +45,51 @@ struct LineSorter: ~Copyable {
 
   /// Writes all lines to a temporary file, which the caller closes.
   mutating func finish() throws(StoreError) -> FileDescriptor {
-    let file = try UnlinkedFile.make(in: folder)
-    do throws(StoreError) {
-      if runs.isEmpty {
-        try writeSorted(to: file, withTimes: false)
-      } else {
-        try spill()
-        try merge(into: file)
-      }
-      return file
-    } catch {
-      try? file.close()
-      throw error
-    }
+    guard !runs.isEmpty else { return try Self.file(in: folder) { try writeSorted(to: &$0, withTimes: false) } }
+    try spill()
+    return try Self.file(in: folder) { try merge(into: &$0) }
   }
 
   private mutating func spill() throws(StoreError) {
-    let run = try UnlinkedFile.make(in: folder)
+    let run = try Self.file(in: folder) { try writeSorted(to: &$0, withTimes: true) }
     runs.append(run)
-    try writeSorted(to: run, withTimes: true)
-    do { try run.seek(offset: 0, from: .start) } catch { throw Self.writeError(error) }
   }
 
-  private mutating func writeSorted(to file: FileDescriptor, withTimes: Bool) throws(StoreError) {
+  /// A temporary file with what `write` puts into it, ready to be read from its start.
+  private static func file(in folder: String, write: (inout BlockWriter) throws -> Void) throws(StoreError)
+    -> FileDescriptor
+  {
+    var output = BlockWriter(file: try UnlinkedFile.make(in: folder))
+    do {
+      try write(&output)
+      try output.flush()
+      try output.file.seek(offset: 0, from: .start)
+      return output.file
+    } catch {
+      try? output.file.close()
+      throw .failed("cannot write the lines to a temporary file: \(error); set TMPDIR to a folder with more space")
+    }
+  }
+
+  private mutating func writeSorted(to output: inout BlockWriter, withTimes: Bool) throws {
     entries.sort { ($0.time, $0.start) < ($1.time, $1.start) }
-    var output = BlockWriter(file: file)
     for entry in entries {
       if withTimes {
-        try output.write(number: entry.time)
-        try output.write(number: Int64(entry.length))
+        output.write(number: entry.time)
+        output.write(number: Int64(entry.length))
       }
       try output.write(bytes[entry.start..<entry.start + entry.length])
     }
-    try output.flush()
     entries.removeAll(keepingCapacity: true)
     bytes.removeAll(keepingCapacity: true)
   }
 
-  private func merge(into file: FileDescriptor) throws(StoreError) {
-    var output = BlockWriter(file: file)
-    var readers: [RunReader] = []
-    for run in runs { readers.append(try RunReader(run)) }
+  private func merge(into output: inout BlockWriter) throws {
+    var readers = try runs.map(RunReader.init)
     while let next = readers.indices.min(by: { readers[$0].time < readers[$1].time }), !readers[next].isAtEnd {
       try output.write(readers[next].text[...])
       try readers[next].advance()
     }
-    try output.flush()
-  }
-
-  fileprivate static func writeError(_ error: any Error) -> StoreError {
-    .failed("cannot write the lines to a temporary file: \(error); set TMPDIR to a folder with more space")
   }
 }
 
@@ -104,17 +97,17 @@ private struct BlockWriter {
   let file: FileDescriptor
   var block: [UInt8] = []
 
-  mutating func write(_ bytes: ArraySlice<UInt8>) throws(StoreError) {
+  mutating func write(_ bytes: ArraySlice<UInt8>) throws {
     block += bytes
     if block.count >= 1 << 20 { try flush() }
   }
 
-  mutating func write(number: Int64) throws(StoreError) {
-    withUnsafeBytes(of: number.littleEndian) { block += $0 }
+  mutating func write(number: Int64) {
+    withUnsafeBytes(of: number) { block += $0 }
   }
 
-  mutating func flush() throws(StoreError) {
-    do { try file.writeAll(block) } catch { throw LineSorter.writeError(error) }
+  mutating func flush() throws {
+    try file.writeAll(block)
     block.removeAll(keepingCapacity: true)
   }
 }
@@ -128,38 +121,31 @@ private struct RunReader {
   private(set) var time: Int64 = 0
   private(set) var text: [UInt8] = []
 
-  init(_ file: FileDescriptor) throws(StoreError) {
+  init(_ file: FileDescriptor) throws {
     self.file = file
     try advance()
   }
 
   var isAtEnd: Bool { time == .max }
 
-  mutating func advance() throws(StoreError) {
+  mutating func advance() throws {
     let head = try take(16)
     guard head.count == 16 else {
       time = .max
       return
     }
-    time = Self.number(head[..<8])
-    text = try take(Int(Self.number(head[8...])))
+    time = head.withUnsafeBytes { $0.loadUnaligned(as: Int64.self) }
+    let length = head.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: 8, as: Int64.self) }
+    text = try take(Int(length))
   }
 
-  private static func number(_ bytes: ArraySlice<UInt8>) -> Int64 {
-    Int64(bitPattern: bytes.reversed().reduce(0) { $0 << 8 | UInt64($1) })
-  }
-
-  private mutating func take(_ count: Int) throws(StoreError) -> [UInt8] {
+  private mutating func take(_ count: Int) throws -> [UInt8] {
     while block.count - position < count {
-      var more = [UInt8](repeating: 0, count: 1 << 18)
-      let length: Int
-      do { length = try more.withUnsafeMutableBytes { try file.read(into: $0) } } catch {
-        throw LineSorter.writeError(error)
-      }
-      if length == 0 { break }
+      let more = try file.read(upTo: 1 << 18)
+      if more.isEmpty { break }
       block.removeFirst(position)
       position = 0
-      block += more.prefix(length)
+      block += more
     }
     let end = min(block.count, position + count)
     defer { position = end }

@@ -15,10 +15,9 @@ struct StampedLines {
   /// The next lines with their times; nil at the end.
   mutating func next() -> [(time: Int64, text: String)]? {
     guard !isAtEnd else { return nil }
-    var more = [UInt8](repeating: 0, count: 1 << 20)
-    let count = (try? more.withUnsafeMutableBytes { try file.read(into: $0) }) ?? 0
-    isAtEnd = count == 0
-    block += more.prefix(count)
+    let more = (try? file.read(upTo: 1 << 20)) ?? []
+    isAtEnd = more.isEmpty
+    block += more
     var end = (block.lastIndex(of: UInt8(ascii: "\n")) ?? -1) + 1
     if isAtEnd || end == 0 && block.count > Self.maxLineBytes { end = block.count }
     defer { block.removeFirst(end) }

@@ -14,3 +14,12 @@ enum UnlinkedFile {
   /// The path under which this process can open the file again.
   static func path(of file: FileDescriptor) -> String { "/dev/fd/\(file.rawValue)" }
 }
+
+extension FileDescriptor {
+  /// What a single read returns; empty at the end of the file.
+  func read(upTo limit: Int) throws -> ArraySlice<UInt8> {
+    var bytes = [UInt8](repeating: 0, count: limit)
+    let count = try bytes.withUnsafeMutableBytes { try read(into: $0) }
+    return bytes.prefix(count)
+  }
+}

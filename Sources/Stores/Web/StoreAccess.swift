@@ -113,9 +113,7 @@ struct StoreAccess: Sendable {
   private static func beginning(of path: String) -> String? {
     guard let file = try? FileDescriptor.open(path, .readOnly) else { return nil }
     defer { try? file.close() }
-    var bytes = [UInt8](repeating: 0, count: 1 << 16)
-    guard let count = try? bytes.withUnsafeMutableBytes({ try file.read(into: $0) }) else { return nil }
-    return String(decoding: bytes.prefix(count), as: UTF8.self)
+    return try? String(decoding: file.read(upTo: 1 << 16), as: UTF8.self)
   }
 
   private mutating func addCertificates(_ value: (String) -> String?) {
