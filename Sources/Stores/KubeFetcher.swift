@@ -28,6 +28,10 @@ public struct KubeFetcher: Sendable {
     var name: String
     var pods: [Kubectl.Pod]
     var owner: ClusterOperator?
+
+    func includes(_ object: String) -> Bool {
+      owner == nil || object == name || object.hasPrefix(name + "-") || pods.contains { $0.metadata.name == object }
+    }
   }
 
   public func run(progress: ProgressHandler) async -> StoredLog {
@@ -43,7 +47,7 @@ public struct KubeFetcher: Sendable {
     let members = try self.members(of: try await kubectl.pods(in: namespace), in: namespace)
     var tasks = members.pods.flatMap { pod in
       pod.containers.flatMap { container in
-        let task = ContainerLog(pod: pod, namespace: namespace, container: container.name)
+        let task = ContainerLog(pod: pod.metadata.name, namespace: namespace, container: container.name)
         var previous = task
         previous.isPrevious = true
         return container.hasRestarted ? [previous, task] : [task]
@@ -100,13 +104,9 @@ public struct KubeFetcher: Sendable {
       let pods = (try? await kubectl.pods(in: nil, selector: selector)) ?? []
       guard !pods.isEmpty else { continue }
       return pods.flatMap { pod in
-        pod.spec.containers.map {
-          ContainerLog(
-            pod: pod,
-            namespace: pod.metadata.namespace ?? "default",
-            container: $0.name,
-            filter: members.name
-          )
+        let namespace = pod.metadata.namespace ?? "default"
+        return pod.spec.containers.map {
+          ContainerLog(pod: pod.metadata.name, namespace: namespace, container: $0.name, filter: members.name)
         }
       }
     }
@@ -143,7 +143,7 @@ public struct KubeFetcher: Sendable {
   private func add(_ result: LogResult, of task: ContainerLog, to sorter: inout LineSorter, _ losses: inout [String])
     throws(StoreError)
   {
-    let name = "\(task.pod.metadata.name)/\(task.container)"
+    let name = "\(task.pod)/\(task.container)"
     switch result {
     case .failure(let error):
       // Kubernetes removes a previous log when it needs the space, and a container that never ran has none.
@@ -155,7 +155,7 @@ public struct KubeFetcher: Sendable {
     case .success(let file):
       defer { try? file.close() }
       _ = try? file.seek(offset: 0, from: .start)
-      let stream = Stream(labels: ["pod": task.pod.metadata.name, "container": task.container])
+      let stream = Stream(labels: ["pod": task.pod, "container": task.container])
       var lines = StampedLines(file)
       while let batch = lines.next() {
         for line in batch where task.filter.map(line.text.contains) ?? true {
@@ -168,12 +168,9 @@ public struct KubeFetcher: Sendable {
   // MARK: - Events
 
   /// Adds the events of the cluster's objects, and returns their number.
-  private func addEvents(
-    _ members: Members,
-    _ namespace: String,
-    to sorter: inout LineSorter,
-    _ losses: inout [String]
-  ) async throws(StoreError) -> Int {
+  private func addEvents(_ members: Members, _ namespace: String, to sorter: inout LineSorter, _ losses: inout [String])
+    async throws(StoreError) -> Int
+  {
     guard !Interruption.isRequested else { return 0 }
     let events: [Kubectl.Event]
     do throws(StoreError) {
@@ -186,15 +183,10 @@ public struct KubeFetcher: Sendable {
     let start = since.map { $0.milliseconds * 1_000_000 } ?? 0
     var count = 0
     for event in events {
-      guard let time = event.time, time >= start, belongs(event.involvedObject?.name ?? "", members) else { continue }
+      guard let time = event.time, time >= start, members.includes(event.involvedObject?.name ?? "") else { continue }
       try sorter.add(StoredLine(time: time, stream: stream, text: event.text))
       count += 1
     }
     return count
-  }
-
-  private func belongs(_ name: String, _ members: Members) -> Bool {
-    members.owner == nil || name == members.name || name.hasPrefix(members.name + "-")
-      || members.pods.contains { $0.metadata.name == name }
   }
 }

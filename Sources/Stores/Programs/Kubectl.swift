@@ -90,7 +90,7 @@ struct Kubectl: Sendable {
     var arguments = ["logs", "--namespace=\(log.namespace)", "--container=\(log.container)", "--timestamps"] + access
     if log.isPrevious { arguments.append("--previous") }
     if let since { arguments.append("--since-time=\(since.rfc3339)") }
-    let end = try await ExternalProgram.run("kubectl", arguments + ["--", log.pod.metadata.name], writingTo: file)
+    let end = try await ExternalProgram.run("kubectl", arguments + ["--", log.pod], writingTo: file)
     if end.status != 0 { throw .failed(end.errorSummary) }
   }
 
@@ -111,7 +111,7 @@ struct Kubectl: Sendable {
 
 /// One container's log, or that of its previous run.
 struct ContainerLog: Sendable {
-  var pod: Kubectl.Pod
+  var pod: String
   var namespace: String
   var container: String
   var isPrevious = false
