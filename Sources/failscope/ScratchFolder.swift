@@ -29,8 +29,8 @@ struct ScratchFolder: ~Copyable {
   /// Adds bytes to a file, which is created if it does not exist.
   mutating func append(_ bytes: [UInt8], to name: String) throws(System.CallError) {
     let path = "\(path)/\(name)"
-    let descriptor = contents.contains(path) ? open(path, O_WRONLY | O_APPEND | O_CLOEXEC) : try create(name)
-    guard descriptor >= 0 else { throw System.CallError(number: errno) }
+    let descriptor =
+      try contents.contains(path) ? System.checked(open(path, O_WRONLY | O_APPEND | O_CLOEXEC)) : create(name)
     defer { close(descriptor) }
     try System.write(bytes, to: descriptor)
   }
@@ -67,8 +67,7 @@ struct ScratchFolder: ~Copyable {
       }
     }
     let file = "\(path)/\(name)"
-    let descriptor = open(file, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-    guard descriptor >= 0 else { throw System.CallError(number: errno) }
+    let descriptor = try System.checked(open(file, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600))
     contents.append(file)
     return descriptor
   }
@@ -82,16 +81,5 @@ struct ScratchFolder: ~Copyable {
       close(here)
     }
     return try body()
-  }
-}
-
-extension System {
-  static var temporaryFolder: String { environment("TMPDIR") ?? "/tmp" }
-
-  /// Replaces standard input by a file.
-  static func readStandardInput(from path: String) throws(CallError) {
-    try withFile(path, O_RDONLY) { descriptor throws(CallError) in
-      guard dup2(descriptor, standardInput) >= 0 else { throw CallError(number: errno) }
-    }
   }
 }

@@ -25,21 +25,16 @@ extension System {
     let temporary = "\(target).\(getpid()).tmp"
     // A run that was killed may have left one; in containers, all runs have the same process id.
     unlink(temporary)
-    let descriptor = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
-    guard descriptor >= 0 else { throw CallError(number: errno) }
     do throws(CallError) {
-      defer { close(descriptor) }
-      if exists { fchmod(descriptor, status.st_mode & 0o7777) }
-      try write(bytes, to: descriptor)
-      guard fsync(descriptor) == 0 else { throw CallError(number: errno) }
+      try withFile(temporary, O_WRONLY | O_CREAT | O_EXCL) { descriptor throws(CallError) in
+        if exists { fchmod(descriptor, status.st_mode & 0o7777) }
+        try write(bytes, to: descriptor)
+        try checked(fsync(descriptor))
+      }
+      try checked(rename(temporary, target))
     } catch {
       unlink(temporary)
       throw error
-    }
-    guard rename(temporary, target) == 0 else {
-      let failure = CallError(number: errno)
-      unlink(temporary)
-      throw failure
     }
   }
 
@@ -48,9 +43,7 @@ extension System {
     try replaceFile(path, with: bytes)
     // A rename is durable only once the directory is synced.
     let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? "."
-    try withFile(folder, O_RDONLY) { descriptor throws(CallError) in
-      guard fsync(descriptor) == 0 else { throw CallError(number: errno) }
-    }
+    try withFile(folder, O_RDONLY) { descriptor throws(CallError) in try checked(fsync(descriptor)) }
   }
 
   /// Creates a folder that only this user can read, unless there is one.
@@ -67,8 +60,7 @@ extension System {
   ///
   /// The lock lasts until this process ends.
   static func lock(_ path: String) throws(CallError) -> Bool {
-    let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
-    guard descriptor >= 0 else { throw CallError(number: errno) }
+    let descriptor = try checked(open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600))
     return flock(descriptor, LOCK_EX | LOCK_NB) == 0
   }
 

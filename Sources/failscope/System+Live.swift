@@ -44,11 +44,7 @@ extension System {
     guard ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0, size.ws_row > 0 else { return nil }
     return ScreenSize(columns: Int(size.ws_col), rows: Int(size.ws_row))
   }
-}
 
-// MARK: - Waking
-
-extension System {
   /// A non-blocking, close-on-exec pipe; nil if there are no file descriptors left.
   static func wakingPipe() -> (reading: Int32, writing: Int32)? {
     var ends: [Int32] = [-1, -1]

@@ -17,6 +17,13 @@ enum System {
     }
   }
 
+  /// The result of a system call; throws its error if it has failed.
+  @discardableResult
+  static func checked(_ result: Int32) throws(CallError) -> Int32 {
+    guard result >= 0 else { throw CallError(number: errno) }
+    return result
+  }
+
   static func isTerminal(_ descriptor: Int32) -> Bool { isatty(descriptor) == 1 }
 
   /// Whether a descriptor is a terminal that supports cursor movement.
@@ -37,15 +44,17 @@ enum System {
     return String(cString: value)
   }
 
-  static func isDirectory(_ path: String) -> Bool {
-    var status = stat()
-    return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
-  }
+  static var temporaryFolder: String { environment("TMPDIR") ?? "/tmp" }
+
+  static func isDirectory(_ path: String) -> Bool { fileType(path) == S_IFDIR }
 
   /// Whether a path can be read only once, such as `<(kubectl logs pg1)`.
-  static func isPipe(_ path: String) -> Bool {
+  static func isPipe(_ path: String) -> Bool { [S_IFIFO, S_IFSOCK, S_IFCHR].contains(fileType(path)) }
+
+  /// Such as `S_IFDIR`; 0 if there is no such file.
+  private static func fileType(_ path: String) -> mode_t {
     var status = stat()
-    return stat(path, &status) == 0 && [S_IFIFO, S_IFSOCK, S_IFCHR].contains(status.st_mode & S_IFMT)
+    return stat(path, &status) == 0 ? status.st_mode & S_IFMT : 0
   }
 
   /// Why a path cannot be read, such as `permission denied`; nil if it can.
@@ -68,14 +77,14 @@ enum System {
     }
   }
 
-  static func withFile<Result>(
-    _ path: String,
-    _ flags: Int32,
-    _ body: (Int32) throws(CallError) -> Result
-  ) throws(CallError) -> Result {
-    let descriptor = open(path, flags | O_CLOEXEC)
-    guard descriptor >= 0 else { throw CallError(number: errno) }
+  static func withFile(_ path: String, _ flags: Int32, _ body: (Int32) throws(CallError) -> Void) throws(CallError) {
+    let descriptor = try checked(open(path, flags | O_CLOEXEC, 0o666))
     defer { close(descriptor) }
-    return try body(descriptor)
+    try body(descriptor)
+  }
+
+  /// Replaces standard input by a file.
+  static func readStandardInput(from path: String) throws(CallError) {
+    try withFile(path, O_RDONLY) { descriptor throws(CallError) in try checked(dup2(descriptor, standardInput)) }
   }
 }

@@ -54,8 +54,7 @@ extension System {
   ///
   /// Otherwise a tool that reads standard input, for example through `/dev/stdin`, would consume the agent's messages.
   static func takeStandardInput() throws(CallError) -> Int32 {
-    let taken = fcntl(standardInput, F_DUPFD_CLOEXEC, 3)
-    guard taken >= 0 else { throw CallError(number: errno) }
+    let taken = try checked(fcntl(standardInput, F_DUPFD_CLOEXEC, 3))
     try readStandardInput(from: "/dev/null")
     return taken
   }
