@@ -14,12 +14,12 @@ struct AnalysisRun {
   /// Analyses every log that can be read, and warns about the others.
   ///
   /// `hypotheses` are settings to recalculate outages with. Routine events are kept only for a `selection`.
-  /// `listsEvents` keeps all other events in memory, not only those that the report needs.
+  /// That or `listsEvents` keeps all other events in memory, not only those that the report needs.
   init(
     _ fetched: consuming FetchedLogs,
     hypotheses: [HypotheticalSetting] = [],
     selection: EventSelection? = nil,
-    listsEvents: Bool = true
+    listsEvents: Bool = false
   ) throws {
     let input = fetched.input
     let (readable, isUnreadable) = try Self.readablePaths(input)
@@ -31,7 +31,7 @@ struct AnalysisRun {
     }
     var options = try Self.dated(input, by: readable).analysisOptions(hypotheses: hypotheses)
     if let selection { (options.keepsRoutine, options.isSelected) = (true, { selection.hasKindAndComponent(of: $0) }) }
-    options.window = listsEvents ? nil : Self.window
+    options.window = listsEvents || selection != nil ? nil : Self.window
     let found = fetched.named(Self.analyze(readable, options))
     let zones = Self.complaints(aboutZones: input.reading.timezones, sources: found.sources)
     for complaint in found.complaints + zones { Complaint.write(complaint) }

@@ -1,4 +1,6 @@
+import Analyzer
 import ArgumentParser
+import Correlation
 import Model
 
 /// Selects events: any value of an option may match, and every option must.
@@ -21,9 +23,12 @@ struct EventSelection: ParsableArguments {
     }
   }
 
-  /// Whether an event is selected; `memberOfSource` is the member whose log it is in.
-  func contains(_ event: Event, member memberOfSource: String?) -> Bool {
-    hasKindAndComponent(of: event) && (member.isEmpty || member.contains { concerns(event, $0, memberOfSource) })
+  func events(in result: AnalysisResult) -> [TimedEvent] {
+    let members = SourceMembers(result)
+    return result.events.filter { timed in
+      hasKindAndComponent(of: timed.event)
+        && (member.isEmpty || member.contains { concerns(timed.event, $0, members.member(of: timed.event)) })
+    }
   }
 
   /// What can be decided while the log is read; members are known only afterwards.
@@ -32,6 +37,7 @@ struct EventSelection: ParsableArguments {
       && (component.isEmpty || component.contains(event.component.name))
   }
 
+  /// `memberOfSource` is the member whose log the event is in.
   private func concerns(_ event: Event, _ name: String, _ memberOfSource: String?) -> Bool {
     if memberOfSource == name { return true }
     return [Field.name, .member, .leader, .candidate, .server].contains { event.fields[$0] == name }

@@ -43,8 +43,7 @@ struct EventsCommand: ParsableCommand {
 
   func run() throws {
     let run = try AnalysisRun(FetchedLogs(input), selection: selection)
-    let members = SourceMembers(run.result)
-    let events = run.result.events.filter { selection.contains($0.event, member: members.member(of: $0.event)) }
+    let events = selection.events(in: run.result)
     if events.isEmpty, !run.result.events.isEmpty {
       let names = run.result.report.cluster.members.map(\.name)
       let components = Set(run.result.events.map(\.event.component.name)).sorted()
@@ -53,11 +52,11 @@ struct EventsCommand: ParsableCommand {
           + "\(components.list())."
       )
     }
-    try write(events, run.result, members)
+    try write(events, run.result)
     try run.requireRecognition()
   }
 
-  private func write(_ events: [TimedEvent], _ result: AnalysisResult, _ members: SourceMembers) throws {
+  private func write(_ events: [TimedEvent], _ result: AnalysisResult) throws {
     var output = LineOutput()
     let redactor = Redactor(plan: RedactionPlan(showsSecrets: showSecrets))
     switch format {
@@ -65,6 +64,7 @@ struct EventsCommand: ParsableCommand {
       let text = EventText(events: events, sources: result.sources, redactor: redactor)
       for event in events { try output.write(line: text.line(event)) }
     case .ndjson:
+      let members = SourceMembers(result)
       for event in events {
         let (source, member) = (members.name(of: event.event), members.member(of: event.event))
         try output.write(line: event.json(source: source, member: member, redactor: redactor).line)

@@ -36,7 +36,7 @@ struct RedactionOptions: ParsableArguments {
   var plan: RedactionPlan { RedactionPlan(hidden: redact, showsSecrets: showSecrets, key: redactKey) }
 
   /// The redacted report, and the redacted events if they are listed.
-  func applied(to result: AnalysisResult, listsEvents: Bool) throws -> (report: Report, events: [PageEvent]) {
+  func applied(to result: AnalysisResult, listsEvents: Bool) -> (report: Report, events: [PageEvent]) {
     let events = listsEvents ? result.pageEvents : []
     guard !plan.isIdle else { return (result.report, events) }
     let redactor = Redactor(plan: plan, for: result.report, texts: events.map(\.text))

@@ -63,9 +63,7 @@ extension Report {
     case .cloudevents: try cloudEvents(self)
     }
   }
-}
 
-extension Report {
   /// Writes the report in the format implied by the file's extension.
   func save(to path: String) throws {
     try System.saveResult(Array(text(in: ReportFormat(fileName: path) ?? .terminal).utf8), to: path)
@@ -123,7 +121,7 @@ struct ReportOptions: ParsableArguments {
 
   func write(_ result: AnalysisResult, threads: Int) throws {
     let file = output == "-" ? nil : output
-    let (report, events) = try redaction.applied(to: result, listsEvents: format == .html)
+    let (report, events) = redaction.applied(to: result, listsEvents: format == .html)
     if format == .json, file == nil { return try json(report) { try StandardOutput.write($0) } }
     guard format == .terminal else {
       return try Self.write(Array(report.text(in: format, events: events).utf8), to: file)

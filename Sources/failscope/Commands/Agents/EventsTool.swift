@@ -22,12 +22,11 @@ struct EventsTool: Tool {
       arguments.texts(.kind).map { "--kind=\($0)" } + arguments.texts(.component).map { "--component=\($0)" }
     )
     var result = try loader.analysis(of: arguments.texts(.paths), arguments, selection: selection)
-    selection.member = try self.members(arguments.texts(.member), in: result)
-    let members = SourceMembers(result)
-    let found = result.events.filter { selection.contains($0.event, member: members.member(of: $0.event)) }
+    selection.member = members(arguments.texts(.member), in: result)
+    let found = selection.events(in: result)
     let limit = arguments.number(.limit) ?? Self.defaultLimit
     result.events = Array(found.prefix(limit))
-    let (_, events) = try loader.redaction.applied(to: result, listsEvents: true)
+    let (_, events) = loader.redaction.applied(to: result, listsEvents: true)
     let gap = result.isPartlyUnread ? "Not all of the input could be read, so events may be missing.\n" : ""
     let lines = events.map { $0.agentLine + "\n" }.joined() + gap
     guard found.count > limit else { return lines + "\(found.count) events.\n" }
@@ -35,7 +34,7 @@ struct EventsTool: Tool {
   }
 
   /// The real names of members that the agent may know only by their pseudonyms.
-  private func members(_ names: [String], in result: AnalysisResult) throws -> [String] {
+  private func members(_ names: [String], in result: AnalysisResult) -> [String] {
     guard !names.isEmpty, !loader.redaction.redact.isEmpty else { return names }
     let redactor = Redactor(plan: loader.redaction.plan, for: result.report)
     let known = result.report.cluster.members.map(\.name)

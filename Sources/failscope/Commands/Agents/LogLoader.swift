@@ -24,17 +24,9 @@ struct LogLoader {
     options += arguments.text(.until).map { ["--until=\($0)"] } ?? []
     options += arguments.texts(.timezone).map { "--timezone=\($0)" }
     let input = try InputOptions.parse(options + ["--"] + paths.map { try files.readable($0) })
-    let run = try AnalysisRun(
-      FetchedLogs(input),
-      hypotheses: hypotheses,
-      selection: selection,
-      listsEvents: selection != nil
-    )
+    let run = try AnalysisRun(FetchedLogs(input), hypotheses: hypotheses, selection: selection)
     var result = run.result
-    guard result.isRecognised else {
-      try run.requireRecognition()
-      return result
-    }
+    if !result.isRecognised { try run.requireRecognition() }
     result.report.input.warnings += AnalysisRun.complaints(aboutZones: input.reading.timezones, sources: result.sources)
     return result
   }

@@ -16,14 +16,14 @@ protocol Tool {
 extension Tool {
   /// The tool's entry in `tools/list`.
   var listing: JSONValue {
-    let parameters = (required + optional).map { JSONMember($0.rawValue, $0.schema) }
+    let parameters = (required + optional).map { JSONMember($0.name, $0.schema) }
     return [
       "name": .string(name),
       "description": .string(purpose),
       "inputSchema": [
         "type": "object",
         "properties": .object(parameters),
-        "required": .array(required.map { .string($0.rawValue) }),
+        "required": .array(required.map { .string($0.name) }),
         "additionalProperties": false,
       ],
       "annotations": ["readOnlyHint": true, "destructiveHint": false, "idempotentHint": true, "openWorldHint": false],
@@ -47,7 +47,7 @@ struct AnalyzeTool: Tool {
   func answer(_ arguments: ToolArguments) throws -> String {
     let hypotheses = try arguments.text(.whatIf).map(OptionValues.hypotheses) ?? []
     let result = try loader.analysis(of: arguments.texts(.paths), arguments, hypotheses: hypotheses)
-    let (report, _) = try loader.redaction.applied(to: result, listsEvents: false)
+    let (report, _) = loader.redaction.applied(to: result, listsEvents: false)
     let count = report.incidents.count
     if let number = arguments.number(.incident), number > count {
       throw Failure(count == 0 ? "there is no incident." : "there is no incident \(number). The last one is \(count).")
