@@ -17,10 +17,17 @@ struct CaseBuilder {
   private struct InputFile {
     var name: String
     var path: String
+    /// The input that it is a part of, and the number of its first line there.
+    var input: Int
+    var firstLine: Int
+
+    func lines(keeping ranges: [[ClosedRange<Int>]]) throws -> KeptLines {
+      try KeptLines(of: path, keeping: ranges[input], first: firstLine)
+    }
   }
 
   private struct Inputs {
-    var files: [[InputFile]]
+    var files: [InputFile] = []
     var standardInput: String?
     /// Lines per input, and bytes in total.
     var lines: [Int] = []
@@ -51,13 +58,13 @@ struct CaseBuilder {
       hidesUnknown: redaction.plan.hidden.contains(.names),
       rename: redactor.renamed
     )
-    var logs: [CaseBundle.Log] = []
-    try Self.forEachLog(of: inputs, selection.ranges) { file, lines in
-      var log = CaseBundle.Log(name: names[logs.count], bytes: [])
-      while let part = try lines.next() { Self.add(part, to: &log.bytes, redactor, width: widths[logs.count]) }
-      logs.append(log)
+    let logs = try inputs.files.enumerated().map { index, file in
+      var log = CaseBundle.Log(name: names[index], bytes: [])
+      var lines = try file.lines(keeping: selection.ranges)
+      while let part = try lines.next() { Self.add(part, to: &log.bytes, redactor, width: widths[index]) }
+      return log
     }
-    let standardInput = inputs.files.joined().map(\.name).firstIndex { $0 == inputs.standardInput }.map { names[$0] }
+    let standardInput = inputs.files.firstIndex { $0.name == inputs.standardInput }.map { names[$0] }
     let manifest = CaseManifest(
       generator: report.generator,
       parsers: ParserDigest.text(for: input),
@@ -80,12 +87,11 @@ struct CaseBuilder {
   private func inputs(of paths: [String], _ folder: inout ScratchFolder) throws -> Inputs {
     let files = InputPlan(paths: paths).inputs.map(\.files)
     var names = CasePaths.names(of: files.flatMap { $0 })[...]
-    var inputs = Inputs(files: [])
-    for input in files {
+    var inputs = Inputs()
+    for (input, parts) in files.enumerated() {
       var count = 0
-      inputs.files.append([])
-      for path in input {
-        var file = InputFile(name: names.popFirst() ?? path, path: path)
+      for path in parts {
+        var file = InputFile(name: names.popFirst() ?? path, path: path, input: input, firstLine: count + 1)
         if path == "-" {
           try folder.keepStandardInput()
           file.path = folder.standardInput
@@ -95,26 +101,11 @@ struct CaseBuilder {
         while try lines.next() != nil {}
         count += lines.filter.lines
         inputs.bytes += lines.bytesRead
-        inputs.files[inputs.files.count - 1].append(file)
+        inputs.files.append(file)
       }
       inputs.lines.append(count)
     }
     return inputs
-  }
-
-  private static func forEachLog(
-    of inputs: Inputs,
-    _ ranges: [[ClosedRange<Int>]],
-    _ body: (InputFile, inout KeptLines) throws -> Void
-  ) throws {
-    for (files, ranges) in zip(inputs.files, ranges) {
-      var first = 1
-      for file in files {
-        var lines = try KeptLines(of: file.path, keeping: ranges, first: first)
-        try body(file, &lines)
-        first += lines.filter.lines
-      }
-    }
   }
 
   // MARK: - Selecting
@@ -132,10 +123,11 @@ struct CaseBuilder {
         }
         let keptLines = ranges.joined().reduce(0) { $0 + $1.count }
         guard keptLines < everything.keptLines else { break }
-        let names = inputs.files.joined().map(\.name)
+        let names = inputs.files.map(\.name)
         let replay = CaseReplay(names: names, standardInput: inputs.standardInput, options: input.analysisOptions())
         let report = try replay.run { folder in
-          try Self.forEachLog(of: inputs, ranges) { file, lines in
+          for file in inputs.files {
+            var lines = try file.lines(keeping: ranges)
             try folder.write(to: file.name) { try lines.next()?[...] }
           }
         }.report.withTotals(of: whole.report)
@@ -150,22 +142,17 @@ struct CaseBuilder {
   // MARK: - Redacting
 
   /// A redactor that knows the names in all lines, and for each log the width of Docker Compose's column of names.
-  private func redactor(
-    for report: Report,
-    _ inputs: Inputs,
-    _ selection: Selection
-  ) throws -> (Redactor, widths: [Int?]) {
+  private func redactor(for report: Report, _ inputs: Inputs, _ selection: Selection) throws
+    -> (Redactor, widths: [Int?])
+  {
     var names = NameCollector()
-    var services: [Set<String>] = []
-    try Self.forEachLog(of: inputs, selection.ranges) { _, lines in
-      var found: Set<String> = []
-      if !redaction.plan.hidden.isEmpty {
-        try lines.forEach { line in
-          names.take(line)
-          if let name = Redactor.composeName(line) { found.insert(name) }
-        }
+    var services = [Set<String>](repeating: [], count: inputs.files.count)
+    for (index, file) in inputs.files.enumerated() where !redaction.plan.hidden.isEmpty {
+      var lines = try file.lines(keeping: selection.ranges)
+      try lines.forEach { line in
+        names.take(line)
+        if let name = Redactor.composeName(line) { services[index].insert(name) }
       }
-      services.append(found)
     }
     let redactor = Redactor(plan: redaction.plan, for: report, names: names)
     return (redactor, services.map { $0.map { redactor.redacted($0).count }.max() })

@@ -63,10 +63,8 @@ extension CaseBundle {
     let analysis = try manifest.options.applied(to: input.analysisOptions(hypotheses: hypotheses))
     var result = try replayed(with: analysis)
     result.report = result.report.withTotals(of: report)
-    result.sources = result.sources.enumerated().map { index, source in
-      var source = source
-      if report.input.sources.indices.contains(index) { source.path = report.input.sources[index].path }
-      return source
+    for (index, stored) in zip(result.sources.indices, report.input.sources) {
+      result.sources[index].path = stored.path
     }
     if hypotheses.isEmpty, result.report != report {
       let other = manifest.parsers == ParserDigest.text(for: input) ? "" : " with other parsers"
