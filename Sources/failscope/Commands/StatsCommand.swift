@@ -28,13 +28,11 @@ struct StatsCommand: ParsableCommand {
 
   func run() throws {
     var read: [Report] = []
-    var isIncomplete = false
     for path in reports {
       do {
         read.append(try ReportInput.report(path))
       } catch let failure as Failure {
         Complaint.write(failure.message)
-        isIncomplete = true
       }
     }
     guard !read.isEmpty else { throw ExitStatus.notAnalyzed }
@@ -43,6 +41,6 @@ struct StatsCommand: ParsableCommand {
     case .json: try StandardOutput.write(try json(statistics))
     case .text: try StandardOutput.write(visibleLines(StatisticsText.lines(of: statistics)))
     }
-    if isIncomplete { throw ExitStatus.notAnalyzed }
+    if read.count < reports.count { throw ExitStatus.notAnalyzed }
   }
 }

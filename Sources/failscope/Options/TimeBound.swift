@@ -24,10 +24,8 @@ enum TimeBound: Hashable {
 
   /// The instant, if it does not depend on the end of the log.
   var exactInstant: Instant? {
-    switch self {
-    case .exact(let instant): instant
-    case .timeOfDay, .beforeEnd: nil
-    }
+    guard case .exact(let instant) = self else { return nil }
+    return instant
   }
 
   /// Resolves the bound for a log that ends at `end`; a time of day means its last occurrence before `end`.

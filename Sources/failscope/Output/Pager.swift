@@ -4,7 +4,7 @@ enum Pager {
   /// Shows a text in `$PAGER`, or in less; false if there is no pager.
   static func show(_ text: [UInt8]) -> Bool {
     let chosen = System.environment("PAGER") ?? "less"
-    guard !chosen.isEmpty, chosen != "cat", System.environment("TERM") != "dumb" else { return false }
+    guard chosen != "cat", System.environment("TERM") != "dumb" else { return false }
     // As git does: exit if the text fits on one screen, show colours, and do not clear the screen.
     setenv("LESS", "FRX", 0)
     guard system("command -v \(chosen.prefix { $0 != " " }) > /dev/null") == 0, let pipe = popen(chosen, "w") else {

@@ -66,7 +66,7 @@ extension MonitorRun {
     let (client, name) = (client, name)
     var reason = ""
     repeat {
-      switch try outcome(of: { () throws(PostgresError) in try await client.storedRows(of: name) }) {
+      switch try timed({ () throws(PostgresError) in try await client.storedRows(of: name) }).outcome {
       case .success(let stored) where !stored.isFromStandby: return stored
       case .success: reason = "only a standby answers, which may lag behind"
       case .failure(let error): reason = error.reason
@@ -80,21 +80,13 @@ extension MonitorRun {
 // MARK: - Waiting
 
 extension MonitorRun {
-  private mutating func timed<Value: Sendable>(
-    _ work: @escaping @Sendable () async throws(PostgresError) -> Value
-  ) throws -> (Result<Value, PostgresError>, OperationTimes) {
-    let (started, uptime) = (System.now, System.uptime)
-    let value = try outcome(of: work)
-    let latency = (System.uptime - uptime) * 1000
-    return (value, OperationTimes(started: started, ended: System.now, latency: latency))
-  }
-
-  /// Waits for asynchronous work.
+  /// Waits for asynchronous work, and measures how long it takes.
   ///
   /// The first Ctrl-C lets the operation finish or time out; the second one exits at once.
-  private mutating func outcome<Value: Sendable>(
-    of work: @escaping @Sendable () async throws(PostgresError) -> Value
-  ) throws -> Result<Value, PostgresError> {
+  private mutating func timed<Value: Sendable>(
+    _ work: @escaping @Sendable () async throws(PostgresError) -> Value
+  ) throws -> (outcome: Result<Value, PostgresError>, times: OperationTimes) {
+    let (started, uptime) = (System.now, System.uptime)
     let (slot, waker) = (Slot<Result<Value, PostgresError>>(), waker)
     Task {
       do throws(PostgresError) {
@@ -105,7 +97,10 @@ extension MonitorRun {
       waker.wake()
     }
     while true {
-      if let value = slot.take() { return value }
+      if let value = slot.take() {
+        let latency = (System.uptime - uptime) * 1000
+        return (value, OperationTimes(started: started, ended: System.now, latency: latency))
+      }
       let wasStopped = isStopped
       if handleSignals(), wasStopped { throw ExitStatus.notAnalyzed }
       _ = System.wait(for: [waker.descriptor, SignalQueue.descriptor], seconds: 60)

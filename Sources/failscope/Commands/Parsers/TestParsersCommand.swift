@@ -15,29 +15,25 @@ struct TestParsersCommand: ParsableCommand {
   var directory: String?
 
   func run() throws {
+    var mistakes = 0
     var count = 0
-    var files = 0
-    if let directory {
-      count += try check(directory: directory, counting: &files)
-    } else {
-      files += ParserDirectories.bundledFiles.count
-      count += report(ParserCheck.check(ParserDirectories.bundledFiles))
-      if let configured = ParserDirectories.configured { count += try check(directory: configured, counting: &files) }
+    if directory == nil {
+      let files = ParserDirectories.bundledFiles
+      count += files.count
+      mistakes += report(ParserCheck.check(files))
     }
-    guard count == 0 else { throw ExitStatus.notAnalyzed }
-    try StandardOutput.write(
-      "\(files) parser \(files == 1 ? "file is" : "files are") correct, and all examples pass.\n"
-    )
-  }
-
-  private func check(directory: String, counting count: inout Int) throws -> Int {
-    let (files, unreadable) = ParserFile.all(in: directory)
-    guard !files.isEmpty || !unreadable.isEmpty else {
-      throw Failure("\(directory) has no parser files. Their names must end in .yaml.")
+    if let directory = directory ?? ParserDirectories.configured {
+      let (files, unreadable) = ParserFile.all(in: directory)
+      guard !files.isEmpty || !unreadable.isEmpty else {
+        throw Failure("\(directory) has no parser files. Their names must end in .yaml.")
+      }
+      count += files.count
+      let base = holdsBundledFiles(files) ? ParserCatalogue() : ParserDirectories.catalogue([])
+      mistakes += report(unreadable + ParserCheck.check(files, onTopOf: base))
     }
-    count += files.count
-    let base = holdsBundledFiles(files) ? ParserCatalogue() : ParserDirectories.catalogue([])
-    return report(unreadable + ParserCheck.check(files, onTopOf: base))
+    guard mistakes == 0 else { throw ExitStatus.notAnalyzed }
+    let files = count == 1 ? "1 parser file is" : "\(count) parser files are"
+    try StandardOutput.write("\(files) correct, and all examples pass.\n")
   }
 
   /// Whether the directory holds failscope's own parser files: they then replace the bundled ones.
