@@ -156,11 +156,9 @@ public struct KubeFetcher: Sendable {
       defer { try? file.close() }
       _ = try? file.seek(offset: 0, from: .start)
       let stream = Stream(labels: ["pod": task.pod, "container": task.container])
-      var lines = StampedLines(file)
-      while let batch = lines.next() {
-        for line in batch where task.filter.map(line.text.contains) ?? true {
-          try sorter.add(StoredLine(time: line.time, stream: stream, text: line.text))
-        }
+      try StampedLines.read(file) { time, text throws(StoreError) in
+        guard task.filter.map(text.contains) ?? true else { return }
+        try sorter.add(StoredLine(time: time, stream: stream, text: text))
       }
     }
   }

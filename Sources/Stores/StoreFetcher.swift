@@ -82,7 +82,8 @@ public struct StoreFetcher: Sendable {
     while start < whole.upperBound {
       var reached = start
       do throws(StoreError) {
-        try await store.read(.markers, in: start..<whole.upperBound, reached: &reached, losses: &losses) { lines in
+        try await store.read(.markers, in: start..<whole.upperBound, reached: &reached, losses: &losses) {
+          lines throws(StoreError) in
           for line in lines where Markers.areIn(line.text) {
             Self.add(line.time - Self.margin..<line.time + Self.margin, to: &spans)
             streams.insert(line.stream)

@@ -14,7 +14,7 @@ struct AnalysisRun {
   /// Analyses every log that can be read, and warns about the others.
   ///
   /// `hypotheses` are settings to recalculate outages with. Routine events are kept only for a `selection`.
-  /// That or `listsEvents` keeps all other events in memory, not only those that the report needs.
+  /// With a selection or `listsEvents`, all other events stay in memory, not only those that the report needs.
   init(
     _ fetched: consuming FetchedLogs,
     hypotheses: [HypotheticalSetting] = [],
