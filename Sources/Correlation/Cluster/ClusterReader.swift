@@ -119,7 +119,7 @@ extension Observations {
   /// Whether only other logs show that a standby became the leader, after its own has ended.
   private func isPromotedUnseen(_ name: String) -> Bool {
     guard let term = leadership.terms.last, term.member == name, term.beginning == .implied else { return false }
-    return occurrences.last(of: name) { $0.role == .agent || $0.role == .server }.map { $0.at < term.from } ?? false
+    return occurrences.last(of: name, where: \.isWrittenByMember).map { $0.at < term.from } ?? false
   }
 
   /// What the silence of a member tells; nil if it is not silent.
@@ -162,7 +162,7 @@ extension Observations {
 
   /// When a member last logged something, or must have renewed the lock that others still read as its own.
   func lastSeen(_ name: String) -> Instant? {
-    let own = occurrences.last(of: name) { $0.role == .agent || $0.role == .server }?.at
+    let own = occurrences.last(of: name, where: \.isWrittenByMember)?.at
     return [own, lastRenewal(by: name, upTo: lastAt)].compactMap { $0 }.max()
   }
 

@@ -48,12 +48,11 @@ struct LogCuts {
 
   static func beginsUnseen(_ incident: IncidentFacts) -> Bool {
     guard incident.start.seconds(since: incident.firstAt) < 5, incident.kind != .bootstrapFailure else { return false }
-    let before = Window(from: Window.always.from, to: incident.start - 0.001)
     let signs: [EventKind] = [
       .agentHeartbeat, .agentLockOwner, .clientWriteSucceeded, .clusterMemberListed, .operatorRequested,
       .operatorCommand,
     ]
-    return !incident.occurrences.of(signs, in: before).contains { $0.at < incident.start }
+    return !incident.occurrences.contains(signs, member: nil, in: .upTo(incident.start - 0.001))
   }
 
   /// The incident that was not over when the log ended.
@@ -76,7 +75,7 @@ struct LogCuts {
       .rewindSucceeded, .rewindFailed, .rewindImpossible, .cloneSucceeded, .cloneFailed, .serverReadyReadOnly,
       .serverStartFailed,
     ]
-    let last = observations.occurrences.of(beginnings + ends, member: member, in: recent).last
+    let last = observations.occurrences.last(beginnings + ends, member: member, in: recent)
     return last.map { beginnings.contains($0.kind) } ?? false
   }
 

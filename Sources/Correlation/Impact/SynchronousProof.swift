@@ -6,7 +6,7 @@ extension Observations {
   ///
   /// Then every confirmed commit had reached it; in synchronous mode, Patroni promotes no other member.
   func synchronousProof(of change: LeadershipChange) -> Occurrence? {
-    let before = Window(from: Window.always.from, to: change.acquiredAt)
+    let before = Window.upTo(change.acquiredAt)
     let meanwhile = Window(from: change.faultAt, to: change.acquiredAt)
     // An agent that finds its member unfit does not see it as synchronous, whatever older lines say.
     let refusals = occurrences.of(.candidateRefused, member: change.newPrimary, in: meanwhile)

@@ -65,9 +65,8 @@ public final class Observations: Sendable {
 
   /// Whether the log has lines of the member's own agent or server from about that time; a file may be missing.
   func isLogging(_ member: String, around instant: Instant) -> Bool {
-    occurrences.list(ofMember: member).within(Window(from: instant, to: instant).widened(bySeconds: 60)).contains {
-      $0.role == .agent || $0.role == .server
-    }
+    let around = Window(from: instant - 60, to: instant + 60)
+    return occurrences.list(ofMember: member).within(around).contains(where: \.isWrittenByMember)
   }
 
   /// Whether the member's own agent or server logged anything.

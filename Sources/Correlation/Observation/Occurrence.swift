@@ -34,6 +34,8 @@ public struct Occurrence: Hashable, Sendable {
   public var isSaidByUpstream: Bool { self[.role] == "upstream" }
   /// Similar lines just before this one that were folded into it.
   public var folded: FoldedRun? { log.events[index].event.folded }
+  /// Whether an agent or a server wrote it, not something that watches them.
+  var isWrittenByMember: Bool { role == .agent || role == .server }
   /// Whether the line prints a time of its own.
   var hasOwnTime: Bool { log.events[index].event.stamp != nil }
 

@@ -75,13 +75,16 @@ public struct Occurrences: Sendable {
 
   /// The last occurrence of some kinds in a window.
   public func last(_ kinds: EventKind..., member: String? = nil, in window: Window? = nil) -> Occurrence? {
+    last(kinds, member: member, in: window)
+  }
+
+  func last(_ kinds: [EventKind], member: String?, in window: Window? = nil) -> Occurrence? {
     each(kinds, member, window).compactMap { $0.last }.max { $0.index < $1.index }
   }
 
   /// The last occurrence of some kinds up to an instant that meets a condition.
   func last(_ kinds: [EventKind], upTo end: Instant, where condition: (Occurrence) -> Bool) -> Occurrence? {
-    let found = each(kinds, nil, Window(from: Window.always.from, to: end))
-    return found.compactMap { $0.last(where: condition) }.max { $0.index < $1.index }
+    each(kinds, nil, .upTo(end)).compactMap { $0.last(where: condition) }.max { $0.index < $1.index }
   }
 
   /// Whether any of the kinds occurs in a window.

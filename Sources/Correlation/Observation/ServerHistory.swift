@@ -276,16 +276,8 @@ extension Observations {
   public func isOfNewData(_ line: Occurrence) -> Bool {
     guard [.serverWasInterrupted, .serverCrashRecovery, .agentServerDown].contains(line.kind), let member = line.member
     else { return false }
-    let before = Window(from: Window.always.from, to: line.at)
-    let last = occurrences.last(
-      .rewindSucceeded,
-      .cloneSucceeded,
-      .serverReady,
-      .serverReadyReadOnly,
-      .agentHeartbeat,
-      member: member,
-      in: before
-    )
+    let kinds: [EventKind] = [.rewindSucceeded, .cloneSucceeded, .serverReady, .serverReadyReadOnly, .agentHeartbeat]
+    let last = occurrences.last(kinds, member: member, in: .upTo(line.at))
     return last?.kind == .rewindSucceeded || last?.kind == .cloneSucceeded
   }
 }

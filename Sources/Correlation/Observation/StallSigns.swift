@@ -14,15 +14,8 @@ extension Observations {
 
   /// The last line in which the member's agent reports that its server does not answer, if it never answered after that.
   func unansweredSign(of member: String) -> Occurrence? {
-    let last = occurrences.last(
-      .agentServerUnresponsive,
-      .agentHeartbeat,
-      .leaderAcquired,
-      .leaderRenewed,
-      .serverReady,
-      .serverReadyReadOnly,
-      member: member
-    )
+    let answers: [EventKind] = [.agentHeartbeat, .leaderAcquired, .leaderRenewed, .serverReady, .serverReadyReadOnly]
+    let last = occurrences.last(answers + [.agentServerUnresponsive], member: member)
     guard let last, last.kind == .agentServerUnresponsive else { return nil }
     return stallSigns(of: member, in: Window(from: last.at, to: last.at)).last
   }

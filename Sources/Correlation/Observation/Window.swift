@@ -12,6 +12,9 @@ public struct Window: Hashable, Sendable {
 
   public static let always = Window(from: Instant(milliseconds: .min / 2), to: nil)
 
+  /// All time until an instant, including it.
+  static func upTo(_ end: Instant) -> Window { Window(from: always.from, to: end) }
+
   /// Whether the instant lies in the window, including its edges.
   public func contains(_ instant: Instant) -> Bool {
     instant >= from && (to.map { instant <= $0 } ?? true)

@@ -60,7 +60,7 @@ enum LockRelease {
     // equal ones, or if etcd elected a new leader, which restarts all leases.
     let span = Window(from: renewed, to: free)
     guard change.faultAt.seconds(since: renewed) <= loop * 2 + 2,
-      facts.occurrences.of(.dcsLeaderElected, in: span).isEmpty
+      !facts.occurrences.contains(.dcsLeaderElected, in: span)
     else { return nil }
     let sign = facts.occurrences.of(.candidatePeerUnreachable, in: Window(from: free, to: free)).first
     // A lost member lets Patroni's request time out after two seconds; one that refuses the connection costs no time.
@@ -76,7 +76,6 @@ enum LockRelease {
   /// The old leader's last successful loop; Patroni renews the lock at its beginning.
   private static func lastRenewal(of change: LeadershipChange, facts: IncidentFacts) -> Instant? {
     let end = min(change.acquiredAt, change.faultAt + 0.5)
-    let before = Window(from: Window.always.from, to: end)
-    return facts.agents[change.oldPrimary]?.heartbeats.within(before).last { $0[.role] == "leader" }?.at
+    return facts.agents[change.oldPrimary]?.heartbeats.upTo(end).last { $0[.role] == "leader" }?.at
   }
 }
