@@ -33,7 +33,7 @@ struct ClusterListing {
   var lacksLeader: Bool { isLatest && leaders.isEmpty && !isPaused }
 
   /// The only leader in it, unless later lines tell of one.
-  var leader: String? { isLatest && leaders.count == 1 ? leaders[0].member : nil }
+  var leader: String? { isLatest ? leaders.only?.member : nil }
 
   func has(_ member: String) -> Bool { members.contains { $0.member == member } }
 
@@ -58,7 +58,7 @@ struct ClusterListing {
   }
 
   var troubles: [Trouble] {
-    let newest = leaders.count == 1 ? leaders[0].integer(.timeline) : nil
+    let newest = leaders.only?.integer(.timeline)
     let isStreamingShown = members.contains { $0[.state] == "streaming" }
     return members.compactMap { listed in
       guard let name = listed.member else { return nil }

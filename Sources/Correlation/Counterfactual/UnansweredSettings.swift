@@ -14,8 +14,7 @@ struct UnansweredSettings: Sendable {
     let doubts = graph.waits.flatMap { wait in
       asked.isDisjoint(with: wait.bound.settings) ? [] : replay.outcomes[wait.name]?.doubts ?? []
     }
-    var seen: Set<String> = []
-    return (bound + doubts).filter { seen.insert($0).inserted }
+    return (bound + doubts).distinct
   }
 
   private func sentence(about name: SettingName) -> String? {
@@ -26,8 +25,7 @@ struct UnansweredSettings: Sendable {
     let bounded = graph.waits.filter { $0.bound.settings.contains(name) }
     guard !bounded.isEmpty else { return "\(name.rawValue) has no effect on this outage: \(purpose(of: name))." }
     let onPath = Set(graph.path.map(\.wait.name)).union(replay.parts(from: 0).keys)
-    guard let idle = bounded.first(where: { !onPath.contains($0.name) }), bounded.count == 1,
-      let slack = graph.slack(of: idle.name)
+    guard let idle = bounded.only, !onPath.contains(idle.name), let slack = graph.slack(of: idle.name)
     else { return nil }
     return "\(name.rawValue) limits the wait for \(idle.waitingFor), which could have taken "
       + "\(tenthsText(slack)) longer without prolonging the outage."

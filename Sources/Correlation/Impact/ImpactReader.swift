@@ -206,8 +206,8 @@ extension IncidentFacts {
   var refusedWrites: [Occurrence] {
     let span = Window(from: start - 2, to: draft.serviceEnd ?? window.to)
     let byServer = observations.occurrences.of(.serverRefusedWrite, in: span)
-    let byClient = observations.occurrences.of(.clientWriteFailed, in: span).filter { $0.reason == "read_only" }
     // Servers print milliseconds and clients whole seconds, so the servers' lines are preferred.
-    return byServer.isEmpty || byClient.isEmpty ? byServer + byClient : byServer
+    guard byServer.isEmpty else { return byServer }
+    return observations.occurrences.of(.clientWriteFailed, in: span).filter { $0.reason == "read_only" }
   }
 }

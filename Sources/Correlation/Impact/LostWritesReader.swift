@@ -53,8 +53,7 @@ struct LostWritesReader {
       }
     }
     guard let leader, forks.isEmpty, facts.showsNoTakeover, facts.kind != .dcsOutage || !hasHole else {
-      let shown = forks.count > 2 ? [forks.first, forks.last].compactMap { $0 } : forks
-      return found(.unknown, by: shown) { "The log does not show whether another member took over." }
+      return found(.unknown, by: forks.ends) { "The log does not show whether another member took over." }
     }
     if isUndecided {
       return found(.unknown, from: 0) {

@@ -21,11 +21,9 @@ struct ListedNodes {
     guard listed.keys.allSatisfy({ !logs.contains($0) }) else { return }
     var rest = listed
     func match(_ fits: (Facts) -> Bool, _ isMeant: (Event) -> Bool) {
-      let found = facts.filter { memberOfLog[$0.key] == nil && fits($0.value) }
-      let meant = rest.filter { isMeant($0.value) }
-      guard found.count == 1, meant.count == 1, let log = found.first?.key, let member = meant.first?.key else {
-        return
-      }
+      guard let log = facts.filter({ memberOfLog[$0.key] == nil && fits($0.value) }).only?.key,
+        let member = rest.filter({ isMeant($0.value) }).only?.key
+      else { return }
       memberOfLog[log] = member
       rest[member] = nil
     }

@@ -163,8 +163,7 @@ extension MemberDirectory {
     let nearest = nameless.map { index in
       let shared = agents.map { agent in (agent, Self.sharedFolders(sources[index].path, sources[agent].path)) }
       let most = shared.map(\.1).max()
-      let owners = Set(shared.filter { $0.1 == most }.compactMap { ownerOfSource[$0.0] })
-      return owners.count == 1 ? owners.first : nil
+      return Set(shared.filter { $0.1 == most }.compactMap { ownerOfSource[$0.0] }).only
     }
     for (index, owner) in zip(nameless, nearest) {
       if let owner, nearest.count(where: { $0 == owner }) == 1 {
@@ -208,8 +207,7 @@ extension MemberDirectory {
       // A copy may come from a server that is no member.
       let isCopy = event.kind == .cloneStarted || event.kind == .cloneFailed
       for field in isCopy ? [.leader] : [Field.leader, .candidate, .member, .name] {
-        guard let name = event[field], !name.isEmpty, name != "None", canonical(name) == nil else { continue }
-        add(name)
+        if let name = event[field], !name.isEmpty, name != "None" { add(name) }
       }
     }
   }
@@ -217,10 +215,7 @@ extension MemberDirectory {
   /// Without lines of an agent, the host that a standby replicates from is the only name of its primary.
   private mutating func nameUpstreams(in events: [TimedEvent]) {
     for event in events.of([.replicationConnectFailed]) {
-      guard let host = event[.host], host.contains(where: \.isLetter), !host.contains(":"),
-        canonical(host) == nil
-      else { continue }
-      add(host)
+      if let host = event[.host], host.contains(where: \.isLetter), !host.contains(":") { add(host) }
     }
   }
 
@@ -264,15 +259,14 @@ extension MemberDirectory {
   /// The only member whose name is a part of a server's name, such as `pg1` in `srv-pg1`.
   private func memberNamed(within server: String) -> String? {
     let words = Set(server.split { !($0.isLetter || $0.isNumber) }.map(String.init))
-    let matches = members.filter { words.contains($0) }
-    return matches.count == 1 ? matches.first : nil
+    return members.filter { words.contains($0) }.only
   }
 
+  /// Adds a member unless its name is already known.
   private mutating func add(_ member: String) {
     guard memberOfAlias[member] == nil, members.count < Self.most else { return }
     members.append(member)
     memberOfAlias[member] = member
-    aliasesOfMember[member] = []
   }
 
   private mutating func add(alias: String, of member: String) {

@@ -17,11 +17,7 @@ struct SharedSource: Sendable {
   init(_ source: SourceID, in events: [TimedEvent]) {
     let lines = events.filter { $0.event.source == source }.sorted { $0.event.arrival < $1.event.arrival }
     let named = lines.indices.filter { lines[$0].agentName != nil }
-    var members: [String] = []
-    for index in named {
-      if let name = lines[index].agentName, !members.contains(name) { members.append(name) }
-    }
-    self.members = members
+    members = lines.compactMap(\.agentName).distinct
     writers = LineWriters.of(lines, among: members)
     let changes = zip(named, named.dropFirst()).filter { lines[$0].agentName != lines[$1].agentName }
     let steps = changes.map { Self.stepBack(in: lines, after: $0, upTo: $1) }
@@ -40,8 +36,7 @@ struct SharedSource: Sendable {
 
   /// The line at which time steps back between two lines of different members.
   private static func stepBack(in lines: [TimedEvent], after first: Int, upTo last: Int) -> Int? {
-    guard first < last else { return nil }
-    return (first + 1...last).first { index in
+    (first + 1...last).first { index in
       guard let before = lines[index - 1].event.stamp, let after = lines[index].event.stamp else { return false }
       return after.milliseconds < before.milliseconds - 1000
     }

@@ -40,7 +40,7 @@ struct SourceContent {
   }
 
   /// The name that all agents in it print; nil if there are several.
-  var name: String? { names.count == 1 ? names.first : nil }
+  var name: String? { names.only }
 
   private mutating func add(_ event: Event) {
     let role = event.role

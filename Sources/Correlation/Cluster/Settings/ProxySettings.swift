@@ -83,8 +83,7 @@ struct ProxySettings {
       lines.append(observations.proxies.firstDown(of: change.oldPrimary, in: span)?.by)
       lines.append(observations.proxies.firstUp(of: change.newPrimary, in: span)?.by)
     }
-    var seen: Set<Int> = []
-    return lines.compactMap { $0 }.filter { seen.insert($0.index).inserted }
+    return lines.compactMap { $0 }.distinct
   }
 
   // MARK: - What follows
