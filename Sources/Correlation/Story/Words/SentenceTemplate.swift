@@ -3,66 +3,49 @@ import Model
 /// A sentence with gaps for the fields of an event: `the container {name|who} ends[ with exit code {code}]`.
 ///
 /// A gap lists fields in order of preference. If the event has none of them, the part in brackets around the gap is
-/// left out; outside of brackets the gap becomes `a member` if it ends with `who`, else `?`.
-struct SentenceTemplate: Hashable, Sendable {
-  private indirect enum Part: Hashable, Sendable {
+/// left out; outside of brackets the gap becomes `a member` if it ends with `who`, else `?`. Brackets are not nested.
+struct SentenceTemplate: Sendable {
+  private enum Part: Sendable {
     case words(String)
     case gap([String])
-    case optional([Part])
   }
 
-  private let parts: [Part]
+  /// The text before, in, between and after brackets.
+  private let clauses: [(parts: [Part], isOptional: Bool)]
 
   init(_ text: String) {
-    var rest = Substring(text)
-    parts = Self.parts(of: &rest, until: nil)
+    clauses = Self.pieces(of: text[...], between: "[", and: "]").map { clause, isOptional in
+      let parts: [Part] = Self.pieces(of: clause, between: "{", and: "}").map { piece, isGap in
+        isGap ? .gap(piece.split(separator: "|").map(String.init)) : .words(String(piece))
+      }
+      return (parts, isOptional)
+    }
+  }
+
+  private static func pieces(of text: Substring, between open: Character, and close: Character)
+    -> [(text: Substring, isInside: Bool)]
+  {
+    let pieces = text.split(omittingEmptySubsequences: false) { $0 == open || $0 == close }
+    return pieces.enumerated().map { place, piece in (piece, !place.isMultiple(of: 2)) }
   }
 
   /// The sentence for one occurrence.
   func filled(from occurrence: Occurrence) -> String {
-    parts.map { Self.text(of: $0, from: occurrence) }.joined()
+    clauses.map { Self.text(of: $0.parts, isOptional: $0.isOptional, from: occurrence) }.joined()
   }
 
-  // MARK: - Reading
-
-  private static func parts(of text: inout Substring, until end: Character?) -> [Part] {
-    var result: [Part] = []
-    while let next = text.first, next != end {
-      switch next {
-      case "{":
-        text.removeFirst()
-        let names = text.prefix { $0 != "}" }
-        text = text.dropFirst(names.count + 1)
-        result.append(.gap(names.split(separator: "|").map(String.init)))
-      case "[":
-        text.removeFirst()
-        result.append(.optional(parts(of: &text, until: "]")))
-        text = text.dropFirst()
-      default:
-        let words = text.prefix { $0 != "{" && $0 != "[" && $0 != end }
-        text = text.dropFirst(words.count)
-        result.append(.words(String(words)))
+  private static func text(of parts: [Part], isOptional: Bool, from occurrence: Occurrence) -> String {
+    var text = ""
+    for part in parts {
+      switch part {
+      case .words(let words): text += words
+      case .gap(let names):
+        let value = value(names, from: occurrence)
+        if value == nil, isOptional { return "" }
+        text += value ?? (names.last == "who" ? "a member" : "?")
       }
     }
-    return result
-  }
-
-  // MARK: - Filling
-
-  private static func text(of part: Part, from occurrence: Occurrence) -> String {
-    switch part {
-    case .words(let words): words
-    case .gap(let names): value(names, from: occurrence) ?? (names.last == "who" ? "a member" : "?")
-    case .optional(let parts): optionalText(parts, from: occurrence)
-    }
-  }
-
-  private static func optionalText(_ parts: [Part], from occurrence: Occurrence) -> String {
-    let isComplete = parts.allSatisfy { part in
-      if case .gap(let names) = part { return value(names, from: occurrence) != nil }
-      return true
-    }
-    return isComplete ? parts.map { text(of: $0, from: occurrence) }.joined() : ""
+    return text
   }
 
   private static func value(_ names: [String], from occurrence: Occurrence) -> String? {
