@@ -45,6 +45,7 @@ public struct Leadership: Sendable {
   /// Members that have stopped since they last reported themselves as leader.
   private var stopped: Set<String> = []
   private let firstAt: Instant
+  private let directory: MemberDirectory
   /// Whether there are only lines of a proxy, whose health checks show the roles.
   private let isProxyAlone: Bool
   /// Members whose server has replicated from another one.
@@ -70,6 +71,7 @@ public struct Leadership: Sendable {
 
   init(_ occurrences: Occurrences, directory: MemberDirectory, from start: Instant) {
     firstAt = start
+    self.directory = directory
     formerPrimaries = Set(occurrences.of(.serverWasInterrupted).filter { $0[.role] == nil }.compactMap(\.member))
     listed = Set(occurrences.of(.clusterMemberListed).compactMap(\.member))
     isOneGroup =
@@ -83,7 +85,7 @@ public struct Leadership: Sendable {
       guard signs.contains(where: Self.isVerbose), let first = signs.first, let last = signs.last else { return }
       logged[member] = first.at...max(first.at, last.at)
     }
-    for occurrence in occurrences.of(Self.relevant) { apply(occurrence, directory: directory, logStart: start) }
+    for occurrence in occurrences.of(Self.relevant) { apply(occurrence) }
     if terms.allSatisfy({ Unnamed.name($0.member) == nil }), terms.last?.began?.reason == "lost_race" {
       // A member that did not get the lock proves neither who had it nor who has it.
       terms = []
@@ -128,76 +130,59 @@ public struct Leadership: Sendable {
   /// Lines of two members within this time are about the same election, in seconds.
   private static let race = 15.0
 
-  private mutating func apply(_ occurrence: Occurrence, directory: MemberDirectory, logStart: Instant) {
+  private mutating func apply(_ occurrence: Occurrence) {
     switch occurrence.kind {
-    case .leaderAcquired:
-      guard let member = occurrence.member else { return }
-      acquire(member, by: occurrence)
-    case .bootstrapSucceeded:
-      guard let member = occurrence.member else { return }
-      begin(member, .bootstrap, by: occurrence)
-    case .dcsFailsafe, .leaderKept:
-      if let member = occurrence.member { recall(member) }
-    case .leaderRenewFailed:
-      if terms.isEmpty, let member = occurrence.member { find(member) }
-    case .proxyStarting:
-      lastProxyStart = occurrence.at
-    case .dcsUnreachable:
-      if let member = occurrence.member { storeFailures[member] = occurrence.at }
-    case .proxyServerUp, .proxyServerDown:
-      applyRouting(occurrence, directory: directory)
+    case .proxyStarting: lastProxyStart = occurrence.at
+    case .proxyServerUp, .proxyServerDown: applyRouting(occurrence)
+    case .agentHeartbeat, .agentLockOwner, .rewindStarted, .cloneStarted, .cloneFailed: applyNamedLeader(occurrence)
+    case .replicationConnectFailed: lastUpstream = occurrence[.host].flatMap { directory.canonical($0) } ?? lastUpstream
+    default: break
+    }
+    if let member = occurrence.member { apply(occurrence, of: member) }
+  }
+
+  /// Applies what a line tells only if its member is known.
+  private mutating func apply(_ occurrence: Occurrence, of member: String) {
+    switch occurrence.kind {
+    case .leaderAcquired: acquire(member, by: occurrence)
+    case .bootstrapSucceeded: begin(member, .bootstrap, by: occurrence)
+    case .dcsFailsafe, .leaderKept: recall(member)
+    case .leaderRenewFailed: if terms.isEmpty { find(member) }
+    case .dcsUnreachable: storeFailures[member] = occurrence.at
     case .serverCrashRecovery:
       // Patroni runs single-user recovery only on a server that stopped as a primary.
-      guard occurrence.reason == "single_user", let member = occurrence.member, terms.last?.member != member,
-        !copies.contains(member)
-      else { return }
-      recall(member)
-    case .cloneSucceeded:
-      if let member = occurrence.member { copies.insert(member) }
+      if occurrence.reason == "single_user", terms.last?.member != member, !copies.contains(member) { recall(member) }
+    case .cloneSucceeded: copies.insert(member)
     case .leaderReleased, .leaderDemoting, .leaderDemoted, .leaderLost:
-      guard let member = occurrence.member else { return }
       if Proof(of: occurrence)?.before.leads == true { recall(member) }
-      guard occurrence.kind != .leaderLost, let last = terms.last, last.member == member, last.ended == nil else {
-        return
-      }
-      terms[terms.count - 1].ended = occurrence
-    case .candidateRefused, .candidatePeerAnswered, .candidatePeerUnreachable:
-      applyRace(occurrence)
+      if occurrence.kind != .leaderLost { endTerm(of: member, by: occurrence) }
+    case .candidateRefused, .candidatePeerAnswered, .candidatePeerUnreachable: applyRace(occurrence, of: member)
     case .agentStarted, .serverLaunched, .serverStarting, .bootstrapStarted, .agentTaskRunning:
       let isStart = occurrence.kind != .agentTaskRunning || occurrence[.action] == "bootstrap"
-      if isStart, terms.isEmpty, let member = occurrence.member { starters.insert(member) }
+      if isStart, terms.isEmpty { starters.insert(member) }
     case .replicationConnectFailed, .replicationBroken, .replicationStreaming:
-      if let member = occurrence.member, !occurrence.isSaidByUpstream { standbys.insert(member) }
-      guard occurrence.kind == .replicationConnectFailed else { return }
-      lastUpstream = occurrence[.host].flatMap { directory.canonical($0) } ?? lastUpstream
+      if !occurrence.isSaidByUpstream { standbys.insert(member) }
     case .promotionRequested, .timelineSelected:
-      guard let member = occurrence.member else { return }
       promoting.insert(member)
-      if let only = terms.first, terms.count == 1, only.member == member, only.beginning == .found,
-        !starters.contains(member)
-      {
+      if let only = terms.only, only.member == member, only.beginning == .found, !starters.contains(member) {
         // A leader that is promoted only now: the log began during a failover.
         terms[0].beginning = .implied
         terms[0].from = occurrence.at
-        terms.insert(LeaderTerm(member: formerLeader(besides: member), from: firstAt, beginning: .found), at: 0)
+        find(formerLeader(besides: member))
       }
       let isTakeover = occurrence.kind == .promotionRequested || !starters.contains(member)
       // Without a known leader, a promotion shows that another member had been the leader.
       if terms.isEmpty || logged.isEmpty, isTakeover {
-        applyPromotedServer(occurrence, isFirst: terms.isEmpty)
+        applyPromotedServer(occurrence, of: member, isFirst: terms.isEmpty)
       }
     case .serverReady:
-      applyPromotedServer(occurrence)
-      if let member = occurrence.member { writable.insert(member) }
-    case .serverStartFailed:
-      withdrawPromotion(of: occurrence.member)
-    case .agentHeartbeat, .agentLockOwner, .rewindStarted, .cloneStarted, .cloneFailed:
-      applyNamedLeader(occurrence, directory: directory, logStart: logStart)
-    case .clusterMemberListed: applyListed(occurrence)
+      applyPromotedServer(occurrence, of: member)
+      writable.insert(member)
+    case .serverStartFailed: withdrawPromotion(of: member)
+    case .clusterMemberListed: applyListed(occurrence, of: member)
     case .runtimeExited, .runtimeStateChanged, .agentStopping, .serverShutDown:
-      if let member = occurrence.member, occurrence[.state] ?? "stopped" == "stopped" { stopped.insert(member) }
-    default:
-      return
+      if occurrence[.state] ?? "stopped" == "stopped" { stopped.insert(member) }
+    default: break
     }
   }
 
@@ -242,8 +227,8 @@ public struct Leadership: Sendable {
   }
 
   /// A listing has no time and may be an old one, so another leader in it counts only if something shows it to be newer.
-  private mutating func applyListed(_ row: Occurrence) {
-    guard let member = row.member, row[.role] == "leader" else { return }
+  private mutating func applyListed(_ row: Occurrence, of member: String) {
+    guard row[.role] == "leader" else { return }
     guard let last = terms.last else { return begin(member, .found, by: row) }
     guard terms.count == 1, last.member != member, Unnamed.name(last.member) != nil, row[.state] == "running",
       isOneGroup
@@ -266,15 +251,13 @@ public struct Leadership: Sendable {
       terms[0].beginning = .implied
       terms[0].from = first.began?.at ?? first.from
     }
-    terms.insert(LeaderTerm(member: member, from: firstAt, beginning: .found), at: 0)
+    find(member)
   }
 
   /// Standbys try to take the lock only if nobody holds it; if one fails, another one has most likely got it.
-  private mutating func applyRace(_ occurrence: Occurrence) {
-    guard let member = occurrence.member, terms.last?.member != member, occurrence.reason != "waiting" else { return }
-    if terms.isEmpty, !starters.contains(member) {
-      find(formerLeader(besides: member))
-    }
+  private mutating func applyRace(_ occurrence: Occurrence, of member: String) {
+    guard terms.last?.member != member, occurrence.reason != "waiting" else { return }
+    if terms.isEmpty, !starters.contains(member) { find(formerLeader(besides: member)) }
     guard occurrence.reason == "lost_race" else { return }
     let sinceFailure = storeFailures[member].map { occurrence.at.seconds(since: $0) } ?? .infinity
     let sinceAttempt = lostRaces[member].map { occurrence.at.seconds(since: $0) } ?? .infinity
@@ -290,7 +273,7 @@ public struct Leadership: Sendable {
   }
 
   /// A heartbeat names the leader; it begins a term only if no better line can be expected.
-  private mutating func applyNamedLeader(_ occurrence: Occurrence, directory: MemberDirectory, logStart: Instant) {
+  private mutating func applyNamedLeader(_ occurrence: Occurrence) {
     let isOwn =
       occurrence.kind == .agentHeartbeat && ["leader", "standby_leader"].contains(occurrence[.role] ?? "")
     let named = isOwn ? occurrence.member : occurrence[.leader].flatMap { directory.canonical($0) }
@@ -309,7 +292,7 @@ public struct Leadership: Sendable {
     guard let last = terms.last else {
       let isStandby = occurrence[.role] == "standby_leader"
       terms.append(
-        LeaderTerm(member: leader, from: logStart, beginning: .found, began: occurrence, isStandbyLeader: isStandby)
+        LeaderTerm(member: leader, from: firstAt, beginning: .found, began: occurrence, isStandbyLeader: isStandby)
       )
       return
     }
@@ -360,7 +343,7 @@ public struct Leadership: Sendable {
   }
 
   /// If there are only lines of a proxy, the server that passes its check for the primary is the leader.
-  private mutating func applyRouting(_ occurrence: Occurrence, directory: MemberDirectory) {
+  private mutating func applyRouting(_ occurrence: Occurrence) {
     guard let backend = occurrence[.backend], !ProxyHistory.isForReads(backend),
       let server = occurrence[.server].flatMap({ directory.canonical($0) })
     else { return }
@@ -371,8 +354,7 @@ public struct Leadership: Sendable {
       if terms.isEmpty, !followsProxyStart(occurrence), occurrence.integer(.active) == 0 {
         find(server)
       }
-      guard terms.last?.member == server, terms.last?.ended == nil else { return }
-      terms[terms.count - 1].ended = occurrence
+      endTerm(of: server, by: occurrence)
     } else if terms.last?.member == server {
       terms[terms.count - 1].ended = nil
     } else {
@@ -394,7 +376,7 @@ public struct Leadership: Sendable {
     else { return }
     // The new primary may pass its check before the old one fails it.
     let passed = checks.filter { $0.value.kind == .proxyServerUp && $0.value[.code] == "200" }
-    guard passed.count == 1, let (next, check) = passed.first, check.at >= last.from else { return }
+    guard let (next, check) = passed.only, check.at >= last.from else { return }
     begin(next, .implied, by: check)
   }
 
@@ -409,9 +391,9 @@ public struct Leadership: Sendable {
   }
 
   /// Without lines of an agent, a promoted server is the leader.
-  private mutating func applyPromotedServer(_ occurrence: Occurrence, isFirst: Bool = false) {
-    guard let member = occurrence.member, promoting.remove(member) != nil,
-      isFirst || !isLogging(member, at: occurrence.at), terms.last?.member != member
+  private mutating func applyPromotedServer(_ occurrence: Occurrence, of member: String, isFirst: Bool = false) {
+    guard promoting.remove(member) != nil, isFirst || !isLogging(member, at: occurrence.at),
+      terms.last?.member != member
     else { return }
     if terms.isEmpty {
       // If standbys had followed it, and it never followed another, it had been the primary before.
@@ -422,7 +404,7 @@ public struct Leadership: Sendable {
   }
 
   /// A server that dies at the end of its recovery has chosen a timeline, but never took over.
-  private mutating func withdrawPromotion(of member: String?) {
+  private mutating func withdrawPromotion(of member: String) {
     guard let last = terms.last, last.member == member, last.began?.kind == .timelineSelected else { return }
     terms.removeLast()
     if terms.last?.member == Unnamed.formerPrimary { terms.removeLast() }
@@ -443,7 +425,12 @@ public struct Leadership: Sendable {
 
   /// Adds the term of a member that was the leader when the log began.
   private mutating func find(_ member: String) {
-    terms.append(LeaderTerm(member: member, from: firstAt, beginning: .found))
+    terms.insert(LeaderTerm(member: member, from: firstAt, beginning: .found), at: 0)
+  }
+
+  /// Ends the last term if it is the member's and has no end yet.
+  private mutating func endTerm(of member: String, by line: Occurrence) {
+    if let last = terms.last, last.member == member, last.ended == nil { terms[terms.count - 1].ended = line }
   }
 
   private mutating func begin(
