@@ -190,7 +190,7 @@ struct LogFindings {
   }
 
   /// The only member that could not use the DCS.
-  private func unusableStore(_ cuts: [(member: String, window: Window, by: Occurrence)]) -> Finding? {
+  private func unusableStore(_ cuts: [StoreHistory.Unreachable]) -> Finding? {
     guard Set(cuts.map(\.member)).count == 1, let cut = cuts.first(where: { $0.window.to == nil }) ?? cuts.first
     else { return nil }
     let lines = observations.occurrences.of(.dcsUnreachable, .leaderRenewFailed, member: cut.member, in: cut.window)

@@ -26,18 +26,16 @@ public final class Observations: Sendable {
 
   public init(chronology: Chronology, sources: [Source]) {
     let contents = SourceContent.all(in: chronology.events, sources: sources.count)
-    let directory = MemberDirectory(events: chronology.events, contents: contents, sources: sources)
+    directory = MemberDirectory(events: chronology.events, contents: contents, sources: sources)
     let occurrences = Occurrences(chronology.events, directory: directory)
     // Files without events of the cluster do not extend its log.
     let sightings = zip(chronology.sightings, contents).filter { !$1.isSilent }.map(\.0)
     let first = sightings.compactMap { $0.first }.min() ?? chronology.events.first?.at ?? Instant(milliseconds: 0)
-    let last = max(sightings.compactMap { $0.last }.max() ?? first, chronology.events.last?.at ?? first)
+    lastAt = max(sightings.compactMap { $0.last }.max() ?? first, chronology.events.last?.at ?? first)
     self.sources = sources
     self.chronology = chronology
-    self.directory = directory
     self.occurrences = occurrences
     firstAt = first
-    lastAt = last
     leadership = Leadership(occurrences, directory: directory, from: first)
     servers = Observations.each(directory) { ServerHistory(of: $0, in: occurrences, from: first) }
     agents = Observations.each(directory) { AgentHistory(of: $0, in: occurrences) }
@@ -48,7 +46,7 @@ public final class Observations: Sendable {
     isManagerShown = hasStore || managers.contains { ClusterManager.agents[$0] != nil || $0 == "cnpg" }
     replication = Observations.each(directory) { ReplicationHistory(of: $0, in: occurrences) }
     holes = LogHoles(chronology, contents)
-    clients = ClientHistory(occurrences, logEnd: last, holes: holes)
+    clients = ClientHistory(occurrences, logEnd: lastAt, holes: holes)
     proxies = ProxyHistory(occurrences, directory: directory)
     poolers = PoolerHistory(occurrences, sightings: chronology.sightings, contents: contents)
     store = StoreHistory(occurrences, contents: contents, sources: sources)

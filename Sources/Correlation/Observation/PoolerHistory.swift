@@ -27,18 +27,13 @@ public struct PoolerHistory: Sendable {
     for occurrence in occurrences.of(.poolerStopping, .poolerStarting) {
       if let last = result.last, last.window.contains(occurrence.at) {
         if occurrence.kind == .poolerStarting { result[result.count - 1].window.to = occurrence.at }
-        continue
-      }
-      switch occurrence.kind {
-      case .poolerStopping:
+      } else if occurrence.kind == .poolerStopping {
         result.append((Window(from: occurrence.at, to: nil), occurrence))
-      default:
+      } else if contents[occurrence.source]?.poolersFirstLine != occurrence.event.arrival {
         // A start without an earlier end means that the process died, unless its log begins here.
-        if contents[occurrence.source]?.poolersFirstLine == occurrence.event.arrival { continue }
         let seen = sightings[occurrence.source] ?? []
         let limit = occurrence.at - 0.5
-        let earlier = seen[..<seen.partition { $0 >= limit }].last
-        guard let earlier else { continue }
+        guard let earlier = seen[..<seen.partition(where: { $0 >= limit })].last else { continue }
         result.append((Window(from: earlier, to: occurrence.at), occurrence))
       }
     }

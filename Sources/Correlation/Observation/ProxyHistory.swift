@@ -29,20 +29,16 @@ public struct ProxyHistory: Sendable {
   public init(_ occurrences: Occurrences, directory: MemberDirectory) {
     let all = Self.transitions(occurrences, directory)
     let own = Set(all.filter { $0.member != nil }.map(\.backend))
-    let foreignBackends = own.isEmpty ? [] : Set(all.map(\.backend)).subtracting(own)
-    self.foreignBackends = foreignBackends
+    foreignBackends = own.isEmpty ? [] : Set(all.map(\.backend)).subtracting(own)
     // A quiet cluster's own backend is in no line; a web server's is left out, but stays a notable line.
     let web = Set(all.filter { $0.member == nil && Self.isOfWebServer($0) }.map(\.backend)).subtracting(own)
-    let transitions = all.filter { !foreignBackends.contains($0.backend) && !web.contains($0.backend) }
-    self.transitions = transitions
-    let readBackends = Set(transitions.map(\.backend)).filter(Self.isForReads)
-    self.readBackends = readBackends
-    let losses = occurrences.of(.proxyNoServer, .proxyServerDown).filter { line in
-      line[.backend].map { !foreignBackends.contains($0) && !web.contains($0) } ?? false
-    }
-    let starts = occurrences.of(.proxyStarting)
-    self.starts = starts
-    withoutServer = Self.spansWithoutServer(losses, transitions, starts: starts, readBackends: readBackends)
+    let others = foreignBackends.union(web)
+    transitions = all.filter { !others.contains($0.backend) }
+    readBackends = Set(transitions.map(\.backend)).filter(Self.isForReads)
+    let losses = occurrences.of(.proxyNoServer, .proxyServerDown)
+    let writeBackends = Set(losses.compactMap { $0[.backend] }).subtracting(others).filter { !Self.isForReads($0) }
+    starts = occurrences.of(.proxyStarting)
+    withoutServer = Self.spansWithoutServer(losses, in: writeBackends, transitions, starts: starts)
     stops = occurrences.of(.proxyStopping, .proxyWorkerDied)
   }
 
@@ -124,17 +120,13 @@ public struct ProxyHistory: Sendable {
   /// Each span ends when a server is UP; a started proxy takes all its servers for UP until it has checked them.
   private static func spansWithoutServer(
     _ losses: [Occurrence],
+    in backends: Set<String>,
     _ transitions: [ProxyTransition],
-    starts: [Occurrence],
-    readBackends: Set<String>
+    starts: [Occurrence]
   ) -> [(window: Window, backend: String, by: Occurrence)] {
     var spans: [(window: Window, backend: String, by: Occurrence)] = []
-    var isRead: [String: Bool] = [:]
     for occurrence in losses {
-      guard let backend = occurrence[.backend] else { continue }
-      let isForReads = isRead[backend] ?? (readBackends.contains(backend) || Self.isForReads(backend))
-      isRead[backend] = isForReads
-      if isForReads { continue }
+      guard let backend = occurrence[.backend], backends.contains(backend) else { continue }
       if occurrence.kind == .proxyServerDown {
         guard occurrence.integer(.active) == 0, (occurrence.integer(.backup) ?? 0) == 0 else { continue }
       }

@@ -63,7 +63,7 @@ public struct ServerHistory: Sendable {
       }
       guard let state = nextState(on: occurrence, among: relevant) else { continue }
       if spans.isEmpty, let found = Self.stateFound(by: occurrence, among: relevant), found != state {
-        spans.append(ServerSpan(state: found, from: start, to: nil, began: nil))
+        spans.append(ServerSpan(state: found, from: start))
       }
       enter(state, by: occurrence, logStart: start)
     }
@@ -79,7 +79,7 @@ public struct ServerHistory: Sendable {
   /// The spans in which clients could write.
   private(set) var writableSpans: [ServerSpan] = []
 
-  private var current: ServerState { spans.last?.state ?? .unknown }
+  private var current: ServerState { finalState }
 
   /// Whether the line is of a server that cannot start because this one, which goes on, has the directory or the port.
   private func isSecondServer(_ line: Occurrence, among all: [Occurrence]) -> Bool {
@@ -140,16 +140,10 @@ public struct ServerHistory: Sendable {
 
   private mutating func enter(_ state: ServerState, by occurrence: Occurrence, logStart: Instant) {
     guard state != current else { return }
-    if spans.isEmpty {
-      // A heartbeat shows a state that had begun before the log; other lines show a change.
-      let isFound = occurrence.kind == .agentHeartbeat
-      spans.append(
-        ServerSpan(state: state, from: isFound ? logStart : occurrence.at, to: nil, began: isFound ? nil : occurrence)
-      )
-      return
-    }
-    spans[spans.count - 1].to = occurrence.at
-    spans.append(ServerSpan(state: state, from: occurrence.at, to: nil, began: occurrence))
+    // A heartbeat shows a state that had begun before the log; other lines show a change.
+    let isFound = spans.isEmpty && occurrence.kind == .agentHeartbeat
+    if !spans.isEmpty { spans[spans.count - 1].to = occurrence.at }
+    spans.append(ServerSpan(state: state, from: isFound ? logStart : occurrence.at, began: isFound ? nil : occurrence))
   }
 
   private mutating func noteAgent(_ occurrence: Occurrence) {
@@ -177,10 +171,9 @@ public struct ServerHistory: Sendable {
       // Patroni starts or rewinds only a server that is not running.
       return current == .primary || current == .unknown && occurrence.reason == "crash" ? .down : nil
     case .serverShutdownRequested: return current == .down ? nil : .stopping
-    case .serverShutDown: return .down
+    case .serverShutDown, .serverStartFailed: return .down
     case .serverResettingSessions, .serverBackendCrashed, .serverReinitializing:
       return [.primary, .recovery, .unknown].contains(current) ? .resetting : nil
-    case .serverStartFailed: return .down
     case .runtimeExited: return occurrence.isAgentKilled ? nil : .down
     case .serverEndedSession:
       let isOrphan = occurrence.reason == "postmaster_exit"
@@ -207,8 +200,7 @@ public struct ServerHistory: Sendable {
       guard !hasServerLog else { return nil }
       if occurrence[.role] == "standby_leader" { return .recovery }
       return Self.isAtWork(after: occurrence, among: all) ? .primary : .promoting
-    case .promotionFailed: return hasServerLog || current == .down ? nil : .recovery
-    case .leaderDemoted: return hasServerLog || current == .down ? nil : .recovery
+    case .promotionFailed, .leaderDemoted: return hasServerLog || current == .down ? nil : .recovery
     // Patroni gives the lock back when its server has stopped, but in a paused cluster leaves that running.
     case .leaderReleased: return hasServerLog || isLeftAlone || current != .primary ? nil : .down
     default: return nil

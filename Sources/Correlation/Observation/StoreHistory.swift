@@ -2,8 +2,10 @@ public import Model
 
 /// The state of the DCS over time, as its clients and its own members saw it.
 public struct StoreHistory: Sendable {
-  /// Spans in which a member's agent could not use the DCS.
-  public let unreachable: [(member: String, window: Window, by: Occurrence)]
+  /// A span in which a member's agent could not use the DCS, with the first line that shows it.
+  public typealias Unreachable = (member: String, window: Window, by: Occurrence)
+
+  public let unreachable: [Unreachable]
   /// Spans in which the DCS itself had no leader or no quorum.
   public let withoutQuorum: [(window: Window, by: Occurrence)]
   /// Sources with the logs of DCS members.
@@ -23,18 +25,16 @@ public struct StoreHistory: Sendable {
   public let nameByAgents: String?
 
   init(_ occurrences: Occurrences, contents: [SourceContent], sources: [Source]) {
-    let storeSources = Set(contents.indices.filter { !contents[$0].stores.isEmpty }.map { SourceID($0) })
-    self.storeSources = storeSources
+    storeSources = Set(contents.indices.filter { !contents[$0].stores.isEmpty }.map { SourceID($0) })
     unreachable = Self.unreachableSpans(occurrences)
     withoutQuorum = Self.spansWithoutQuorum(occurrences)
     let reported = Self.losses(occurrences, storeSources: storeSources, sources: sources)
     let witnessed = StoreWitnesses(occurrences: occurrences).losses.filter { loss in
       !reported.contains { abs($0.at.seconds(since: loss.at)) <= 15 }
     }
-    let losses = (reported + witnessed).sorted { $0.index < $1.index }
-    memberLosses = losses
+    memberLosses = (reported + witnessed).sorted { $0.index < $1.index }
     let running = Self.runningUnits(occurrences)
-    lostMembers = losses.reduce(into: []) { lost, loss in
+    lostMembers = memberLosses.reduce(into: []) { lost, loss in
       if let unit = loss.event.unit, running[loss.source]?.contains(unit) == true { return }
       let member = LostStoreMember(loss, occurrences, sources: sources)
       if let member, !lost.contains(where: { $0.name == member.name }) { lost.append(member) }
@@ -101,23 +101,21 @@ public struct StoreHistory: Sendable {
   }
 
   /// The spans of one member that overlap a window.
-  public func unreachable(for member: String, in window: Window) -> [(member: String, window: Window, by: Occurrence)] {
+  public func unreachable(for member: String, in window: Window) -> [Unreachable] {
     unreachable.filter { $0.member == member && $0.window.overlaps(window) }
   }
 
   /// A member's failures form one span until a heartbeat, a renewed or taken lock, or a record that it has read there ends
   /// it.
-  private static func unreachableSpans(_ occurrences: Occurrences) -> [(member: String, window: Window, by: Occurrence)]
-  {
-    var spans: [(member: String, window: Window, by: Occurrence)] = []
+  private static func unreachableSpans(_ occurrences: Occurrences) -> [Unreachable] {
+    var spans: [Unreachable] = []
     var open: [String: Int] = [:]
     var holder: String?
-    for occurrence in occurrences.list(
-      of: [
-        .dcsUnreachable, .leaderRenewFailed, .dcsFailsafe, .dcsReconnected, .agentHeartbeat, .leaderDemoting,
-        .leaderRenewed, .leaderAcquired, .faultSystemIDMismatch,
-      ]
-    ) {
+    let kinds: [EventKind] = [
+      .dcsUnreachable, .leaderRenewFailed, .dcsFailsafe, .dcsReconnected, .agentHeartbeat, .leaderDemoting,
+      .leaderRenewed, .leaderAcquired, .faultSystemIDMismatch,
+    ]
+    for occurrence in occurrences.of(kinds) {
       guard let member = occurrence.member else { continue }
       if occurrence.kind == .leaderAcquired { holder = member }
       // A renewal that fails because another member holds the lock shows a working DCS.
@@ -145,10 +143,7 @@ public struct StoreHistory: Sendable {
   }
 
   /// An agent that logs only warnings repeats its failure in every round, and does not say when the DCS is back.
-  private static func hasFallenQuiet(
-    _ span: (member: String, window: Window, by: Occurrence),
-    _ occurrences: Occurrences
-  ) -> Bool {
+  private static func hasFallenQuiet(_ span: Unreachable, _ occurrences: Occurrences) -> Bool {
     let lines = occurrences.list(ofMember: span.member)
     guard let failure = span.window.to, !lines.contains(where: { $0.role == .agent && Leadership.isVerbose($0) })
     else { return false }
@@ -157,16 +152,11 @@ public struct StoreHistory: Sendable {
 
   private static func spansWithoutQuorum(_ occurrences: Occurrences) -> [(window: Window, by: Occurrence)] {
     var spans: [(window: Window, by: Occurrence)] = []
-    for occurrence in occurrences.of(
-      [.dcsQuorumLost, .dcsLeaderLost, .dcsTimedOut, .dcsElectionStarted, .dcsLeaderElected]
-    ) {
-      let isEnd = occurrence.kind == .dcsLeaderElected
-      let isLoss =
-        occurrence.kind == .dcsQuorumLost || occurrence.kind == .dcsLeaderLost
-        || (occurrence.kind == .dcsTimedOut && occurrence.reason == "no_leader")
-      if let last = spans.last, last.window.to == nil {
-        if isEnd { spans[spans.count - 1].window.to = occurrence.at }
-      } else if isLoss {
+    for occurrence in occurrences.of(.dcsQuorumLost, .dcsLeaderLost, .dcsTimedOut, .dcsLeaderElected) {
+      let isOpen = spans.last.map { $0.window.to == nil } ?? false
+      if occurrence.kind == .dcsLeaderElected {
+        if isOpen { spans[spans.count - 1].window.to = occurrence.at }
+      } else if !isOpen, occurrence.kind != .dcsTimedOut || occurrence.reason == "no_leader" {
         spans.append((Window(from: occurrence.at, to: nil), occurrence))
       }
     }

@@ -9,14 +9,12 @@ struct StoreWitnesses {
 
   let occurrences: Occurrences
 
-  /// The first line about each loss.
+  /// The first line about each loss, in no order.
   ///
   /// A single member that loses another one may be cut off itself, so two have to report it.
   var losses: [Occurrence] {
     let lines = occurrences.of(.dcsPeerLost, .dcsPeerRestored).filter { $0[.peer] != nil }
-    return Dictionary(grouping: lines) { $0[.peer] ?? "" }.values
-      .flatMap(losses(in:))
-      .sorted { $0.index < $1.index }
+    return Dictionary(grouping: lines) { $0[.peer] ?? "" }.values.flatMap(losses(in:))
   }
 
   /// The losses of one member, from all lines about it in time order.
