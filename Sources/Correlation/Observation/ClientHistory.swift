@@ -132,7 +132,7 @@ private struct ClientOutageFinder {
       let gap = (next?.at ?? logEnd).seconds(since: start)
       guard !failures.isEmpty || gap > restlessness else { continue }
       // A silence at the end may only mean that this log was collected earlier than the others.
-      let isFolded = next.map { usual.folds.touch(start, $0.at) } ?? false
+      let isFolded = next.map { usual.isFolded(from: start, to: $0.at) } ?? false
       let isSilent =
         gap > usual.longest && !isFolded
         && next.map { !holes.isOne(from: start, to: $0.at) && !holes.cover(start, $0.at) } ?? false
@@ -156,45 +156,35 @@ private struct ClientOutageFinder {
 }
 
 /// The usual time between two successful operations of a client.
-struct ClientRhythm {
-  let folds: FoldedSpans
+private struct ClientRhythm {
   /// In seconds.
-  let seconds: Double
+  private(set) var seconds = 1.0
+  /// From the first folded operation to the line that stands for them, merged and in time order.
+  private var folds: [(from: Instant, to: Instant)] = []
+
   /// A longer pause is a silence, in seconds.
   var longest: Double { max(seconds * 3, seconds + 2) }
 
   init(of good: [Occurrence]) {
-    folds = FoldedSpans(good)
-    var gaps: [Double] = []
-    var spans = folds.spans[...]
-    for (last, next) in zip(good, good.dropFirst()) where next.at > last.at {
-      while let first = spans.first, first.to <= last.at { spans.removeFirst() }
-      if spans.first.map({ $0.from >= next.at }) ?? true { gaps.append(next.at.seconds(since: last.at)) }
-    }
-    seconds = gaps.median ?? 1
-  }
-}
-
-/// Spans in which successful operations were folded into a later line.
-struct FoldedSpans {
-  /// Each from the first folded operation to the line that stands for them, merged and in time order.
-  private(set) var spans: [(from: Instant, to: Instant)] = []
-
-  init(_ occurrences: [Occurrence]) {
-    for line in occurrences {
+    for line in good {
       guard let folded = line.folded else { continue }
       var from = line.at - Double(folded.milliseconds) / 1000
-      while let last = spans.last, last.to >= from {
+      while let last = folds.last, last.to >= from {
         from = min(from, last.from)
-        spans.removeLast()
+        folds.removeLast()
       }
-      spans.append((from, line.at))
+      folds.append((from, line.at))
     }
+    var gaps: [Double] = []
+    for (last, next) in zip(good, good.dropFirst()) where next.at > last.at && !isFolded(from: last.at, to: next.at) {
+      gaps.append(next.at.seconds(since: last.at))
+    }
+    seconds = gaps.median ?? seconds
   }
 
-  /// Whether a span overlaps the time between two instants.
-  func touch(_ from: Instant, _ to: Instant) -> Bool {
-    let next = spans.partition { $0.to > from }
-    return next < spans.endIndex && spans[next].from < to
+  /// Whether operations between two instants were folded into a later line.
+  func isFolded(from: Instant, to: Instant) -> Bool {
+    let next = folds.partition { $0.to > from }
+    return next < folds.endIndex && folds[next].from < to
   }
 }
