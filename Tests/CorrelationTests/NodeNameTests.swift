@@ -11,6 +11,6 @@ import Testing
   ])
   func prefersWhatTheLogsCallTheNode(file: String, node: String?) {
     let source = Source(name: file, path: file, input: 0, framing: .plain, isNamedByPrefix: false)
-    #expect(NodeName(of: source, isAlone: false, known: ["node-alpha", "node-beta"]).name == node)
+    #expect(source.nodeName(isAlone: false, known: ["node-alpha", "node-beta"]) == node)
   }
 }

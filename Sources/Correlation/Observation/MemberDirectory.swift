@@ -124,8 +124,7 @@ extension MemberDirectory {
       // `pg1/patroni.log` and `pg1/postgresql.log` have the same source name, and the agent's log names the member.
       let agents = namesakes[source.name, default: []].filter { !contents[$0].names.isEmpty }
       ownerOfSource[index] =
-        agents.compactMap { ownerOfSource[$0] }.first
-        ?? NodeName(of: source, isAlone: sources.count == 1, known: known).name
+        agents.compactMap { ownerOfSource[$0] }.first ?? source.nodeName(isAlone: sources.count == 1, known: known)
       if ownerOfSource[index] == nil { nameless.append(index) }
     }
     nameNameless(nameless, by: contents)

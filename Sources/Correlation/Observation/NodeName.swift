@@ -1,49 +1,32 @@
 import Model
 
-/// The name of the node in a source's name, if neither a prefix nor an agent gives it.
-///
-/// `postgresql-16-main.log` is PostgreSQL's own name on every node, but `pg2-postgresql.log` names one. A single file
-/// may have any name (`line.txt`), so it names a node only if there is a number in it.
-struct NodeName {
-  /// Nil if the source's name only describes the content.
-  let name: String?
-
-  /// `known` are the names that lines use for nodes: one that stands in the source's name is the node's.
-  init(of source: Source, isAlone: Bool, known: Set<String> = []) {
-    guard !source.isNamedByPrefix else {
-      name = source.name
-      return
-    }
-    let parts = source.name.split(omittingEmptySubsequences: false) { $0 == "-" || $0 == "_" || $0 == "." }
+extension Source {
+  /// The name of the node in the source's name, for when no agent gives it; nil if that only describes the content.
+  ///
+  /// `postgresql-16-main.log` is PostgreSQL's own name on every node, but `pg2-postgresql.log` names one. A single file
+  /// may have any name (`line.txt`), so it names a node only if there is a number in it. `known` are the names that
+  /// lines use for nodes: one that stands in the source's name is the node's.
+  func nodeName(isAlone: Bool, known: Set<String> = []) -> String? {
+    guard !isNamedByPrefix else { return name }
+    let parts = name.split(omittingEmptySubsequences: false) { $0 == "-" || $0 == "_" || $0 == "." }
     let places = known.isEmpty || parts.count > 12 ? [] : Array(parts.indices)
     let pieces = places.flatMap { first in
-      places[first...].map { String(source.name[parts[first].startIndex..<parts[$0].endIndex]) }
+      places[first...].map { String(name[parts[first].startIndex..<parts[$0].endIndex]) }
     }
-    if let own = pieces.filter(known.contains).max(by: { $0.count < $1.count }) {
-      name = own
-      return
-    }
+    if let own = pieces.filter(known.contains).max(by: { $0.count < $1.count }) { return own }
     let isRelevant = parts.map { !$0.isEmpty && !$0.allSatisfy(\.isNumber) && !Self.common.contains($0.lowercased()) }
-    guard let first = isRelevant.firstIndex(of: true), let last = isRelevant.lastIndex(of: true) else {
-      name = nil
-      return
-    }
-    let found = source.name[parts[first].startIndex..<parts[last].endIndex]
-    name = isAlone && !found.contains(where: \.isNumber) ? nil : String(found)
+    guard let first = isRelevant.firstIndex(of: true), let last = isRelevant.lastIndex(of: true) else { return nil }
+    let found = name[parts[first].startIndex..<parts[last].endIndex]
+    return isAlone && !found.contains(where: \.isNumber) ? nil : String(found)
   }
 
   /// Words for programs, logs and roles, which do not name a node.
   private static let common: Set<String> = [
     "postgresql", "postgres", "pg", "psql", "patroni", "patronictl", "pgbouncer", "haproxy", "etcd", "consul", "log",
-    "logs",
-    "csv", "json", "txt", "server", "servers", "service", "db", "database", "cluster", "main", "data", "input",
-    "output", "stdin",
-    "stdout", "stderr", "console", "messages", "syslog", "journal", "journalctl", "daemon", "kernel", "container",
-    "docker",
-    "compose", "pod", "current", "all", "full", "old", "new", "before", "after", "incident", "outage", "failover",
-    "crash",
-    "paste", "excerpt", "part", "file", "leader", "primary", "master", "replica", "standby", "slave", "secondary",
-    "node",
-    "mon", "tue", "wed", "thu", "fri", "sat", "sun",
+    "logs", "csv", "json", "txt", "server", "servers", "service", "db", "database", "cluster", "main", "data", "input",
+    "output", "stdin", "stdout", "stderr", "console", "messages", "syslog", "journal", "journalctl", "daemon", "kernel",
+    "container", "docker", "compose", "pod", "current", "all", "full", "old", "new", "before", "after", "incident",
+    "outage", "failover", "crash", "paste", "excerpt", "part", "file", "leader", "primary", "master", "replica",
+    "standby", "slave", "secondary", "node", "mon", "tue", "wed", "thu", "fri", "sat", "sun",
   ]
 }

@@ -90,7 +90,7 @@ public final class Observations: Sendable {
 
   /// The name of a source as that of its node; nil if it is the only one and called `stdin` or the like.
   public func node(of source: SourceID) -> String? {
-    sources.count == 1 ? NodeName(of: sources[0], isAlone: true).name : name(of: source)
+    sources.count == 1 ? sources[0].nodeName(isAlone: true) : name(of: source)
   }
 
   /// The line of an occurrence as evidence.
