@@ -10,13 +10,12 @@ struct DowntimeReader {
   func segments() -> [DowntimeSegment] {
     guard let outage = path.outage else { return [] }
     guard let end = outage.to else { return ongoing(outage) }
-    let steps = Self.merged(path.graph?.path ?? [])
-    guard let first = steps.first else { return [unexplained(from: outage.from, to: end)] }
-    var segments = steps.map { segment($0.wait, from: $0.from, to: $0.to) }
+    var steps = Self.merged(path.graph?.path ?? [])
+    guard let last = steps.last else { return [unexplained(from: outage.from, to: end)] }
     // The first segment includes the client's pause before the fault, as the client could not have failed earlier.
-    segments[0] = segment(first.wait, from: outage.from, to: first.to)
-    if let last = steps.last, last.to < end { segments.append(unexplained(from: last.to, to: end)) }
-    return segments
+    steps[0].from = outage.from
+    let segments = steps.map { segment($0.wait, from: $0.from, to: $0.to) }
+    return last.to < end ? segments + [unexplained(from: last.to, to: end)] : segments
   }
 
   private func ongoing(_ outage: ImpactWindow) -> [DowntimeSegment] {

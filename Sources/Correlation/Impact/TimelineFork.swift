@@ -7,16 +7,14 @@ struct TimelineFork {
   private static let segment: UInt64 = 16 << 20
 
   let member: String
-  /// The position at which the new timeline begins.
-  let forkedAt: LSN?
-  /// The end of the member's own WAL on the old timeline.
-  let ownEnd: LSN?
-  /// The lines that show both positions.
+  /// The bytes of the member's WAL that are not part of the new timeline; nil if the log does not show them.
+  private(set) var discardedBytes: Int?
+  /// The lines that show the fork and the end of the member's own WAL.
   let evidence: [Occurrence]
   /// Whether the server itself says that its WAL is not part of the new history.
-  let isStated: Bool
+  private let isStated: Bool
   /// Whether the member's position lies beyond the fork, even if the number of bytes is not known.
-  let isBeyond: Bool
+  private var isBeyond = false
 
   /// The forks beyond which members have WAL: of all that the incident lost, the old primary first.
   static func splits(in facts: IncidentFacts) -> [TimelineFork] {
@@ -37,12 +35,6 @@ struct TimelineFork {
     }
     let fork = Self.fork(of: member, since: change?.acquiredAt ?? after.from, in: after, occurrences: occurrences)
     let own = Self.ownEnd(of: member, in: after, occurrences: occurrences)
-    forkedAt = fork.lsn
-    // Padding fills at most one segment.
-    let isFar =
-      own.flatMap { own in fork.lsn.map { own.lsn.bytes / Self.segment > $0.bytes / Self.segment + 2 } } ?? false
-    ownEnd = own.flatMap { Self.isPadded($0.lsn, by: $0.by) && !isFar ? nil : $0.lsn }
-    isBeyond = own.flatMap { own in fork.lsn.map { own.lsn > $0 } } ?? false
     let newer = Self.newerTimeline(of: member, in: after, occurrences: occurrences)
     isStated =
       newer != nil
@@ -50,12 +42,12 @@ struct TimelineFork {
         ["forked_before", "min_recovery", "not_child", "not_in_history", "sequence"].contains($0.reason ?? "")
       }
     evidence = Set([stated.first, own?.by, fork.by, newer].compactMap { $0 }).sorted { $0.index < $1.index }
-  }
-
-  /// The bytes of the member's WAL that are not part of the new timeline; nil if the log does not show them.
-  var discardedBytes: Int? {
-    guard let forkedAt, let ownEnd else { return nil }
-    return ownEnd > forkedAt ? Int(clamping: ownEnd.bytes - forkedAt.bytes) : 0
+    guard let own, let forkedAt = fork.lsn else { return }
+    isBeyond = own.lsn > forkedAt
+    // Padding fills at most one segment.
+    let isFar = own.lsn.bytes / Self.segment > forkedAt.bytes / Self.segment + 2
+    guard isFar || !Self.isPadded(own.lsn, by: own.by) else { return }
+    discardedBytes = isBeyond ? Int(clamping: own.lsn.bytes - forkedAt.bytes) : 0
   }
 
   /// Whether the position is the first of a WAL segment, after a recovery by the agent.
@@ -87,11 +79,10 @@ struct TimelineFork {
 
   /// The line that shows that the leader is on an older timeline than the member, whose history it cannot contain.
   private static func newerTimeline(of member: String, in window: Window, occurrences: Occurrences) -> Occurrence? {
-    guard let local = occurrences.last(.timelineLocal, member: member, in: window),
-      let own = local.fields.integer(.timeline)
+    guard let local = occurrences.last(.timelineLocal, member: member, in: window), let own = local.integer(.timeline)
     else { return nil }
     return occurrences.of(.timelineOfLeader, member: member, in: window).first {
-      $0.index > local.index && $0.fields.integer(.timeline).map { $0 < own } ?? false
+      $0.index > local.index && $0.integer(.timeline).map { $0 < own } ?? false
     }
   }
 

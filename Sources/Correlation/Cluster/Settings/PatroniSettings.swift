@@ -56,7 +56,7 @@ extension SettingsReader {
   /// An unreleased lock is free `ttl` after its last renewal, other members notice that within a loop, and it was held as
   /// long as they still named its holder.
   private func ttl(in facts: IncidentFacts) -> ObservedSetting? {
-    guard let change = facts.change, case .expired(let expiry) = LockRelease(facts: facts),
+    guard let change = facts.change, case .expired(let expiry) = facts.lockRelease,
       let renewed = facts.agents[change.oldPrimary]?.heartbeats.last(upTo: expiry.renewedAt),
       renewed.at == expiry.renewedAt
     else { return nil }

@@ -24,7 +24,7 @@ extension WaitList {
     if isPaused {
       return wait("someone to resume the paused cluster") { "In a paused cluster, Patroni promotes no standby." }
     }
-    switch LockRelease(facts: facts) {
+    switch facts.lockRelease {
     case .stopped:
       return wait("the old primary to stop and release the leader lock") {
         "The old primary wrote its shutdown checkpoint and released the lock."

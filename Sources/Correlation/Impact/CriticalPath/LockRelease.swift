@@ -17,52 +17,43 @@ enum LockRelease {
   case givenUp
   case expired(LockExpiry)
   case unknown
+}
 
+extension IncidentFacts {
   /// If the lock is free this soon after a clean shutdown, it was released, in seconds.
   private static let promptness = 3.0
   /// A lock that is free sooner than this has not expired, as Patroni's minimum for `ttl` is 20 s.
   private static let shortestExpiry = 12.0
 
-  init(facts: IncidentFacts) {
-    guard let change = facts.change, let free = facts.milestones.lockFreeAt else {
-      self = .unknown
-      return
-    }
+  var lockRelease: LockRelease {
+    guard let change, let free = milestones.lockFreeAt else { return .unknown }
     let span = Window(from: change.faultAt - 1, to: free)
-    let released = facts.occurrences.first(.leaderReleased, member: change.oldPrimary, in: span)
-    if let released, ["crash", "start_failed", "not_running"].contains(released.reason ?? "") {
-      self = .givenUp
-    } else if change.isPlanned || released != nil || Self.stopped(change.oldPrimary, in: span, facts: facts) {
-      self = .stopped
-    } else if let expiry = Self.expiry(of: change, freeAt: free, facts: facts) {
-      self = .expired(expiry)
-    } else {
-      self = .unknown
-    }
+    let released = observations.occurrences.first(.leaderReleased, member: change.oldPrimary, in: span)
+    if let released, ["crash", "start_failed", "not_running"].contains(released.reason ?? "") { return .givenUp }
+    if change.isPlanned || released != nil || hasStopped(change.oldPrimary, in: span) { return .stopped }
+    return expiry(of: change, freeAt: free).map(LockRelease.expired) ?? .unknown
   }
 
   /// Whether the server shut down cleanly right before the lock was free: Patroni 2.1 and later log nothing else.
-  private static func stopped(_ member: String, in span: Window, facts: IncidentFacts) -> Bool {
+  private func hasStopped(_ member: String, in span: Window) -> Bool {
     guard let free = span.to else { return false }
-    let stop = facts.occurrences.last(.serverShutDown, member: member, in: span)
-    let isOrdered = facts.occurrences.of(.serverShutdownRequested, member: member, in: span).contains {
+    let stop = observations.occurrences.last(.serverShutDown, member: member, in: span)
+    let isOrdered = observations.occurrences.of(.serverShutdownRequested, member: member, in: span).contains {
       $0[.mode] != "immediate"
     }
-    return isOrdered && stop.map { free.seconds(since: $0.at) <= promptness } ?? false
+    return isOrdered && stop.map { free.seconds(since: $0.at) <= Self.promptness } ?? false
   }
 
-  private static func expiry(of change: LeadershipChange, freeAt free: Instant, facts: IncidentFacts) -> LockExpiry? {
-    guard let renewed = lastRenewal(of: change, facts: facts), free.seconds(since: renewed) >= shortestExpiry else {
-      return nil
-    }
-    let loop = facts.agents[change.oldPrimary]?.rhythm ?? 10
+  private func expiry(of change: LeadershipChange, freeAt free: Instant) -> LockExpiry? {
+    guard let renewed = lastRenewal(of: change), free.seconds(since: renewed) >= Self.shortestExpiry else { return nil }
+    let loop = observations.agents[change.oldPrimary]?.rhythm ?? 10
     // The last renewal is not known if the last heartbeat is older than a loop, as `deduplicate_heartbeat_logs` omits
     // equal ones, or if etcd elected a new leader, which restarts all leases.
     let span = Window(from: renewed, to: free)
     guard change.faultAt.seconds(since: renewed) <= loop * 2 + 2,
-      !facts.occurrences.contains(.dcsLeaderElected, in: span)
+      !observations.occurrences.contains(.dcsLeaderElected, in: span)
     else { return nil }
-    let sign = facts.occurrences.of(.candidatePeerUnreachable, in: Window(from: free, to: free)).first
+    let sign = observations.occurrences.of(.candidatePeerUnreachable, in: Window(from: free, to: free)).first
     // A lost member lets Patroni's request time out after two seconds; one that refuses the connection costs no time.
     let asked = sign.map { ["timeout", "dns", "no_route"].contains($0.reason ?? "") } == true ? 2.0 : 0
     return LockExpiry(
@@ -74,8 +65,8 @@ enum LockRelease {
   }
 
   /// The old leader's last successful loop; Patroni renews the lock at its beginning.
-  private static func lastRenewal(of change: LeadershipChange, facts: IncidentFacts) -> Instant? {
+  private func lastRenewal(of change: LeadershipChange) -> Instant? {
     let end = min(change.acquiredAt, change.faultAt + 0.5)
-    return facts.agents[change.oldPrimary]?.heartbeats.upTo(end).last { $0[.role] == "leader" }?.at
+    return observations.agents[change.oldPrimary]?.heartbeats.upTo(end).last { $0[.role] == "leader" }?.at
   }
 }

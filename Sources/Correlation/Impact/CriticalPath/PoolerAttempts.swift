@@ -9,9 +9,9 @@ struct PoolerAttempts: Hashable, Sendable {
     var began: Instant
     /// The line that shows the failure.
     var by: Occurrence
-    var failed: Instant { by.at }
-    var at: Instant { failed }
-    var seconds: Double { failed.seconds(since: began) }
+    /// When it failed.
+    var at: Instant { by.at }
+    var seconds: Double { at.seconds(since: began) }
   }
 
   /// A pooler identifies its connections by a pointer.
@@ -67,7 +67,7 @@ struct PoolerAttempts: Hashable, Sendable {
   /// Whether the connection was opened as soon as a hanging attempt had ended, not after a pause.
   var isHanging: Bool {
     guard let last else { return false }
-    return last.seconds > 1 && succeeded.seconds(since: last.failed) < 1
+    return last.seconds > 1 && succeeded.seconds(since: last.at) < 1
   }
 
   /// The longest time for which an attempt hung, in seconds; 0 if all failed at once.

@@ -3,7 +3,7 @@ import Model
 /// One thing that had to happen before writes worked again.
 struct Wait: Sendable {
   /// What is waited for; other waits refer to it by this name.
-  enum Name: String, CaseIterable, Hashable, Sendable {
+  enum Name: String, Hashable, Sendable {
     case fault
     case lockFree
     case election
