@@ -1,3 +1,5 @@
+import Model
+
 /// HAProxy's health checks with other settings (HAProxy, `src/check.c`).
 ///
 /// A server is UP after `rise` successful checks: the first within `downinter`, the others `fastinter` apart. It is
@@ -60,22 +62,22 @@ struct CheckOutcome: Sendable {
         + "successful checks."
   }
 
-  /// The time until a server is DOWN, from the moment at which checks fail; `check` is the length of one failing check.
-  func down(recorded: Double, check: Double, timeout: CheckTimeout) -> WaitOutcome? {
+  /// The time until a server is DOWN, from the moment at which checks fail; `line` tells of the last failing check.
+  func down(recorded: Double, by line: Occurrence) -> WaitOutcome? {
     guard values.isAsked(.inter, .fastinter, .fall, .timeoutCheck), let inter = values.was(.inter)?.likely,
       let fall = values.was(.fall)?.likely.rounded()
     else { return nil }
     let newInter = values.asked(.inter) ?? inter
     let fast = fast(beside: inter, now: newInter)
     let newFall = values.asked(.fall) ?? fall
-    let newCheck =
-      switch timeout {
-      case .none: check
-      // `timeout check` applies once the connection is open; before that, the lower of `timeout connect` and inter
-      // does.
-      case .connecting: min(check, newInter)
-      case .answering: values.asked(.timeoutCheck) ?? (values.was(.timeoutCheck) == nil ? newInter : check)
-      }
+    let check = line.checkSeconds
+    var newCheck = check
+    if let status = line[.status], status.holds("timeout") {
+      // `timeout check` applies once the connection is open; before that (`Layer4 timeout`), the lower of
+      // `timeout connect` and inter does.
+      let answering = values.asked(.timeoutCheck) ?? (values.was(.timeoutCheck) == nil ? newInter : check)
+      newCheck = status.holds("Layer4") ? min(check, newInter) : answering
+    }
     let share = min(1, max(0, (recorded - fall * check - (fall - 1) * fast.was) / max(inter, 0.001)))
     let fixed = newFall * newCheck + (newFall - 1) * fast.now
     return WaitOutcome(
@@ -86,18 +88,7 @@ struct CheckOutcome: Sendable {
   }
 }
 
-/// The step in which a failing check timed out.
-enum CheckTimeout: Sendable {
-  case none
-  case connecting
-  case answering
-
-  /// Reads HAProxy's description of the failure, such as `Layer4 timeout`.
-  init(status: String?) {
-    guard let status, status.holds("timeout") else {
-      self = .none
-      return
-    }
-    self = status.holds("Layer4") ? .connecting : .answering
-  }
+extension Occurrence {
+  /// How long the proxy's health check in this line took, in seconds.
+  var checkSeconds: Double { (seconds(.durationMilliseconds) ?? 0) / 1000 }
 }

@@ -13,19 +13,37 @@ struct WritesStop: Sendable {
   private(set) var settings: [SettingName] = []
 
   init(facts: IncidentFacts, graph: WaitGraph, values: SettingValues) {
-    if let demotion = Demotion(facts: facts, outage: graph) {
-      settings = [.retryTimeout, .failsafeMode]
-      judge(demotion, storeBackAt: graph.wait(.store)?.end, values: values)
-    } else if let exclusion = Exclusion(facts: facts, outage: graph) {
-      settings = [.inter, .fastinter, .fall, .timeoutCheck]
-      let outcome = CheckOutcome(values: values)
-        .down(recorded: exclusion.seconds, check: exclusion.check, timeout: exclusion.timeout)
-      shift = outcome.map { $0.length - Estimate(exclusion.seconds) } ?? Estimate(0)
-      reason = outcome?.reason
+    guard let old = facts.oldPrimary else { return }
+    let demoting = facts.of(.leaderDemoting, .leaderDemoted, member: old).first { $0.reason == "dcs" }
+    if let demoting, abs(demoting.at.seconds(since: graph.from)) < 4,
+      let loss = facts.store.unreachable(for: old, in: facts.window).first
+    {
+      judgeDemotion(at: demoting.at, storeLostAt: loss.window.from, backAt: graph.wait(.store)?.end, values: values)
+    } else if let fault = facts.milestones.faultAt,
+      let down = facts.proxies.firstDown(of: old, in: Window(from: fault, to: graph.to)),
+      abs(down.at.seconds(since: graph.from)) < 3, down.at.seconds(since: fault) > 1,
+      facts.observations.serverState(of: old, at: down.at).isWritable
+    {
+      judgeExclusion(after: down.at.seconds(since: fault), by: down.by, values: values)
     }
   }
 
-  private mutating func judge(_ demotion: Demotion, storeBackAt back: Instant?, values: SettingValues) {
+  /// Judges a primary that kept running for some seconds after the fault, until the proxy marked it DOWN.
+  private mutating func judgeExclusion(after seconds: Double, by down: Occurrence, values: SettingValues) {
+    settings = [.inter, .fastinter, .fall, .timeoutCheck]
+    guard let outcome = CheckOutcome(values: values).down(recorded: seconds, by: down) else { return }
+    shift = outcome.length - Estimate(seconds)
+    reason = outcome.reason
+  }
+
+  /// Judges a leader that stepped down because it could not reach the DCS.
+  private mutating func judgeDemotion(
+    at demotion: Instant,
+    storeLostAt loss: Instant,
+    backAt back: Instant?,
+    values: SettingValues
+  ) {
+    settings = [.retryTimeout, .failsafeMode]
     if values.asked(.failsafeMode) == 1 {
       isAvoided = true
       reason =
@@ -34,53 +52,17 @@ struct WritesStop: Sendable {
       return
     }
     guard let limit = values.asked(.retryTimeout) else { return }
-    let elapsed = demotion.at.seconds(since: demotion.since)
+    let elapsed = demotion.seconds(since: loss)
     let was = values.was(.retryTimeout) ?? Estimate(lower: elapsed / 2, likely: elapsed, upper: elapsed + 3)
     shift = Estimate(limit) - was
-    guard let back, demotion.since + limit > back else {
+    guard let back, loss + limit > back else {
       reason = "The leader would have stepped down after \(secondsText(limit)) without the DCS."
       return
     }
     (isAvoided, isSure) = (true, true)
-    let outage = tenthsText(back.seconds(since: demotion.since))
+    let outage = tenthsText(back.seconds(since: loss))
     reason =
       "The DCS was back after \(outage), before the \(secondsText(limit)) had passed, so the leader would not have "
       + "stepped down."
-  }
-}
-
-/// A leader that stepped down because it could not reach the DCS.
-private struct Demotion {
-  let since: Instant
-  let at: Instant
-
-  init?(facts: IncidentFacts, outage: WaitGraph) {
-    guard let old = facts.oldPrimary,
-      let demoting = facts.of(.leaderDemoting, .leaderDemoted, member: old).first(where: { $0.reason == "dcs" }),
-      abs(demoting.at.seconds(since: outage.from)) < 4,
-      let loss = facts.store.unreachable(for: old, in: facts.window).first
-    else { return nil }
-    since = loss.window.from
-    at = demoting.at
-  }
-}
-
-/// A primary that kept running until the proxy marked it DOWN.
-private struct Exclusion {
-  /// The time from the fault to DOWN, in seconds.
-  let seconds: Double
-  /// How long the last failing check took, in seconds.
-  let check: Double
-  let timeout: CheckTimeout
-
-  init?(facts: IncidentFacts, outage: WaitGraph) {
-    guard let old = facts.oldPrimary, let fault = facts.milestones.faultAt,
-      let down = facts.proxies.firstDown(of: old, in: Window(from: fault, to: outage.to)),
-      abs(down.at.seconds(since: outage.from)) < 3, down.at.seconds(since: fault) > 1,
-      facts.observations.serverState(of: old, at: down.at).isWritable
-    else { return nil }
-    seconds = down.at.seconds(since: fault)
-    check = (down.by.seconds(.durationMilliseconds) ?? 0) / 1000
-    timeout = CheckTimeout(status: down.by[.status])
   }
 }

@@ -59,7 +59,7 @@ struct ProxySettings {
         down.by.reason == "check"
       else { return nil }
       let isTimeout = down.by[.status]?.holds("timeout") == true
-      let check = isTimeout ? (down.by.seconds(.durationMilliseconds) ?? 0) / 1000 : 0
+      let check = isTimeout ? down.by.checkSeconds : 0
       let doubt = 1 + down.by.uncertainty + exit.uncertainty
       return CheckFit.Change(seconds: down.at.seconds(since: exit.at), doubt: doubt, check: check)
     }
@@ -110,8 +110,7 @@ struct ProxySettings {
     for line in lines {
       let server = "\(line[.backend] ?? "")/\(line[.server] ?? "")"
       if let before = last[server], before.kind == line.kind {
-        let check = (line.seconds(.durationMilliseconds) ?? 0) / 1000
-        let pause = line.at.seconds(since: before.at) - check
+        let pause = line.at.seconds(since: before.at) - line.checkSeconds
         if (0.1...60).contains(pause) { pauses.append(pause) }
       }
       last[server] = line
