@@ -28,10 +28,8 @@ struct SettingRules: Sendable {
   /// What the rule about the three times says; if one of them is not known, what would have to hold.
   private var times: String? {
     let rule = "loop_wait + 2 × retry_timeout ≤ ttl"
-    let names: [SettingName] = [.ttl, .loopWait, .retryTimeout]
-    let unknown = names.filter { values.now($0) == nil }
     guard let ttl = values.now(.ttl), let loop = values.now(.loopWait), let retry = values.now(.retryTimeout) else {
-      return unknownTimes(rule, unknown)
+      return unknownTimes(rule)
     }
     let sum = loop + retry + retry
     let numbers = "\(text(loop)) + 2 × \(text(retry)) against \(text(ttl))"
@@ -45,9 +43,10 @@ struct SettingRules: Sendable {
     return sum.upper > ttl.lower + 0.5 ? "\(rule) may be broken: \(numbers)." : nil
   }
 
-  private func unknownTimes(_ rule: String, _ unknown: [SettingName]) -> String? {
-    let names = unknown.map(\.setting).joined(separator: " and ")
-    guard unknown == [.retryTimeout], let ttl = values.now(.ttl), let loop = values.now(.loopWait) else {
+  private func unknownTimes(_ rule: String) -> String {
+    guard let ttl = values.now(.ttl), let loop = values.now(.loopWait) else {
+      let unknown = [SettingName.ttl, .loopWait, .retryTimeout].filter { values.now($0) == nil }
+      let names = unknown.map(\.setting).joined(separator: " and ")
       return "\(rule) cannot be checked: the log does not show \(names)."
     }
     let most = max(0, (ttl.likely - loop.likely) / 2)
