@@ -7,22 +7,15 @@ struct SettingsReader {
 
   func settings() -> [ObservedSetting] {
     let proxy = ProxySettings(observations: observations, incidents: incidents)
-    let known =
+    var known =
       (observations.manager == .patroni ? patroniSettings : []) + proxy.settings() + poolerSettings + serverSettings
-    return judged(known) + brokenRules
-  }
-
-  /// Marks `ttl` if Patroni's times certainly break their rule.
-  private func judged(_ settings: [ObservedSetting]) -> [ObservedSetting] {
-    guard SettingRules(values: SettingValues(observed: settings)).isBroken else { return settings }
-    return settings.map { setting in
-      guard setting.component == "patroni", setting.setting == SettingName.ttl.setting else { return setting }
-      var judged = setting
-      judged.problem =
+    let ttl = known.firstIndex { $0.component == "patroni" && $0.setting == SettingName.ttl.setting }
+    if let ttl, SettingRules(values: SettingValues(observed: known)).isBroken {
+      known[ttl].problem =
         "loop_wait + 2 × retry_timeout is more than ttl: the leader lock may expire while Patroni still tries to renew "
         + "it."
-      return judged
     }
+    return known + brokenRules
   }
 
   /// Settings that the components themselves report as wrong.
@@ -39,6 +32,13 @@ extension Observations {
   /// A setting that a line prints.
   func logged(_ component: String, _ setting: String, _ value: String?, by line: Occurrence) -> ObservedSetting {
     ObservedSetting(component: component, setting: setting, value: value, from: .logged, evidence: [evidence(line)])
+  }
+
+  /// A number that a line prints, which is also both its bounds.
+  func logged(_ name: SettingName, exactly number: Int, by line: Occurrence) -> ObservedSetting {
+    var setting = logged(name.component, name.setting, String(number), by: line)
+    (setting.lower, setting.upper) = (Double(number), Double(number))
+    return setting
   }
 
   /// A setting that follows from the times of lines: its bounds, and the value if there is a single one.

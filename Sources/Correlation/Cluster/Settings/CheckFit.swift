@@ -51,12 +51,10 @@ struct CheckFit {
 
   /// The values of `inter` that fit, for given counts if there are any; nil if none fits or nothing is known.
   func inter(fall: Int?, rise: Int?) -> ClosedRange<Double>? {
-    guard hasDowns || hasUps else { return nil }
     let fitting = candidates.filter { candidate in
       (fall.map { candidate.falls.contains($0) } ?? true) && (rise.map { candidate.rises.contains($0) } ?? true)
-    }.map(\.inter)
-    guard let least = fitting.min(), let most = fitting.max() else { return nil }
-    return least...most
+    }
+    return range(fitting.map(\.inter))
   }
 
   /// The values of `fall` that fit; nil if no server went down for a known reason.
@@ -72,8 +70,8 @@ struct CheckFit {
     candidates.min { abs($0.inter - inter) < abs($1.inter - inter) }
   }
 
-  private func range(_ counts: [Int]?) -> ClosedRange<Int>? {
-    guard let least = counts?.min(), let most = counts?.max() else { return nil }
+  private func range<Value: Comparable>(_ values: [Value]?) -> ClosedRange<Value>? {
+    guard let least = values?.min(), let most = values?.max() else { return nil }
     return least...most
   }
 }

@@ -9,7 +9,7 @@ extension SettingsReader {
 
   /// `loop_wait`: from a line about its adjustment, else the time between two heartbeats of an idle agent.
   private var loopWait: ObservedSetting? {
-    if let adjusted = adjusted("loop_wait") { return adjusted }
+    if let adjusted = adjusted(.loopWait) { return adjusted }
     guard let beats = usualBeats else { return nil }
     let (lower, upper) = (max(1, beats.seconds - 0.5), beats.seconds + 0.5)
     return observations.inferred(.loopWait, "\(Int(beats.seconds.rounded()))", from: lower, to: upper, by: beats.lines)
@@ -29,33 +29,26 @@ extension SettingsReader {
     }
     let usual = gaps.max { ($0.value.count, $0.key) < ($1.value.count, $1.key) }?.value
     guard let usual, usual.count >= 3, let middle = usual.map(\.seconds).median else { return nil }
-    let found = usual.first { $0.seconds == middle } ?? usual.first
-    return found.map { ($0.seconds, [$0.from, $0.to]) }
+    return usual.first { $0.seconds == middle }.map { ($0.seconds, [$0.from, $0.to]) }
   }
 
   /// `ttl`: from a line about its adjustment, else the values that fit all expired locks.
   private var ttl: ObservedSetting? {
-    if let adjusted = adjusted("ttl") { return adjusted }
-    var found: ObservedSetting?
-    for facts in incidents {
-      guard let next = ttl(in: facts) else { continue }
-      guard let before = found, let lower = before.lower, let upper = before.upper, let nextLower = next.lower,
-        let nextUpper = next.upper, max(lower, nextLower) <= min(upper, nextUpper)
-      else {
-        found = found ?? next
-        continue
-      }
-      found?.lower = max(lower, nextLower)
-      found?.upper = min(upper, nextUpper)
+    if let adjusted = adjusted(.ttl) { return adjusted }
+    let expiries = incidents.compactMap(ttlBounds)
+    guard var found = expiries.first else { return nil }
+    for next in expiries.dropFirst() where max(found.lower, next.lower) <= min(found.upper, next.upper) {
+      found.lower = max(found.lower, next.lower)
+      found.upper = min(found.upper, next.upper)
     }
-    return found
+    return observations.inferred(.ttl, from: found.lower, to: found.upper, by: found.lines)
   }
 
   /// The bounds of `ttl` that follow from one expired lock.
   ///
   /// An unreleased lock is free `ttl` after its last renewal, other members notice that within a loop, and it was held as
   /// long as they still named its holder.
-  private func ttl(in facts: IncidentFacts) -> ObservedSetting? {
+  private func ttlBounds(in facts: IncidentFacts) -> (lower: Double, upper: Double, lines: [Occurrence])? {
     guard let change = facts.change, case .expired(let expiry) = facts.lockRelease,
       let renewed = facts.agents[change.oldPrimary]?.heartbeats.last(upTo: expiry.renewedAt),
       renewed.at == expiry.renewedAt
@@ -73,7 +66,7 @@ extension SettingsReader {
     let least = seen.map { $0.at.seconds(since: expiry.renewedAt) - 1.5 }.max() ?? seconds - expiry.noticing.upper
     let lower = max(1, (least - doubt).rounded(.down))
     let upper = (seconds + 1 + doubt).rounded(.up)
-    return observations.inferred(.ttl, from: lower, to: upper, by: [renewed, change.acquired].compactMap { $0 })
+    return (lower, upper, [renewed, change.acquired].compactMap { $0 })
   }
 
   /// `retry_timeout`: a leader steps down when it could not reach the DCS for that long.
@@ -81,7 +74,7 @@ extension SettingsReader {
   /// The failed loop began at most `loop_wait` after the last successful one, and tried the DCS once or twice
   /// (`patroni/ha.py`, `patroni/dcs/__init__.py`).
   private var retryTimeout: ObservedSetting? {
-    if let adjusted = adjusted("retry_timeout") { return adjusted }
+    if let adjusted = adjusted(.retryTimeout) { return adjusted }
     for line in observations.occurrences.of(.leaderDemoting) where line.reason == "dcs" {
       guard let member = line.member, let agent = observations.agents[member], let loop = agent.rhythm,
         let beat = agent.heartbeats.upTo(line.at).last(where: { $0[.role] == "leader" })
@@ -96,13 +89,10 @@ extension SettingsReader {
 
   /// Reads a value from `Violated the rule …, where ttl=30 and retry_timeout=10. Adjusting loop_wait from 15 to 10`,
   /// which Patroni 3.2 and later print (`patroni/config.py`).
-  private func adjusted(_ name: String) -> ObservedSetting? {
+  private func adjusted(_ name: SettingName) -> ObservedSetting? {
     for line in observations.occurrences.of(.faultConfiguration) where line.text.contains("Violated the rule") {
-      let found = number(after: "\(name)=", in: line.text) ?? number(afterChangeOf: name, in: line.text)
-      guard let found, (1...1_000_000).contains(found) else { continue }
-      var setting = observations.logged("patroni", name, String(found), by: line)
-      (setting.lower, setting.upper) = (Double(found), Double(found))
-      return setting
+      let found = number(after: "\(name.setting)=", in: line.text) ?? number(afterChangeOf: name.setting, in: line.text)
+      if let found, (1...1_000_000).contains(found) { return observations.logged(name, exactly: found, by: line) }
     }
     return nil
   }

@@ -10,24 +10,20 @@ struct ProxySettings {
   private let incidents: [IncidentFacts]
   /// A check that could not connect; it ended after `inter` at the latest.
   private let connectTimeout: TimedOut?
-  /// A check that connected but got no answer; it ended after `timeout check`, or `inter` if that is not set.
-  private let answerTimeout: TimedOut?
-  /// The time between checks that `option log-health-checks` prints while a server changes: `fastinter`.
-  private let spacing: Estimate?
 
   init(observations: Observations, incidents: [IncidentFacts]) {
     self.observations = observations
     self.incidents = incidents
     connectTimeout = Self.timedOut("Layer4", in: observations.occurrences)
-    answerTimeout = Self.timedOut("Layer7", in: observations.occurrences)
-    spacing = Self.spacing(in: observations.occurrences)
   }
 
   func settings() -> [ObservedSetting] {
     let shortest = connectTimeout.map { $0.seconds - 0.05 } ?? 0.1
+    let spacing = spacing
     let fit = CheckFit(downs: downs, ups: ups, shortestInter: shortest, fastinter: spacing?.likely)
-    let pauses = [fitted(fit).map { pause(.inter, $0) }, spacing.map { pause(.fastinter, $0) }]
-    return ([checkTimeout] + pauses).compactMap { $0 } + counts(fit)
+    let inter = fitted(fit)
+    let pauses = [inter.map { pause(.inter, $0) }, spacing.map { pause(.fastinter, $0) }]
+    return ([checkTimeout] + pauses).compactMap { $0 } + counts(fit, inter: inter?.likely)
   }
 
   // MARK: - What the log shows
@@ -45,8 +41,9 @@ struct ProxySettings {
     return nil
   }
 
+  /// A check that connected but got no answer ended after `timeout check`, or `inter` if that is not set.
   private var checkTimeout: ObservedSetting? {
-    answerTimeout.map { seconds, line in
+    Self.timedOut("Layer7", in: observations.occurrences).map { seconds, line in
       observations.inferred(.timeoutCheck, Self.text(seconds), from: seconds - 0.05, to: seconds, by: [line])
     }
   }
@@ -103,8 +100,9 @@ struct ProxySettings {
     return Estimate(lower: all.lowerBound, likely: likely, upper: all.upperBound)
   }
 
-  private static func spacing(in occurrences: Occurrences) -> Estimate? {
-    let lines = occurrences.of(.proxyCheckFailed, .proxyCheckSucceeded).filter(\.hasOwnTime)
+  /// The time between checks that `option log-health-checks` prints while a server changes: `fastinter`.
+  private var spacing: Estimate? {
+    let lines = observations.occurrences.of(.proxyCheckFailed, .proxyCheckSucceeded).filter(\.hasOwnTime)
     var last: [String: Occurrence] = [:]
     var pauses: [Double] = []
     for line in lines {
@@ -120,8 +118,7 @@ struct ProxySettings {
     return Estimate(lower: max(0.1, usual - doubt - 0.2), likely: usual, upper: usual + doubt + 0.2)
   }
 
-  private func counts(_ fit: CheckFit) -> [ObservedSetting] {
-    let inter = fitted(fit)?.likely
+  private func counts(_ fit: CheckFit, inter: Double?) -> [ObservedSetting] {
     let fall = inter.flatMap { fit.falls(inter: $0) }
     let rise = inter.flatMap { fit.rises(inter: $0) }
     return [
@@ -135,9 +132,7 @@ struct ProxySettings {
     for line in observations.occurrences.of(.proxyCheckFailed, .proxyCheckSucceeded) where line[.state] == state {
       guard let most = line[.value]?.split(separator: "/").last.flatMap({ Int($0) }), (1...100).contains(most)
       else { continue }
-      var setting = observations.logged(name.component, name.setting, String(most), by: line)
-      (setting.lower, setting.upper) = (Double(most), Double(most))
-      return setting
+      return observations.logged(name, exactly: most, by: line)
     }
     return nil
   }
