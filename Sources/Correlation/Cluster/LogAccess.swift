@@ -2,23 +2,18 @@ import Model
 
 /// Commands that fetch a missing log, for the environment that the other logs come from.
 struct LogAccess {
-  private let observations: Observations
-  /// The time span to fetch.
-  private let span: Window
-
-  /// Covers the incidents, or the whole log if there are none, and five minutes on either side.
-  init(observations: Observations, incidents: [IncidentFacts]) {
-    self.observations = observations
-    let from = incidents.map(\.start).min() ?? observations.firstAt
-    let to = incidents.map { $0.end ?? observations.lastAt }.max() ?? observations.lastAt
-    span = Window(from: from - 300, to: to + 300)
-  }
+  let observations: Observations
+  let incidents: [IncidentFacts]
 
   /// The command for a component's log; `name` is its member, or the node, container or service it runs on.
+  ///
+  /// It covers the incidents, or the whole log if there are none, and five minutes on either side.
   func command(for name: String?, component: String) -> String {
     let place = name.map { placeName($0) } ?? "NAME"
-    let since = observations.firstAt.hasDay ? seconds(span.from) : "SINCE"
-    let until = observations.firstAt.hasDay ? seconds(span.to ?? observations.lastAt) : "UNTIL"
+    let from = incidents.map(\.start).min() ?? observations.firstAt
+    let to = incidents.map { $0.end ?? observations.lastAt }.max() ?? observations.lastAt
+    let since = observations.firstAt.hasDay ? seconds(from - 300) : "SINCE"
+    let until = observations.firstAt.hasDay ? seconds(to + 300) : "UNTIL"
     switch framing(of: name) {
     case .compose, .composeTimestamps:
       return "docker compose logs --timestamps --since \(since) --until \(until) \(place)"

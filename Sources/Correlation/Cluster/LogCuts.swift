@@ -6,17 +6,15 @@ struct LogCuts {
   let incidents: [IncidentFacts]
 
   /// The point at which a log stops too early or begins too late.
-  struct Cut: Hashable {
-    enum Edge: Hashable { case beginning, end }
-
-    var edge: Edge
-    var at: Instant
+  enum Cut {
+    case beginning(Instant)
+    case end(Instant)
 
     /// The question that the missing part would answer.
     func question(about member: String) -> String {
-      switch edge {
-      case .beginning: "what \(member) did before \(at.timeOfDay), when the incident had already begun"
-      case .end: "what \(member) did after \(at.timeOfDay), when the incident was not over"
+      switch self {
+      case .beginning(let at): "what \(member) did before \(at.timeOfDay), when the incident had already begun"
+      case .end(let at): "what \(member) did after \(at.timeOfDay), when the incident was not over"
       }
     }
   }
@@ -34,18 +32,16 @@ struct LogCuts {
       if first > incident.start, first < end, first.seconds(since: observations.firstAt) > Self.slack,
         first.seconds(since: incident.start) > 1
       {
-        return Cut(edge: .beginning, at: first)
+        return .beginning(first)
       }
       if last > incident.start, last < end, observations.lastAt.seconds(since: last) > Self.slack {
-        return Cut(edge: .end, at: last)
+        return .end(last)
       }
     }
     return nil
   }
 
-  /// The incident that had already begun when the log did, as no line before it shows a working cluster.
-  var unseenBeginning: IncidentFacts? { incidents.first(where: Self.beginsUnseen) }
-
+  /// Whether an incident had already begun when the log did, as no line before it shows a working cluster.
   static func beginsUnseen(_ incident: IncidentFacts) -> Bool {
     guard incident.start.seconds(since: incident.firstAt) < 5, incident.kind != .bootstrapFailure else { return false }
     let signs: [EventKind] = [
@@ -55,9 +51,9 @@ struct LogCuts {
     return !incident.occurrences.contains(signs, member: nil, in: .upTo(incident.start - 0.001))
   }
 
-  /// The incident that was not over when the log ended.
-  var unseenEnd: IncidentFacts? {
-    incidents.last { incident in
+  /// Whether an incident was not over when the log ended.
+  var isEndUnseen: Bool {
+    incidents.contains { incident in
       switch incident.status {
       case .ongoing: true
       case .degraded: incident.draft.lostMembers.contains(where: isUnderRepair)
@@ -80,8 +76,7 @@ struct LogCuts {
   }
 
   private func hasOwnInput(_ source: SourceID) -> Bool {
-    guard observations.sources.indices.contains(source.index) else { return false }
-    let input = observations.sources[source.index].input
+    guard let input = observations.sources[source]?.input else { return false }
     return observations.sources.count { $0.input == input } == 1 && observations.sources.contains { $0.input != input }
   }
 }

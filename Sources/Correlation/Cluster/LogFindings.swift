@@ -119,31 +119,30 @@ struct LogFindings {
   private var truncatedLogs: [Finding] {
     let cuts = LogCuts(observations: observations, incidents: incidents)
     let all = observations.occurrences.all
-    let beginning = (options.earlier == nil ? cuts.unseenBeginning : nil).map { _ in
-      truncated(nil, by: all.first) { "The log begins during an incident and does not show what led to it." }
+    var findings: [Finding] = []
+    func add(_ member: String?, by line: Occurrence?, _ summary: () -> String) {
+      findings.append(observations.finding(.truncatedLog, .info, member: member, confidence: 0.9, by: [line], summary))
     }
-    let end = (options.goesOn ? nil : cuts.unseenEnd).map { _ in
-      truncated(nil, by: all.last) { "The log ends during an incident and does not show how it ended." }
+    if options.earlier == nil, incidents.contains(where: LogCuts.beginsUnseen) {
+      add(nil, by: all.first) { "The log begins during an incident and does not show what led to it." }
     }
-    let single = observations.directory.members.compactMap { member -> Finding? in
-      guard let source = observations.directory.source(of: member), let cut = cuts.cut(of: source) else { return nil }
-      return switch cut.edge {
-      case .beginning:
-        truncated(member, by: all.first { $0.source == source }) {
-          "The log of \(member) begins at \(cut.at.timeOfDay), during an incident that other logs show from the "
-            + "beginning."
+    if !options.goesOn, cuts.isEndUnseen {
+      add(nil, by: all.last) { "The log ends during an incident and does not show how it ended." }
+    }
+    for member in observations.directory.members {
+      guard let source = observations.directory.source(of: member), let cut = cuts.cut(of: source) else { continue }
+      switch cut {
+      case .beginning(let at):
+        add(member, by: all.first { $0.source == source }) {
+          "The log of \(member) begins at \(at.timeOfDay), during an incident that other logs show from the beginning."
         }
-      case .end:
-        truncated(member, by: all.last { $0.source == source }) {
-          "The log of \(member) ends at \(cut.at.timeOfDay), during an incident that other logs show for longer."
+      case .end(let at):
+        add(member, by: all.last { $0.source == source }) {
+          "The log of \(member) ends at \(at.timeOfDay), during an incident that other logs show for longer."
         }
       }
     }
-    return [beginning, end].compactMap { $0 } + single
-  }
-
-  private func truncated(_ member: String?, by line: Occurrence?, _ summary: () -> String) -> Finding {
-    observations.finding(.truncatedLog, .info, member: member, confidence: 0.9, by: [line], summary)
+    return findings
   }
 
   private func isInsideIncident(_ window: Window) -> Bool { outages.contains { $0.overlaps(window) } }
