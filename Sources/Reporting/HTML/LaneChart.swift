@@ -25,13 +25,13 @@ struct LaneChart {
 
   init(incident: Incident, events: [PageEvent], members: [String]) {
     self.incident = incident
-    let span = PhaseChart.axis(of: incident)
-    let margin = max(1, span.1.seconds(since: span.0) * 0.04)
-    home = (span.0.advanced(bySeconds: -margin), span.1.advanced(bySeconds: margin))
-    let ends = incident.timeline.map(\.at) + incident.phases.compactMap(\.to) + [span.0, span.1]
+    let span = incident.timeAxis
+    let margin = max(1, span.to.seconds(since: span.from) * 0.04)
+    home = (span.from.advanced(bySeconds: -margin), span.to.advanced(bySeconds: margin))
+    let ends = incident.timeline.map(\.at) + incident.phases.compactMap(\.to) + [span.from, span.to]
     full = (
-      min(ends.min() ?? span.0, home.from).advanced(bySeconds: -margin),
-      max(ends.max() ?? span.1, home.to).advanced(bySeconds: margin)
+      min(ends.min() ?? span.from, home.from).advanced(bySeconds: -margin),
+      max(ends.max() ?? span.to, home.to).advanced(bySeconds: margin)
     )
     lanes = (members + ["DCS", "proxy", "pooler", "clients"]).map { Lane(name: $0) }
     for phase in incident.phases { add(phase) }

@@ -78,8 +78,7 @@ extension Incident {
       )
     }
     let note = "to spare: how much longer without prolonging the outage"
-    let blocks: [Block] = [.chart(PhaseChart(incident: self)), .entries(entries)]
-    return Section(title: "Phases", note: note, importance: .story, blocks: blocks)
+    return Section(title: "Phases", note: note, importance: .story, blocks: [.chart(self), .entries(entries)])
   }
 
   private func timelineSection(in report: Report) -> Section {

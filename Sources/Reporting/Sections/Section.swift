@@ -28,7 +28,7 @@ enum Block {
   case entries([Entry])
   case lines([Evidence])
   /// A bar chart of the phases, which only the terminal format draws.
-  case chart(PhaseChart?)
+  case chart(Incident)
   case timeline(Timeline)
 
   var isEmpty: Bool {
@@ -37,7 +37,7 @@ enum Block {
     case .table(let table): table.rows.isEmpty
     case .entries(let entries): entries.isEmpty
     case .lines(let lines): lines.isEmpty
-    case .chart(let chart): chart == nil
+    case .chart(let incident): incident.phases.isEmpty
     case .timeline(let timeline): timeline.entries.isEmpty
     }
   }

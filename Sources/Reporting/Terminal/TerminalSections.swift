@@ -9,13 +9,8 @@ extension TerminalPage {
       case .table(let table): self.table(table)
       case .entries(let entries): self.entries(entries)
       case .lines(let lines): evidence(lines, indent: 2, most: lines.count)
-      case .chart(let chart): chart?.write(on: &self)
-      case .timeline(let timeline):
-        if let columns = TimelineColumns(timeline, width: width) {
-          columns.write(on: &self)
-        } else {
-          table(timeline.table(withPlaces: false))
-        }
+      case .chart(let incident): phaseChart(of: incident)
+      case .timeline(let timeline): self.timeline(timeline)
       }
     }
   }
