@@ -9,9 +9,8 @@ struct TerminalPage {
   let options: TerminalOptions
   /// The lines in UTF-8, each with its line break.
   private(set) var output: [UInt8] = []
-  private(set) var lineCount = 0
-  /// Extra screen rows taken by commands that the terminal wraps.
-  private var wrappedRows = 0
+  /// The number of lines, and of the extra rows taken by commands that the terminal wraps.
+  private(set) var screenRows = 0
   /// Whether no other page comes before this one.
   private let isFirst: Bool
 
@@ -27,8 +26,6 @@ struct TerminalPage {
 
   /// Marks truncated text.
   var ellipsis: String { options.ascii ? "..." : "…" }
-
-  var screenRows: Int { lineCount + wrappedRows }
 
   var text: String { String(decoding: output, as: UTF8.self) }
 
@@ -61,8 +58,7 @@ struct TerminalPage {
     // Avoids two empty lines in a row.
     let isDouble = endsEmpty && other.output.first == lineBreak
     output += isDouble ? other.output.dropFirst() : other.output[...]
-    lineCount += other.lineCount - (isDouble ? 1 : 0)
-    wrappedRows += other.wrappedRows
+    screenRows += other.screenRows - (isDouble ? 1 : 0)
   }
 
   /// Adds an empty line, unless the page begins here or already ends with one.
@@ -89,7 +85,7 @@ struct TerminalPage {
 
   private mutating func endLine() {
     output.append(lineBreak)
-    lineCount += 1
+    screenRows += 1
   }
 
   /// Text wrapped to the width; after `most` lines, `…` replaces the rest.
@@ -140,7 +136,7 @@ struct TerminalPage {
   /// A command on a line of its own, never cut.
   mutating func command(_ command: String, indent: Int) {
     let text = VisibleText(command).text
-    wrappedRows += max(0, indent + DisplayWidth.of(text) - 1) / width
+    screenRows += max(0, indent + DisplayWidth.of(text) - 1) / width
     output += (blanks(indent) + (options.color ? Style.command.paint(text) : text)).utf8
     endLine()
   }
