@@ -74,8 +74,7 @@ struct AgentPage {
   }
 
   private mutating func entry(_ entry: Entry) {
-    let lead = entry.lead.isEmpty ? "" : entry.lead + ": "
-    line(lead + entry.sentences + (entry.places.isEmpty ? "" : " [\(entry.places)]"))
+    line("\(entry.lead): \(entry.sentences)" + (entry.places.isEmpty ? "" : " [\(entry.places)]"))
     for caution in entry.cautions { line(caution, indent: 3) }
     // A truncated command could do something else.
     for command in entry.commands { line(command, indent: 3, limit: .max) }

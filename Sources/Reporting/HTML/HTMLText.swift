@@ -97,7 +97,7 @@ enum HTMLText {
   }
 
   private static func entry(_ entry: Entry) -> String {
-    let lead = entry.lead.isEmpty ? "" : badge(entry.lead, entry.style)
+    let lead = badge(entry.lead, entry.style)
     let title = entry.title.isEmpty ? "" : "<strong>\(escaped(entry.title))</strong><br>"
     let parts = [
       "<p>\(lead)\(title)\(escaped(entry.text))</p>", entry.span.map(bar) ?? "", list(entry.cautions, style: "risk"),

@@ -25,11 +25,10 @@ extension Check {
     let notes = notes.map { Entry(lead: $0.severity.rawValue, style: $0.severity.style, text: $0.summary) }
     let members = cluster.members.map { [$0.name, $0.sources, $0.summary] }
     let table = Block.table(Table(titles: ["Member", "Source", "Now"], rows: members))
-    let known = [
+    return [
       Section(title: "Know this first", importance: .answers, blocks: [.entries(notes)]),
       Section(title: "Members now", note: cluster.name ?? "", importance: .story, blocks: [table]),
-    ]
-    return (known + advice.map(section)).filter { !$0.isEmpty }
+    ] + advice.map(section)
   }
 
   private func section(for advice: Advice) -> Section {

@@ -4,13 +4,12 @@ extension Incident {
   /// The sections that follow the summary.
   func sections(in report: Report) -> [Section] {
     let later = remediation.filter { !nextSteps.contains($0) }
-    let sections = [
+    return [
       .steps(nextSteps, title: "Next", importance: .answers), whatIfSection, impactSection(in: report),
-      downtimeSection(in: report),
-      phaseSection, timelineSection(in: report), .findings(findings, title: "Findings", importance: .story),
+      downtimeSection(in: report), phaseSection, timelineSection(in: report),
+      .findings(findings, title: "Findings", importance: .story),
       .steps(later, title: "What to do later", importance: .story), causeSection,
     ]
-    return sections.filter { !$0.isEmpty }
   }
 
   /// How long the write outage would have been with the settings of `--what-if`, wait by wait.

@@ -35,12 +35,11 @@ extension Report {
   /// The sections that belong to no incident.
   var sections: [Section] {
     let title = incidents.isEmpty ? "Findings" : "Findings outside the incidents"
-    let sections = [
+    return [
       .notable(notable), .findings(findings, title: title, importance: .answers),
       .steps(remediation, title: "What to do", importance: .answers), sourceSection, memberSection, settingSection,
       coverageSection,
     ]
-    return sections.filter { !$0.isEmpty }
   }
 
   /// The list of sources; empty if there are incidents.

@@ -2,7 +2,7 @@ import Model
 
 /// A part of a report that every format writes in its own markup.
 ///
-/// Its texts are raw; each format escapes them.
+/// Its texts are raw; each format escapes them, and leaves out what is empty.
 struct Section {
   enum Importance: Int {
     /// A ticket shows these and collapses all others.
@@ -53,7 +53,7 @@ struct Table {
 /// A finding, a cause, a step or the like.
 struct Entry {
   /// A short label in front: a severity, an urgency or a duration.
-  var lead = ""
+  let lead: String
   var style = Style.plain
   var title = ""
   var text = ""

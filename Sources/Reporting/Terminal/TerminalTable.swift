@@ -7,7 +7,6 @@ extension TerminalPage {
   ///
   /// If the last column gets too narrow, each row becomes a block of labelled lines.
   mutating func table(_ table: Table) {
-    guard !table.rows.isEmpty else { return }
     let widths = table.titles.indices.map { column in
       let widest = (table.rows + [table.titles]).map { visible($0[column], limit: 200).width }.max() ?? 0
       return min(widest, Int(Double(width) * maxColumnShare))

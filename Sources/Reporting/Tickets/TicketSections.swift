@@ -45,9 +45,8 @@ extension Ticket {
   }
 
   private static func item(_ entry: Entry) -> String {
-    let lead = entry.lead.isEmpty ? "" : Markup.strong(entry.lead + ":") + " "
     let places = entry.places.isEmpty ? "" : " " + Markup.code(entry.places, limit: 300)
-    let item = Markup.item(lead + Markup.prose(entry.sentences, limit: 1_200) + places)
+    let item = Markup.item(Markup.strong(entry.lead + ":") + " " + Markup.prose(entry.sentences, limit: 1_200) + places)
     let cautions = entry.cautions.map { Markup.task(Markup.prose($0)) }
     let checks = entry.checks.map { Markup.task("Check: \(Markup.prose($0))") }
     return [([item] + cautions).joined(separator: "\n"), commands(entry.commands), checks.joined(separator: "\n")]
