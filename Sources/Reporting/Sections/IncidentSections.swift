@@ -31,14 +31,13 @@ extension Incident {
 
   private func impactSection(in report: Report) -> Section {
     let errors = impact.errors.prefix(12).map { [groupedText($0.count), $0.text] }
-    let rest = impact.errors.count - errors.count
     let lost = impact.lostWrites
     let loss = Answers.loss(in: self, of: report)
     let entry = Entry(lead: "data loss", style: lost.verdict.style, text: loss, evidence: lost.evidence)
     let blocks: [Block] = [
       .table(Table(titles: ["Clients saw", "Took", "When (UTC)"], rows: impact.windowRows, right: [1])),
       .text(impact.countsText), .table(Table(titles: ["Times", "Error"], rows: errors, right: [0])),
-      .text(rest > 0 ? "and \(countText(rest, "other error"))" : ""), .entries([entry]),
+      .text(restText(impact.errors.count - errors.count, "other error")), .entries([entry]),
     ]
     return Section(title: "Impact", importance: .causes, blocks: blocks)
   }

@@ -48,11 +48,10 @@ extension Report {
       let components = source.components.isEmpty ? "none recognised" : source.components.list()
       return [source.name, groupedText(source.lines), components]
     }
-    let rest = input.sources.count - sources.count
     let blocks: [Block] = [
       .text("\(input.periodText) \(input.linesText)."),
       .table(Table(titles: ["Log", "Lines", "Components"], rows: sources, right: [1])),
-      .text(rest > 0 ? "and \(countText(rest, "more log"))" : ""),
+      .text(restText(input.sources.count - sources.count, "more log")),
     ]
     return Section(title: "What was read", importance: .details, blocks: incidents.isEmpty ? blocks : [])
   }
@@ -87,11 +86,10 @@ extension Report {
       source.clock.note.map { Entry(lead: "clock", title: source.name, text: $0) }
     }
     let warnings = input.warnings.prefix(20).map { Entry(lead: "warning", style: .warning, text: $0) }
-    let rest = input.warnings.count - warnings.count
     let whole = "\(countText(coverage.count - incomplete.count, "other log")) without gaps."
     let blocks: [Block] = [
       .entries(incomplete.map(\.entry) + clocks + warnings),
-      .text(rest > 0 ? "and \(countText(rest, "more warning"))" : ""),
+      .text(restText(input.warnings.count - warnings.count, "more warning")),
       .text(incomplete.isEmpty ? "No log is missing, and none has a gap." : whole),
     ]
     return Section(title: "What the log does not show", importance: .story, blocks: blocks)
@@ -115,7 +113,7 @@ extension Incident {
 extension Coverage {
   fileprivate var entry: Entry {
     let spans = gaps.prefix(5).map { "\(spanText(from: $0.from, to: $0.to)), \(durationText($0.duration))" }
-    let rest = gaps.count > 5 ? ["and \(countText(gaps.count - 5, "more gap"))"] : []
+    let rest = gaps.count > 5 ? [restText(gaps.count - 5, "more gap")] : []
     let unknown = isBarelyRecognised ? ["\(groupedText(unrecognisedLines)) of \(countText(lines, "line")) unknown"] : []
     let note = (spans + rest + unknown).list(separator: "; ")
     return Entry(lead: incompleteText, style: .warning, title: name, text: wouldChange ?? "", note: note)

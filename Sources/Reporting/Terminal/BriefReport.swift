@@ -43,9 +43,7 @@ extension TerminalPage {
     let rows = (isEarlier ? [all.rows[main]] : []) + all.rows.suffix(isEarlier ? 7 : 8)
     blank()
     table(Table(titles: all.titles, rows: rows, right: all.right))
-    if all.rows.count > 8 {
-      paragraph("and \(countText(all.rows.count - 8, "earlier incident"))", indent: 2, style: .faint)
-    }
+    paragraph(restText(all.rows.count - 8, "earlier incident"), indent: 2, style: .faint)
   }
 
   /// Prints the title and the summary.
@@ -91,7 +89,7 @@ extension TerminalPage {
       page.entry(entry.brief(index + 1), column: 5, indent: 5)
       let room = (index == 0 || isOngoing ? maxLines : screenLines) - 2 - screenRows
       guard index == 0 || page.screenRows <= room else {
-        return paragraph("and \(countText(steps.count - index, "more step"))", indent: 2, style: .faint)
+        return paragraph(restText(steps.count - index, "more step"), indent: 2, style: .faint)
       }
       append(page)
     }
@@ -122,9 +120,7 @@ extension TerminalPage {
     }
     let printed = others(in: report)
     section(.notable(report.notable.prefix(3)))
-    if report.notable.count > 3 {
-      paragraph("and \(countText(report.notable.count - 3, "more line"))", indent: 2, style: .faint)
-    }
+    paragraph(restText(report.notable.count - 3, "more line"), indent: 2, style: .faint)
     return printed
   }
 }

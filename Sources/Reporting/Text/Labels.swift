@@ -101,6 +101,9 @@ func countText(_ count: Int, _ noun: String) -> String {
   "\(groupedText(count)) \(noun)\(count == 1 ? "" : "s")"
 }
 
+/// What a list leaves out: `and 3 more lines`; empty unless `count` is positive.
+func restText(_ count: Int, _ noun: String) -> String { count > 0 ? "and \(countText(count, noun))" : "" }
+
 /// A number with commas between groups of three digits.
 public func groupedText(_ number: Int) -> String {
   let digits = String(number.magnitude)
