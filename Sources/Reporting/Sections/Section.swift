@@ -76,23 +76,6 @@ struct Entry {
 
   /// The places of the first log lines: `pg2:57, pg1:12`.
   var places: String { evidence.prefix(3).map(\.place).list() }
-
-  /// Steps with commands to copy.
-  static func steps(_ remedies: [Remedy]) -> [Entry] {
-    remedies.enumerated().map { index, remedy in
-      let findings = remedy.answers.map { words(of: $0.rawValue) }
-      let reason = findings.isEmpty ? "" : "Because of: \(findings.list()). "
-      return Entry(
-        lead: "\(index + 1). \(remedy.urgency.rawValue)",
-        style: remedy.urgency.style,
-        text: remedy.summary,
-        cautions: remedy.cautions,
-        commands: remedy.commands,
-        checks: remedy.verify,
-        note: "\(reason)More: failscope explain \(remedy.code.rawValue)"
-      )
-    }
-  }
 }
 
 extension [Entry] {
@@ -118,9 +101,23 @@ extension Section {
     return Section(title: title, importance: importance, blocks: [.entries(entries)])
   }
 
+  /// Steps with commands to copy.
   static func steps(_ remedies: [Remedy], title: String, importance: Importance) -> Section {
+    let entries = remedies.enumerated().map { index, remedy in
+      let findings = remedy.answers.map { words(of: $0.rawValue) }
+      let reason = findings.isEmpty ? "" : "Because of: \(findings.list()). "
+      return Entry(
+        lead: "\(index + 1). \(remedy.urgency.rawValue)",
+        style: remedy.urgency.style,
+        text: remedy.summary,
+        cautions: remedy.cautions,
+        commands: remedy.commands,
+        checks: remedy.verify,
+        note: "\(reason)More: failscope explain \(remedy.code.rawValue)"
+      )
+    }
     let note = "failscope runs none of these commands"
-    return Section(title: title, note: note, importance: importance, blocks: [.entries(Entry.steps(remedies))])
+    return Section(title: title, note: note, importance: importance, blocks: [.entries(entries)])
   }
 
   /// Lines that report trouble outside the incidents, each with its meaning and advice.

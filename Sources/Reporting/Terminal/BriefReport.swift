@@ -83,10 +83,18 @@ extension TerminalPage {
     guard !steps.isEmpty else { return }
     blank()
     line(Run(isOngoing || steps.contains { $0.urgency == .now } ? "Next" : "Soon", .strong))
-    let entries = Entry.steps(steps)
-    for (index, entry) in entries.enumerated() {
+    for (index, step) in steps.enumerated() {
+      // The first screen has no room for checks and notes.
+      let lead = "  \(index + 1)."
+      let entry = Entry(
+        lead: lead,
+        style: .strong,
+        text: step.summary,
+        cautions: step.cautions,
+        commands: step.commands
+      )
       var page = TerminalPage(options: options, isFirst: false)
-      page.entry(entry.brief(index + 1), column: 5, indent: 5)
+      page.entry(entry, column: 5, indent: 5)
       let room = (index == 0 || isOngoing ? maxLines : screenLines) - 2 - screenRows
       guard index == 0 || page.screenRows <= room else {
         return paragraph(restText(steps.count - index, "more step"), indent: 2, style: .faint)
@@ -122,13 +130,6 @@ extension TerminalPage {
     section(.notable(report.notable.prefix(3)))
     paragraph(restText(report.notable.count - 3, "more line"), indent: 2, style: .faint)
     return printed
-  }
-}
-
-extension Entry {
-  /// The step without its checks and note, for the first screen.
-  fileprivate func brief(_ number: Int) -> Entry {
-    Entry(lead: "  \(number).", style: .strong, text: text, cautions: cautions, commands: commands)
   }
 }
 
