@@ -7,6 +7,9 @@ import Model
 ///
 /// Every format builds its output from this type.
 struct VisibleText: Hashable, Sendable {
+  /// Real letters have at most a few combining marks; more would be drawn over the lines above and below.
+  private static let maxMarks = 3
+
   let text: String
 
   /// Escapes `raw`.
@@ -20,29 +23,40 @@ struct VisibleText: Hashable, Sendable {
 
   /// Copies plain text in whole pieces, since nearly all text is plain, and escapes the scalars between them.
   private static func escaped(_ raw: String, ascii: Bool, limit: Int) -> String {
-    var builder = Builder(ascii: ascii)
     let scalars = raw.unicodeScalars
     var (plain, index, count) = (scalars.startIndex, scalars.startIndex, 0)
+    var result = ""
+    var marks = 0
     while index < scalars.endIndex, count < limit {
       let scalar = scalars[index]
       let next = scalars.index(after: index)
       if !(ascii ? (0x20..<0x7F).contains(scalar.value) : DisplayWidth.isPlain(scalar)) {
-        builder.append(plain: raw[plain..<index])
-        builder.append(scalar)
+        if plain < index {
+          result += raw[plain..<index]
+          marks = 0
+        }
+        marks = DisplayWidth.isMark(scalar) ? marks + 1 : 0
+        if ascii {
+          result += asciiForms[scalar] ?? notation(of: scalar)
+        } else if scalar.isUnsafe || marks > (count == 0 ? 0 : maxMarks) {
+          result += notation(of: scalar)
+        } else {
+          result.unicodeScalars.append(scalar)
+        }
         plain = next
       }
       index = next
       count += 1
     }
-    builder.append(plain: raw[plain..<index])
-    if index < scalars.endIndex { builder.append("…" as Unicode.Scalar) }
-    return builder.result
+    result += raw[plain..<index]
+    if index < scalars.endIndex { result += ascii ? "..." : "…" }
+    return result
   }
 
   var width: Int { DisplayWidth.of(text) }
 
   /// The visible notation of a scalar: `\n`, `\x1b`, `\u{202e}`.
-  static func notation(of scalar: Unicode.Scalar) -> String {
+  private static func notation(of scalar: Unicode.Scalar) -> String {
     switch scalar {
     case "\n": "\\n"
     case "\r": "\\r"
@@ -50,41 +64,6 @@ struct VisibleText: Hashable, Sendable {
     case _ where scalar.value < 0x100: "\\x" + scalar.value.digits(2, radix: 16)
     default: "\\u{\(String(scalar.value, radix: 16))}"
     }
-  }
-}
-
-/// `raw` as text that is safe to print: control characters become a visible notation such as `\x1b`.
-public func visible(_ raw: String) -> String { VisibleText(raw).text }
-
-/// `raw` in lines of at most `width` columns, safe to print as well.
-public func visible(_ raw: String, wrappedTo width: Int) -> [String] { VisibleText(raw).wrapped(to: width) }
-
-private struct Builder {
-  /// Real letters have at most a few combining marks; more would be drawn over the lines above and below.
-  private static let maxMarks = 3
-
-  let ascii: Bool
-  var marks = 0
-  var isFirst = true
-  var result = ""
-
-  mutating func append(plain text: Substring) {
-    guard !text.isEmpty else { return }
-    isFirst = false
-    marks = 0
-    result += text
-  }
-
-  mutating func append(_ scalar: Unicode.Scalar) {
-    marks = DisplayWidth.isMark(scalar) ? marks + 1 : 0
-    if ascii, let form = Self.asciiForms[scalar] {
-      result += form
-    } else if ascii || scalar.isUnsafe || marks > (isFirst ? 0 : Self.maxMarks) {
-      result += VisibleText.notation(of: scalar)
-    } else {
-      result.unicodeScalars.append(scalar)
-    }
-    isFirst = false
   }
 
   /// ASCII replacements for the characters that reports use.
@@ -94,3 +73,9 @@ private struct Builder {
     "\u{A0}": " ",
   ]
 }
+
+/// `raw` as text that is safe to print: control characters become a visible notation such as `\x1b`.
+public func visible(_ raw: String) -> String { VisibleText(raw).text }
+
+/// `raw` in lines of at most `width` columns, safe to print as well.
+public func visible(_ raw: String, wrappedTo width: Int) -> [String] { VisibleText(raw).wrapped(to: width) }
