@@ -20,7 +20,13 @@ public enum DisplayWidth {
   /// The width of a text in which every scalar takes one column; nil for any other text.
   static func ofPlain(_ text: some StringProtocol) -> Int? {
     // Counting bytes takes a tenth of the time of counting scalars, and a report has ten thousand words.
-    ofASCII(text) ?? ofPlainScalars(text)
+    if let columns = ofASCII(text) { return columns }
+    var columns = 0
+    for scalar in text.unicodeScalars {
+      guard isPlain(scalar) else { return nil }
+      columns += 1
+    }
+    return columns
   }
 
   /// The width of a text of printable ASCII; nil for any other text.
@@ -37,15 +43,6 @@ public enum DisplayWidth {
     var others: UInt8 = 0
     for byte in bytes { others |= byte &- 0x20 < 0x5F ? 0 : 1 }
     return others == 0
-  }
-
-  private static func ofPlainScalars(_ text: some StringProtocol) -> Int? {
-    var columns = 0
-    for scalar in text.unicodeScalars {
-      guard isPlain(scalar) else { return nil }
-      columns += 1
-    }
-    return columns
   }
 
   /// Whether a scalar always takes one column: Latin letters, punctuation, arrows, and the characters that draw tables.

@@ -1,14 +1,4 @@
-// Cutting and wrapping by columns. The functions take text that is already escaped.
-
-extension VisibleText {
-  /// The text in lines of at most `width` columns; after `most` lines, `ellipsis` replaces the rest.
-  func wrapped(to width: Int, most: Int = .max, ellipsis: String = "…") -> [String] {
-    let room = max(1, width)
-    let lines = Wrapper.wrap(text, to: room, most: most > 0 ? most : .max)
-    guard lines.count > most, most > 0 else { return lines }
-    return lines.prefix(most - 1) + [(lines[most - 1] + " " + ellipsis).cut(to: width, ellipsis: ellipsis)]
-  }
-}
+// Cutting and padding by columns. The functions take text that is already escaped.
 
 extension String {
   /// The string cut to `width` columns; `ellipsis` replaces what was cut.

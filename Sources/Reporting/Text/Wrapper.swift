@@ -1,34 +1,39 @@
+extension VisibleText {
+  /// The text in lines of at most `width` columns; after `most` lines, `ellipsis` replaces the rest.
+  func wrapped(to width: Int, most: Int = .max, ellipsis: String = "…") -> [String] {
+    var text = text
+    let lines = text.withUTF8 { bytes in
+      var wrapper = Wrapper(bytes: bytes, width: max(1, width), isPlain: DisplayWidth.isPrintableASCII(bytes))
+      wrapper.wrap(most: most)
+      return wrapper.lines
+    }
+    guard lines.count > most else { return lines }
+    return lines.prefix(most - 1) + [(lines[most - 1] + " " + ellipsis).cut(to: width, ellipsis: ellipsis)]
+  }
+}
+
 /// Wraps text at spaces and splits words that are wider than a line.
 ///
 /// Working on bytes is much faster than on characters: only whole lines are copied.
-struct Wrapper {
+private struct Wrapper {
   /// Shorter numbers stay on one line with their unit.
   private static let maxNumberWidth = 12
   private static let units: Set<String> = ["s", "ms", "min", "h", "d", "%", "kB", "MB", "GB"]
 
-  private let bytes: UnsafeBufferPointer<UInt8>
-  private let width: Int
+  let bytes: UnsafeBufferPointer<UInt8>
+  let width: Int
   /// Whether every byte takes one column, as in nearly all texts.
-  private let isPlain: Bool
-  private var lines: [String] = []
+  let isPlain: Bool
+  var lines: [String] = []
   /// The current line is `line` followed by the bytes of `piece`.
   ///
   /// `line` is empty unless several spaces separated words.
-  private var line = ""
-  private var piece = 0..<0
-  private var columns = 0
+  var line = ""
+  var piece = 0..<0
+  var columns = 0
 
-  /// Wraps `text`; may stop early after `most` lines.
-  static func wrap(_ text: String, to width: Int, most: Int) -> [String] {
-    var text = text
-    return text.withUTF8 { bytes in
-      var wrapper = Wrapper(bytes: bytes, width: width, isPlain: DisplayWidth.isPrintableASCII(bytes))
-      wrapper.wrap(most: most)
-      return wrapper.lines
-    }
-  }
-
-  private mutating func wrap(most: Int) {
+  /// Fills `lines`; may stop early after `most` of them.
+  mutating func wrap(most: Int) {
     var word = 0..<0
     while lines.count <= most, let next = part(from: word.upperBound) {
       if endsWithShortNumber(word), isUnit(next) {
@@ -77,15 +82,14 @@ struct Wrapper {
     if columns > 0, columns + 1 + wordColumns <= width {
       join(word)
       columns += 1 + wordColumns
-      return
-    }
-    breakLine()
-    guard wordColumns > width else {
+    } else if wordColumns <= width {
+      breakLine()
       piece = word
       columns = wordColumns
-      return
+    } else {
+      breakLine()
+      split(word)
     }
-    split(word)
   }
 
   /// Adds a space and a word to the current line.
