@@ -15,8 +15,14 @@ enum MarkdownText: TicketMarkup {
   ///
   /// After about `limit` bytes, `…` replaces the rest.
   static func prose(_ raw: String, limit: Int) -> String {
-    var escaper = Escaper(VisibleText(raw, limit: limit).text)
-    return escaper.escape(limit: limit)
+    let scalars = Array(VisibleText(raw, limit: limit).text.unicodeScalars.drop { $0 == " " })
+    var output = ""
+    for index in scalars.indices {
+      let piece = Escaper(scalars: scalars, index: index).piece
+      guard output.utf8.count + piece.utf8.count <= limit else { return output + "…" }
+      output += piece
+    }
+    return output
   }
 
   /// `raw` as inline code.
@@ -50,30 +56,15 @@ enum MarkdownText: TicketMarkup {
   static func row(_ cells: [String]) -> String { "| \(cells.joined(separator: " | ")) |" }
 }
 
-/// Escapes scalar by scalar, looking at the neighbours of each.
+/// Escapes the scalar at `index`, looking at its neighbours.
 private struct Escaper {
-  private let scalars: [Unicode.Scalar]
-  private var index = 0
-  private var output = ""
-
-  init(_ text: String) { scalars = Array(text.unicodeScalars.drop { $0 == " " }) }
-
-  mutating func escape(limit: Int) -> String {
-    var bytes = 0
-    while index < scalars.count {
-      let piece = self.piece
-      bytes += piece.utf8.count
-      guard bytes <= limit else { return output + "…" }
-      output += piece
-      index += 1
-    }
-    return output
-  }
+  let scalars: [Unicode.Scalar]
+  let index: Int
 
   private var next: Unicode.Scalar? { index + 1 < scalars.count ? scalars[index + 1] : nil }
   private var previous: Unicode.Scalar? { index > 0 ? scalars[index - 1] : nil }
 
-  private var piece: String {
+  var piece: String {
     let scalar = scalars[index]
     switch scalar {
     case "&": return "&amp;" + joinerBeforeWord
@@ -111,9 +102,7 @@ private struct Escaper {
     return String(String.UnicodeScalarView(scalars[(index - count)..<index])).lowercased() == word
   }
 
-  private var joinerBeforeWord: String {
-    isLetter(next) || next?.properties.numericType != nil || next == "_" ? MarkdownText.joiner : ""
-  }
+  private var joinerBeforeWord: String { isWord(next) || next == "_" ? MarkdownText.joiner : "" }
 
   private func isWord(_ scalar: Unicode.Scalar?) -> Bool {
     isLetter(scalar) || scalar?.properties.numericType != nil
