@@ -97,8 +97,7 @@ extension UInt8 {
   static let at = UInt8(ascii: "@")
 }
 
-/// A replacement for a part of a text.
-struct Replacement: Hashable {
+struct Replacement {
   var range: Range<Int>
   var replacement: String
 }

@@ -11,8 +11,11 @@ struct StatementMask {
     var replacements: [Replacement] = []
     var index = 0
     while let keyword = KeywordFinder.all.firstIndex(in: text, from: index) {
-      if let end = values(in: text, at: keyword, &replacements) {
-        index = end
+      if let value = Self.value(in: text, at: keyword) {
+        if !value.isEmpty { replacements.append(Replacement(range: value, replacement: "?")) }
+        index = value.upperBound
+      } else if text.has("parameters: $", at: keyword) {
+        return replacements + literals(of: keyword + 12..<text.count, in: text)
       } else if let statement = statement(in: text, at: keyword) {
         replacements += hidesStatements ? whole(statement, in: text) : literals(of: statement, in: text)
         index = max(keyword + 1, statement.upperBound)
@@ -41,7 +44,7 @@ struct StatementMask {
   // MARK: - Statements
 
   private func statement(in text: ByteText, at index: Int) -> Range<Int>? {
-    guard index == 0 || !ByteText.isWord(text[index - 1]), Self.beginsStatement(text, at: index) else { return nil }
+    guard !ByteText.isWord(text.at(index - 1)), Self.beginsStatement(text, at: index) else { return nil }
     return index..<Self.end(of: text, from: index)
   }
 
@@ -95,8 +98,7 @@ struct StatementMask {
 
   private func whole(_ statement: Range<Int>, in text: ByteText) -> [Replacement] {
     let rest = text.upTo([.blank], from: statement.lowerBound)..<statement.upperBound
-    guard !rest.isEmpty, text.text(rest) != Self.wholeReplacement else { return [] }
-    return [Replacement(range: rest, replacement: Self.wholeReplacement)]
+    return rest.isEmpty ? [] : [Replacement(range: rest, replacement: " [hidden]")]
   }
 
   // MARK: - Literals
@@ -110,22 +112,13 @@ struct StatementMask {
         text[index] == .apostrophe
         ? Self.endOfString(text, from: index, limit: limit) : Self.endOfDollarQuote(text, from: index, limit: limit)
       if let end = endOfText ?? Self.endOfNumber(text, from: index, limit: limit) {
-        Self.add(index..<end, endOfText == nil ? "?" : "'?'", text, &replacements)
+        replacements.append(Replacement(range: index..<end, replacement: endOfText == nil ? "?" : "'?'"))
         index = end
       } else {
         index += 1
       }
     }
     return replacements
-  }
-
-  private static func add(
-    _ range: Range<Int>,
-    _ replacement: String,
-    _ text: ByteText,
-    _ replacements: inout [Replacement]
-  ) {
-    if text.text(range) != replacement { replacements.append(Replacement(range: range, replacement: replacement)) }
   }
 
   /// The index after the closing apostrophe; doubled ones belong to the string, and escaped ones after `E`.
@@ -150,8 +143,8 @@ struct StatementMask {
   }
 
   private static func endOfNumber(_ text: ByteText, from start: Int, limit: Int) -> Int? {
-    guard ByteText.isDigit(text[start]), start == 0 || !ByteText.isWord(text[start - 1]), text.at(start - 1) != .dollar
-    else { return nil }
+    let before = text.at(start - 1)
+    guard ByteText.isDigit(text[start]), !ByteText.isWord(before), before != .dollar else { return nil }
     var index = start
     while index < limit, ByteText.isWord(text[index]) || text[index] == .dot { index += 1 }
     return index
@@ -159,36 +152,23 @@ struct StatementMask {
 
   // MARK: - Values outside statements
 
-  /// Hides a value outside of statements, and returns the index after it; nil if there is none at `index`.
-  private func values(in text: ByteText, at index: Int, _ replacements: inout [Replacement]) -> Int? {
+  /// The value that follows the keyword at `index`; nil if there is none.
+  private static func value(in text: ByteText, at index: Int) -> Range<Int>? {
     switch text[index] {
     case UInt8(ascii: "K") where text.has("key (", at: index):
       let close = text.upTo([UInt8(ascii: ")")], from: index, within: 1_024)
-      guard text.has("=(", at: close + 1) else { return nil }
-      return hide(from: close + 3, to: Self.closing(text, from: close + 3), in: text, &replacements)
+      return text.has("=(", at: close + 1) ? inParentheses(text, from: close + 3) : nil
     case UInt8(ascii: "F") where text.has("failing row contains (", at: index):
-      return hide(from: index + 22, to: Self.closing(text, from: index + 22), in: text, &replacements)
-    case UInt8(ascii: "p"), UInt8(ascii: "P"):
-      guard text.has("parameters: $", at: index) else { return nil }
-      replacements += literals(of: index + 12..<text.count, in: text)
-      return text.count
+      return inParentheses(text, from: index + 22)
     case UInt8(ascii: "i") where text.has("invalid input ", at: index):
       let open = text.upTo([.quote], from: index, within: 256)
-      return text.at(open) == .quote
-        ? hide(from: open + 1, to: text.upTo([.quote], from: open + 1), in: text, &replacements) : nil
+      return text.at(open) == .quote ? open + 1..<text.upTo([.quote], from: open + 1) : nil
     default: return nil
     }
   }
 
-  private func hide(from: Int, to: Int, in text: ByteText, _ replacements: inout [Replacement]) -> Int {
-    if to > from { Self.add(from..<to, "?", text, &replacements) }
-    return max(from, to)
+  /// Up to the last closing parenthesis, since values may contain others.
+  private static func inParentheses(_ text: ByteText, from start: Int) -> Range<Int> {
+    start..<(text.bytes[start...].lastIndex(of: UInt8(ascii: ")")) ?? text.count)
   }
-
-  /// The last closing parenthesis, since values may contain others.
-  private static func closing(_ text: ByteText, from start: Int) -> Int {
-    (start..<max(start, text.count)).last { text[$0] == UInt8(ascii: ")") } ?? text.count
-  }
-
-  private static let wholeReplacement = " [hidden]"
 }
