@@ -41,22 +41,22 @@ struct TarTests {
     arguments: ["../x", "/etc/passwd", "a/../../b", "a//b", "", "./x"]
   )
   func hostileNames(_ name: String) throws {
-    #expect(throws: TarError.self) { try TarArchive(entries: [TarArchive.Entry(name: name, bytes: [])]).bytes() }
+    #expect(throws: CaseError.self) { try TarArchive(entries: [TarArchive.Entry(name: name, bytes: [])]).bytes() }
     var bytes = try TarArchive(entries: [TarArchive.Entry(name: "abcdefghijkl", bytes: [])]).bytes()
     for (offset, byte) in (Array(name.utf8) + [0]).enumerated() { bytes[offset] = byte }
     Self.mendChecksum(&bytes)
-    #expect(throws: TarError.name(name)) { try TarArchive(bytes: bytes) }
+    #expect(throws: CaseError.name(name)) { try TarArchive(bytes: bytes) }
   }
 
   @Test("A damaged or incomplete archive is refused")
   func damage() throws {
     let bytes = try Self.archive.bytes()
     for length in stride(from: 0, to: bytes.count - 1024, by: 256) {
-      #expect(throws: TarError.self) { try TarArchive(bytes: Array(bytes[..<length])) }
+      #expect(throws: CaseError.self) { try TarArchive(bytes: Array(bytes[..<length])) }
     }
     var other = bytes
     other[3] ^= 1
-    #expect(throws: TarError.damaged) { try TarArchive(bytes: other) }
+    #expect(throws: CaseError.damaged) { try TarArchive(bytes: other) }
   }
 
   private static func mendChecksum(_ bytes: inout [UInt8]) {
@@ -111,7 +111,7 @@ struct LineSieveTests {
 }
 
 extension TarArchive {
-  fileprivate func bytes() throws(TarError) -> [UInt8] {
+  fileprivate func bytes() throws(CaseError) -> [UInt8] {
     var result: [UInt8] = []
     try write { result += $0 }
     return result

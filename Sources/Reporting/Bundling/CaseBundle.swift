@@ -43,7 +43,7 @@ public struct CaseBundle: Hashable, Sendable {
     let logs = logs.map { TarArchive.Entry(name: Self.logFolder + $0.name, bytes: $0.bytes) }
     // Level 9 makes a log a sixth smaller than level 3, and takes seven times as long.
     var archive = Zstandard(level: logs.reduce(0) { $0 + $1.bytes.count } < 16 << 20 ? 9 : 3)
-    do { try TarArchive(entries: entries + logs).write { archive.add($0) } } catch { throw .archive(error) }
+    try TarArchive(entries: entries + logs).write { archive.add($0) }
     archive.add([], isLast: true)
     guard !archive.isFailed else { throw .compression }
     return archive.bytes
@@ -53,8 +53,7 @@ public struct CaseBundle: Hashable, Sendable {
   ///
   /// Throws `CaseError` if it is damaged or of another version.
   public init(archive bytes: [UInt8]) throws(CaseError) {
-    let archive: TarArchive
-    do { archive = try TarArchive(bytes: bytes) } catch { throw .archive(error) }
+    let archive = try TarArchive(bytes: bytes)
     manifest = try Self.value(Self.manifestName, in: archive)
     guard manifest.schema == CaseManifest.schema else { throw .version(manifest.schema) }
     report = try Self.value(Self.reportName, in: archive)
@@ -73,7 +72,10 @@ public struct CaseBundle: Hashable, Sendable {
 }
 
 public enum CaseError: Error, Hashable, CustomStringConvertible {
-  case archive(TarError)
+  case truncated
+  case damaged
+  /// The name of a file is too long or leads out of the folder.
+  case name(String)
   case compression
   /// The bundle's format, which this version cannot read.
   case version(String)
@@ -82,7 +84,9 @@ public enum CaseError: Error, Hashable, CustomStringConvertible {
 
   public var description: String {
     switch self {
-    case .archive(let error): error.description
+    case .truncated: "the archive is incomplete"
+    case .damaged: "the archive is damaged"
+    case .name(let name): "'\(name)' is no valid file name in an archive"
     case .compression: "compression failed"
     case .version(let schema): "its format is '\(schema)', but this version of failscope reads '\(CaseManifest.schema)'"
     case .content(let name): "the file '\(name)' in it is missing or damaged"

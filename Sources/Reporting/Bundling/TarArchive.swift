@@ -12,8 +12,8 @@ struct TarArchive: Hashable, Sendable {
 
   /// Calls `write` with the parts of the archive, which is never held as a whole.
   ///
-  /// Throws `TarError` if a name is too long.
-  func write(_ write: ([UInt8]) -> Void) throws(TarError) {
+  /// Throws `CaseError` if a name is too long.
+  func write(_ write: ([UInt8]) -> Void) throws(CaseError) {
     for entry in entries {
       write(try TarHeader(name: entry.name, size: entry.bytes.count).bytes())
       write(entry.bytes)
@@ -28,8 +28,8 @@ struct TarArchive: Hashable, Sendable {
 extension TarArchive {
   /// Reads an archive and skips everything that is not a regular file.
   ///
-  /// Throws `TarError` if the archive is damaged, or a name leads out of its folder.
-  init(bytes: [UInt8]) throws(TarError) {
+  /// Throws `CaseError` if the archive is damaged, or a name leads out of its folder.
+  init(bytes: [UInt8]) throws(CaseError) {
     entries = []
     var start = 0
     while start + Self.blockSize <= bytes.count {
@@ -44,20 +44,5 @@ extension TarArchive {
       start = content + header.size + Self.padding(after: header.size)
     }
     throw .truncated
-  }
-}
-
-public enum TarError: Error, Hashable, CustomStringConvertible {
-  case truncated
-  case damaged
-  /// The name is too long or leads out of the folder.
-  case name(String)
-
-  public var description: String {
-    switch self {
-    case .truncated: "the archive is incomplete"
-    case .damaged: "the archive is damaged"
-    case .name(let name): "'\(name)' is no valid file name in an archive"
-    }
   }
 }

@@ -6,7 +6,7 @@ struct TarHeader {
   var size: Int
   var isRegularFile = true
 
-  func bytes() throws(TarError) -> [UInt8] {
+  func bytes() throws(CaseError) -> [UInt8] {
     guard Self.isSafe(name), let (prefix, rest) = split else { throw .name(name) }
     var block = [UInt8](repeating: 0, count: TarArchive.blockSize)
     Self.put(rest, at: 0, in: &block)
@@ -58,7 +58,7 @@ struct TarHeader {
 }
 
 extension TarHeader {
-  init(block: ArraySlice<UInt8>) throws(TarError) {
+  init(block: ArraySlice<UInt8>) throws(CaseError) {
     let bytes = Array(block)
     guard bytes[257..<262].elementsEqual("ustar".utf8) else { throw .damaged }
     guard Self.number(bytes[148..<156]) == Self.checksum(of: bytes) else { throw .damaged }
