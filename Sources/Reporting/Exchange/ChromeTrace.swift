@@ -23,13 +23,13 @@ private struct ChromeTrace {
 
   mutating func add(_ incident: Incident) {
     for segment in incident.downtime {
-      let details: JSONValue = ["explanation": .string(VisibleText(segment.explanation, limit: 2000).text)]
+      let details: JSONValue = ["explanation": .visible(segment.explanation, limit: 2000)]
       let lane = lane("no writes", "waiting for")
       addSpan(segment.waitingFor, in: lane, from: segment.from, to: segment.to, details: details)
     }
     for phase in incident.phases {
       let details: JSONValue = [
-        "explanation": .string(VisibleText(phase.explanation, limit: 2000).text),
+        "explanation": .visible(phase.explanation, limit: 2000),
         "uncertainty_s": .number(phase.uncertainty),
         "slack_s": phase.slack.map { .number($0) } ?? .null,
       ]
@@ -42,7 +42,7 @@ private struct ChromeTrace {
   private mutating func addSpan(_ name: String, in lane: Lane, from: Instant, to: Instant?, details: JSONValue) {
     let end = max(from, to ?? logEnd ?? from)
     events.append([
-      "name": .string(VisibleText(name, limit: 200).text), "cat": "phase", "ph": "X",
+      "name": .visible(name, limit: 200), "cat": "phase", "ph": "X",
       "ts": .integer(Int(from.milliseconds) * 1000), "dur": .integer(Int(end.milliseconds - from.milliseconds) * 1000),
       "pid": .integer(lane.process), "tid": .integer(lane.thread), "args": details,
     ])
@@ -51,11 +51,9 @@ private struct ChromeTrace {
   private mutating func addInstant(_ entry: TimelineEntry) {
     let (process, thread) = lane(entry.member ?? entry.component, entry.component)
     events.append([
-      "name": .string(VisibleText(entry.summary, limit: 300).text), "cat": .string(entry.kind), "ph": "i", "s": "t",
+      "name": .visible(entry.summary, limit: 300), "cat": .string(entry.kind), "ph": "i", "s": "t",
       "ts": .integer(Int(entry.at.milliseconds) * 1000), "pid": .integer(process), "tid": .integer(thread),
-      "args": [
-        "line": .string(VisibleText(entry.evidence.text, limit: 2000).text), "where": .string(entry.evidence.place),
-      ],
+      "args": ["line": .visible(entry.evidence.text, limit: 2000), "where": .string(entry.evidence.place)],
     ])
   }
 
@@ -76,7 +74,7 @@ private struct ChromeTrace {
   private mutating func addName(_ kind: String, _ name: String, process: Int, thread: Int) {
     events.append([
       "name": .string(kind), "ph": "M", "pid": .integer(process), "tid": .integer(thread),
-      "args": ["name": .string(VisibleText(name, limit: 200).text)],
+      "args": ["name": .visible(name, limit: 200)],
     ])
   }
 }

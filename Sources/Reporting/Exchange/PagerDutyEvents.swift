@@ -26,16 +26,16 @@ extension Incident {
     [
       "routing_key": .string(routingKey),
       "event_action": isOver ?? (status == .resolved) ? "resolve" : "trigger",
-      "dedup_key": .string(VisibleText(id, limit: Self.maxKeyLength - 1).text),
+      "dedup_key": .visible(id, limit: Self.maxKeyLength - 1),
       "client": .string("\(report.generator.name) \(report.generator.version)"),
       "payload": [
-        "summary": .string(VisibleText(title, limit: Self.maxSummaryLength - 1).text),
-        "source": .string(VisibleText(report.cluster.name ?? newPrimary ?? oldPrimary ?? "unknown", limit: 200).text),
+        "summary": .visible(title, limit: Self.maxSummaryLength - 1),
+        "source": .visible(report.cluster.name ?? newPrimary ?? oldPrimary ?? "unknown", limit: 200),
         // PagerDuty uses the same severity names.
         "severity": .string(severity.rawValue),
         "timestamp": .string(startedAt.rfc3339),
-        "component": rootCause.component.map { .string(VisibleText($0, limit: 200).text) } ?? .null,
-        "group": report.cluster.name.map { .string(VisibleText($0, limit: 200).text) } ?? .null,
+        "component": rootCause.component.map { .visible($0, limit: 200) } ?? .null,
+        "group": report.cluster.name.map { .visible($0, limit: 200) } ?? .null,
         "class": .string(kind.rawValue),
         "custom_details": try pagerDutyDetails,
       ],
@@ -49,15 +49,15 @@ extension Incident {
     get throws {
       let now = remediation.filter { $0.urgency == .now }
       return [
-        "summary": .string(VisibleText(summary, limit: 4000).text),
+        "summary": .visible(summary, limit: 4000),
         "status": .string(status.rawValue),
-        "root_cause": .string(VisibleText(rootCause.headline(naming: \.rawValue), limit: 400).text),
+        "root_cause": .visible(rootCause.headline(naming: \.rawValue), limit: 400),
         "write_outage_s": impact.writeOutage?.duration.map { .number($0) } ?? .null,
         "failed_writes": impact.failedWrites.map { .integer($0) } ?? .null,
         "lost_writes": .string(impact.lostWrites.verdict.rawValue),
         "milestones": try JSONValue(encoding: milestones),
         "findings": .array(findings.prefix(30).map { .string($0.code.rawValue) }),
-        "commands": .array(now.flatMap(\.script).prefix(20).map { .string(VisibleText($0, limit: 1000).text) }),
+        "commands": .array(now.flatMap(\.script).prefix(20).map { .visible($0, limit: 1000) }),
       ]
     }
   }

@@ -18,7 +18,7 @@ public struct PageEvent: Hashable, Sendable {
   var row: JSONValue {
     let who = member.map { $0 == component ? $0 : "\($0) \(component)" } ?? component
     return [
-      .string("\(dateText(at)) \(clockText(at, uncertainty: uncertainty))"), .string(VisibleText(who, limit: 100).text),
+      .string("\(dateText(at)) \(clockText(at, uncertainty: uncertainty))"), .visible(who, limit: 100),
       .string("\(VisibleText(source, limit: 100).text):\(line)  \(VisibleText(text, limit: 600).text)"),
     ]
   }

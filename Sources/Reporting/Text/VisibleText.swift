@@ -79,3 +79,8 @@ public func visible(_ raw: String) -> String { VisibleText(raw).text }
 
 /// `raw` in lines of at most `width` columns, safe to print as well.
 public func visible(_ raw: String, wrappedTo width: Int) -> [String] { VisibleText(raw).wrapped(to: width) }
+
+extension JSONValue {
+  /// `raw` as a string that is safe to print; after `limit` scalars, `…` replaces the rest.
+  static func visible(_ raw: String, limit: Int) -> JSONValue { .string(VisibleText(raw, limit: limit).text) }
+}
