@@ -10,8 +10,6 @@ extension Incident {
   var allEvidence: [Evidence] {
     let all =
       rootCause.evidence + phases.flatMap(\.evidence) + findings.flatMap(\.evidence) + impact.lostWrites.evidence
-    let time = { (line: Evidence) in line.at?.milliseconds ?? .min }
-    return all.distinct.enumerated().sorted { (time($0.element), $0.offset) < (time($1.element), $1.offset) }
-      .map(\.element)
+    return all.distinct.sorted { ($0.at?.milliseconds ?? .min) < ($1.at?.milliseconds ?? .min) }
   }
 }

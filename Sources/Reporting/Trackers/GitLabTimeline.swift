@@ -40,8 +40,7 @@ private struct GitLabTimeline {
     }
     // Without a year, times are placed in 1970.
     let dated = (milestones + events).filter { $0.at.displayText == $0.at.rfc3339 }
-    let sorted = dated.enumerated().sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }
-    return sorted.prefix(Self.maxLines).map { _, entry in
+    return dated.sorted { $0.at < $1.at }.prefix(Self.maxLines).map { entry in
       let minute = "\(dateText(entry.at)) \(coarseClockText(entry.at).prefix(5))"
       return "/timeline \(MarkdownText.prose(entry.text, limit: Self.maxTextLength)) | \(minute)"
     }
