@@ -7,159 +7,135 @@ enum ServiceAtEnd: Hashable {
   case works
   case fails
   case unknown
+}
 
+extension Observations {
   /// The maximum age of a proof at the end of the log, in seconds.
-  private static let reach = 60.0
+  private static let proofAge = 60.0
   /// A client that works again has written by then, in seconds.
   private static let longestWait = 10.0
   /// A client that wrote nothing for longer before the primary was back had stopped for another reason, in seconds.
   private static let longestOutage = 600.0
 
-  init(_ observations: Observations) {
-    let good = observations.clients.writesSucceeded.last
-    let bad = observations.clients.writesFailed.after(index: good?.index ?? -1).last {
-      good == nil || !$0.isStatementError
-    }
-    // A client that usually writes every second and has been silent for a minute proves nothing any more.
-    let end = Window(from: observations.lastAt, to: observations.lastAt)
-    let isRecent =
-      good.map { last in
-        observations.lastAt.seconds(since: last.at) <= Self.reach
-          && observations.silence(after: last) <= observations.clients.longestPause
-      } ?? false && observations.clients.areThere(in: end)
-    let isAtWork = observations.directory.members.contains { Self.isPrimaryAtWork($0, observations) }
-    let loss = Self.loss(observations)
-    // Writes on the old primary prove nothing about the new one.
-    let moved = observations.leadership.terms.last.flatMap { $0.beginning == .found ? nil : $0.from }
+  var service: ServiceAtEnd {
+    let shown = shownService
+    return shown == .fails && hasOnlyTrouble ? .unknown : shown
+  }
+
+  private var shownService: ServiceAtEnd {
+    func isRecent(_ line: Occurrence) -> Bool { lastAt.seconds(since: line.at) <= Self.proofAge }
+    let good = clients.writesSucceeded.last
+    let bad = clients.writesFailed.after(index: good?.index ?? -1).last { good == nil || !$0.isStatementError }
+    let hasClients = clients.areThere(in: Window(from: lastAt, to: lastAt))
+    let isAtWork = directory.members.contains(where: isPrimaryAtWork)
     // An application that logs only failures stops logging when writes work.
-    if let bad, good != nil || !isAtWork,
-      observations.lastAt.seconds(since: bad.at) <= Self.reach,
-      observations.silence(after: bad) > 0 || observations.clients.areThere(in: end)
+    if let bad, good != nil || !isAtWork, isRecent(bad), silence(after: bad) > 0 || hasClients { return .fails }
+    let loss = lossOfLastPrimary
+    // Writes on the old primary prove nothing about the new one.
+    let moved = leadership.terms.last.flatMap { $0.beginning == .found ? nil : $0.from }
+    // A client that usually writes every second and has been silent for a minute proves nothing any more.
+    if let good, isRecent(good), silence(after: good) <= clients.longestPause, hasClients,
+      [loss, moved].allSatisfy({ $0.map { good.at > $0 } ?? true })
     {
-      self = .fails
-    } else if let good, isRecent, [loss, moved].allSatisfy({ $0.map { good.at > $0 } ?? true }) {
-      self = observations.closedEntrance == nil ? .works : .unknown
-    } else if let routing = observations.proxies.withoutServer.last, routing.window.to == nil {
-      self = .fails
-    } else if let refusal = observations.wraparounds.last, refusal.index > good?.index ?? -1,
-      observations.lastAt.seconds(since: refusal.at) <= Self.reach
-    {
-      self = .fails
-    } else if isAtWork {
-      self = Self.isWaiting(observations) || observations.closedEntrance != nil ? .unknown : .works
-    } else if let term = observations.leadership.terms.last, Self.hasNewStream(since: term, observations) {
-      self = .works
-    } else {
-      let isListedDown = ClusterListing(observations.occurrences)?.outage != nil
-      let isSeen = loss.map { Self.isSeenByOthers($0, observations) } ?? isListedDown
-      self = isSeen ? .fails : .unknown
+      return closedEntrance == nil ? .works : .unknown
     }
-    if self == .fails, observations.hasOnlyTrouble { self = .unknown }
+    if unroutedSince != nil { return .fails }
+    if let refusal = wraparounds.last, refusal.index > good?.index ?? -1, isRecent(refusal) { return .fails }
+    if isAtWork { return isClientWaiting || closedEntrance != nil ? .unknown : .works }
+    if let term = leadership.terms.last, hasNewStream(since: term) { return .works }
+    let isSeen = loss.map(isSeenByOthers) ?? (ClusterListing(occurrences)?.outage != nil)
+    return isSeen ? .fails : .unknown
+  }
+
+  /// Since when the proxy has had no server for writes; nil if it has one.
+  private var unroutedSince: Instant? {
+    proxies.withoutServer.last.flatMap { $0.window.to == nil ? $0.window.from : nil }
   }
 
   /// Whether a client that wrote until the primary was lost has not written since another one, or the same, is there.
-  private static func isWaiting(_ observations: Observations) -> Bool {
-    guard let last = observations.clients.writesSucceeded.last, let term = observations.leadership.terms.last,
-      observations.silence(after: last) > longestWait
+  private var isClientWaiting: Bool {
+    guard let last = clients.writesSucceeded.last, let term = leadership.terms.last,
+      silence(after: last) > Self.longestWait
     else { return false }
-    let ready = observations.servers[term.member]?.writableSpans.last { $0.began != nil }?.from
+    let ready = servers[term.member]?.writableSpans.last { $0.began != nil }?.from
     let back = max(ready ?? term.from, term.from)
-    return last.at < back && back.seconds(since: last.at) < longestOutage
+    return last.at < back && back.seconds(since: last.at) < Self.longestOutage
   }
 
   /// Whether nobody can have taken over unseen: the log ends soon after the loss, or somebody else tells of the time after
   /// it.
-  private static func isSeenByOthers(_ loss: Instant, _ observations: Observations) -> Bool {
-    let logging = observations.agents.values.count { !$0.signs.isEmpty }
-    return observations.lastAt.seconds(since: loss) < 30 || logging != 1 || !observations.store.storeSources.isEmpty
-      || !observations.proxies.withoutServer.isEmpty || observations.isLeaderRead(after: loss)
+  private func isSeenByOthers(_ loss: Instant) -> Bool {
+    let logging = agents.values.count { !$0.signs.isEmpty }
+    return lastAt.seconds(since: loss) < 30 || logging != 1 || !store.storeSources.isEmpty
+      || !proxies.withoutServer.isEmpty || isLeaderRead(after: loss)
   }
 
   /// When the last primary was lost; nil if a line shows another one working.
-  private static func loss(_ observations: Observations) -> Instant? {
-    let routing = observations.proxies.withoutServer.last.flatMap { $0.window.to == nil ? $0.window.from : nil }
-    guard let term = observations.leadership.terms.last else {
-      let last = observations.directory.members.filter { wasPrimary($0, observations) }
-        .compactMap { observations.servers[$0]?.spans.last }
-      let down = last.filter { isDown($0.state) }.map(\.from).max()
-      return last.contains { $0.state == .primary } ? routing : down ?? routing
+  private var lossOfLastPrimary: Instant? {
+    guard let term = leadership.terms.last else {
+      let last = directory.members.filter(wasPrimary).compactMap { servers[$0]?.spans.last }
+      let down = last.filter { Self.withoutService.contains($0.state) }.map(\.from).max()
+      return last.contains { $0.state == .primary } ? unroutedSince : down ?? unroutedSince
     }
-    let server = observations.servers[term.member]
+    let server = servers[term.member]
     // After some time, a promotion may have ended in lines that are missing here, unless the server still refuses writes.
     let down = server?.spans.last.flatMap { last in
       let isPromoting =
         last.state == .promoting && server?.hasServerLog == true
-        && (observations.lastAt.seconds(since: last.from) < Leadership.lockLifetime
-          || observations.harm(to: term.member) != nil)
-      return isDown(last.state) || isPromoting ? last.from : nil
+        && (lastAt.seconds(since: last.from) < Leadership.lockLifetime || harm(to: term.member) != nil)
+      return Self.withoutService.contains(last.state) || isPromoting ? last.from : nil
     }
-    return [down, term.ended?.at, routing].compactMap { $0 }.max()
+    return [down, term.ended?.at, unroutedSince].compactMap { $0 }.max()
   }
 
   /// Whether the member's server accepted writes or would do so after its crash recovery: only then does its end take the
   /// writes away.
-  private static func wasPrimary(_ member: String, _ observations: Observations) -> Bool {
-    guard !observations.isStandby(member) else { return false }
-    let recoveries = observations.occurrences.of(.serverCrashRecovery, member: member)
-    return observations.servers[member]?.writableSpans.isEmpty == false || recoveries.contains { $0.role == .server }
+  private func wasPrimary(_ member: String) -> Bool {
+    guard !isStandby(member) else { return false }
+    let recoveries = occurrences.of(.serverCrashRecovery, member: member)
+    return servers[member]?.writableSpans.isEmpty == false || recoveries.contains { $0.role == .server }
   }
 
-  private static func isDown(_ state: ServerState) -> Bool {
-    switch state {
-    case .down, .starting, .stopping, .resetting: true
-    case .unknown, .recovery, .promoting, .primary: false
-    }
-  }
+  private static let withoutService: [ServerState] = [.down, .starting, .stopping, .resetting]
 
   /// Whether the member's own lines show a primary near the end of the log, without an open problem with the DCS.
-  private static func isPrimaryAtWork(_ member: String, _ observations: Observations) -> Bool {
-    isAtWork(member, as: .primary, observations) && !observations.commitsWait(on: member)
-      && observations.agents[member]?.heartbeats.last?[.role] != "replica"
-      && observations.doubt(about: member) == nil && !observations.isMissed(member)
+  private func isPrimaryAtWork(_ member: String) -> Bool {
+    isAtWork(member, as: .primary) && !commitsWait(on: member)
+      && agents[member]?.heartbeats.last?[.role] != "replica" && doubt(about: member) == nil && !isMissed(member)
   }
 
-  fileprivate static func isAtWork(_ member: String, as state: ServerState, _ observations: Observations) -> Bool {
-    guard observations.servers[member]?.finalState == state,
-      let last = observations.occurrences.last(of: member, where: { $0.role == .agent || $0.role == .server })
+  private func isAtWork(_ member: String, as state: ServerState) -> Bool {
+    guard servers[member]?.finalState == state,
+      let last = occurrences.last(of: member, where: { $0.role == .agent || $0.role == .server })
     else { return false }
-    let patience = max(Leadership.lockLifetime, (observations.agents[member]?.rhythm ?? 0) * 3)
-    let isAnswering = observations.unansweredSign(of: member) == nil
-    let isCutOff = observations.store.unreachable.contains { outage in
-      outage.member == member && outage.window.to == nil && !isKept(member, since: outage.window.from, observations)
+    let patience = max(Leadership.lockLifetime, (agents[member]?.rhythm ?? 0) * 3)
+    let isAnswering = unansweredSign(of: member) == nil
+    // A member may report that it stays primary without the DCS.
+    let isCutOff = store.unreachable.contains { outage in
+      outage.member == member && outage.window.to == nil
+        && !occurrences.contains(.dcsFailsafe, .leaderKept, member: member, in: outage.window)
     }
-    return observations.lastAt.seconds(since: last.at) <= patience && !isCutOff && isAnswering
-      && !observations.isOverdue(member)
-  }
-
-  /// Whether the member reports that it stays primary without the DCS.
-  private static func isKept(_ member: String, since start: Instant, _ observations: Observations) -> Bool {
-    let later = Window(from: start, to: nil)
-    return observations.occurrences.contains(.dcsFailsafe, .leaderKept, member: member, in: later)
+    return lastAt.seconds(since: last.at) <= patience && !isCutOff && isAnswering && !isOverdue(member)
   }
 
   /// Whether a standby follows the new primary, which must have left recovery: it streams from it or has read its new
   /// timeline since the failover.
-  private static func hasNewStream(since term: LeaderTerm, _ observations: Observations) -> Bool {
-    guard term.beginning != .found, term.ended == nil, !term.isStandbyLeader,
-      observations.harm(to: term.member) == nil, !observations.commitsWait(on: term.member),
-      observations.closedEntrance == nil, !isWaiting(observations)
+  private func hasNewStream(since term: LeaderTerm) -> Bool {
+    guard term.beginning != .found, term.ended == nil, !term.isStandbyLeader, harm(to: term.member) == nil,
+      !commitsWait(on: term.member), closedEntrance == nil, !isClientWaiting
     else { return false }
-    let recent = Window(from: max(term.from, observations.lastAt - reach), to: nil)
-    let read = observations.occurrences.last(.timelineOfLeader, in: recent)
-    if let read, !observations.occurrences.contains(.replicationConnectFailed, in: Window(from: read.at, to: nil)) {
+    let recent = Window(from: max(term.from, lastAt - Self.proofAge), to: nil)
+    let read = occurrences.last(.timelineOfLeader, in: recent)
+    if let read, !occurrences.contains(.replicationConnectFailed, in: Window(from: read.at, to: nil)) {
       return true
     }
-    return observations.replication.contains { member, history in
+    return replication.contains { member, history in
       member != term.member && history.isStreamingAtEnd && history.streams.last.map { $0.from >= term.from } ?? false
     }
   }
-}
-
-extension Observations {
-  var service: ServiceAtEnd { ServiceAtEnd(self) }
 
   /// Whether somebody has searched the log for errors, so that it shows no recovery.
-  fileprivate var hasOnlyTrouble: Bool {
+  private var hasOnlyTrouble: Bool {
     let levels = occurrences.all.lazy.map(\.event.level)
     return levels.allSatisfy { $0 ?? .warning >= .warning } && levels.filter { $0 != nil }.prefix(5).count == 5
   }
@@ -239,7 +215,6 @@ extension Observations {
     let upstream = occurrences.of(kinds, member: term.member).last { line in
       line.kind == .replicationSlotChanged ? line.reason == "missing" : !line.isSaidByUpstream
     }
-    return ServiceAtEnd.isAtWork(term.member, as: .recovery, self)
-      && upstream.map { $0.kind == .replicationStreaming } ?? true
+    return isAtWork(term.member, as: .recovery) && upstream.map { $0.kind == .replicationStreaming } ?? true
   }
 }
