@@ -3,6 +3,7 @@ import Model
 /// The lines around a member's loss from which hypotheses about its cause are weighed.
 struct LossSigns {
   let member: String
+  let facts: IncidentFacts
   /// The end of the member's container, or of a systemd unit that runs its server.
   let exit: Occurrence?
   /// Why Kubernetes deleted the member's pod.
@@ -41,29 +42,30 @@ struct LossSigns {
   let boot: Occurrence?
   let restartLines: [Occurrence]
 
+  /// Lines after which an agent stops its server itself.
+  private static let orders: [EventKind] = [
+    .leaderDemoting, .leaderDemoted, .operatorProceeding, .leaderLost, .agentRestart, .rewindStarted, .dcsUnreachable,
+    .leaderRenewFailed, .cloneDataRemoved,
+  ]
+
   var wentSilent: Bool { lastLine != nil }
   var cameBackUnclean: Bool { uncleanStart != nil }
 
   init(of member: String, facts: IncidentFacts) {
     self.member = member
+    self.facts = facts
     let fault = facts.milestones.faultAt ?? facts.start
     let loss = facts.change?.acquiredAt ?? facts.milestones.writableAt ?? fault + 30
     let around = Window(from: fault - 5, to: max(loss, fault + 10))
+    let wider = around.widened(bySeconds: 5)
     let occurrences = facts.occurrences
-    let notice = Window(from: fault - 120, to: around.to)
-    removal = occurrences.of(.runtimeStateChanged, member: member, in: notice).last { $0.reason != nil }
-    let exits = occurrences.of(.runtimeExited, member: member, in: around.widened(bySeconds: 5))
+    func states(in window: Window) -> [Occurrence] { occurrences.of(.runtimeStateChanged, member: member, in: window) }
+    removal = states(in: Window(from: fault - 120, to: around.to)).last { $0.reason != nil }
+    let exits = occurrences.of(.runtimeExited, member: member, in: wider)
     exit = exits.first { !$0.isOfAgentUnit }
     agentExit = exits.first { $0.isOfAgentUnit && $0[.code] != "0" && $0[.code] != "143" }
     anyShutdown = occurrences.first(.serverShutdownRequested, member: member, in: around)
-    let order = occurrences.of(
-      [
-        .leaderDemoting, .leaderDemoted, .operatorProceeding, .leaderLost, .agentRestart, .rewindStarted,
-        .dcsUnreachable, .leaderRenewFailed, .cloneDataRemoved,
-      ],
-      member: member,
-      in: around
-    ).first
+    let order = occurrences.of(Self.orders, member: member, in: around).first
     unorderedShutdown = anyShutdown.flatMap { stop in order.map { $0.at <= stop.at + 0.2 } == true ? nil : stop }
     unreachable = occurrences.of(.candidatePeerUnreachable, .replicationConnectFailed, in: around).first {
       $0.member != member && ["timeout", "no_route", "dns"].contains($0.reason ?? "")
@@ -74,18 +76,14 @@ struct LossSigns {
       occurrences.of(.serverWasShutDown, .serverWasInterrupted, member: member).after(index: found.index).first
     }
     wasShutDown = record?.kind == .serverWasShutDown
-    wasAgentAtWork = LogActivity.isUnbroken(of: member, from: fault, to: fault, observations: facts.observations)
+    let activity = facts.agents[member].map { LogActivity(agent: $0, fault: fault, loss: loss, logEnd: facts.lastAt) }
+    wasAgentAtWork = activity?.isUnbroken(upTo: fault) == true
     // An agent that its unit restarts within seconds seems never to have stopped.
-    let isRestarted = occurrences.of(.runtimeStateChanged, member: member, in: around).contains { line in
+    let isRestarted = states(in: around).contains { line in
       line.isOfAgentUnit && line[.state] == "stopped" && line.index < foundDown?.index ?? .max
     }
-    agentOutlivedServer =
-      foundDown.map {
-        !isRestarted && LogActivity.isUnbroken(of: member, from: fault, to: $0.at, observations: facts.observations)
-      }
-      ?? false
-    let next =
-      facts.change.flatMap { facts.agents[member]?.signs.after($0.acquiredAt).prefix(6).map(\.kind) } ?? []
+    agentOutlivedServer = !isRestarted && foundDown.flatMap { activity?.isUnbroken(upTo: $0.at) } == true
+    let next = facts.change.flatMap { facts.agents[member]?.signs.after($0.acquiredAt).prefix(6).map(\.kind) } ?? []
     outlivedChange = !next.contains(.agentStarted) && next.contains { [.leaderDemoting, .leaderDemoted].contains($0) }
     let later = Window(from: fault, to: facts.window.to)
     uncleanStart = occurrences.of(.serverWasInterrupted, .serverCrashRecovery, member: member, in: later).first
@@ -93,29 +91,26 @@ struct LossSigns {
     reset = occurrences.first(.serverResettingSessions, .serverReinitializing, member: member, in: around)
     agentStopping =
       occurrences.first(.agentStopping, member: member, in: around)
-      ?? occurrences.of(.runtimeStateChanged, member: member, in: around).first { line in
+      ?? states(in: around).first { line in
         ["stopping", "stopped"].contains(line[.state] ?? "") && line[.name]?.holds("patroni") == true
       }
     let releases = occurrences.of(.leaderReleased, member: member, in: around)
     released = releases.first
     releaseReason = releases.lazy.compactMap(\.reason).first
-    let killers = occurrences.of(.faultOutOfMemory, in: around.widened(bySeconds: 5)).filter {
+    let killers = occurrences.of(.faultOutOfMemory, in: wider).filter {
       ["host", "cgroup"].contains($0.reason ?? "") && ($0.member == member || $0.member == nil)
         && $0[.process].map { name in ["post", "patroni", "python", "pg", "repmgr"].contains(where: name.contains) }
           ?? true
     }
-    let reported = occurrences.of(.runtimeStateChanged, member: member, in: around.widened(bySeconds: 5)).filter {
-      $0[.state] == "oom"
-    }
+    let reported = states(in: wider).filter { $0[.state] == "oom" }
     memoryKiller = (killers + reported).min { $0.index < $1.index }
-    boot = occurrences.of(.runtimeStateChanged, member: member, in: later).first { $0[.name] == "host" }
+    boot = states(in: later).first { $0[.name] == "host" }
     isContainer = facts.observations.isContainer(member)
     restartLines = occurrences.of(.agentStarted, .serverStarting, .serverWasInterrupted, member: member, in: later)
-    let activity = LogActivity(of: member, from: fault, to: loss, observations: facts.observations)
     // A member that is back within a few heartbeats seems never to have stopped, unless its container's end says
     // otherwise.
-    isAlive = activity.goesOn && !isRestarted && (exit == nil || exit?.reason == "unit")
-    let last = activity.endsAt.flatMap { occurrences.list(ofMember: member).last(upTo: $0) }
+    isAlive = activity?.goesOn == true && !isRestarted && (exit == nil || exit?.reason == "unit")
+    let last = activity?.endsAt.flatMap { occurrences.list(ofMember: member).last(upTo: $0) }
     lastLine = last.flatMap { facts.isEnd(of: member, after: $0) ? $0 : nil }
   }
 }
@@ -151,53 +146,48 @@ extension Observations {
 }
 
 /// Whether a node keeps logging during a loss, judged by how often its agent usually logs.
-struct LogActivity {
-  let goesOn: Bool
-  /// The time of the node's last line before a silence; nil if there is no silence or no log.
-  let endsAt: Instant?
+private struct LogActivity {
+  let agent: AgentHistory
+  let fault: Instant
+  let loss: Instant
+  let logEnd: Instant
 
-  init(of member: String, from fault: Instant, to loss: Instant, observations: Observations) {
-    guard let agent = observations.agents[member], !agent.signs.isEmpty else {
-      (goesOn, endsAt) = (false, nil)
-      return
-    }
-    let rhythm = agent.rhythm ?? 10
-    let patience = max(3, rhythm * 1.5)
-    let last = agent.signs.last(upTo: max(loss, fault + patience))
-    let isLogging =
-      last.map { $0.at.seconds(since: fault) > min(patience, max(1, loss.seconds(since: fault) / 2)) } ?? false
-    let next = agent.signs.first(after: fault + 1)
+  private var patience: Double { max(3, (agent.rhythm ?? 10) * 1.5) }
+  private var span: Window { Window(from: fault - 1, to: max(loss, fault + patience)) }
+
+  private var isLogging: Bool {
+    guard let last = agent.signs.within(span).last else { return false }
+    return last.at.seconds(since: fault) > min(patience, max(1, loss.seconds(since: fault) / 2))
+  }
+
+  var goesOn: Bool {
+    let signs = agent.signs.within(Window(from: span.from, to: loss))
+    guard isLogging, isSteady(signs, since: fault), agent.starts.within(span).isEmpty else { return false }
     // A member that keeps logging also does so after the loss; one that is being stopped does not.
-    let after = agent.signs.first(after: loss)
-    let isLogLongEnough = observations.lastAt.seconds(since: loss) > patience * 2
-    let signs = agent.signs.within(Window(from: fault - 1, to: loss))
-    let isUnbroken = zip([fault] + signs.map(\.at), signs).allSatisfy {
-      $1.folded != nil || $1.at.seconds(since: $0) <= patience * 2
-    }
-    let isSame = isUnbroken && agent.starts.within(Window(from: fault - 1, to: max(loss, fault + patience))).isEmpty
-    goesOn =
-      isLogging && isSame && (!isLogLongEnough || after.map { $0.at.seconds(since: loss) <= patience * 2 } ?? false)
+    return (agent.signs.first(after: loss)?.at ?? logEnd).seconds(since: loss) <= patience * 2
+      || logEnd.seconds(since: loss) <= patience * 2
+  }
+
+  /// The time of the node's last line before a silence; nil if there is no silence.
+  var endsAt: Instant? {
+    let later = agent.signs.after(fault + 1)
     // An agent that logs again without a start, or is still at a task, was running all the time.
     let living: Set<EventKind> = [
       .agentSlow, .agentHeartbeat, .agentTaskRunning, .leaderRenewFailed, .leaderDemoting, .leaderDemoted, .leaderLost,
     ]
     // An agent that was started names the lock's owner first as well.
-    let first = agent.signs.after(fault + 1).first { $0.kind != .agentLockOwner }
-    let isStalled = first.map { living.contains($0.kind) } ?? false
-    let isLong =
-      next.map { $0.at.seconds(since: fault) > patience && !isStalled }
-      ?? (observations.lastAt.seconds(since: fault) > patience)
-    endsAt = !isLogging && isLong ? agent.signs.last(upTo: fault + 1)?.at : nil
+    let isStalled = later.first { $0.kind != .agentLockOwner }.map { living.contains($0.kind) } ?? false
+    let isLong = (later.first?.at ?? logEnd).seconds(since: fault) > patience && !isStalled
+    return !isLogging && isLong ? agent.signs.last(upTo: fault + 1)?.at : nil
   }
 
-  /// Whether an agent was at work before a fault, and logged up to an instant without a long pause and without a restart.
-  static func isUnbroken(of member: String, from fault: Instant, to end: Instant, observations: Observations) -> Bool {
-    guard let agent = observations.agents[member], let start = agent.signs.last(upTo: fault - 2)?.at else {
-      return false
-    }
-    let patience = max(3, (agent.rhythm ?? 10) * 1.5) * 2
-    let signs = agent.signs.within(Window(from: start, to: end)).filter { $0.at > start }
-    return agent.starts.within(Window(from: start, to: end)).allSatisfy { $0.at <= start }
-      && zip([start] + signs.map(\.at), signs).allSatisfy { $1.folded != nil || $1.at.seconds(since: $0) <= patience }
+  /// Whether the agent was at work before the fault, and logged up to an instant without a long pause or a restart.
+  func isUnbroken(upTo end: Instant) -> Bool {
+    guard let start = agent.signs.last(upTo: fault - 2)?.at else { return false }
+    return agent.starts.after(start).upTo(end).isEmpty && isSteady(agent.signs.after(start).upTo(end), since: start)
+  }
+
+  private func isSteady(_ signs: ArraySlice<Occurrence>, since start: Instant) -> Bool {
+    zip([start] + signs.map(\.at), signs).allSatisfy { $1.folded != nil || $1.at.seconds(since: $0) <= patience * 2 }
   }
 }

@@ -69,14 +69,19 @@ extension RootCauseReader {
       See patroni_killed, unmanaged_primary, restart_patroni
     """
 
-  var primaryCauses: [Hypothesis] {
-    guard let member = facts.subject else { return [] }
-    let signs = LossSigns(of: member, facts: facts)
+  var primaryCauses: [Hypothesis] { facts.subject.map { LossSigns(of: $0, facts: facts).causes } ?? [] }
+}
+
+extension LossSigns {
+  fileprivate var causes: [Hypothesis] {
     // Only Patroni loses the lead when it stops while its server runs on.
-    let ofAgent = facts.manager.hasLock ? [patroniStalled(signs), patroniStopped(signs)] : []
-    return [containerStopped(signs), hostLost(signs), outOfMemory(signs), postmasterCrash(signs), backendCrash(signs)]
-      + ofAgent + [dataLost(signs), postgresStalled(signs)]
+    let ofAgent = facts.manager.hasLock ? [patroniStalled, patroniStopped] : []
+    return [containerStopped, hostLost, outOfMemory, postmasterCrash, backendCrash] + ofAgent
+      + [dataLost, postgresStalled]
   }
+
+  private var agentOnMember: String { "\(facts.agentName) on \(member)" }
+  private var hasServerLog: Bool { facts.servers[member]?.hasServerLog == true }
 
   /// Why Kubernetes deletes a pod.
   private static let removals = [
@@ -85,202 +90,190 @@ extension RootCauseReader {
     "replaced": "it was replaced, as in a rolling update",
   ]
 
-  private func containerStopped(_ signs: LossSigns) -> Hypothesis {
-    let component = facts.observations.isPod(signs.member) ? "kubernetes" : "docker"
-    var cause = Hypothesis(.containerStopped, member: signs.member, component: component)
-    let exit = signs.exit?.reason == "unit" ? nil : signs.exit
-    let isSignalled = exit?[.code] == "137" || exit?[.code] == "143"
-    cause.support(isSignalled ? 0.88 : 0.8, by: [exit]) { "\(signs.member)'s container \(exit?.ending ?? "stopped")." }
-    if let removal = signs.removal, let why = Self.removals[removal.reason ?? ""] {
-      cause.support(0.85, by: [removal]) { "\(signs.member)'s pod was deleted: \(why)." }
+  private var containerStopped: Hypothesis {
+    let component = facts.observations.isPod(member) ? "kubernetes" : "docker"
+    var cause = Hypothesis(.containerStopped, member: member, component: component)
+    let end = exit?.reason == "unit" ? nil : exit
+    let isSignalled = end?[.code] == "137" || end?[.code] == "143"
+    cause.support(isSignalled ? 0.88 : 0.8, by: [end]) { "\(member)'s container \(end?.ending ?? "stopped")." }
+    if let removal, let why = Self.removals[removal.reason ?? ""] {
+      cause.support(0.85, by: [removal]) { "\(member)'s pod was deleted: \(why)." }
     }
     // Without the agent's log, the request may still have come from it.
-    let hasAgentLines = facts.agents[signs.member]?.signs.isEmpty == false
-    cause.support(hasAgentLines ? 0.55 : 0.4, by: [signs.unorderedShutdown]) {
-      signs.unorderedShutdown?[.mode] == "immediate"
-        ? "PostgreSQL on \(signs.member) was told to stop at once (immediate shutdown)."
-        : "PostgreSQL on \(signs.member) was shut down, as it is when its container or service is stopped."
+    let hasAgentLines = facts.agents[member]?.signs.isEmpty == false
+    cause.support(hasAgentLines ? 0.55 : 0.4, by: [unorderedShutdown]) {
+      unorderedShutdown?[.mode] == "immediate"
+        ? "PostgreSQL on \(member) was told to stop at once (immediate shutdown)."
+        : "PostgreSQL on \(member) was shut down, as it is when its container or service is stopped."
     }
-    cause.support(0.4, if: signs.wentSilent && signs.cameBackUnclean, by: signs.restartLines) {
-      "All logs of \(signs.member) stop at the same moment and start again after an unclean shutdown."
+    cause.support(0.4, if: wentSilent && cameBackUnclean, by: restartLines) {
+      "All logs of \(member) stop at the same moment and start again after an unclean shutdown."
     }
-    cause.support(0.3, if: signs.wentSilent && !signs.cameBackUnclean, by: [signs.lastLine]) {
-      "All logs of \(signs.member) stop at the same moment."
+    cause.support(0.3, if: wentSilent && !cameBackUnclean, by: [lastLine]) {
+      "All logs of \(member) stop at the same moment."
     }
-    cause.refute(0.5, if: signs.memoryKiller != nil) {
-      "The OOM killer ended it, and the container stopped because of that."
+    cause.refute(0.5, if: memoryKiller != nil) { "The OOM killer ended it, and the container stopped because of that." }
+    cause.refute(0.9, if: isAlive) { "\(agentOnMember) kept logging." }
+    cause.refute(0.8, if: agentOutlivedServer && exit == nil) {
+      "\(agentOnMember) was still running and found PostgreSQL stopped."
     }
-    cause.refute(0.9, if: signs.isAlive) { "\(facts.agentName) on \(signs.member) kept logging." }
-    cause.refute(0.8, if: signs.agentOutlivedServer && signs.exit == nil) {
-      "\(facts.agentName) on \(signs.member) was still running and found PostgreSQL stopped."
-    }
-    cause.refute(0.8, if: signs.agentExit != nil) {
+    cause.refute(0.8, if: agentExit != nil) {
       "The service of \(facts.agentName) failed, and no line shows a stopped container."
     }
-    cause.refute(0.7, if: signs.agentExit == nil && signs.exit == nil && signs.agentStopping != nil) {
+    cause.refute(0.7, if: agentExit == nil && exit == nil && agentStopping != nil) {
       "The service of \(facts.agentName) was stopped, and no line shows a stopped container."
     }
-    cause.refute(0.5, if: signs.isContainer == false && signs.exit == nil) {
+    cause.refute(0.5, if: isContainer == false && exit == nil) {
       "The log comes from a host, and no line shows a stopped container."
     }
     return cause
   }
 
-  private func hostLost(_ signs: LossSigns) -> Hypothesis {
-    var cause = Hypothesis(.hostLost, member: signs.member, component: "host")
-    cause.support(0.35, by: [signs.unreachable]) { "Other members could no longer reach the host of \(signs.member)." }
-    let isHost = signs.isContainer == false
-    cause.support(isHost ? 0.45 : 0.3, by: [signs.lastLine]) { "All logs of \(signs.member) stop at the same moment." }
-    cause.support(0.3, if: isHost && signs.wentSilent && signs.cameBackUnclean, by: signs.restartLines) {
-      "The logs of \(signs.member) start again after an unclean shutdown."
+  private var hostLost: Hypothesis {
+    var cause = Hypothesis(.hostLost, member: member, component: "host")
+    cause.support(0.35, by: [unreachable]) { "Other members could no longer reach the host of \(member)." }
+    let isHost = isContainer == false
+    cause.support(isHost ? 0.45 : 0.3, by: [lastLine]) { "All logs of \(member) stop at the same moment." }
+    cause.support(0.3, if: isHost && wentSilent && cameBackUnclean, by: restartLines) {
+      "The logs of \(member) start again after an unclean shutdown."
     }
-    cause.support(0.6, by: [signs.boot]) { "The host of \(signs.member) was rebooted." }
-    let freeze = facts.change.flatMap { facts.observations.hostFreeze(of: signs.member, around: $0.acquiredAt) }
-    cause.support(0.75, by: [freeze.flatMap { facts.agents[signs.member]?.signs.last(upTo: $0.from) }]) {
-      "All logs of \(signs.member) stop\(freeze?.lengthText ?? "") and then go on without a restart: the whole host "
+    cause.support(0.6, by: [boot]) { "The host of \(member) was rebooted." }
+    let freeze = facts.change.flatMap { facts.observations.hostFreeze(of: member, around: $0.acquiredAt) }
+    cause.support(0.75, by: [freeze.flatMap { facts.agents[member]?.signs.last(upTo: $0.from) }]) {
+      "All logs of \(member) stop\(freeze?.lengthText ?? "") and then go on without a restart: the whole host "
         + "stood still."
     }
-    cause.refute(0.6, if: signs.exit != nil) {
-      "The container runtime still reported that the container of \(signs.exit?[.name] ?? signs.member) stopped."
+    cause.refute(0.6, if: exit != nil) {
+      "The container runtime still reported that the container of \(exit?[.name] ?? member) stopped."
     }
-    cause.refute(0.8, if: signs.agentExit != nil) {
+    cause.refute(0.8, if: agentExit != nil) {
       "The host's service manager still reported that \(facts.agentName) stopped."
     }
-    cause.refute(0.7, if: signs.unorderedShutdown != nil) { "PostgreSQL received a regular shutdown request." }
-    cause.refute(0.9, if: signs.isAlive) { "\(facts.agentName) on \(signs.member) kept logging." }
-    cause.refute(0.8, if: signs.agentOutlivedServer) {
-      "\(facts.agentName) on \(signs.member) was still running after PostgreSQL had stopped."
-    }
-    cause.refute(0.8, if: signs.outlivedChange && freeze == nil) {
-      "\(facts.agentName) on \(signs.member) was still running when another member was the leader."
+    cause.refute(0.7, if: unorderedShutdown != nil) { "PostgreSQL received a regular shutdown request." }
+    cause.refute(0.9, if: isAlive) { "\(agentOnMember) kept logging." }
+    cause.refute(0.8, if: agentOutlivedServer) { "\(agentOnMember) was still running after PostgreSQL had stopped." }
+    cause.refute(0.8, if: outlivedChange && freeze == nil) {
+      "\(agentOnMember) was still running when another member was the leader."
     }
     return cause
   }
 
-  private func outOfMemory(_ signs: LossSigns) -> Hypothesis {
-    var cause = Hypothesis(.outOfMemory, member: signs.member, component: "host")
-    let own = signs.memoryKiller == nil ? facts.of(.faultOutOfMemory, member: signs.member).first : nil
-    cause.support(0.9, by: [signs.memoryKiller]) { "The OOM killer ended a process on \(signs.member)." }
-    cause.support(0.5, by: [own]) { "PostgreSQL on \(signs.member) ran out of memory." }
-    cause.refute(0.4, if: signs.memoryKiller == nil && own == nil) { "No line mentions memory." }
-    cause.support(0.15, if: signs.exit?[.code] == "137") { "Exit code 137 can also come from the OOM killer." }
-    cause.support(0.25, if: signs.killedBackend?[.signal] == "9") { "The OOM killer also sends signal 9." }
+  private var outOfMemory: Hypothesis {
+    var cause = Hypothesis(.outOfMemory, member: member, component: "host")
+    let own = memoryKiller == nil ? facts.of(.faultOutOfMemory, member: member).first : nil
+    cause.support(0.9, by: [memoryKiller]) { "The OOM killer ended a process on \(member)." }
+    cause.support(0.5, by: [own]) { "PostgreSQL on \(member) ran out of memory." }
+    cause.refute(0.4, if: memoryKiller == nil && own == nil) { "No line mentions memory." }
+    cause.support(0.15, if: exit?[.code] == "137") { "Exit code 137 can also come from the OOM killer." }
+    cause.support(0.25, if: killedBackend?[.signal] == "9") { "The OOM killer also sends signal 9." }
     return cause
   }
 
-  private func postmasterCrash(_ signs: LossSigns) -> Hypothesis {
-    var cause = Hypothesis(.postmasterCrash, member: signs.member, component: "postgresql")
-    let isAgentThere = signs.wasAgentAtWork && signs.isAlive || signs.agentOutlivedServer
-    let hasServerLog = facts.servers[signs.member]?.hasServerLog == true
-    cause.support(hasServerLog ? 0.7 : 0.5, by: isAgentThere ? [signs.serverFoundDown] : []) {
-      "\(facts.agentName) on \(signs.member) found PostgreSQL stopped, but had not stopped it."
+  private var postmasterCrash: Hypothesis {
+    var cause = Hypothesis(.postmasterCrash, member: member, component: "postgresql")
+    let isAgentThere = wasAgentAtWork && isAlive || agentOutlivedServer
+    cause.support(hasServerLog ? 0.7 : 0.5, by: isAgentThere ? [serverFoundDown] : []) {
+      "\(agentOnMember) found PostgreSQL stopped, but had not stopped it."
     }
-    cause.support(0.5, by: isAgentThere ? [signs.uncleanStart] : []) {
+    cause.support(0.5, by: isAgentThere ? [uncleanStart] : []) {
       "PostgreSQL stopped without a clean shutdown while \(facts.agentName) kept running."
     }
-    let isKilled = signs.exit?.reason == "unit" && signs.exit?[.signal] != nil
-    cause.support(0.7, if: isKilled, by: [signs.exit]) { "The main process of PostgreSQL was killed." }
-    cause.refute(0.8, if: signs.exit != nil && !isKilled) { "The whole container stopped." }
-    cause.refute(0.5, if: signs.memoryKiller != nil) { "The OOM killer ended it." }
-    cause.refute(0.6, if: signs.killedBackend != nil) {
+    let isKilled = exit?.reason == "unit" && exit?[.signal] != nil
+    cause.support(0.7, if: isKilled, by: [exit]) { "The main process of PostgreSQL was killed." }
+    cause.refute(0.8, if: exit != nil && !isKilled) { "The whole container stopped." }
+    cause.refute(0.5, if: memoryKiller != nil) { "The OOM killer ended it." }
+    cause.refute(0.6, if: killedBackend != nil) {
       "Another server process had crashed first, and the main process stopped after it."
     }
-    cause.refute(0.8, if: signs.anyShutdown.map { $0.at <= signs.serverFoundDown?.at ?? $0.at } ?? false) {
+    cause.refute(0.8, if: anyShutdown.map { $0.at <= serverFoundDown?.at ?? $0.at } ?? false) {
       "PostgreSQL received a shutdown request."
     }
     cause.refute(0.6, if: !isAgentThere) { "\(facts.agentName) stopped logging as well." }
-    let failures = facts.of(.serverStartFailed, member: signs.member)
-    cause.refute(0.8, if: failures.first.map { $0.at < signs.serverFoundDown?.at ?? $0.at } ?? false) {
+    let failures = facts.of(.serverStartFailed, member: member)
+    cause.refute(0.8, if: failures.first.map { $0.at < serverFoundDown?.at ?? $0.at } ?? false) {
       "PostgreSQL had failed to start."
     }
-    cause.refute(0.8, if: signs.wasShutDown) { "PostgreSQL had been shut down cleanly." }
+    cause.refute(0.8, if: wasShutDown) { "PostgreSQL had been shut down cleanly." }
     return cause
   }
 
-  private func backendCrash(_ signs: LossSigns) -> Hypothesis {
-    var cause = Hypothesis(.backendCrash, member: signs.member, component: "postgresql")
-    let signal = signs.killedBackend?[.signal]
+  private var backendCrash: Hypothesis {
+    var cause = Hypothesis(.backendCrash, member: member, component: "postgresql")
+    let signal = killedBackend?[.signal]
     // A process that aborts itself has found an error first, which is more likely to be the cause.
-    cause.support(signal == "6" ? 0.5 : 0.85, if: signs.killedBackend != nil, by: [signs.killedBackend, signs.reset]) {
+    cause.support(signal == "6" ? 0.5 : 0.85, if: killedBackend != nil, by: [killedBackend, reset]) {
       "A server process crashed\(signal.map { " (signal \($0))" } ?? ""), so PostgreSQL ended all sessions."
     }
-    cause.refute(0.5, if: signs.memoryKiller != nil) { "The OOM killer had ended that process." }
-    cause.refute(0.5, if: !facts.of(.faultDiskFull, member: signs.member).isEmpty) {
+    cause.refute(0.5, if: memoryKiller != nil) { "The OOM killer had ended that process." }
+    cause.refute(0.5, if: !facts.of(.faultDiskFull, member: member).isEmpty) {
       "The process stopped itself because the disk was full."
     }
-    cause.refute(0.5, if: facts.of(.faultOther, member: signs.member).contains { $0.reason == "storage" }) {
+    cause.refute(0.5, if: facts.of(.faultOther, member: member).contains { $0.reason == "storage" }) {
       "The process stopped itself because of a disk error."
     }
     return cause
   }
 
-  private func patroniStalled(_ signs: LossSigns) -> Hypothesis {
-    var cause = Hypothesis(.patroniStalled, member: signs.member, component: facts.manager.component)
+  private var patroniStalled: Hypothesis {
+    var cause = Hypothesis(.patroniStalled, member: member, component: facts.manager.component)
     guard let stall = facts.agentStall else { return cause }
-    let last = facts.agents[signs.member]?.signs.last(upTo: stall.silence.from)
+    let last = facts.agents[member]?.signs.last(upTo: stall.silence.from)
     cause.support(stall.isDead == nil ? 0.55 : 0.85, if: true, by: [last, stall.lifeSign]) {
-      "\(facts.agentName) on \(signs.member) logged nothing\(stall.silence.lengthText) while PostgreSQL kept running "
-        + "as primary."
+      "\(agentOnMember) logged nothing\(stall.silence.lengthText) while PostgreSQL kept running as primary."
     }
     cause.refute(0.8, if: stall.isDead == true) { "\(facts.agentName) was dead, not frozen." }
     return cause
   }
 
-  private func patroniStopped(_ signs: LossSigns) -> Hypothesis {
-    var cause = Hypothesis(.patroniStopped, member: signs.member, component: facts.manager.component)
+  private var patroniStopped: Hypothesis {
+    var cause = Hypothesis(.patroniStopped, member: member, component: facts.manager.component)
     if let stall = facts.agentStall, stall.isDead != false {
       let isDead = stall.isDead == true
       cause.support(isDead ? 0.85 : 0.45, if: true, by: [stall.killed, stall.lifeSign]) {
-        "\(facts.agentName) on \(signs.member) was \(isDead ? "dead" : "dead or frozen")\(stall.silence.lengthText) "
+        "\(agentOnMember) was \(isDead ? "dead" : "dead or frozen")\(stall.silence.lengthText) "
           + "while PostgreSQL kept running as primary."
       }
     }
-    cause.support(0.65, by: [signs.agentExit]) {
-      let signal = signs.agentExit?[.signal].map { "was killed by signal \($0)" }
-      return "\(facts.agentName) on \(signs.member) "
-        + "\(signal ?? "exited with status \(signs.agentExit?[.code] ?? "?")")."
+    cause.support(0.65, by: [agentExit]) {
+      let signal = agentExit?[.signal].map { "was killed by signal \($0)" }
+      return "\(agentOnMember) \(signal ?? "exited with status \(agentExit?[.code] ?? "?")")."
     }
-    cause.support(0.6, by: signs.agentExit == nil ? [signs.agentStopping] : []) {
-      "\(facts.agentName) on \(signs.member) was shut down cleanly."
-    }
-    cause.support(0.3, by: [signs.unorderedShutdown]) {
+    cause.support(0.6, by: agentExit == nil ? [agentStopping] : []) { "\(agentOnMember) was shut down cleanly." }
+    cause.support(0.3, by: [unorderedShutdown]) {
       "PostgreSQL received a shutdown request, as it does when \(facts.agentName) is stopped."
     }
-    cause.support(0.3, by: signs.releaseReason == nil ? [signs.released] : []) {
+    cause.support(0.3, by: releaseReason == nil ? [released] : []) {
       "\(facts.agentName) released the leader lock, as it does when it is stopped."
     }
-    cause.refute(0.8, if: signs.isAlive) { "\(facts.agentName) on \(signs.member) kept logging." }
-    cause.refute(0.7, if: signs.agentOutlivedServer) {
-      "\(facts.agentName) on \(signs.member) was still running after PostgreSQL had stopped."
-    }
-    cause.refute(0.4, if: signs.memoryKiller != nil) { "The OOM killer ended it." }
-    cause.refute(0.3, if: signs.exit != nil) { "The whole container stopped." }
+    cause.refute(0.8, if: isAlive) { "\(agentOnMember) kept logging." }
+    cause.refute(0.7, if: agentOutlivedServer) { "\(agentOnMember) was still running after PostgreSQL had stopped." }
+    cause.refute(0.4, if: memoryKiller != nil) { "The OOM killer ended it." }
+    cause.refute(0.3, if: exit != nil) { "The whole container stopped." }
     return cause
   }
 
-  private func postgresStalled(_ signs: LossSigns) -> Hypothesis {
-    var cause = Hypothesis(.postgresStalled, member: signs.member, component: "postgresql")
-    let lines = facts.observations.stallSigns(of: signs.member, in: facts.window)
+  private var postgresStalled: Hypothesis {
+    var cause = Hypothesis(.postgresStalled, member: member, component: "postgresql")
+    let lines = facts.observations.stallSigns(of: member, in: facts.window)
     // Without the server's own log, a known reason for its silence cannot be excluded.
-    let hasServerLog = facts.servers[signs.member]?.hasServerLog == true
-    cause.support(hasServerLog ? 0.75 : 0.5, if: lines.count >= 2, by: [lines.first, lines.last]) {
-      "PostgreSQL on \(signs.member) was running but did not answer \(facts.agentName)."
+    cause.support(hasServerLog ? 0.75 : 0.5, if: lines.count >= 2, by: lines.ends) {
+      "PostgreSQL on \(member) was running but did not answer \(facts.agentName)."
     }
-    let hasStopped = signs.anyShutdown != nil || signs.serverFoundDown != nil || signs.killedBackend != nil
+    let hasStopped = anyShutdown != nil || serverFoundDown != nil || killedBackend != nil
     cause.refute(0.7, if: hasStopped) { "The log shows that PostgreSQL stopped." }
     return cause
   }
 
-  private func dataLost(_ signs: LossSigns) -> Hypothesis {
-    var cause = Hypothesis(.dataDirectoryLost, member: signs.member, component: "postgresql")
-    cause.support(0.85, by: [facts.of(.faultDataLost, member: signs.member).first]) {
+  private var dataLost: Hypothesis {
+    var cause = Hypothesis(.dataDirectoryLost, member: member, component: "postgresql")
+    cause.support(0.85, by: [facts.of(.faultDataLost, member: member).first]) {
       "The data directory is missing or cannot be read."
     }
     cause.support(0.8, by: [facts.recreation]) { "Patroni found no data, and created a new cluster." }
-    cause.support(0.8, by: [facts.emptyLeader].filter { $0?.member == signs.member }) {
-      "\(signs.member) held the leader lock but has no data any more."
+    cause.support(0.8, by: [facts.emptyLeader].filter { $0?.member == member }) {
+      "\(member) held the leader lock but has no data any more."
     }
-    cause.refute(0.5, if: !facts.of(.faultDataCorrupt, member: signs.member).isEmpty) {
+    cause.refute(0.5, if: !facts.of(.faultDataCorrupt, member: member).isEmpty) {
       "The files exist, but they are damaged."
     }
     return cause

@@ -117,15 +117,15 @@ extension RootCauseReader {
 
   /// No member may lead without the DCS, so none passes the proxy's health check.
   private var storeGone: Hypothesis {
-    let (losses, store) = (facts.storeLossesOfAll, facts.store.name ?? "dcs")
+    let losses = facts.storeLossesOfAll
     let hasNoQuorum = facts.store.withoutQuorum.contains { $0.window.overlaps(facts.window) }
     if losses.count == 1, let member = losses[0].member, !hasNoQuorum {
       // One member's log does not show whether the others had lost the DCS, too.
-      var cause = Hypothesis(.dcsUnreachable, member: member, component: store)
+      var cause = Hypothesis(.dcsUnreachable, member: member, component: facts.storeComponent)
       cause.support(0.5, by: losses) { "\(member) could not use the DCS, so it could not be the leader." }
       return cause
     }
-    var cause = Hypothesis(.dcsQuorumLost, component: store)
+    var cause = Hypothesis(.dcsQuorumLost, component: facts.storeComponent)
     cause.support(0.75, by: losses) { "No member could use the DCS, so none could be the leader." }
     return cause
   }

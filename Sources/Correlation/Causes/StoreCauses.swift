@@ -20,85 +20,16 @@ extension RootCauseReader {
       See dcs_slow, proxy_flapping, fix_network
     """
 
-  var storeCauses: [Hypothesis] {
-    (StoreSigns(facts).map { [quorumLost($0), partition($0), unreachable($0), slow($0)] } ?? []) + [refused]
-  }
+  var storeCauses: [Hypothesis] { (StoreSigns(facts)?.causes ?? []) + [refused] }
 
   /// The DCS works but refuses what an agent asks for.
   private var refused: Hypothesis {
     let line = facts.storeRefusal
-    var cause = Hypothesis(.authenticationFailure, member: line?.member, component: storeName)
+    var cause = Hypothesis(.authenticationFailure, member: line?.member, component: facts.storeComponent)
     cause.support(0.8, by: [line]) {
       let reason = line.flatMap(StoreRefusal.init)?.reason ?? ""
       return "\(line?.member ?? "A member") cannot use the DCS: \(reason)."
     }
-    return cause
-  }
-
-  private var storeName: String { facts.store.name ?? "dcs" }
-
-  private func quorumLost(_ signs: StoreSigns) -> Hypothesis {
-    var cause = Hypothesis(.dcsQuorumLost, component: storeName)
-    cause.support(0.75, by: [signs.quorum]) { "The DCS had no leader." }
-    cause.support(0.6, if: signs.losses.count > 1, by: signs.losses) {
-      "\(signs.losses.count) members of the DCS stopped or became unreachable."
-    }
-    cause.support(0.55, if: signs.isEverybody, by: [signs.own]) {
-      "All members in the log lost the DCS at the same time."
-    }
-    cause.refute(0.6, if: signs.isStoreWell) { "The log of the DCS shows that it kept its leader." }
-    cause.refute(0.8, if: signs.affected.isEmpty && !signs.others.isEmpty) {
-      "\(signs.others.joined(separator: ", ")) could still use the DCS."
-    }
-    cause.refute(0.6, if: signs.isUsedByNext) {
-      "Another member took the leader lock in the meantime, so the DCS had a quorum."
-    }
-    return cause
-  }
-
-  private func partition(_ signs: StoreSigns) -> Hypothesis {
-    var cause = Hypothesis(.networkPartition, member: signs.member, component: "network")
-    let isAlone = signs.affected.isEmpty && signs.isStoreUsed
-    cause.support(0.6, if: isAlone, by: [signs.own, signs.gaveUp]) {
-      "Only \(signs.member) lost the DCS; \(signs.others.joined(separator: ", ")) could still use it."
-    }
-    cause.support(0.45, if: !isAlone && signs.isUsedByNext, by: [signs.own, signs.gaveUp]) {
-      "\(signs.member) lost the DCS while another member took the leader lock there."
-    }
-    let peer = facts.of(.candidatePeerUnreachable).first { $0[.member] == signs.member || $0.member == signs.member }
-    cause.support(0.3, by: [peer]) { "The members could not reach each other either." }
-    cause.refute(0.6, if: signs.quorum != nil && facts.change == nil) {
-      "The DCS had no leader, so no member could use it."
-    }
-    cause.refute(0.7, if: signs.fellSilent) { Self.silence(of: signs.member) }
-    return cause
-  }
-
-  private func unreachable(_ signs: StoreSigns) -> Hypothesis {
-    var cause = Hypothesis(.dcsUnreachable, member: signs.member, component: storeName)
-    cause.support(0.5, by: [signs.own, signs.gaveUp]) {
-      signs.isRenewalOnly
-        ? "\(signs.member) could not renew the leader lock in the DCS."
-        : "\(signs.member) could not \(signs.own?.isAnswerOfStore == true ? "use" : "reach") the DCS."
-    }
-    cause.refute(0.3, if: signs.isEverybody) { "All other members lost it as well." }
-    cause.refute(0.7, if: signs.fellSilent) { Self.silence(of: signs.member) }
-    return cause
-  }
-
-  private static func silence(of member: String) -> String {
-    "The log of \(member) stops at once, but a member that only loses the DCS keeps logging."
-  }
-
-  private func slow(_ signs: StoreSigns) -> Hypothesis {
-    var cause = Hypothesis(.dcsSlow, component: storeName)
-    let slow = facts.occurrences.of(.dcsSlow, in: Window(from: facts.start - 60, to: facts.window.to))
-    guard slow.count >= 3 else { return cause }
-    cause.support(0.35, by: [slow.first, slow.last]) { "The DCS answered slowly \(slow.count) times." }
-    cause.support(0.45, if: signs.isStoreWell, by: [slow.last]) {
-      "The DCS kept its leader, so it was available but slow."
-    }
-    cause.refute(0.3, if: signs.quorum != nil) { "The DCS had lost its leader, which explains the slow answers." }
     return cause
   }
 
@@ -109,11 +40,7 @@ extension RootCauseReader {
     var cause = Hypothesis(.networkDegraded, member: facts.subject, component: "network")
     let timeouts = timeoutsByConnection
     let lines = timeouts.values.flatMap { $0 }.sorted { $0.index < $1.index }
-    cause.support(
-      timeouts.count >= 3 ? 0.7 : 0.55,
-      if: timeouts.count >= 2 && recoveries >= 2,
-      by: [lines.first, lines.last]
-    ) {
+    cause.support(timeouts.count >= 3 ? 0.7 : 0.55, if: timeouts.count >= 2 && recoveries >= 2, by: lines.ends) {
       "\(lines.count) timeouts hit \(timeouts.keys.sorted().joined(separator: ", ")), with recoveries in between."
     }
     let hasStopped = facts.of(.runtimeExited).contains { $0.member == facts.subject }
@@ -152,6 +79,7 @@ extension RootCauseReader {
 
 /// What the lines say about the DCS while the old primary could not use it.
 private struct StoreSigns {
+  let facts: IncidentFacts
   let member: String
   let own: Occurrence?
   let gaveUp: Occurrence?
@@ -174,10 +102,11 @@ private struct StoreSigns {
     let fault = facts.milestones.faultAt ?? facts.start
     let until = facts.milestones.leaderElectedAt ?? facts.window.to ?? fault
     let span = Window(from: fault - 20, to: until)
-    let outage = facts.store.outage(of: member, in: span, observations: facts.observations)
+    let outage = facts.observations.storeOutage(of: member, in: span)
     let gaveUp = facts.demotionsWithoutStore(of: member).first
     // Only a member that still uses the DCS after the loss proves that the DCS was available.
     guard let loss = outage?.by ?? gaveUp else { return nil }
+    self.facts = facts
     self.member = member
     own = outage?.by
     self.gaveUp = gaveUp
@@ -205,19 +134,76 @@ private struct StoreSigns {
 
   /// Whether all members in the log lost the DCS.
   var isEverybody: Bool { !affected.isEmpty && affected.count == others.count }
-}
 
-extension StoreHistory {
-  /// The member's own time without the DCS; if its log is missing, what another member saw.
-  func outage(of member: String, in span: Window, observations: Observations) -> (
-    member: String, window: Window, by: Occurrence
-  )? {
-    let own = unreachable(for: member, in: span).first
-    return own ?? (observations.isHeard(member) ? nil : unreachable.first { $0.window.overlaps(span) })
+  var causes: [Hypothesis] { [quorumLost, partition, unreachable, slow] }
+
+  private var quorumLost: Hypothesis {
+    var cause = Hypothesis(.dcsQuorumLost, component: facts.storeComponent)
+    cause.support(0.75, by: [quorum]) { "The DCS had no leader." }
+    cause.support(0.6, if: losses.count > 1, by: losses) {
+      "\(losses.count) members of the DCS stopped or became unreachable."
+    }
+    cause.support(0.55, if: isEverybody, by: [own]) { "All members in the log lost the DCS at the same time." }
+    cause.refute(0.6, if: isStoreWell) { "The log of the DCS shows that it kept its leader." }
+    cause.refute(0.8, if: affected.isEmpty && !others.isEmpty) {
+      "\(others.joined(separator: ", ")) could still use the DCS."
+    }
+    cause.refute(0.6, if: isUsedByNext) {
+      "Another member took the leader lock in the meantime, so the DCS had a quorum."
+    }
+    return cause
+  }
+
+  private var partition: Hypothesis {
+    var cause = Hypothesis(.networkPartition, member: member, component: "network")
+    let isAlone = affected.isEmpty && isStoreUsed
+    cause.support(0.6, if: isAlone, by: [own, gaveUp]) {
+      "Only \(member) lost the DCS; \(others.joined(separator: ", ")) could still use it."
+    }
+    cause.support(0.45, if: !isAlone && isUsedByNext, by: [own, gaveUp]) {
+      "\(member) lost the DCS while another member took the leader lock there."
+    }
+    let peer = facts.of(.candidatePeerUnreachable).first { $0[.member] == member || $0.member == member }
+    cause.support(0.3, by: [peer]) { "The members could not reach each other either." }
+    cause.refute(0.6, if: quorum != nil && facts.change == nil) { "The DCS had no leader, so no member could use it." }
+    cause.refute(0.7, if: fellSilent) { silence }
+    return cause
+  }
+
+  private var unreachable: Hypothesis {
+    var cause = Hypothesis(.dcsUnreachable, member: member, component: facts.storeComponent)
+    cause.support(0.5, by: [own, gaveUp]) {
+      isRenewalOnly
+        ? "\(member) could not renew the leader lock in the DCS."
+        : "\(member) could not \(own?.isAnswerOfStore == true ? "use" : "reach") the DCS."
+    }
+    cause.refute(0.3, if: isEverybody) { "All other members lost it as well." }
+    cause.refute(0.7, if: fellSilent) { silence }
+    return cause
+  }
+
+  private var silence: String {
+    "The log of \(member) stops at once, but a member that only loses the DCS keeps logging."
+  }
+
+  private var slow: Hypothesis {
+    var cause = Hypothesis(.dcsSlow, component: facts.storeComponent)
+    let lines = facts.occurrences.of(.dcsSlow, in: Window(from: facts.start - 60, to: facts.window.to))
+    guard lines.count >= 3 else { return cause }
+    cause.support(0.35, by: lines.ends) { "The DCS answered slowly \(lines.count) times." }
+    cause.support(0.45, if: isStoreWell, by: [lines.last]) { "The DCS kept its leader, so it was available but slow." }
+    cause.refute(0.3, if: quorum != nil) { "The DCS had lost its leader, which explains the slow answers." }
+    return cause
   }
 }
 
 extension Observations {
+  /// The member's own time without the DCS; if its log is missing, what another member saw.
+  func storeOutage(of member: String, in span: Window) -> (member: String, window: Window, by: Occurrence)? {
+    let own = store.unreachable(for: member, in: span).first
+    return own ?? (isHeard(member) ? nil : store.unreachable.first { $0.window.overlaps(span) })
+  }
+
   /// Whether the log of the DCS covers a span and shows that it kept its leader and its members.
   func isStoreWell(in span: Window) -> Bool {
     !store.withoutQuorum.contains { $0.window.overlaps(span) } && store.losses(around: span).isEmpty
@@ -226,6 +212,8 @@ extension Observations {
 }
 
 extension IncidentFacts {
+  var storeComponent: String { observations.store.name ?? "dcs" }
+
   /// The members whose agents' logs are there.
   var membersWithAgentLog: [String] {
     observations.directory.members.filter { observations.agents[$0]?.signs.isEmpty == false }

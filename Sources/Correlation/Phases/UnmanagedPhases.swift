@@ -30,9 +30,7 @@ extension PhaseReader {
     """
 
   var storeOutages: [Phase] {
-    let witness = facts.oldPrimary.flatMap {
-      facts.store.outage(of: $0, in: facts.window, observations: facts.observations)
-    }
+    let witness = facts.oldPrimary.flatMap { facts.observations.storeOutage(of: $0, in: facts.window) }
     guard let member = witness?.member else { return [] }
     return facts.store.unreachable(for: member, in: facts.window).map { span in
       phase(
