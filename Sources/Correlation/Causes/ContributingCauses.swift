@@ -8,10 +8,8 @@ extension RootCauseReader {
     let found = findings.compactMap { finding in
       code(for: finding.code).map { ContributingCause(code: $0, explanation: finding.summary) }
     }
-    return (found + restarts).reduce(into: []) { causes, cause in
-      let isKnown = cause.code == .cause(rootCause) || causes.contains { $0.code == cause.code }
-      if !isKnown { causes.append(cause) }
-    }
+    var known: Set<ContributingCode> = [.cause(rootCause)]
+    return (found + restarts).filter { known.insert($0.code).inserted }
   }
 
   private func code(for finding: FindingCode) -> ContributingCode? {

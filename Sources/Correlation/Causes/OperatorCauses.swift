@@ -58,12 +58,9 @@ extension RootCauseReader {
 
   /// The leader stepped down on request, but no other member stayed the leader in its place.
   private var failedHandover: Hypothesis? {
+    let near = Window(from: facts.start - 15, to: facts.start + 5)
     guard facts.change?.request == nil, let old = facts.oldPrimary,
-      let step = facts.occurrences.first(
-        .operatorProceeding,
-        member: old,
-        in: Window(from: facts.start - 15, to: facts.start + 5)
-      )
+      let step = facts.occurrences.first(.operatorProceeding, member: old, in: near)
     else { return nil }
     let request = facts.occurrences.last(.operatorRequested, in: Window(from: step.at - 90, to: step.at))
     let isFailover = request?[.action] == "failover"

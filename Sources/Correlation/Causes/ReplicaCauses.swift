@@ -53,9 +53,7 @@ extension RootCauseReader {
     let own = facts.of(.timelineDiverged, .rewindDiverged, .rewindFailed).first {
       $0.member == nil || $0.member == facts.subject
     }
-    cause.support(isAlone ? 0.5 : 0.7, by: [own]) {
-      "The data of \(name) has diverged from its upstream."
-    }
+    cause.support(isAlone ? 0.5 : 0.7, by: [own]) { "The data of \(name) has diverged from its upstream." }
     cause.support(0.2, by: [facts.of(.rewindFailed).last { $0[.error] != nil }]) { "pg_rewind could not repair it." }
     cause.support(0.6, by: [facts.lastingLeads.first]) { "The upstream has less WAL than \(name)." }
     cause.refute(0.8, if: !facts.of(.faultSystemIDMismatch).isEmpty) { "The data belongs to another cluster." }

@@ -4,21 +4,18 @@ import Model
 
 extension RootCauseReader {
   var resourceCauses: [Hypothesis] {
-    let (full, slots, memory) = (
-      shortages(.faultDiskFull), shortages(.faultConnectionsExhausted), shortages(.faultOutOfMemory)
-    )
+    let full = shortages(.faultDiskFull)
     var disk = Hypothesis(.diskFull, member: full.first?.member ?? facts.subject, component: "postgresql")
     disk.support(0.9, by: [full.first, full.last]) { "The disk was full." }
-    var connections = Hypothesis(
-      .connectionsExhausted,
-      member: slots.first?.member ?? facts.subject,
-      component: "postgresql"
-    )
+    let slots = shortages(.faultConnectionsExhausted)
+    let refusing = slots.first?.member ?? facts.subject
+    var connections = Hypothesis(.connectionsExhausted, member: refusing, component: "postgresql")
     connections.support(facts.kind == .saturation ? 0.9 : 0.3, by: [slots.first, slots.last]) {
       "Connection slots ran out; \(slots.refusedConnections)."
     }
-    var host = Hypothesis(.outOfMemory, member: memory.first?.member ?? facts.subject, component: "host")
-    host.support(0.6, by: facts.kind == .saturation ? [memory.first] : []) { "Memory ran out." }
+    let memory = shortages(.faultOutOfMemory).first
+    var host = Hypothesis(.outOfMemory, member: memory?.member ?? facts.subject, component: "host")
+    host.support(0.6, by: facts.kind == .saturation ? [memory] : []) { "Memory ran out." }
     // The kernel also complains about empty floppy and CD drives.
     let errors = shortages(.faultOther).filter {
       $0.reason == "storage" && !$0.text.holds("dev fd") && !$0.text.holds("dev sr")

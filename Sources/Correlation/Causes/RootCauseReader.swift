@@ -3,8 +3,7 @@ import Model
 /// Ranks the hypotheses for this kind of incident and reports the best one with the runners-up.
 struct RootCauseReader {
   static let meanings = [
-    primaryMeanings, networkMeanings, operatorMeanings, replicaMeanings, startMeanings,
-    routingMeanings, unknown,
+    primaryMeanings, networkMeanings, operatorMeanings, replicaMeanings, startMeanings, routingMeanings, unknown,
   ]
 
   let facts: IncidentFacts

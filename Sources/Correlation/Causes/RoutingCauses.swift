@@ -43,6 +43,7 @@ extension RootCauseReader {
   var programCauses: [Hypothesis] { [proxyRestart, poolerRestart] }
 
   private var leader: String? { facts.leadership.leader(at: facts.start) }
+  private var firstError: Instant { facts.milestones.firstErrorAt ?? facts.start + 5 }
 
   private var proxyRestart: Hypothesis {
     var cause = Hypothesis(.proxyRestart, component: "haproxy")
@@ -59,8 +60,7 @@ extension RootCauseReader {
 
   /// The end of a program's container or service that came before the clients' first error.
   private func exit(of program: ComponentRole) -> Occurrence? {
-    let end = facts.milestones.firstErrorAt ?? facts.start + 5
-    return facts.occurrences.of(.runtimeExited, in: Window(from: facts.window.from, to: end + 1)).last {
+    facts.occurrences.of(.runtimeExited, in: Window(from: facts.window.from, to: firstError + 1)).last {
       facts.observations.entrance(endedBy: $0) == program
     }
   }
@@ -73,8 +73,7 @@ extension RootCauseReader {
     }
     let exit = downs.isEmpty ? exit(of: .pooler) : nil
     cause.support(0.85, by: [exit]) { "The pooler \(exit?.ending ?? "stopped")." }
-    let failure = facts.milestones.firstErrorAt ?? facts.start + 5
-    let paused = facts.occurrences.last(.poolerPaused, in: Window(from: facts.start - 10, to: failure))
+    let paused = facts.occurrences.last(.poolerPaused, in: Window(from: facts.start - 10, to: firstError))
     let end = paused.flatMap { facts.observations.end(ofPause: $0) }
     cause.support(0.85, if: paused != nil && end.map { $0.at > facts.start } ?? true, by: [paused, end]) {
       "Somebody paused the pooler, so clients had to wait"
@@ -146,8 +145,8 @@ extension RootCauseReader {
         && !facts.proxies.readBackends.contains($0.backend)
     }
     cause.support(0.4, by: [wrong?.by]) { "The proxy had just marked \(wrong?.server ?? "") UP." }
-    let refusing = Set(facts.of(.serverRefusedWrite).compactMap(\.member))
-    cause.refute(0.9, if: refusing == [leader]) { "\(leader) itself refused the writes." }
+    let isOwn = facts.observations.isAloneInRefusingWrites(leader, in: facts.window)
+    cause.refute(0.9, if: isOwn) { "\(leader) itself refused the writes." }
     return cause
   }
 

@@ -223,9 +223,7 @@ extension IncidentFacts {
   var storeLossesOfAll: [Occurrence] {
     let span = Window(from: start - 60, to: start + 10)
     let losses = membersWithAgentLog.compactMap { observations.store.unreachable(for: $0, in: span).first?.by }
-    let leader = observations.leadership.leader(at: start)
-    let isLed = leader.map { observations.serverState(of: $0, at: start).isWritable } ?? false
-    return losses.count == membersWithAgentLog.count && !isLed ? losses : []
+    return losses.count == membersWithAgentLog.count && observations.writableLeader(at: start) == nil ? losses : []
   }
 
   /// The lines in which a leader, or the given one, steps down because it could not use the DCS.

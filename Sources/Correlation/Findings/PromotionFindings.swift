@@ -76,8 +76,8 @@ extension FindingDetectors {
 
   var timelineSwitch: Finding? {
     let timelines = TimelineIDs(facts: facts)
-    guard let line = timelines.by ?? facts.of(.timelineSelected).last, let timeline = line[.timeline],
-      line.kind == .timelineSelected || timelines.from != nil
+    guard let line = timelines?.by ?? facts.of(.timelineSelected).last, let timeline = line[.timeline],
+      line.kind == .timelineSelected || timelines?.from != nil
     else { return nil }
     let member = line.kind == .timelineSelected ? line.member : facts.newPrimary
     return facts.finding(.timelineSwitch, .info, member: member, by: [line]) {

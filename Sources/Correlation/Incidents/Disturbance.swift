@@ -47,6 +47,8 @@ public struct Disturbance: Hashable, Sendable {
 
   public var start: Instant { window.from }
 
+  var change: LeadershipChange? { if case .leadershipChange(let change) = kind { change } else { nil } }
+
   /// Whether no server accepts writes while it lasts.
   var stopsWrites: Bool {
     switch kind {

@@ -19,7 +19,9 @@ struct DualPrimaryReader {
     guard end.seconds(since: newSpan.from) > 0.5,
       let proof = signOfLife(of: change.oldPrimary, after: newSpan.from, until: end)
     else { return nil }
-    let isProven = oldSpan.to != nil && isProof(proof, of: newSpan)
+    // The line must be later than the new primary's first write access in spite of both clocks' uncertainty.
+    let doubt = newSpan.began.map { observations.clockDoubt(between: proof, $0) } ?? 0
+    let isProven = oldSpan.to != nil && proof.earliest > (newSpan.began?.latest ?? newSpan.from) + doubt
     let isFrozen = isProven && mayHaveBeenFrozen(change.oldPrimary, at: newSpan.from)
     return PrimaryOverlap(
       window: Window(from: isFrozen ? proof.at : newSpan.from, to: oldSpan.to ?? newSpan.to),
@@ -62,7 +64,7 @@ struct DualPrimaryReader {
     if isAgain { return .unknown }
     // In a planned change, the new leader takes the lock only after the old one has stopped.
     let isOrdered = change.isPlanned && end.at <= newSpan.from
-    return isOrdered || end.latest <= Self.earliest(newSpan) ? .excluded : .possible
+    return isOrdered || end.latest <= (newSpan.began?.earliest ?? newSpan.from) ? .excluded : .possible
   }
 
   /// The last span in which the old primary accepted writes before the new one did, and the first one of the new
@@ -91,15 +93,6 @@ struct DualPrimaryReader {
       && members.count { observations.servers[$0]?.writableSpans.isEmpty == false } <= 1
   }
 
-  /// Whether a line is certainly later than the new primary's first write access, in spite of both clocks' uncertainty.
-  private func isProof(_ line: Occurrence, of span: ServerSpan) -> Bool {
-    let doubt = span.began.map { observations.clockDoubt(between: line, $0) } ?? 0
-    return line.earliest > Self.latest(span).advanced(bySeconds: doubt)
-  }
-
-  private static func earliest(_ span: ServerSpan) -> Instant { span.began?.earliest ?? span.from }
-  private static func latest(_ span: ServerSpan) -> Instant { span.began?.latest ?? span.from }
-
   /// A line that shows the old primary still running as primary after the new one had become writable.
   private func signOfLife(of old: String, after start: Instant, until end: Instant) -> Occurrence? {
     let window = Window(from: start + 0.2, to: end)
@@ -113,8 +106,7 @@ struct DualPrimaryReader {
         return !observations.occurrences.contains(.leaderDemoting, member: old, in: before)
       }
       if occurrence.kind == .leaderAcquired, occurrence.reason == "already_primary" { return true }
-      return occurrence.role == .server && occurrence.hasOwnTime && occurrence.earliest > start
-        && occurrence.at < end
+      return occurrence.role == .server && occurrence.hasOwnTime && occurrence.earliest > start && occurrence.at < end
         && !Self.isBeginning(occurrence.kind)
     }
   }

@@ -23,7 +23,7 @@ struct IncidentAnalyst {
     let end = facts.end.flatMap { $0.isDated ? $0 : nil }
     let path = CriticalPath(facts: facts, outage: impact.writeOutage, values: values)
     return Incident(
-      id: identifier,
+      id: Incident.identifier(cluster: clusterName, kind: facts.kind, startedAt: facts.start),
       kind: facts.kind,
       status: facts.status,
       severity: severity(impact, rootCause.code),
@@ -36,8 +36,8 @@ struct IncidentAnalyst {
       milestones: facts.milestones,
       oldPrimary: facts.oldPrimary,
       newPrimary: facts.newPrimary,
-      timelineFrom: timelines.from,
-      timelineTo: timelines.to,
+      timelineFrom: timelines?.from,
+      timelineTo: timelines?.to,
       impact: impact,
       phases: PhaseReader(facts: facts, path: path).phases(),
       downtime: DowntimeReader(path: path).segments(),
@@ -45,10 +45,6 @@ struct IncidentAnalyst {
       timeline: StoryTeller(facts: facts).timeline(),
       findings: findings
     )
-  }
-
-  private var identifier: String {
-    Incident.identifier(cluster: clusterName, kind: facts.kind, startedAt: facts.start)
   }
 
   private func severity(_ impact: Impact, _ cause: RootCauseCode) -> Severity {
@@ -72,13 +68,12 @@ struct TimelineIDs {
   /// Lines in which standbys name the primary's timeline.
   private static let followers: [EventKind] = [.timelineOfLeader, .replicationStreaming, .timelineFetching]
 
-  init(facts: IncidentFacts) {
-    guard let change = facts.change else {
-      (from, to, by) = (nil, nil, nil)
-      return
-    }
+  /// Nil if the leader did not change.
+  init?(facts: IncidentFacts) {
+    guard let change = facts.change else { return nil }
+    let window = Window(from: change.faultAt, to: facts.window.to)
     let occurrences = facts.occurrences
-    let reported = occurrences.of(Self.followers, in: Window(from: change.faultAt, to: facts.window.to))
+    let reported = occurrences.of(Self.followers, in: window)
       .filter { !$0.isSaidByUpstream && $0.member != change.newPrimary }
     let newest = reported.compactMap { $0.integer(.timeline) }.max()
     let selected = facts.of(.timelineSelected).last ?? reported.first { $0.integer(.timeline) == newest }
@@ -93,7 +88,7 @@ struct TimelineIDs {
       line.at < start && line.integer(.timeline).map { $0 < new ?? .max } == true
     }
     // The old primary comes back with the timeline that it had before.
-    let left = occurrences.first(.timelineLocal, .timelineEnded, in: Window(from: change.faultAt, to: facts.window.to))
+    let left = occurrences.first(.timelineLocal, .timelineEnded, in: window)
     from = (known ?? left).flatMap { $0.integer(.timeline) }.flatMap { $0 < new ?? .max ? $0 : nil }
   }
 }

@@ -4,7 +4,6 @@ import Model
 struct IncidentClassifier {
   let draft: IncidentDraft
   let observations: Observations
-  let milestones: Milestones
 
   var kind: IncidentKind {
     if let change = draft.changes.last { return kind(of: change) }
@@ -66,13 +65,9 @@ struct IncidentClassifier {
     let failures = draft.all(.client).flatMap(\.evidence).filter { $0.kind == .clientWriteFailed }
     let refusals = failures.filter { $0.reason == "read_only" }
     guard let first = refusals.first, refusals.count * 2 > failures.count,
-      let leader = observations.leadership.leader(at: first.at)
+      let leader = observations.writableLeader(at: first.at)
     else { return false }
-    let refusing = Set(
-      observations.occurrences.of(.serverRefusedWrite, in: Window(from: draft.start, to: draft.serviceEnd))
-        .compactMap(\.member)
-    )
-    return observations.serverState(of: leader, at: first.at).isWritable && refusing != [leader]
+    return !observations.isAloneInRefusingWrites(leader, in: draft.trouble)
   }
 
   /// Clients failed and no component reports why: the state of the primary decides, then the pooler's complaints.
@@ -89,7 +84,9 @@ struct IncidentClassifier {
   /// A pooler that loses its servers is not at fault. If the log has no pooler but a proxy without complaints, a pooler
   /// is the more likely cause.
   private var kindBeforePrimary: IncidentKind {
-    if !poolerLosses.isEmpty { return .routingOutage }
+    let closed = observations.poolers.serverClosed.within(draft.trouble.widened(bySeconds: 1))
+    let isCutOff = closed.contains { ["crashed", "connect_failed", "connect_timeout"].contains($0.reason ?? "") }
+    if isCutOff { return .routingOutage }
     if isPoolerComplaining { return .poolerOutage }
     let occurrences = observations.occurrences
     let hasProxy = occurrences.contains(.proxyStarting, .proxyServerUp, .proxyServerDown, .proxyConnected)
@@ -97,23 +94,12 @@ struct IncidentClassifier {
     return hasProxy && !hasPooler ? .poolerOutage : .routingOutage
   }
 
-  private var window: Window { Window(from: draft.start, to: draft.serviceEnd) }
-
   private var primary: PrimaryAttestation? {
     observations.leadership.leader(at: draft.start)
-      .map { PrimaryAttestation(leader: $0, window: window, observations: observations) }
+      .map { PrimaryAttestation(leader: $0, window: draft.trouble, observations: observations) }
   }
 
-  private var isPoolerComplaining: Bool {
-    !observations.poolers.clientsFailed.within(window).isEmpty
-  }
-
-  /// Server connections that the pooler lost or could not open.
-  private var poolerLosses: [Occurrence] {
-    observations.poolers.serverClosed.within(window.widened(bySeconds: 1)).filter {
-      ["crashed", "connect_failed", "connect_timeout"].contains($0.reason ?? "")
-    }
-  }
+  private var isPoolerComplaining: Bool { !observations.poolers.clientsFailed.within(draft.trouble).isEmpty }
 }
 
 /// Whether an incident is over at the end of the log, and since when.
@@ -121,7 +107,7 @@ struct IncidentOutcome {
   let status: IncidentStatus
   let end: Instant?
 
-  init(draft: IncidentDraft, milestones: Milestones, kind: IncidentKind, observations: Observations) {
+  init(draft: IncidentDraft, milestones: Milestones, observations: Observations) {
     guard let service = draft.serviceEnd else {
       status = draft.isReplicaOnly ? .degraded : .ongoing
       end = draft.isReplicaOnly ? observations.lastAt : nil
@@ -138,12 +124,8 @@ struct IncidentOutcome {
       end = service
       return
     }
-    if let restored = milestones.redundancyRestoredAt {
-      status = .resolved
-      end = max(service, restored)
-    } else {
-      status = .degraded
-      end = service
-    }
+    let restored = milestones.redundancyRestoredAt
+    status = restored == nil ? .degraded : .resolved
+    end = max(service, restored ?? service)
   }
 }

@@ -10,10 +10,11 @@ public struct IncidentDraft: Hashable, Sendable {
 
   public var start: Instant { disturbances.map(\.start).min() ?? Instant(milliseconds: 0) }
 
+  /// The time in which clients could not work.
+  var trouble: Window { Window(from: start, to: serviceEnd) }
+
   /// The changes of the leader, in time order.
-  public var changes: [LeadershipChange] {
-    disturbances.compactMap { if case .leadershipChange(let change) = $0.kind { change } else { nil } }
-  }
+  public var changes: [LeadershipChange] { disturbances.compactMap { $0.change } }
 
   public func all(_ kind: Disturbance.Kind) -> [Disturbance] {
     disturbances.filter { $0.kind == kind }

@@ -37,10 +37,10 @@ public struct IncidentFacts: Sendable {
     let reader = MilestoneReader(draft: draft, roles: roles, observations: observations)
     writeOutages = reader.outages(of: .write)
     readOutages = reader.outages(of: .read)
-    milestones = reader.milestones()
+    milestones = reader.milestones(writes: writeOutages, reads: readOutages)
     refusal = Refusal(draft, observations)
-    kind = refusal?.kind ?? IncidentClassifier(draft: draft, observations: observations, milestones: milestones).kind
-    let outcome = IncidentOutcome(draft: draft, milestones: milestones, kind: kind, observations: observations)
+    kind = refusal?.kind ?? IncidentClassifier(draft: draft, observations: observations).kind
+    let outcome = IncidentOutcome(draft: draft, milestones: milestones, observations: observations)
     status = outcome.status
     end = outcome.end
     // Any later line may explain an incident that is not over, up to the next one.
@@ -116,8 +116,7 @@ struct PrimaryRoles {
     let named = (draft.isReplicaOnly ? gone : nil)?.member ?? draft.disturbances.first { $0.member != nil }?.member
     let isLeaderMeant = !draft.isReplicaOnly && !draft.has(.replicaTrouble)
     subject = isLeaderMeant ? named ?? leader : named
-    let end = draft.serviceEnd
-    let writable = end.flatMap { end in
+    let writable = draft.serviceEnd.flatMap { end in
       leader.flatMap { observations.serverState(of: $0, at: end).isWritable ? $0 : nil }
     }
     let isLeaderConcerned = draft.has(.primaryInterruption) || draft.has(.leaderWithoutStore) || draft.has(.diskFull)

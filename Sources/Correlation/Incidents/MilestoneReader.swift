@@ -6,18 +6,18 @@ struct MilestoneReader {
   let roles: PrimaryRoles
   let observations: Observations
 
-  func milestones() -> Milestones {
+  func milestones(writes: [ClientOutage], reads: [ClientOutage]) -> Milestones {
+    let fault = draft.disturbances.filter(\.isTrigger).map(\.start).min() ?? draft.start
     let elected = electedAt
-    let writable = writableAt(after: elected)
-    let routed = routedAt(after: elected)
+    let recovered = writes.last?.firstGood?.at
     return Milestones(
-      faultAt: faultAt,
-      firstErrorAt: firstErrorAt,
-      lockFreeAt: lockFreeAt(before: elected),
+      faultAt: fault,
+      firstErrorAt: (writes + reads).flatMap(\.failures).map(\.at).min(),
+      lockFreeAt: elected.flatMap { lockFreeAt(after: fault, before: $0) },
       leaderElectedAt: elected,
-      writableAt: writable,
-      routedAt: routed,
-      clientRecoveredAt: outages(of: .write).last?.firstGood?.at,
+      writableAt: writableAt(clientsBack: recovered),
+      routedAt: routedAt(after: elected),
+      clientRecoveredAt: recovered,
       redundancyRestoredAt: redundancyRestoredAt
     )
   }
@@ -25,7 +25,7 @@ struct MilestoneReader {
   /// The client outages that belong to the incident, in time order.
   func outages(of operation: ClientOperation) -> [ClientOutage] {
     let clients = draft.all(.client).map(\.window)
-    let service = Window(from: draft.start, to: draft.serviceEnd)
+    let service = draft.trouble
     let span = Window(from: draft.start - 3, to: draft.serviceEnd?.advanced(bySeconds: 2))
     let isReplicaOnly = draft.isReplicaOnly
     let certain = observations.clients.outages.of(operation, overlapping: span.around(clients)).filter { outage in
@@ -45,16 +45,6 @@ struct MilestoneReader {
 
   // MARK: - The steps of a failover
 
-  private var faultAt: Instant? {
-    let triggers = draft.disturbances.filter(\.isTrigger).map(\.start)
-    return triggers.min() ?? draft.start
-  }
-
-  private var firstErrorAt: Instant? {
-    let failures = (outages(of: .write) + outages(of: .read)).flatMap(\.failures).map(\.at)
-    return failures.min()
-  }
-
   private var electedAt: Instant? {
     guard let change = draft.changes.last else { return reacquired?.at }
     // After a long silence, the first line that names the new leader does not show when it took over.
@@ -72,15 +62,14 @@ struct MilestoneReader {
     return observations.occurrences.last(.leaderAcquired, member: old, in: window)
   }
 
-  private func lockFreeAt(before elected: Instant?) -> Instant? {
-    guard let elected, let fault = faultAt else { return nil }
+  private func lockFreeAt(after fault: Instant, before elected: Instant) -> Instant? {
     let window = Window(from: fault, to: elected)
     let occurrences = observations.occurrences
     if let released = occurrences.first(.leaderReleased, in: window) { return released.at }
-    let race = occurrences.of(
-      [.candidatePeerUnreachable, .candidatePeerAnswered, .candidateRefused, .candidatePeerRefused],
-      in: window
-    ).filter { $0.member != roles.old }
+    let bids: [EventKind] = [
+      .candidatePeerUnreachable, .candidatePeerAnswered, .candidateRefused, .candidatePeerRefused,
+    ]
+    let race = occurrences.of(bids, in: window).filter { $0.member != roles.old }
     // Members that may not be promoted try again in every round, for as long as nobody holds the lock.
     let held = occurrences.of(.agentLockOwner, .agentHeartbeat, in: window).last { $0[.leader] == roles.old }?.at
     let first = race.reversed().reduce(elected) { first, line in
@@ -90,29 +79,22 @@ struct MilestoneReader {
     return first < elected || race.last?.at == elected || !draft.changes.isEmpty ? first : nil
   }
 
-  private func writableAt(after elected: Instant?) -> Instant? {
-    if let change = draft.changes.last {
-      let from = change.acquiredAt - 1
-      let history = observations.servers[change.newPrimary]
-      if let ready = history?.writableSpans.within(Window(from: from, to: nil)).first?.from { return ready }
-      let handover = draft.disturbances.last { if case .leadershipChange = $0.kind { true } else { false } }
-      return outages(of: .write).last?.firstGood?.at ?? handover?.window.to
-    }
-    guard let interruption = draft.all(.primaryInterruption).last else { return nil }
-    return interruption.window.to
+  private func writableAt(clientsBack: Instant?) -> Instant? {
+    guard let change = draft.changes.last else { return draft.all(.primaryInterruption).last?.window.to }
+    let later = Window(from: change.acquiredAt - 1, to: nil)
+    let ready = observations.servers[change.newPrimary]?.writableSpans.within(later).first?.from
+    return ready ?? clientsBack ?? draft.disturbances.last { $0.change != nil }?.window.to
   }
 
   private func routedAt(after elected: Instant?) -> Instant? {
     guard let member = draft.changes.last?.newPrimary ?? roles.new ?? roles.old else { return nil }
     let from = elected?.advanced(bySeconds: -1) ?? draft.start
     let window = Window(from: from, to: draft.serviceEnd?.advanced(bySeconds: 1))
-    if let up = observations.proxies.firstUp(of: member, in: window) { return up.at }
-    return draft.all(.routing).last?.window.to
+    return observations.proxies.firstUp(of: member, in: window)?.at ?? draft.all(.routing).last?.window.to
   }
 
   private var redundancyRestoredAt: Instant? {
     let restorations = draft.lostMembers.map { observations.restoration(of: $0, after: draft.lossOf($0)) }
-    guard !restorations.isEmpty, !restorations.contains(nil) else { return nil }
-    return restorations.compactMap { $0 }.max()
+    return restorations.contains(nil) ? nil : restorations.compactMap { $0 }.max()
   }
 }

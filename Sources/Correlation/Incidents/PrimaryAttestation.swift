@@ -9,10 +9,7 @@ struct PrimaryAttestation {
   let observations: Observations
 
   /// Whether the primary kept working, by its own lines or by a standby that followed it without a break.
-  var isWell: Bool {
-    guard !isMissed else { return false }
-    return isWellItself ?? hasSteadyStandby
-  }
+  var isWell: Bool { !isMissed && (isWellItself ?? hasSteadyStandby) }
 
   /// Whether the primary's own log is missing, and a standby lost its stream from it at the same time as the clients
   /// failed.
@@ -21,8 +18,7 @@ struct PrimaryAttestation {
     let around = window.widened(bySeconds: 3)
     return observations.occurrences.of(.replicationBroken, .replicationConnectFailed, in: around).contains { loss in
       guard let standby = loss.member, standby != leader else { return false }
-      let host = loss[.host]
-      return host.map { observations.directory.canonical($0) == leader } ?? true
+      return loss[.host].map { observations.directory.canonical($0) == leader } ?? true
     }
   }
 
@@ -42,18 +38,26 @@ struct PrimaryAttestation {
   private var hasSteadyStandby: Bool {
     observations.directory.members.contains { standby in
       guard standby != leader, observations.servers[standby]?.hasServerLog == true else { return false }
-      let losses = observations.occurrences.of(
-        [.replicationBroken, .replicationConnectFailed, .replicationTerminated, .replicationReceiverStopped],
-        member: standby,
-        in: window.widened(bySeconds: 3)
-      )
-      return losses.isEmpty && names(standby)
+      let around = window.widened(bySeconds: 3)
+      guard !observations.occurrences.contains(Self.streamEnds, member: standby, in: around) else { return false }
+      let beats = observations.agents[standby]?.heartbeats.after(window.from) ?? []
+      return beats.contains { $0[.leader].flatMap(observations.directory.canonical) == leader }
     }
   }
 
-  private func names(_ standby: String) -> Bool {
-    observations.agents[standby]?.heartbeats.after(window.from).contains { beat in
-      beat[.leader].flatMap { observations.directory.canonical($0) } == leader
-    } == true
+  private static let streamEnds: [EventKind] = [
+    .replicationBroken, .replicationConnectFailed, .replicationTerminated, .replicationReceiverStopped,
+  ]
+}
+
+extension Observations {
+  /// The leader at an instant, if its server accepted writes then.
+  func writableLeader(at instant: Instant) -> String? {
+    leadership.leader(at: instant).flatMap { serverState(of: $0, at: instant).isWritable ? $0 : nil }
+  }
+
+  /// Whether this member, and no other one, refused writes as read-only.
+  func isAloneInRefusingWrites(_ member: String, in window: Window) -> Bool {
+    Set(occurrences.of(.serverRefusedWrite, in: window).compactMap(\.member)) == [member]
   }
 }

@@ -55,10 +55,11 @@ public struct Refusal: Hashable, Sendable {
       (self.reason, self.lines) = (lines.allSatisfy { $0.reason == "processes" } ? .processes : reason, lines)
       return
     }
-    let window = Window(from: draft.start, to: draft.serviceEnd)
-    let refusing = Set(observations.occurrences.of(.serverRefusedWrite, in: window).compactMap(\.member))
+    let window = draft.trouble
     let leader = observations.leadership.leader(at: draft.start)
-    let isReadOnly = leader.map { refusing == [$0] && observations.serverState(of: $0, at: draft.start).isWritable }
+    let isReadOnly = observations.writableLeader(at: draft.start).map {
+      observations.isAloneInRefusingWrites($0, in: window)
+    }
     let failures = observations.occurrences.of(.clientWriteFailed, in: window)
     let groups = Dictionary(grouping: failures) { Self.reason(of: $0, isLeaderReadOnly: isReadOnly ?? false) }
     guard let most = groups.first(where: { $0.value.count * 2 > failures.count }), let reason = most.key else {

@@ -17,28 +17,24 @@ struct Segmentation {
     var drafts: [IncidentDraft] = []
     for trigger in disturbances where trigger.isTrigger {
       var overcome: Instant?
-      if let index = drafts.lastIndex(where: { joins(trigger, $0, &overcome) }) {
-        add(trigger, to: &drafts[index])
-      } else {
-        drafts.append(IncidentDraft(disturbances: [trigger], serviceEnd: serviceEnd(of: trigger)))
-      }
+      add(trigger, to: drafts.lastIndex { joins(trigger, $0, &overcome) }, in: &drafts)
     }
     for symptom in disturbances where !symptom.isTrigger {
-      if let index = home(of: symptom, in: drafts) {
-        add(symptom, to: &drafts[index])
-      } else {
-        drafts.append(IncidentDraft(disturbances: [symptom], serviceEnd: serviceEnd(of: symptom)))
-      }
+      add(symptom, to: home(of: symptom, in: drafts), in: &drafts)
     }
     let outages = Set(disturbances.filter { $0.kind == .client }.map(\.window))
     for index in drafts.indices { drafts[index].assignedOutages = outages }
     return drafts.filter(isIncident).sorted { $0.start < $1.start }
   }
 
-  private func add(_ disturbance: Disturbance, to draft: inout IncidentDraft) {
-    draft.disturbances.append(disturbance)
-    guard !disturbance.isReplicas || draft.isReplicaOnly else { return }
-    draft.serviceEnd = later(draft.serviceEnd, serviceEnd(of: disturbance))
+  /// Adds a problem to the incident at an index, or begins a new one with it.
+  private func add(_ disturbance: Disturbance, to index: Int?, in drafts: inout [IncidentDraft]) {
+    guard let index else {
+      return drafts.append(IncidentDraft(disturbances: [disturbance], serviceEnd: serviceEnd(of: disturbance)))
+    }
+    drafts[index].disturbances.append(disturbance)
+    guard !disturbance.isReplicas || drafts[index].isReplicaOnly, let end = drafts[index].serviceEnd else { return }
+    drafts[index].serviceEnd = serviceEnd(of: disturbance).map { max(end, $0) }
   }
 
   /// The incident that a symptom belongs to: one at the same time, else one that ended within the quiet period.
@@ -55,20 +51,11 @@ struct Segmentation {
       }
   }
 
+  /// A failed replica explains only clients that wait because it was the only synchronous standby.
   private func mayHold(_ draft: IncidentDraft, _ symptom: Disturbance) -> Bool {
-    !draft.isReplicaOnly || isHeldUp(symptom, by: draft)
-  }
-
-  /// Whether clients wait because the failed replica was the only synchronous standby.
-  private func isHeldUp(_ symptom: Disturbance, by draft: IncidentDraft) -> Bool {
+    guard draft.isReplicaOnly else { return true }
     let span = Window(from: draft.start - 5, to: symptom.window.to)
     return symptom.kind == .client && observations.occurrences.contains(.replicationSyncMissing, in: span)
-  }
-
-  /// The later of two ends; nil means never.
-  private func later(_ left: Instant?, _ right: Instant?) -> Instant? {
-    guard let left, let right else { return nil }
-    return max(left, right)
   }
 
   /// Whether a cause belongs to an existing incident; `overcome` is for `replicaJoins`.
@@ -128,12 +115,7 @@ struct Segmentation {
   }
 
   private func isRepetition(_ disturbance: Disturbance, of draft: IncidentDraft) -> Bool {
-    draft.disturbances.contains { earlier in
-      switch (earlier.kind, disturbance.kind) {
-      case (.leadershipChange, .leadershipChange): false
-      default: earlier.kind == disturbance.kind && earlier.member == disturbance.member
-      }
-    }
+    disturbance.change == nil && draft.all(disturbance.kind).contains { $0.member == disturbance.member }
   }
 
   /// When clients could work again after a problem: by their own lines, else when the problem was solved.
@@ -175,7 +157,7 @@ struct Segmentation {
 
   /// A few short failures of a client without any other sign are no incident.
   private func isIncident(_ draft: IncidentDraft) -> Bool {
-    guard draft.disturbances.allSatisfy({ $0.kind == .client }) else { return true }
+    guard draft.isClientsOnly else { return true }
     let unanswered = draft.disturbances.filter { !$0.evidence.contains(where: \.isStatementError) }
     return unanswered.count >= 5 || unanswered.contains { $0.window.to == nil }
       || draft.disturbances.contains { $0.evidence.count > 3 || $0.window.seconds ?? 0 > 10 }
