@@ -234,12 +234,12 @@ extension IncidentFacts {
   }
 
   /// The lines in which a leader stays primary in failsafe mode.
-  var failsafeLines: [Occurrence] {
-    of(.dcsFailsafe, .leaderKept).filter { $0.kind == .dcsFailsafe || $0.reason == "failsafe" }
-  }
+  var failsafeLines: [Occurrence] { of(.dcsFailsafe, .leaderKept).filter(\.isFailsafe) }
 }
 
 extension Occurrence {
+  var isFailsafe: Bool { kind == .dcsFailsafe || kind == .leaderKept && reason == "failsafe" }
+
   /// Whether the error is the DCS's own, so that the agent had reached it.
   var isAnswerOfStore: Bool { text.holds("etcdserver: ") || StoreRefusal(self) != nil }
 

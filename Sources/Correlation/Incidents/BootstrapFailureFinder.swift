@@ -6,25 +6,21 @@ struct BootstrapFailureFinder {
 
   private var occurrences: Occurrences { observations.occurrences }
 
-  func failures() -> [Disturbance] {
-    guard let span = timeBeforeFirstLeader else { return [] }
+  /// Nil if there already was a leader when the log began, or if nothing failed before the first one.
+  var failure: Disturbance? {
+    let terms = observations.leadership.terms
+    let firstLeader = terms.first { !isEmpty($0) }
+    guard firstLeader == nil || firstLeader?.beginning == .bootstrap else { return nil }
+    let span = Window(from: Window.always.from, to: firstLeader?.from)
     let found = attempts(in: span) + strangers(in: span) + waits(in: span)
-    let given = observations.leadership.terms.prefix(while: isEmpty).compactMap(release)
-    let shown = (found.isEmpty ? [] : found + given).sorted { $0.index < $1.index }
-    guard let first = shown.first else { return [] }
-    return [Disturbance(.bootstrapFailure, of: first.member, in: Window(from: first.at, to: span.to), by: shown)]
-  }
-
-  /// The time before the first leader; nil if there already was one when the log began.
-  private var timeBeforeFirstLeader: Window? {
-    let terms = observations.leadership.terms.drop(while: isEmpty)
-    guard let first = terms.first else { return Window(from: Window.always.from, to: nil) }
-    return first.beginning == .bootstrap ? Window(from: Window.always.from, to: first.from) : nil
+    guard !found.isEmpty else { return nil }
+    let shown = (found + terms.prefix(while: isEmpty).compactMap(release)).sorted { $0.index < $1.index }
+    return Disturbance(.bootstrapFailure, of: shown[0].member, in: Window(from: shown[0].at, to: span.to), by: shown)
   }
 
   /// A term of a member that still holds an old lock and releases it because it has no data.
   private func isEmpty(_ term: LeaderTerm) -> Bool {
-    release(term) != nil && !observations.servers.values.contains { $0.spans.contains { $0.state == .primary } }
+    release(term) != nil && !observations.servers.values.contains { !$0.writableSpans.isEmpty }
   }
 
   private func release(_ term: LeaderTerm) -> Occurrence? {
@@ -53,16 +49,14 @@ struct BootstrapFailureFinder {
   }
 
   private func isLong(_ lines: [Occurrence], seconds: Double) -> Bool {
-    guard lines.count >= 3, let first = lines.first, let last = lines.last else { return false }
-    return last.at.seconds(since: first.at) >= seconds
+    lines.count >= 3 && lines[lines.count - 1].at.seconds(since: lines[0].at) >= seconds
   }
 
   /// Whether a member is still bootstrapping when the log ends, so that the others have to wait.
   private var isSomebodyAtIt: Bool {
     let recent = Window(from: observations.lastAt - 30, to: nil)
-    return occurrences.contains(.bootstrapStarted, in: recent)
-      || occurrences.of(.agentTaskRunning, in: recent).contains {
-        ["bootstrap", "recovery"].contains($0[.action] ?? "")
-      }
+    return occurrences.of(.bootstrapStarted, .agentTaskRunning, in: recent).contains {
+      $0.kind == .bootstrapStarted || ["bootstrap", "recovery"].contains($0[.action] ?? "")
+    }
   }
 }

@@ -4,6 +4,9 @@ import Model
 struct DisturbanceFinder {
   let observations: Observations
 
+  private var occurrences: Occurrences { observations.occurrences }
+  private var leadership: Leadership { observations.leadership }
+
   func disturbances() -> [Disturbance] {
     let changes = LeadershipChangeFinder(observations: observations).changes()
     let exhausted = exhaustedPools()
@@ -11,15 +14,14 @@ struct DisturbanceFinder {
       changes.map(disturbance)
       + primaryInterruptions(besides: changes) + unseenInterruptions() + silentLeader() + stalledServers()
       + leadersWithoutStore() + strayPrimaries() + recreations()
-      + ReplicaTroubleFinder(observations: observations).troubles()
+      + replicaTroubles() + upstreamComplaints()
       + routing() + proxyRestarts() + poolerDowns() + lostEntrances()
-      + groups(.connectionsExhausted, of: observations.occurrences.of(.faultConnectionsExhausted))
-      + groups(.diskFull, of: observations.occurrences.of(.faultDiskFull))
+      + groups(.connectionsExhausted, of: occurrences.of(.faultConnectionsExhausted))
+      + groups(.diskFull, of: occurrences.of(.faultDiskFull))
       + groups(.transactionIDsExhausted, of: observations.wraparounds)
-      + groups(.descriptorsExhausted, of: observations.occurrences.of(.faultFileDescriptors))
+      + groups(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
-      + BootstrapFailureFinder(observations: observations).failures()
-      + clientOutages()
+      + (BootstrapFailureFinder(observations: observations).failure.map { [$0] } ?? []) + clientOutages()
     return (found + leaderless(besides: found)).sorted {
       ($0.start, $0.isTrigger ? 0 : 1) < ($1.start, $1.isTrigger ? 0 : 1)
     }
@@ -29,7 +31,7 @@ struct DisturbanceFinder {
 
   private func disturbance(_ change: LeadershipChange) -> Disturbance {
     let soon = Window(from: change.acquiredAt, to: change.acquiredAt + 60)
-    let failure = observations.occurrences.last(.promotionFailed, member: change.newPrimary, in: soon)
+    let failure = occurrences.last(.promotionFailed, member: change.newPrimary, in: soon)
     let after = Window(from: failure?.at ?? change.acquiredAt - 1, to: nil)
     let spans = observations.servers[change.newPrimary]?.writableSpans ?? []
     // Its own heartbeat may come before the first line in which others name it.
@@ -37,11 +39,11 @@ struct DisturbanceFinder {
     let writable = spans.within(after).first?.from ?? (isAtWork ? change.acquiredAt : nil)
     // A member that reads the new timeline from the new primary, or streams from it, proves the promotion.
     let proofs: [EventKind] = [.timelineOfLeader, .replicationStreaming]
-    let follower = observations.occurrences.last(proofs, upTo: observations.lastAt) {
+    let follower = occurrences.last(proofs, upTo: observations.lastAt) {
       $0.at >= change.acquiredAt && $0.member != change.newPrimary && !$0.isSaidByUpstream
     }
     let around = Window(from: change.acquiredAt, to: change.acquiredAt).widened(bySeconds: 60)
-    let isSeen = observations.occurrences.list(ofMember: change.newPrimary).within(around).contains {
+    let isSeen = occurrences.list(ofMember: change.newPrimary).within(around).contains {
       $0.role == .agent && follower == nil || $0.role == .server && $0.event.isRecord
     }
     let unseen = isSeen || failure != nil ? nil : change.acquiredAt
@@ -56,18 +58,16 @@ struct DisturbanceFinder {
   /// The leader's server stops being writable although leadership stays where it is.
   private func primaryInterruptions(besides changes: [LeadershipChange]) -> [Disturbance] {
     observations.directory.members.flatMap { member -> [Disturbance] in
-      guard let history = observations.servers[member] else { return [] }
-      let spans = history.spans
+      let spans = observations.servers[member]?.spans ?? []
       return spans.indices.dropFirst().compactMap { index in
         let (before, after) = (spans[index - 1], spans[index])
-        let leader = observations.leadership.leader(at: after.from)
+        let leader = leadership.leader(at: after.from)
         guard before.state == .primary, leader == member || leader == nil else { return nil }
         // A log with whole seconds, or without times, shows only by its order that the server came back.
         let back = spans[index...].first(where: \.state.isWritable)
         let window = Window(from: lossBefore(after, of: member, since: before.from), to: back?.from)
         // A loss after which another member became leader belongs to that change.
-        let meanwhile = Window(from: after.from - 1, to: back?.from)
-        let near = changes.within(meanwhile)
+        let near = changes.within(Window(from: after.from - 1, to: back?.from))
         guard !near.contains(where: { $0.oldPrimary == member }) else { return nil }
         return Disturbance(.primaryInterruption, of: member, in: window, by: [after.began])
       }
@@ -77,20 +77,17 @@ struct DisturbanceFinder {
   /// Interruptions that had begun before the log: a leader that promotes itself again had not been primary, and one
   /// that releases the lock without a successor leaves the cluster without a primary.
   private func unseenInterruptions() -> [Disturbance] {
-    let held = observations.occurrences.of(.leaderAcquired).filter { $0.reason == "held" }
+    let held = occurrences.of(.leaderAcquired).filter { $0.reason == "held" }
     let anew = held.prefix(1).compactMap { lock -> Disturbance? in
       // The leader of a standby cluster is promoted on purpose.
       guard let member = lock.member, let history = observations.servers[member],
         observations.agents[member]?.heartbeats.last(upTo: lock.at)?[.role] != "standby_leader",
         history.writableSpans.first.map({ $0.from >= lock.at }) ?? true
       else { return nil }
-      let window = Window(
-        from: observations.firstAt,
-        to: history.writableSpans.within(Window(from: lock.at, to: nil)).first?.from
-      )
-      return Disturbance(.primaryInterruption, of: member, in: window, by: [lock])
+      let back = history.writableSpans.first?.from
+      return Disturbance(.primaryInterruption, of: member, in: Window(from: observations.firstAt, to: back), by: [lock])
     }
-    guard let last = observations.leadership.terms.last else { return anew }
+    guard let last = leadership.terms.last else { return anew }
     if let down = leaderFoundDown(last) { return anew + [down] }
     guard let end = last.ended, end.kind == .leaderReleased, observations.servers[last.member]?.spans.isEmpty != false
     else { return anew }
@@ -99,10 +96,10 @@ struct DisturbanceFinder {
 
   /// A member creates a new cluster although it had been part of one; a standby leader only copies its upstream again.
   private func recreations() -> [Disturbance] {
-    observations.occurrences.of(.bootstrapSucceeded).compactMap { anew in
+    occurrences.of(.bootstrapSucceeded).compactMap { anew in
       let before = Window(from: observations.firstAt, to: anew.at)
       guard let member = anew.member,
-        let start = observations.occurrences.last(.bootstrapStarted, member: member, in: before),
+        let start = occurrences.last(.bootstrapStarted, member: member, in: before),
         let beat = observations.agents[member]?.heartbeats.before(index: start.index).last,
         beat[.role] != "standby_leader"
       else { return nil }
@@ -114,7 +111,7 @@ struct DisturbanceFinder {
   private func leaderFoundDown(_ term: LeaderTerm) -> Disturbance? {
     guard term.beginning == .found, let history = observations.servers[term.member], let first = history.spans.first,
       [.starting, .stopping, .down, .resetting].contains(first.state), let began = first.began,
-      !observations.occurrences.contains(.bootstrapStarted, .bootstrapSucceeded, .agentStarted, member: term.member)
+      !occurrences.contains(.bootstrapStarted, .bootstrapSucceeded, .agentStarted, member: term.member)
     else { return nil }
     let back = history.writableSpans.first?.from
     guard (back ?? observations.lastAt).seconds(since: first.from) >= 8 else { return nil }
@@ -124,7 +121,7 @@ struct DisturbanceFinder {
   /// Times in which members read in the DCS that nobody holds the lock, if no other line shows a loss.
   private func leaderless(besides found: [Disturbance]) -> [Disturbance] {
     var spans: [(first: Occurrence, last: Occurrence, end: Instant?)] = []
-    for line in observations.occurrences.of(.agentLockOwner, .leaderAcquired, .agentHeartbeat, .candidateRefused) {
+    for line in occurrences.of(.agentLockOwner, .leaderAcquired, .agentHeartbeat, .candidateRefused) {
       let isLed = line.kind == .leaderAcquired || line[.leader] != nil || line[.role] == "leader"
       if isLed {
         if let last = spans.indices.last, spans[last].end == nil { spans[last].end = line.at }
@@ -140,13 +137,11 @@ struct DisturbanceFinder {
       let window = Window(from: span.first.at, to: span.end)
       let isKnown = found.contains { $0.kind != .client && !$0.isReplicas && $0.window.overlaps(window) }
       // A cluster has no leader while it is being started.
-      let isStart =
-        span.end != nil
-        && observations.leadership.terms.within(window).first?.from == observations.leadership.terms.first?.from
+      let isStart = span.end != nil && leadership.terms.within(window).first?.from == leadership.terms.first?.from
       guard span.last.at.seconds(since: span.first.at) >= 8, !isKnown, !isStart, !isCreation(window),
         !isPrimaryAlive(in: window)
       else { return nil }
-      let before = observations.leadership.terms.last(upTo: span.first.at)?.member
+      let before = leadership.terms.last(upTo: span.first.at)?.member
       return Disturbance(.primaryInterruption, of: Unnamed.name(before), in: window, by: [span.first, span.last])
     }
   }
@@ -155,15 +150,15 @@ struct DisturbanceFinder {
   private func isPrimaryAlive(in span: Window) -> Bool {
     let end = span.to ?? observations.lastAt
     let recent = Window(from: max(span.from, end - Leadership.lockLifetime), to: end)
-    return observations.occurrences.of(.candidateRefused, in: recent).contains { $0.reason == "primary_alive" }
+    return occurrences.of(.candidateRefused, in: recent).contains { $0.reason == "primary_alive" }
   }
 
   /// Whether the cluster is being created or restored, so that it had no primary to lose.
   private func isCreation(_ span: Window) -> Bool {
-    let tasks = observations.occurrences.of(.agentTaskRunning, in: span)
+    let tasks = occurrences.of(.agentTaskRunning, in: span)
     if tasks.contains(where: { $0[.action] == "bootstrap" }) { return true }
-    let isLed = observations.leadership.terms.first.map { ($0.began?.at ?? $0.from) < span.from } ?? false
-    return !isLed && observations.occurrences.contains(.bootstrapWaiting, .bootstrapStarted, in: span)
+    let isLed = leadership.terms.first.map { ($0.began?.at ?? $0.from) < span.from } ?? false
+    return !isLed && occurrences.contains(.bootstrapWaiting, .bootstrapStarted, in: span)
   }
 
   /// A server that is found stopped, or starts again, was lost before that line.
@@ -174,7 +169,7 @@ struct DisturbanceFinder {
 
   /// The last leader stops logging for good, and others report that it is missing.
   private func silentLeader() -> [Disturbance] {
-    guard let term = observations.leadership.terms.last, let agent = observations.agents[term.member] else { return [] }
+    guard let term = leadership.terms.last, let agent = observations.agents[term.member] else { return [] }
     guard let last = agent.signs.last else { return unseenLeader(term) }
     let loss = PrimaryLoss(of: term.member, before: observations.lastAt, after: term.from, observations: observations)
     // A pooler's lost connection alone can have many reasons, so others have to miss the leader as well.
@@ -192,15 +187,10 @@ struct DisturbanceFinder {
     let end = observations.lastAt
     let renewed = observations.lastRenewal(by: term.member, upTo: end)
     let named = renewed?.advanced(bySeconds: Leadership.lockLifetime) ?? term.from
-    let loss = PrimaryLoss(
-      of: term.member,
-      before: end,
-      after: renewed ?? term.from,
-      observations: observations,
-      reach: end.seconds(since: renewed ?? term.from)
-    )
+    let start = renewed ?? term.from
+    let reach = end.seconds(since: start)
+    let loss = PrimaryLoss(of: term.member, before: end, after: start, observations: observations, reach: reach)
     let later = Window(from: named + 0.001, to: nil)
-    let occurrences = observations.occurrences
     // Standbys look for the healthiest member only while nobody holds the lock.
     let isFree = occurrences.of(.candidateRefused, in: later).count >= 3
     let failures = occurrences.of(.replicationConnectFailed, in: later).filter {
@@ -220,9 +210,7 @@ struct DisturbanceFinder {
   private func stalledServers() -> [Disturbance] {
     var result: [Disturbance] = []
     for sign in observations.stallSigns() {
-      guard let member = sign.member, observations.leadership.leader(at: sign.at) == member,
-        observations.serverState(of: member, at: sign.at).isWritable
-      else { continue }
+      guard let member = sign.member, observations.writableLeader(at: sign.at) == member else { continue }
       if let last = result.indices.last, result[last].member == member, result[last].window.contains(sign.at) {
         result[last].evidence.append(sign)
         continue
@@ -235,13 +223,9 @@ struct DisturbanceFinder {
 
   /// A leader that steps down because of the DCS, or stays primary in failsafe mode.
   private func leadersWithoutStore() -> [Disturbance] {
-    let giving = observations.occurrences.of(.leaderDemoting, .leaderDemoted).filter(isOwnStep)
-    let failsafe =
-      observations.occurrences.of(.dcsFailsafe)
-      + observations.occurrences.of(.leaderKept).filter { $0.reason == "failsafe" }
-    let all = (giving + failsafe).sorted { $0.index < $1.index }
+    let lines = occurrences.of(.leaderDemoting, .leaderDemoted, .dcsFailsafe, .leaderKept)
     var result: [Disturbance] = []
-    for occurrence in all {
+    for occurrence in lines where occurrence.isFailsafe || isOwnStep(occurrence) {
       guard let member = occurrence.member else { continue }
       if let last = result.indices.last, result[last].window.widened(bySeconds: 30).contains(occurrence.at) {
         result[last].evidence.append(occurrence)
@@ -251,11 +235,10 @@ struct DisturbanceFinder {
         $0.member == member && $0.window.widened(bySeconds: 10).contains(occurrence.at)
       }
       let later = Window(from: occurrence.at, to: nil)
-      let back = observations.occurrences.first(.agentHeartbeat, .leaderAcquired, member: member, in: later)?.at
+      let back = occurrences.first(.agentHeartbeat, .leaderAcquired, member: member, in: later)?.at
       // A leader that steps down is not back as soon as the DCS answers.
-      let isGivingUp = occurrence.kind == .leaderDemoting || occurrence.kind == .leaderDemoted
       let end = outage.map { outage in
-        isGivingUp ? outage.window.to.flatMap { end in back.map { max($0, end) } } : outage.window.to
+        occurrence.isFailsafe ? outage.window.to : outage.window.to.flatMap { end in back.map { max($0, end) } }
       }
       let window = Window(from: min(outage?.window.from ?? occurrence.at, occurrence.at), to: end ?? back)
       result.append(Disturbance(.leaderWithoutStore, of: member, in: window, by: [outage?.by, occurrence]))
@@ -266,7 +249,7 @@ struct DisturbanceFinder {
   /// Whether a leader steps down because of the DCS; if it had been replaced before, it only notices that late.
   private func isOwnStep(_ step: Occurrence) -> Bool {
     guard step.isForWantOfStore else { return false }
-    return step.reason != "renew_failed" || observations.leadership.leader(at: step.at) == step.member
+    return step.reason != "renew_failed" || leadership.leader(at: step.at) == step.member
   }
 
   /// A server that accepts writes while another member is the leader: promoted manually, or started without Patroni.
@@ -276,9 +259,7 @@ struct DisturbanceFinder {
       return history.writableSpans.compactMap { span in
         guard let began = span.began, began.kind == .serverReady,
           let beat = leaderBeat(besides: member, in: span, from: began)
-        else {
-          return nil
-        }
+        else { return nil }
         return Disturbance(.strayPrimary, of: member, in: span.window, by: [began, beat])
       }
     }
@@ -286,25 +267,36 @@ struct DisturbanceFinder {
 
   /// A heartbeat of another leader while the member accepted writes without having taken the lock.
   private func leaderBeat(besides member: String, in span: ServerSpan, from began: Occurrence) -> Occurrence? {
-    guard let leader = observations.leadership.leader(at: span.from), leader != member,
-      observations.serverState(of: leader, at: span.from).isWritable
-    else { return nil }
+    guard let leader = observations.writableLeader(at: span.from), leader != member else { return nil }
     let near = Window(from: span.from - 90, to: (span.to ?? span.from).advanced(bySeconds: 30))
-    guard !observations.leadership.terms.contains(where: { $0.member == member && near.contains($0.from) }) else {
-      return nil
-    }
+    guard !leadership.terms.contains(where: { $0.member == member && near.contains($0.from) }) else { return nil }
     // Without an agent, the leader's checkpoints show that it still runs, and only a former primary is known to be of
     // the same cluster.
     let beats = observations.agents[leader]?.heartbeats ?? []
-    let terms = observations.leadership.terms.upTo(span.from).suffix(2)
-    let first = observations.occurrences.list(ofMember: member).first?.at ?? span.from
+    let terms = leadership.terms.upTo(span.from).suffix(2)
+    let first = occurrences.list(ofMember: member).first?.at ?? span.from
     let isFormer = terms.first?.member == member && terms.last.map { first < $0.from } == true
-    let signs = beats.isEmpty && isFormer ? observations.occurrences.of(.serverCheckpoint, member: leader) : beats
+    let signs = beats.isEmpty && isFormer ? occurrences.of(.serverCheckpoint, member: leader) : beats
     return signs.within(span.window.widened(bySeconds: 1)).first { beat in
       let doubt = observations.clockDoubt(between: beat, began)
       let leads = beats.isEmpty ? observations.serverState(of: leader, at: beat.at).isWritable : beat[.role] == "leader"
       return leads && beat.earliest > span.from.advanced(bySeconds: 0.5 + doubt)
     }
+  }
+
+  // MARK: - Replicas
+
+  private func replicaTroubles() -> [Disturbance] {
+    observations.directory.members.flatMap { ReplicaTrouble(member: $0, observations: observations).all }
+  }
+
+  /// An unnamed standby keeps asking for WAL that is gone, as only its upstream reports.
+  private func upstreamComplaints() -> [Disturbance] {
+    let lines = occurrences.of(.replicationWALMissing)
+    guard lines.allSatisfy(\.isSaidByUpstream), let first = lines.first, let last = lines.last,
+      last.at.seconds(since: first.at) >= 30 || observations.lastAt.seconds(since: last.at) < 30
+    else { return [] }
+    return [Disturbance(.replicaTrouble, in: Window(from: first.at, to: nil), by: [first, last])]
   }
 
   // MARK: - Routing and pooling
@@ -314,11 +306,11 @@ struct DisturbanceFinder {
       // A proxy has no server until its first checks after a start; that is no outage.
       let learns = observations.proxies.starts.contains { start in
         let age = span.window.from.seconds(since: start.at)
-        return age >= -1 && age < 15 && !wasSeen(start.source, before: start.at)
+        return age >= -1 && age < 15 && lastLogTime(of: start.source, before: start.at - 1) == nil
       }
       // Nor is the wait for the first checks of a cluster that has just been created.
       let creation = span.window.to.map { Window(from: max(span.window.from - 2, $0 - 60), to: $0) }
-      let awaitsCreation = creation.map { observations.occurrences.contains(.bootstrapSucceeded, in: $0) } ?? false
+      let awaitsCreation = creation.map { occurrences.contains(.bootstrapSucceeded, in: $0) } ?? false
       guard !learns, !awaitsCreation else { return nil }
       return Disturbance(.routing, in: span.window, by: [span.by])
     }
@@ -333,15 +325,14 @@ struct DisturbanceFinder {
       let stops = observations.proxies.stops.filter {
         $0.source == start.source && $0.at <= start.at && start.at.seconds(since: $0.at) < 300
       }
-      let exit = observations.occurrences.last(.runtimeExited, in: Window(from: earlier, to: start.at))
+      let exit = occurrences.last(.runtimeExited, in: Window(from: earlier, to: start.at)).flatMap {
+        $0[.name]?.isContainer(ofSource: observations.name(of: start.source)) == true ? $0 : nil
+      }
       // A reload stops only single listeners of the old worker, while a real stop ends the whole process.
-      let hasEnded =
-        stops.contains { $0[.frontend] == nil } || exit.map { isExit($0, of: start.source) } == true
+      let hasEnded = stops.contains { $0[.frontend] == nil } || exit != nil
       guard hurtsClients(from: stops.first?.at ?? earlier, to: start.at) ?? hasEnded else { continue }
-      let stop = stops.last
-      let from =
-        [stop?.at, exit.flatMap { isExit($0, of: start.source) ? $0.at : nil }].compactMap { $0 }.min() ?? earlier
-      result.append(Disturbance(.proxyRestart, in: Window(from: from, to: start.at), by: [stop, start]))
+      let from = [stops.last?.at, exit?.at].compactMap { $0 }.min() ?? earlier
+      result.append(Disturbance(.proxyRestart, in: Window(from: from, to: start.at), by: [stops.last, start]))
     }
     return result
   }
@@ -353,14 +344,6 @@ struct DisturbanceFinder {
     if !observations.clients.outages.of(.write, overlapping: span).isEmpty { return true }
     let moment = Window(from: end, to: end)
     return observations.clients.hesitations.of(.write, overlapping: span).contains { $0.mayBelong(to: moment) }
-  }
-
-  private func isExit(_ exit: Occurrence, of source: SourceID) -> Bool {
-    exit[.name]?.isContainer(ofSource: observations.name(of: source)) ?? false
-  }
-
-  private func wasSeen(_ source: SourceID, before instant: Instant) -> Bool {
-    lastLogTime(of: source, before: instant - 1) != nil
   }
 
   private func lastLogTime(of source: SourceID, before instant: Instant) -> Instant? {
@@ -396,7 +379,7 @@ struct DisturbanceFinder {
     let poolers = observations.poolers
     let waits = poolers.clientsFailed.filter { line in
       guard line.reason == "wait_timeout", let age = line.seconds(.ageSeconds),
-        let leader = observations.leadership.leader(at: line.at),
+        let leader = leadership.leader(at: line.at),
         let primary = observations.servers[leader]?.writableSpans.last(upTo: line.at), primary.window.contains(line.at),
         primary.from <= max(line.at - age, observations.firstAt)
       else { return false }
@@ -416,16 +399,14 @@ struct DisturbanceFinder {
   /// Events of one kind within this time, in seconds, are one disturbance.
   private static let lull = 30.0
 
-  private func groups(_ kind: Disturbance.Kind, of occurrences: [Occurrence]) -> [Disturbance] {
+  private func groups(_ kind: Disturbance.Kind, of lines: [Occurrence]) -> [Disturbance] {
     var result: [Disturbance] = []
-    for occurrence in occurrences {
-      if let last = result.indices.last, result[last].window.widened(bySeconds: Self.lull).contains(occurrence.at) {
-        result[last].window.to = occurrence.at
-        result[last].evidence.append(occurrence)
+    for line in lines {
+      if let last = result.indices.last, result[last].window.widened(bySeconds: Self.lull).contains(line.at) {
+        result[last].window.to = line.at
+        result[last].evidence.append(line)
       } else {
-        result.append(
-          Disturbance(kind, of: occurrence.member, in: Window(from: occurrence.at, to: occurrence.at), by: [occurrence])
-        )
+        result.append(Disturbance(kind, of: line.member, in: Window(from: line.at, to: line.at), by: [line]))
       }
     }
     if let last = result.indices.last, isOpen(result[last]) { result[last].window.to = nil }
@@ -436,9 +417,7 @@ struct DisturbanceFinder {
   private func isOpen(_ found: Disturbance) -> Bool {
     if found.kind == .transactionIDsExhausted, let end = found.window.to {
       // Only a client's write shows its end, and without one it would swallow every later incident.
-      let changes = [
-        observations.leadership.terms.last?.from, found.member.flatMap { observations.servers[$0]?.spans.last?.from },
-      ]
+      let changes = [leadership.terms.last?.from, found.member.flatMap { observations.servers[$0]?.spans.last?.from }]
       if changes.contains(where: { $0 ?? end > end }) { return false }
     }
     if let member = found.member, !observations.isStandby(member), observations.harm(to: member) != nil { return true }
@@ -455,8 +434,7 @@ struct DisturbanceFinder {
   private func clientOutages() -> [Disturbance] {
     observations.clients.outages.all.filter { !$0.isBeforeFirstUse }.compactMap { outage in
       guard outage.operation == .write || outage.failures.count > 1 else { return nil }
-      let evidence =
-        [outage.lastGood].compactMap { $0 } + outage.failures.prefix(4) + [outage.firstGood].compactMap { $0 }
+      let evidence = [outage.lastGood] + outage.failures.prefix(4).map(Optional.some) + [outage.firstGood]
       var window = outage.window
       if observations.isCut(outage) { window.to = outage.failures.last?.at }
       return Disturbance(.client, in: window, by: evidence)

@@ -9,6 +9,11 @@ struct PrimaryLoss {
   /// From the first question to another member until one takes the lock, in seconds.
   private static let longestRace = 10.0
 
+  /// Lines in which a leader's own agent gives up the lead.
+  fileprivate static let steps: [EventKind] = [
+    .dcsUnreachable, .leaderRenewFailed, .leaderDemoting, .leaderDemoted, .leaderReleased, .leaderLost,
+  ]
+
   /// Searches the last `reach` seconds if no line shows the primary working.
   init(of member: String, before end: Instant, after start: Instant, observations: Observations, reach: Double = 180) {
     let agent = observations.agents[member]
@@ -18,13 +23,12 @@ struct PrimaryLoss {
     let healthy = isLogCut ? nil : agent?.heartbeats.within(Window(from: start, to: end)).last { $0[.role] == "leader" }
     let earliest = max(start, healthy?.at ?? end - reach)
     let window = Window(from: earliest, to: end)
-    var signs = Self.signs(of: member, in: window, observations: observations)
-    if healthy == nil { signs = Self.sinceLastWork(signs, of: member, in: window, observations) }
+    var signs = observations.signsOfLoss(of: member, in: window)
+    if healthy == nil { signs = observations.sinceLastWork(signs, of: member, in: window) }
     // A proxy logs an attempt when it gives up, so that it may have begun before the log did.
     let attempts = start > observations.firstAt ? window : Window(from: end - reach, to: end)
     if healthy == nil, signs.allSatisfy({ $0.kind == .candidatePeerUnreachable }),
-      let attempt = Self.failedAttempt(to: member, in: attempts, observations),
-      attempt.began < signs.first?.at ?? end + 1
+      let attempt = observations.failedAttempt(to: member, in: attempts), attempt.began < signs.first?.at ?? end + 1
     {
       (at, evidence) = (attempt.began, [attempt.by] + signs.prefix(5))
       return
@@ -49,16 +53,12 @@ struct PrimaryLoss {
       at = min(sign?.at ?? end, asked.first { $0.member != member }?.at ?? end)
     }
   }
+}
 
+extension Observations {
   /// The signs without those of earlier trouble: after it the server started, fed a standby or was marked UP, and then
   /// all was quiet.
-  private static func sinceLastWork(
-    _ signs: [Occurrence],
-    of member: String,
-    in window: Window,
-    _ observations: Observations
-  ) -> [Occurrence] {
-    let (occurrences, proxies) = (observations.occurrences, observations.proxies)
+  fileprivate func sinceLastWork(_ signs: [Occurrence], of member: String, in window: Window) -> [Occurrence] {
     let work =
       occurrences.of(.serverReady, member: member, in: window)
       + occurrences.of(.replicationStreaming, in: window).filter { $0.member != member && !$0.isSaidByUpstream }
@@ -70,29 +70,19 @@ struct PrimaryLoss {
   }
 
   /// The first connection that a proxy began to open to the member in the window, and that the member never accepted.
-  private static func failedAttempt(to member: String, in window: Window, _ observations: Observations)
-    -> (began: Instant, by: Occurrence)?
-  {
-    let sessions = observations.occurrences.of(
-      .proxySessionEnded,
-      in: Window(from: window.from, to: window.to.map { $0 + 60 })
-    )
+  fileprivate func failedAttempt(to member: String, in window: Window) -> (began: Instant, by: Occurrence)? {
+    let sessions = occurrences.of(.proxySessionEnded, in: Window(from: window.from, to: window.to.map { $0 + 60 }))
     let attempts = sessions.compactMap { line -> (began: Instant, by: Occurrence)? in
       guard ["SC", "sC"].contains(line[.termination] ?? ""), let milliseconds = line.integer(.durationMilliseconds),
-        0...60_000 ~= milliseconds, line[.server].flatMap({ observations.directory.canonical($0) }) == member
+        0...60_000 ~= milliseconds, line[.server].flatMap(directory.canonical) == member
       else { return nil }
       return (line.latest.advanced(bySeconds: -Double(milliseconds) / 1000), line)
     }
     return attempts.filter { window.contains($0.began) }.min { $0.began < $1.began }
   }
 
-  /// Lines in which a leader's own agent gives up the lead.
-  private static let steps: [EventKind] = [
-    .dcsUnreachable, .leaderRenewFailed, .leaderDemoting, .leaderDemoted, .leaderReleased, .leaderLost,
-  ]
-
   /// Whether a stream ended only because its timeline did, as when a standby is far behind a working upstream.
-  private static func isEndOfOldTimeline(_ occurrence: Occurrence, in occurrences: Occurrences) -> Bool {
+  private func isEndOfOldTimeline(_ occurrence: Occurrence) -> Bool {
     guard occurrence.kind == .replicationTerminated else { return false }
     let window = Window(from: occurrence.at, to: occurrence.at).widened(bySeconds: 1)
     // A working upstream sends its new timeline at once.
@@ -102,16 +92,12 @@ struct PrimaryLoss {
   }
 
   /// All lines that show that the member was lost or in trouble, in time order.
-  private static func signs(of member: String, in window: Window, observations: Observations) -> [Occurrence] {
-    let occurrences = observations.occurrences
-    let own = occurrences.of(
-      steps + [
-        .serverShutdownRequested, .serverShutDown, .serverBackendCrashed, .serverResettingSessions, .agentServerDown,
-        .agentServerUnresponsive, .agentStopping, .runtimeExited, .faultDiskFull, .faultDataLost,
-      ],
-      member: member,
-      in: window
-    )
+  fileprivate func signsOfLoss(of member: String, in window: Window) -> [Occurrence] {
+    let failures: [EventKind] = [
+      .serverShutdownRequested, .serverShutDown, .serverBackendCrashed, .serverResettingSessions, .agentServerDown,
+      .agentServerUnresponsive, .agentStopping, .runtimeExited, .faultDiskFull, .faultDataLost,
+    ]
+    let own = occurrences.of(PrimaryLoss.steps + failures, member: member, in: window)
     let containers = occurrences.of(.runtimeStateChanged, member: member, in: window).filter {
       ["stopping", "stopped", "killing", "killed", "oom", "paused", "disconnected"].contains($0[.state] ?? "")
     }
@@ -121,17 +107,14 @@ struct PrimaryLoss {
       [.replicationBroken, .replicationTerminated, .replicationConnectFailed, .candidatePeerUnreachable],
       in: window
     ).filter { occurrence in
-      guard occurrence.member != member, !isEndOfOldTimeline(occurrence, in: occurrences) else { return false }
+      guard occurrence.member != member, !isEndOfOldTimeline(occurrence) else { return false }
       // A standby that could follow it again has shown that it was there.
       guard lastStream[occurrence.member] ?? -1 < occurrence.index else { return false }
       let about = occurrence[.member] ?? occurrence[.host]
-      return about.map { observations.directory.canonical($0) == member } ?? true
+      return about.map { directory.canonical($0) == member } ?? true
     }
-    let proxies = observations.proxies
     let routing = proxies.transitions.within(window).filter { !$0.isUp && proxies.isForWrites($0, to: member) }
-    let pool = observations.poolers.serverClosed.within(window).filter {
-      ["crashed", "connect_failed"].contains($0.reason ?? "")
-    }
+    let pool = poolers.serverClosed.within(window).filter { ["crashed", "connect_failed"].contains($0.reason ?? "") }
     let standing = occurrences.of(.candidateRefused, in: window).filter {
       $0.member != member && ["not_healthiest", "lag", "timeline"].contains($0.reason ?? "")
     }

@@ -11,18 +11,17 @@ extension ReplicaTrouble {
     let earlier = [nil] + history.spans.map(Optional.init)
     return zip(history.spans, earlier).compactMap { span, before in
       // If the log begins with a start, only crash recovery shows that the server had failed.
-      let isUnclean =
-        before == nil && occurrences.contains(.serverCrashRecovery, member: member, in: span.window)
+      let isUnclean = before == nil && occurrences.contains(.serverCrashRecovery, member: member, in: span.window)
       let isRestart = span.state == .starting && (before?.state == .recovery || isUnclean)
       guard span.state == .down || span.state == .resetting || isRestart, let began = span.began,
-        !isInitialising, !isLeader(at: span.from), !isOrdered(at: span.from),
-        !isOrderlyRestart(span), before != nil || !isStartOfLeader(began)
+        !isInitialising, !isLeader(at: span.from), !isOrdered(at: span.from), !isOrderlyRestart(span),
+        before != nil || !isStartOfLeader(began)
       else { return nil }
       let end = recovery(after: span.from)
       if let silence = silence(before: span.from), isRestart || isFoundDown(began, after: silence) {
-        return .replica(member, from: silence.at, to: end, by: silence, began)
+        return trouble(from: silence.at, to: end, by: silence, began)
       }
-      return .replica(member, from: span.from, to: end, by: began)
+      return trouble(from: span.from, to: end, by: began)
     }
   }
 
@@ -53,22 +52,20 @@ extension ReplicaTrouble {
 
   /// A replica that stopped logging for good, and that its leader or a proxy misses.
   private var silences: [Disturbance] {
-    guard observations.isSilent(member),
-      let last = observations.agents[member]?.signs.last,
+    guard observations.isSilent(member), let last = observations.agents[member]?.signs.last,
       !isLeader(at: last.at), observations.serverState(of: member, at: last.at) == .recovery
     else { return [] }
     // Who misses it later may miss one whose log ended earlier.
     let window = Window(from: last.at, to: last.at + 120)
     let missed = occurrences.of(.replicationSenderStopped, .candidatePeerUnreachable, in: window).first { line in
       line.member != member
-        && (line.kind == .replicationSenderStopped
-          || line[.member].flatMap { observations.directory.canonical($0) } == member)
+        && (line.kind == .replicationSenderStopped || line[.member].flatMap(observations.directory.canonical) == member)
     }
     // A check that fails with an answer shows a running agent.
     let check = observations.proxies.transitions.last { $0.member == member }.flatMap { check in
       !check.isUp && window.contains(check.at) && check.by[.status]?.hasPrefix("Layer4") == true ? check.by : nil
     }
-    return (missed ?? check).map { [.replica(member, from: last.at, to: nil, by: last, $0)] } ?? []
+    return (missed ?? check).map { [trouble(from: last.at, to: nil, by: last, $0)] } ?? []
   }
 
   /// Whether somebody or the agent ordered the stop: for a restart, a copy or a rewind.
@@ -93,9 +90,8 @@ extension ReplicaTrouble {
     else { return false }
     let before = Window(from: span.from - 120, to: span.from)
     let meanwhile = Window(from: span.from - 5, to: back)
-    let occurrences = occurrences
-    return occurrences.last(.serverShutdownRequested, member: member, in: before)?[.mode] != "immediate"
-      && occurrences.contains(.serverShutdownRequested, member: member, in: before)
+    guard let request = occurrences.last(.serverShutdownRequested, member: member, in: before) else { return false }
+    return request[.mode] != "immediate"
       && !occurrences.contains(.runtimeExited, .timelineDiverged, .faultDataCorrupt, member: member, in: meanwhile)
   }
 }

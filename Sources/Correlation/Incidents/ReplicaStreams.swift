@@ -1,6 +1,6 @@
 import Model
 
-// A replica that runs, or tries to, but does not follow its upstream.
+// A replica that runs, or tries to, but does not follow its upstream or is far behind.
 
 extension ReplicaTrouble {
   var streams: [Disturbance] { failures + breaks + standstills }
@@ -8,19 +8,17 @@ extension ReplicaTrouble {
   /// Lines that show that a member cannot follow until somebody repairs it.
   private var failures: [Disturbance] {
     guard !isInitialising else { return [] }
-    let signs = occurrences.of(
-      [
-        .replicationWALMissing, .replicationSlotLost, .timelineDiverged, .replicationAhead, .serverStartFailed,
-        .faultSystemIDMismatch, .faultDataLost, .faultDataCorrupt, .agentStartFailed, .cloneFailed,
-      ],
-      member: member
-    )
+    let kinds: [EventKind] = [
+      .replicationWALMissing, .replicationSlotLost, .timelineDiverged, .replicationAhead, .serverStartFailed,
+      .faultSystemIDMismatch, .faultDataLost, .faultDataCorrupt, .agentStartFailed, .cloneFailed,
+    ]
+    let signs = occurrences.of(kinds, member: member)
     var result: [Disturbance] = []
     for sign in signs where !sign.isSaidByUpstream && !isLeader(at: sign.at) && isRelevant(sign) {
       if let last = result.last, last.window.contains(sign.at) { continue }
       let end = recovery(after: sign.at)
       if let end, end.seconds(since: sign.at) < patience(with: sign) { continue }
-      result.append(.replica(member, from: sign.at, to: end, by: sign))
+      result.append(trouble(from: sign.at, to: end, by: sign))
     }
     return result
   }
@@ -62,7 +60,7 @@ extension ReplicaTrouble {
         observations.goesOn(tries), tries.allSatisfy({ $0[.lsn] == first[.lsn] }), !isLeader(at: first.at),
         let leader = observations.leadership.leader(at: first.at), isWorking(leader, after: first)
       else { return nil }
-      return .replica(member, from: first.at, to: nil, by: first, last)
+      return trouble(from: first.at, to: nil, by: first, last)
     }
   }
 
@@ -79,11 +77,25 @@ extension ReplicaTrouble {
       guard let leader = observations.leadership.leader(at: failure.at), isWorking(leader, after: failure)
       else { continue }
       let end = recovery(after: failure.at)
-      guard (end ?? observations.lastAt).seconds(since: failure.at) > Self.patience,
-        !isBeingBuilt(at: failure.at)
+      guard (end ?? observations.lastAt).seconds(since: failure.at) > Self.patience, !isBeingBuilt(at: failure.at)
       else { continue }
-      result.append(.replica(member, from: failure.at, to: end, by: failure))
+      result.append(trouble(from: failure.at, to: end, by: failure))
     }
     return result
   }
+
+  /// A lag of up to one WAL segment is normal, in MB.
+  private static let bearableLag = 16
+
+  /// A replica that listings show far behind for longer than a moment.
+  var lags: [Disturbance] {
+    let listed = occurrences.of(.clusterMemberListed, member: member).filter { $0.integer(.lag) != nil }
+    guard let first = listed.first(where: isBehind) else { return [] }
+    let after = listed.after(index: first.index)
+    let end = after.first { !isBehind($0) }
+    guard let last = after.prefix(while: isBehind).last, last.at.seconds(since: first.at) >= 30 else { return [] }
+    return [Disturbance(.replicaLag, of: member, in: Window(from: first.at, to: end?.at), by: [first, last])]
+  }
+
+  private func isBehind(_ listed: Occurrence) -> Bool { (listed.integer(.lag) ?? 0) > Self.bearableLag }
 }

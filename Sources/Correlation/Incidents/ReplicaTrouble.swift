@@ -7,6 +7,24 @@ struct ReplicaTrouble {
 
   var occurrences: Occurrences { observations.occurrences }
 
+  /// All of it; what overlaps is one trouble.
+  var all: [Disturbance] {
+    var merged: [Disturbance] = []
+    for next in (stops + starts + streams).sorted(by: { $0.start < $1.start }) {
+      if let last = merged.indices.last, merged[last].window.overlaps(next.window) {
+        merged[last].evidence += next.evidence
+        merged[last].window = merged[last].window.around([next.window])
+      } else {
+        merged.append(next)
+      }
+    }
+    return merged + lags
+  }
+
+  func trouble(from start: Instant, to end: Instant?, by evidence: Occurrence?...) -> Disturbance {
+    Disturbance(.replicaTrouble, of: member, in: Window(from: start, to: end), by: evidence)
+  }
+
   /// Whether the member held the lock, or was the last known primary if the log has no leader.
   func isLeader(at instant: Instant) -> Bool {
     guard observations.leadership.terms.isEmpty else { return observations.leadership.leader(at: instant) == member }
@@ -18,15 +36,14 @@ struct ReplicaTrouble {
   var isInitialising: Bool {
     observations.leadership.terms.isEmpty
       && (occurrences.contains(.bootstrapStarted, .bootstrapFailed, .bootstrapWaiting)
-        || !BootstrapFailureFinder(observations: observations).failures().isEmpty)
+        || BootstrapFailureFinder(observations: observations).failure != nil)
   }
 
   /// When the member replicates again, or leads; nil if it never does.
   func recovery(after instant: Instant) -> Instant? {
     let stream = observations.replication[member]?.lastingStream(after: instant)
     let leads = observations.servers[member]?.writableSpans.first(after: instant)?.from
-    let found = [stream, leads].compactMap { $0 }.min()
-    if let found { return found }
+    if let found = [stream, leads].compactMap({ $0 }).min() { return found }
     guard observations.servers[member]?.hasServerLog == false, !observations.showsReplication(of: member) else {
       return nil
     }
@@ -42,8 +59,7 @@ struct ReplicaTrouble {
 
   /// Whether the leader kept working after a line, so that the trouble is the replica's.
   func isWorking(_ leader: String, after trouble: Occurrence) -> Bool {
-    observations.isLogging(leader)
-      ? isSeenWorking(leader, after: trouble) : isNamedByOthers(leader, from: trouble.at)
+    observations.isLogging(leader) ? isSeenWorking(leader, after: trouble) : isNamedByOthers(leader, from: trouble.at)
   }
 
   private func isSeenWorking(_ leader: String, after trouble: Occurrence) -> Bool {
@@ -64,10 +80,9 @@ struct ReplicaTrouble {
   /// If the leader's own log is missing, it kept working if others still named it when its lock would have expired.
   private func isNamedByOthers(_ leader: String, from start: Instant) -> Bool {
     let end = start + Self.lockLifetime
+    let next = occurrences.first(.agentHeartbeat, .agentLockOwner, in: Window(from: end, to: nil))
     return isKept(in: Window(from: start - 2, to: end))
-      && occurrences.of(.agentHeartbeat, .agentLockOwner, in: Window(from: end, to: nil)).first.map { line in
-        line[.leader].flatMap { observations.directory.canonical($0) } == leader
-      } == true
+      && next?[.leader].flatMap(observations.directory.canonical) == leader
   }
 
   private func isKept(in span: Window) -> Bool {
