@@ -75,8 +75,6 @@ extension Observations {
     let next = occurrences.list(ofMember: member).within(after).first { line in
       line.hasOwnTime && (line.role == .server || line.kind == .agentHeartbeat)
     }
-    guard let next else { return false }
-    let state = serverState(of: member, at: next.at)
-    return state == .primary || state == .recovery
+    return next.map { [.primary, .recovery].contains(serverState(of: member, at: $0.at)) } ?? false
   }
 }

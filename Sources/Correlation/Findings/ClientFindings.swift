@@ -117,12 +117,30 @@ extension FindingDetectors {
     }
   }
 
+  /// The time that a slow but usual check needs (`inter 5s rise 3`), in seconds.
+  private static let longestCheck = 15.0
+
+  /// A primary that accepts writes but that the proxy does not mark UP.
+  ///
+  /// A check takes a few seconds. If this lasts longer although Patroni is running, the proxy uses an old
+  /// address or cannot reach the new one.
   var proxyMissedPrimary: Finding? {
-    guard let missed = MissedPrimary(facts) else { return nil }
-    let outcome = missed.end.map { "marked it UP only at \($0.timeOfDay), after a restart" } ?? "has not marked it UP"
-    let lines = [missed.withoutServer, missed.sign]
-    return facts.finding(.proxyMissedPrimary, .critical, member: missed.member, confidence: 0.9, by: lines) {
-      "\(missed.member) has accepted writes since \(missed.since.timeOfDay), but the proxy \(outcome)."
+    guard let member = facts.newPrimary ?? facts.change?.newPrimary, let since = facts.milestones.writableAt,
+      let span = facts.proxies.withoutServer.last(where: { $0.window.to.map { $0 > since } ?? true })
+    else { return nil }
+    let from = max(since, span.window.from)
+    let to = span.window.to ?? facts.lastAt
+    let meanwhile = Window(from: from, to: to)
+    // A proxy that is restarted takes all servers for UP.
+    let isRestarted = !facts.proxies.starts.within(meanwhile).isEmpty
+    let beat = facts.agents[member]?.heartbeats.within(meanwhile).last { $0[.role] == "leader" && $0.at > from }
+    // A client that can write has found the primary.
+    let isFound = !facts.clients.writesSucceeded.within(Window(from: from + 1, to: to)).isEmpty
+    guard to.seconds(since: from) >= Self.longestCheck, span.window.to == nil || isRestarted, !isFound, let beat
+    else { return nil }
+    let outcome = span.window.to.map { "marked it UP only at \($0.timeOfDay), after a restart" }
+    return facts.finding(.proxyMissedPrimary, .critical, member: member, confidence: 0.9, by: [span.by, beat]) {
+      "\(member) has accepted writes since \(since.timeOfDay), but the proxy \(outcome ?? "has not marked it UP")."
     }
   }
 

@@ -81,7 +81,7 @@ extension FindingDetectors {
     let lines = facts.occurrences.all.within(facts.window.widened(bySeconds: 30))
     guard let first = lines.first(where: showsPause), let last = lines.last(where: showsPause) else { return nil }
     let resumed = facts.occurrences.last(.agentPauseChanged, in: Window(from: first.at, to: nil))
-    guard resumed?[.state] != "resumed" || facts.start < (resumed?.at ?? facts.start) else { return nil }
+    if let resumed, resumed[.state] == "resumed", resumed.at <= facts.start { return nil }
     return facts.finding(.clusterPaused, .warning, by: [first, last == first ? nil : last]) {
       "The cluster is paused (maintenance mode): \(facts.agentName) promotes no standby automatically."
     }

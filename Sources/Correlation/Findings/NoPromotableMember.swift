@@ -1,8 +1,8 @@
 import Model
 
 extension FindingDetectors {
-  /// Why a member was not promoted; its own word is worth more than what others say about it.
-  private typealias Refusal = (member: String, words: String, by: Occurrence, isOwnWord: Bool)
+  /// Why a member was not promoted, and the line that says so.
+  private typealias Refusal = (member: String, words: String, by: Occurrence)
 
   var noPromotableMember: Finding? {
     guard facts.change == nil, facts.kind == .primaryOutage || isStoreBack else { return nil }
@@ -12,9 +12,10 @@ extension FindingDetectors {
     let refusals = facts.directory.members.filter { $0 != old }.compactMap {
       ownRefusal(of: $0) ?? reportedRefusal(of: $0)
     }
-    guard refusals.contains(where: { $0.isOwnWord }) else { return nil }
-    let member = refusals.count == 1 ? refusals.first?.member : nil
-    return facts.finding(.noPromotableMember, .critical, member: member, by: refusals.prefix(5).map { $0.by }) {
+    // A member's own word is worth more than what others say about it.
+    guard refusals.contains(where: { $0.by.kind == .candidateRefused }) else { return nil }
+    let lines = refusals.prefix(5).map(\.by)
+    return facts.finding(.noPromotableMember, .critical, member: refusals.only?.member, by: lines) {
       "No member took over: " + refusals.map { $0.words }.joined(separator: "; ") + "."
     }
   }
@@ -33,25 +34,23 @@ extension FindingDetectors {
     }
     guard let first = refused.first else { return nil }
     for reason in Self.relevant {
-      if let line = refused.first(where: { $0.reason == reason }) {
-        return (member, words(of: member, line), line, true)
-      }
+      if let line = refused.first(where: { $0.reason == reason }) { return (member, words(of: member, line), line) }
     }
     let only = synchronousStandbys.flatMap { $0.contains(member) ? nil : $0.joined(separator: ", ") }
     let words =
       only.map { "\(member) was not a synchronous standby (only \($0))" }
       ?? "\(member) does not try to become leader, and the log does not say why"
-    return (member, words, first, true)
+    return (member, words, first)
   }
 
   /// What others say about a member: that it is not fit, or that it does not answer.
   private func reportedRefusal(of member: String) -> Refusal? {
     let about = facts.of(.candidatePeerRefused, .candidatePeerUnreachable).filter { line in
-      line[.member].flatMap { facts.directory.canonical($0) } == member
+      line[.member].flatMap(facts.directory.canonical) == member
     }
     guard let line = about.first(where: { $0.kind == .candidatePeerRefused }) ?? about.last else { return nil }
     let isRefused = line.kind == .candidatePeerRefused
-    return (member, isRefused ? words(of: member, line) : "\(member) could not be reached", line, false)
+    return (member, isRefused ? words(of: member, line) : "\(member) could not be reached", line)
   }
 
   /// Reasons that say more than that another member is healthier, the most specific first.
@@ -86,8 +85,8 @@ extension FindingDetectors {
   /// The last synchronous standbys that the leader named before it was lost.
   private var synchronousStandbys: [String]? {
     let before = Window(from: Window.always.from, to: facts.milestones.faultAt ?? facts.start)
-    let lines = facts.occurrences.of(.replicationSyncChanged, in: before)
-    guard let last = lines.last, last.reason != "disabled", let members = last[.members] else { return nil }
+    let last = facts.occurrences.last(.replicationSyncChanged, in: before)
+    guard let last, last.reason != "disabled", let members = last[.members] else { return nil }
     let names = members.split { ", '\"[]".contains($0) }.map(String.init)
     return names.isEmpty || names == ["*"] ? nil : names
   }

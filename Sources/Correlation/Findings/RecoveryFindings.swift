@@ -93,13 +93,12 @@ extension FindingDetectors {
   var rebuiltMembers: [Finding] {
     facts.draft.lostMembers.compactMap { member in
       let after = Window(from: facts.draft.lossOf(member), to: facts.window.to)
-      let occurrences = facts.occurrences
-      if let done = occurrences.last(.cloneSucceeded, member: member, in: after) {
+      if let done = facts.occurrences.last(.cloneSucceeded, member: member, in: after) {
         return facts.finding(.reinitRan, .info, member: member, by: [done]) {
           "\(member) was rebuilt from another member."
         }
       }
-      let ordered = occurrences.of(.operatorCommand, .operatorRequested, .operatorAnswered, in: after).first {
+      let ordered = facts.occurrences.of(.operatorCommand, .operatorRequested, .operatorAnswered, in: after).first {
         $0[.action] == "reinit" && ($0.member == member || $0[.member] == member)
       }
       let back = facts.observations.restoration(of: member, after: after.from)
@@ -127,10 +126,8 @@ extension FindingDetectors {
 
   var waitingForLeader: Finding? {
     let lines = facts.of(.bootstrapWaiting)
-    guard facts.kind == .bootstrapFailure, lines.count >= 3, let first = lines.first, let last = lines.last else {
-      return nil
-    }
-    return facts.finding(.waitingForLeader, .critical, member: first.member, by: [first, last]) {
+    guard facts.kind == .bootstrapFailure, lines.count >= 3, let first = lines.first else { return nil }
+    return facts.finding(.waitingForLeader, .critical, member: first.member, by: lines.ends) {
       "\(first.member ?? "A member") has no data and waits for a leader, but there is none."
     }
   }

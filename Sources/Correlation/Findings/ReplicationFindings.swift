@@ -63,7 +63,7 @@ extension FindingDetectors {
     guard own.isEmpty else { return own }
     // Only the upstream reports it, and does not name the standby.
     let missing = lines.filter { $0.kind == .replicationWALMissing }
-    return missing.isEmpty ? [] : [removedWAL(lost.count == 1 ? lost.first : nil, by: missing)]
+    return missing.isEmpty ? [] : [removedWAL(lost.only, by: missing)]
   }
 
   private func removedWAL(_ member: String?, by lines: [Occurrence]) -> Finding {
@@ -78,7 +78,7 @@ extension FindingDetectors {
     let lost = facts.draft.lostMembers
     let own = lines.first { !$0.isSaidByUpstream && lost.contains($0.member ?? "") }
     guard let line = own ?? lines.first else { return nil }
-    let member = own?.member ?? (lost.count == 1 ? lost.first : nil)
+    let member = own?.member ?? lost.only
     return facts.finding(.standbyAhead, .critical, member: member, by: [line]) {
       "\(member ?? "A standby") is ahead of its upstream: it asks for WAL that the upstream does not have."
     }

@@ -50,9 +50,8 @@ extension FindingDetectors {
     """
 
   var storeFindings: [Finding] {
-    [demotedWithoutStore, failsafeActive, storeQuorumLost, storeUnreachable, storeSlow, storeMemberLost].compactMap(
-      \.self
-    )
+    [demotedWithoutStore, failsafeActive, storeQuorumLost, storeUnreachable, storeSlow, storeMemberLost]
+      .compactMap(\.self)
   }
 
   var demotedWithoutStore: Finding? {
@@ -91,16 +90,15 @@ extension FindingDetectors {
 
   var storeUnreachable: Finding? {
     let members = facts.membersWithAgentLog
-    let affected = members.filter { !facts.store.unreachable(for: $0, in: facts.window).isEmpty }
+    let affected = members.compactMap { facts.store.unreachable(for: $0, in: facts.window).first }
     let refusal = facts.storeRefusal.flatMap(StoreRefusal.init)
-    guard affected.count == 1, members.count > 1 || [.dcsOutage, .failover].contains(facts.kind) || refusal != nil,
-      let member = affected.first,
-      let span = facts.store.unreachable(for: member, in: facts.window).first,
+    guard let (member, _, line) = affected.only,
+      members.count > 1 || [.dcsOutage, .failover].contains(facts.kind) || refusal != nil,
       [.failover, .dcsOutage, .splitBrain, .primaryOutage].contains(facts.kind)
     else { return nil }
-    return facts.finding(.dcsUnreachable, .warning, member: member, by: [span.by]) {
+    return facts.finding(.dcsUnreachable, .warning, member: member, by: [line]) {
       if let refusal { return "\(member) could not use the DCS: \(refusal.reason)." }
-      let failure = "\(member) could not \(span.by.isAnswerOfStore ? "use" : "reach") the DCS"
+      let failure = "\(member) could not \(line.isAnswerOfStore ? "use" : "reach") the DCS"
       return members.count > 1 ? "\(failure), but other members could." : "\(failure)."
     }
   }
