@@ -65,21 +65,17 @@ extension PhaseReader {
     return first.at < change.acquiredAt
   }
 
+  private static let signsOfFreeLock: [EventKind] = [
+    .leaderReleased, .candidatePeerUnreachable, .candidatePeerAnswered, .candidateRefused,
+  ]
+
   var detection: Phase? {
     guard let change = facts.change, isLossSeen, let fault = milestones.faultAt, let free = milestones.lockFreeAt else {
       return nil
     }
     let from = Edge(fault, by: change.faultEvidence.first { $0.at == fault })
-    let to = edge(
-      at: free,
-      .leaderReleased,
-      .candidatePeerUnreachable,
-      .candidatePeerAnswered,
-      .candidateRefused,
-      .candidatePeerRefused,
-      .leaderAcquired
-    )
-    let isReleased = to?.by?.kind == .leaderReleased
+    let to = edge(at: free, Self.signsOfFreeLock + [.candidatePeerRefused, .leaderAcquired])
+    let isReleased = to.by?.kind == .leaderReleased
     return phase(.detection, member: change.oldPrimary, from: from, to: to, wait: .lockFree) {
       isReleased
         ? "\(change.oldPrimary) released the leader lock itself."
@@ -89,8 +85,7 @@ extension PhaseReader {
 
   var election: Phase? {
     guard let change = facts.change, isLossSeen, let free = milestones.lockFreeAt else { return nil }
-    let race = edge(at: free, .leaderReleased, .candidatePeerUnreachable, .candidatePeerAnswered, .candidateRefused)
-    let from = race ?? Edge(free)
+    let from = edge(at: free, Self.signsOfFreeLock)
     let to = Edge(change.acquiredAt, by: change.acquired)
     return phase(.election, member: change.newPrimary, from: from, to: to, wait: .election) {
       facts.manager.hasLock
@@ -103,9 +98,9 @@ extension PhaseReader {
     guard let elected = milestones.leaderElectedAt, let member = facts.change?.newPrimary ?? facts.newPrimary,
       facts.change != nil || !facts.of(.promotionRequested, member: member).isEmpty
     else { return nil }
-    let from = edge(at: elected, .leaderAcquired, .agentHeartbeat)
+    let from = edge(at: elected, [.leaderAcquired, .agentHeartbeat])
     let to = edge(at: milestones.writableAt, .serverReady, .clientWriteSucceeded)
-    return phase(.promotion, member: member, from: from ?? .init(elected), to: to, wait: .promotion) {
+    return phase(.promotion, member: member, from: from, to: to, wait: .promotion) {
       "\(member) \(facts.manager.hasChosen) but was still leaving recovery and did not accept writes."
     }
   }

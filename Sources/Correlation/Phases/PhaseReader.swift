@@ -14,8 +14,7 @@ struct PhaseReader {
       demotion, detection, election, promotion, routingSwitch, poolReconnect, readOnlyWindow, clientRecovery, failsafe,
       redundancyLost,
     ]
-    let phases =
-      single.compactMap { $0 } + routingOutages + storeOutages + unmanagedPhases + timelineSplits + rejoins
+    let phases = single.compactMap { $0 } + routingOutages + storeOutages + unmanagedPhases + timelineSplits + rejoins
     return phases.sorted { ($0.from, order(of: $0.name)) < ($1.from, order(of: $1.name)) }
   }
 
@@ -67,7 +66,10 @@ extension PhaseReader {
 
   /// The edge at an instant, with a line of one of the kinds as evidence.
   func edge(at instant: Instant?, _ kinds: EventKind...) -> Edge? {
-    guard let instant else { return nil }
-    return Edge(instant, by: facts.occurrences.of(kinds, in: Window(from: instant, to: instant)).first)
+    instant.map { edge(at: $0, kinds) }
+  }
+
+  func edge(at instant: Instant, _ kinds: [EventKind]) -> Edge {
+    Edge(instant, by: facts.occurrences.of(kinds, in: Window(from: instant, to: instant)).first)
   }
 }

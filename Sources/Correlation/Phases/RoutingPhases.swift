@@ -41,19 +41,17 @@ extension PhaseReader {
 
   var routingOutages: [Phase] {
     facts.draft.all(.routing).map { disturbance in
-      phase(
-        .routingOutage,
-        from: .init(disturbance.start, by: disturbance.evidence.first),
-        to: edge(at: disturbance.window.to, .proxyServerUp),
-        wait: path.graph?.wait(.routing)?.end == disturbance.window.to ? .routing : nil
-      ) {
-        "The proxy had no server for writes."
-      }
+      let from = Edge(disturbance.start, by: disturbance.evidence.first)
+      let to = edge(at: disturbance.window.to, .proxyServerUp)
+      let wait: Wait.Name? = path.graph?.wait(.routing)?.end == disturbance.window.to ? .routing : nil
+      return phase(.routingOutage, from: from, to: to, wait: wait) { "The proxy had no server for writes." }
     }
   }
 
+  private var routed: Edge? { edge(at: milestones.routedAt, .proxyServerUp) }
+
   var routingSwitch: Phase? {
-    guard let change = facts.change, let routed = edge(at: milestones.routedAt, .proxyServerUp) else { return nil }
+    guard let change = facts.change, let routed else { return nil }
     let from = Edge(change.acquiredAt, by: change.acquired)
     return phase(.routingSwitch, member: change.newPrimary, from: from, to: routed, wait: .routing) {
       "\(change.newPrimary) \(facts.manager.hasChosen), but the proxy had not marked it UP yet."
@@ -61,8 +59,7 @@ extension PhaseReader {
   }
 
   var poolReconnect: Phase? {
-    guard let routed = edge(at: milestones.routedAt, .proxyServerUp), let connection = facts.poolReconnection,
-      facts.change != nil || facts.draft.has(.routing)
+    guard let routed, let connection = facts.poolReconnection, facts.change != nil || facts.draft.has(.routing)
     else { return nil }
     return phase(.poolReconnect, member: facts.newPrimary, from: routed, to: Edge(connection), wait: .pooling) {
       "The proxy had marked the new primary UP, but the pooler had not connected to it yet."
@@ -101,8 +98,7 @@ extension PhaseReader {
   }
 
   private var earlyRouting: Phase? {
-    guard let change = facts.change, let routed = edge(at: milestones.routedAt, .proxyServerUp),
-      let writable = edge(at: milestones.writableAt, .serverReady),
+    guard let change = facts.change, let routed, let writable = edge(at: milestones.writableAt, .serverReady),
       // Lines printed in the same second do not show which came first.
       routed.by?.latest ?? routed.at < writable.by?.earliest ?? writable.at
     else { return nil }

@@ -33,19 +33,10 @@ extension PhaseReader {
     let witness = facts.oldPrimary.flatMap { facts.observations.storeOutage(of: $0, in: facts.window) }
     guard let member = witness?.member else { return [] }
     return facts.store.unreachable(for: member, in: facts.window).map { span in
-      phase(
-        .dcsOutage,
-        member: member,
-        from: .init(span.by),
-        to: edge(
-          at: answer(ending: span.window, of: member),
-          .agentHeartbeat,
-          .leaderRenewed,
-          .dcsReconnected,
-          .leaderAcquired
-        ),
-        wait: path.graph?.wait(.store)?.end == span.window.to ? .store : nil
-      ) {
+      let end = answer(ending: span.window, of: member)
+      let to = edge(at: end, .agentHeartbeat, .leaderRenewed, .dcsReconnected, .leaderAcquired)
+      let wait: Wait.Name? = path.graph?.wait(.store)?.end == span.window.to ? .store : nil
+      return phase(.dcsOutage, member: member, from: Edge(span.by), to: to, wait: wait) {
         "\(member) could not use the DCS."
       }
     }
@@ -87,7 +78,7 @@ extension PhaseReader {
 
   private func stall(_ change: LeadershipChange) -> Phase? {
     guard let silence = facts.agentStall?.silence else { return nil }
-    let from = edge(at: silence.from, .agentHeartbeat) ?? Edge(silence.from)
+    let from = edge(at: silence.from, [.agentHeartbeat])
     let to = edge(at: silence.to, .agentHeartbeat, .leaderDemoting, .agentSlow)
     return phase(.stall, member: change.oldPrimary, from: from, to: to) {
       "\(facts.agentName) on \(change.oldPrimary) logged nothing while PostgreSQL kept running."
