@@ -15,7 +15,7 @@ static inline void end_line(struct line_range *line, uint64_t block, uint64_t of
   memcpy((uint8_t *)line + offsetof(struct line_range, end), &ends, sizeof ends);
 }
 
-/* Inlined so that it is compiled once with AVX2 and once without. */
+/* Inlined so that it is compiled once for each width of vectors. */
 __attribute__((always_inline)) static inline size_t scan_lines(
   const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity
 ) {
@@ -52,10 +52,18 @@ __attribute__((target("avx2,bmi"))) static size_t wide_scan_lines(
 ) {
   return scan_lines(p, to, scan, lines, capacity);
 }
+
+__attribute__((target("avx512bw,bmi"), min_vector_width(512))) static size_t widest_scan_lines(
+  const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity
+) {
+  return scan_lines(p, to, scan, lines, capacity);
+}
 #endif
 
 size_t byte_scan_lines(const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity) {
 #if defined(__x86_64__)
+  // Processors from before VBMI2 lower their clock for AVX-512.
+  if (__builtin_cpu_supports("avx512vbmi2")) return widest_scan_lines(p, to, scan, lines, capacity);
   if (__builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi")) return wide_scan_lines(p, to, scan, lines, capacity);
 #endif
   return scan_lines(p, to, scan, lines, capacity);

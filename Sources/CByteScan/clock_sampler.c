@@ -11,6 +11,8 @@ enum {
   LONGEST_PAUSE = 3600000,
   /* The limit for buffered readings, and for those emitted after one disturbance. */
   MOST_READINGS = 128,
+  /* Evicting after every reading would be slower, as the number to evict cannot be predicted. */
+  EVICTION_BATCH = 32,
   /* The interval between readings in idle times; it doubles with each generation, as does the shortest silence. */
   SHORTEST_IDLE_STEP = 30000,
   IDLE_GENERATION = 128,
@@ -59,14 +61,11 @@ static struct clock_reading *emit(struct clock_sampler *clock, struct retention_
   return emitted;
 }
 
-__attribute__((cold)) static void flush(struct clock_sampler *clock, struct retention_state *retention) {
-  for (int32_t i = 0; i < clock->pending.count; i++) emit(clock, retention, ring_item(&clock->pending, i, sizeof(struct clock_reading)));
-  clock->pending.count = 0;
-}
-
 /* Evicts readings older than the window, and emits one of them per idle step. */
-__attribute__((always_inline)) static inline void drop_old(struct clock_sampler *clock, struct retention_state *retention, int64_t time) {
-  while (clock->pending.count > 0) {
+__attribute__((noinline)) static void drop_old(struct clock_sampler *clock, struct retention_state *retention) {
+  if (clock->pending.count == 0) return;
+  const int64_t time = time_of(ring_item(&clock->pending, clock->pending.count - 1, sizeof(struct clock_reading)));
+  while (true) {
     const struct clock_reading *first = ring_item(&clock->pending, 0, sizeof *first);
     if (is_recent(retention, time_of(first), time) && clock->pending.count <= MOST_READINGS) return;
     if (first->is_edge || distance(time_of(first), clock->last_emitted) >= clock->idle_step) {
@@ -77,6 +76,12 @@ __attribute__((always_inline)) static inline void drop_old(struct clock_sampler 
     }
     ring_remove_first(&clock->pending);
   }
+}
+
+__attribute__((cold)) static void flush(struct clock_sampler *clock, struct retention_state *retention) {
+  drop_old(clock, retention);
+  for (int32_t i = 0; i < clock->pending.count; i++) emit(clock, retention, ring_item(&clock->pending, i, sizeof(struct clock_reading)));
+  clock->pending.count = 0;
 }
 
 /* Whether a reading is emitted at once: readings are not buffered at all, or a disturbance is near. */
@@ -111,7 +116,7 @@ __attribute__((always_inline)) static inline void sample(
   copy->follows_others |= !clock->is_sampled;
   copy->is_edge = is_edge;
   clock->is_sampled = true;
-  if (!is_emitted) drop_old(clock, retention, time);
+  if (!is_emitted && clock->pending.count % EVICTION_BATCH == 0) drop_old(clock, retention);
 }
 
 /* Samples a source's first reading, or those on both sides of a pause. */

@@ -5,6 +5,9 @@ struct head_date {
   bool has_year, has_month, has_day;
 };
 
+/* 1972 is a leap year, so that the 29th of February is a day. */
+static const struct head_date no_date = {.year = 1972, .month = 1, .day = 1};
+
 struct head_matcher {
   const struct parser_tables *tables;
   int32_t component;
@@ -102,24 +105,24 @@ static const uint8_t *epoch(struct head_matcher *m, const uint8_t *p) {
   return *p == '.' && is_digit(p[1]) ? fraction(m->fit, p + 1) : p;
 }
 
-static const uint8_t *month_name(struct head_matcher *m, const uint8_t *p) {
+static const uint8_t *month_name(struct head_date *date, const uint8_t *p) {
   const char *names = "janfebmaraprmayjunjulaugsepoctnovdec";
   for (int month = 0; month < 12; month++) {
     const char *name = names + month * 3;
     if ((p[0] | 0x20) != name[0] || (p[1] | 0x20) != name[1] || (p[2] | 0x20) != name[2]) continue;
-    m->date.month = (int16_t)(month + 1);
-    m->date.has_month = true;
+    date->month = (int16_t)(month + 1);
+    date->has_month = true;
     return p + 3;
   }
   return NULL;
 }
 
-static const uint8_t *loose_day(struct head_matcher *m, const uint8_t *p) {
+static const uint8_t *loose_day(struct head_date *date, const uint8_t *p) {
   if (*p == ' ') p++;
   if (!is_digit(*p)) return NULL;
-  m->date.day = *p++ - '0';
-  if (is_digit(*p)) m->date.day = (int16_t)(m->date.day * 10 + (*p++ - '0'));
-  m->date.has_day = true;
+  date->day = *p++ - '0';
+  if (is_digit(*p)) date->day = (int16_t)(date->day * 10 + (*p++ - '0'));
+  date->has_day = true;
   return p;
 }
 
@@ -128,8 +131,8 @@ static const uint8_t *time_part(struct head_matcher *m, const struct layout_step
   static const int lengths[] = {[LAYOUT_HOUR] = 3600000, [LAYOUT_MINUTE] = 60000, [LAYOUT_SECOND] = 1000};
   if (m->fit->time.kind == TIME_NONE) m->fit->time.kind = TIME_UNZONED;
   switch (step->kind) {
-  case LAYOUT_MONTH_NAME: return month_name(m, p);
-  case LAYOUT_LOOSE_DAY: return loose_day(m, p);
+  case LAYOUT_MONTH_NAME: return month_name(&m->date, p);
+  case LAYOUT_LOOSE_DAY: return loose_day(&m->date, p);
   case LAYOUT_FRACTION: return is_digit(*p) ? fraction(m->fit, p) : NULL;
   default: break;
   }
@@ -155,6 +158,12 @@ static bool finish_date(const struct head_date *date, struct line_time *time) {
   time->missing = date->has_year ? 0 : date->has_month ? 1 : 2;
   if (date->has_month) time->milliseconds += day_number(date->year, date->month, date->day) * 86400000;
   return true;
+}
+
+const uint8_t *read_month_day(const uint8_t *p, struct line_time *time) {
+  struct head_date date = no_date;
+  if (!(p = month_name(&date, p)) || *p != ' ' || !(p = loose_day(&date, p + 1))) return NULL;
+  return finish_date(&date, time) ? p : NULL;
 }
 
 /* MARK: Zones */
@@ -359,8 +368,6 @@ bool head_match(
 ) {
   const struct layout_step *first = table_items(tables, steps);
   *fit = (struct head_fit){.time = {.resolution = 1000, .missing = 2}, .pid = -1, .level = -1};
-  // 1972 is a leap year, so that the 29th of February is a day.
-  const struct head_date date = {.year = 1972, .month = 1, .day = 1};
-  struct head_matcher m = {tables, component, first + steps.count, text, minute, fit, fields, date, .budget = 4096};
+  struct head_matcher m = {tables, component, first + steps.count, text, minute, fit, fields, no_date, .budget = 4096};
   return run_steps(&m, first, text.start);
 }

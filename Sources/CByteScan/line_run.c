@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 struct line_source line_source_new(void) {
-  struct line_source source = {.heads = {-1, -1, -1, -1}};
+  struct line_source source = {.heads = {-1, -1, -1, -1}, .message.head = -1};
   clock_sampler_init(&source.clock);
   return source;
 }
@@ -95,7 +95,15 @@ __attribute__((noinline)) static bool absorb(
     const struct table_group *group = (const struct table_group *)table_items(tables, tables->groups) + head->component;
     const uint64_t level = (uint64_t)1 << (fit->level & 63);
     is_alarming = (group->error_levels & level) || message.start == message.end;
-    slot = message_find(&run->parsers, group, message, level, (uint64_t)1 << head->index);
+    struct message_cache *last = &source->message;
+    const size_t length = (size_t)(message.end - message.start);
+    const bool is_alike = last->length == length && last->head == source->heads[0] && last->level == fit->level;
+    const bool is_cached = is_alike && bytes_equal(last->text, message.start, length);
+    slot = is_cached ? last->slot : message_find(&run->parsers, group, message, level, (uint64_t)1 << head->index);
+    if (!is_cached && length <= sizeof last->text) {
+      memcpy(last->text, message.start, length);
+      last->length = length, last->head = source->heads[0], last->level = fit->level, last->slot = slot;
+    }
   }
   const bool is_known = slot != NO_MESSAGE;
   const enum line_routine routine = is_known ? table_message_at(tables, slot)->routine : is_alarming ? ROUTINE_NEVER : ROUTINE_NOISE;

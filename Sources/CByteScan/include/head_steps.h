@@ -10,9 +10,13 @@
 
 struct head_cursor {
   const uint8_t *p;
+  /* Where the last `head_word` began. */
+  const uint8_t *word;
   const struct time_cache *minute;
   struct head_fit *fit;
   int32_t level;
+  /* A date that was printed before the time of day. */
+  struct line_time date;
 };
 
 /* What a compiled head returns if it has no message, and what it adds for a message without an event. */
@@ -25,7 +29,7 @@ typedef int32_t (*head_function)(const uint8_t *start, const struct time_cache *
 #define LIKELY(condition) __builtin_expect(condition, true)
 
 HEAD_STEP struct head_cursor head_begin(const uint8_t *start, const struct time_cache *minute, struct head_fit *fit) {
-  return (struct head_cursor){start, minute, fit, -1};
+  return (struct head_cursor){start, start, minute, fit, -1, {.missing = 2}};
 }
 
 HEAD_STEP bool head_untimed(struct head_cursor *c) {
@@ -96,10 +100,18 @@ HEAD_STEP bool head_date_time(struct head_cursor *c, uint8_t date, uint8_t betwe
     && head_seconds(c, (struct line_time){.milliseconds = c->minute->milliseconds, .kind = TIME_UNZONED}, mark, is_optional, zone);
 }
 
+HEAD_STEP bool head_month_day(struct head_cursor *c) {
+  struct line_time date = {0};
+  c->p = read_month_day(c->p, &date);
+  c->date = date;
+  return c->p != NULL;
+}
+
 HEAD_STEP bool head_clock(struct head_cursor *c, uint8_t mark, bool is_optional, int zone) {
   const uint64_t found = load_word(c->p) ^ 0x30303A3030, pairs = found * 10 + (found >> 8);
   const int64_t hour = pairs & 0xFF, minute = pairs >> 24 & 0xFF;
-  const struct line_time time = {.milliseconds = (hour * 60 + minute) * 60000, .missing = 2, .kind = TIME_UNZONED};
+  struct line_time time = {.milliseconds = c->date.milliseconds, .missing = c->date.missing, .kind = TIME_UNZONED};
+  time.milliseconds += (hour * 60 + minute) * 60000;
   return head_take(c, (((found + 0x767A7F7676) | found) & 0x8080808080) == 0 && hour < 24, 5)
     && head_seconds(c, time, mark, is_optional, zone);
 }
@@ -134,8 +146,19 @@ HEAD_STEP size_t length_to(const uint8_t *p, uint8_t stop, uint8_t highest) {
 
 /* One or more bytes up to a blank or `stop`. */
 HEAD_STEP bool head_word(struct head_cursor *c, uint8_t stop) {
-  const size_t length = length_to(c->p, stop, ' ');
+  const size_t length = length_to(c->word = c->p, stop, ' ');
   return head_take(c, length > 0, length);
+}
+
+/* The same for a later field of that word; searching from the word's start need not wait for the fields before it. */
+HEAD_STEP bool head_word_part(struct head_cursor *c, uint8_t stop) {
+  const size_t offset = (size_t)(c->p - c->word);
+  uint64_t found = stop_mask(c->word, stop, ' ');
+  if (stop == ' ') found |= stop_mask(c->word + 16, stop, ' ') << 16 | (uint64_t)stop_mask(c->word + 32, stop, ' ') << 32;
+  else found = offset < 16 ? found >> offset << offset : 0;
+  if (!LIKELY(found != 0)) return head_word(c, stop);
+  const size_t end = (size_t)__builtin_ctzll(found);
+  return head_take(c, end > offset, end - offset);
 }
 
 /* `{skip}`, up to the first byte of the next step. */

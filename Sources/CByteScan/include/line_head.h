@@ -70,5 +70,8 @@ bool head_match(
   struct head_fit *fit, struct head_field *fields
 );
 
+/* Reads a date like `Aug  9`, and returns its end or NULL. */
+const uint8_t *read_month_day(const uint8_t *p, struct line_time *time);
+
 /* The longest level word at the start of a text that no letter follows, or NULL. */
 const struct table_literal *head_level(const struct parser_tables *tables, int32_t component, struct line_text text);

@@ -7,6 +7,13 @@
 
 enum { LATEST_HEADS = 4 };
 
+/* A source's last message that needed a search, as heartbeats repeat it word for word. */
+struct message_cache {
+  uint8_t text[128];
+  size_t length;
+  int32_t head, level, slot;
+};
+
 struct line_source {
   /* The heads that matched last, the latest first; -1 for an empty place. */
   int32_t heads[LATEST_HEADS];
@@ -16,6 +23,7 @@ struct line_source {
   /* The first slot of that head's group. */
   int32_t first_slot;
   struct time_cache minute;
+  struct message_cache message;
   struct clock_sampler clock;
   int64_t lines;
   int64_t events;

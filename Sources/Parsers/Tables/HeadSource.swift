@@ -31,6 +31,9 @@ extension ParserCatalogue {
       if step.is(LAYOUT_ZONE), index > 0, steps[index - 1].is(LAYOUT_DATE_TIME, LAYOUT_CLOCK) {
         // The time's step reads the zone.
         text = []
+      } else if step.is(LAYOUT_LOOSE_DAY), steps[..<index].last?.is(LAYOUT_MONTH_NAME) == true {
+        // The month's step reads the day.
+        text = []
       } else if !step.is(LAYOUT_LITERAL, LAYOUT_BLANKS) {
         conditions += stride(from: 0, to: text.count, by: 8).map {
           "head_literal(&c, \(text.word(from: $0)), \(min(8, text.count - $0)))"
@@ -49,14 +52,22 @@ extension ParserCatalogue {
     let (step, next) = (steps[index], steps[min(index + 1, steps.count - 1)])
     let stop = step.takes_blanks || next.is(LAYOUT_BLANKS) ? .blank : next.bytes.first
     let hasTime = steps[..<index].contains { $0.isTime }
+    let times = steps.filter(\.isTime)
+    let isSyslogTime =
+      times.count == 3 && times[0].is(LAYOUT_MONTH_NAME) && times[0].takes_blanks
+      && times[1].is(LAYOUT_LOOSE_DAY) && times[2].is(LAYOUT_CLOCK)
+    let continuesWord =
+      index > 1 && steps[index - 2].is(LAYOUT_FIELD) && steps[index - 1].is(LAYOUT_LITERAL)
+      && !steps[index - 2].takes_blanks && !steps[index - 1].takes_blanks
     let rest =
       "\(step.fraction_mark), \(step.is_fraction_optional), \(!next.is(LAYOUT_ZONE) ? -1 : step.takes_blanks ? 1 : 0)"
     switch layout_kind(UInt32(step.kind)) {
     case LAYOUT_DATE_TIME where !hasTime: return "head_date_time(&c, \(step.number), \(step.text), \(rest))"
-    case LAYOUT_CLOCK where !hasTime: return "head_clock(&c, \(rest))"
+    case LAYOUT_MONTH_NAME where isSyslogTime: return "head_month_day(&c)"
+    case LAYOUT_CLOCK where !hasTime || isSyslogTime: return "head_clock(&c, \(rest))"
     case LAYOUT_LEVEL where stop?.isLetterByte == false: return condition(for: levels)
     case LAYOUT_PID: return "head_pid(&c)"
-    case LAYOUT_FIELD: return stop.map { "head_word(&c, \($0))" }
+    case LAYOUT_FIELD: return stop.map { continuesWord ? "head_word_part(&c, \($0))" : "head_word(&c, \($0))" }
     case LAYOUT_SKIP where next.is(LAYOUT_LEVEL):
       return levels.allSatisfy { $0.word.utf8.first.map { $0.isCapital || $0 >= 0x80 } == true }
         ? "head_skip_to_level(&c)" : nil
