@@ -30,6 +30,16 @@ struct HostileTests {
     #expect(!without.contains("\u{1b}"))
   }
 
+  @Test func markupIsEscapedBesideAnyScalar() {
+    let text = HostileText.joining
+    #expect(!HTMLText.escaped(text).utf8.contains { "<>\"".utf8.contains($0) })
+    #expect(!HTMLText.data(.string(text)).utf8.contains(UInt8(ascii: "<")))
+    #expect(CSVText.cell(text).utf8.starts(with: "\"'=".utf8))
+    let jira = Array(JiraText.prose(text, limit: 500).utf8)
+    #expect(jira.indices.allSatisfy { !"|{".utf8.contains(jira[$0]) || jira[$0 - 1] == UInt8(ascii: "\\") })
+    #expect(VisibleText("e\u{301} 1\u{fe0f}\u{20e3} न\u{93f}").text == "e\u{301} 1\u{fe0f}\u{20e3} न\u{93f}")
+  }
+
   @Test func aForgedLineStaysInItsLine() throws {
     let text = terminal(try HostileText.report(with: "x\nforged\rforged\u{2028}forged"))
     #expect(!text.split(whereSeparator: \.isNewline).contains { $0.hasPrefix("forged") })

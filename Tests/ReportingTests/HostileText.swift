@@ -5,6 +5,10 @@ import Foundation
 
 /// Text as an attacker would write it into a log, and a report that has it everywhere.
 enum HostileText {
+  /// Markup beside scalars with which it forms one `Character`.
+  static let joining =
+    "=\u{301}1 \u{d4e}<h1 \u{d4e}> \"\u{301} a,\u{301}b \u{d4e}</script \u{d4e}> \u{d4e}|\u{d4e}{code} |\u{1f3fb} <\u{e33}"
+
   static let all: [String] = [
     "\u{1b}[2J\u{1b}]0;title\u{7}\u{1b}[31mred \u{9b}31m \u{8}\u{0}\u{7f}",
     "line\nforged line\r\nINCIDENT  resolved\u{85}next\u{2028}other\u{2029}para\u{b}\u{c}",
@@ -13,6 +17,7 @@ enum HostileText {
     "`one` ``two`` ```three``` ~~~~ ````four```` ``````````",
     "\u{202e}\u{2066}\u{200f}\u{61c}\u{2069}\u{feff}\u{200b}\u{200d}\u{ad}\u{e0001}evil",
     "@admin @org/team #123 org/repo#4 GH-12 !7 %milestone ~label ^alert user@example.com http://evil.example www.evil.example",
+    joining,
     String(repeating: "word \u{1b}[5m日本👩‍👩‍👧 ", count: 700),
     String(repeating: "x", count: 10_240),
     "a" + String(repeating: "\u{301}", count: 5_000),

@@ -18,14 +18,14 @@ public func csv(_ report: Report) -> String {
 
 enum CSVText {
   /// Characters that begin a formula in at least one spreadsheet; some accept the full-width forms, too.
-  private static let formulaStarts: Set<Character> = [
+  private static let formulaStarts: Set<Unicode.Scalar> = [
     "=", "+", "-", "@", "\t", "\r", "|", "%", "＝", "＋", "－", "＠",
   ]
 
   /// The text as one cell: escaped, no formula, and quoted if necessary.
   static func cell(_ raw: String) -> String {
     let text = VisibleText(raw, limit: 30_000).text
-    let first = text.first { $0 != " " }
+    let first = text.unicodeScalars.first { $0 != " " }
     let isFormula = first.map(formulaStarts.contains) ?? false
     let safe = isFormula ? "'" + text : text
     guard safe.contains(where: { $0 == "," || $0 == "\"" }) || safe.hasPrefix(" ") else { return safe }

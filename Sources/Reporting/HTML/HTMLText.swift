@@ -19,7 +19,12 @@ enum HTMLText {
 
   /// A value as JSON for a script element: no text in it can close that element.
   static func data(_ value: JSONValue) -> String {
-    value.line.replacing("<", with: "\\u003c").replacing(">", with: "\\u003e").replacing("&", with: "\\u0026")
+    let escapes: [Unicode.Scalar: String] = ["<": "\\u003c", ">": "\\u003e", "&": "\\u0026"]
+    var result = ""
+    for scalar in value.line.unicodeScalars {
+      if scalar <= ">", let escape = escapes[scalar] { result += escape } else { result.unicodeScalars.append(scalar) }
+    }
+    return result
   }
 
   /// Escapes the attributes; `content` must already be escaped.

@@ -38,7 +38,7 @@ struct VisibleText: Hashable, Sendable {
         marks = DisplayWidth.isMark(scalar) ? marks + 1 : 0
         if ascii {
           result += asciiForms[scalar] ?? notation(of: scalar)
-        } else if scalar.isUnsafe || marks > (count == 0 ? 0 : maxMarks) {
+        } else if scalar.isUnsafe || marks > maxMarks || joinsPunctuation(scalar, after: result.unicodeScalars.last) {
           result += notation(of: scalar)
         } else {
           result.unicodeScalars.append(scalar)
@@ -54,6 +54,13 @@ struct VisibleText: Hashable, Sendable {
   }
 
   var width: Int { DisplayWidth.of(text) }
+
+  /// Whether a scalar may form one `Character` with a quote, a bracket or the like, which no format would then escape.
+  private static func joinsPunctuation(_ scalar: Unicode.Scalar, after previous: Unicode.Scalar?) -> Bool {
+    if "\(scalar)<".count == 1 { return true }
+    if let previous, !previous.isASCII || Character(previous).isLetter || Character(previous).isNumber { return false }
+    return "<\(scalar)".count == 1
+  }
 
   /// The visible notation of a scalar: `\n`, `\x1b`, `\u{202e}`.
   private static func notation(of scalar: Unicode.Scalar) -> String {
