@@ -69,8 +69,10 @@ struct HTMLReport {
   private var overview: String {
     guard report.incidents.count > 1 else { return "" }
     let all = report.incidentTable
+    let shown = Set(report.incidentsByImportance.prefix(Self.maxIncidents).map { String($0.number) })
     let rows = all.rows.map { row in
-      ["<a href=\"#incident-\(row[0])\">\(row[0])</a>"] + row.dropFirst().map { HTMLText.escaped($0, limit: 300) }
+      let number = shown.contains(row[0]) ? "<a href=\"#incident-\(row[0])\">\(row[0])</a>" : row[0]
+      return [number] + row.dropFirst().map { HTMLText.escaped($0, limit: 300) }
     }
     return HTMLText.table(Table(titles: all.titles, rows: rows, right: all.right), caption: "All incidents")
   }
