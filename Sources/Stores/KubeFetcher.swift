@@ -178,10 +178,12 @@ public struct KubeFetcher: Sendable {
       return 0
     }
     let stream = Stream(labels: ["service": "kubernetes"])
-    let start = since.map { $0.milliseconds * 1_000_000 } ?? 0
+    let start = since?.milliseconds ?? 0
     var count = 0
     for event in events {
-      guard let time = event.time, time >= start, members.includes(event.involvedObject?.name ?? "") else { continue }
+      guard let time = event.time, time / 1_000_000 >= start, members.includes(event.involvedObject?.name ?? "") else {
+        continue
+      }
       try sorter.add(StoredLine(time: time, stream: stream, text: event.text))
       count += 1
     }

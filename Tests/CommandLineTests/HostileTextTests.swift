@@ -24,6 +24,18 @@ struct HostileTextTests {
     #expect(!outcome.output.contains("\u{202e}"))
   }
 
+  @Test("The largest number in place of an ID, a count or a timeline", arguments: ["ID=", "records=", "timeline "])
+  func largeNumbers(label: String) throws {
+    let log = try Repository.text(failover).replacing(Regex("\(label)[0-9]+"), with: "\(label)\(Int.max)")
+    #expect(try failscope("analyze", input: .text(log)).output.contains("pg1 → pg2"))
+  }
+
+  @Test("A year that no store can count") func farYear() throws {
+    let outcome = try failscope(["analyze", "cloudwatch:///db", "--since", "2300-01-01", "--until", "2301-01-01"])
+    #expect(outcome.status == 64)
+    #expect(outcome.hasOneComplaint)
+  }
+
   @Test func fileName() throws {
     let outcome = try failscope(["analyze", "no\(Self.hostile)\nsuch.log"])
     #expect(outcome.status == 1)

@@ -148,7 +148,10 @@ public struct Fields: Hashable, Sendable {
 
   fileprivate var bits: UInt64 { entries.indices.reduce(0) { $0 | entries[$1].field.bit } }
 
-  public func integer(_ field: Field) -> Int? { self[field].flatMap { Int($0) } }
+  /// Nil also for a number so large that adding a few of them could overflow.
+  public func integer(_ field: Field) -> Int? {
+    self[field].flatMap { Int($0) }.flatMap { $0.magnitude < 1 << 61 ? $0 : nil }
+  }
 
   public func lsn(_ field: Field) -> LSN? { self[field].flatMap { LSN($0) } }
 

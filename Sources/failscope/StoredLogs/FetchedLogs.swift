@@ -87,6 +87,11 @@ struct FetchedLogs: ~Copyable {
     guard start < end else {
       throw Failure("--until \(end.rfc3339) is before --since \(start.rfc3339).", status: .usage)
     }
+    // Stores count nanoseconds since 1970 in 64 bits; half of that range leaves room for margins.
+    guard max(start.milliseconds.magnitude, end.milliseconds.magnitude) < Int64.max / 2_000_000 else {
+      let span = "from \(start.rfc3339) to \(end.rfc3339)"
+      throw Failure("a store has no logs \(span). Check --since and --until.", status: .usage)
+    }
     return (start, end)
   }
 
