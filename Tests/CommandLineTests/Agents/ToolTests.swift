@@ -140,6 +140,15 @@ struct ToolTests {
     let events = try agent.call("events", ["paths": failover, "kind": "leader.acquired", "member": String(name)]).text
     #expect(events.contains("\(name):42 patroni leader.acquired"))
   }
+
+  @Test("Names are redacted in a saved report, too")
+  func redactedReport() throws {
+    let scratch = try ScratchDirectory()
+    let saved = try scratch.write(try failscope(["analyze", "--format", "json", failover]).output, to: "report.json")
+    let answer = try Agent(options: ["--redact", "names"]).call("compare", ["before": saved, "after": saved]).text
+    #expect(answer.contains("node-"))
+    #expect(!answer.contains("pg2"))
+  }
 }
 
 @Suite("'mcp --root' allows only files in a folder")

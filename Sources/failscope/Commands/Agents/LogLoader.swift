@@ -34,7 +34,7 @@ struct LogLoader {
   /// The redacted report on logs, or one that was saved as JSON.
   func report(on path: String, _ arguments: ToolArguments) throws -> Report {
     let file = try files.readable(path)
-    if ReportInput.isReport(file) { return try ReportInput.report(file) }
-    return try redaction.applied(to: analysis(of: [path], arguments), listsEvents: false).report
+    let report = try ReportInput.isReport(file) ? ReportInput.report(file) : analysis(of: [path], arguments).report
+    return Redactor(plan: redaction.plan, for: report).redacted(report)
   }
 }
