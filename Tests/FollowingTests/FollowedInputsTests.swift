@@ -332,6 +332,13 @@ struct FollowedInputsTests {
     #expect(overlap.newBytes(in: Array("a\n".utf8), uptime: 3) == Array("a\n".utf8))
   }
 
+  @Test("the journal's last line is not new because it lacks a line feed")
+  func unfinishedLine() {
+    var overlap = OverlapFilter()
+    overlap.replay(Array("a\nb".utf8))
+    #expect(overlap.end().isEmpty)
+  }
+
   @Test("the container of failscope itself")
   func ownContainer() {
     #expect(OwnContainer(inspection: "/shop-failscope-1 shop\n")?.name == "failscope-1")

@@ -77,7 +77,8 @@ struct OverlapFilter {
   /// Stops filtering, and returns the buffered bytes.
   mutating func end() -> [UInt8] {
     defer { self = OverlapFilter() }
-    return fragment
+    // Before the first arrival, the fragment is the journal's.
+    return lastArrival == nil ? [] : fragment
   }
 
   private static func hash(_ line: ArraySlice<UInt8>) -> Int {

@@ -47,12 +47,15 @@ public struct JournalReader: Sendable {
   private static let minimumSize = 1 << 20
 
   /// Calls `take` with each recorded event in order, and its index in `inputs`.
+  ///
+  /// Inputs that were recorded only after the scan are left out.
   public func replay(_ take: (Int, FollowerEvent) throws -> Void) rethrows {
-    var inputs: [InputCheckpoint] = []
+    var known = inputs
     /// The inputs whose next bytes begin with a whole line.
     var begun: Set<Int> = []
     for name in names {
-      _ = try Self.forEachRecord("\(folder)/\(name)", &inputs) { _, input, record in
+      _ = try Self.forEachRecord("\(folder)/\(name)", &known) { _, input, record in
+        guard input < inputs.count else { return }
         switch record {
         case .bytes(_, let bytes):
           let isWhole = !begun.insert(input).inserted || !isTruncated

@@ -27,6 +27,8 @@ struct SegmentWriter: Sendable {
   /// The numbers of the inputs in the current file, and the paths that were last written for them.
   private var written: [InputIdentity: (number: Int, path: String?)] = [:]
   private var hasFailed = false
+  /// Why bytes were lost since the last write.
+  private var failure: String?
 
   /// Seconds after which a new segment begins.
   private static let maximumAge = 600.0
@@ -66,16 +68,19 @@ struct SegmentWriter: Sendable {
   /// Returns the error only for the first of consecutive failures.
   mutating func write(_ chunks: [JournalChunk]) -> String? {
     for chunk in chunks { add(chunk) }
+    flush()
+    let reason = failure.take()
+    defer { hasFailed = reason != nil }
+    return hasFailed ? nil : reason
+  }
+
+  private mutating func flush() {
     defer { buffer.removeAll(keepingCapacity: buffer.capacity < 1 << 20) }
-    guard file >= 0, put(buffer) else {
-      let reason = Descriptor.lastFailure
-      close()
-      defer { hasFailed = true }
-      return hasFailed ? nil : reason
+    guard file >= 0, (try? FileDescriptor(rawValue: file).writeAll(buffer)) != nil else {
+      failure = Descriptor.lastFailure
+      return close()
     }
-    hasFailed = false
     size += buffer.count
-    return nil
   }
 
   mutating func close() {
@@ -86,8 +91,7 @@ struct SegmentWriter: Sendable {
   }
 
   private mutating func rotate(_ now: Double) {
-    if file >= 0 { _ = put(buffer) }
-    buffer = []
+    if !buffer.isEmpty { flush() }
     close()
     let names = Segment.names(in: folder)
     prune(names, now)
@@ -115,6 +119,4 @@ struct SegmentWriter: Sendable {
       if total > limit || state.writtenAt < needed { unlink(path) }
     }
   }
-
-  private func put(_ bytes: [UInt8]) -> Bool { (try? FileDescriptor(rawValue: file).writeAll(bytes)) != nil }
 }
