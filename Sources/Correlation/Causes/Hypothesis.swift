@@ -34,7 +34,7 @@ struct Hypothesis {
     return ((1 - doubt) * kept * 100).rounded() / 100
   }
 
-  var evidence: [Occurrence] { support.sorted { $0.weight > $1.weight }.flatMap(\.by) }
+  var evidence: [Occurrence] { support.sorted { $0.weight > $1.weight }.flatMap(\.by).distinct }
 
   var explanation: String {
     support.sorted { $0.weight > $1.weight }.map { Unnamed.capitalised($0.text) }.joined(separator: " ")

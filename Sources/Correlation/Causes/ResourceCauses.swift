@@ -39,5 +39,8 @@ extension RootCauseReader {
 
 extension [Occurrence] {
   /// What the lines say together, if each is about one connection.
-  var refusedConnections: String { count == 1 ? "one connection was refused" : "\(count) connections were refused" }
+  var refusedConnections: String {
+    let number = first?.role == .pooler ? clients : count
+    return number == 1 ? "one connection was refused" : "\(number) connections were refused"
+  }
 }
