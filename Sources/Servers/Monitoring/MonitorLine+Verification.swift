@@ -12,39 +12,27 @@ extension MonitorLine {
       "writes": ledger.entries.count, "acknowledged": ledger.acknowledged, "refused": ledger.refused,
       "unknown": ledger.unknown, "reads": ledger.reads, "failed_reads": ledger.failedReads,
     ]
-    self.init("summary", "done", message, counts, at: at)
+    self.init("summary", "done", message, counts.map { JSONMember($0, .integer($1)) }, at: at)
   }
 
   /// One line for each row that is lost, duplicated or unexpected, then the totals.
   public static func lines(_ verification: Verification, _ ledger: Ledger, at: Instant) -> [MonitorLine] {
     let lost = verification.lost.prefix(limit).map { row in
-      MonitorLine(row: "LOST", "ID=\(row.id), Data='\(row.data)'", [JSONMember("id", .integer(row.id))], at: at)
+      let message = "VERIFY LOST: ID=\(row.id), Data='\(row.data)'"
+      return MonitorLine("verify", "lost", message, [JSONMember("id", .integer(row.id))], at: at)
     }
     let duplicated = verification.duplicated.prefix(limit).map { row in
-      MonitorLine(
-        row: "DUPLICATED",
-        "IDs=\(row.ids.prefix(limit).map(String.init).joined(separator: ",")), Data='\(row.data)'",
-        [JSONMember("ids", .array(row.ids.prefix(limit).map(JSONValue.integer)))],
-        at: at
-      )
+      let ids = row.ids.prefix(limit)
+      let message = "VERIFY DUPLICATED: IDs=\(ids.map(String.init).joined(separator: ",")), Data='\(row.data)'"
+      let members = [JSONMember("ids", .array(ids.map(JSONValue.integer)))]
+      return MonitorLine("verify", "duplicated", message, members, at: at)
     }
     let phantoms = verification.phantoms.prefix(limit).map { row in
-      MonitorLine(
-        row: "PHANTOM",
-        "ID=\(row.id), Data='\(row.data)', \(row.reason.words)",
-        [JSONMember("id", .integer(row.id)), JSONMember("reason", .string(row.reason.rawValue))],
-        at: at
-      )
+      let message = "VERIFY PHANTOM: ID=\(row.id), Data='\(row.data)', \(row.reason.words)"
+      let members = [JSONMember("id", .integer(row.id)), JSONMember("reason", .string(row.reason.rawValue))]
+      return MonitorLine("verify", "phantom", message, members, at: at)
     }
     return lost + duplicated + phantoms + [MonitorLine(verification, ledger, at: at)]
-  }
-
-  private init(row kind: String, _ words: String, _ members: [JSONMember], at: Instant) {
-    self.init(
-      at: at,
-      message: "VERIFY \(kind): \(words)",
-      members: [JSONMember("operation", "verify"), JSONMember("outcome", .string(kind.lowercased()))] + members
-    )
   }
 
   private init(_ verification: Verification, _ ledger: Ledger, at: Instant) {
@@ -57,7 +45,8 @@ extension MonitorLine {
       "duplicated": verification.duplicated.count, "phantom": verification.phantoms.count,
       "unknown": ledger.unknown, "unknown_there": verification.committedUnknown,
     ]
-    self.init("verify", verification.isClean ? "clean" : "not_clean", message, counts, at: at)
+    let outcome = verification.isClean ? "clean" : "not_clean"
+    self.init("verify", outcome, message, counts.map { JSONMember($0, .integer($1)) }, at: at)
   }
 }
 

@@ -3,11 +3,17 @@ import Reporting
 
 public struct MonitorLine: Hashable, Sendable {
   /// When the operation ended.
-  public var at: Instant
+  private let at: Instant
   /// The text for people; `parsers/monitor.yaml` must recognise it.
-  public var message: String
+  private let message: String
   /// Further members of the JSON object.
-  public var members: [JSONMember]
+  private let members: [JSONMember]
+
+  init(_ operation: String, _ outcome: String, _ message: String, _ details: [JSONMember], at: Instant) {
+    self.at = at
+    self.message = message
+    members = [JSONMember("operation", .string(operation)), JSONMember("outcome", .string(outcome))] + details
+  }
 
   /// `[21:57:22] WRITE: ID=200, Data='Test data #75'`, in UTC.
   public var text: String {
@@ -45,50 +51,36 @@ public struct OperationTimes: Hashable, Sendable {
 
 extension MonitorLine {
   public init(_ row: MonitorRow, _ write: Result<Int, PostgresError>, _ times: OperationTimes) {
-    let (outcome, message, more): (String, String, [JSONMember])
+    let details = [
+      JSONMember("run", .string(row.run)), JSONMember("attempt", .integer(row.attempt)),
+      JSONMember("data", .string(row.data)),
+    ]
     switch write {
     case .success(let id):
-      (outcome, message) = ("acknowledged", "WRITE: ID=\(id), Data='\(row.data)'")
-      more = [JSONMember("id", .integer(id))]
+      let members = details + times.members + [JSONMember("id", .integer(id))]
+      self.init("write", "acknowledged", "WRITE: ID=\(id), Data='\(row.data)'", members, at: times.ended)
     case .failure(let error):
-      (outcome, message, more) = (error.outcome, "WRITE ERROR: \(error.report.line)", error.report.members)
+      let members = details + times.members + error.report.members
+      self.init("write", error.outcome, "WRITE ERROR: \(error.report.line)", members, at: times.ended)
     }
-    let members = [
-      JSONMember("operation", "write"), JSONMember("outcome", .string(outcome)), JSONMember("run", .string(row.run)),
-      JSONMember("attempt", .integer(row.attempt)), JSONMember("data", .string(row.data)),
-    ]
-    self.init(at: times.ended, message: message, members: members + times.members + more)
   }
 
   public init(_ read: Result<TableContent, PostgresError>, _ times: OperationTimes) {
-    let (message, members): (String, [JSONMember])
     switch read {
     case .success(let content):
       let newest = content.latest.map { ", Latest: ID=\($0.id), Data='\($0.data)'" } ?? ""
-      message = "READ: Total records=\(content.total)\(newest)"
-      members = [JSONMember("outcome", "answered"), JSONMember("total", .integer(content.total))] + times.members
+      let members = [JSONMember("total", .integer(content.total))] + times.members
+      self.init("read", "answered", "READ: Total records=\(content.total)\(newest)", members, at: times.ended)
     case .failure(let error):
-      message = "READ ERROR: \(error.report.line)"
-      members = [JSONMember("outcome", "failed")] + times.members + error.report.members
+      let members = times.members + error.report.members
+      self.init("read", "failed", "READ ERROR: \(error.report.line)", members, at: times.ended)
     }
-    self.init(at: times.ended, message: message, members: [JSONMember("operation", "read")] + members)
   }
 
   /// The line after the first success that follows failures.
   public init(restoredAfter failures: Int, at: Instant) {
     let message = "Connection restored after \(failures) failures"
-    self.init("restored", "restored", message, ["failures": failures], at: at)
-  }
-
-  init(
-    _ operation: JSONValue,
-    _ outcome: JSONValue,
-    _ message: String,
-    _ counts: KeyValuePairs<String, Int>,
-    at: Instant
-  ) {
-    let words = [JSONMember("operation", operation), JSONMember("outcome", outcome)]
-    self.init(at: at, message: message, members: words + counts.map { JSONMember($0.key, .integer($0.value)) })
+    self.init("restored", "restored", message, [JSONMember("failures", .integer(failures))], at: at)
   }
 }
 
