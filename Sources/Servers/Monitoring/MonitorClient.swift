@@ -54,49 +54,27 @@ public actor MonitorClient {
   ///
   /// Throws `PostgresError`, which says whether the row may have been written.
   public func write(_ row: MonitorRow) async throws(PostgresError) -> Int {
-    let rows = try await withConnection { connection, settings throws(PostgresError) in
-      try await self.ensureTable(connection)
-      return try await connection.query(
-        "INSERT INTO \(settings.table.quoted) (run, attempt, data) VALUES ($1, $2, $3) RETURNING id",
-        [row.run, String(row.attempt), row.data],
-        timeout: settings.statementTimeout
-      )
-    }
-    return rows.integer(0) ?? 0
+    let statement = "INSERT INTO \(table) (run, attempt, data) VALUES ($1, $2, $3) RETURNING id"
+    return try await query(statement, [row.run, String(row.attempt), row.data], ensuringTable: true).integer(0) ?? 0
   }
 
   /// Counts the rows and reads the newest one.
-  ///
-  /// Throws `PostgresError`.
   public func read() async throws(PostgresError) -> TableContent {
-    let rows = try await withConnection { connection, settings throws(PostgresError) in
-      let table = settings.table.quoted
-      return try await connection.query(
-        "SELECT count(*), max(id), (SELECT data FROM \(table) ORDER BY id DESC LIMIT 1) FROM \(table)",
-        timeout: settings.statementTimeout
-      )
-    }
+    let statement = "SELECT count(*), max(id), (SELECT data FROM \(table) ORDER BY id DESC LIMIT 1) FROM \(table)"
+    let rows = try await query(statement)
     let latest = rows.integer(1).map { (id: $0, data: rows.value(2) ?? "") }
     return TableContent(total: rows.integer(0) ?? 0, latest: latest)
   }
 
   /// Reads back the rows of a run.
-  ///
-  /// Throws `PostgresError`.
   public func storedRows(of run: String) async throws(PostgresError) -> StoredRows {
+    // The outer join gives at least one row, which says whether the server is a standby.
+    let statement = """
+      SELECT pg_is_in_recovery(), attempt, id, data FROM (SELECT 1) AS one \
+      LEFT JOIN \(table) ON run = $1 ORDER BY attempt, id
+      """
     do throws(PostgresError) {
-      let rows = try await withConnection { connection, settings throws(PostgresError) in
-        // The outer join gives at least one row, which says whether the server is a standby.
-        try await connection.query(
-          """
-          SELECT pg_is_in_recovery(), attempt, id, data FROM (SELECT 1) AS one \
-          LEFT JOIN \(settings.table.quoted) ON run = $1 ORDER BY attempt, id
-          """,
-          [run],
-          timeout: settings.statementTimeout
-        )
-      }
-      return StoredRows(rows)
+      return StoredRows(try await query(statement, [run]))
     } catch {
       // If the table was dropped, all its rows are lost.
       if error.report.sqlState == Self.undefinedTable { return StoredRows() }
@@ -106,12 +84,15 @@ public actor MonitorClient {
 
   // MARK: Connection
 
-  private func withConnection(
-    _ work: (Connection, Settings) async throws(PostgresError) -> Rows
+  private func query(
+    _ statement: String,
+    _ parameters: [String?] = [],
+    ensuringTable: Bool = false
   ) async throws(PostgresError) -> Rows {
     let open = try await openConnection()
     do throws(PostgresError) {
-      let rows = try await work(open, settings)
+      if ensuringTable { try await ensureTable(open) }
+      let rows = try await open.query(statement, parameters, timeout: settings.statementTimeout)
       if settings.reconnectsEachTime { await disconnect(open) }
       return rows
     } catch {
@@ -136,9 +117,10 @@ public actor MonitorClient {
 
   // MARK: Table
 
+  private var table: String { settings.table.quoted }
+
   private func ensureTable(_ connection: Connection) async throws(PostgresError) {
     guard !tableExists else { return }
-    let table = settings.table.quoted
     let timeout = settings.statementTimeout
     // An existing table needs no right to create one.
     let found = try await connection.query("SELECT to_regclass($1)", [table], timeout: timeout)
