@@ -55,7 +55,7 @@ struct ErrorTextTests {
 
   @Test(arguments: cases)
   func words(_ example: (text: String, state: String?, message: String)) {
-    let text = ErrorText(example.text)
+    let text = PostgresError.Report(errorText: example.text)
     #expect(text.sqlState == example.state)
     #expect(text.message == example.message)
   }

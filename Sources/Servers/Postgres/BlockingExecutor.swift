@@ -4,11 +4,7 @@ import Dispatch
 ///
 /// Swift's shared threads must never block.
 final class BlockingExecutor: SerialExecutor {
-  private let queue: DispatchQueue
-
-  init(label: String) {
-    queue = DispatchQueue(label: label)
-  }
+  private let queue = DispatchQueue(label: "connection to PostgreSQL")
 
   func enqueue(_ job: consuming ExecutorJob) {
     let job = UnownedJob(job)

@@ -3,7 +3,7 @@
 /// Every step has a timeout, so a frozen server cannot block it. It uses no prepared statements or session settings, so
 /// it works in every pool mode.
 public actor Connection {
-  private nonisolated let executor = BlockingExecutor(label: "connection to PostgreSQL")
+  private nonisolated let executor = BlockingExecutor()
   public nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
   private let library: Library

@@ -7,32 +7,17 @@ func result<Value: Sendable>(
   by deadline: ContinuousClock.Instant,
   of operation: @escaping @Sendable () async -> Value
 ) async -> Value? {
-  await withCheckedContinuation { continuation in
-    let first = FirstResult(continuation)
+  await withCheckedContinuation { (continuation: CheckedContinuation<Value?, Never>) in
+    // Only the first of the two results resumes it.
+    let waiting = Mutex(Optional(continuation))
+    let resume = { @Sendable (value: Value?) in waiting.withLock { $0.take() }?.resume(returning: value) }
     let timer = Task {
       try? await Task.sleep(until: deadline, clock: .continuous)
-      first.resume(nil)
+      resume(nil)
     }
     Task {
-      first.resume(await operation())
+      resume(await operation())
       timer.cancel()
     }
-  }
-}
-
-/// Resumes a continuation with the first of two results.
-private final class FirstResult<Value: Sendable>: Sendable {
-  private let continuation: Mutex<CheckedContinuation<Value?, Never>?>
-
-  init(_ continuation: CheckedContinuation<Value?, Never>) {
-    self.continuation = Mutex(continuation)
-  }
-
-  func resume(_ value: Value?) {
-    let waiting = continuation.withLock { waiting in
-      defer { waiting = nil }
-      return waiting
-    }
-    waiting?.resume(returning: value)
   }
 }

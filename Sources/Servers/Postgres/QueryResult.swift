@@ -41,7 +41,7 @@ struct QueryResult: ~Copyable {
 
   var report: PostgresError.Report {
     let whole = functions.PQresultErrorMessage(pointer).map { String(cString: $0) } ?? ""
-    let message = field("M") ?? ErrorText(whole).message
+    let message = field("M") ?? PostgresError.Report(errorText: whole).message
     return PostgresError.Report(sqlState: field("C"), message: message)
   }
 

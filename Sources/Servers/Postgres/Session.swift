@@ -132,8 +132,7 @@ final class Session {
 
   /// libpq's error message for the connection.
   private var connectionError: PostgresError.Report {
-    let text = ErrorText(functions.PQerrorMessage(connection).map { String(cString: $0) } ?? "")
-    return PostgresError.Report(sqlState: text.sqlState, message: text.message)
+    PostgresError.Report(errorText: functions.PQerrorMessage(connection).map { String(cString: $0) } ?? "")
   }
 }
 

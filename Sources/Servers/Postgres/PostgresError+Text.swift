@@ -1,13 +1,10 @@
-/// Finds SQLSTATE and message in libpq's text for a failed connection.
-///
-/// It looks like `connection to server at "pg1" (10.0.0.1), port 5432 failed: FATAL:  57P03: the database system is
-/// starting up`, followed by lines such as `DETAIL:`, for each address that was tried (`pqBuildErrorMessage3` in
-/// fe-protocol3.c, `emitHostIdentityInfo` in fe-connect.c).
-struct ErrorText {
-  let sqlState: String?
-  let message: String
-
-  init(_ text: String) {
+extension PostgresError.Report {
+  /// Finds SQLSTATE and message in libpq's text for a failed connection.
+  ///
+  /// It looks like `connection to server at "pg1" (10.0.0.1), port 5432 failed: FATAL:  57P03: the database system is
+  /// starting up`, followed by lines such as `DETAIL:`, for each address that was tried (`pqBuildErrorMessage3` in
+  /// fe-protocol3.c, `emitHostIdentityInfo` in fe-connect.c).
+  init(errorText text: String) {
     let lines = text.split(whereSeparator: \.isNewline).filter { line in
       !line.hasPrefix("\t") && !Self.detailPrefixes.contains { line.hasPrefix($0) }
     }
@@ -28,8 +25,7 @@ struct ErrorText {
       // The OS error alone does not say which socket is missing.
       line = whole
     }
-    sqlState = state.map(String.init)
-    message = String(line)
+    self.init(sqlState: state.map(String.init), message: String(line))
   }
 
   private static let detailPrefixes = ["DETAIL:", "HINT:", "LOCATION:", "CONTEXT:", "STATEMENT:"]
