@@ -136,9 +136,9 @@ struct ReadingTests {
     func name(_ host: String, receiver: ServerFacts.Receiver? = nil, given: String? = nil) -> String? {
       var facts = ServerFacts()
       facts.receiver = receiver
-      return naming.knownName(
-        of: ServerAnswers(place: Place(host: host, port: 5432), givenName: given, facts: facts)
-      )
+      var server = ServerAnswers(place: Place(host: host, port: 5432), givenName: given)
+      server.facts = facts
+      return naming.knownName(of: server)
     }
     #expect(name("10.0.0.1") == "pg1")
     #expect(name("10.0.0.9") == nil)

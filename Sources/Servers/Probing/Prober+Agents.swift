@@ -71,26 +71,19 @@ extension Prober {
     async let history = get("/history", of: agent)
     async let configuration = get("/config", of: agent)
     var missing: [String] = []
-    answers.listing = Self.read(await cluster, "/cluster", PatroniReader.cluster, &missing)
-    answers.history = Self.read(await history, "/history", PatroniReader.history, &missing)
-    answers.configuration = Self.read(await configuration, "/config", PatroniReader.configuration, &missing)
+    func read<Value>(_ response: Response, _ path: String, _ parse: (JSONValue) -> Value?) -> Value? {
+      switch response.map(parse) {
+      case .success(let value?): return value
+      case .success(nil): missing.append("GET \(path): unexpected answer")
+      case .failure(let problem): missing.append("GET \(path): \(problem.words)")
+      }
+      return nil
+    }
+    answers.listing = read(await cluster, "/cluster", PatroniReader.cluster)
+    answers.history = read(await history, "/history", PatroniReader.history)
+    answers.configuration = read(await configuration, "/config", PatroniReader.configuration)
     if answers.isAnswered, !missing.isEmpty { answers.missing = missing.joined(separator: "; ") }
     return answers
-  }
-
-  private static func read<Value>(
-    _ response: Response,
-    _ path: String,
-    _ read: (JSONValue) -> Value?,
-    _ missing: inout [String]
-  ) -> Value? {
-    switch response {
-    case .failure(let problem): missing.append("GET \(path): \(problem.words)")
-    case .success(let json):
-      if let value = read(json) { return value }
-      missing.append("GET \(path): unexpected answer")
-    }
-    return nil
   }
 
   private func get(_ path: String, of agent: AgentAddress) async -> Response {

@@ -32,20 +32,11 @@ public struct Prober: Sendable {
 
   /// Queries all, and returns the answers in the given order.
   public func ask(servers: [Server], agents: [AgentAddress]) async -> ClusterAnswers {
-    async let serverAnswers = inOrder(servers) { await ask($0) }
-    async let patroniAnswers = inOrder(agents) { await ask($0) }
-    return ClusterAnswers(servers: await serverAnswers, agents: await patroniAnswers)
-  }
-
-  private func inOrder<Target: Sendable, Answer: Sendable>(
-    _ targets: [Target],
-    _ ask: @escaping @Sendable (Target) async -> Answer
-  ) async -> [Answer] {
-    await withTaskGroup(of: (Int, Answer).self) { group in
-      for (index, target) in targets.enumerated() { group.addTask { (index, await ask(target)) } }
-      var answers: [(Int, Answer)] = []
-      for await answer in group { answers.append(answer) }
-      return answers.sorted { $0.0 < $1.0 }.map(\.1)
-    }
+    let serverTasks = servers.map { server in Task { await ask(server) } }
+    let agentTasks = agents.map { agent in Task { await ask(agent) } }
+    var answers = ClusterAnswers()
+    for task in serverTasks { answers.servers.append(await task.value) }
+    for task in agentTasks { answers.agents.append(await task.value) }
+    return answers
   }
 }

@@ -4,10 +4,7 @@ public struct ClusterAnswers: Hashable, Sendable {
   public var agents: [PatroniAnswers] = []
   public var files: [SavedFile] = []
 
-  public init(servers: [ServerAnswers] = [], agents: [PatroniAnswers] = []) {
-    self.servers = servers
-    self.agents = agents
-  }
+  public init() {}
 }
 
 public struct ServerAnswers: Hashable, Sendable {
@@ -19,11 +16,9 @@ public struct ServerAnswers: Hashable, Sendable {
   /// What the role may not see, as part of a sentence.
   public var missing: String?
 
-  public init(place: Place, givenName: String? = nil, facts: ServerFacts? = nil, unanswered: Unanswered? = nil) {
+  public init(place: Place, givenName: String?) {
     self.place = place
     self.givenName = givenName
-    self.facts = facts
-    self.unanswered = unanswered
   }
 }
 
