@@ -28,7 +28,7 @@ struct DecisionRuleTests {
       let isWhole =
         !decision.reasons.isEmpty && decision.reasons.allSatisfy { $0.hasSuffix(".") }
         && (decision.wouldTell != nil) == (decision.answer == .cannotTell)
-        && (decision.commands == .remedy) == (decision.answer == .stillNeeded)
+        && (decision.answer != .stillNeeded || decision.looks.isEmpty)
       // An `#expect` for each of the hundred thousand answers takes too long.
       if !isWhole { Issue.record("\(scenario) \(question.remedy.code) \(decision)") }
     }

@@ -145,7 +145,7 @@ struct DecisionTableTests {
 
   private func setting(_ code: RemedyCode, _ command: String, _ values: [String: String]?) -> CheckAnswer {
     Scenario(target: .streams, others: .leaderHeard).question(Samples.remedy(code, commands: [command])) { cluster in
-      cluster.configuration = values.map(DynamicConfiguration.init)
+      cluster.configuration = values
     }.decision.answer
   }
 

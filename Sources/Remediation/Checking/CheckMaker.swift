@@ -82,11 +82,6 @@ extension CheckedRemedy {
   init(_ question: Question) {
     let decision = question.decision
     let remedy = question.remedy
-    let commands: [String] =
-      switch decision.commands {
-      case .remedy: remedy.commands
-      case .look(let commands): commands
-      }
     self.init(
       code: remedy.code,
       urgency: remedy.urgency,
@@ -97,7 +92,7 @@ extension CheckedRemedy {
       reasons: decision.reasons,
       wouldTell: decision.wouldTell,
       preconditions: decision.answer == .stillNeeded ? remedy.preconditions : [],
-      commands: commands
+      commands: decision.answer == .stillNeeded ? remedy.commands : decision.looks
     )
   }
 

@@ -83,7 +83,7 @@ extension Question {
       if plan.contains(.salvage) {
         reasons.append("This deletes transactions that only \(name) has: copy its data first if you need them.")
       }
-      return Decision(answer: .stillNeeded, reasons: reasons, commands: .remedy)
+      return Decision(answer: .stillNeeded, reasons: reasons)
     }
   }
 

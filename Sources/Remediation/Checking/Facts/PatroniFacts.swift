@@ -56,12 +56,4 @@ public struct Promotion: Hashable, Sendable {
 }
 
 /// Patroni's dynamic configuration (`GET /config`), with joined keys: `postgresql.parameters.wal_keep_size`.
-public struct DynamicConfiguration: Hashable, Sendable {
-  public var values: [String: String]
-
-  public init(_ values: [String: String]) {
-    self.values = values
-  }
-
-  public subscript(key: String) -> String? { values[key] }
-}
+public typealias DynamicConfiguration = [String: String]

@@ -99,7 +99,7 @@ public enum PatroniReader {
   /// Parses `GET /config`; nil for other JSON.
   public static func configuration(_ json: JSONValue) -> DynamicConfiguration? {
     guard case .object = json else { return nil }
-    return DynamicConfiguration(json.fields.mapValues { String($0.prefix(JSONValue.longestText)) })
+    return json.fields.mapValues { String($0.prefix(JSONValue.longestText)) }
   }
 }
 
