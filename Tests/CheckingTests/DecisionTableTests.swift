@@ -201,7 +201,7 @@ extension Question {
       remedy: remedy,
       incident: incident,
       target: target,
-      past: past,
+      report: report,
       cluster: cluster,
       leader: leader,
       identity: identity

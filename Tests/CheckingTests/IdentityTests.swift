@@ -6,9 +6,7 @@ import Testing
 @Suite("Whether the live cluster is that of the report")
 struct IdentityTests {
   private func identity(reported: Cluster, seen: ObservedCluster) -> ClusterIdentity {
-    var report = Samples.report()
-    report.cluster = reported
-    return IdentityComparison(past: ReportedPast(report: report), cluster: seen, leader: seen.leader).identity
+    IdentityComparison(reported: reported, cluster: seen, leader: seen.leader).identity
   }
 
   private func cluster(scope: String? = nil, systemIdentifier: String? = nil, names: [String]) -> ObservedCluster {

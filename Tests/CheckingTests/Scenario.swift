@@ -141,7 +141,7 @@ struct Scenario: CustomStringConvertible, Sendable {
       remedy: remedy,
       incident: Samples.incident([remedy], findings: findings),
       target: "pg1",
-      past: ReportedPast(report: report),
+      report: report,
       cluster: cluster,
       leader: cluster.leader,
       identity: identity

@@ -32,12 +32,14 @@ struct CheckTextTests {
       condition: "streaming"
     )
   ) -> Check {
-    Check(
+    let asked = [AskedSource(kind: .patroni, place: "pg2:8008", problem: problem)]
+    return Check(
       generator: Generator(name: "failscope", version: "test"),
       checkedAt: Instant(milliseconds: 1_754_863_000_000),
       identity: .same,
+      outcome: .of(remedies, notes: notes, asked: asked, isMemberOut: member.isOut),
       cluster: CheckedCluster(name: "main", members: [member]),
-      asked: [AskedSource(kind: .patroni, place: "pg2:8008", problem: problem)],
+      asked: asked,
       notes: notes,
       remedies: remedies
     )

@@ -18,47 +18,11 @@ public struct Check: Encodable, Hashable, Sendable {
   /// In the order of the report; a remedy for several incidents is listed once.
   public var remedies: [CheckedRemedy]
 
-  init(
-    generator: Generator,
-    checkedAt: Instant,
-    reportedUntil: Instant? = nil,
-    identity: ClusterIdentity,
-    cluster: CheckedCluster,
-    asked: [AskedSource],
-    notes: [CheckNote],
-    remedies: [CheckedRemedy]
-  ) {
-    self.generator = generator
-    self.checkedAt = checkedAt
-    self.reportedUntil = reportedUntil
-    self.identity = identity
-    self.cluster = cluster
-    self.asked = asked
-    self.notes = notes
-    self.remedies = remedies
-    outcome = Self.outcome(asked: asked, notes: notes, answers: Set(remedies.map(\.answer)), members: cluster.members)
-  }
-
   /// Why the cluster needs attention although the report advises nothing that is left to do; nil if it does not.
   public var trouble: String? {
-    notes.first { Self.isLeaderless($0) }?.summary
+    notes.first(where: \.isLeaderless)?.summary
       ?? cluster.members.first(where: \.isOut).map { "\($0.name) \($0.summary)." }
   }
-
-  private static func outcome(
-    asked: [AskedSource],
-    notes: [CheckNote],
-    answers: Set<CheckAnswer>,
-    members: [CheckedMember]
-  ) -> CheckOutcome {
-    guard asked.contains(where: \.isAnswered) else { return .noAnswer }
-    if answers.contains(.nowDangerous) || notes.contains(where: { $0.severity == .critical }) { return .nowDangerous }
-    if answers.contains(.stillNeeded) { return .stillNeeded }
-    if notes.contains(where: isLeaderless) { return .nowDangerous }
-    return answers.contains(.cannotTell) || members.contains(where: \.isOut) ? .cannotTell : .allDone
-  }
-
-  private static func isLeaderless(_ note: CheckNote) -> Bool { note.code == .noLeader || note.code == .leaderDisputed }
 
   private enum CodingKeys: String, CodingKey {
     case schema, generator
@@ -82,6 +46,15 @@ public enum CheckOutcome: String, Codable, CaseIterable, Hashable, Sendable {
   case nowDangerous = "now_dangerous"
   case cannotTell = "cannot_tell"
   case noAnswer = "no_answer"
+
+  static func of(_ remedies: [CheckedRemedy], notes: [CheckNote], asked: [AskedSource], isMemberOut: Bool) -> Self {
+    guard asked.contains(where: \.isAnswered) else { return .noAnswer }
+    let answers = Set(remedies.map(\.answer))
+    if answers.contains(.nowDangerous) || notes.contains(where: { $0.severity == .critical }) { return .nowDangerous }
+    if answers.contains(.stillNeeded) { return .stillNeeded }
+    if notes.contains(where: \.isLeaderless) { return .nowDangerous }
+    return answers.contains(.cannotTell) || isMemberOut ? .cannotTell : .allDone
+  }
 }
 
 /// Whether the queried cluster is the one in the report.
@@ -138,7 +111,7 @@ public struct CheckedMember: Encodable, Hashable, Sendable {
   public var facts: [CheckedFact] = []
 
   /// Whether it is known to be out of service.
-  fileprivate var isOut: Bool { ["down", "start_failed", "diverged"].contains(condition) }
+  var isOut: Bool { ["down", "start_failed", "diverged"].contains(condition) }
 }
 
 public struct CheckedFact: Encodable, Hashable, Sendable {
@@ -153,6 +126,8 @@ public struct CheckNote: Encodable, Hashable, Sendable {
   public var severity: Severity
   public var member: String?
   public var summary: String
+
+  fileprivate var isLeaderless: Bool { code == .noLeader || code == .leaderDisputed }
 }
 
 public enum CheckNoteCode: String, Codable, CaseIterable, Hashable, Sendable {

@@ -3,29 +3,40 @@ public import Model
 /// Compares the remedies of a report with the state of the live cluster.
 ///
 /// A pure function: the same report and answers give the same check.
-public enum CheckMaker {
+public struct CheckMaker {
+  let report: Report
+  let answers: ClusterAnswers
+  let cluster: ObservedCluster
+  let leader: ObservedLeader
+  let comparison: IdentityComparison
+
   /// Checks all remedies of a report; `now` is when the cluster was queried.
   public static func check(_ report: Report, answers: ClusterAnswers, at now: Instant, generator: Generator) -> Check {
     let cluster = ObservedCluster(answers, report: report, askedAt: now)
     let leader = cluster.leader
-    let past = ReportedPast(report: report)
-    let comparison = IdentityComparison(past: past, cluster: cluster, leader: leader)
-    let naming = MemberNaming(report: report, answers: answers)
+    let comparison = IdentityComparison(reported: report.cluster, cluster: cluster, leader: leader)
+    let maker = CheckMaker(report: report, answers: answers, cluster: cluster, leader: leader, comparison: comparison)
     let unmentioned = comparison.identity == .other ? [] : cluster.unmentioned(of: report)
+    let checked = CheckedCluster(cluster, leader: leader, unmentioned: unmentioned)
+    let asked = maker.asked
+    let notes = maker.notes(asked: asked)
+    let remedies = maker.remedies
     return Check(
       generator: generator,
       checkedAt: now,
       reportedUntil: report.input.lastAt,
       identity: comparison.identity,
-      cluster: CheckedCluster(cluster, leader: leader, unmentioned: unmentioned),
-      asked: asked(answers, naming: naming),
-      notes: Notes(cluster: cluster, leader: leader, past: past, comparison: comparison, answers: answers).all,
-      remedies: remedies(past, cluster: cluster, leader: leader, identity: comparison.identity)
+      outcome: .of(remedies, notes: notes, asked: asked, isMemberOut: checked.members.contains(where: \.isOut)),
+      cluster: checked,
+      asked: asked,
+      notes: notes,
+      remedies: remedies
     )
   }
 
-  private static func asked(_ answers: ClusterAnswers, naming: MemberNaming) -> [AskedSource] {
-    answers.servers.map { server in
+  private var asked: [AskedSource] {
+    let naming = MemberNaming(report: report, answers: answers)
+    let servers = answers.servers.map { server in
       AskedSource(
         kind: .postgresql,
         place: server.place.description,
@@ -33,34 +44,29 @@ public enum CheckMaker {
         problem: server.facts == nil ? server.unanswered?.words ?? "no answer" : nil
       )
     }
-      + answers.agents.map { agent in
-        AskedSource(
-          kind: .patroni,
-          place: agent.place.description,
-          member: naming.knownName(of: agent),
-          problem: agent.isAnswered ? nil : agent.unanswered?.words ?? "no answer"
-        )
-      } + answers.files.map { AskedSource(kind: .file, place: $0.name) }
+    let agents = answers.agents.map { agent in
+      AskedSource(
+        kind: .patroni,
+        place: agent.place.description,
+        member: naming.knownName(of: agent),
+        problem: agent.isAnswered ? nil : agent.unanswered?.words ?? "no answer"
+      )
+    }
+    return servers + agents + answers.files.map { AskedSource(kind: .file, place: $0.name) }
   }
 
-  private static func remedies(
-    _ past: ReportedPast,
-    cluster: ObservedCluster,
-    leader: ObservedLeader,
-    identity: ClusterIdentity
-  ) -> [CheckedRemedy] {
+  private var remedies: [CheckedRemedy] {
     var checked: [CheckedRemedy] = []
-    for incident in past.report.incidents {
+    for incident in report.incidents {
       for remedy in incident.remediation {
-        let target = RemedyTarget.member(of: remedy, in: incident, cluster: past.report.cluster)
         let question = Question(
           remedy: remedy,
           incident: incident,
-          target: target,
-          past: past,
+          target: RemedyTarget.member(of: remedy, in: incident, cluster: report.cluster),
+          report: report,
           cluster: cluster,
           leader: leader,
-          identity: identity
+          identity: comparison.identity
         )
         let result = CheckedRemedy(question)
         if let index = checked.firstIndex(where: { $0.isSame(as: result) }) {
@@ -72,10 +78,6 @@ public enum CheckMaker {
     }
     return checked
   }
-}
-
-extension PatroniAnswers {
-  public var isAnswered: Bool { facts != nil || listing != nil || history != nil || configuration != nil }
 }
 
 extension CheckedRemedy {

@@ -5,8 +5,7 @@ struct IdentityComparison: Hashable, Sendable {
   /// The reason, as a sentence.
   let reason: String
 
-  init(past: ReportedPast, cluster: ObservedCluster, leader: ObservedLeader) {
-    let reported = past.report.cluster
+  init(reported: Cluster, cluster: ObservedCluster, leader: ObservedLeader) {
     if let then = reported.systemIdentifier, let now = cluster.systemIdentifier(leader: leader) {
       identity = then == now ? .same : .other
       reason =

@@ -32,7 +32,7 @@ extension Question {
       }
       return .dangerous("This is not the cluster in the report.")
     }
-    if let since = past.timelinesSince(leader), since < 0, changesCluster {
+    if let since = report.timelinesSince(leader), since < 0, changesCluster {
       return .dangerous(
         "\(leaderName) is on timeline \(leader.timeline ?? 0), which is older than the report's: a backup was "
           + "restored, or this is another cluster.",

@@ -6,7 +6,7 @@ struct Question: Sendable {
   let incident: Incident
   /// The member to change; nil if the remedy is for the whole cluster.
   let target: String?
-  let past: ReportedPast
+  let report: Report
   let cluster: ObservedCluster
   let leader: ObservedLeader
   let identity: ClusterIdentity
@@ -53,9 +53,9 @@ struct Question: Sendable {
     }.map(\.name)
   }
 
-  private var scope: String { ShellWord.word(cluster.scope ?? past.report.cluster.name, or: "CLUSTER") }
+  private var scope: String { ShellWord.word(cluster.scope ?? report.cluster.name, or: "CLUSTER") }
 
-  var list: String { "\(past.patronictl) list \(scope)" }
-  var history: String { "\(past.patronictl) history \(scope)" }
-  var showConfiguration: String { "\(past.patronictl) show-config \(scope)" }
+  var list: String { "\(report.patronictl) list \(scope)" }
+  var history: String { "\(report.patronictl) history \(scope)" }
+  var showConfiguration: String { "\(report.patronictl) show-config \(scope)" }
 }

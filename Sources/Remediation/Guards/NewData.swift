@@ -131,13 +131,13 @@ extension Question {
 
   /// A member that led after the end of the report may have writes that no other member has.
   var promotionOfTarget: Decision? {
-    guard let since = past.timelinesSince(leader), since > 0 else {
-      guard let target, past.promotionsSince(cluster.history)?.contains(where: { $0.leader == target }) == true else {
+    guard let since = report.timelinesSince(leader), since > 0 else {
+      guard let target, report.promotionsSince(cluster.history)?.contains(where: { $0.leader == target }) == true else {
         return nil
       }
       return ledSince
     }
-    guard let promotions = past.promotionsSince(cluster.history), promotions.count >= since,
+    guard let promotions = report.promotionsSince(cluster.history), promotions.count >= since,
       promotions.allSatisfy({ $0.leader != nil })
     else {
       return .unclear(

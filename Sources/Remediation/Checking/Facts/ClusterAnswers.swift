@@ -38,6 +38,8 @@ public struct PatroniAnswers: Hashable, Sendable {
     self.place = place
     self.givenName = givenName
   }
+
+  public var isAnswered: Bool { facts != nil || listing != nil || history != nil || configuration != nil }
 }
 
 /// A saved output of `patronictl list` or `patronictl history`.

@@ -1,29 +1,26 @@
 import Model
 
 /// What the report knows about the cluster before the check.
-struct ReportedPast: Hashable, Sendable {
-  let report: Report
-
+extension Report {
   /// The promotions after the end of the report, from Patroni's history.
   ///
   /// Nil if the history is unknown, or the report has neither a timeline nor a time.
   func promotionsSince(_ history: [Promotion]?) -> [Promotion]? {
     guard let history else { return nil }
-    if let timeline = report.cluster.timelineAtEnd { return history.filter { $0.from >= timeline } }
-    guard let last = report.input.lastAt else { return nil }
+    if let timeline = cluster.timelineAtEnd { return history.filter { $0.from >= timeline } }
+    guard let last = input.lastAt else { return nil }
     return history.filter { $0.at.map { $0 > last } ?? false }
   }
 
   /// How many timelines the leader is ahead of the report; negative if it is behind, nil if either is unknown.
   func timelinesSince(_ leader: ObservedLeader) -> Int? {
-    guard let then = report.cluster.timelineAtEnd, let now = leader.timeline else { return nil }
+    guard let then = cluster.timelineAtEnd, let now = leader.timeline else { return nil }
     return now - then
   }
 
   /// `patronictl` with the configuration file that the report's commands use.
   var patronictl: String {
-    let commands = report.incidents.flatMap(\.remediation).flatMap { $0.commands + $0.verify }
-    for command in commands {
+    for command in incidents.flatMap(\.remediation).flatMap({ $0.commands + $0.verify }) {
       let words = command.split(separator: " ")
       guard let index = words.firstIndex(of: "patronictl"), index + 2 < words.count, words[index + 1] == "-c" else {
         continue

@@ -1,16 +1,11 @@
 import Model
 
-/// Warnings that concern the whole cluster or the check itself.
-struct Notes {
-  let cluster: ObservedCluster
-  let leader: ObservedLeader
-  let past: ReportedPast
-  let comparison: IdentityComparison
-  let answers: ClusterAnswers
+// Warnings that concern the whole cluster or the check itself.
 
+extension CheckMaker {
   /// Most severe first.
-  var all: [CheckNote] {
-    let notes = identity + primaries + identifiers + leadership + promotions + pause + silence + gaps + unnamed
+  func notes(asked: [AskedSource]) -> [CheckNote] {
+    let notes = identity + primaries + identifiers + leadership + promotions + pause + silence + gaps + unnamed(asked)
     return Severity.allCases.flatMap { severity in notes.filter { $0.severity == severity } }
   }
 
@@ -57,13 +52,13 @@ struct Notes {
   }
 
   private var promotions: [CheckNote] {
-    if let since = past.timelinesSince(leader), since < 0 {
-      let end = past.report.cluster.timelineAtEnd ?? 0
+    if let since = report.timelinesSince(leader), since < 0 {
+      let end = report.cluster.timelineAtEnd ?? 0
       let words = "The leader is on timeline \(leader.timeline ?? 0), but the report ended on timeline \(end)"
       return [note(.timelineWentBack, "\(words): a backup was restored since then, or this is another cluster.")]
     }
-    let told = past.promotionsSince(cluster.history) ?? []
-    let count = max(told.count, past.timelinesSince(leader) ?? 0)
+    let told = report.promotionsSince(cluster.history) ?? []
+    let count = max(told.count, report.timelinesSince(leader) ?? 0)
     guard count > 0 else { return [] }
     let leaders = told.map { promotion in
       (promotion.leader ?? "an unnamed member") + " to timeline \(promotion.from + 1)"
@@ -87,12 +82,10 @@ struct Notes {
     }
   }
 
-  private var unnamed: [CheckNote] {
-    let naming = MemberNaming(report: past.report, answers: answers)
-    let servers = answers.servers.filter { naming.knownName(of: $0) == nil }.map { ($0.place, "--dsn") }
-    let agents = answers.agents.filter { naming.knownName(of: $0) == nil }.map { ($0.place, "--patroni") }
-    return (servers + agents).map { place, option in
-      note(.unnamedMember, "\(place.description) is an unknown member. Name it: \(option) NAME=…")
+  private func unnamed(_ asked: [AskedSource]) -> [CheckNote] {
+    asked.filter { $0.kind != .file && $0.member == nil }.map { source in
+      let option = source.kind == .postgresql ? "--dsn" : "--patroni"
+      return note(.unnamedMember, "\(source.place) is an unknown member. Name it: \(option) NAME=…")
     }
   }
 
