@@ -82,7 +82,7 @@ struct DecisionTableTests {
       Samples.remedy(.reinitMember),
       findings: [Samples.finding(.timelineSplit, "pg1")]
     ) { cluster in
-      cluster.history = history
+      cluster.history = history ?? []
       cluster.update("pg2") { $0.timeline = Fact(timeline, .postgresql) }
     }.decision
   }

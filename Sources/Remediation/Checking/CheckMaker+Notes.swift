@@ -57,7 +57,7 @@ extension CheckMaker {
       let words = "The leader is on timeline \(leader.timeline ?? 0), but the report ended on timeline \(end)"
       return [note(.timelineWentBack, "\(words): a backup was restored since then, or this is another cluster.")]
     }
-    let told = report.promotionsSince(cluster.history) ?? []
+    let told = report.promotionsSince(cluster.history)
     let count = max(told.count, report.timelinesSince(leader) ?? 0)
     guard count > 0 else { return [] }
     let leaders = told.map { promotion in

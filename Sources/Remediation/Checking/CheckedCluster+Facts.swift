@@ -29,7 +29,7 @@ extension CheckedMember {
   private static func summary(of member: ObservedMember, _ condition: LiveCondition, in cluster: ObservedCluster)
     -> String
   {
-    let timeline = member.timeline.map { " on timeline \($0.value)" } ?? ""
+    let timeline = member.onTimeline
     let problem = (member.serverProblem ?? member.agentProblem).map { ": \($0.words)" } ?? ""
     let lag = member.lag.map { $0.value > 0 ? ", \($0.value) bytes behind" : ", without lag" } ?? ""
     switch condition {

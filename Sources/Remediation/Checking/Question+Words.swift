@@ -27,51 +27,42 @@ extension Question {
   /// The answer for a remedy that is done once the member leads or streams.
   var decisionByCondition: Decision {
     switch condition {
-    case .settled(.streaming), .settled(.leader): .done("\(summary(condition)).")
-    case .settled(.startFailed), .settled(.down): .needed("\(summary(condition)).")
-    default: unclear("\(summary(condition)).", tell: "Read \(name)'s log.")
+    case .settled(.streaming), .settled(.leader): .done("\(summary).")
+    case .settled(.startFailed), .settled(.down): .needed("\(summary).")
+    default: unclear("\(summary).", tell: "Read \(name)'s log.")
     }
   }
 
-  func summary(_ condition: LiveCondition) -> String {
+  /// The member's condition as a sentence without its full stop.
+  var summary: String {
     switch condition {
     case .busy(let state): "\(name) is \(state)"
-    case .settled(let condition): summary(condition)
-    }
-  }
-
-  func summary(_ condition: MemberCondition) -> String {
-    switch condition {
-    case .leader: "\(name) is the leader"
-    case .primary: "\(name) is a primary without the leader lock"
-    case .streaming: "\(name) is streaming\(onTimelineOf(member))"
-    case .running:
+    case .settled(.leader): "\(name) is the leader"
+    case .settled(.primary): "\(name) is a primary without the leader lock"
+    case .settled(.streaming): "\(name) is streaming\(member.onTimeline)"
+    case .settled(.running):
       cluster.isOnOlderTimeline(member, than: leader)
         ? "\(name) is on timeline \(member.timeline?.value ?? 0), \(leaderName) on \(leader.timeline ?? 0)"
         : "\(name) is running, but not streaming"
-    case .diverged: "\(name) has diverged: it has WAL beyond the end of timeline \(member.timeline?.value ?? 0)"
-    case .startFailed: "PostgreSQL on \(name) does not start (\(member.state?.value ?? "start failed"))"
-    case .down: "\(name) is down\(cause)"
-    case .unreachable:
+    case .settled(.diverged):
+      "\(name) has diverged: it has WAL beyond the end of timeline \(member.timeline?.value ?? 0)"
+    case .settled(.startFailed): "PostgreSQL on \(name) does not start (\(member.state?.value ?? "start failed"))"
+    case .settled(.down): "\(name) is down\(cause)"
+    case .settled(.unreachable):
       cluster.isAbsentFromStore(member)
         ? "\(name) has no key in \(cluster.store): its Patroni is stopped or cut off\(cause)"
         : "\(name) does not answer\(cause)"
-    case .unknown: "No source shows the state of \(name)"
+    case .settled(.unknown): "No source shows the state of \(name)"
     }
   }
 
-  private var cause: String { problem.isEmpty ? "" : " (\(problem))" }
-
-  /// Why the member did not answer.
-  var problem: String {
-    member.serverProblem?.words ?? member.agentProblem?.words ?? member.state.map { "state \($0.value)" } ?? ""
+  /// Why the member did not answer, in parentheses.
+  private var cause: String {
+    let problem = (member.serverProblem ?? member.agentProblem)?.words ?? member.state.map { "state \($0.value)" } ?? ""
+    return problem.isEmpty ? "" : " (\(problem))"
   }
 
   var onTimeline: String { leader.timeline.map { " on timeline \($0)" } ?? "" }
-
-  func onTimelineOf(_ member: ObservedMember) -> String {
-    member.timeline.map { " on timeline \($0.value)" } ?? ""
-  }
 
   var leaderTrouble: String {
     switch leader.health {
@@ -79,6 +70,4 @@ extension Question {
     case .missing(let why), .unknown(let why): why
     }
   }
-
-  func timelinesText(_ count: Int) -> String { count == 1 ? "A new timeline began" : "\(count) new timelines began" }
 }

@@ -4,11 +4,10 @@ import Model
 extension Report {
   /// The promotions after the end of the report, from Patroni's history.
   ///
-  /// Nil if the history is unknown, or the report has neither a timeline nor a time.
-  func promotionsSince(_ history: [Promotion]?) -> [Promotion]? {
-    guard let history else { return nil }
+  /// None if the report has neither a timeline nor a time.
+  func promotionsSince(_ history: [Promotion]) -> [Promotion] {
     if let timeline = cluster.timelineAtEnd { return history.filter { $0.from >= timeline } }
-    guard let last = input.lastAt else { return nil }
+    guard let last = input.lastAt else { return [] }
     return history.filter { $0.at.map { $0 > last } ?? false }
   }
 

@@ -68,18 +68,18 @@ extension Question {
     case .busy(let state): return unclear("\(name) is \(state).", tell: "Run the check again in a minute.")
     case .settled(.unknown):
       return unclear("No source shows whether \(name) is streaming.", tell: "Query PostgreSQL on \(name): --dsn.")
-    case .settled(.unreachable): return unclear("\(summary(condition)).", tell: "Check whether \(name) is running.")
+    case .settled(.unreachable): return unclear("\(summary).", tell: "Check whether \(name) is running.")
     case .settled(let condition):
       let plan = repairState(condition).plan
       guard !plan.isDisjoint(with: .destructive) else {
         return condition == .down
-          ? unclear("\(summary(condition)).", tell: "Start \(name), and run the check again.")
+          ? unclear("\(summary).", tell: "Start \(name), and run the check again.")
           : unclear(
-            "\(summary(condition)), and no source shows why.",
+            "\(summary), and no source shows why.",
             tell: "Run failscope analyze on \(name)'s newer log."
           )
       }
-      var reasons = ["\(summary(condition)); \(leaderName) is the leader\(onTimeline)."]
+      var reasons = ["\(summary); \(leaderName) is the leader\(onTimeline)."]
       if plan.contains(.salvage) {
         reasons.append("This deletes transactions that only \(name) has: copy its data first if you need them.")
       }
@@ -92,7 +92,7 @@ extension Question {
     guard target != nil else { return withoutTarget }
     if let danger = dangerToTarget { return danger }
     if condition == .settled(.streaming) {
-      return .done("\(name) is streaming\(onTimelineOf(member)); \(leaderName) is the leader\(onTimeline).")
+      return .done("\(name) is streaming\(member.onTimeline); \(leaderName) is the leader\(onTimeline).")
     }
     switch leader.health {
     case .healthy: break
@@ -131,22 +131,17 @@ extension Question {
 
   /// A member that led after the end of the report may have writes that no other member has.
   var promotionOfTarget: Decision? {
-    guard let since = report.timelinesSince(leader), since > 0 else {
-      guard let target, report.promotionsSince(cluster.history)?.contains(where: { $0.leader == target }) == true else {
-        return nil
-      }
-      return ledSince
-    }
-    guard let promotions = report.promotionsSince(cluster.history), promotions.count >= since,
-      promotions.allSatisfy({ $0.leader != nil })
-    else {
+    let promotions = report.promotionsSince(cluster.history)
+    let since = report.timelinesSince(leader) ?? 0
+    if since > 0, promotions.count < since || promotions.contains(where: { $0.leader == nil }) {
+      let timelines = since == 1 ? "A new timeline" : "\(since) new timelines"
       return .unclear(
-        "\(timelinesText(since)) after the end of the report, and no source shows which member was promoted.",
+        "\(timelines) began after the end of the report, and no source shows which member was promoted.",
         tell: "Add Patroni's history: --patroni or --patronictl-history.",
         look: [history]
       )
     }
-    return promotions.contains { $0.leader == target } ? ledSince : nil
+    return target != nil && promotions.contains { $0.leader == target } ? ledSince : nil
   }
 
   var ledSince: Decision {

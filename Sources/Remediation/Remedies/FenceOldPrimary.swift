@@ -27,10 +27,10 @@ enum FenceOldPrimary: MemberRepair {
     case .settled(.primary): return .needed("\(question.name) is a second primary beside \(question.leaderName).")
     case .settled(.streaming), .settled(.running), .settled(.diverged):
       return .done("\(question.name) is a standby and accepts no writes.")
-    case .settled(.down), .settled(.startFailed): return .done("\(question.summary(question.condition)).")
+    case .settled(.down), .settled(.startFailed): return .done("\(question.summary).")
     case .settled(.unreachable), .settled(.unknown), .busy:
       return question.unclear(
-        "\(question.summary(question.condition)). It may still accept writes from clients that reach it.",
+        "\(question.summary). It may still accept writes from clients that reach it.",
         tell: "Run the check from a client's host."
       )
     }

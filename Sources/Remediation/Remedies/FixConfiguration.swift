@@ -122,7 +122,7 @@ extension Question {
     if let lower = lowerSetting { return .needed(lower) }
     if member.isReplayPaused?.value == true { return .needed("WAL replay on \(name) is paused.") }
     if member.isRestartPending?.value == true, [.settled(.streaming), .settled(.leader)].contains(condition) {
-      return .needed("\(summary(condition)), but a changed setting needs a restart.")
+      return .needed("\(summary), but a changed setting needs a restart.")
     }
     return decisionByCondition
   }

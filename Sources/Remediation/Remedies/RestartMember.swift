@@ -135,19 +135,19 @@ extension Question {
       return leader.isHealthy
         ? .done("\(name) is running as the leader\(onTimeline).")
         : unclear("\(name) is not a healthy leader: \(leaderTrouble).", tell: "Read \(name)'s log.")
-    case .settled(.streaming): return .done("\(name) is running and streaming\(onTimelineOf(member)).")
+    case .settled(.streaming): return .done("\(name) is running and streaming\(member.onTimeline).")
     case .settled(.primary):
       return dangerous("\(name) is running as a second primary beside \(leaderName): fence it instead.")
     case .settled(.down), .settled(.startFailed): return startOfStopped
     case .settled(.running), .settled(.diverged), .settled(.unknown):
       return unclear(
-        "\(summary(condition)). A restart may not be enough, or the member is still catching up.",
+        "\(summary). A restart may not be enough, or the member is still catching up.",
         tell: "Run failscope analyze on \(name)'s newer log."
       )
     case .settled(.unreachable):
       if cluster.isAbsentFromStore(member) { return startOfStopped }
       return unclear(
-        "\(summary(condition)).",
+        "\(summary).",
         tell: "Check its host and network: a host that is up would have refused the connection."
       )
     case .busy(let state): return unclear("\(name) is \(state).", tell: "Run the check again in a minute.")
@@ -164,7 +164,7 @@ extension Question {
           + "transactions that only \(name) has: copy its data first."
       )
     }
-    var decision = Decision.needed("\(summary(condition)).")
+    var decision = Decision.needed("\(summary).")
     if remedy.commands.contains(where: { $0.contains("patronictl") }), member.agentProblem?.failure == .refused {
       decision.reasons.append("Its Patroni is stopped, too, so patronictl cannot start it: do it on its host.")
     }

@@ -30,10 +30,10 @@ enum SalvageDivergedWrites: MemberRepair {
       )
     case .settled(.primary) where question.leader.name == nil: return question.withoutLock
     case .settled(.primary), .settled(.diverged), .settled(.startFailed), .settled(.down), .settled(.running):
-      return .needed("\(question.summary(question.condition)): its data seems to be unchanged.")
+      return .needed("\(question.summary): its data seems to be unchanged.")
     case .settled(.unreachable), .settled(.unknown):
       return question.unclear(
-        "\(question.summary(question.condition)).",
+        "\(question.summary).",
         tell: "Check whether PostgreSQL on \(question.name) is running, and whether its data is still there."
       )
     case .busy("creating replica"):

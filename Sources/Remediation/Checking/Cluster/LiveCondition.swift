@@ -65,7 +65,7 @@ extension ObservedCluster {
   func hasDiverged(_ member: ObservedMember) -> Bool {
     // Values from two sources may be of different moments.
     guard let timeline = member.timeline, let position = member.position, timeline.source == position.source,
-      let end = history?.first(where: { $0.from == timeline.value })?.lsn
+      let end = history.first(where: { $0.from == timeline.value })?.lsn
     else { return false }
     return position.value > end
   }

@@ -13,7 +13,7 @@ struct ObservedCluster: Hashable, Sendable {
   /// The age of a saved list, in seconds.
   var listAge: Double?
   var isPaused: Bool?
-  var history: [Promotion]?
+  var history: [Promotion] = []
   var configuration: DynamicConfiguration?
   /// When the cluster was queried, by this machine's clock.
   var askedAt: Instant?
@@ -52,7 +52,8 @@ extension ObservedCluster {
     if live.isEmpty { listAge = answers.files.filter { $0.listing != nil }.compactMap(\.age).max() }
     for agent in answers.agents { add(agent, name: naming.name(of: agent)) }
     for server in answers.servers { add(server, name: naming.name(of: server)) }
-    history = (answers.agents.compactMap(\.history) + answers.files.compactMap(\.history)).max { $0.count < $1.count }
+    let histories = answers.agents.compactMap(\.history) + answers.files.compactMap(\.history)
+    history = histories.max { $0.count < $1.count } ?? []
     addStreams()
   }
 

@@ -40,6 +40,8 @@ struct ObservedMember: Hashable, Sendable {
   /// Whether it was queried and did not answer, for an unknown reason.
   var isOutOfReach: Bool { wasQueried && !hasAnswered && !isDown }
 
+  var onTimeline: String { timeline.map { " on timeline \($0.value)" } ?? "" }
+
   mutating func learn(_ facts: ServerFacts) {
     server = facts
     isInRecovery.improve(facts.isInRecovery, from: .postgresql)
