@@ -160,26 +160,26 @@ struct AdviceContextTests {
       Typed(
         command: "$ patronictl -c /etc/patroni/config.yml list",
         file: "/etc/patroni/config.yml",
-        runtime: .host("pg1")
+        runtime: Runtime(kind: .host, name: "pg1")
       ),
       Typed(
         command: "docker exec pg2 patronictl -c /etc/patroni.yml list",
         file: "/etc/patroni.yml",
-        runtime: .container("pg1")
+        runtime: Runtime(kind: .container, name: "pg1")
       ),
       Typed(
         command: "docker compose exec pg2 patronictl --config-file=/p.yml list",
         file: "/p.yml",
-        runtime: .composeService("pg1")
+        runtime: Runtime(kind: .composeService, name: "pg1")
       ),
       Typed(
         command: "kubectl exec -it pg2 -- patronictl --config-file '/home/x.yaml' list",
         file: "/home/x.yaml",
-        runtime: .pod("pg1")
+        runtime: Runtime(kind: .pod, name: "pg1")
       ),
-      Typed(command: "patronictl list", file: nil, runtime: .host("pg1")),
-      Typed(command: "patronictl -c", file: nil, runtime: .host("pg1")),
-      Typed(command: "exec", file: nil, runtime: .host("pg1")),
+      Typed(command: "patronictl list", file: nil, runtime: Runtime(kind: .host, name: "pg1")),
+      Typed(command: "patronictl -c", file: nil, runtime: Runtime(kind: .host, name: "pg1")),
+      Typed(command: "exec", file: nil, runtime: Runtime(kind: .host, name: "pg1")),
     ]
   )
   func typedCommands(_ typed: Typed) {
@@ -195,7 +195,7 @@ struct AdviceContextTests {
     var log = failover()
     log.add("compose", .runtime, .runtimeExited, [.name: "haproxy", .code: "137"])
     log.beat(leader: "pg2", rounds: 1)
-    #expect(AdviceContext(observations: log.observations).stoppedProxy == .container("haproxy"))
+    #expect(AdviceContext(observations: log.observations).stoppedProxy == Runtime(kind: .container, name: "haproxy"))
     log.add("haproxy", .proxy, .proxyStarting)
     #expect(AdviceContext(observations: log.observations).stoppedProxy == nil)
   }
@@ -225,8 +225,9 @@ struct AdviceContextTests {
   @Test("what stands around the lines tells where the members run")
   func runtimes() {
     let expected: [(Framing, Runtime)] = [
-      (.compose, .container("pg1")), (.dockerJSON, .container("pg1")), (.kubectl, .pod("pg1")), (.stern, .pod("pg1")),
-      (.journaldISO, .host("pg1")), (.plain, .host("pg1")),
+      (.compose, Runtime(kind: .container, name: "pg1")), (.dockerJSON, Runtime(kind: .container, name: "pg1")),
+      (.kubectl, Runtime(kind: .pod, name: "pg1")), (.stern, Runtime(kind: .pod, name: "pg1")),
+      (.journaldISO, Runtime(kind: .host, name: "pg1")), (.plain, Runtime(kind: .host, name: "pg1")),
     ]
     for (framing, runtime) in expected {
       #expect(AdviceContext(observations: failover(framing).observations).member("pg1").runtime == runtime)
@@ -237,7 +238,9 @@ struct AdviceContextTests {
   func numberedContainer() {
     var log = WrittenLog(framing: .compose)
     for _ in 0..<4 { log.add("pg1-1", .agent, .agentHeartbeat, [.name: "pg1", .role: "leader"]) }
-    #expect(AdviceContext(observations: log.observations).member("pg1").runtime == .composeService("pg1"))
+    #expect(
+      AdviceContext(observations: log.observations).member("pg1").runtime == Runtime(kind: .composeService, name: "pg1")
+    )
   }
 
   @Test("the DCS is out while it has no leader, and its lost members are named")
@@ -249,7 +252,10 @@ struct AdviceContextTests {
     log.add("etcd1", .dcs, .dcsQuorumLost)
     log.add("pg2", .agent, .dcsUnreachable, [.name: "pg2"])
     let out = AdviceContext(observations: log.observations).store
-    #expect(out.isOut && out.name == "etcd" && out.lostMembers == [.container("etcd2")] && out.cutOff == ["pg2"])
+    #expect(
+      out.isOut && out.name == "etcd" && out.lostMembers == [Runtime(kind: .container, name: "etcd2")]
+        && out.cutOff == ["pg2"]
+    )
 
     log.add("etcd2", .dcs, .dcsReady)
     log.add("etcd1", .dcs, .dcsLeaderElected)

@@ -5,7 +5,7 @@ import Model
 /// A cluster of two as tests need it: pg2 leads, pg1 is what the test says.
 struct ClusterSample {
   var condition = MemberCondition.diverged
-  var runtime: @Sendable (String) -> Runtime = { .container($0) }
+  var runtime: @Sendable (String) -> Runtime = { Runtime(kind: .container, name: $0) }
   var scope: String? = "postgres-cluster"
   var leader: String? = "pg2"
   var isLeaderHealthy = true

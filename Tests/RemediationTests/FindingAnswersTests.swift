@@ -89,7 +89,7 @@ extension FindingAnswersTests {
   private static var withoutStore: ClusterSample {
     ClusterSample(
       condition: .running,
-      store: StoreOutlook(name: "etcd", isOut: true, lostMembers: [.container("etcd2")])
+      store: StoreOutlook(name: "etcd", isOut: true, lostMembers: [Runtime(kind: .container, name: "etcd2")])
     )
   }
 
@@ -207,7 +207,7 @@ extension FindingAnswersTests {
     Row(
       finding: .dcsMemberLost,
       answers: [.restoreDCSMember],
-      sample: ClusterSample(store: StoreOutlook(lostMembers: [.container("etcd2")]))
+      sample: ClusterSample(store: StoreOutlook(lostMembers: [Runtime(kind: .container, name: "etcd2")]))
     ),
     Row(finding: .dcsSingleMember, answers: [.resizeDCS]),
     Row(

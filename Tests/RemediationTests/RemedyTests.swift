@@ -38,36 +38,29 @@ struct RemedyTests {
     "commands run where the members do",
     arguments: [
       Place(
-        runtime: .host("pg1"),
+        runtime: Runtime(kind: .host, name: "pg1"),
         reinit: "patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
         start: "sudo systemctl start patroni  # on pg1"
       ),
       Place(
-        runtime: .container("pg1"),
+        runtime: Runtime(kind: .container, name: "pg1"),
         reinit: "docker exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
         start: "docker start pg1"
       ),
       Place(
-        runtime: .composeService("pg1"),
+        runtime: Runtime(kind: .composeService, name: "pg1"),
         reinit: "docker compose exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
         start: "docker compose up --detach pg1"
       ),
       Place(
-        runtime: .pod("pg1"),
+        runtime: Runtime(kind: .pod, name: "pg1"),
         reinit: "kubectl exec pg2 -- patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
         start: "kubectl describe pod pg1"
       ),
     ]
   )
   func places(_ place: Place) {
-    var sample = ClusterSample(runtime: { name in
-      switch place.runtime {
-      case .host: .host(name)
-      case .container: .container(name)
-      case .composeService: .composeService(name)
-      case .pod: .pod(name)
-      }
-    })
+    var sample = ClusterSample(runtime: { Runtime(kind: place.runtime.kind, name: $0) })
     #expect(sample.failover(.timelineSplit).first(.reinitMember)?.commands == [place.reinit])
     sample.condition = .down
     sample.isAgentAlive = false
@@ -165,7 +158,11 @@ struct RemedyTests {
 
   @Test("a DCS that is out is restored first, with its lost members by name")
   func storeIsOut() throws {
-    let store = StoreOutlook(name: "etcd", isOut: true, lostMembers: [.container("etcd2"), .container("etcd3")])
+    let store = StoreOutlook(
+      name: "etcd",
+      isOut: true,
+      lostMembers: [Runtime(kind: .container, name: "etcd2"), Runtime(kind: .container, name: "etcd3")]
+    )
     let advice = ClusterSample(condition: .running, store: store).remedies(
       .dcsOutage,
       [.dcsQuorumLost],
@@ -261,8 +258,8 @@ struct RemedyTests {
       "RELOAD", "INT", "ANY", "AND", "BY", "AS", "END", "OPTIONS", "REST", "API", "IP", "DCS", "PGDATA", "NOT",
       "UNION", "ALL", "NULLS", "LAST",
     ]
-    for runtime in [Runtime.host, Runtime.container, Runtime.composeService, Runtime.pod] {
-      var sample = ClusterSample(condition: condition, runtime: runtime)
+    for kind in [Runtime.Kind.host, .container, .composeService, .pod] {
+      var sample = ClusterSample(condition: condition, runtime: { Runtime(kind: kind, name: $0) })
       sample.scope = nil
       for remedy in sample.remedies(.failover, AllFindings.codes, status: .ongoing, lostWrites: .possible) {
         let lines = remedy.commands.filter { !$0.hasPrefix("#") }.joined(separator: " ")

@@ -98,10 +98,10 @@ enum HostileRuntime: CaseIterable {
 
   var make: @Sendable (String) -> Runtime {
     switch self {
-    case .host: { .host($0) }
-    case .container: { .container($0) }
-    case .composeService: { .composeService($0) }
-    case .pod: { .pod($0) }
+    case .host: { Runtime(kind: .host, name: $0) }
+    case .container: { Runtime(kind: .container, name: $0) }
+    case .composeService: { Runtime(kind: .composeService, name: $0) }
+    case .pod: { Runtime(kind: .pod, name: $0) }
     }
   }
 }

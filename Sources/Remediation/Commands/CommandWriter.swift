@@ -33,10 +33,10 @@ struct CommandWriter {
 
   /// Commands that validate HAProxy's changed configuration and load it.
   var reloadProxy: [String] {
-    let proxy = context.proxy ?? .host("PROXY_HOST")
+    let proxy = context.proxy ?? Runtime(kind: .host, name: "PROXY_HOST")
     let check = "haproxy -c -f HAPROXY_CFG"
     // On Debian, the program is only in root's PATH.
-    if case .host = proxy { return [proxy.runningHere("sudo \(check)"), proxy.reloading("haproxy")] }
+    if proxy.kind == .host { return [proxy.runningHere("sudo \(check)"), proxy.reloading("haproxy")] }
     return [proxy.running(check), proxy.reloading("haproxy")]
   }
 

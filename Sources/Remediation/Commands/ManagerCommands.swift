@@ -69,7 +69,7 @@ extension CommandWriter {
 
   /// Starts a stopped member, so that it becomes a standby if another member is the primary.
   func start(_ member: MemberOutlook) -> String {
-    guard context.manager == .repmgr, case .host = member.runtime, let leader = context.leader, leader != member.name
+    guard context.manager == .repmgr, member.runtime.kind == .host, let leader = context.leader, leader != member.name
     else { return member.runtime.starting(unit) }
     // A former primary that is simply started would be a second primary, as repmgrd does not demote it.
     let isPlain = ShellWord.word(leader, or: "") == leader

@@ -1,43 +1,26 @@
 import Correlation
 
 /// Where a member's programs run, and how to run commands there.
-enum Runtime: Hashable, Sendable {
-  /// On a host under systemd; commands have to be typed there.
-  case host(String)
-  case container(String)
-  /// In the container of a compose service; the container's own name also contains the project.
-  case composeService(String)
-  case pod(String)
-
-  var name: String {
-    switch self {
-    case .host(let name), .container(let name), .composeService(let name), .pod(let name): name
-    }
+struct Runtime: Hashable, Sendable {
+  /// The values are the placeholders for a name that cannot be used.
+  enum Kind: String {
+    /// On a host under systemd; commands have to be typed there.
+    case host = "HOST"
+    case container = "CONTAINER"
+    /// In the container of a compose service; the container's own name also contains the project.
+    case composeService = "SERVICE"
+    case pod = "POD"
   }
+
+  var kind: Kind
+  var name: String
 
   /// The name as a word of a command.
-  var word: String {
-    switch self {
-    case .host(let name): ShellWord.word(name, or: "HOST")
-    case .container(let name): ShellWord.word(name, or: "CONTAINER")
-    case .composeService(let name): ShellWord.word(name, or: "SERVICE")
-    case .pod(let name): ShellWord.word(name, or: "POD")
-    }
-  }
-
-  /// A runtime of the same kind with another name.
-  func named(_ name: String) -> Runtime {
-    switch self {
-    case .host: .host(name)
-    case .container: .container(name)
-    case .composeService: .composeService(name)
-    case .pod: .pod(name)
-    }
-  }
+  var word: String { ShellWord.word(name, or: kind.rawValue) }
 
   /// A command that is run at the member.
   func running(_ command: String) -> String {
-    switch self {
+    switch kind {
     case .host: command
     case .container: "docker exec \(word) \(command)"
     case .composeService: "docker compose exec \(word) \(command)"
@@ -47,19 +30,19 @@ enum Runtime: Hashable, Sendable {
 
   /// A command that has to be run at this member; on a host, a comment names it.
   func runningHere(_ command: String) -> String {
-    guard case .host = self else { return running(command) }
+    guard kind == .host else { return running(command) }
     return "\(command)  # on \(word)"
   }
 
   /// A script with pipes or expansions that has to be run at this member.
   func runningScript(_ script: String) -> String {
-    guard case .host = self else { return running("sh -c \(ShellWord.quoted(script))") }
+    guard kind == .host else { return running("sh -c \(ShellWord.quoted(script))") }
     return runningHere(script)
   }
 
   /// Runs a program with the files, settings and network of a stopped container, in which no command can be run.
   func runningBeside(_ program: String, _ arguments: String) -> String {
-    switch self {
+    switch kind {
     // Only the server's user may read its data directory.
     case .host where !program.hasPrefix("patroni"): return runningHere("sudo \(program) \(arguments)")
     case .host, .pod: return runningHere("\(program) \(arguments)")
@@ -77,14 +60,14 @@ enum Runtime: Hashable, Sendable {
 
   /// A command for the machine itself, such as one about clocks, disks or the kernel's log.
   func runningOnHost(_ command: String) -> String {
-    if case .host = self { return runningHere(command) }
+    if kind == .host { return runningHere(command) }
     return "\(command)  # on the machine that runs \(ShellWord.word(name, or: "CONTAINER"))"
   }
 
   /// Starts a component, by its systemd unit; in Kubernetes the controller does that, so the command shows why it does
   /// not.
   func starting(_ unit: String = "patroni") -> String {
-    switch self {
+    switch kind {
     case .host: runningHere("sudo systemctl start \(unit)")
     case .container: "docker start \(word)"
     case .composeService: "docker compose up --detach \(word)"
@@ -98,7 +81,7 @@ enum Runtime: Hashable, Sendable {
   func restarting(_ unit: String = "patroni") -> String { controlling("restart", unit) }
 
   private func controlling(_ verb: String, _ unit: String) -> String {
-    switch self {
+    switch kind {
     case .host: runningHere("sudo systemctl \(verb) \(unit)")
     case .container: "docker \(verb) \(word)"
     case .composeService: "docker compose \(verb) \(word)"
@@ -108,20 +91,19 @@ enum Runtime: Hashable, Sendable {
 
   /// Loads a component's configuration; a container is restarted, as it may not see a file that an editor has replaced.
   func reloading(_ unit: String) -> String {
-    guard case .host = self else { return restarting(unit) }
+    guard kind == .host else { return restarting(unit) }
     return runningHere("sudo systemctl reload \(unit)")
   }
 
   /// The risk of `reloading`, with a leading blank; empty on a host.
   var reloadRisk: String {
-    if case .host = self { return "" }
-    return " Loading the new configuration restarts the container, which ends all sessions through it."
+    kind == .host ? "" : " Loading the new configuration restarts the container, which ends all sessions through it."
   }
 
   /// Fetches the member's log with a time on each line.
   func log(of unit: String) -> String {
     let file = ShellWord.word(name.contains("/") ? nil : Unnamed.name(name).map { $0 + ".log" }, or: "MEMBER.log")
-    return switch self {
+    return switch kind {
     case .host:
       "journalctl --unit \(unit) --output short-iso-precise --since SINCE --until UNTIL > \(file)  # on \(word)"
     case .container: "docker logs --timestamps \(word) > \(file) 2>&1"

@@ -125,7 +125,7 @@ extension StoreOutlook {
         lost.source.map { Runtime(of: $0, "etcd", in: observations) }
           ?? members.first { $0.name == lost.name }
           // All members of the DCS are assumed to run in the same kind of environment.
-          ?? members.first?.named(lost.name)
+          ?? members.first.map { Runtime(kind: $0.kind, name: lost.name) }
           ?? Runtime(source: lost.name, framing: observations.framing(of: lost.by.source), member: lost.name)
       },
       isMemberRemoved: observations.store.lostMembers.contains { $0.by.reason == "removed" },

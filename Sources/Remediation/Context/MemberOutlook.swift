@@ -26,7 +26,7 @@ struct MemberOutlook: Hashable, Sendable {
 extension MemberOutlook {
   /// A member on a host of the same name.
   init(name: String, condition: MemberCondition, isAgentAlive: Bool = true) {
-    self.init(name: name, condition: condition, runtime: .host(name), isAgentAlive: isAgentAlive)
+    self.init(name: name, condition: condition, runtime: Runtime(kind: .host, name: name), isAgentAlive: isAgentAlive)
   }
 }
 

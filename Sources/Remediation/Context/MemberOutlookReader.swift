@@ -27,7 +27,7 @@ struct MemberOutlookReader {
   }
 
   private func runtime(of name: String) -> Runtime {
-    if observations.manager == .cloudNativePG { return .pod(name) }
+    if observations.manager == .cloudNativePG { return Runtime(kind: .pod, name: name) }
     let source = observations.directory.source(of: name)
     let similar = source ?? observations.directory.members.lazy.compactMap(observations.directory.source).first
     return Runtime(

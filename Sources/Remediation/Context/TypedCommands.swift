@@ -5,8 +5,8 @@ import Model
 struct TypedCommands {
   /// The last argument of `-c` or `--config-file`.
   let configurationFile: String?
-  /// Where the last one was run, without a name; nil without commands, or if they were run on the host.
-  let place: Runtime?
+  /// Where the last one was run; nil without commands, or if they were run on the host.
+  let place: Runtime.Kind?
 
   init(observations: Observations) {
     let lines = observations.occurrences.of(.operatorCommand).map { Self.words(of: $0.text) }
@@ -33,12 +33,12 @@ struct TypedCommands {
     return bare.contains("/") || bare.hasSuffix(".yml") || bare.hasSuffix(".yaml") ? String(bare) : nil
   }
 
-  private static func place(in words: [Substring]) -> Runtime? {
+  private static func place(in words: [Substring]) -> Runtime.Kind? {
     guard let verb = words.firstIndex(of: "exec"), verb > 0 else { return nil }
     switch words[verb - 1] {
-    case "docker", "podman", "nerdctl": return .container("")
-    case "compose", "docker-compose": return .composeService("")
-    case "kubectl", "oc": return .pod("")
+    case "docker", "podman", "nerdctl": return .container
+    case "compose", "docker-compose": return .composeService
+    case "kubectl", "oc": return .pod
     default: return nil
     }
   }
@@ -46,22 +46,22 @@ struct TypedCommands {
 
 extension Runtime {
   /// Derives the runtime from the format of the log.
-  init(source: String, framing: Framing, member: String, typed: Runtime? = nil) {
+  init(source: String, framing: Framing, member: String, typed: Runtime.Kind? = nil) {
     let service = Self.service(source)
     switch framing {
     // Docker and Kubernetes write the same times, and only the file's name stands for the container.
-    case .dockerTimestamps where typed == nil: self = .container(member.isEmpty ? source : member)
+    case .dockerTimestamps where typed == nil: self.init(kind: .container, name: member.isEmpty ? source : member)
     case .compose, .composeTimestamps, .dockerTimestamps, .dockerJSON:
-      let isService = typed == .composeService("") || source != member && service != source
-      self = isService ? .composeService(service) : .container(source)
-    case .kubectl, .stern, .cri: self = .pod(source)
+      let isService = typed == .composeService || source != member && service != source
+      self.init(kind: isService ? .composeService : .container, name: isService ? service : source)
+    case .kubectl, .stern, .cri: self.init(kind: .pod, name: source)
     case .plain, .journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424, .svlogd:
-      self = typed?.named(member) ?? .host(member)
+      self.init(kind: typed ?? .host, name: member)
     }
   }
 
   /// The runtime of a component other than the members, whose own name stands for that of its node if the log has none.
-  init(of source: SourceID, _ component: String, in observations: Observations, typed: Runtime? = nil) {
+  init(of source: SourceID, _ component: String, in observations: Observations, typed: Runtime.Kind? = nil) {
     let name = observations.node(of: source) ?? component
     // Compose numbers all containers of a project or none, so the members' names show whether this one has a number.
     let isNumbered = observations.directory.members.contains { member in

@@ -38,7 +38,7 @@ enum FenceOldPrimary: MemberRepair {
 
   static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
     var commands = [advice.commands.stop(member)]
-    if case .host = member.runtime {
+    if member.runtime.kind == .host {
       // Stopping the unit does not stop a server that is running without Patroni; SIGINT is a fast shutdown.
       let process = "\"$(sudo head -n 1 \(member.dataDirectoryWord)/postmaster.pid)\""
       commands.append(member.runtime.runningHere("sudo kill -INT \(process)"))

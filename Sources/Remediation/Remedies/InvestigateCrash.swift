@@ -40,7 +40,7 @@ enum InvestigateCrash: SingleRemedy {
   private static func commands(for member: MemberOutlook?) -> [String] {
     let kernel = "sudo dmesg -T | grep -iE 'out of memory|oom|killed process|segfault'"
     guard let place = member?.runtime else { return [kernel] }
-    switch place {
+    switch place.kind {
     case .container:
       let state = "'{{.State.ExitCode}} {{.State.OOMKilled}} {{.State.FinishedAt}}'"
       return ["docker inspect --format \(state) \(place.word)", kernel]

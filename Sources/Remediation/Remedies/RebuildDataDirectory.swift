@@ -40,7 +40,7 @@ enum RebuildDataDirectory: DataReplacement {
     let links = "\(directory) -type l"
     let move = "\(directory) \(directory).aside"
     let place = member.runtime
-    switch place {
+    switch place.kind {
     case .host:
       return [
         place.stopping(), place.runningHere("sudo find \(links)"), place.runningHere("sudo mv \(move)"),

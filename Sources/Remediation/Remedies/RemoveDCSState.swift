@@ -23,7 +23,7 @@ enum RemoveDCSState: SingleRemedy {
     if isSeenByOne, answered == [.systemIDMismatch] { return comparison(in: advice) }
     guard isAllowed(advice) else { return nil }
     // All members' containers are stopped by now, so a new one is used.
-    let place = advice.context.members.first?.runtime ?? .host("HOST")
+    let place = advice.context.members.first?.runtime ?? Runtime(kind: .host, name: "HOST")
     let removal = "-c \(advice.commands.configurationFile) remove \(advice.commands.scope)"
     // The last leader comes first, as it most likely has the right data.
     let members = advice.concerned.sorted { $0.name == advice.context.leader && $1.name != advice.context.leader }

@@ -59,7 +59,7 @@ enum RestartMember: MemberRepair {
   private static func summary(for member: MemberOutlook, in advice: Advice) -> String {
     switch member.condition {
     case .down, .unreachable:
-      if case .pod = member.runtime {
+      if member.runtime.kind == .pod {
         return "Find out why the pod of \(member.name) does not come back: its controller should restart it."
       }
       if advice.context.isPaused, member.isAgentAlive {

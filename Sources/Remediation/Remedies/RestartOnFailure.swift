@@ -38,13 +38,12 @@ enum RestartOnFailure: RemedyDefinition {
     guard advice.has(.leaderLost, .patroniKilled), member.condition.isStopped, !advice.state(of: member).isHealed else {
       return false
     }
-    guard let code = advice.incident.exitCodes[member.name], code != 0, code != 143 else { return false }
-    if case .pod = member.runtime { return false }
-    return true
+    guard let code = advice.incident.exitCodes[member.name] else { return false }
+    return code != 0 && code != 143 && member.runtime.kind != .pod
   }
 
   private static func commands(for member: MemberOutlook) -> [String] {
-    switch member.runtime {
+    switch member.runtime.kind {
     case .host:
       [
         "# /etc/systemd/system/patroni.service.d/restart.conf on \(member.runtime.word):", "[Service]",

@@ -73,21 +73,19 @@ enum SalvageDivergedWrites: MemberRepair {
 
   /// A pod cannot be stopped, as its controller restarts it, so it is copied while it runs.
   private static func stop(_ member: MemberOutlook, _ advice: Advice) -> [String] {
-    if case .pod = member.runtime { return [] }
-    return member.condition.isStopped ? [] : [advice.commands.stop(member)]
+    member.runtime.kind == .pod || member.condition.isStopped ? [] : [advice.commands.stop(member)]
   }
 
   /// A reinit needs a running Patroni, so the member is started again; a second primary is not.
   private static func start(_ member: MemberOutlook, _ advice: Advice) -> [String] {
-    if case .pod = member.runtime { return [] }
-    guard advice.context.manager == .patroni else { return [] }
+    guard member.runtime.kind != .pod, advice.context.manager == .patroni else { return [] }
     return member.condition.isStopped || member.condition == .primary ? [] : [member.runtime.starting()]
   }
 
   /// Follows links, as `pg_wal` and tablespaces often lie behind one, and a reinit deletes their targets.
   static func copy(_ member: MemberOutlook, as state: String) -> String {
     let archive = "--create --dereference --directory \(member.dataDirectoryWord)"
-    switch member.runtime {
+    switch member.runtime.kind {
     case .host:
       return member.runtime.runningHere("sudo tar \(archive) --file BACKUP_DIRECTORY/\(file(member, state)) .")
     case .pod, .container, .composeService:
@@ -104,7 +102,7 @@ enum SalvageDivergedWrites: MemberRepair {
   /// Reads the commits after the fork from the copy.
   private static func readBack(_ member: MemberOutlook) -> [String] {
     var (path, folder) = (file(member, "diverged"), "\(name(member))-diverged")
-    if case .host = member.runtime { (path, folder) = ("BACKUP_DIRECTORY/\(path)", "BACKUP_DIRECTORY/\(folder)") }
+    if member.runtime.kind == .host { (path, folder) = ("BACKUP_DIRECTORY/\(path)", "BACKUP_DIRECTORY/\(folder)") }
     let timeline = member.fork.map { String($0.timeline) } ?? "OLD_TIMELINE"
     let start = member.fork.map { $0.lsn.description } ?? "FORK_LSN"
     return [

@@ -25,7 +25,7 @@ enum TunePooler: SingleRemedy {
         "# pgbouncer.ini, section [pgbouncer]:", "server_login_retry = 1", "server_connect_timeout = 3",
         "query_wait_timeout = 30", "dns_max_ttl = 5", "dns_nxdomain_ttl = 2", "tcp_keepidle = 5",
         "tcp_keepintvl = 2", "tcp_keepcnt = 3", "tcp_user_timeout = 10000",
-        (advice.context.pooler ?? .host("POOLER_HOST")).reloading("pgbouncer"),
+        (advice.context.pooler ?? Runtime(kind: .host, name: "POOLER_HOST")).reloading("pgbouncer"),
       ],
       risk: "The pooler tries to log in more often while the server is down. query_wait_timeout disconnects clients "
         + "that wait longer." + (advice.context.pooler?.reloadRisk ?? ""),
