@@ -33,11 +33,10 @@ struct CommandWriter {
 
   /// Commands that validate HAProxy's changed configuration and load it.
   var reloadProxy: [String] {
-    let proxy = context.proxy ?? Runtime(kind: .host, name: "PROXY_HOST")
+    let proxy = context.proxy
     let check = "haproxy -c -f HAPROXY_CFG"
     // On Debian, the program is only in root's PATH.
-    if proxy.kind == .host { return [proxy.runningHere("sudo \(check)"), proxy.reloading("haproxy")] }
-    return [proxy.running(check), proxy.reloading("haproxy")]
+    return [proxy.runningHere(proxy.kind == .host ? "sudo \(check)" : check), proxy.reloading("haproxy")]
   }
 
   var leader: MemberOutlook? { context.leader.map { context.member($0) } }

@@ -5,41 +5,38 @@ extension AdviceContext {
   /// Derives names, runtimes and the state at the end of the log from the observations.
   public init(observations: Observations) {
     let typed = TypedCommands(observations: observations)
-    let outlooks = MemberOutlookReader(observations: observations, commands: typed)
-    let members = outlooks.members()
-    let leader = observations.leadership.terms.last?.member
     let occurrences = observations.occurrences
+    manager = observations.manager
+    isManagerShown = observations.isManagerShown
+    scope = occurrences.of(.clusterListed, .clusterMemberListed, .operatorCommand).last { $0[.scope] != nil }?[.scope]
+    configurationFile = typed.configurationFile
+    members = observations.directory.members.map { member in
+      MemberReader(member: member, observations: observations).outlook(typed: typed.place)
+    }
+    leader = observations.leadership.terms.last?.member
     let health = LeaderHealth(observations: observations, members: members)
-    self.init(
-      manager: observations.manager,
-      isManagerShown: observations.isManagerShown,
-      scope: occurrences.of(.clusterListed, .clusterMemberListed, .operatorCommand).last { $0[.scope] != nil }?[.scope],
-      configurationFile: typed.configurationFile,
-      members: members,
-      leader: leader,
-      isLeaderHealthy: health.isShown,
-      isLeaderReported: health.isReported,
-      leaderTimeline: leader.flatMap { Self.timeline(of: $0, in: occurrences) },
-      isPaused: Self.isPaused(occurrences),
-      hasFailsafe: occurrences.contains(.dcsFailsafe)
-        || occurrences.of(.leaderKept).contains { $0.reason == "failsafe" },
-      isSynchronous: Self.isSynchronous(occurrences),
-      // A log without lines about slots does not prove that there are none.
-      usesSlots: occurrences.contains(.replicationSlotChanged, .replicationSlotLost) ? true : nil,
-      isRewindEnabled: Self.isRewindEnabled(occurrences),
-      hasLostSlot: occurrences.contains(.replicationSlotLost),
-      hasArchivingFailures: occurrences.contains(.faultArchiving),
-      store: StoreOutlook(observations: observations),
-      proxy: occurrences.of(.proxyServerUp, .proxyServerDown).last.map { line in
-        Runtime(of: line.source, "haproxy", in: observations, typed: typed.place)
-      },
-      stoppedProxy: Self.stoppedProxy(in: observations),
-      proxiedMembers: Set(observations.proxies.transitions.compactMap(\.member)),
-      pooler: occurrences.of([.poolerLoginFailed, .poolerServerClosed, .poolerServerConnected, .poolerStopping]).last
-        .map { Runtime(of: $0.source, "pgbouncer", in: observations, typed: typed.place) },
-      isPoolerPaused: observations.openPause != nil,
-      isPoolerDown: observations.poolers.downs.last.map { $0.window.to == nil } ?? false
-    )
+    isLeaderHealthy = health.isShown
+    isLeaderReported = health.isReported
+    leaderTimeline = leader.flatMap { Self.timeline(of: $0, in: occurrences) }
+    isPaused = Self.isPaused(occurrences)
+    hasFailsafe = occurrences.contains(.dcsFailsafe) || occurrences.of(.leaderKept).contains { $0.reason == "failsafe" }
+    isSynchronous = Self.isSynchronous(occurrences)
+    // A log without lines about slots does not prove that there are none.
+    usesSlots = occurrences.contains(.replicationSlotChanged, .replicationSlotLost) ? true : nil
+    isRewindEnabled = Self.isRewindEnabled(occurrences)
+    hasLostSlot = occurrences.contains(.replicationSlotLost)
+    hasArchivingFailures = occurrences.contains(.faultArchiving)
+    store = StoreOutlook(observations: observations)
+    if let line = occurrences.last(.proxyServerUp, .proxyServerDown) {
+      proxy = Runtime(of: line.source, "haproxy", in: observations, typed: typed.place)
+    }
+    stoppedProxy = Self.stoppedProxy(in: observations)
+    proxiedMembers = Set(observations.proxies.transitions.compactMap(\.member))
+    if let line = occurrences.last(.poolerLoginFailed, .poolerServerClosed, .poolerServerConnected, .poolerStopping) {
+      pooler = Runtime(of: line.source, "pgbouncer", in: observations, typed: typed.place)
+    }
+    isPoolerPaused = observations.openPause != nil
+    isPoolerDown = observations.poolers.downs.last.map { $0.window.to == nil } ?? false
   }
 
   private static func stoppedProxy(in observations: Observations) -> Runtime? {

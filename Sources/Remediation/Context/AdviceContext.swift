@@ -30,14 +30,14 @@ public struct AdviceContext: Hashable, Sendable {
   var hasLostSlot: Bool = false
   var hasArchivingFailures: Bool = false
   var store: StoreOutlook = StoreOutlook()
-  /// Where the proxy runs; nil without its log.
-  var proxy: Runtime?
+  /// Where the proxy runs; a placeholder without its log.
+  var proxy: Runtime = Runtime(kind: .host, name: "PROXY_HOST")
   /// Where the proxy ran that ended and was not started again.
   var stoppedProxy: Runtime?
   /// Members that the proxy has marked UP or DOWN.
   var proxiedMembers: Set<String> = []
-  /// Where the pooler runs; nil without its log.
-  var pooler: Runtime?
+  /// Where the pooler runs; a placeholder without its log.
+  var pooler: Runtime = Runtime(kind: .host, name: "POOLER_HOST")
   /// Whether somebody paused the pooler and nothing let it go on.
   var isPoolerPaused: Bool = false
   /// Whether the pooler ended and was not started again.

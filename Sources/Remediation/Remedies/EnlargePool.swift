@@ -18,7 +18,7 @@ enum EnlargePool: SingleRemedy {
     let isProven = advice.has(.poolExhausted)
     let isLikely = advice.incident.kind == .poolerOutage && advice.incident.hasOnlyWaits && !advice.context.isPoolerDown
     guard isProven || isLikely else { return nil }
-    let pooler = advice.context.pooler ?? Runtime(kind: .host, name: "POOLER_HOST")
+    let pooler = advice.context.pooler
     let oldest =
       "SELECT pid, usename, client_addr, state, now() - xact_start AS open FROM pg_stat_activity "
       + "ORDER BY xact_start LIMIT 20"

@@ -28,7 +28,7 @@ enum RestartProxy: SingleRemedy {
     }
     guard let finding = advice.finding(.proxyMissedPrimary) else { return nil }
     let leader = finding.member ?? advice.leaderName
-    let proxy = advice.context.proxy ?? Runtime(kind: .host, name: "PROXY_HOST")
+    let proxy = advice.context.proxy
     let isNamed = advice.context.proxiedMembers.contains(leader)
     return Remedy(
       code: code,

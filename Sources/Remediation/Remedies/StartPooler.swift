@@ -12,7 +12,7 @@ enum StartPooler: SingleRemedy {
     """
 
   static func remedy(in advice: Advice) -> Remedy? {
-    let pooler = advice.context.pooler ?? Runtime(kind: .host, name: "POOLER_HOST")
+    let pooler = advice.context.pooler
     if advice.context.isPoolerPaused, [.poolerOutage, .routingOutage].contains(advice.incident.kind) {
       return Remedy(
         code: code,

@@ -29,7 +29,7 @@ enum TuneHealthCheck: SingleRemedy {
       risk: (isOnlyFlapping
         ? "The proxy notices a lost server later."
         : "Patroni's REST API gets more requests, and with fall 2, two lost packets in a row mark a server DOWN.")
-        + (advice.context.proxy?.reloadRisk ?? ""),
+        + advice.context.proxy.reloadRisk,
       verify: ["in a planned switchover, the time between DOWN and UP in the proxy's log is two seconds or less"],
       answers: answered
     )

@@ -2,11 +2,7 @@ import Correlation
 import Model
 
 /// Determines a member's state at the end of the log from its own lines, its agent's and the last listing.
-struct MemberConditionReader {
-  let member: String
-  let observations: Observations
-
-  private var occurrences: Occurrences { observations.occurrences }
+extension MemberReader {
   private var history: ServerHistory? { observations.servers[member] }
 
   var condition: MemberCondition {

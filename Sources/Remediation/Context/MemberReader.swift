@@ -1,0 +1,126 @@
+import Correlation
+import Model
+
+/// Finds the facts about one member at the end of the log.
+struct MemberReader {
+  let member: String
+  let observations: Observations
+
+  var occurrences: Occurrences { observations.occurrences }
+
+  /// `typed` is where the commands in the log were run.
+  func outlook(typed: Runtime.Kind?) -> MemberOutlook {
+    let condition = condition
+    let attempt = occurrences.last(.replicationStreaming, .replicationConnectFailed, member: member)
+    return MemberOutlook(
+      name: member,
+      condition: condition,
+      runtime: runtime(typed: typed),
+      startFailure: startFailure(in: condition),
+      isAgentAlive: isAgentAlive,
+      isLoginRefused: isLoginRefused,
+      isUpstreamDown: attempt?.reason == "refused",
+      isRepairOrdered: isRepairOrdered,
+      dataDirectory: dataDirectory,
+      fork: fork
+    )
+  }
+
+  private func runtime(typed: Runtime.Kind?) -> Runtime {
+    if observations.manager == .cloudNativePG { return Runtime(kind: .pod, name: member) }
+    let source = observations.directory.source(of: member)
+    let similar = source ?? observations.directory.members.lazy.compactMap(observations.directory.source).first
+    return Runtime(
+      source: source.map(observations.name) ?? member,
+      framing: similar.map(observations.framing) ?? .plain,
+      member: member,
+      typed: typed
+    )
+  }
+
+  /// The most specific reason since the server last ran.
+  private func startFailure(in condition: MemberCondition) -> StartFailure {
+    if isPausedForSettings { return .environment }
+    guard condition == .startFailed else { return .none }
+    let ran = observations.servers[member]?.spans.last { [.recovery, .primary].contains($0.state) }
+    let since = Window(from: ran?.to ?? ran?.from ?? Window.always.from, to: nil)
+    let reasons = Set(occurrences.of(.serverStartFailed, member: member, in: since).compactMap(\.reason))
+    if reasons.contains("checkpoint") { return .data }
+    let isSetting = occurrences.of(.faultConfiguration, member: member, in: since).contains { $0.role == .server }
+    return reasons.isDisjoint(with: ["configuration", "version", "lock_file", "bind", "memory"]) && !isSetting
+      ? .unclear : .environment
+  }
+
+  /// Whether replay waits for a setting that is lower than the primary's.
+  private var isPausedForSettings: Bool {
+    let paused = occurrences.of(.recoveryPaused, member: member).last { $0.reason == "parameters" }
+    let moved = occurrences.last(.replicationStreaming, .serverStarting, member: member)
+    return paused.map { $0.index > moved?.index ?? -1 } ?? false
+  }
+
+  /// Whether the upstream refused its replication login at the last attempt to stream or to copy the data.
+  private var isLoginRefused: Bool {
+    let last = occurrences.last(
+      .replicationConnectFailed,
+      .replicationStreaming,
+      .cloneFailed,
+      .cloneSucceeded,
+      member: member
+    )
+    guard let last, last.kind == .cloneFailed else { return last?.reason == "authentication" }
+    // pg_basebackup's own words have no time; with one, the line is about a client of this server.
+    let words = Window(from: last.at.advanced(bySeconds: -30), to: last.at)
+    return occurrences.of(.faultAuthentication, member: member, in: words).contains { $0.event.stamp == nil }
+  }
+
+  /// Whether its own lines or a listing show it near the end of the log, without a later stop.
+  private var isAgentAlive: Bool {
+    let ends: Set<EventKind> = [.agentStopping, .agentStartFailed]
+    let sign = observations.agents[member]?.signs.last { !ends.contains($0.kind) }
+    // Patroni still has the server listed as stopped for a while after it has ended itself.
+    let listed = occurrences.last(.clusterMemberListed, member: member).flatMap { line in
+      line.fields[.state] == "stopped" ? nil : line
+    }
+    guard let last = [sign, listed].compactMap({ $0 }).max(by: { $0.index < $1.index }) else { return false }
+    let stop = occurrences.of(.runtimeStateChanged, member: member).last { $0.fields[.state] == "stopped" }
+    let exit = [occurrences.last(.runtimeExited, .agentStopping, .agentStartFailed, member: member), stop]
+      .compactMap { $0 }.max { $0.index < $1.index }
+    let patience = max(30, (observations.agents[member]?.rhythm ?? 10) * 3)
+    return (exit?.index ?? -1) < last.index && observations.lastAt.seconds(since: last.at) <= patience
+  }
+
+  /// Whether a reinit or a rewind began after the last sign of trouble and did not fail.
+  private var isRepairOrdered: Bool {
+    let last = lastTrouble
+    let own = occurrences.of(.cloneStarted, .cloneSucceeded, .rewindStarted, .rewindSucceeded, member: member)
+    let orders = occurrences.of(.operatorCommand, .operatorRequested, .operatorAnswered).filter { order in
+      order.fields[.action] == "reinit" && order.fields[.state] != "failed"
+        && (order.member == member || order.fields[.member] == member)
+    }
+    return (own + orders).contains { $0.index > last }
+  }
+
+  /// The position of the last line that shows that the member needs new data, or of the last change of the leader.
+  private var lastTrouble: Int {
+    let kinds: [EventKind] = [
+      .timelineDiverged, .serverStartFailed, .replicationWALMissing, .replicationAhead, .cloneFailed, .rewindFailed,
+      .rewindImpossible, .faultDataLost, .faultDataCorrupt, .faultSystemIDMismatch,
+    ]
+    let trouble = occurrences.of(kinds, member: member).last
+    let listed = occurrences.of(.clusterMemberListed, member: member).last { $0.fields[.state] == "start failed" }
+    let change = observations.leadership.terms.last?.began
+    return [trouble, listed, change].compactMap { $0?.index }.max() ?? -1
+  }
+
+  private var dataDirectory: String? {
+    occurrences.of(.cloneDataRemoved, member: member).last { $0.reason != "renamed" && $0[.path] != nil }?[.path]
+  }
+
+  private var fork: ForkPoint? {
+    let line = occurrences.of(.timelineEnded, member: member).last { $0.fields.lsn(.lsn) != nil }
+    guard let line, let lsn = line.fields.lsn(.lsn), let timeline = line.fields.integer(.timeline) else { return nil }
+    // Promoted there, it wrote on a timeline of its own.
+    let selected = occurrences.of(.timelineSelected, member: member).first { $0.index > line.index }
+    return ForkPoint(timeline: selected?.fields.integer(.timeline) ?? timeline, lsn: lsn)
+  }
+}
