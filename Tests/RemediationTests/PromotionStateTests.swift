@@ -11,19 +11,16 @@ struct PromotionStateTests {
     for codes in [[], [.noPromotableMember], [.promotionFailed], [.leaderLost]] as [Set<FindingCode>] {
       for status in IncidentStatus.allCases {
         for bits in 0..<32 {
-          let state = PromotionState(
-            codes: codes,
-            status: status,
-            isLeaderHealthy: bits & 1 != 0,
-            hasPrimary: bits & 2 != 0,
-            isPaused: bits & 4 != 0,
-            isStoreOut: bits & 8 != 0,
-            hasCandidate: bits & 16 != 0
-          )
+          var sample = ClusterSample(condition: bits & 2 != 0 ? .primary : .down)
+          sample.leader = "pg1"
+          sample.isLeaderHealthy = bits & 1 != 0
+          sample.isPaused = bits & 4 != 0
+          sample.store.isOut = bits & 8 != 0
+          sample.otherCondition = bits & 16 != 0 ? .running : .down
           let isExpected =
             status == .ongoing && bits == 16
             && !codes.isDisjoint(with: [.noPromotableMember, .promotionFailed])
-          #expect(state.isAdvised == isExpected)
+          #expect(sample.remedies(.primaryOutage, Array(codes), status: status).has(.promoteManually) == isExpected)
         }
       }
     }

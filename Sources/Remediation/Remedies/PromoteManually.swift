@@ -17,17 +17,13 @@ enum PromoteManually: SingleRemedy {
     """
 
   static func remedy(in advice: Advice) -> Remedy? {
+    let context = advice.context
     let candidates = candidates(in: advice)
-    let state = PromotionState(
-      codes: advice.codes,
-      status: advice.incident.status,
-      isLeaderHealthy: advice.context.isLeaderHealthy,
-      hasPrimary: advice.context.members.contains { $0.condition == .primary },
-      isPaused: advice.context.isPaused,
-      isStoreOut: advice.context.store.isOut,
-      hasCandidate: !candidates.isEmpty
-    )
-    guard state.isAdvised else { return nil }
+    guard advice.has(.noPromotableMember, .promotionFailed), !advice.isOver, !candidates.isEmpty else { return nil }
+    // Only if no member accepts writes and nothing else has to be done first, such as resuming the cluster or restoring
+    // the DCS.
+    let hasPrimary = context.isLeaderHealthy || context.members.contains { $0.condition == .primary }
+    guard !hasPrimary, !context.isPaused, !context.store.isOut else { return nil }
     // If there are several candidates, only a listing shows which one is ahead.
     let candidate = candidates.count == 1 ? candidates.first?.name : nil
     let word = advice.commands.name(candidate, or: "CANDIDATE")
@@ -61,24 +57,6 @@ enum PromoteManually: SingleRemedy {
       let isUp = [.running, .streaming].contains(member.condition) && isManaged
       return isUp && member.name != advice.incident.oldPrimary
     }
-  }
-}
-
-/// All facts that decide whether a manual promotion is advised.
-struct PromotionState: Hashable, Sendable {
-  var codes: Set<FindingCode>
-  var status: IncidentStatus
-  var isLeaderHealthy: Bool
-  var hasPrimary: Bool
-  var isPaused: Bool
-  var isStoreOut: Bool
-  var hasCandidate: Bool
-
-  /// Only if no member accepts writes and nothing else has to be done first, such as resuming the cluster or restoring
-  /// the DCS.
-  var isAdvised: Bool {
-    let isAsked = codes.contains(.noPromotableMember) || codes.contains(.promotionFailed)
-    return isAsked && status == .ongoing && !isLeaderHealthy && !hasPrimary && !isPaused && !isStoreOut && hasCandidate
   }
 }
 
