@@ -32,28 +32,24 @@ enum FixClock: RemedyDefinition {
     }
   }
 
-  static func check(_ question: Question) -> Decision { question.clock }
-}
-
-extension Question {
   /// Compares the clocks of all servers that answered.
-  fileprivate var clock: Decision {
-    guard let target else { return withoutTarget }
-    let others = cluster.members.filter { $0.name != target }.compactMap { $0.server?.clockOffset }
-    guard let own = member.server?.clockOffset, let first = others.first else {
+  static func check(_ question: Question) -> Decision {
+    guard let target = question.target else { return question.withoutTarget }
+    let others = question.cluster.members.filter { $0.name != target }.compactMap { $0.server?.clockOffset }
+    guard let own = question.member.server?.clockOffset, let first = others.first else {
       return .unclear(
         "Comparing clocks needs at least two servers.",
-        tell: "Query PostgreSQL on several members with --dsn, or run chronyc tracking on \(name)."
+        tell: "Query PostgreSQL on several members with --dsn, or run chronyc tracking on \(target)."
       )
     }
     let all = others.dropFirst().reduce(first) { min($0.lowerBound, $1.lowerBound)...max($0.upperBound, $1.upperBound) }
     let least = max(own.lowerBound - all.upperBound, all.lowerBound - own.upperBound, 0)
     let most = max(own.upperBound - all.lowerBound, all.upperBound - own.lowerBound)
-    if least > Self.tolerableOffset {
-      return .needed("\(name)'s clock differs from the others by at least \(Self.short(least)) s.")
+    if least > tolerableOffset {
+      return .needed("\(target)'s clock differs from the others by at least \(short(least)) s.")
     }
-    let text = "\(name)'s clock differs from the others by at most \(Self.short(most)) s."
-    return most <= Self.tolerableOffset ? .done(text) : .unclear(text, tell: "Run chronyc tracking on \(name).")
+    let text = "\(target)'s clock differs from the others by at most \(short(most)) s."
+    return most <= tolerableOffset ? .done(text) : .unclear(text, tell: "Run chronyc tracking on \(target).")
   }
 
   /// The report, too, ignores smaller differences.

@@ -17,38 +17,33 @@ enum FixConfiguration: RemedyDefinition {
     """
 
   static func remedies(in advice: Advice) -> [Remedy] {
-    patroni(in: advice) + membersWithWrongSettings(in: advice).map { settings(of: $0, in: advice) }
+    [patroni(in: advice)].compactMap(\.self) + membersWithWrongSettings(in: advice).map { settings(of: $0, in: advice) }
       + advice.concerned.filter { $0.isLoginRefused && !$0.condition.isGood }.map { login(of: $0, in: advice) }
   }
 
   static func check(_ question: Question) -> Decision { question.configuration }
-}
 
-// MARK: - Patroni exits, or a new cluster cannot be initialised
-
-extension FixConfiguration {
-  private static func patroni(in advice: Advice) -> [Remedy] {
+  /// Patroni exits, or a new cluster cannot be initialised.
+  private static func patroni(in advice: Advice) -> Remedy? {
     let answered = advice.found(.patroniStartFailed, .bootstrapFailed)
     let names = answered.compactMap { advice.finding($0)?.member }
     let isBack = names.allSatisfy { advice.context.member($0).condition.isGood }
-    guard !answered.isEmpty, !advice.isOver || !isBack else { return [] }
+    guard !answered.isEmpty, !advice.isOver || !isBack else { return nil }
     let member = names.first.map { advice.context.member($0) }
     // A container that exits at once cannot run a command, so a new one is used.
     let validation = "--validate-config \(advice.commands.configurationFile)"
-    return [
-      Remedy(
-        code: code,
-        urgency: .now,
-        summary: "Correct the error on \(names.first ?? "the member")\(error(on: names.first, in: advice)). "
-          + "Validate Patroni's configuration before the next start.",
-        commands: member.map { [$0.runtime.runningBeside("patroni", validation), $0.runtime.starting()] } ?? [],
-        risk: answered.contains(.bootstrapFailed)
-          ? "Patroni removes or renames the data directory after a failed bootstrap: check it first if it contained "
-            + "data." : nil,
-        verify: ["Patroni keeps running", "\(advice.commands.list) shows the member"],
-        answers: answered
-      )
-    ]
+    return Remedy(
+      code: code,
+      urgency: .now,
+      summary: "Correct the error on \(names.first ?? "the member")\(error(on: names.first, in: advice)). "
+        + "Validate Patroni's configuration before the next start.",
+      commands: member.map { [$0.runtime.runningBeside("patroni", validation), $0.runtime.starting()] } ?? [],
+      risk: answered.contains(.bootstrapFailed)
+        ? "Patroni removes or renames the data directory after a failed bootstrap: check it first if it contained "
+          + "data." : nil,
+      verify: ["Patroni keeps running", "\(advice.commands.list) shows the member"],
+      answers: answered
+    )
   }
 
   /// The error in the log's words.
@@ -56,11 +51,7 @@ extension FixConfiguration {
     guard let error = member.flatMap({ advice.incident.startErrors[$0] }) else { return " that the log shows" }
     return ": " + (error.hasSuffix(".") ? error.dropLast() : error[...]).prefix(200)
   }
-}
 
-// MARK: - A setting prevents a server from starting, or pauses its replay
-
-extension FixConfiguration {
   /// The members whose settings are wrong while their data is fine.
   static func membersWithWrongSettings(in advice: Advice) -> [MemberOutlook] {
     let reported = advice.incident.findings.filter { [.memberStartFailed, .recoveryStuck].contains($0.code) }
@@ -70,6 +61,7 @@ extension FixConfiguration {
     }
   }
 
+  /// A setting prevents a server from starting, or pauses its replay.
   private static func settings(of member: MemberOutlook, in advice: Advice) -> Remedy {
     let commands = advice.commands
     return Remedy(
@@ -88,11 +80,8 @@ extension FixConfiguration {
       answers: advice.found(.memberStartFailed, .recoveryStuck)
     )
   }
-}
 
-// MARK: - The upstream refuses the replication login
-
-extension FixConfiguration {
+  /// The upstream refuses the replication login.
   private static func login(of member: MemberOutlook, in advice: Advice) -> Remedy {
     let rules =
       "SELECT line_number, user_name, address, auth_method, error FROM pg_hba_file_rules "

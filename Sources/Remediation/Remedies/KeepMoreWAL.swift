@@ -19,8 +19,6 @@ enum KeepMoreWAL: RemedyDefinition {
     advice.has(.walRemoved) && !WalKeepSize.isAdvised(in: advice) ? [remedy(in: advice)] : []
   }
 
-  static func check(_ question: Question) -> Decision { question.walKept }
-
   static func remedy(in advice: Advice) -> Remedy {
     var commands = [advice.commands.editConfig("-p wal_keep_size=2GB")]
     if advice.context.hasLostSlot { commands.append(advice.commands.editConfig("-p max_slot_wal_keep_size=20GB")) }
@@ -36,26 +34,30 @@ enum KeepMoreWAL: RemedyDefinition {
       answers: [.walRemoved]
     )
   }
-}
 
-extension Question {
   /// Compared with the value in the remedy's command.
-  var walKept: Decision {
-    guard let wanted = wantedSetting("wal_keep_size").flatMap(Self.megabytes) else {
+  static func check(_ question: Question) -> Decision {
+    guard let wanted = question.wantedSetting("wal_keep_size").flatMap(Question.megabytes) else {
       return .unclear(
         "The report does not advise a certain size.",
         tell: "Run SHOW wal_keep_size on the leader.",
-        look: [showConfiguration]
+        look: [question.showConfiguration]
       )
     }
-    let servers = cluster.members.filter { remedy.code == .walKeepSize || $0.name == leader.name }
-    let known = servers.compactMap { member in
-      member.server?.settings["wal_keep_size"].flatMap(Self.megabytes).map { ("on \(member.name)", $0) }
+    let servers = question.cluster.members.filter {
+      question.remedy.code == .walKeepSize || $0.name == question.leader.name
     }
-    let configured = cluster.configuration?["postgresql.parameters.wal_keep_size"].flatMap(Self.megabytes)
+    let known = servers.compactMap { member in
+      member.server?.settings["wal_keep_size"].flatMap(Question.megabytes).map { ("on \(member.name)", $0) }
+    }
+    let configured = question.cluster.configuration?["postgresql.parameters.wal_keep_size"].flatMap(Question.megabytes)
     let sizes = known.isEmpty ? configured.map { [("in Patroni's configuration", $0)] } ?? [] : known
     guard !sizes.isEmpty else {
-      return .unclear("No source shows wal_keep_size.", tell: "Query PostgreSQL: --dsn.", look: [showConfiguration])
+      return .unclear(
+        "No source shows wal_keep_size.",
+        tell: "Query PostgreSQL: --dsn.",
+        look: [question.showConfiguration]
+      )
     }
     let text = listText(sizes.map { "\($0.1) MB \($0.0)" })
     return sizes.allSatisfy { $0.1 >= wanted }

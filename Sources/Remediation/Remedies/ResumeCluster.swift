@@ -37,39 +37,36 @@ enum ResumeCluster: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision { question.resumption }
-}
-
-// MARK: - The check of a live cluster
-
-extension Question {
   /// Without a leader, Patroni then promotes any member that it reaches.
-  fileprivate var resumption: Decision {
-    guard let isPaused = cluster.isPaused else {
-      return unclear(
+  static func check(_ question: Question) -> Decision {
+    guard let isPaused = question.cluster.isPaused else {
+      return question.unclear(
         "No source shows whether the cluster is paused.",
         tell: "Query Patroni: --patroni. A paused cluster also has the line 'Maintenance mode: on' in patronictl list."
       )
     }
     guard isPaused else { return .done("The cluster is not paused.") }
-    switch leader.health {
-    case .healthy: return .needed("The cluster is paused, and \(leaderName) is the leader\(onTimeline).")
+    switch question.leader.health {
+    case .healthy:
+      return .needed("The cluster is paused, and \(question.leaderName) is the leader\(question.onTimeline).")
     case .missing(let why):
-      if cluster.primaries.count > 1 {
-        return dangerous(
+      if question.cluster.primaries.count > 1 {
+        return question.dangerous(
           "There are several primaries (\(why)): Patroni would demote one of them at once. Decide which one to keep, "
             + "and copy the data of the others."
         )
       }
-      if let old = incident.oldPrimary, [.settled(.down), .settled(.unreachable)].contains(conditionOf(old)) {
-        return dangerous(
+      if let old = question.incident.oldPrimary,
+        [.settled(.down), .settled(.unreachable)].contains(question.conditionOf(old))
+      {
+        return question.dangerous(
           "\(old), the last leader, is not running: Patroni would promote another member, and transactions that only "
             + "\(old) has would be lost. Start \(old) first, if possible."
         )
       }
       return .needed("The cluster is paused, and there is no leader: \(why).")
     case .unknown(let why):
-      return unclear(
+      return question.unclear(
         "The cluster is paused, but its leader is not known: \(why).",
         tell: "Query PostgreSQL on every member: --dsn."
       )

@@ -46,17 +46,16 @@ enum SetConnectTimeout: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision { question.names }
-}
-
-extension Question {
   /// No DNS lookup can hang if members are known by IP address.
-  fileprivate var names: Decision {
-    let hosts = cluster.members.compactMap { $0.role == nil ? nil : $0.place?.host }
+  static func check(_ question: Question) -> Decision {
+    let hosts = question.cluster.members.compactMap { $0.role == nil ? nil : $0.place?.host }
     guard !hosts.isEmpty else {
-      return unclear("No source shows the members' addresses in \(cluster.store).", tell: "Query Patroni: --patroni.")
+      return question.unclear(
+        "No source shows the members' addresses in \(question.cluster.store).",
+        tell: "Query Patroni: --patroni."
+      )
     }
-    let names = hosts.filter { !Self.isAddress($0) }
+    let names = hosts.filter { !isAddress($0) }
     guard names.isEmpty else {
       return .unclear(
         "Patroni knows members by name (\(listText(names))), so a slow DNS lookup can delay a promotion.",
@@ -67,7 +66,7 @@ extension Question {
   }
 
   /// Whether a host is an IP address and not a name.
-  static func isAddress(_ host: String) -> Bool {
+  private static func isAddress(_ host: String) -> Bool {
     if host.contains(":") { return true }
     let parts = host.split(separator: ".", omittingEmptySubsequences: false)
     return parts.count == 4 && parts.allSatisfy { UInt8($0) != nil }
