@@ -15,9 +15,10 @@ struct Advice {
   init(incident: IncidentOutlook, context: AdviceContext) {
     self.incident = incident
     self.context = context
-    codes = incident.codes
+    codes = Set(incident.findings.map(\.code))
     commands = CommandWriter(context: context)
-    let members = Self.concerned(in: incident).map { context.member($0) }
+    let fromFindings = incident.findings.filter { Self.repairable.contains($0.code) }.compactMap(\.member)
+    let members = (incident.lostMembers + fromFindings).distinct.map { context.member($0) }
     concerned = members.filter { $0.name == context.leader } + members.filter { $0.name != context.leader }
   }
 
@@ -38,11 +39,6 @@ struct Advice {
 // MARK: - Members in trouble
 
 extension Advice {
-  private static func concerned(in incident: IncidentOutlook) -> [String] {
-    let fromFindings = incident.findings.filter { repairable.contains($0.code) }.compactMap(\.member)
-    return (incident.lostMembers + fromFindings).distinct
-  }
-
   private static let repairable: Set<FindingCode> = RepairState.unusableData.union([
     .leaderLost, .memberStartFailed, .replicationBroken, .dualPrimary,
   ])

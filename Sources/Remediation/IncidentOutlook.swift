@@ -32,8 +32,6 @@ struct IncidentOutlook: Hashable, Sendable {
   var vetoed: String?
   /// Whether connections were refused only for the limit of a role or a database.
   var hasOwnLimit: Bool = false
-
-  var codes: Set<FindingCode> { Set(findings.map(\.code)) }
 }
 
 extension IncidentOutlook {

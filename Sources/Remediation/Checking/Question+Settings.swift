@@ -12,12 +12,8 @@ extension Question {
 
   /// The value that the remedy's command sets.
   func wantedSetting(_ name: String) -> String? {
-    for command in remedy.commands {
-      for word in command.split(separator: " ") where word.hasPrefix("\(name)=") {
-        return String(word.dropFirst(name.count + 1))
-      }
-    }
-    return nil
+    let word = remedy.commands.flatMap { $0.split(separator: " ") }.first { $0.hasPrefix("\(name)=") }
+    return word.map { String($0.dropFirst(name.count + 1)) }
   }
 
   static func isOn(_ value: String?) -> Bool { ["on", "true", "yes", "1"].contains(value?.lowercased() ?? "") }

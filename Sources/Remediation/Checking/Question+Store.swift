@@ -15,6 +15,8 @@ extension Question {
     return now.seconds(since: seen) <= Self.longestSilence
   }
 
+  var storeNotQueried: Decision { notQueried("\(cluster.store) itself", tell: "Check the health of its members.") }
+
   var storeCommands: [String] {
     remedy.commands.filter {
       $0.contains("endpoint health") || $0.contains("curl -sS") || $0.contains("nc -") || $0.contains("raft list-peers")

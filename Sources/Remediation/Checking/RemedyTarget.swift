@@ -7,19 +7,12 @@ import Model
 enum RemedyTarget {
   /// The member, or nil if the remedy is for the whole cluster.
   static func member(of remedy: Remedy, in incident: Incident, cluster: Cluster) -> String? {
-    let names = names(in: incident, cluster: cluster)
-    let mentioned = mentions(of: names, in: remedy.summary)
+    let primaries = [incident.oldPrimary, incident.newPrimary].compactMap { $0 }
+    let names = Set(cluster.members.map(\.name) + incident.findings.compactMap(\.member) + primaries)
+    let mentioned = mentions(of: names.subtracting([""]), in: remedy.summary)
+    guard remedy.code == .fixConfiguration || remedy.code == .checkCloneSource else { return mentioned.first }
     let found = Set(incident.findings.filter { remedy.answers.contains($0.code) }.compactMap(\.member))
-    if remedy.code == .fixConfiguration || remedy.code == .checkCloneSource {
-      return mentioned.first { found.contains($0) } ?? mentioned.first
-    }
-    return mentioned.first
-  }
-
-  private static func names(in incident: Incident, cluster: Cluster) -> Set<String> {
-    var names = Set(cluster.members.map(\.name) + incident.findings.compactMap(\.member))
-    names.formUnion([incident.oldPrimary, incident.newPrimary].compactMap { $0 })
-    return names.filter { !$0.isEmpty }
+    return mentioned.first { found.contains($0) } ?? mentioned.first
   }
 
   /// The names that occur in a text as whole words, in the text's order.

@@ -35,6 +35,8 @@ extension CommandWriter {
     }
   }
 
+  var showConfiguration: String { patronictl("show-config\(knownScope)") }
+
   /// What `list` says of a standby that works.
   var streaming: String { context.manager == .patroni ? "streaming" : "as a running standby" }
 

@@ -26,7 +26,7 @@ enum EnableFailsafe: SingleRemedy {
       commands: [advice.commands.editConfig("-s failsafe_mode=true")],
       risk: "If the DCS is down and one member does not answer, the primary still steps down.",
       preconditions: ["check that all members run Patroni 3.0 or later and can reach each other's REST API"],
-      verify: [advice.commands.patronictl("show-config\(advice.commands.knownScope)") + " shows failsafe_mode: true"],
+      verify: [advice.commands.showConfiguration + " shows failsafe_mode: true"],
       answers: advice.found(.demotedWithoutDCS, .dcsQuorumLost)
     )
   }

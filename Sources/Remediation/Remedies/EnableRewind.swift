@@ -32,7 +32,7 @@ enum EnableRewind: SingleRemedy {
       preconditions: [
         "check that Patroni's rewind login exists (postgresql.authentication.rewind), or that it may use the superuser"
       ],
-      verify: [advice.commands.patronictl("show-config\(advice.commands.knownScope)") + " shows use_pg_rewind: true"],
+      verify: [advice.commands.showConfiguration + " shows use_pg_rewind: true"],
       answers: advice.found(.timelineSplit, .rewindImpossible, .rewindFailed)
     )
   }

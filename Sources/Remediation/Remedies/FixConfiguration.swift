@@ -69,7 +69,7 @@ enum FixConfiguration: RemedyDefinition {
       urgency: .now,
       summary: "Correct the setting that PostgreSQL on \(member.name) reports: the data is not the problem.",
       commands: [
-        commands.patronictl("show-config\(commands.knownScope)"),
+        commands.showConfiguration,
         commands.patronictl("restart \(commands.scope) \(commands.name(member.name)) --pending --force"),
       ],
       preconditions: [

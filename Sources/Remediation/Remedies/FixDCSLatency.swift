@@ -32,7 +32,5 @@ enum FixDCSLatency: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
-    question.notQueried("\(question.cluster.store) itself", tell: "Check the health of its members.")
-  }
+  static func check(_ question: Question) -> Decision { question.storeNotQueried }
 }

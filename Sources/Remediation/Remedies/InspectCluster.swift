@@ -53,9 +53,7 @@ enum InspectCluster: SingleRemedy {
       let verify = ["a write succeeds"]
       return Remedy(code: code, urgency: .now, summary: summary, commands: [command], verify: verify, answers: [])
     }
-    let running = advice.context.members.filter { member in
-      member.name == advice.context.leader || !member.condition.isStopped && member.condition != .unreachable
-    }
+    let running = advice.context.members.filter { $0.name == advice.context.leader || !$0.condition.isStopped }
     let state = "SELECT pg_is_in_recovery(), pg_last_wal_replay_lsn(), now() - pg_postmaster_start_time() AS up"
     return Remedy(
       code: code,

@@ -25,19 +25,18 @@ enum RemoveDCSState: SingleRemedy {
     // All members' containers are stopped by now, so a new one is used.
     let place = advice.context.members.first?.runtime ?? Runtime(kind: .host, name: "HOST")
     let removal = "-c \(advice.commands.configurationFile) remove \(advice.commands.scope)"
-    // The last leader comes first, as it most likely has the right data.
-    let members = advice.concerned.sorted { $0.name == advice.context.leader && $1.name != advice.context.leader }
     return Remedy(
       code: code,
       urgency: advice.has(.waitingForLeader) ? .now : .soon,
       summary: summary(for: answered),
+      // The last leader comes first, as it most likely has the right data.
       commands: identifiers(in: advice) + [place.runningBeside("patronictl", removal)]
-        + members.map { $0.runtime.starting() },
+        + advice.concerned.map { $0.runtime.starting() },
       risk: "Deletes the leader key, the configuration and the history. The first Patroni that starts then defines the "
         + "cluster by its own data, or creates an empty one.",
       preconditions: [
         "check with \(advice.commands.list) that there is no leader",
-        "save the configuration: \(advice.commands.patronictl("show-config\(advice.commands.knownScope)"))",
+        "save the configuration: \(advice.commands.showConfiguration)",
         "stop Patroni on all members; start it first on the member whose pg_controldata shows the right data, which "
           + "may not be the last leader",
       ],

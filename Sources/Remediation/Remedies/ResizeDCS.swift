@@ -26,7 +26,5 @@ enum ResizeDCS: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
-    question.notQueried("\(question.cluster.store) itself", tell: "Check the health of its members.")
-  }
+  static func check(_ question: Question) -> Decision { question.storeNotQueried }
 }

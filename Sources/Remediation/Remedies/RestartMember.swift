@@ -111,9 +111,7 @@ enum RestartMember: MemberRepair {
         "stop PostgreSQL on \(member.name) if it has started with its host: it is a second primary then"
       )
     }
-    if state.isLeader, member.condition.isStopped || member.condition == .unreachable,
-      advice.context.members.count > 1
-    {
+    if state.isLeader, member.condition.isStopped, advice.context.members.count > 1 {
       conditions.append(
         "check with \(advice.commands.list) that no other member leads by now; if one does, copy \(member.name)'s data "
           + "aside first"

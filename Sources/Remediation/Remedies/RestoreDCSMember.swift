@@ -14,9 +14,7 @@ enum RestoreDCSMember: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let store = advice.context.store
-    guard advice.has(.dcsMemberLost), !store.lostMembers.isEmpty, !store.isOut, store.lostMembers.count < 2 else {
-      return nil
-    }
+    guard advice.has(.dcsMemberLost), store.lostMembers.count == 1, !store.isOut else { return nil }
     return Remedy(
       code: code,
       urgency: .soon,
@@ -30,7 +28,5 @@ enum RestoreDCSMember: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
-    question.notQueried("\(question.cluster.store) itself", tell: "Check the health of its members.")
-  }
+  static func check(_ question: Question) -> Decision { question.storeNotQueried }
 }

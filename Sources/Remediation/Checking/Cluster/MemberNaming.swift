@@ -11,9 +11,7 @@ struct MemberNaming {
   }
 
   /// The name that the report uses for a member, which may have aliases.
-  func canonical(_ name: String) -> String {
-    reported.first { $0.name == name || $0.aliases.contains(name) }?.name ?? name
-  }
+  func canonical(_ name: String) -> String { nameInReport(name) ?? name }
 
   /// The member's name, or the address if the name is unknown.
   func name(of server: ServerAnswers) -> String { knownName(of: server) ?? server.place.description }
