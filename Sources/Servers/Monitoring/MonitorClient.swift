@@ -91,7 +91,7 @@ public actor MonitorClient {
   ) async throws(PostgresError) -> Rows {
     let open = try await openConnection()
     do throws(PostgresError) {
-      if ensuringTable { try await ensureTable(open) }
+      if ensuringTable, !tableExists { try await ensureTable(open) }
       let rows = try await open.query(statement, parameters, timeout: settings.statementTimeout)
       if settings.reconnectsEachTime { await disconnect(open) }
       return rows
@@ -120,25 +120,18 @@ public actor MonitorClient {
   private var table: String { settings.table.quoted }
 
   private func ensureTable(_ connection: Connection) async throws(PostgresError) {
-    guard !tableExists else { return }
     let timeout = settings.statementTimeout
-    // An existing table needs no right to create one.
-    let found = try await connection.query("SELECT to_regclass($1)", [table], timeout: timeout)
-    if found.value(0) == nil {
-      do throws(PostgresError) {
-        _ = try await connection.query(
-          """
-          CREATE TABLE IF NOT EXISTS \(table) (id bigserial PRIMARY KEY, run text NOT NULL, attempt bigint NOT NULL, \
-          data text NOT NULL, created_at timestamptz NOT NULL DEFAULT now())
-          """,
-          timeout: timeout
-        )
-      } catch {
-        // Whatever went wrong with the table, the write was not sent.
-        guard let state = error.report.sqlState, Self.alreadyExists.contains(state) else {
-          throw .refused(error.report)
-        }
-      }
+    let creation = """
+      CREATE TABLE IF NOT EXISTS \(table) (id bigserial PRIMARY KEY, run text NOT NULL, attempt bigint NOT NULL, \
+      data text NOT NULL, created_at timestamptz NOT NULL DEFAULT now())
+      """
+    do throws(PostgresError) {
+      // An existing table needs no right to create one.
+      let found = try await connection.query("SELECT to_regclass($1)", [table], timeout: timeout)
+      if found.value(0) == nil { _ = try await connection.query(creation, timeout: timeout) }
+    } catch {
+      // Whatever went wrong with the table, the write was not sent.
+      guard let state = error.report.sqlState, Self.alreadyExists.contains(state) else { throw .refused(error.report) }
     }
     tableExists = true
   }
