@@ -57,6 +57,7 @@ struct StoreOutlook: Hashable, Sendable {
   var isOut: Bool = false
   /// Whether it has worked since it last lost a member.
   var hasMajority = false
+  var needsRestoring: Bool { isOut || lostMembers.count >= 2 && !hasMajority }
   /// Whether only one member's word says so.
   var isSeenByOne: Bool = false
   /// Its members with a log, and the names by which others reach them.

@@ -64,7 +64,7 @@ enum AddConnectionHeadroom: SingleRemedy {
     }
     let text = "\(used) of \(most) connections are in use now"
     return Double(used) >= 0.8 * Double(most)
-      ? .needed("\(text), which is more than 80 %.")
+      ? .needed("\(text), which is at least 80 %.")
       : .unclear("\(text).", tell: "Look up the number at peak load in your monitoring.")
   }
 }

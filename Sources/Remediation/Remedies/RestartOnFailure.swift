@@ -4,8 +4,8 @@ enum RestartOnFailure: RemedyDefinition {
   static let kind = RemedyKind(.restartOnFailure, .changesSurroundings, isForPatroni: true)
   static let meanings: Glossary = """
     restart_on_failure: Restart failed components automatically
-      What it does: Sets restart: unless-stopped in compose, or Restart=always in the systemd unit, for the proxy, the
-      pooler and the members.
+      What it does: Sets restart: unless-stopped in compose, or Restart=on-failure in the systemd unit, for the proxy,
+      the pooler and the members.
       Why it helps: A component that restarts by itself within seconds needs nobody at night.
       When to do it: A member failed and stayed down. This is not advised for one that was stopped on purpose or runs in
       a pod.

@@ -18,7 +18,7 @@ enum RestoreDCS: SingleRemedy {
   static func remedy(in advice: Advice) -> Remedy? {
     let answered = advice.found(.dcsQuorumLost, .demotedWithoutDCS, .failsafeActive, .dcsUnreachable)
     let store = advice.context.store
-    guard !answered.isEmpty, store.isOut || store.lostMembers.count >= 2 && !store.hasMajority else { return nil }
+    guard !answered.isEmpty, store.needsRestoring else { return nil }
     return Remedy(
       code: code,
       urgency: .now,

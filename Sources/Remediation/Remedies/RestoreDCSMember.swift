@@ -6,7 +6,7 @@ enum RestoreDCSMember: SingleRemedy {
     restore_dcs_member: Bring the missing member of the DCS back
       What it does: Starts the member again, or removes and adds it if its data is lost.
       Why it helps: Until then, one more failure may stop the DCS.
-      When to do it: One member of the DCS is down, and the others still have a quorum.
+      When to do it: Members of the DCS are down, and the others still have a quorum.
       Before and after: To replace a member, run member remove, then member add, then start it with an empty directory
       and initial-cluster-state existing. Replace one member at a time.
       See dcs_member_lost
@@ -14,13 +14,14 @@ enum RestoreDCSMember: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let store = advice.context.store
-    guard advice.has(.dcsMemberLost), store.lostMembers.count == 1, !store.isOut else { return nil }
+    guard advice.has(.dcsMemberLost), !store.lostMembers.isEmpty, !store.needsRestoring else { return nil }
     return Remedy(
       code: code,
       urgency: .soon,
       summary: store.isMemberRemoved
         ? "Replace the member of the DCS that was removed: add it as a new one, and start it with an empty data directory."
-        : "Start the lost member of the DCS again: if another one fails, the DCS may lose its quorum.",
+        : "Start the lost \(store.lostMembers.count == 1 ? "member" : "members") of the DCS again: "
+          + "if another one fails, the DCS may lose its quorum.",
       commands: (store.isMemberRemoved ? [] : store.lostMembers.map { $0.starting("etcd") })
         + StoreCommands.health(of: store),
       verify: ["all members of the DCS are healthy"],
