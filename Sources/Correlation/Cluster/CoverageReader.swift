@@ -70,7 +70,9 @@ struct CoverageReader {
   private func gaps(in sightings: [Instant], of source: SourceID) -> [Gap] {
     let steps = zip(sightings, sightings.dropFirst())
     let long = steps.filter { $1.seconds(since: $0) > 15 && !observations.spoke(source, from: $0, to: $1) }
-    guard sightings.count > 5, !long.isEmpty, let usual = steps.map({ $1.seconds(since: $0) }).median else { return [] }
+    guard sightings.count > 5, !long.isEmpty else { return [] }
+    let lengths = steps.map { $1.milliseconds - $0.milliseconds }.sorted(byNumber: \.self)
+    let usual = Double(lengths[(lengths.count - 1) / 2]) / 1000
     return long.map { Gap(from: $0, to: $1, duration: $1.seconds(since: $0)) }.filter { $0.duration > usual * 5 }
   }
 

@@ -233,12 +233,9 @@ extension MemberDirectory {
   }
 
   private mutating func collectAliases(from events: [TimedEvent]) {
-    for event in events.lazy.map(\.event) {
+    let naming: [EventKind] = [.candidatePeerAnswered, .candidatePeerUnreachable, .clusterMemberListed]
+    for event in events.of(naming + [.replicationConnectFailed, .proxyServerUp, .proxyServerDown]) {
       switch event.kind {
-      case .candidatePeerAnswered, .candidatePeerUnreachable, .clusterMemberListed:
-        if let member = event[.member].flatMap({ canonical($0) }), let host = event[.host] {
-          add(alias: host, of: member)
-        }
       case .replicationConnectFailed:
         if let member = event[.host].flatMap({ canonical($0) }), let address = event[.address] {
           add(alias: address, of: member)
@@ -250,7 +247,9 @@ extension MemberDirectory {
           add(alias: server, of: member)
         }
       default:
-        continue
+        if let member = event[.member].flatMap({ canonical($0) }), let host = event[.host] {
+          add(alias: host, of: member)
+        }
       }
     }
   }
