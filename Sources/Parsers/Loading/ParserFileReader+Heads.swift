@@ -27,9 +27,7 @@ extension ParserFileReader {
       return layout(node, "layout").map { .layout($0) }
     case (nil, let json?, nil): return .record(jsonShape(json, of: node))
     case (nil, nil, let columns?): return csvShape(columns, of: node).map { .record($0) }
-    default:
-      yaml.report(node, "a head has one of 'layout', 'json' and 'csv'")
-      return nil
+    default: return yaml.reject(node, "a head has one of 'layout', 'json' and 'csv'")
     }
   }
 
@@ -40,8 +38,7 @@ extension ParserFileReader {
       _ = key == "time" ? try LayoutReader(time: text) : try LayoutReader(line: text)
       return Layout(text: text)
     } catch {
-      yaml.report(node[key] ?? node, error.reason)
-      return nil
+      return yaml.reject(node[key] ?? node, error.reason)
     }
   }
 
@@ -69,7 +66,6 @@ extension ParserFileReader {
       yaml.report(columns, "there is no field '\(column)'", help: help)
     }
     if shape.columns.contains("message"), shape.columns.contains("time") { return shape }
-    yaml.report(columns, "csv has no column 'message' or no column 'time'")
-    return nil
+    return yaml.reject(columns, "csv has no column 'message' or no column 'time'")
   }
 }

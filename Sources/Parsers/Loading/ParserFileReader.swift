@@ -7,9 +7,7 @@ struct ParserFileReader {
 
   static func read(_ text: String, file: String) -> (ParserDefinition?, [ParserDiagnostic]) {
     do throws(ParserDiagnostic) {
-      guard let root = try YAMLComposer.root(of: text, file: file) else {
-        return (nil, [ParserDiagnostic(ParserLocation(file: file), "the file is empty")])
-      }
+      let root = try YAMLComposer.root(of: text, file: file)
       var reader = ParserFileReader()
       let definition = reader.definition(root)
       let places = { (diagnostic: ParserDiagnostic) in (diagnostic.location.line, diagnostic.location.column) }
@@ -21,10 +19,7 @@ struct ParserFileReader {
 
   private mutating func definition(_ root: YAMLNode) -> ParserDefinition? {
     yaml.check(root, "a parser file", has: Self.keys)
-    guard root["component"] != nil else {
-      yaml.report(root, "the file does not say which 'component' it describes")
-      return nil
-    }
+    if root["component"] == nil { return yaml.reject(root, "the file does not say which 'component' it describes") }
     guard let component = yaml.id(root, "component", of: "the file") else { return nil }
     return ParserDefinition(
       location: root.location,
@@ -55,8 +50,7 @@ struct ParserFileReader {
       if word.isEmpty { yaml.report(key, "a level word is empty") }
       if let level = Level(name: name) { return word.isEmpty ? nil : LevelWord(word: word, level: level) }
       let help = "The levels are: debug, info, notice, warning, error, fatal, panic."
-      yaml.report(value, "there is no level '\(name)'", help: help)
-      return nil
+      return yaml.reject(value, "there is no level '\(name)'", help: help)
     }
     if words.count > ParserCatalogue.maximumLevels, let levels = root["levels"] {
       yaml.report(levels, "there are more than \(ParserCatalogue.maximumLevels) level words")
@@ -91,47 +85,45 @@ struct ParserFileReader {
       examples: yaml.items(node, "examples").compactMap { example($0) },
       nearMisses: yaml.texts(node, "near_misses")
     )
-    let isUsable = isComplete(message, node) && (message.event != nil || node["event"] == nil)
-    return isUsable && isMatchable(message, node) ? message : nil
+    return checked(message, node)
   }
 
-  private mutating func isMatchable(_ message: MessageDefinition, _ node: YAMLNode) -> Bool {
-    guard let pattern = message.pattern else { return true }
-    var patterns = PatternSet(isNative: false)
-    let index = patterns.add(pattern)
-    var mistake: Mistake?
-    do throws(Mistake) { try patterns.prepare(index) } catch { mistake = error }
-    if let name = patterns.captures(of: index).first(where: { Field(rawValue: $0.name) == nil })?.name {
-      mistake = Mistake(reason: "there is no field '\(name)'", help: "See failscope parsers vocabulary.")
-    }
-    if message.contains.contains(where: { $0.utf8.count < PatternLiterals.minimumLength }) {
-      mistake = Mistake(reason: "a text of 'contains' is shorter than \(PatternLiterals.minimumLength) characters")
-    }
-    guard let mistake else { return true }
-    let place = mistake.offset.map { " at character \($0 + 1)" } ?? ""
-    yaml.report(node, "message '\(message.name)': \(mistake.reason)\(place)", help: mistake.help)
-    return false
-  }
-
-  private mutating func isComplete(_ message: MessageDefinition, _ node: YAMLNode) -> Bool {
+  /// Nil if the message cannot be used.
+  private mutating func checked(_ message: MessageDefinition, _ node: YAMLNode) -> MessageDefinition? {
+    let name = "message '\(message.name)'"
     if message.pattern == nil, message.levels.isEmpty || message.isHeadless {
-      yaml.report(node, "message '\(message.name)' has no 'pattern'")
-      return false
+      return yaml.reject(node, "\(name) has no 'pattern'")
     }
     if message.isHeadless, !message.levels.isEmpty || !message.heads.isEmpty || !message.keys.isEmpty {
-      yaml.report(node, "message '\(message.name)' is headless and cannot have levels, heads or keys")
-      return false
+      return yaml.reject(node, "\(name) is headless and cannot have levels, heads or keys")
     }
     if message.isBlock, !message.isHeadless {
-      yaml.report(node, "message '\(message.name)' is no headless one, so 'block' has no meaning")
+      yaml.report(node, "\(name) is no headless one, so 'block' has no meaning")
     }
-    return true
+    guard message.event != nil || node["event"] == nil else { return nil }
+    guard let mistake = Self.mistake(inPatternOf: message) else { return message }
+    let place = mistake.offset.map { " at character \($0 + 1)" } ?? ""
+    return yaml.reject(node, "\(name): \(mistake.reason)\(place)", help: mistake.help)
+  }
+
+  private static func mistake(inPatternOf message: MessageDefinition) -> Mistake? {
+    guard let pattern = message.pattern else { return nil }
+    if message.contains.contains(where: { $0.utf8.count < PatternLiterals.minimumLength }) {
+      return Mistake(reason: "a text of 'contains' is shorter than \(PatternLiterals.minimumLength) characters")
+    }
+    var patterns = PatternSet(isNative: false)
+    let index = patterns.add(pattern)
+    if let name = patterns.captures(of: index).first(where: { Field(rawValue: $0.name) == nil })?.name {
+      return Mistake(reason: "there is no field '\(name)'", help: "See failscope parsers vocabulary.")
+    }
+    do throws(Mistake) { try patterns.prepare(index) } catch { return error }
+    return nil
   }
 
   private mutating func example(_ node: YAMLNode) -> ExampleDefinition? {
     if let line = node.scalar { return ExampleDefinition(location: node.location, line: line) }
     yaml.check(node, "an example", has: ["line", "fields", "real"])
-    if node["line"] == nil { yaml.report(node, "an example has no 'line'") }
+    if node["line"] == nil { return yaml.reject(node, "an example has no 'line'") }
     guard let line = yaml.text(node, "line") else { return nil }
     // Only checked: `real` is information for readers of the file.
     _ = yaml.flag(node, "real")

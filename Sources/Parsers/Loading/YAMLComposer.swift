@@ -27,9 +27,9 @@ final class YAMLComposer {
     text.deallocate()
   }
 
-  /// Nil for a text without a document.
-  static func root(of text: String, file: String) throws(ParserDiagnostic) -> YAMLNode? {
-    try YAMLComposer(text, file: file).node(level: 0)?.sequence?.first
+  static func root(of text: String, file: String) throws(ParserDiagnostic) -> YAMLNode {
+    if let root = try YAMLComposer(text, file: file).node(level: 0)?.sequence?.first { return root }
+    throw ParserDiagnostic(ParserLocation(file: file), "the file is empty")
   }
 
   /// Nil at the end of the enclosing node; the first node is the stream, a sequence of documents.

@@ -8,6 +8,12 @@ struct YAMLReader {
     diagnostics.append(ParserDiagnostic(node.location, reason, help: help))
   }
 
+  /// Reports why a value is left out, and returns nil in its place.
+  mutating func reject<Value>(_ node: YAMLNode, _ reason: String, help: String? = nil) -> Value? {
+    report(node, reason, help: help)
+    return nil
+  }
+
   /// Reports a node that is no mapping, and unknown keys.
   mutating func check(_ node: YAMLNode, _ what: String, has known: [String]) {
     guard let pairs = node.mapping else { return report(node, "\(what) must be a mapping of keys to values") }
@@ -19,25 +25,20 @@ struct YAMLReader {
   mutating func text(_ node: YAMLNode, _ key: String) -> String? { node[key].flatMap { text($0, called: key) } }
 
   private mutating func text(_ value: YAMLNode, called name: String) -> String? {
-    if value.scalar == nil { report(value, "\(name) must be text") }
-    return value.scalar
+    value.scalar ?? reject(value, "\(name) must be text")
   }
 
   /// `owner` names the node in the error message.
   mutating func id(_ node: YAMLNode, _ key: String = "id", of owner: String) -> String? {
-    if node[key] == nil { report(node, "\(owner) has no '\(key)'") }
-    guard let value = node[key], let id = text(value, called: key) else { return nil }
+    guard let value = node[key] else { return reject(node, "\(owner) has no '\(key)'") }
+    guard let id = text(value, called: key) else { return nil }
     let isWord = id.utf8.allSatisfy { $0.isLetterByte || $0.isDigit || $0 == UInt8(ascii: "-") }
-    if isWord, !id.isEmpty { return id }
-    report(value, "\(key) must be one word of letters, digits, '_' and '-'")
-    return nil
+    return isWord && !id.isEmpty ? id : reject(value, "\(key) must be one word of letters, digits, '_' and '-'")
   }
 
   mutating func word<Word: RawRepresentable<String>>(_ node: YAMLNode, _ key: String, help: String) -> Word? {
     guard let value = node[key], let name = text(value, called: key) else { return nil }
-    if let word = Word(rawValue: name) { return word }
-    report(value, "there is no \(key) '\(name)'", help: help)
-    return nil
+    return Word(rawValue: name) ?? reject(value, "there is no \(key) '\(name)'", help: help)
   }
 
   mutating func flag(_ node: YAMLNode, _ key: String) -> Bool {
@@ -47,9 +48,7 @@ struct YAMLReader {
   }
 
   mutating func items(_ node: YAMLNode, _ key: String) -> [YAMLNode] {
-    guard let value = node[key] else { return [] }
-    if value.sequence == nil { report(value, "\(key) must be a list") }
-    return value.sequence ?? []
+    node[key].flatMap { $0.sequence ?? reject($0, "\(key) must be a list") } ?? []
   }
 
   /// A single text counts as a list of one.
@@ -60,9 +59,8 @@ struct YAMLReader {
 
   mutating func pairs(_ node: YAMLNode, _ key: String) -> [(name: String, text: String, key: YAMLNode, value: YAMLNode)]
   {
-    guard let value = node[key] else { return [] }
-    if value.mapping == nil { report(value, "\(key) must be a mapping of keys to values") }
-    return (value.mapping ?? []).compactMap { node, value in
+    let pairs = node[key].flatMap { $0.mapping ?? reject($0, "\(key) must be a mapping of keys to values") }
+    return (pairs ?? []).compactMap { node, value in
       guard let name = text(node, called: "a key of \(key)"), let text = text(value, called: name) else { return nil }
       return (name, text, node, value)
     }
@@ -71,8 +69,7 @@ struct YAMLReader {
   mutating func values(_ node: YAMLNode, _ key: String) -> [FieldValue] {
     pairs(node, key).compactMap { name, text, key, _ in
       if let field = Field(rawValue: name) { return FieldValue(field: field, value: text) }
-      report(key, "there is no field '\(name)'", help: "See failscope parsers vocabulary.")
-      return nil
+      return reject(key, "there is no field '\(name)'", help: "See failscope parsers vocabulary.")
     }
   }
 }
