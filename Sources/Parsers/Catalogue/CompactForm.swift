@@ -83,14 +83,9 @@ extension MessageDefinition {
 
   fileprivate init(_ row: [[String]], component: String) {
     let (texts, flags) = (row[0], row[1].map { !$0.isEmpty })
-    self.init(
-      location: .bundled,
-      component: component,
-      name: texts[0],
-      meaning: texts[2],
-      levels: row[2],
-      heads: row[3]
-    )
+    self.init(location: .bundled, component: component, name: texts[0], meaning: texts[2])
+    levels = row[2]
+    heads = row[3]
     (pattern, event) = (texts[1].isEmpty ? nil : texts[1], EventKind(rawValue: texts[3]))
     literals = PatternLiterals(prefixes: row[4].map { Array($0.utf8) }, prefixSuffices: flags[0])
     (yieldsToEarlier, isHeadless, isBlock) = (flags[1], flags[2], flags[3])

@@ -13,7 +13,11 @@ extension ParserCatalogue {
     var diagnostics = read.flatMap(\.1)
     for file in definitions {
       let role = definitions.lazy.filter { $0.component == file.component }.compactMap(\.role).first
-      if let index = index(of: file.component, role) {
+      if let role, component(named: file.component) == nil {
+        let component = Component(name: file.component, role: role)
+        components.append(CatalogueComponent(component: component, title: file.component))
+      }
+      if let index = components.firstIndex(where: { $0.component.name == file.component }) {
         components[index].merge(file, rank: rank)
       } else {
         let reason = "no file says which 'role' the component '\(file.component)' has"
@@ -24,13 +28,6 @@ extension ParserCatalogue {
     if findsLiterals { findLiterals(rank: rank) }
     tables = TableWriter.tables(of: components)
     return diagnostics
-  }
-
-  private mutating func index(of name: String, _ role: ComponentRole?) -> Int? {
-    if let index = components.firstIndex(where: { $0.component.name == name }) { return index }
-    guard let role else { return nil }
-    components.append(CatalogueComponent(component: Component(name: name, role: role), title: name))
-    return components.count - 1
   }
 }
 

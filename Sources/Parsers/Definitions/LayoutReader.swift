@@ -44,10 +44,8 @@ struct LayoutReader {
         addBlanks()
         rest = rest.drop { $0.isBlank }
       } else {
-        let literal = rest.prefix { $0 != UInt8(ascii: "{") && !$0.isBlank }
-        for start in stride(from: literal.startIndex, to: literal.endIndex, by: 8) {
-          add(literal: literal[start...].prefix(8))
-        }
+        let literal = rest.prefix(8).prefix { $0 != UInt8(ascii: "{") && !$0.isBlank }
+        add(literal: literal)
         rest = rest[literal.endIndex...]
       }
     }
