@@ -20,21 +20,8 @@ struct FramingCache: Sendable {
   {
     guard !entries.isEmpty else { return 0 }
     let count = bytes.count
-    return writer.append(upTo: lines.count) { records in
-      lines.withUnsafeBufferPointer { lines in
-        strip_framing(
-          &cache,
-          entries,
-          entries.count,
-          texts,
-          &bytes,
-          count,
-          lines.baseAddress,
-          lines.count,
-          Int64(number),
-          records
-        )
-      }
+    return writer.append(lines) { ranges, records in
+      strip_framing(&cache, entries, entries.count, texts, &bytes, count, ranges, lines.count, Int64(number), records)
     }
   }
 

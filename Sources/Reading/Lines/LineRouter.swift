@@ -65,10 +65,8 @@ struct LineRouter: Sendable {
     let isPlain = !line.isEmpty && (bytes[line.lowerBound] == .tab || LineShape.beginsWithDate(bytes.span, line))
     guard framed == 0, framer.current == .plain, isPlain else { return framed }
     let origin = section ?? inputOrigin(.plain, &table)
-    return writer.append(upTo: lines.count) { records in
-      lines.withUnsafeBufferPointer {
-        plain_lines(Int32(origin.source.index), origin.program, bytes, $0.baseAddress, $0.count, Int64(number), records)
-      }
+    return writer.append(lines) { ranges, records in
+      plain_lines(Int32(origin.source.index), origin.program, bytes, ranges, lines.count, Int64(number), records)
     }
   }
 

@@ -19,6 +19,8 @@ struct WholeLine {
 
 /// Collects the records of a batch; payloads that are joined or decoded go to an arena after the batch's bytes.
 struct RecordWriter: Sendable {
+  typealias BulkWriter = (UnsafePointer<LineRange>?, UnsafeMutablePointer<LineRecord>?) -> Int
+
   /// The beginning of a record that the container runtime has split.
   private struct Part {
     var origin: LineOrigin
@@ -46,12 +48,12 @@ struct RecordWriter: Sendable {
     self.arenaStart = arenaStart
   }
 
-  /// `write` gets room for `count` records, and returns how many it wrote.
-  mutating func append(upTo count: Int, _ write: (UnsafeMutablePointer<line_record>) -> Int) -> Int {
+  /// `write` gets the lines and room for a record of each, and returns how many it wrote.
+  mutating func append(_ ranges: ArraySlice<LineRange>, _ write: BulkWriter) -> Int {
     var written = 0
-    lines.append(addingCapacity: count) { room in
+    lines.append(addingCapacity: ranges.count) { room in
       room.withUnsafeMutableBufferPointer { room, initialized in
-        written = room.baseAddress.map(write) ?? 0
+        written = ranges.withUnsafeBufferPointer { write($0.baseAddress, room.baseAddress) }
         initialized = written
       }
     }
