@@ -50,6 +50,9 @@ extension Span<UInt8> {
     for position in range { hash = (hash ^ UInt64(self[position])) &* 0x100_0000_01B3 }
     return hash
   }
+
+  /// A name as the key of a dictionary; the same name with another `kind` is another key.
+  func key(_ name: Range<Int>, kind: UInt64 = 0) -> UInt64 { hash(name, from: kind &* 0x100_0000_01B3) }
 }
 
 extension [UInt8] {

@@ -11,12 +11,17 @@ struct Framer: Sendable {
   /// The last width of Compose's prefix; it changes when a longer name appears.
   private var width = 0
   /// Hosts and pods whose prefix is proven (2) or possible (1).
-  private var names = ByteTable<Int>(limit: 1024)
+  private var names: [UInt64: Int] = [:]
   /// Some collectors strip line feeds, so a missing one marks a split record only if others have one.
   private var hasLineFeeds = false
   private var stamps = StampReader()
 
-  mutating func dropUnprovenNames() { names.keep { $0 > 1 } }
+  mutating func dropUnprovenNames() { names = names.filter { $0.value > 1 } }
+
+  /// Limited, so that hostile input cannot fill the memory.
+  private mutating func note(_ name: UInt64, as certainty: Int) {
+    if names.count < 1024 || names[name] != nil { names[name] = certainty }
+  }
 
   mutating func recognise(_ bytes: Span<UInt8>, _ range: Range<Int>) -> FramedLine? {
     var line = LineCursor(range)
@@ -51,7 +56,7 @@ struct Framer: Sendable {
       guard var found = pattern.match(bytes, line, &stamps) else { continue }
       if found.isAnnouncement, found.framing == .stern {
         // stern says which pods it follows before it prints their lines.
-        names.set(2, bytes, found.name.prefix { bytes[$0] != .blank }, kind: 0)
+        note(bytes.key(found.name.prefix { bytes[$0] != .blank }), as: 2)
         return nil
       }
       guard isPlausible(found, bytes, range) else { continue }
@@ -95,9 +100,9 @@ struct Framer: Sendable {
     case .journaldISO, .svlogd:
       // `Lock owner: pg2` has the shape of a host and a program.
       guard found.nameKind == .host else { return true }
-      let isProven = isRecord || found.hasProcessID
-      if isProven { names.set(2, bytes, found.name, kind: 1) }
-      return isProven || names.value(bytes, found.name, kind: 1) != nil
+      let host = bytes.key(found.name, kind: 1)
+      guard isRecord || found.hasProcessID else { return names[host] != nil }
+      note(host, as: 2)
     case .stern: return isPod(found, bytes, isRecord: isRecord)
     default: break
     }
@@ -111,13 +116,13 @@ struct Framer: Sendable {
   /// Two words are a pod and its container after an announcement, with a controller's suffix, or if they repeat.
   private mutating func isPod(_ found: FramedLine, _ bytes: Span<UInt8>, isRecord: Bool) -> Bool {
     let pod = found.name.prefix { bytes[$0] != .blank }
-    let seen = names.value(bytes, pod, kind: 0) ?? 0
+    let seen = names[bytes.key(pod)] ?? 0
     if seen > 1 { return true }
     let isComposite = pod.contains { !bytes[$0].isLetter && bytes[$0] != UInt8(ascii: ".") }
     guard isRecord, isComposite else { return false }
     let dash = pod.last { bytes[$0] == UInt8(ascii: "-") }
     let isNumbered = dash.map { (($0 + 1)..<pod.upperBound).contains { bytes[$0].isDigit } } ?? false
-    names.set(isNumbered || current == .stern ? 2 : seen + 1, bytes, pod, kind: 0)
+    note(bytes.key(pod), as: isNumbered || current == .stern ? 2 : seen + 1)
     return isNumbered || current == .stern || seen > 0
   }
 }

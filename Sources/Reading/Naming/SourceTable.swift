@@ -13,18 +13,18 @@ public struct SourceTable: Sendable {
   /// Hostile input may have any number of names; further ones go to the input's own source.
   private static let limit = 4096
 
-  private var named = ByteTable<LineOrigin>(limit: limit)
-  private var identifiers = ByteTable<Int32>(limit: limit)
+  private var named: [UInt64: LineOrigin] = [:]
+  private var identifiers: [UInt64: Int32] = [:]
 
   public init() {}
 
   /// Nil if the table is full.
   mutating func origin(_ bytes: Span<UInt8>, _ found: FramedLine, _ input: InputIdentity) -> LineOrigin? {
-    let kind = input.folder ^ UInt64(found.nameKind.rawValue)
-    if let origin = named.value(bytes, found.name, kind: kind) { return origin }
-    guard !named.isFull else { return nil }
+    let key = bytes.key(found.name, kind: input.folder ^ UInt64(found.nameKind.rawValue))
+    if let origin = named[key] { return origin }
+    guard named.count < Self.limit else { return nil }
     let origin = addSource(of: input, framing: found.framing, named: name(bytes.text(found.name), found.nameKind))
-    named.set(origin, bytes, found.name, kind: kind)
+    named[key] = origin
     return origin
   }
 
@@ -51,10 +51,10 @@ public struct SourceTable: Sendable {
   /// The index of a syslog identifier; -1 if it is empty or the table is full.
   mutating func program(_ bytes: Span<UInt8>, _ range: Range<Int>) -> Int32 {
     guard !range.isEmpty else { return -1 }
-    if let index = identifiers.value(bytes, range, kind: 0) { return index }
-    guard !identifiers.isFull else { return -1 }
+    if let index = identifiers[bytes.key(range)] { return index }
+    guard identifiers.count < Self.limit else { return -1 }
     let index = Int32(truncatingIfNeeded: programs.count)
-    identifiers.set(index, bytes, range, kind: 0)
+    identifiers[bytes.key(range)] = index
     // `patroni.service` and `postgresql@15-main` are the programs patroni and postgresql.
     var name = bytes.text(range)
     if let at = name.firstIndex(of: "@"), at > name.startIndex { name = String(name[..<at]) }
