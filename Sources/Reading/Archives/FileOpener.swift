@@ -1,12 +1,12 @@
 /// Opens files, including those in archives: `ticket.zip/logs/pg1.log`.
-struct FileOpener {
+final class FileOpener {
   /// The deepest nesting of archives that is read.
   static let deepest = 3
 
   /// Kept open, because the next file usually comes later in the same archive.
   private var latest: (path: String, reader: ArchiveReader)?
 
-  mutating func open(_ path: String) throws(FileError) -> any ByteSource {
+  func open(_ path: String) throws(FileError) -> any ByteSource {
     do throws(FileError) {
       return try OpenFile(path)
     } catch {

@@ -8,7 +8,7 @@ final class BatchReader {
   private var place = (input: 0, file: 0)
   private var file: OpenedFile?
   private var isUnread = true
-  private var opener = FileOpener()
+  private let opener = FileOpener()
   private var scanner = InputScanner(input: .standardInput, unwraps: false)
   private var table = SourceTable()
   private var diagnostics: [InputDiagnostic] = []
@@ -35,7 +35,7 @@ final class BatchReader {
     for _ in 0..<3 where !scanner.buffer.unfinishedHead.contains(0x0A) {
       bytesRead += scanner.buffer.fill(file.stream.fill)
     }
-    if let obstacle = ContentKind(scanner.buffer.unfinishedHead).obstacle {
+    if let obstacle = FileError.obstacle(in: scanner.buffer.unfinishedHead) {
       diagnostics.append(InputDiagnostic(file.path, obstacle))
       scanner.buffer = LineBuffer()
       return finish(file)

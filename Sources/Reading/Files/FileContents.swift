@@ -5,10 +5,7 @@ public struct FileBlocks {
   private let stream: ByteStream
   private var block = [UInt8](repeating: 0, count: 64 * 1024)
 
-  public init(_ path: String) throws(FileError) {
-    var opener = FileOpener()
-    self.init(ByteStream(try opener.open(path)))
-  }
+  public init(_ path: String) throws(FileError) { self.init(ByteStream(try FileOpener().open(path))) }
 
   init(_ stream: ByteStream) { self.stream = stream }
 

@@ -7,7 +7,7 @@ struct DuplicateFiles {
   init(_ files: [PlannedFile]) {
     var holders = [Int?](repeating: nil, count: files.count)
     // Without times, two nodes may well log the same text.
-    let timed = files.indices.filter { files[$0].head?.showsTime == true }
+    let timed = files.indices.filter { files[$0].showsTime }
     // Sorted by content, a file directly precedes one that extends it, and sorting compares all neighbours.
     _ = timed.sorted { left, right in
       let (isBefore, isBeginning) = Self.compare(files[left], files[right])
@@ -27,9 +27,8 @@ struct DuplicateFiles {
 
   /// `isBeginning` says that the earlier file is a prefix of the later one.
   private static func compare(_ one: PlannedFile, _ other: PlannedFile) -> (isBefore: Bool, isBeginning: Bool) {
-    var (left, right) = (one.head?.firstBytes[...] ?? [], other.head?.firstBytes[...] ?? [])
-    (left, right) = (left.prefix(FileHead.leastSize), right.prefix(FileHead.leastSize))
-    if left == right, left.count == FileHead.leastSize {
+    var (left, right) = (one.firstBytes.prefix(PlannedFile.leastSize), other.firstBytes.prefix(PlannedFile.leastSize))
+    if left == right, left.count == PlannedFile.leastSize {
       do throws(FileError) {
         var (blocks, others) = (try FileBlocks(one.path), try FileBlocks(other.path))
         repeat {

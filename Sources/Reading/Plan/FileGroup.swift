@@ -1,30 +1,15 @@
 import Model
 
-/// `head` is nil for a stream, which can be read only once.
-struct PlannedFile {
-  let path: String
-  let name: LogFileName
-  var head: FileHead?
-  /// Nil for a file in an archive, and for one that does not exist yet.
-  var status: FileStatus?
-
-  init(path: String, status: FileStatus? = nil) {
-    self.path = path
-    self.status = status
-    name = LogFileName(path: path)
-  }
-}
-
 /// The pieces of one log, in time order.
 struct FileGroup {
   let files: [PlannedFile]
   var name: LogFileName { files[0].name }
-  var firstStamp: Stamp? { files.lazy.compactMap { $0.head?.firstStamp }.first }
+  var firstStamp: Stamp? { files.lazy.compactMap { $0.firstStamp }.first }
 
   /// Groups rotated files; each group takes the position of its first piece.
   static func groups(of files: [PlannedFile]) -> [FileGroup] {
     let groups = Dictionary(grouping: files.indices) { index in
-      files[index].head == nil ? "stream \(files[index].path)" : files[index].name.key
+      files[index].isRead ? files[index].name.key : "stream \(files[index].path)"
     }
     return groups.values.sorted { $0[0] < $1[0] }.map { places in
       FileGroup(files: inTimeOrder(places.map { files[$0] }))
@@ -62,14 +47,14 @@ struct FileGroup {
   }
 
   private static func inTimeOrder(_ files: [PlannedFile]) -> [PlannedFile] {
-    let stamps = files.compactMap { $0.head?.firstStamp }
+    let stamps = files.compactMap(\.firstStamp)
     let times = stamps.map(\.milliseconds)
     // Without a year, December may follow January: then the names decide.
     let isShort = (times.max() ?? 0) - (times.min() ?? 0) < 183 * 86_400_000
     let isComparable =
       stamps.count == files.count && Set(stamps.map(\.missing)).count == 1 && (isShort || stamps[0].missing == .nothing)
     return files.sorted { left, right in
-      let (first, second) = (left.head?.firstStamp?.milliseconds ?? 0, right.head?.firstStamp?.milliseconds ?? 0)
+      let (first, second) = (left.firstStamp?.milliseconds ?? 0, right.firstStamp?.milliseconds ?? 0)
       if isComparable, first != second { return first < second }
       return (left.name.piece, left.path) < (right.name.piece, right.path)
     }

@@ -14,20 +14,24 @@ struct FileSearch {
   init(_ path: String, awaitsMissing: Bool) {
     do throws(FileError) {
       let status = path == "-" ? nil : try FileStatus(path)
+      var file = PlannedFile(path: path, status: status)
       switch status?.kind {
-      case .stream, nil: files.append(PlannedFile(path: path, status: status))
-      case .regular, .insideArchive: try take(PlannedFile(path: path, status: status))
+      case .stream, nil: files.append(file)
+      case .regular, .insideArchive:
+        switch file.readHead(from: try FileOpener().open(path)) {
+        case nil: files.append(file)
+        case FileError.archive?: list(path, depth: 1)
+        case let obstacle?: throw obstacle
+        }
       case .folder:
         var folder = path
         while folder.count > 1, folder.hasSuffix("/") { folder.removeLast() }
         walk(folder, depth: 0)
       }
+    } catch let error where awaitsMissing && error.isMissing {
+      files.append(PlannedFile(path: path))
     } catch {
-      if awaitsMissing, error.isMissing {
-        files.append(PlannedFile(path: path))
-      } else {
-        complain(path, error.reason, help: error.help)
-      }
+      complain(path, error.reason, help: error.help)
     }
     if files.isEmpty, diagnostics.isEmpty {
       let place = (try? FileStatus(path))?.kind == .folder ? "folder" : "archive"
@@ -36,15 +40,6 @@ struct FileSearch {
     guard files.count > Self.mostFiles else { return }
     files.removeLast()
     complain(path, "only the first \(Self.mostFiles) logs in it are read", help: "give fewer of them")
-  }
-
-  private mutating func take(_ found: PlannedFile) throws(FileError) {
-    var (file, opener) = (found, FileOpener())
-    let head = FileHead(try opener.open(file.path), file.name)
-    if head.kind == .archive { return list(file.path, depth: 1) }
-    if let obstacle = head.kind.obstacle { throw obstacle }
-    file.head = head
-    files.append(file)
   }
 
   private mutating func walk(_ folder: String, depth: Int) {
@@ -76,8 +71,7 @@ struct FileSearch {
     }
     var inner: [String] = []
     do throws(FileError) {
-      var opener = FileOpener()
-      let reader = try ArchiveReader(try opener.open(archive))
+      let reader = try ArchiveReader(try FileOpener().open(archive))
       while files.count <= Self.mostFiles, try reader.next() {
         let path = "\(archive)/\(reader.path)"
         if look(PlannedFile(path: path), in: reader) == .archive { inner.append(path) }
@@ -88,18 +82,18 @@ struct FileSearch {
     for path in inner { list(path, depth: depth + 1) }
   }
 
-  /// Adds a file if it is a log; returns nil if it is skipped by its extension or unreadable.
-  private mutating func look(_ found: PlannedFile, in reader: ArchiveReader? = nil) -> ContentKind? {
+  /// Adds a file if it is a log; returns why it is no text, if it was read and is none.
+  private mutating func look(_ found: PlannedFile, in reader: ArchiveReader? = nil) -> FileError? {
     var file = found
     let ending = file.name.stem.split(separator: ".", omittingEmptySubsequences: false).dropFirst().last ?? ""
     guard !Self.otherEndings.contains(ending.lowercased()) else { return nil }
     do throws(FileError) {
       let source: any ByteSource = if let reader { reader } else { try OpenFile(file.path) }
-      let head = FileHead(source, file.name, kept: reader != nil && room > 0 ? FileHead.size : FileHead.leastSize)
-      if reader != nil { room -= head.firstBytes.count }
-      file.head = head
-      if head.isLog { files.append(file) }
-      return head.kind
+      let kept = reader != nil && room > 0 ? PlannedFile.headSize : PlannedFile.leastSize
+      let obstacle = file.readHead(from: source, kept: kept)
+      if reader != nil { room -= file.firstBytes.count }
+      if file.isLog { files.append(file) }
+      return obstacle
     } catch {
       complain(file.path, error.reason, help: error.help)
       return nil

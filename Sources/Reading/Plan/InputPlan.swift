@@ -30,7 +30,7 @@ public struct InputPlan: Sendable {
       // Two paths may lead to the same file.
       files += search.files.filter { file in (file.status?.identity).map { found.insert($0).inserted } ?? true }
     }
-    for file in files { if let head = file.head, head.isWhole { texts[file.path] = head.firstBytes } }
+    for file in files where file.isWhole { texts[file.path] = file.firstBytes }
     let duplicates = DuplicateFiles(files)
     diagnostics += duplicates.diagnostics
     let groups = FileGroup.groups(of: duplicates.originals)

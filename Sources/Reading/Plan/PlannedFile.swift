@@ -1,8 +1,13 @@
 import Model
 
-/// What the first block of a file shows.
-struct FileHead {
-  let kind: ContentKind
+/// A file, and what its first block shows.
+struct PlannedFile {
+  let path: String
+  let name: LogFileName
+  /// Nil for a file in an archive, and for one that does not exist yet.
+  let status: FileStatus?
+  /// False for a stream, which can be read only once.
+  private(set) var isRead = false
   /// The first time with a date, by which files are sorted regardless of zone.
   private(set) var firstStamp: Stamp?
   private(set) var showsTime = false
@@ -12,19 +17,26 @@ struct FileHead {
   private(set) var firstBytes: [UInt8] = []
   private(set) var isWhole = false
 
-  static let size = 64 * 1024
+  static let headSize = 64 * 1024
   /// Most files differ within so many bytes.
   static let leastSize = 512
 
-  init(_ file: any ByteSource, _ name: LogFileName, kept: Int = Self.leastSize) {
+  init(path: String, status: FileStatus? = nil) {
+    self.path = path
+    self.status = status
+    name = LogFileName(path: path)
+  }
+
+  /// Returns why the file is no text, if it is none.
+  mutating func readHead(from file: any ByteSource, kept: Int = Self.leastSize) -> FileError? {
     let stream = ByteStream(file)
-    let bytes = [UInt8](unsafeUninitializedCapacity: Self.size) { buffer, count in
+    let bytes = [UInt8](unsafeUninitializedCapacity: Self.headSize) { buffer, count in
       count = stream.fill(UnsafeMutableRawBufferPointer(buffer))
     }
-    kind = ContentKind(bytes[...])
-    guard kind == .text else { return }
+    if let obstacle = FileError.obstacle(in: bytes[...]) { return obstacle }
+    isRead = true
     firstBytes = Array(bytes.prefix(kept))
-    isWhole = bytes.count <= kept && bytes.count < Self.size && stream.fault == nil
+    isWhole = bytes.count <= kept && bytes.count < Self.headSize && stream.fault == nil
     lookForTimes(bytes.span)
     switch name.suffix {
     // Without a log's extension, only times distinguish a log from settings, keys and licences.
@@ -34,6 +46,7 @@ struct FileHead {
     }
     // The error is reported when the file is read.
     if bytes.isEmpty, stream.fault != nil { isLog = true }
+    return nil
   }
 
   private mutating func lookForTimes(_ bytes: Span<UInt8>) {
