@@ -53,12 +53,11 @@ struct HardWraps: Sendable {
     if isBroken { (width, cutWidth) = (longest, nil) }
   }
 
-  /// The number of blanks between a line and its continuation; nil if it has none.
-  func blanksLost(behind line: Range<Int>, _ bytes: Span<UInt8>) -> Int? {
+  /// The columns left behind a line; nil if there are too many for it to have a continuation.
+  func room(behind line: Range<Int>, _ bytes: Span<UInt8>) -> Int? {
     guard width > 0 else { return nil }
     let room = width - Self.characters(bytes, line)
-    guard 0...(isBrokenAtWords ? Self.longestWord : Self.mostBlanksLost) ~= room else { return nil }
-    return isBrokenAtWords ? 1 : room
+    return 0...(isBrokenAtWords ? Self.longestWord : Self.mostBlanksLost) ~= room ? room : nil
   }
 
   /// Whether a line continues one that had `room` columns left.

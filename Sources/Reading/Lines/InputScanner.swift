@@ -59,7 +59,7 @@ public struct InputScanner: Sendable {
     router.writer.reset(arenaStart: block.filled, capacity: block.lines.count)
     router.route(&block, &table)
     if isLast { router.finish(&table) }
-    block.append(router.writer.arena)
+    if !router.writer.arena.isEmpty { block.bytes.replaceSubrange(block.filled..., with: router.writer.arena) }
     return batch(of: block.bytes, &table)
   }
 

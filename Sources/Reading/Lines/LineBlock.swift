@@ -17,32 +17,25 @@ struct LineBlock: Sendable {
   /// Removes escape sequences, carriage returns and whatever exceeds the longest line.
   mutating func clean() {
     guard hasControls || filled > LineBuffer.longestLine else { return }
-    for position in lines.indices {
-      let line = lines[position].range
+    shortenLines { bytes, line in
       var end = min(line.upperBound, line.lowerBound + LineBuffer.longestLine)
       end = EscapeSequences.strip(&bytes, line.lowerBound, end)
       while end > line.lowerBound, bytes[end - 1] == 0x0D { end -= 1 }
-      shorten(position, to: end)
+      return end
     }
   }
 
-  /// C code reads a line in place only if a line feed follows it.
-  private mutating func shorten(_ position: Int, to end: Int) {
-    if end < lines[position].end { bytes[end] = 0x0A }
-    lines[position].end = UInt32(end)
-  }
-
-  mutating func append(_ more: [UInt8]) {
-    guard !more.isEmpty else { return }
-    bytes.removeLast(bytes.count - filled)
-    bytes += more
-  }
-
   mutating func repair(with repair: TextRepair) {
-    guard !repair.isEmpty else { return }
+    if !repair.isEmpty { shortenLines { bytes, line in repair.apply(to: &bytes, line.lowerBound, line.upperBound) } }
+  }
+
+  /// `edit` compacts a line in place and returns its new end.
+  @inline(__always) private mutating func shortenLines(_ edit: (inout [UInt8], Range<Int>) -> Int) {
     for position in lines.indices {
-      let line = lines[position].range
-      shorten(position, to: repair.apply(to: &bytes, line.lowerBound, line.upperBound))
+      let end = edit(&bytes, lines[position].range)
+      // C code reads a line in place only if a line feed follows it.
+      if end < lines[position].end { bytes[end] = 0x0A }
+      lines[position].end = UInt32(end)
     }
   }
 }

@@ -1,87 +1,85 @@
 /// Joins records that span several lines: `journalctl -o export`, pretty-printed JSON, and wrapped lines.
 struct LineJoiner: Sendable {
   struct Joined: Sendable {
-    var text: [UInt8]
+    var text: [UInt8] = []
     /// It has the number of its first line, or of a journal entry's message.
     var line: WholeLine
+    fileprivate var kind: Kind
+    fileprivate var lines = 0
   }
 
-  private enum Kind {
+  fileprivate enum Kind {
     case object(depth: Int)
     case entry
-    /// The blanks lost and the columns left at the end of the last line.
-    case broken(blanks: Int, room: Int)
+    /// The columns left at the end of the last line.
+    case broken(room: Int)
   }
-
-  private typealias Open = (record: Joined, kind: Kind, lines: Int)
 
   private static let mostLines = 500
   private static let longestObject = 256 * 1024
 
   var breaks = HardWraps()
-  private var open: Open?
+  private var open: Joined?
 
   var isIdle: Bool { open == nil }
 
   /// False if the line is no part of such a record; finished records are appended to `complete`.
   mutating func take(_ bytes: Span<UInt8>, _ whole: WholeLine, isFramed: () -> Bool, _ complete: inout [Joined]) -> Bool
   {
-    let (line, number) = (whole.text, whole.number)
+    let line = whole.text
     if let open, !goesOn(open, bytes, line, isFramed) { complete += finish() }
-    guard case (var record, var kind, let lines)? = open ?? begin(bytes, line, number) else { return false }
-    open = nil
-    var isOpen = true
-    switch kind {
+    guard var record = open.take() ?? begin(bytes, line, whole.number) else { return false }
+    let isOpen: Bool
+    switch record.kind {
     case .entry:
       isOpen = !line.isEmpty
-      Self.add(bytes, line, number, to: &record)
+      Self.add(bytes, line, whole.number, to: &record)
     case .object(let depth):
       let text = Self.trimmed(bytes, line)
       if record.text.count > 1 { record.text.append(.blank) }
       bytes.append(text, to: &record.text)
       let next = depth + Self.change(bytes, text)
-      kind = .object(depth: next)
+      record.kind = .object(depth: next)
       isOpen = next > 0
       if !isOpen, record.text.last == UInt8(ascii: ",") { record.text.removeLast() }
-    case .broken(let blanks, _):
-      record.text += repeatElement(.blank, count: blanks)
+    case .broken(let room):
+      if record.lines > 0 { record.text += repeatElement(.blank, count: breaks.isBrokenAtWords ? 1 : room) }
       bytes.append(line, to: &record.text)
-      let lost = breaks.blanksLost(behind: line, bytes)
-      kind = .broken(blanks: lost ?? 0, room: breaks.width - HardWraps.characters(bytes, line))
-      isOpen = lost != nil && record.text.count < LineBuffer.longestLine
+      let next = breaks.room(behind: line, bytes)
+      record.kind = .broken(room: next ?? 0)
+      isOpen = next != nil && record.text.count < LineBuffer.longestLine
     }
-    open = (record, kind, lines + 1)
+    record.lines += 1
+    open = record
     if !isOpen { complete += finish() }
     return true
   }
 
   mutating func finish() -> [Joined] {
-    guard case (var record, let kind, _)? = open else { return [] }
-    open = nil
-    if case .entry = kind { record.text.append(UInt8(ascii: "}")) }
+    guard var record = open.take() else { return [] }
+    if record.line.isEntry { record.text.append(UInt8(ascii: "}")) }
     record.line.text = 0..<record.text.count
     return [record]
   }
 
-  private func goesOn(_ open: Open, _ bytes: Span<UInt8>, _ line: Range<Int>, _ isFramed: () -> Bool) -> Bool {
+  private func goesOn(_ open: Joined, _ bytes: Span<UInt8>, _ line: Range<Int>, _ isFramed: () -> Bool) -> Bool {
     switch open.kind {
     case .entry: return line.isEmpty || Self.field(bytes, line) != nil
     case .object:
-      return open.lines < Self.mostLines && open.record.text.count <= Self.longestObject && Self.isMember(bytes, line)
-    case .broken(_, let room): return breaks.isRest(line, bytes, room: room) && !isFramed()
+      return open.lines < Self.mostLines && open.text.count <= Self.longestObject && Self.isMember(bytes, line)
+    case .broken(let room): return breaks.isRest(line, bytes, room: room) && !isFramed()
     }
   }
 
   /// An empty record if one begins with this line.
-  private func begin(_ bytes: Span<UInt8>, _ line: Range<Int>, _ number: Int) -> Open? {
+  private func begin(_ bytes: Span<UInt8>, _ line: Range<Int>, _ number: Int) -> Joined? {
     guard let first = line.first else { return nil }
     let whole = WholeLine(number: number, isCopy: true, isEntry: Self.beginsEntry(bytes, line))
-    if whole.isEntry { return (Joined(text: Array("{".utf8), line: whole), .entry, 0) }
-    let record = Joined(text: [], line: whole)
+    if whole.isEntry { return Joined(text: Array("{".utf8), line: whole, kind: .entry) }
     if bytes[first] == UInt8(ascii: "{") || bytes[first] == .blank, bytes.equal(Self.trimmed(bytes, line), "{") {
-      return (record, .object(depth: 0), 0)
+      return Joined(line: whole, kind: .object(depth: 0))
     }
-    return breaks.blanksLost(behind: line, bytes) == nil ? nil : (record, .broken(blanks: 0, room: 0), 0)
+    return breaks.room(behind: line, bytes).map { Joined(line: whole, kind: .broken(room: $0)) }
   }
 
   // MARK: - Journal entries

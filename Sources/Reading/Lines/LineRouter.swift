@@ -193,12 +193,9 @@ struct LineRouter: Sendable {
   }
 
   private mutating func inputOrigin(_ framing: Framing, _ table: inout SourceTable) -> LineOrigin {
-    if let own {
-      if framing != .plain { table.setFraming(framing, of: own.source) }
-      return own
-    }
-    let origin = table.addSource(of: input, framing: framing)
+    let origin = own ?? table.addSource(of: input, framing: framing)
     own = origin
+    if framing != .plain { table.setFraming(framing, of: origin.source) }
     return origin
   }
 }
