@@ -56,11 +56,6 @@ extension Span<UInt8> {
 }
 
 extension [UInt8] {
-  /// `contains` takes a hundred times as long.
-  func holds(_ part: [UInt8]) -> Bool {
-    indices.contains { self[$0] == part[0] && self[$0...].starts(with: part) }
-  }
-
   /// Without their line feeds and carriage returns.
   var lines: [Range<Int>] {
     var lines: [Range<Int>] = []

@@ -28,10 +28,7 @@ enum NodeHeading {
     word.lastIndex(of: ".").map { word[$0...].dropFirst().first?.isUppercase == true } ?? false
   }
 
-  private static func isHost(_ word: String) -> Bool {
-    let bytes = Array(word.utf8)
-    return FramedLine.isHost(bytes.span, 0..<bytes.count)
-  }
+  private static func isHost(_ word: String) -> Bool { FramedLine.isHost(word.utf8.span, 0..<word.utf8.count) }
 
   private static func words(_ text: String) -> Set<String> { Set(text.split(separator: " ").map(String.init)) }
 

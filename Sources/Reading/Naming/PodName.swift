@@ -8,10 +8,8 @@ enum PodName {
 
   /// `pg2` for pod `pg2-0` with container `pg2`; the pod's name where the container's is the same in every pod.
   static func source(pod: String, container: String) -> String {
-    guard container != pod, !genericContainers.contains(container.lowercased()) else { return pod }
-    guard pod.hasPrefix(container + "-") else { return pod }
-    let suffix = pod.dropFirst(container.count + 1)
-    return isReplicaSuffix(suffix) ? container : pod
+    guard pod.hasPrefix(container + "-"), !genericContainers.contains(container.lowercased()) else { return pod }
+    return isReplicaSuffix(pod.dropFirst(container.count + 1)) ? container : pod
   }
 
   /// An ordinal, or the hash or hashes that a controller appends.

@@ -30,9 +30,8 @@ public struct SourceTable: Sendable {
 
   /// The origin for a heading, which is the same as for a prefix with that host's name.
   mutating func section(_ node: String, of input: InputIdentity) -> LineOrigin? {
-    let bytes = Array(node.utf8)
-    let found = FramedLine(framing: .plain, nameKind: .host, name: 0..<bytes.count, payload: 0..<0)
-    return origin(bytes.span, found, input)
+    let found = FramedLine(framing: .plain, nameKind: .host, name: 0..<node.utf8.count, payload: 0..<0)
+    return origin(node.utf8.span, found, input)
   }
 
   /// Without `prefix`, the source is named after the input.

@@ -57,7 +57,7 @@ struct JSONWalker {
     return !cursor.isAtEnd
   }
 
-  private mutating func readValue(_ text: Span<UInt8>) -> Bool {
+  mutating func readValue(_ text: Span<UInt8>) -> Bool {
     guard let value = Self.isQuote(text[position]) ? string(text) : other(text) else { return false }
     self.value = value
     return true

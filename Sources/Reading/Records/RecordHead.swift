@@ -73,12 +73,10 @@ final class RecordHead: Sendable {
 
   /// The cells in the order of `places`, or nil if the line is no such record; `isOpen` if it continues.
   func values(of line: Span<UInt8>) -> (cells: [Cell?], isOpen: Bool)? {
-    guard !isTable else {
-      var position = 0
-      let row = Cell.row(of: line, &position, separator: UInt8(ascii: ","))
-      return (row.cells, row.isOpen)
-    }
-    return members(of: line).map { ($0, false) }
+    guard isTable else { return members(of: line).map { ($0, false) } }
+    var position = 0
+    let row = Cell.row(of: line, &position, separator: UInt8(ascii: ","))
+    return (row.cells, row.isOpen)
   }
 
   func fields(of line: Span<UInt8>) -> [(field: Field, text: Range<Int>)] {
@@ -124,15 +122,12 @@ final class RecordHead: Sendable {
 extension JSONWalker {
   /// Nil if the key is absent, null or empty.
   static func text(of name: String, in line: Span<UInt8>) -> String? {
-    let name = Array(name.utf8)
-    guard var walker = JSONWalker(line, 0..<line.count) else { return nil }
-    while walker.next(line) {
-      guard walker.isKey(name, line) else { continue }
-      var bytes: [UInt8] = []
-      walker.value.encoding.append(walker.value.text, to: &bytes, from: line)
-      let isNull = walker.value.encoding == .verbatim && bytes.elementsEqual("null".utf8)
-      return bytes.isEmpty || isNull ? nil : String(decoding: bytes, as: UTF8.self)
-    }
-    return nil
+    guard var walker = JSONWalker(line, 0..<line.count), walker.valueStart(of: Array(name.utf8), line) != nil,
+      walker.readValue(line)
+    else { return nil }
+    var bytes: [UInt8] = []
+    walker.value.encoding.append(walker.value.text, to: &bytes, from: line)
+    let isNull = walker.value.encoding == .verbatim && bytes.elementsEqual("null".utf8)
+    return bytes.isEmpty || isNull ? nil : String(decoding: bytes, as: UTF8.self)
   }
 }

@@ -148,12 +148,8 @@ extension RowReader {
       let feed = bytes.firstIndex(of: 0x0A, from: position, to: bytes.count)
       // Brackets before an object that opens at the end of its line hold a tag, as in `ok: [pg1] => {`.
       let isTagged = bytes.has("> {", at: feed - 3, end: feed)
-      let start = bytes.firstIndex(
-        of: UInt8(ascii: "{"),
-        or: isTagged ? nil : UInt8(ascii: "["),
-        from: position,
-        to: feed
-      )
+      let list = isTagged ? nil : UInt8(ascii: "[")
+      let start = bytes.firstIndex(of: UInt8(ascii: "{"), or: list, from: position, to: feed)
       let before = (position..<start).filter { bytes[$0] > .blank && !",]}".utf8.contains(bytes[$0]) }
       var values = JSONWalker(valuesFrom: start, to: bytes.count)
       guard start < feed, values.next(bytes) else {
