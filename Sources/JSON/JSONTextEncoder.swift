@@ -57,16 +57,16 @@ private final class JSONTextEncoder: Encoder {
   var userInfo: [CodingUserInfoKey: Any] { [:] }
 
   func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedEncodingContainer<Key> {
-    writer.beginObject()
+    writer.begin("{", "}")
     return KeyedEncodingContainer(Members<Key>(encoder: self, depth: writer.depth))
   }
 
   func unkeyedContainer() -> any UnkeyedEncodingContainer {
-    writer.beginArray()
+    writer.begin("[", "]")
     return Elements(encoder: self, depth: writer.depth)
   }
 
-  func singleValueContainer() -> any SingleValueEncodingContainer { Scalar(encoder: self) }
+  func singleValueContainer() -> any SingleValueEncodingContainer { self }
 }
 
 private struct Members<Key: CodingKey>: KeyedEncodingContainerProtocol {
@@ -83,7 +83,7 @@ private struct Members<Key: CodingKey>: KeyedEncodingContainerProtocol {
 
   func encode(_ value: some Encodable, forKey key: Key) throws { try self.value(of: key).add(value) }
   func encode(_ value: String, forKey key: Key) { self.value(of: key).writer.write(.string(value)) }
-  func encode(_ value: Double, forKey key: Key) throws { try Scalar(encoder: self.value(of: key)).encode(value) }
+  func encode(_ value: Double, forKey key: Key) throws { try self.value(of: key).encode(value) }
   func encode(_ value: Int, forKey key: Key) { self.value(of: key).writer.write(.integer(value)) }
   func encodeNil(forKey key: Key) { value(of: key).writer.write(.null) }
 
@@ -134,24 +134,20 @@ private struct Elements: UnkeyedEncodingContainer {
   func superEncoder() -> any Encoder { next }
 }
 
-private struct Scalar: SingleValueEncodingContainer {
-  let encoder: JSONTextEncoder
-
-  var codingPath: [any CodingKey] { [] }
-
-  func encodeNil() { encoder.writer.write(.null) }
-  func encode(_ value: Bool) { encoder.writer.write(.boolean(value)) }
-  func encode(_ value: String) { encoder.writer.write(.string(value)) }
-  func encode(_ value: some Encodable) throws { try encoder.add(value) }
+extension JSONTextEncoder: SingleValueEncodingContainer {
+  func encodeNil() { writer.write(.null) }
+  func encode(_ value: Bool) { writer.write(.boolean(value)) }
+  func encode(_ value: String) { writer.write(.string(value)) }
+  func encode(_ value: some Encodable) throws { try add(value) }
 
   func encode(_ value: some Encodable & BinaryInteger) throws {
     guard let integer = Int(exactly: value) else { throw refusal(of: value) }
-    encoder.writer.write(.integer(integer))
+    writer.write(.integer(integer))
   }
 
   func encode(_ value: some Encodable & BinaryFloatingPoint) throws {
     guard value.isFinite else { throw refusal(of: value) }
-    encoder.writer.write(.number(Double(value)))
+    writer.write(.number(Double(value)))
   }
 
   private func refusal(of value: Any) -> EncodingError {

@@ -30,7 +30,7 @@ private struct JSONValueDecoder: Decoder {
     return Elements(values: values, codingPath: codingPath)
   }
 
-  func singleValueContainer() -> any SingleValueDecodingContainer { Scalar(decoder: self) }
+  func singleValueContainer() -> any SingleValueDecodingContainer { self }
 
   func mismatch(_ type: any Any.Type) -> DecodingError {
     let context = DecodingError.Context(codingPath: codingPath, debugDescription: "not of type \(type)")
@@ -104,28 +104,24 @@ private struct Elements: UnkeyedDecodingContainer {
   mutating func superDecoder() throws -> any Decoder { try next() }
 }
 
-private struct Scalar: SingleValueDecodingContainer {
-  let decoder: JSONValueDecoder
-
-  var codingPath: [any CodingKey] { decoder.codingPath }
-
+extension JSONValueDecoder: SingleValueDecodingContainer {
   private func unwrap<Value>(_ value: Value?) throws -> Value {
-    guard let value else { throw decoder.mismatch(Value.self) }
+    guard let value else { throw mismatch(Value.self) }
     return value
   }
 
-  func decodeNil() -> Bool { decoder.value == .null }
-  func decode(_ type: Bool.Type) throws -> Bool { try unwrap(decoder.value.boolean) }
-  func decode(_ type: String.Type) throws -> String { try unwrap(decoder.value.string) }
-  func decode<Value: Decodable>(_ type: Value.Type) throws -> Value { try Value(from: decoder) }
+  func decodeNil() -> Bool { value == .null }
+  func decode(_ type: Bool.Type) throws -> Bool { try unwrap(value.boolean) }
+  func decode(_ type: String.Type) throws -> String { try unwrap(value.string) }
+  func decode<Value: Decodable>(_ type: Value.Type) throws -> Value { try Value(from: self) }
 
   func decode<Value: Decodable & FixedWidthInteger>(_ type: Value.Type) throws -> Value {
-    guard case .integer(let integer) = decoder.value else { throw decoder.mismatch(type) }
+    guard case .integer(let integer) = value else { throw mismatch(type) }
     return try unwrap(Value(exactly: integer))
   }
 
   func decode<Value: Decodable & BinaryFloatingPoint>(_ type: Value.Type) throws -> Value {
-    try unwrap(decoder.value.number.map { Value($0) })
+    try unwrap(value.number.map { Value($0) })
   }
 }
 

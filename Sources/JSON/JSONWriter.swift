@@ -58,14 +58,10 @@ struct JSONWriter {
 
   // MARK: Commas, brackets and line breaks
 
-  mutating func beginArray() {
+  /// Begins an array or object whose items are written one by one.
+  mutating func begin(_ start: Unicode.Scalar, _ end: Unicode.Scalar) {
     beginItem()
-    open("[", "]")
-  }
-
-  mutating func beginObject() {
-    beginItem()
-    open("{", "}")
+    open(start, end)
   }
 
   private mutating func open(_ start: Unicode.Scalar, _ end: Unicode.Scalar) {
