@@ -76,20 +76,18 @@ public struct LineExplainer: ~Copyable {
   }
 
   private mutating func explanations(_ found: Recognition, _ line: LineText) -> [LineExplanation] {
-    ([found] + recognizer.extras).map { explanation($0, line) }
-  }
-
-  private mutating func explanation(_ found: Recognition, _ line: LineText) -> LineExplanation {
-    var result = LineExplanation(fields: Fields(), text: found.text.string())
-    if found.component >= 0 { result.component = recognizer.catalogue.components[found.component].component.name }
-    if found.head >= 0 { result.head = recognizer.definition(ofHead: found.head).id }
-    result.level = recognizer.level(of: found)
-    result.processID = found.processID
-    result.stamp = found.stamp
-    guard found.isClaimed else { return result }
-    let message = recognizer.dispatcher.rule(of: found.slot).message
-    (result.message, result.event) = (message.id, message.event)
-    if result.event != nil { result.fields = recognizer.fields(of: found, line) }
-    return result
+    ([found] + recognizer.extras).map { found in
+      var result = LineExplanation(fields: Fields(), text: found.text.string())
+      if found.component >= 0 { result.component = recognizer.catalogue.components[found.component].component.name }
+      if found.head >= 0 { result.head = recognizer.definition(ofHead: found.head).id }
+      result.level = recognizer.level(of: found)
+      result.processID = found.processID
+      result.stamp = found.stamp
+      guard found.isClaimed else { return result }
+      let message = recognizer.dispatcher.rule(of: found.slot).message
+      (result.message, result.event) = (message.id, message.event)
+      if result.event != nil { result.fields = recognizer.fields(of: found, line) }
+      return result
+    }
   }
 }

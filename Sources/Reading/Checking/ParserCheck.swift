@@ -93,8 +93,7 @@ public struct ParserCheck: ~Copyable {
     if message.event == nil, !example.fields.isEmpty {
       report(example.location, "'\(id)' is noise and has no fields, but the example lists some")
     }
-    guard message.event != nil else { return }
-    for field in Field.allCases {
+    for field in Field.allCases where message.event != nil {
       let wanted = example.fields.last { $0.field == field }?.value
       guard fields[field] != wanted else { continue }
       let (actual, expected) = (fields[field].map { "'\($0)'" }, wanted.map { "'\($0)'" })

@@ -12,9 +12,8 @@ public struct LineReader: ~Copyable {
 
   /// Takes a buffer to reuse.
   private let read: (consuming [UInt8]) -> ReadResult
-  private var isFinished = false
-  /// The buffer of the last batch.
-  private var spare: [UInt8]?
+  /// The buffer of the last batch; nil at the end of all inputs.
+  private var spare: [UInt8]? = []
 
   /// `readsAhead` reads on another thread; the batches are the same.
   public init(plan: InputPlan, readsAhead: Bool = false) {
@@ -23,7 +22,7 @@ public struct LineReader: ~Copyable {
   }
 
   public mutating func next() -> LineBatch? {
-    guard !isFinished else { return nil }
+    guard spare != nil else { return nil }
     // A second reference would make the reader copy its array on the next change.
     sources = []
     let result = read(spare.take() ?? [])
@@ -32,7 +31,6 @@ public struct LineReader: ~Copyable {
     bytesRead += result.bytes
     linesRead += result.batch?.lines.count ?? 0
     spare = result.batch?.bytes
-    isFinished = result.batch == nil
     return result.batch
   }
 }

@@ -40,7 +40,7 @@ public struct InputScanner: Sendable {
 
   /// A warning if a pager has cut the lines off.
   func complaint(path: String) -> InputDiagnostic? {
-    router.cutWidth.map { width in
+    router.joiner.breaks.cutWidth.map { width in
       let reason = "lines are cut off after \(width) characters, so that their ends are missing"
       let help = "print them whole: journalctl --no-pager, or less without -S"
       return InputDiagnostic(path: path, reason: reason, help: help, isLoss: false)

@@ -7,7 +7,7 @@ struct LineRouter: Sendable {
   private var framer = Framer()
   private var cache = FramingCache()
   private var marks = PasteMarks()
-  private var joiner = LineJoiner()
+  private(set) var joiner = LineJoiner()
   /// Set only for live input, which cannot be read completely first.
   private var wrapping: Wrapping?
   /// The origin of lines without a name in their prefix.
@@ -17,8 +17,6 @@ struct LineRouter: Sendable {
   private var heading: SourceName?
   private var last: LineOrigin?
   var number = 0
-  /// The width at which a pager has cut the lines off.
-  var cutWidth: Int? { joiner.breaks.cutWidth }
   var writer = RecordWriter()
 
   init(input: InputIdentity) { self.input = input }
@@ -110,8 +108,7 @@ struct LineRouter: Sendable {
     let origin = origin(bytes, found, &table)
     if found.isAnnouncement {
       section = origin
-      found = FramedLine(framing: .plain, payload: line.text)
-      return writer.append(bytes, found, inputOrigin(.plain, &table), line)
+      return writer.append(bytes, FramedLine(framing: .plain, payload: line.text), inputOrigin(.plain, &table), line)
     }
     // A line that names its container belongs to no heading.
     if found.framing == .compose || found.framing == .composeTimestamps { heading = nil }
@@ -125,7 +122,7 @@ struct LineRouter: Sendable {
   mutating func route(_ text: UnwrappedText, _ table: inout SourceTable, isCopy: Bool = false, from first: Int = 1) {
     let bytes = text.bytes.span
     let origins = text.names.map { name in
-      if SourceName.isNodeProgram(name) {
+      if SourceName.nodePrograms.contains(name.lowercased()) {
         return LineOrigin(source: inputOrigin(.plain, &table).source, program: table.program(name))
       }
       return table.section(name, of: input) ?? inputOrigin(.plain, &table)
@@ -150,13 +147,11 @@ struct LineRouter: Sendable {
     // Compose's own lines may have been pasted with the others.
     let isCompose = framer.current == .compose || framer.current == .composeTimestamps
     let payload = isCompose ? bytes.skippingBlanks(in: line.text) : LineShape.unindented(bytes, line.text)
-    var found = FramedLine(framing: .plain, payload: payload)
     if LineShape.beginsWithDate(bytes, payload) {
       enterSection(&table)
     } else if let next = NodeHeading.read(bytes, line.text) {
       heading = next
-      found.payload = line.text
-      return writer.append(bytes, found, inputOrigin(.plain, &table), line)
+      return writer.append(bytes, FramedLine(framing: .plain, payload: line.text), inputOrigin(.plain, &table), line)
     } else if heading != nil, payload.contains(where: { bytes[$0].isLetter }),
       bytes[payload.lowerBound] != UInt8(ascii: "`")
     {
@@ -168,7 +163,7 @@ struct LineRouter: Sendable {
     let isFurther =
       wrapping != nil || isJournal && payload.prefix { bytes[$0] == .blank }.count > LineShape.deepestIndent
     let origin = section ?? (isFurther ? last : nil) ?? inputOrigin(.plain, &table)
-    writer.append(bytes, found, origin, line)
+    writer.append(bytes, FramedLine(framing: .plain, payload: payload), origin, line)
   }
 
   /// A heading without a name only ends the previous section.

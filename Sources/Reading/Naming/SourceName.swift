@@ -8,18 +8,16 @@ struct SourceName: Hashable {
 extension SourceName {
   /// Uses the stem, or with `isFolderTelling` the folder if the stem is only a program: `pg1/patroni.log`.
   init(file: LogFileName, isFolderTelling: Bool) {
-    if let container = Self.container(of: file) {
-      self = SourceName(name: container, program: nil)
-    } else if let node = Self.node(in: file.stem) {
-      self = node
-    } else {
-      // The folder that names a node is the file's own, or the one around it (`pg1/patroni/current`).
-      let folders = file.folder.split(separator: "/").suffix(2).map(String.init)
-      let node =
-        isFolderTelling && Self.isGeneric(file.stem) ? folders.last { $0 == "monitor" || !Self.isGeneric($0) } : nil
-      let name = node ?? [file.stem, file.folderName].first { !$0.isEmpty } ?? "log"
-      self = SourceName(name: name, program: Self.program(of: file))
+    if let known = Self.container(of: file).map({ SourceName(name: $0) }) ?? Self.node(in: file.stem) {
+      self = known
+      return
     }
+    // The folder that names a node is the file's own, or the one around it (`pg1/patroni/current`).
+    let folders = file.folder.split(separator: "/").suffix(2).map(String.init)
+    let node =
+      isFolderTelling && Self.isGeneric(file.stem) ? folders.last { $0 == "monitor" || !Self.isGeneric($0) } : nil
+    name = node ?? [file.stem, file.folderName].first { !$0.isEmpty } ?? "log"
+    program = Self.program(of: file)
   }
 
   /// Whether a name says nothing about the node.
@@ -38,9 +36,7 @@ extension SourceName {
   ]
 
   /// These occur beside a node's name: `pg1-patroni.log`, `patroni_pg1.log`.
-  private static let nodePrograms: Set<String> = ["patroni", "postgresql", "postgres", "repmgrd"]
-
-  static func isNodeProgram(_ name: String) -> Bool { nodePrograms.contains(name.lowercased()) }
+  static let nodePrograms: Set<String> = ["patroni", "postgresql", "postgres", "repmgrd"]
 
   private static func isSeparator(_ character: Character) -> Bool {
     character == "-" || character == "_" || character == "."
