@@ -106,7 +106,3 @@ extension [String] {
     stride(from: 0, to: count, by: 2).compactMap { value(self[$0], self[$0 + 1]) }
   }
 }
-
-extension ParserLocation {
-  fileprivate static let bundled = ParserLocation(file: "bundled")
-}

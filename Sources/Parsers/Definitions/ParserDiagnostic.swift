@@ -5,9 +5,7 @@ public struct ParserLocation: Hashable, Sendable {
   /// 1-based; 0 where only the line is known.
   public var column = 0
 
-  public init(file: String, line: Int = 0, column: Int = 0) {
-    (self.file, self.line, self.column) = (file, line, column)
-  }
+  static let bundled = ParserLocation(file: "bundled")
 }
 
 public struct ParserDiagnostic: Error, Hashable, Sendable, CustomStringConvertible {
@@ -19,6 +17,8 @@ public struct ParserDiagnostic: Error, Hashable, Sendable, CustomStringConvertib
   public init(_ location: ParserLocation, _ reason: String, help: String? = nil) {
     (self.location, self.reason, self.help) = (location, reason, help)
   }
+
+  public init(file: String, _ reason: String) { self.init(ParserLocation(file: file), reason) }
 
   /// The format of compilers, which editors understand.
   public var description: String {

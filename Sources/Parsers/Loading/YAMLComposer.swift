@@ -29,7 +29,7 @@ final class YAMLComposer {
 
   static func root(of text: String, file: String) throws(ParserDiagnostic) -> YAMLNode {
     if let root = try YAMLComposer(text, file: file).node(level: 0)?.sequence?.first { return root }
-    throw ParserDiagnostic(ParserLocation(file: file), "the file is empty")
+    throw ParserDiagnostic(file: file, "the file is empty")
   }
 
   /// Nil at the end of the enclosing node; the first node is the stream, a sequence of documents.
@@ -86,7 +86,7 @@ final class YAMLComposer {
 
   private var mistake: ParserDiagnostic {
     let parser = parser.pointee
-    guard let problem = parser.problem else { return ParserDiagnostic(ParserLocation(file: file), "not enough memory") }
+    guard let problem = parser.problem else { return ParserDiagnostic(file: file, "not enough memory") }
     let isUnreadable = parser.error == YAML_READER_ERROR
     let place = isUnreadable ? location(ofByte: Int(parser.problem_offset)) : location(parser.problem_mark)
     return ParserDiagnostic(place, "not YAML: \(String(cString: problem))")

@@ -7,14 +7,14 @@ extension ParserFile {
     var found: [ParserFile] = []
     var diagnostics: [ParserDiagnostic] = []
     guard let names = try? FileContents.names(inFolder: directory) else {
-      return ([], [ParserDiagnostic(ParserLocation(file: directory), "the directory cannot be read")])
+      return ([], [ParserDiagnostic(file: directory, "the directory cannot be read")])
     }
     for name in inOrder(names) {
       let path = directory.hasSuffix("/") ? directory + name : directory + "/" + name
       if let bytes = try? FileContents.decompressed(path) {
         found.append(ParserFile(name: path, text: String(decoding: bytes, as: UTF8.self)))
       } else {
-        diagnostics.append(ParserDiagnostic(ParserLocation(file: path), "the file cannot be read"))
+        diagnostics.append(ParserDiagnostic(file: path, "the file cannot be read"))
       }
     }
     return (found, diagnostics)
