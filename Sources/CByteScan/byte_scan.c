@@ -47,17 +47,12 @@ __attribute__((always_inline)) static inline size_t scan_lines(
 }
 
 #if defined(__x86_64__)
-__attribute__((target("avx2,bmi"))) static size_t wide_scan_lines(
-  const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity
-) {
-  return scan_lines(p, to, scan, lines, capacity);
-}
-
-__attribute__((target("avx512bw,bmi"), min_vector_width(512))) static size_t widest_scan_lines(
-  const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity
-) {
-  return scan_lines(p, to, scan, lines, capacity);
-}
+#define SCAN_LINES_WITH(features, name) \
+  __attribute__((target(features), min_vector_width(512))) static size_t name( \
+    const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity \
+  ) { return scan_lines(p, to, scan, lines, capacity); }
+SCAN_LINES_WITH("avx2,bmi", wide_scan_lines)
+SCAN_LINES_WITH("avx512bw,bmi", widest_scan_lines)
 #endif
 
 size_t byte_scan_lines(const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity) {

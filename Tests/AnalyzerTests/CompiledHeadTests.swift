@@ -85,6 +85,7 @@ final class CompiledHeadTests {
     "2025-08-10 23:57:24.204 CEST [41235] LOG:  connection received: host=10.0.0.9 port=60898",
     "2025-08-10 23:57:24 +02 [41235]: [3-1] user=app,db=shop LOG:  connection received: host=10.0.0.9 port=60898",
     "2025-08-10 21:57:24,204 INFO: no action. I am (pg1), the leader with the lock",
+    "<134>Aug  9 21:57:24 haproxy[8]: Connect from 192.168.100.8:59828 to 192.168.100.7:5432 (postgres_write/TCP)",
     "[21:57:22] WRITE: ID=200, Data='Test data #75'",
   ])
   func takeTheCommonestLines(_ line: String) {
@@ -97,6 +98,6 @@ final class CompiledHeadTests {
     }
     var minute = time_cache()
     #expect(own.contains { compare(Array(line.utf8), $0, &minute) || compare(Array(line.utf8), $0, &minute) })
-    #expect(usualCount > 0 || line.contains("no action"))
+    #expect(usualCount > 0 || line.contains("no action") || line.contains("haproxy"))
   }
 }

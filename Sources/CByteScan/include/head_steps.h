@@ -100,12 +100,7 @@ HEAD_STEP bool head_date_time(struct head_cursor *c, uint8_t date, uint8_t betwe
     && head_seconds(c, (struct line_time){.milliseconds = c->minute->milliseconds, .kind = TIME_UNZONED}, mark, is_optional, zone);
 }
 
-HEAD_STEP bool head_month_day(struct head_cursor *c) {
-  struct line_time date = {0};
-  c->p = read_month_day(c->p, &date);
-  c->date = date;
-  return c->p != NULL;
-}
+HEAD_STEP bool head_month_day(struct head_cursor *c) { return (c->p = read_month_day(c->p, &c->date)) != NULL; }
 
 HEAD_STEP bool head_clock(struct head_cursor *c, uint8_t mark, bool is_optional, int zone) {
   const uint64_t found = load_word(c->p) ^ 0x30303A3030, pairs = found * 10 + (found >> 8);

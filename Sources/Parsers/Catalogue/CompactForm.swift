@@ -4,39 +4,45 @@ import Model
 /// The parser files as the binary embeds them: without YAML, examples and most of the documentation.
 extension ParserCatalogue {
   public var compactForm: (definitions: String, tables: [UInt64]) {
-    let texts = components.map { component in
-      PackedText.row(component.row) + PackedText.rows(component.heads.map(\.row))
-        + PackedText.rows(component.messages.map(\.row))
-    }
+    let rows = components.flatMap { [$0.row] + $0.heads.map(\.row) + $0.messages.map(\.row) }
+    let text = Separator.row.joining(rows.map { Separator.list.joining($0.map(Separator.text.joining)) })
     // Unpacking assigns the indices of the heads' functions.
-    let unpacked = Self(definitions: texts.joined(), tables: [])
-    return (texts.joined(), TableWriter.tables(of: unpacked.components.map(\.unpacked)).words)
+    let unpacked = Self(definitions: text, tables: [])
+    return (text, TableWriter.tables(of: unpacked.components.map(\.unpacked)).words)
   }
 
   /// The compact form is trusted to be well-formed; without `functions`, layouts are interpreted.
   public init(definitions: String, tables: [UInt64], functions: [head_function?] = []) {
     (self.tables, self.functions) = (ParserTables(words: tables), functions)
-    var (reader, headCount) = (PackedReader(definitions), 0)
-    while !reader.isAtEnd {
-      var component = CatalogueComponent(reader.readRow())
-      let (heads, messages) = (reader.skipRows(), reader.skipRows())
+    var (rows, headCount) = (Separator.row.splitting(definitions[...])[...], 0)
+    while let row = rows.popFirst()?.row {
+      var component = CatalogueComponent(row)
+      let heads = Array(rows.prefix(Int(row[0][4]) ?? 0))
+      let messages = Array(rows.dropFirst(heads.count).prefix(Int(row[0][5]) ?? 0))
+      rows.removeFirst(heads.count + messages.count)
       component.heads = DefinitionList(endIndex: heads.count) { [headCount] index in
         HeadDefinition(heads[index].row, function: headCount + index)
       }
       component.messages = DefinitionList(endIndex: messages.count) { [name = component.component.name] index in
         MessageDefinition(messages[index].row, component: name)
       }
-      component.messageName = { messages[$0].firstText }
+      component.messageName = { String(Substring(messages[$0].utf8.prefix { $0 != Separator.text.rawValue })) }
       headCount += heads.count
       components.append(component)
     }
   }
 }
 
+extension Substring {
+  fileprivate var row: [[String]] {
+    Separator.list.splitting(self).map { Separator.text.splitting($0).map(String.init) }
+  }
+}
+
 extension CatalogueComponent {
   fileprivate var row: [[String]] {
     [
-      [component.name, component.role.rawValue, title, versions], programs,
+      [component.name, component.role.rawValue, title, versions, "\(heads.count)", "\(messages.count)"], programs,
       levels.flatMap { [$0.word, $0.level.name] },
     ]
   }

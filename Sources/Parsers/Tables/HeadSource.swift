@@ -28,11 +28,9 @@ extension ParserCatalogue {
     var (conditions, text): ([String], [UInt8]) = (steps.contains { $0.isTime } ? [] : ["head_untimed(&c)"], [])
     for (index, step) in steps.enumerated() {
       text += step.bytes
-      if step.is(LAYOUT_ZONE), index > 0, steps[index - 1].is(LAYOUT_DATE_TIME, LAYOUT_CLOCK) {
-        // The time's step reads the zone.
-        text = []
-      } else if step.is(LAYOUT_LOOSE_DAY), steps[..<index].last?.is(LAYOUT_MONTH_NAME) == true {
-        // The month's step reads the day.
+      let isZone = step.is(LAYOUT_ZONE) && index > 0 && steps[index - 1].is(LAYOUT_DATE_TIME, LAYOUT_CLOCK)
+      if isZone || step.is(LAYOUT_LOOSE_DAY) && index > 0 && steps[index - 1].is(LAYOUT_MONTH_NAME) {
+        // The time's step reads the zone, and the month's the day.
         text = []
       } else if !step.is(LAYOUT_LITERAL, LAYOUT_BLANKS) {
         conditions += stride(from: 0, to: text.count, by: 8).map {
