@@ -103,8 +103,8 @@ private struct JSONParser {
       while position < bytes.count, Self.isPlain(bytes[position]) { position += 1 }
       text += bytes[start..<position]
       if take("\"") { break }
-      guard take("\\") else { throw Malformed() }
-      try readEscape(into: &text)
+      guard take("\\"), let length = bytes.span.extracting(position...).unescape(into: &text) else { throw Malformed() }
+      position += length
     }
     guard let string = String(validating: text, as: UTF8.self) else { throw Malformed() }
     return string
@@ -112,36 +112,6 @@ private struct JSONParser {
 
   private static func isPlain(_ byte: UInt8) -> Bool {
     byte >= 0x20 && byte != UInt8(ascii: "\"") && byte != UInt8(ascii: "\\")
-  }
-
-  private mutating func readEscape(into text: inout [UInt8]) throws {
-    let character = try next()
-    switch Unicode.Scalar(character) {
-    case "\"", "\\", "/": text.append(character)
-    case "b": text.append(0x08)
-    case "f": text.append(0x0C)
-    case "n": text.append(0x0A)
-    case "r": text.append(0x0D)
-    case "t": text.append(0x09)
-    case "u":
-      // Characters beyond 16 bits are written as surrogate pairs.
-      var units = [try codeUnit()]
-      while bytes[position...].starts(with: "\\u".utf8) {
-        position += 2
-        units.append(try codeUnit())
-      }
-      text += String(decoding: units, as: UTF16.self).utf8
-    default: throw Malformed()
-    }
-  }
-
-  private mutating func codeUnit() throws -> UInt16 {
-    var unit: UInt16 = 0
-    for _ in 0..<4 {
-      guard let digit = Character(Unicode.Scalar(try next())).hexDigitValue else { throw Malformed() }
-      unit = unit << 4 | UInt16(digit)
-    }
-    return unit
   }
 
   // MARK: Numbers and constants
@@ -174,12 +144,6 @@ private struct JSONParser {
   }
 
   // MARK: Bytes
-
-  private mutating func next() throws -> UInt8 {
-    guard position < bytes.count else { throw Malformed() }
-    position += 1
-    return bytes[position - 1]
-  }
 
   /// Steps over a character if it is the next one.
   private mutating func take(_ character: Unicode.Scalar) -> Bool {

@@ -5,7 +5,6 @@ extension UInt8 {
   @inlinable public static var quote: UInt8 { UInt8(ascii: "\"") }
   @inlinable public static var backslash: UInt8 { UInt8(ascii: "\\") }
 
-  public var hexDigit: Int? { Character(Unicode.Scalar(self)).hexDigitValue }
   @inlinable public var isDigit: Bool { self &- 0x30 < 10 }
   @inlinable public var isCapital: Bool { self &- 0x41 < 26 }
   @inlinable public var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }

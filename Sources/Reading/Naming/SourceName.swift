@@ -76,6 +76,6 @@ extension SourceName {
   }
 
   private static func isContainerID(_ text: Substring) -> Bool {
-    text.utf8.count == 64 && text.utf8.allSatisfy { $0.hexDigit != nil }
+    text.utf8.count == 64 && text.allSatisfy(\.isHexDigit)
   }
 }

@@ -1,3 +1,5 @@
+import Model
+
 /// A member of an object, a cell of a table, or a word in a line's prefix.
 struct Cell {
   enum Encoding {
@@ -72,7 +74,16 @@ extension Cell.Encoding {
     var cursor = LineCursor(text)
     switch self {
     case .verbatim: bytes.append(text, to: &target)
-    case .json: Self.appendString(bytes, &cursor, to: &target)
+    case .json:
+      while !cursor.isAtEnd {
+        let backslash = bytes.firstIndex(of: .backslash, from: cursor.at, to: cursor.end)
+        bytes.append(cursor.at..<backslash, to: &target)
+        guard backslash + 1 < cursor.end else { return }
+        let length = bytes.extracting(backslash + 1..<cursor.end).unescape(into: &target)
+        // Python's `\'` stands for its second character, and a broken `\u` is kept.
+        if length == nil, bytes[backslash + 1] == UInt8(ascii: "u") { target.append(.backslash) }
+        cursor.at = backslash + 1 + (length ?? 0)
+      }
     case .quoted:
       let quote = Self.quote(behind: text, bytes)
       while !cursor.isAtEnd {
@@ -95,42 +106,5 @@ extension Cell.Encoding {
 
   private static func quote(behind text: Range<Int>, _ bytes: Span<UInt8>) -> UInt8 {
     text.upperBound < bytes.count ? bytes[text.upperBound] : .quote
-  }
-
-  /// Invalid escapes are kept as written.
-  private static func appendString(_ text: Span<UInt8>, _ cursor: inout LineCursor, to target: inout [UInt8]) {
-    while !cursor.isAtEnd {
-      let run = cursor.at
-      cursor.at = text.firstIndex(of: .backslash, from: run, to: cursor.end)
-      text.append(run..<cursor.at, to: &target)
-      guard cursor.at + 1 < cursor.end else { return }
-      let escape = text[cursor.at + 1]
-      cursor.at += 2
-      switch escape {
-      case UInt8(ascii: "n"): target.append(0x0A)
-      case UInt8(ascii: "t"): target.append(.tab)
-      case UInt8(ascii: "r"): target.append(0x0D)
-      case UInt8(ascii: "b"): target.append(0x08)
-      case UInt8(ascii: "f"): target.append(0x0C)
-      case UInt8(ascii: "u"): target += (character(text, &cursor) ?? "\\u").utf8
-      default: target.append(escape)
-      }
-    }
-  }
-
-  /// Decodes the digits of `\u`, and the second half of a surrogate pair.
-  private static func character(_ text: Span<UInt8>, _ cursor: inout LineCursor) -> String? {
-    guard let first = unit(text, cursor.at, cursor.end) else { return nil }
-    cursor.at += 4
-    guard UTF16.isLeadSurrogate(first), text.has("\\u", at: cursor.at, end: cursor.end),
-      let second = unit(text, cursor.at + 2, cursor.end), UTF16.isTrailSurrogate(second)
-    else { return String(decoding: [first], as: UTF16.self) }
-    cursor.at += 6
-    return String(decoding: [first, second], as: UTF16.self)
-  }
-
-  private static func unit(_ text: Span<UInt8>, _ position: Int, _ end: Int) -> UInt16? {
-    guard position + 4 <= end, text[position].hexDigit != nil else { return nil }
-    return UInt16(text.text(position..<position + 4), radix: 16)
   }
 }
