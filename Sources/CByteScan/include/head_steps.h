@@ -46,8 +46,6 @@ HEAD_STEP bool head_take(struct head_cursor *c, bool fits, size_t length) {
 /* Compares up to eight bytes with a little-endian constant. */
 HEAD_STEP bool has_word(const uint8_t *p, uint64_t word, int length) { return (load_word(p) ^ word) << (64 - length * 8) == 0; }
 
-HEAD_STEP bool has_word_at(const uint8_t *p, int offset, uint64_t word, int length) { return has_word(p + offset, word, length); }
-
 HEAD_STEP bool has_bit(uint64_t bits, int32_t place) { return bits >> (place & 63) & 1; }
 
 HEAD_STEP bool head_literal(struct head_cursor *c, uint64_t word, int length) {

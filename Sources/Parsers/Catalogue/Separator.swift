@@ -8,14 +8,12 @@ enum Separator: UInt8 {
 
   func splitting(_ whole: Substring) -> [Substring] {
     var (rest, parts) = (whole.utf8, [Substring]())
+    let offset = { (bytes: UnsafeBufferPointer<UInt8>) in byte_find(bytes.baseAddress, bytes.count, rawValue, rawValue)
+    }
     while let length = rest.withContiguousStorageIfAvailable(offset), length < rest.count {
       parts.append(Substring(rest.prefix(length)))
       rest = rest.dropFirst(length + 1)
     }
     return parts
-  }
-
-  private func offset(in bytes: UnsafeBufferPointer<UInt8>) -> Int {
-    byte_find(bytes.baseAddress, bytes.count, rawValue, rawValue)
   }
 }

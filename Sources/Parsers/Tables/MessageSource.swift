@@ -37,7 +37,7 @@ extension ParserCatalogue {
 
   private static func comparison(_ text: [UInt8], _ message: table_message, answer: Int32) -> String {
     let words = stride(from: 4, to: text.count, by: 8).map {
-      "has_word_at(p, \($0), \(text.word(from: $0)), \(min(8, text.count - $0)))"
+      "has_word(p.unsafelyUnwrapped + \($0), \(text.word(from: $0)), \(min(8, text.count - $0)))"
     }
     let bits = [(message.levels, "level"), (message.heads, "head")].filter { $0.0 != .max }.map {
       "has_bit(\($0), \($1))"
