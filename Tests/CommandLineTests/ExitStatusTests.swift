@@ -89,7 +89,7 @@ struct ExitStatusTests {
   @Test(
     "a file that is not a text log gives a single error",
     arguments: [
-      ("case.zip", "PK\u{3}\u{4}", "the archive is damaged"),
+      ("case.zip", "PK\u{3}\u{4}", "the archive cannot be read"),
       ("core", String(repeating: "\0\u{1}", count: 600), "this is no text"),
     ]
   )

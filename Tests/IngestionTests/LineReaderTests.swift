@@ -1,4 +1,5 @@
 import CByteScan
+import Foundation
 import Model
 @testable import Reading
 import Testing
@@ -43,6 +44,62 @@ import Testing
     #expect(second.lines.map(\.payload) == ["one", "one"])
     #expect(second.diagnostics == [])
     #expect(second.lines.map(\.source) == ["b", "b"])
+  }
+
+  @Test func textAndGzipInOneFile() throws {
+    let folder = try TemporaryFolder()
+    let first = read([try folder.write("a.log", Self.gzipOne + Array("text\n".utf8) + Self.gzipTwo)])
+    #expect(first.lines.map(\.payload) == ["one", "text", "two"])
+    let text = Array(String(repeating: "a line of text\n", count: 100).utf8)
+    #expect(read([try folder.write("b.log", text + Self.gzipTwo)]).diagnostics.map(\.isLoss) == [true])
+  }
+
+  @Test func textBehindNULsOrASkippableFrame() throws {
+    let folder = try TemporaryFolder()
+    try folder.write("a.log", [UInt8](repeating: 0, count: 200_000) + Array("text\n".utf8))
+    try folder.write("b.log.zst", [0x50, 0x2A, 0x4D, 0x18, 4, 0, 0, 0, 13, 0, 0, 0] + Self.zstdOne)
+    #expect(read([folder.path]).lines.map(\.payload) == ["text", "one"])
+  }
+
+  @Test func aFolderSkipsNoLogInSilence() throws {
+    let (folder, other) = (try TemporaryFolder(), try TemporaryFolder())
+    try folder.write("day/patroni.service.log", "unit\n")
+    try folder.write("day/patroni.service", "[Unit]\n")
+    try folder.write("day/rows.json", "\n{\"a\": 1}\n")
+    let binary = try folder.write("day/binary.log", [UInt8](repeating: 1, count: 100))
+    try FileManager.default.createSymbolicLink(atPath: folder.path + "/latest", withDestinationPath: "day")
+    try FileManager.default.createSymbolicLink(atPath: folder.path + "/other", withDestinationPath: other.path)
+    let result = read([folder.path])
+    #expect(result.lines.map(\.payload) == ["unit", "", "{\"a\": 1}"])
+    #expect(result.diagnostics.map(\.path) == [binary, folder.path + "/other"])
+  }
+
+  private static func row(_ number: Int, key: String = "body") -> String {
+    #"{"svc": "pg\#(number % 2)", "\#(key)": "2025-08-10 21:57:21,333 INFO: line \#(number)"}"#
+  }
+
+  @Test(arguments: [#"{"svc": "pg2","#, #"{"svc": "pg2", "body": "2025-08"#, #"{"svc": "pg2", "tags": {"a"#])
+  func aRowThatIsCutOffCostsNoOthers(cut: String) throws {
+    let rows = (0..<50).map { Self.row($0) } + [cut] + (50..<100).map { Self.row($0) }
+    let folder = try TemporaryFolder()
+    #expect(read([try folder.write("a.json", rows.joined(separator: "\n"))]).lines.count == 100)
+  }
+
+  @Test func rowsWithAnotherKeyOrForm() throws {
+    let rows = (0..<3000).map { Self.row($0, key: $0 < 2500 ? "body" : "msg") + "\n" }.joined()
+    let folder = try TemporaryFolder()
+    let whole = read([try folder.write("a.json", rows)])
+    #expect(whole.lines.count == 3000 && whole.diagnostics.isEmpty)
+    let joined = read([try folder.write("b.json", rows + "pg1 | 2025-08-10 21:57:22,333 INFO: plain\n")])
+    #expect(joined.diagnostics.map(\.isLoss) == [true])
+  }
+
+  @Test func textsThatOnlyLookLikeAWrapping() throws {
+    let folder = try TemporaryFolder()
+    let mail = "2025-08-10 21:57:21.333 UTC [7] LOG:  statement: INSERT INTO outbox VALUES ('\nMIME-Version: 1.0')\n"
+    #expect(read([try folder.write("a.log", mail)]).lines.count == 2)
+    let rows = [#"E'\\\\n"#, "two", "three"].map { #"{"log":"\#($0)","stream":"stderr"}"# + "\n" }
+    #expect(read([try folder.write("b.log", rows.joined())]).lines.count == 3)
   }
 
   @Test func damagedAndTruncated() throws {

@@ -41,9 +41,7 @@ final class ArchiveReader: ByteSource {
     if isRaw, try !next() { throw FileError(reason: "the compressed data is empty") }
   }
 
-  deinit {
-    _ = functions.archive_read_free(archive)
-  }
+  deinit { _ = functions.archive_read_free(archive) }
 
   private static let library: Result<archive_functions, FileError> = {
     var words = [CChar](repeating: 0, count: 512)
@@ -95,6 +93,9 @@ final class ArchiveReader: ByteSource {
 
   private var fault: FileError {
     let words = functions.archive_error_string(archive).map { String(cString: $0) } ?? "it breaks off"
-    return FileError(reason: "the archive is damaged: \(words)", help: "copy the file again")
+    return FileError(
+      reason: "the archive cannot be read: \(words)",
+      help: "unpack it, or copy it again if it is damaged"
+    )
   }
 }

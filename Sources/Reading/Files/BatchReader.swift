@@ -75,9 +75,10 @@ final class BatchReader {
       diagnostics.append(InputDiagnostic(path: file.path, reason: reason, help: "export a shorter time"))
       return finish(file)
     }
-    if let unwrapped = UnwrappedText(text, wrapping) { return scanner.batch(of: unwrapped, into: &table) }
-    scanner.buffer.append(text)
-    return nil
+    let unwrapped = UnwrappedText(text, wrapping)
+    if unwrapped == nil { scanner.buffer.append(text) }
+    if unwrapped?.isWhole == false { diagnostics.append(InputDiagnostic(file.path, .mixedForms)) }
+    return unwrapped.flatMap { scanner.batch(of: $0, into: &table) }
   }
 
   private func finish(_ file: OpenedFile) -> LineBatch? {

@@ -40,11 +40,15 @@ final class ByteStream {
 
   private static func decoded(_ file: any ByteSource) throws(FileError) -> any ByteSource {
     var source = BufferedSource(file)
+    // A log that was truncated while its writer kept its position begins with NULs.
+    while case let head = try source.peek(8), head.starts(with: repeatElement(0, count: 8)) {
+      source.drop(head.prefix { $0 == 0 }.count)
+    }
     for _ in 0...mostLayers {
       let head = try source.peek(6)
       if head.starts(with: [0x1F, 0x8B]) {
         source = BufferedSource(GzipDecompressor(source))
-      } else if head.starts(with: [0x28, 0xB5, 0x2F, 0xFD]) {
+      } else if head.starts(with: [0x28, 0xB5, 0x2F, 0xFD]) || head.starts(with: [0x50, 0x2A, 0x4D, 0x18]) {
         source = BufferedSource(ZstdDecompressor(source))
       } else if archiveFormats.contains(where: head.starts) {
         source = BufferedSource(try ArchiveReader(source, isRaw: true))
@@ -62,13 +66,9 @@ final class BufferedSource: ByteSource {
   private let block = UnsafeMutableRawBufferPointer.allocate(byteCount: 64 * 1024, alignment: 16)
   private var rest = 0..<0
 
-  init(_ source: any ByteSource) {
-    self.source = source
-  }
+  init(_ source: any ByteSource) { self.source = source }
 
-  deinit {
-    block.deallocate()
-  }
+  deinit { block.deallocate() }
 
   /// Fewer than `least` bytes only at the end.
   func peek(_ least: Int = 1) throws(FileError) -> UnsafeRawBufferPointer {
@@ -84,9 +84,7 @@ final class BufferedSource: ByteSource {
     return UnsafeRawBufferPointer(rebasing: block[rest])
   }
 
-  func drop(_ count: Int) {
-    rest = rest.dropFirst(count)
-  }
+  func drop(_ count: Int) { rest = rest.dropFirst(count) }
 
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int {
     guard !rest.isEmpty else { return try source.read(into: buffer) }

@@ -54,11 +54,14 @@ final class GzipDecompressor: Decompressor {
   }
 
   override func decode(_ input: UnsafeRawBufferPointer, into output: UnsafeMutableRawBufferPointer) -> Step? {
-    if !isInside {
-      // A gzip member is followed by another one, or by padding.
-      guard input.first == 0x1F else { return (input.count, 0) }
-      inflateReset(stream)
+    if !isInside, input.first != 0x1F {
+      // Padding may follow a member, or text, as after `cat app.log.2.gz app.log`.
+      let rest = input.prefix(output.count).prefix { $0 != 0x1F }
+      let text = rest.filter { $0 != 0 }
+      output.copyBytes(from: text)
+      return (rest.count, text.count)
     }
+    if !isInside { inflateReset(stream) }
     stream.pointee.next_in = UnsafeMutablePointer(mutating: input.baseAddress?.assumingMemoryBound(to: UInt8.self))
     stream.pointee.avail_in = UInt32(input.count)
     stream.pointee.next_out = output.baseAddress?.assumingMemoryBound(to: UInt8.self)

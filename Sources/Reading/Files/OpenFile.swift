@@ -18,9 +18,7 @@ final class OpenFile: ByteSource {
     if number == 0 { _ = fcntl(number, 1031, Int32(1 << 20)) }
   }
 
-  deinit {
-    if number > 0 { _ = close(number) }
-  }
+  deinit { if number > 0 { _ = close(number) } }
 
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int {
     while true {

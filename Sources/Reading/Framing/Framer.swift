@@ -41,7 +41,8 @@ struct Framer: Sendable {
 
   private mutating func object(_ bytes: Span<UInt8>, _ line: LineCursor) -> FramedLine? {
     guard var found = ObjectPattern.match(bytes, line.at..<line.end, &stamps) else { return nil }
-    hasLineFeeds = hasLineFeeds || bytes.has("\\n", at: found.payload.upperBound - 2, end: found.payload.upperBound)
+    let end = found.payload.upperBound
+    hasLineFeeds = hasLineFeeds || bytes.has("\\n", at: end - 2, end: end) && bytes[end - 3] != .backslash
     if !hasLineFeeds { (found.stream, found.goesOn) = (0, false) }
     return found
   }

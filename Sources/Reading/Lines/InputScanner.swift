@@ -8,6 +8,7 @@ public struct InputScanner: Sendable {
   private var router: LineRouter
   private var textRepair: TextRepair?
   private let unwraps: Bool
+  private var hasGzip = false
 
   /// `unwraps` is false where the caller reads files with a `Wrapping` completely.
   public init(input: InputIdentity, unwraps: Bool = true) {
@@ -38,9 +39,10 @@ public struct InputScanner: Sendable {
     return take(into: &table, isDue: true, isLast: true)
   }
 
-  /// A warning if a pager has cut the lines off.
-  func complaint(path: String) -> InputDiagnostic? {
-    router.joiner.breaks.cutWidth.map { width in
+  /// A warning if gzip follows the text, as after `cat app.log app.log.2.gz`, or if a pager has cut the lines off.
+  mutating func complaint(path: String) -> InputDiagnostic? {
+    if exchange(&hasGzip, with: false) { return InputDiagnostic(path, .mixedForms) }
+    return router.joiner.breaks.cutWidth.map { width in
       let reason = "lines are cut off after \(width) characters, so that their ends are missing"
       let help = "print them whole: journalctl --no-pager, or less without -S"
       return InputDiagnostic(path: path, reason: reason, help: help, isLoss: false)
@@ -51,6 +53,7 @@ public struct InputScanner: Sendable {
   mutating func take(into table: inout SourceTable, isDue: Bool = false, isLast: Bool = false) -> LineBatch? {
     let isFirst = textRepair == nil
     guard var block = buffer.take(isDue: isDue || !isFirst) ?? (isLast ? LineBlock() : nil) else { return nil }
+    hasGzip = hasGzip || block.hasControls && block.lines.contains { block.bytes[$0.range].starts(with: [0x1F, 0x8B]) }
     block.clean()
     let repair = textRepair ?? TextRepair(lookingAt: block.beginning)
     textRepair = repair

@@ -9,6 +9,8 @@ struct FileSearch {
   private static let largestArchive = 1 << 30
   /// The budget for caching short files of archives, which saves reading the archive again for each.
   private var room = 32 << 20
+  /// The identities of the folders searched, and the links to folders in them.
+  private var (folders, links): (Set<[UInt64]?>, [String]) = ([], [])
 
   /// `awaitsMissing` accepts a file that does not exist yet.
   init(_ path: String, awaitsMissing: Bool) {
@@ -27,6 +29,9 @@ struct FileSearch {
         var folder = path
         while folder.count > 1, folder.hasSuffix("/") { folder.removeLast() }
         walk(folder, depth: 0)
+        for link in links where !folders.contains(try FileStatus(link).identity) {
+          complain(link, "a link to a folder is not followed", help: "give it by its name if it holds logs")
+        }
       }
     } catch let error where awaitsMissing && error.isMissing {
       files.append(PlannedFile(path: path))
@@ -47,11 +52,17 @@ struct FileSearch {
       return complain(folder, "too many folders in folders", help: "give it by its name")
     }
     do throws(FileError) {
+      folders.insert(try FileStatus(folder).identity)
       for name in try FileContents.names(inFolder: folder) where files.count <= Self.mostFiles {
         let path = folder == "/" ? "/\(name)" : "\(folder)/\(name)"
-        // A dangling link is no input, and a link to a folder could lead back here.
-        guard let status = try? FileStatus(path), status.kind != .folder || !FileStatus.isLink(path) else { continue }
-        if status.kind == .folder { walk(path, depth: depth + 1) }
+        guard let status = try? FileStatus(path) else {
+          // A dangling link is no input.
+          if !FileStatus.isLink(path) { complain(path, "it cannot be opened by this name", help: "rename it") }
+          continue
+        }
+        // A link to a folder could lead back here, or to the whole disk.
+        if status.kind == .folder, FileStatus.isLink(path) { links.append(path) }
+        if status.kind == .folder, links.last != path { walk(path, depth: depth + 1) }
         guard status.kind == .regular, look(PlannedFile(path: path, status: status)) == .archive else { continue }
         if status.size <= Self.largestArchive {
           list(path, depth: 1)
@@ -69,12 +80,17 @@ struct FileSearch {
     guard depth <= FileOpener.deepest else {
       return complain(archive, "too many archives in archives", help: "unpack it if there are logs in it")
     }
-    var inner: [String] = []
+    var (inner, logs): ([String], Set<String>) = ([], [])
     do throws(FileError) {
       let reader = try ArchiveReader(try FileOpener().open(archive))
       while files.count <= Self.mostFiles, try reader.next() {
         let path = "\(archive)/\(reader.path)"
-        if look(PlannedFile(path: path), in: reader) == .archive { inner.append(path) }
+        if logs.contains(path) {
+          complain(path, "only the first file of this name in the archive is read", help: "unpack the archive")
+        } else if look(PlannedFile(path: path), in: reader) == .archive {
+          inner.append(path)
+        }
+        if files.last?.path == path { logs.insert(path) }
       }
     } catch {
       complain(archive, error.reason, help: error.help)
@@ -86,13 +102,14 @@ struct FileSearch {
   private mutating func look(_ found: PlannedFile, in reader: ArchiveReader? = nil) -> FileError? {
     var file = found
     let ending = file.name.stem.split(separator: ".", omittingEmptySubsequences: false).dropFirst().last ?? ""
-    guard !Self.otherEndings.contains(ending.lowercased()) else { return nil }
+    guard !file.name.suffix.isEmpty || !Self.otherEndings.contains(ending.lowercased()) else { return nil }
     do throws(FileError) {
       let source: any ByteSource = if let reader { reader } else { try OpenFile(file.path) }
       let kept = reader != nil && room > 0 ? PlannedFile.headSize : PlannedFile.leastSize
       let obstacle = file.readHead(from: source, kept: kept)
       if reader != nil { room -= file.firstBytes.count }
       if file.isLog { files.append(file) }
+      if let obstacle, obstacle != .archive, file.name.suffix == "log" { throw obstacle }
       return obstacle
     } catch {
       complain(file.path, error.reason, help: error.help)

@@ -1,6 +1,7 @@
 extension FileError {
   static let archive = FileError(reason: "this is an archive", help: "give its path, since it is not read from a pipe")
   static let binary = FileError(reason: "this is no text", help: "give text logs, or .gz or .zst of them")
+  static let mixedForms = FileError(reason: "a part in another form is not read", help: "give joined files one by one")
 
   /// Why a file that begins so is not read as text; a few NULs are no reason to refuse a log.
   static func obstacle(in head: ArraySlice<UInt8>) -> FileError? {

@@ -74,7 +74,7 @@ struct PlannedFile {
 
   /// One object a line, as collectors write them, or a log store's reply.
   private static func holdsJSONLines(_ bytes: [UInt8]) -> Bool {
-    let line = bytes.prefix { $0 != 0x0A && $0 != 0x0D }
+    let line = bytes.drop { $0 <= .blank }.prefix { $0 != 0x0A && $0 != 0x0D }
     guard line.first == UInt8(ascii: "{") || line.first == UInt8(ascii: "[") else { return false }
     return line.last == UInt8(ascii: "}") && line.count > 2 || Wrapping(bytes[...]) != nil
   }

@@ -12,9 +12,7 @@ extension Cell {
     text.contains { bytes[$0].isNameByte && bytes[$0] != UInt8(ascii: "-") }
   }
 
-  func holdsRecord(_ bytes: Span<UInt8>) -> Bool {
-    LineShape.isRecord(bytes, bytes.skippingBlanks(in: text))
-  }
+  func holdsRecord(_ bytes: Span<UInt8>) -> Bool { LineShape.isRecord(bytes, bytes.skippingBlanks(in: text)) }
 }
 
 /// Splits JSON, tables and prefixed lines into rows of cells.
@@ -142,16 +140,21 @@ struct RowReader {
 extension RowReader {
   /// Reads a sequence of JSON values; false if the text has anything else.
   private mutating func readValues(_ bytes: Span<UInt8>, _ visit: Visitor) -> Bool {
-    var position = 0
+    var (position, feed) = (0, -1)
     var isJSON = true
     while position < bytes.count {
-      let feed = bytes.firstIndex(of: 0x0A, from: position, to: bytes.count)
+      if position > feed { feed = bytes.firstIndex(of: 0x0A, from: position, to: bytes.count) }
       // Brackets before an object that opens at the end of its line hold a tag, as in `ok: [pg1] => {`.
       let isTagged = bytes.has("> {", at: feed - 3, end: feed)
       let list = isTagged ? nil : UInt8(ascii: "[")
       let start = bytes.firstIndex(of: UInt8(ascii: "{"), or: list, from: position, to: feed)
       let before = (position..<start).filter { bytes[$0] > .blank && !",]}".utf8.contains(bytes[$0]) }
-      var values = JSONWalker(valuesFrom: start, to: bytes.count)
+      // An object that was cut off must not take the following lines' objects for its own.
+      let goesOn = (max(start, feed - 3)..<feed).contains {
+        bytes[$0] == UInt8(ascii: "[") || bytes.has("},", at: $0, end: feed)
+      }
+      let isRow = bytes.has("{", at: start, end: feed) && bytes.has("\n{", at: feed, end: bytes.count) && !goesOn
+      var values = JSONWalker(valuesFrom: start, to: isRow ? feed : bytes.count)
       guard start < feed, values.next(bytes) else {
         // The last line may be truncated, and prose may stand between the values, but no record.
         let isProse = start == feed && !before.contains { bytes.looksLike("00:00:00", at: $0, end: feed) }

@@ -15,6 +15,7 @@ enum TransferFormat: Hashable, Sendable {
   init?(_ head: ArraySlice<UInt8>) {
     let beginning = String(decoding: head.prefix(4096), as: UTF8.self).lowercased()
     let lines = beginning.split(whereSeparator: \.isNewline)
+    let beginsWithHeader = head.prefix(100).drop(while: \.isNameByte).starts(with: ": ".utf8)
     if Self.frame(in: head) != nil {
       self = .dockerFrames
     } else if !head.contains(0x0A), head.count(where: { $0 == 0x0D }) > 1 {
@@ -22,7 +23,7 @@ enum TransferFormat: Hashable, Sendable {
     } else if ["<!doctype html", "<html", "<head", "<meta", "<table", "<pre"].contains(where: beginning.hasPrefix) {
       // Only the start counts, since a client may have written a tag into a log.
       self = .page
-    } else if lines.first?.contains(": ") == true, lines.contains(where: { $0.hasPrefix("mime-version: ") }) {
+    } else if beginsWithHeader, lines.contains(where: { $0.hasPrefix("mime-version: ") }) {
       self = .mail
     } else {
       return nil

@@ -18,6 +18,8 @@ struct UnwrappedText: Sendable {
   /// The writers, each shortened to its distinguishing part.
   private(set) var names: [String] = []
   private(set) var lines: [Line] = []
+  /// False if lines in another form were left out.
+  private(set) var isWhole = true
 
   /// Unwraps a whole file and sorts its lines by time; nil if it has none.
   init?(_ file: [UInt8], _ outermost: Wrapping) {
@@ -47,9 +49,11 @@ struct UnwrappedText: Sendable {
     var (reader, stamps) = (RowReader(), wrapping.stamps)
     var index: [ArraySlice<UInt8>: Int] = [:]
     var (latest, name, number) = (-1, -1, 1)
-    reader.read(text, as: wrapping.form) { row in
-      guard let cell = row.last(where: { $0.column == wrapping.line }), !text[cell.text].elementsEqual(wrapping.title),
-        cell.text.lowerBound != latest
+    isWhole = reader.read(text, as: wrapping.form) { row in
+      // Writers may use different keys for their lines.
+      let own = row.last { $0.column == wrapping.line }
+      guard let cell = own ?? row.last(where: { $0.encoding == .json && $0.holdsRecord(text.span) }),
+        !text[cell.text].elementsEqual(wrapping.title), cell.text.lowerBound != latest
       else { return }
       let printed = row.last { $0.column == wrapping.time }?.text
       let time = printed.flatMap { stamps.read(text.span, $0) }
@@ -103,7 +107,7 @@ struct UnwrappedText: Sendable {
       inner.lines[index].time = inner.lines[index].time ?? outer.time
       if inner.lines[index].name < 0, outer.name >= 0 { inner.lines[index].name = inner.names.count + outer.name }
     }
-    inner.names += names
+    (inner.names, inner.isWhole) = (inner.names + names, isWhole)
     self = inner
   }
 
