@@ -117,6 +117,18 @@ import Testing
     #expect(log.misplaced(result).isEmpty)
   }
 
+  /// Monday's short file stands between those of Friday and Saturday.
+  @Test(arguments: [1, 10]) func aPieceOutOfOrderKeepsItsDate(lines: Int64) {
+    var log = LogWriter()
+    let member = log.source("pg1", framing: .plain)
+    let day: Int64 = 86_400_000
+    log.ticks(member, every: 300_000, to: 2 * day, event: .agentHeartbeat)
+    for line in 0..<lines { log.line(member, 3 * day + line * 1000, delay: -2 * day) }
+    let result = log.chronology()
+    #expect(result.warnings.contains { $0.contains("unlikely date") } == (lines == 1))
+    #expect(log.misplaced(result).isEmpty == (lines > 1))
+  }
+
   @Test func nothingTellsTheDay() {
     var log = LogWriter()
     let client = log.source("monitor", Self.monitor, framing: .plain)
