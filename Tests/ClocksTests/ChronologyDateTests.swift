@@ -129,8 +129,9 @@ import Testing
     #expect(log.misplaced(result).isEmpty == (lines > 1))
   }
 
-  @Test func nothingTellsTheDay() {
+  @Test(arguments: [nil, 2026]) func nothingTellsTheDay(year: Int?) {
     var log = LogWriter()
+    log.options.year = year
     let client = log.source("monitor", Self.monitor, framing: .plain)
     log.ticks(client, every: 1000, to: 30_000, event: .clientWriteSucceeded)
     let result = log.chronology()

@@ -20,7 +20,6 @@ extension TimeResolver {
     case .nothing:
       return nil
     case .date:
-      if let year = options.year { return CivilTime(year: year, month: 1, day: 1, hour: 12).milliseconds }
       warnings.append("The times in \(name) have no date, and no other log shows it; 1970-01-01 is used.")
       return CivilTime.millisecondsPerDay / 2
     case .year:
