@@ -52,6 +52,26 @@ import Testing
     #expect(clocks[1].offset == nil || clocks[1].offset == 0)
   }
 
+  /// The client's log has ended long before the crash, in a time in which the server was well.
+  @Test func anOutageOfAnotherTimeIsNotPaired() {
+    var log = LogWriter()
+    let primary = log.source("pg1", framing: .plain)
+    let client = log.source("monitor", input: 1, framing: .plain)
+    log.ticks(primary, every: 10_000, to: 2_700_000, event: .agentHeartbeat)
+    log.line(primary, 2_600_000, event: .serverBackendCrashed, role: .server)
+    log.line(primary, 2_605_000, event: .serverReady, role: .server)
+    for time in stride(from: Int64(0), to: 60_000, by: 1000) {
+      let fails = (20_000..<30_000).contains(time)
+      log.line(client, time, event: fails ? .clientWriteFailed : .clientWriteSucceeded, role: .client)
+    }
+    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
+  }
+
+  @Test func logsOfDifferentDaysAreNotPaired() {
+    var log = crash(skew: 3 * 86_400_000, of: "pg1")
+    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
+  }
+
   /// The server's own file has no heartbeats, and the client never writes again after the second crash.
   @Test func aCrashShowsThatTheServerWasRunning() {
     var log = LogWriter()

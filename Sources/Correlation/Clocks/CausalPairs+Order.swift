@@ -10,7 +10,7 @@ extension CausalPairs {
       guard let earlier = time(pair.earlier), let later = time(pair.later) else { return false }
       return abs(later - earlier) <= 15_000
     }
-    return leaderships(members) + timelines() + interruptions() + endsOfStream() + near
+    return withoutUnrelated(leaderships(members) + timelines() + interruptions() + endsOfStream()) + near
   }
 
   /// The member that each source belongs to, as its Patroni says most often.

@@ -1,0 +1,41 @@
+import Model
+
+extension CausalPairs {
+  /// Milliseconds by which a clock may be wrong without any other sign of it.
+  private static let usualError: Int64 = 600_000
+  /// Not even a wrong time zone puts a clock further off, in milliseconds.
+  private static let largestError: Int64 = 14 * 3_600_000 + usualError
+  /// Milliseconds by which logs that were saved together may differ at their ends.
+  private static let leeway: Int64 = 60_000
+
+  /// Leaves out pairs from separate files that are more likely of two incidents than of one and a wrong clock.
+  ///
+  /// Lines are paired by their number, and one of each always agrees.
+  func withoutUnrelated(_ pairs: [CausalPair]) -> [CausalPair] {
+    var spans: [Int: TimeBracket] = [:]
+    func span(of source: Int) -> TimeBracket {
+      if let known = spans[source] { return known }
+      let times = table.inputs[table.inputOfSource[source]].compactMap { self.source($0) == source ? time($0) : nil }
+      let span = TimeBracket(times.min() ?? 0, times.max() ?? 0)
+      spans[source] = span
+      return span
+    }
+    return pairs.filter { pair in
+      let (first, second) = (table.marks[pair.earlier], table.marks[pair.later])
+      guard first.input != second.input, let one = first.ownTime, let other = second.ownTime else { return true }
+      let distance = abs(other - one)
+      if distance < Self.usualError { return true }
+      // A date that was only chosen may be wrong by days.
+      if distance > Self.largestError { return first.own?.missing == .date || second.own?.missing == .date }
+      let isOfZones = (distance + Self.leeway) % 1_800_000 < 2 * Self.leeway
+      return isOfZones || Self.mayBeOne(one, in: span(of: first.source), other, in: span(of: second.source))
+    }
+  }
+
+  /// Whether each log would show the other's event as well, or the logs fit better if both events are one.
+  private static func mayBeOne(_ one: Int64, in own: TimeBracket, _ other: Int64, in others: TimeBracket) -> Bool {
+    func overlap(shift: Int64) -> Int64 { min(own.upper + shift, others.upper) - max(own.lower + shift, others.lower) }
+    let areBothCovered = (own.lower...own.upper).contains(other) && (others.lower...others.upper).contains(one)
+    return areBothCovered || overlap(shift: other - one) > overlap(shift: 0) + leeway
+  }
+}
