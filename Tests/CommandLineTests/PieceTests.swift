@@ -144,6 +144,17 @@ struct PieceTests {
     #expect(both.verdict.headline.contains("2 separate logs"))
   }
 
+  @Test("A folder for each host is one cluster, even if the leader's log begins last")
+  func folderForEachHost() throws {
+    let folder = try ScratchDirectory()
+    for (name, start) in [("otter", 15), ("heron", 10), ("finch", 12)] {
+      let words = name == "otter" ? "the leader with the lock" : "a secondary, and following a leader (otter)"
+      let beats = (start..<50).map { "2026-05-12 10:01:\($0),100 INFO: no action. I am (\(name)), \(words)\n" }
+      _ = try folder.write(beats.joined(), to: "\(name)/patroni.log")
+    }
+    #expect(try !report([folder.path(".")]).verdict.headline.contains("separate logs"))
+  }
+
   @Test("Files of two clusters in one folder are reported separately")
   func twoClusters() throws {
     let folder = try ScratchDirectory()

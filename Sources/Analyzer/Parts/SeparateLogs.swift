@@ -19,11 +19,19 @@ struct SeparateLogs {
     let captures = inputs.count > 1 ? Self.captures(in: classified, sources) : []
     var found: [[Capture]] = []
     for capture in captures.sorted(by: { $0.span.lowerBound < $1.span.lowerBound }) {
-      if let place = found.firstIndex(where: { group in group.contains { $0.belongs(with: capture) } }) {
-        found[place].append(capture)
-      } else {
+      let places = found.indices.filter { place in found[place].contains { $0.belongs(with: capture) } }
+      guard let place = places.first else {
         found.append([capture])
+        continue
       }
+      // Standbys name only their leader, whose log joins them; groups that share a member were kept apart for a reason.
+      for other in places.dropFirst().reversed() {
+        let writers = Set(found[place].flatMap(\.writers))
+        guard found[other].allSatisfy({ $0.writers.isDisjoint(with: writers) }) else { continue }
+        let joined = found.remove(at: other)
+        found[place] += joined
+      }
+      found[place].append(capture)
     }
     guard found.count > 1 else {
       groups = [inputs]
