@@ -58,7 +58,16 @@ public struct ReportMaker: Sendable {
   private func part(of material: ReportMaterial, after history: History, goesOn: Bool = false) -> AnalysisResult {
     let groups = SeparateLogs(material.classified, sources: material.sources).groups
     if groups.count > 1 {
-      return joined(groups.map { part(of: material.of(inputs: $0), after: history, goesOn: goesOn) }, of: material)
+      let parts = groups.map { part(of: material.of(inputs: $0), after: history, goesOn: goesOn) }
+      let chosen = parts.filter { !isOutsideWindow($0) }
+      guard !chosen.isEmpty else { return joined(parts, of: material) }
+      var result = chosen.count > 1 ? joined(chosen, of: material) : chosen[0]
+      // Logs from outside the chosen time were read, but say nothing about it.
+      for var input in parts.filter(isOutsideWindow).map(\.report.input) {
+        input.warnings = []
+        result.report.input.add(input)
+      }
+      return result
     }
     var correlation = options.correlation
     correlation.earlier = history.context
@@ -231,6 +240,10 @@ public struct ReportMaker: Sendable {
         unrecognisedErrors: tally.unrecognizedErrors
       )
     }
+  }
+
+  private func isOutsideWindow(_ part: AnalysisResult) -> Bool {
+    (options.since != nil || options.until != nil) && part.report.input.firstAt == nil && part.events.isEmpty
   }
 
   private func windowed(_ chronology: Chronology) -> Chronology {
