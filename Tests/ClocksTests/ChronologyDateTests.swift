@@ -57,6 +57,19 @@ import Testing
     #expect(log.misplaced(result).isEmpty)
   }
 
+  /// The second piece begins at an earlier time of day than the first.
+  @Test func piecesOfTwoDays() {
+    var log = LogWriter()
+    let client = log.source("monitor", Self.monitor, framing: .plain)
+    let pooler = log.source("pgbouncer", input: 1, framing: .plain)
+    for start: Int64 in [1_500_000, 86_400_000] {
+      log.ticks(client, every: 1000, from: start, to: start + 600_000, event: .clientWriteSucceeded)
+      log.ticks(pooler, every: 1000, from: start, to: start + 600_000, event: .poolerStarting)
+    }
+    let result = log.chronology()
+    #expect(log.misplaced(result).isEmpty)
+  }
+
   @Test func theFirstLineWithAKnownDateComesDaysLater() {
     var log = LogWriter()
     let client = log.source("monitor", Self.monitor)

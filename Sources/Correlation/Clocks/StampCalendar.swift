@@ -21,8 +21,9 @@ extension Stamp {
 
   /// The time with these digits that follows `previous`.
   ///
-  /// A line from just before midnight may arrive just after it.
-  func wallTime(following previous: Int64) -> Int64 {
+  /// A line from just before midnight may arrive just after it. If the log `skipsDays`, any step back that is neither
+  /// a late line nor the end of summer time leads to the next day.
+  func wallTime(following previous: Int64, skipsDays: Bool = false) -> Int64 {
     switch missing {
     case .nothing:
       return milliseconds
@@ -31,6 +32,9 @@ extension Stamp {
       let midnight = previous.floorDivided(by: day) * day
       let same = midnight + milliseconds
       if same < previous - day / 2 { return same + day }
+      if skipsDays, !isStraggler(same, after: previous), !(3_000_000...4_200_000).contains(previous - same) {
+        return same + day
+      }
       return same > previous + day / 2 && isStraggler(same - day, after: previous) ? same - day : same
     case .year:
       let halfYear = 182 * CivilTime.millisecondsPerDay

@@ -17,6 +17,8 @@ struct StampGroup {
   /// How many lines have which zone offset, in milliseconds east of Greenwich.
   var offsets: [Int64: Int] = [:]
   var isDateGuessed = false
+  /// Whether its times of day are of pieces from different days, with pauses of more than half a day.
+  var skipsDays = false
 
   var missing: Stamp.Missing { first.missing }
   var printsZone: Bool { first.zoneOffset != nil }

@@ -37,6 +37,7 @@ extension TimeResolver {
       } else if times.isEmpty, span.upper - span.lower > CivilTime.millisecondsPerDay {
         times = table.marks.compactMap(\.time).sorted()
       }
+      groups[group].skipsDays = skipsDays(groups[group], within: span)
       place(group, over: span, zones, beside: times)
       spans[source] = self.span(of: marks[source])
       zones[group] = groups[group].mainOffset
@@ -59,6 +60,16 @@ extension TimeResolver {
       hasMoved = true
     }
     return hasMoved
+  }
+
+  /// Whether the times of day step back, and the other logs are long enough for that to be the next day.
+  private func skipsDays(_ group: StampGroup, within span: TimeBracket) -> Bool {
+    let room = span.upper - span.lower + 3_600_000
+    guard group.missing == .date, room > CivilTime.millisecondsPerDay / 2 else { return false }
+    var skipping = group
+    skipping.skipsDays = true
+    let longer = duration(of: skipping)
+    return longer <= room && longer > duration(of: group)
   }
 
   /// The time from the first to the last known line among some marks.
@@ -100,7 +111,7 @@ extension TimeResolver {
     if other.fit > best.fit + 0.3, isTold(other) { best = other }
     let found: ZoneOrigin = isTold(best) && !(isAnchorAssumed && best.offset == 0) ? .inferred : .assumed
     let origin = piece.flatMap { groups[$0].origin } ?? found
-    if group.missing == .date, best.fit == 0 || span.upper - span.lower > 36 * 3_600_000 {
+    if group.missing == .date, group.skipsDays || best.fit == 0 || span.upper - span.lower > 36 * 3_600_000 {
       groups[index].isDateGuessed = true
     }
     settle(index, offsets: [best.offset], origin: origin, brackets: [], startingPoint: best.start)
@@ -182,7 +193,7 @@ extension TimeResolver {
   func duration(of group: StampGroup, upTo position: Int = .max) -> Int64 {
     var wall = group.first.milliseconds
     for mark in group.marks.dropFirst().prefix(position) {
-      if let stamp = stamp(mark, group) { wall = stamp.wallTime(following: wall) }
+      if let stamp = stamp(mark, group) { wall = stamp.wallTime(following: wall, skipsDays: group.skipsDays) }
     }
     return max(0, wall - group.first.milliseconds)
   }

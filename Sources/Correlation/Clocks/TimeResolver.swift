@@ -212,7 +212,7 @@ struct TimeResolver {
   ) -> (time: Int64, offset: Int64) {
     func wall(_ offset: (Int64) -> Int64) -> Int64 {
       if let target { return stamp.wallTime(near: target + offset(target)) }
-      if let previous { return stamp.wallTime(following: previous + offset(previous)) }
+      if let previous { return stamp.wallTime(following: previous + offset(previous), skipsDays: group.skipsDays) }
       return stamp.wallTime(near: start + offset(start))
     }
     if let printed = stamp.zoneOffset {
