@@ -160,6 +160,25 @@ import Testing
     #expect(result.clocks[0].zoneFrom == .option)
   }
 
+  /// The logs lie in one pass of the repeated hour, and only PostgreSQL prints which.
+  @Test(
+    .enabled(if: ClockZone(named: "Europe/Berlin") != nil, "needs the machine's zone database"),
+    arguments: [7200, 3600]
+  )
+  func printedZoneTellsThePassOfTheRepeatedHour(zone: Int64) throws {
+    let start = try #require(Instant(rfc3339: "2026-10-25T02:18:00Z")).milliseconds - zone * 1000 - LogWriter.start
+    var log = LogWriter()
+    log.options.zones = ["*": "Europe/Berlin"]
+    let first = log.source("pg1", Style(zone: zone, printsZone: false), framing: .plain)
+    let second = log.source("pg2", Style(zone: zone, printsZone: false), input: 1, framing: .plain)
+    for member in [first, second] {
+      log.ticks(member, every: 10_000, from: start, to: start + 120_000, event: .agentHeartbeat)
+    }
+    log.line(first, start + 55_000, style: Style(zone: zone), event: .serverCheckpoint, role: .server)
+    let result = log.chronology()
+    #expect(log.misplaced(result).isEmpty)
+  }
+
   @Test func edgesOfASourceTellTheWholeHour() {
     var log = LogWriter()
     let pooler = log.source("pgbouncer")

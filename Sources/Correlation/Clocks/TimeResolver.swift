@@ -37,13 +37,9 @@ struct TimeResolver {
 
   mutating func resolve() {
     readOptions()
-    for group in groups.indices where groups[group].missing == .nothing {
-      if groups[group].printsZone {
-        settle(group, offsets: [], origin: .explicit, brackets: [])
-      } else if groups[group].option != nil {
-        settle(group, offsets: [], origin: .option, brackets: [])
-      }
-    }
+    let dated = groups.indices.filter { groups[$0].missing == .nothing }
+    for group in dated where groups[group].printsZone { settle(group, offsets: [], origin: .explicit, brackets: []) }
+    for group in dated where groups[group].option != nil { settle(group, offsets: [], origin: .option, brackets: []) }
     if groups.contains(where: { $0.origin == nil }), groups.contains(where: { $0.origin != nil }) {
       compareFullTimes()
     }
@@ -128,6 +124,7 @@ struct TimeResolver {
       known.flatMap { at in brackets[at].map { $0.middle - duration(of: group, upTo: at) } } ?? startingPoint ?? 0
     var readings = readings(of: group, offsets: offsets, brackets: brackets, startingPoint: start)
     readings.bringBeforeTheRepeatedHour()
+    chooseRepeatedHour(for: &readings, of: group)
     for reading in readings {
       if group.isOuter {
         table.marks[reading.mark].outerTime = reading.time
