@@ -109,6 +109,21 @@ import Testing
     #expect(result.clocks[1].offset == 0)
   }
 
+  @Test(arguments: [(7200, 3600), (3600, 7200)] as [(Int64, Int64)])
+  func separateFilesFollowAPrintedChangeOfSummerTime(old: Int64, new: Int64) {
+    var log = LogWriter()
+    let styles = [Style(), Style(printsZone: false), Style(printsZone: false, missing: .date, resolution: 1000)]
+    for (input, style) in styles.enumerated() {
+      let source = log.source("host\(input)", style, input: input, framing: .plain)
+      for time in stride(from: Int64(300_000), to: 900_000, by: 10_000) {
+        log.line(source, time, zone: time < 600_000 ? old : new)
+      }
+    }
+    let result = log.chronology()
+    #expect(log.misplaced(result).isEmpty)
+    #expect(result.clocks[1].zoneFrom == .inferred)
+  }
+
   @Test func summerTimeEndsInALogByItself() {
     var log = LogWriter()
     let agent = log.source("pg1", Style(printsZone: false), framing: .plain)

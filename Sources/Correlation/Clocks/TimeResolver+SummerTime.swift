@@ -3,6 +3,36 @@ import Model
 extension TimeResolver {
   private static let hour: Int64 = 3_600_000
 
+  /// Gives files without a zone the change of summer time that another log prints, if their times jump with it.
+  mutating func followPrintedChange() {
+    for printing in groups where printing.offsets.count == 2 && printing.printsZone {
+      let runs = printing.marks.runs { stamp($0, printing)?.zoneOffset == stamp($1, printing)?.zoneOffset }
+      guard runs.count == 2, let last = stamp(printing.marks[runs[0].upperBound - 1], printing),
+        let next = stamp(printing.marks[runs[1].lowerBound], printing)
+      else { continue }
+      // The lines of a common log have neighbours that show the change.
+      for index in groups.indices where groups[index].isOpen && !table.sources[groups[index].source].isNamedByPrefix {
+        guard let rules = change(in: groups[index], between: last, next) else { continue }
+        groups[index].option = .rules(rules)
+        groups[index].isOptionInferred = true
+      }
+    }
+  }
+
+  /// The change between the zones of two stamps, if the group's times jump by as much at a full or half hour between them.
+  private func change(in group: StampGroup, between last: Stamp, _ next: Stamp) -> ZoneRules? {
+    let (old, new) = (last.milliseconds - last.time, next.milliseconds - next.time)
+    guard abs(new - old) == Self.hour else { return nil }
+    let (middle, half) = (last.time + (next.time - last.time) / 2, Self.hour / 2)
+    let walls = group.marks.compactMap { stamp($0, group)?.wallTime(near: middle + old) }
+    for (before, after) in zip(walls, walls.dropFirst()) {
+      let change = (after - new).floorDivided(by: half) * half
+      guard (1..<half).contains(change - (before - old)), last.time < change, change <= next.time else { continue }
+      return ZoneRules(transitions: [change / 1000], offsets: [new / 1000], firstOffset: old / 1000)
+    }
+    return nil
+  }
+
   /// Moves lines to the second pass of the hour that repeats, if only that is near lines that print their zone.
   ///
   /// A log that runs through the end of summer time shows it by itself; one that begins after it does not.

@@ -39,6 +39,7 @@ struct TimeResolver {
     readOptions()
     let dated = groups.indices.filter { groups[$0].missing == .nothing }
     for group in dated where groups[group].printsZone { settle(group, offsets: [], origin: .explicit, brackets: []) }
+    followPrintedChange()
     for group in dated where groups[group].option != nil { settle(group, offsets: [], origin: .option, brackets: []) }
     if groups.contains(where: { $0.origin == nil }), groups.contains(where: { $0.origin != nil }) {
       compareFullTimes()
@@ -136,6 +137,7 @@ struct TimeResolver {
       group.offsets[readings[run.lowerBound].offset, default: 0] += run.count
     }
     group.origin = group.printsZone ? .explicit : group.option != nil ? .option : origin
+    if group.isOptionInferred { group.origin = .inferred }
     groups[index] = group
   }
 

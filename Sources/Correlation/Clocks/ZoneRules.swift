@@ -29,7 +29,7 @@ struct ZoneRules {
     yearly = YearlyZoneRule(reader.footer())
   }
 
-  fileprivate init(transitions: [Int64], offsets: [Int64], firstOffset: Int64) {
+  init(transitions: [Int64], offsets: [Int64], firstOffset: Int64) {
     self.transitions = transitions
     self.offsets = offsets
     self.firstOffset = firstOffset
