@@ -51,7 +51,16 @@ public struct ReportMaker: Sendable {
   /// Chooses the events to discard; see `EventCut.init`.
   public func cut(of material: ReportMaterial, after history: History, present: Instant? = nil) -> EventCut? {
     let result = part(of: material, after: history, goesOn: true)
-    return EventCut(result, of: material.classified.events, window: history.window ?? .max / 2, present: present)
+    return EventCut(result, of: material.classified.events, window: history.window ?? .max / 2, present: present) {
+      cut in
+      var left = material
+      cut.shorten(&left.classified, range: material.classified.events.indices)
+      return part(of: left, after: history, goesOn: true).report.incidents
+    } resultBefore: { instant in
+      var earlier = options
+      earlier.until = min(options.until ?? instant, instant.advanced(bySeconds: -0.001))
+      return ReportMaker(catalogue: catalogue, options: earlier).part(of: material, after: history, goesOn: true)
+    }
   }
 
   /// Analyses the lines after those in `history`; `goesOn` says that more lines follow.

@@ -41,7 +41,11 @@ struct EventCutTests {
       let at = start.advanced(bySeconds: seconds[index])
       return TimedEvent(event: events[index], at: at, earliest: at, latest: at)
     }
-    let cut = EventCut(result, of: events, window: window, present: start.advanced(bySeconds: present))
+    let cut = EventCut(result, of: events, window: window, present: start.advanced(bySeconds: present)) { _ in
+      incidents
+    } resultBefore: { _ in
+      result
+    }
     var left = Array(seconds.indices)
     cut?.shorten(&left, range: 0..<left.count)
     return cut == nil ? nil : left

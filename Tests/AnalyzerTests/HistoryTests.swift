@@ -214,6 +214,47 @@ struct HistoryTests {
     #expect(bounded.report.cluster.members.map(\.stateAtEnd) == whole.report.cluster.members.map(\.stateAtEnd))
   }
 
+  /// Ten seconds each; the primary crashes at the start of those that `crashes` names, and is ready in those of `starts`.
+  private static func crashLoop(crashes: (Int) -> Bool, starts: (Int) -> Bool) -> String {
+    (0..<1500).map { round in
+      func at(_ second: Int) -> String { "2025-08-10 \(clock(round * 10 + second))" }
+      let lines = [
+        crashes(round) ? "pg1 | \(at(0)),000 INFO: no action. I am (pg1), the leader with the lock\n" : "",
+        "pg2 | \(at(0)),100 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)\n",
+        crashes(round)
+          ? "pg1 | \(at(2)).000 UTC [33] LOG:  server process (PID 77) was terminated by signal 9: Killed\n" : "",
+        crashes(round) ? "pg1 | \(at(2)).100 UTC [33] LOG:  all server processes terminated; reinitializing\n" : "",
+        starts(round) ? "pg1 | \(at(4)).000 UTC [33] LOG:  database system is ready to accept connections\n" : "",
+      ]
+      return lines.joined()
+    }.joined()
+  }
+
+  @Test("a crash loop loses none of its outages")
+  func crashLoop() throws {
+    let text = Self.crashLoop(crashes: { !(151...160).contains($0) }, starts: { !(150..<160).contains($0) })
+    func ends(_ report: Report) -> [Instant] {
+      report.incidents.flatMap { [$0.impact.writeOutage].compactMap(\.self) + $0.impact.otherWriteOutages }
+        .compactMap(\.to).sorted()
+    }
+    let (whole, all) = try Self.analysis([text], window: nil)
+    let (bounded, held) = try Self.analysis([text], window: 1500, portion: 2000)
+    #expect(held * 2 < all)
+    #expect(ends(bounded.report) == ends(whole.report))
+    #expect(bounded.report.incidents.first?.impact.writeOutage == whole.report.incidents.first?.impact.writeOutage)
+    #expect(bounded.report.input.warnings.contains { $0.contains("several incidents") })
+  }
+
+  @Test("an outage that lasts stays one incident, and the report names the period that was thinned")
+  func lastingOutage() throws {
+    let text = Self.crashLoop(crashes: { _ in true }, starts: { _ in false })
+    let (whole, all) = try Self.analysis([text], window: nil)
+    let (bounded, held) = try Self.analysis([text], window: 1500, portion: 2000)
+    #expect(held * 2 < all)
+    #expect(bounded.report.incidents.map(\.id) == whole.report.incidents.map(\.id))
+    #expect(bounded.report.input.warnings.count { $0.hasPrefix("from 2025-08-10T00:") } == 1)
+  }
+
   @Test("a log whose parts were joined one after another is not put away in parts")
   func joinedLogs() throws {
     let lines = try (0..<8).map(Self.failover).joined().split(separator: "\n", omittingEmptySubsequences: false)

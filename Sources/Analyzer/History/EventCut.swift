@@ -5,14 +5,18 @@ public import Reading
 /// Chooses the events of a long log to discard; the rest is analyzed as a log that begins at the cut.
 ///
 /// The cut lies outside incidents, so that it does not change their reports. Of an incident that does not end, only
-/// repeated messages are discarded.
+/// repeated messages are discarded, unless that changes its outages: then it is cut in two, where writes work if possible.
 public struct EventCut: Sendable {
-  /// The analysis of all events, without them.
+  /// The analysis of all events, or of those before the cut if `isSplit`, without the events.
   private(set) var result: AnalysisResult
   /// Incidents that began before this instant are reported as in `result`.
   ///
   /// It is later than the cut, so that the first incident of the rest is reported with what came before it.
   private(set) var boundary = Instant(milliseconds: .min / 2)
+  /// Whether the cut goes through an incident, whose rest will be reported as another one.
+  private(set) var isSplit = false
+  /// The period whose repeated messages are discarded.
+  private(set) var thinned: ClosedRange<Instant>?
   /// Without the repeated messages.
   private(set) var discarded: [EventPlace] = []
   /// By position in the event array.
@@ -26,29 +30,49 @@ public struct EventCut: Sendable {
   /// Nil if there is nothing to discard yet.
   ///
   /// `present` is the current time for a live log, and nil if an older part of the log may follow.
-  init?(_ result: AnalysisResult, of events: [Event], window: Int, present: Instant?) {
+  /// `incidentsLeft` analyses the events that a cut keeps, and `resultBefore` those before an instant.
+  init?(
+    _ result: AnalysisResult,
+    of events: [Event],
+    window: Int,
+    present: Instant?,
+    incidentsLeft: (EventCut) -> [Incident],
+    resultBefore: (Instant) -> AnalysisResult
+  ) {
     let order = TimeOrder(result, of: events, present: present)
     let fewest = min(Self.fewestKept, window / 2)
     let latest = order.end - min(max(order.end / 8, fewest), order.end / 2)
     let incidents = result.report.incidents
     let quiet = order.place(of: incidents.quietInstant(before: order.instant(at: latest)))
     // Discarding less than a quarter would bring the next compaction too soon.
-    let isWorthwhile = quiet > 0 && quiet >= order.end / 4
+    let earliest = max(1, order.end / 4)
+    let isWorthwhile = quiet >= earliest
     guard present != nil || order.isSettled(before: isWorthwhile ? quiet : latest) else { return nil }
 
     self.result = result
     self.result.events = []
     isKept = order.places.map { $0 != nil }
-    let opening = min(quiet + window / 8, latest)
-    if isWorthwhile || !thinOut(events, order, opening..<latest, to: window / 4) {
-      let first = isWorthwhile ? quiet : latest
+    let working = order.place(of: incidents.workingInstant(before: order.instant(at: latest)))
+    let opening = min((working < earliest ? max(quiet, working) : quiet) + window / 8, latest)
+    var thin = self
+    if !isWorthwhile, thin.thinOut(events, order, opening..<latest, to: window / 4),
+      incidentsLeft(thin).elementsEqual(incidents, by: { $0.hasTimes(of: $1) })
+    {
+      self = thin
+    } else {
+      // The first half of the kept events only serves as context for the incidents after it.
+      let next = incidents.quietInstant(before: order.instant(at: order.end - (order.end - latest) / 2))
+      isSplit = !isWorthwhile && next < order.instant(at: latest)
+      let first = isWorthwhile ? quiet : isSplit && working >= earliest ? working : latest
       for position in isKept.indices where order.places[position].map({ $0 < first }) ?? false {
         isKept[position] = false
       }
-      // The first half of the kept events only serves as context for the incidents after it.
-      let middle = order.instant(at: order.end - (order.end - latest) / 2)
-      boundary = max(order.instant(at: first), incidents.quietInstant(before: middle))
+      boundary = max(order.instant(at: first), next)
       discarded = result.events[..<first].map { EventPlace($0) }
+      if isSplit {
+        self.result = resultBefore(boundary)
+        self.result.events = []
+      }
     }
     // Events dated in the future are discarded by arrival, or they would stay forever.
     let last = isKept.lastIndex(of: false) ?? 0
@@ -86,6 +110,8 @@ public struct EventCut: Sendable {
       let before = event.folded ?? FoldedRun(count: 0, milliseconds: 0)
       if isInside[position], number >= enough, number < counts[key, default: 0] - enough {
         isKept[position] = false
+        let at = order.instant(at: order.places[position] ?? span.lowerBound)
+        thinned = min(thinned?.lowerBound ?? at, at)...max(thinned?.upperBound ?? at, at)
         // `milliseconds` holds the run's start until its end is known.
         runs[key, default: FoldedRun(count: 0, milliseconds: time - before.milliseconds)].count += before.count + 1
       } else if let run = runs.removeValue(forKey: key) {
@@ -114,9 +140,6 @@ public struct EventCut: Sendable {
     for (position, run) in folded where range.contains(position) {
       let event = classified.events[position - range.lowerBound]
       classified.events[position - range.lowerBound] = event.telling(of: run)
-      if event.kind.routine == .never, !classified.thinned.contains(event.message) {
-        classified.thinned.append(event.message)
-      }
     }
     let since = classified.events.count - range.count
     shorten(&classified.events, range: range)

@@ -12,6 +12,12 @@ public struct History: Sendable {
   /// See `CorrelationContext.doubted`.
   private var doubted: [String: MemberState] = [:]
 
+  /// Whether the latest cut went through an incident, and whether any did.
+  private var isSplit = false
+  private var wasSplit = false
+  /// The latest periods whose repeated messages were discarded.
+  private var thinned: [ClosedRange<Instant>] = []
+
   /// Empty without `keepsSightings`.
   private(set) var sightings: [EventPlace] = []
   private let keepsSightings: Bool
@@ -43,6 +49,10 @@ public struct History: Sendable {
     // A live log blocks at twice the window, so the next compaction must come before that.
     nextCompaction = count < limit ? min(next, limit) : next
     if keepsSightings { sightings += cut?.discarded ?? [] }
+    if let period = cut?.thinned {
+      let from = thinned.first { $0.overlaps(period) }?.lowerBound ?? period.lowerBound
+      thinned = thinned.filter { !$0.overlaps(period) }.suffix(9) + [min(from, period.lowerBound)...period.upperBound]
+    }
     guard let cut, cut.boundary > boundary else { return }
     var result = cut.result
     // A return among the kept events is judged later, when it has had time to fail.
@@ -51,6 +61,7 @@ public struct History: Sendable {
     var part = cut.result.report
     incidents += news(in: part).filter { $0.startedAt < cut.boundary }
     boundary = cut.boundary
+    (isSplit, wasSplit) = (cut.isSplit, wasSplit || cut.isSplit)
     doubted = cut.result.doubted
     part.incidents = []
     frame = frame.map { part.following($0) } ?? part
@@ -94,15 +105,20 @@ public struct History: Sendable {
     for loss in result.report.incidents.filter({ $0.startedAt < boundary }).flatMap(\.losses) {
       later.returns[loss.member] = nil
     }
-    for index in incidents.indices where incidents[index].status != .resolved { incidents[index].end(by: later) }
+    let rest = result.report.incidents.last { isSplit && $0.startedAt < boundary.advanced(bySeconds: 60) }
+    for index in incidents.indices where incidents[index].status != .resolved {
+      incidents[index].end(by: later, rest: rest?.endedAt)
+    }
   }
 
   /// The incidents of a later part that are not continuations of known ones.
   private func news(in report: Report) -> [Incident] {
     let missing = Set(incidents.flatMap(\.losses).map(\.member))
     return report.incidents.filter { incident in
+      // The rest of an incident that was cut in two may be dated before its first line.
+      guard isSplit || incident.startedAt >= boundary else { return false }
       // Further trouble of a lost member belongs to the incident that lost it.
-      incident.startedAt >= boundary && (incident.kind != .replicaOutage || !incident.isOnly(about: missing))
+      return incident.kind != .replicaOutage || !incident.isOnly(about: missing)
     }
   }
 
@@ -120,12 +136,19 @@ public struct History: Sendable {
 
   /// The report on the whole log, given the result for the events in memory.
   func completed(by last: AnalysisResult) -> Report {
+    var last = last
+    last.report.input.warnings += thinned.map {
+      "from \($0.lowerBound.rfc3339) to \($0.upperBound.rfc3339), most repeated lines are only counted, because there are so many"
+    }
     guard !isEmpty else { return last.report }
     var earlier = self
     earlier.settle(by: last)
     var report = frame.map { last.report.following($0) } ?? last.report
     report.incidents = earlier.incidents + earlier.news(in: last.report)
     report.verdict = report.verdictOnWhole(besides: retired, doubted: Set(last.doubted.keys))
+    if wasSplit {
+      report.input.warnings.append("trouble that went on for very many lines is reported as several incidents in a row")
+    }
     if frame != nil {
       report.input.warnings.append(
         "there are more events than are held at once: incidents that began before \(boundary.rfc3339) are reported as they "

@@ -1,3 +1,4 @@
+import Correlation
 public import Model
 
 extension Incident {
@@ -37,19 +38,30 @@ extension Incident {
     return !lost.isEmpty && members.isSuperset(of: lost)
   }
 
+  /// The periods without writes, in no order.
+  fileprivate var outages: [(from: Instant, to: Instant?)] {
+    ([impact.writeOutage].compactMap { $0 } + impact.otherWriteOutages).map { ($0.from, $0.to) }
+  }
+
+  /// Whether both incidents, and all their write outages, begin and end at the same times.
+  func hasTimes(of other: Incident) -> Bool {
+    startedAt == other.startedAt && endedAt == other.endedAt && outages.elementsEqual(other.outages) { $0 == $1 }
+  }
+
   /// The periods whose lines concern the incident; the last one has no end if writes still fail.
   ///
   /// Other incidents may happen while a member stays away for hours, so that time is left out.
   var busyTimes: [(from: Instant, to: Instant?)] {
     guard status != .ongoing, let endedAt else { return [(startedAt, nil)] }
     guard endedAt.seconds(since: startedAt) > Self.aftermath else { return [(startedAt, endedAt)] }
-    let outages = ([impact.writeOutage].compactMap { $0 } + impact.otherWriteOutages).map { ($0.from, $0.to) }
     return ([(startedAt, startedAt)] + outages).map { ($0, $1?.advanced(bySeconds: Self.aftermath)) }
       + [(endedAt, endedAt)]
   }
 
   /// Extends or ends an open incident by later lines; `first` is their start if a silence came before them.
-  mutating func end(by later: AnalysisResult, since first: Instant? = nil) {
+  ///
+  /// `rest` is the end of the incident that continues this one after a cut.
+  mutating func end(by later: AnalysisResult, since first: Instant? = nil, rest: Instant? = nil) {
     guard let now = later.report.input.lastAt, now >= startedAt else { return }
     switch status {
     case .resolved: return
@@ -70,7 +82,7 @@ extension Incident {
       guard [.healthy, .recovered].contains(later.report.verdict.status), Set(well).isSuperset(of: concerned) else {
         return last(until: now)
       }
-      end(at: first ?? now)
+      end(at: first ?? rest ?? now)
       guard let first else { return }
       summary += " It was over when the log went on at \(first.dateAndTime)."
       guard var outage = impact.writeOutage, outage.to == nil else { return }
@@ -119,6 +131,21 @@ extension [Incident] {
       if start < quiet, !isOver { quiet = start }
     }
     return quiet
+  }
+
+  /// The latest instant, up to a given one, outside all write outages.
+  ///
+  /// Between two of them it is at most the middle, so that lines on both sides of it show that writes work.
+  func workingInstant(before instant: Instant) -> Instant {
+    var (working, back) = (Window.always.from, Window.always.from)
+    for (index, outage) in flatMap(\.outages).sorted(by: { $0.from < $1.from }).enumerated() {
+      if index > 0, back < outage.from {
+        working = Swift.min(instant, back.advanced(bySeconds: outage.from.seconds(since: back) / 2))
+      }
+      guard let end = outage.to, end < instant else { return working }
+      back = Swift.max(back, end)
+    }
+    return instant
   }
 }
 
