@@ -5,7 +5,7 @@ struct SettingRules: Sendable {
   let values: SettingValues
 
   /// Patroni's minimum values, in seconds.
-  private static let leasts: [(SettingName, Double)] = [(.ttl, 20), (.loopWait, 1), (.retryTimeout, 3)]
+  static let leasts: [(SettingName, Double)] = [(.ttl, 20), (.loopWait, 1), (.retryTimeout, 3)]
 
   /// The rules that the hypothetical settings break, or may break.
   func violations() -> [String] {

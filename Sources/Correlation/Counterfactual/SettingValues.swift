@@ -35,13 +35,17 @@ struct SettingValues: Sendable {
 
   /// The values as Patroni 3.2 and later would correct them: it lowers `loop_wait`, and if necessary `retry_timeout`,
   /// until loop_wait + 2 × retry_timeout ≤ ttl.
+  ///
+  /// If the log does not show one of the three, only the minima apply: a guessed value must not change the others.
   var adjustedByPatroni: SettingValues {
     guard isAsked(.ttl, .loopWait, .retryTimeout) else { return self }
-    let ttl = max(20, now(.ttl)?.likely.rounded() ?? 30)
-    let loop = max(1, now(.loopWait)?.likely.rounded() ?? 10)
-    let retry = max(3, now(.retryTimeout)?.likely.rounded() ?? 10)
     var result = self
-    if hypotheses[.ttl] != nil { result.hypotheses[.ttl] = ttl }
+    let times = SettingRules.leasts.compactMap { name, least in
+      result.hypotheses[name] = asked(name).map { max(least, $0) }
+      return now(name).map { max(least, $0.likely.rounded()) }
+    }
+    guard times.count == 3 else { return result }
+    let (ttl, loop, retry) = (times[0], times[1], times[2])
     guard loop + 2 * retry > ttl else { return result }
     let isTight = 1 + 2 * retry > ttl
     result.hypotheses[.loopWait] = isTight ? 1 : ttl - 2 * retry
