@@ -133,7 +133,8 @@ struct LostWritesReader {
         in: reads.after(index: earlier?.index ?? -1).before(index: later?.index ?? .max)
       )
     }
-    let missing = counts.map(\.missing).reduce(0, +)
+    // A log may state counts whose sum is too large for an integer.
+    let missing = counts.reduce(0) { $0 + min($1.missing, .max - $0) }
     if missing > 0 {
       let lines = counts.filter { $0.missing > 0 }.flatMap(\.lines)
       return found(.confirmed, from: missing, to: missing, by: lines) {
