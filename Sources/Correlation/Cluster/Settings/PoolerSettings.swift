@@ -40,11 +40,17 @@ extension SettingsReader {
   private var loginRetry: ObservedSetting? {
     var least: (seconds: Double, lines: [Occurrence])?
     let failures = failedAttemptsOfPools
+    guard !failures.isEmpty else { return nil }
     let failed = Set(failures.joined().map(\.began))
+    let successes = Dictionary(
+      grouping: observations.poolers.serverConnected.filter { !failed.contains($0.at) },
+      by: Pool.init
+    )
     for attempts in failures {
+      let connections = successes[Pool(of: attempts[0].by)] ?? []
       for (position, attempt) in attempts.enumerated() {
         let other = position + 1 < attempts.count ? attempts[position + 1] : nil
-        let served = connection(after: attempt, besides: failed)
+        let served = connection(after: attempt, among: connections)
         guard let failedAfter = attempt.failedAfter,
           let next = [other, served].compactMap({ $0 }).min(by: { $0.precedes($1) })
         else { continue }
@@ -75,13 +81,10 @@ extension SettingsReader {
     }
   }
 
-  /// The next successful connection of the same pool.
-  private func connection(after attempt: Attempt, besides failed: Set<Instant>) -> Attempt? {
+  /// The next of a pool's successful connections.
+  private func connection(after attempt: Attempt, among connections: [Occurrence]) -> Attempt? {
     let reach = Window(from: attempt.began, to: attempt.began + Self.longestPause)
-    let pool = Pool(of: attempt.by)
-    return observations.poolers.serverConnected.within(reach).lazy.map { Attempt(began: $0.at, by: $0) }.first {
-      attempt.precedes($0) && !failed.contains($0.began) && Pool(of: $0.by) == pool
-    }
+    return connections.within(reach).lazy.map { Attempt(began: $0.at, by: $0) }.first(where: attempt.precedes)
   }
 
   /// Whether the pooler reported failing logins right after this connection broke; else it may have served a client.
