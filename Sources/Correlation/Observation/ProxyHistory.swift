@@ -25,6 +25,8 @@ public struct ProxyHistory: Sendable {
   public let readBackends: Set<String>
   /// Backends whose servers are no members, although those of other backends are: the proxy serves other programs, too.
   private let foreignBackends: Set<String>
+  /// The last line in which each backend marks a server UP.
+  private let lastUps: [String: Occurrence]
 
   public init(_ occurrences: Occurrences, directory: MemberDirectory) {
     let all = Self.transitions(occurrences, directory)
@@ -34,6 +36,7 @@ public struct ProxyHistory: Sendable {
     let web = Set(all.filter { $0.member == nil && Self.isOfWebServer($0) }.map(\.backend)).subtracting(own)
     let others = foreignBackends.union(web)
     transitions = all.filter { !others.contains($0.backend) }
+    lastUps = Dictionary(transitions.filter(\.isUp).map { ($0.backend, $0.by) }) { _, later in later }
     readBackends = Set(transitions.map(\.backend)).filter(Self.isForReads)
     let losses = occurrences.of(.proxyNoServer, .proxyServerDown)
     let writeBackends = Set(losses.compactMap { $0[.backend] }).subtracting(others).filter { !Self.isForReads($0) }
@@ -80,8 +83,7 @@ public struct ProxyHistory: Sendable {
   public func isReopened(after session: Occurrence) -> Bool {
     // Times in whole seconds do not show which came first, but a line that follows does.
     func isLater(_ line: Occurrence) -> Bool { line.index > session.index || line.at > session.sessionStart }
-    let up = transitions.last { $0.isUp && $0.backend == session[.backend] }
-    return [up?.by, starts.last].contains { $0.map(isLater) ?? false }
+    return [session[.backend].flatMap { lastUps[$0] }, starts.last].contains { $0.map(isLater) ?? false }
   }
 
   /// The first time in the window that a write backend marks a member UP.
