@@ -2,13 +2,23 @@ public import Model
 
 /// The problems that belong to one incident.
 public struct IncidentDraft: Hashable, Sendable {
-  public var disturbances: [Disturbance]
+  public private(set) var disturbances: [Disturbance]
+  public private(set) var start: Instant
   /// When clients could work again; nil if the log does not show it.
   public var serviceEnd: Instant?
   /// The outages of clients that belong to any incident.
   var assignedOutages: Set<Window> = []
 
-  public var start: Instant { disturbances.map(\.start).min() ?? Instant(milliseconds: 0) }
+  init(_ first: Disturbance, serviceEnd: Instant?) {
+    disturbances = [first]
+    start = first.start
+    self.serviceEnd = serviceEnd
+  }
+
+  mutating func add(_ disturbance: Disturbance) {
+    disturbances.append(disturbance)
+    start = min(start, disturbance.start)
+  }
 
   /// The time in which clients could not work.
   var trouble: Window { Window(from: start, to: serviceEnd) }
@@ -24,7 +34,7 @@ public struct IncidentDraft: Hashable, Sendable {
   var isShownByProxy: Bool { has(.routing) || has(.proxyRestart) }
 
   public func has(_ kind: Disturbance.Kind) -> Bool {
-    !all(kind).isEmpty
+    disturbances.contains { $0.kind == kind }
   }
 
   /// The interruptions after which no line shows the primary writable again.

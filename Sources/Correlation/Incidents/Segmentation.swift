@@ -19,8 +19,13 @@ struct Segmentation {
       var overcome: Instant?
       add(trigger, to: drafts.lastIndex { joins(trigger, $0, &overcome) }, in: &drafts)
     }
+    // Symptoms come in time order, so an incident that is too old for one is too old for all later ones.
+    var recent = Array(drafts.indices)
     for symptom in disturbances where !symptom.isTrigger {
-      add(symptom, to: home(of: symptom, in: drafts), in: &drafts)
+      recent.removeAll { drafts[$0].serviceEnd.map { $0 + max(1, quietPeriod) < symptom.start } ?? false }
+      let index = home(of: symptom, among: recent, in: drafts)
+      if index == nil { recent.append(drafts.count) }
+      add(symptom, to: index, in: &drafts)
     }
     let outages = Set(disturbances.filter { $0.kind == .client }.map(\.window))
     for index in drafts.indices { drafts[index].assignedOutages = outages }
@@ -30,24 +35,25 @@ struct Segmentation {
   /// Adds a problem to the incident at an index, or begins a new one with it.
   private func add(_ disturbance: Disturbance, to index: Int?, in drafts: inout [IncidentDraft]) {
     guard let index else {
-      return drafts.append(IncidentDraft(disturbances: [disturbance], serviceEnd: serviceEnd(of: disturbance)))
+      return drafts.append(IncidentDraft(disturbance, serviceEnd: serviceEnd(of: disturbance)))
     }
-    drafts[index].disturbances.append(disturbance)
+    drafts[index].add(disturbance)
     guard !disturbance.isReplicas || drafts[index].isReplicaOnly, let end = drafts[index].serviceEnd else { return }
     drafts[index].serviceEnd = serviceEnd(of: disturbance).map { max(end, $0) }
   }
 
   /// The incident that a symptom belongs to: one at the same time, else one that ended within the quiet period.
-  private func home(of symptom: Disturbance, in drafts: [IncidentDraft]) -> Int? {
+  private func home(of symptom: Disturbance, among recent: [Int], in drafts: [IncidentDraft]) -> Int? {
     func isDuring(_ draft: IncidentDraft) -> Bool {
       let span = Window(from: draft.start - 3, to: draft.serviceEnd?.advanced(bySeconds: 1))
       return span.overlaps(symptom.window) && mayHold(draft, symptom)
     }
     // Of two incidents, the earlier one has the symptoms that began before the later one.
-    return drafts.lastIndex { $0.start - 3 <= symptom.start && isDuring($0) } ?? drafts.lastIndex(where: isDuring)
-      ?? drafts.lastIndex { draft in
-        guard let end = draft.serviceEnd else { return false }
-        return symptom.start >= end && symptom.start <= end + quietPeriod && mayHold(draft, symptom)
+    return recent.last { drafts[$0].start - 3 <= symptom.start && isDuring(drafts[$0]) }
+      ?? recent.last { isDuring(drafts[$0]) }
+      ?? recent.last { index in
+        guard let end = drafts[index].serviceEnd else { return false }
+        return symptom.start >= end && symptom.start <= end + quietPeriod && mayHold(drafts[index], symptom)
       }
   }
 
@@ -115,7 +121,8 @@ struct Segmentation {
   }
 
   private func isRepetition(_ disturbance: Disturbance, of draft: IncidentDraft) -> Bool {
-    disturbance.change == nil && draft.all(disturbance.kind).contains { $0.member == disturbance.member }
+    disturbance.change == nil
+      && draft.disturbances.contains { $0.kind == disturbance.kind && $0.member == disturbance.member }
   }
 
   /// When clients could work again after a problem: by their own lines, else when the problem was solved.
