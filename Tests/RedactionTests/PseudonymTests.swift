@@ -20,6 +20,14 @@ struct PseudonymTests {
     #expect(redactor.redacted(lines[2]) == "slot node_1, acme-db10 and node-1")
   }
 
+  @Test(
+    "A name is replaced after a colour or an escape",
+    arguments: ["\u{1B}[36m", "\u{1B}[1;36m", #"\n"#, #"\u003e"#]
+  )
+  func escaped(_ lead: String) {
+    #expect(Self.redactor(["host=acme"], hidden: [.names]).redacted(lead + "acme |") == lead + "node-1 |")
+  }
+
   @Test("Common words are no names")
   func generic() {
     let line = "user=postgres host=localhost dbname=postgres at 127.0.0.1 and ::1"

@@ -1,7 +1,7 @@
 enum AddressScanner {
   /// The IP address that begins at `index`; nil also for addresses that every machine has, such as 127.0.0.1.
   static func address(in text: ByteText, at index: Int) -> Range<Int>? {
-    guard text.at(index - 1) != .dot, index == 0 || !ByteText.isWord(text[index - 1]) else { return nil }
+    guard text.at(index - 1) != .dot, !text.followsWord(index) else { return nil }
     guard let end = endOfIPv4(text, from: index) ?? endOfIPv6(text, from: index) else { return nil }
     return isGeneric(text.text(index..<end)) ? nil : index..<end
   }

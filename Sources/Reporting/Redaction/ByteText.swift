@@ -15,7 +15,18 @@ struct ByteText {
 
   /// Whether a word may begin or end at `index`.
   func isBoundary(_ index: Int) -> Bool {
-    index <= 0 || index >= count || !Self.isWord(bytes[index - 1]) || !Self.isWord(bytes[index])
+    index <= 0 || index >= count || !Self.isWord(bytes[index]) || !followsWord(index)
+  }
+
+  /// Whether a word stands before `index`; the letters of a colour (`ESC[36m`) or an escape (`\n`) are none.
+  func followsWord(_ index: Int) -> Bool {
+    guard Self.isWord(at(index - 1)) else { return false }
+    if at(index - 2) == .backslash, "nrt".utf8.contains(bytes[index - 1]) { return false }
+    if at(index - 6) == .backslash, has("u00", at: index - 5) { return false }
+    guard bytes[index - 1] == UInt8(ascii: "m"), Self.isDigit(at(index - 2)) else { return true }
+    var start = index - 2
+    while Self.isDigit(at(start)) || at(start) == UInt8(ascii: ";") { start -= 1 }
+    return at(start) != UInt8(ascii: "[")
   }
 
   /// Whether the lower-case text `needle` is at `index`, ignoring case.
