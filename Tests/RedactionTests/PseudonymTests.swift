@@ -38,6 +38,9 @@ struct PseudonymTests {
     "Addresses are replaced by ones reserved for documentation and tests",
     arguments: [
       ("10.20.30.40:5432", "240.0.0.1:5432"), ("fe80::1a2b", "2001:db8::1"), ("from 10.20.30.40.", "from 240.0.0.1."),
+      ("fd00::8:44418", "2001:db8::1:44418"), ("fd00::7:5432", "2001:db8::1:5432"),
+      ("fd00:1:2:3:a:b:c:d:7000", "2001:db8::1:7000"), ("[fd00::7:5432]:80", "[2001:db8::1]:80"),
+      ("host=::ffff:172.31.77.88", "host=::ffff:240.0.0.1"),
     ]
   )
   func addresses(_ text: String, _ expected: String) {

@@ -6,9 +6,11 @@ enum AddressScanner {
     return isGeneric(text.text(index..<end)) ? nil : index..<end
   }
 
+  /// Whether the text is an address, with or without a port.
   static func isAddress(_ text: String) -> Bool {
     let bytes = ByteText(text)
-    return (endOfIPv4(bytes, from: 0) ?? endOfIPv6(bytes, from: 0)) == bytes.count
+    guard let end = endOfIPv4(bytes, from: 0) ?? endOfIPv6(bytes, from: 0) else { return false }
+    return end == bytes.count || bytes[end] == .colon
   }
 
   private static func endOfIPv4(_ text: ByteText, from start: Int) -> Int? {
@@ -38,12 +40,12 @@ enum AddressScanner {
     var index = start
     var groups = 0
     var hasGap = false
-    while index < text.count, groups <= 8 {
+    while index < text.count {
       if text[index] == .colon, text.at(index + 1) == .colon {
         guard !hasGap else { return nil }
         hasGap = true
         index += 2
-      } else if text[index] == .colon, groups > 0, ByteText.isHexadecimal(text.at(index + 1)) {
+      } else if text[index] == .colon, (1..<(hasGap ? 7 : 8)).contains(groups), isGroup(text, at: index + 1) {
         index += 1
       } else if ByteText.isHexadecimal(text[index]), index == start || text[index - 1] == .colon {
         let first = index
@@ -57,7 +59,19 @@ enum AddressScanner {
     return index
   }
 
+  /// Whether a group follows, and not a port or an IPv4 address, which PgBouncer and HAProxy append without brackets.
+  private static func isGroup(_ text: ByteText, at start: Int) -> Bool {
+    var end = start
+    while end < start + 5, ByteText.isHexadecimal(text.at(end)) { end += 1 }
+    guard (1...4).contains(end - start), endOfIPv4(text, from: start) == nil else { return false }
+    let isInside = text.at(end) == UInt8(ascii: "]") || text.at(end) == .colon && ByteText.isWord(text.at(end + 1))
+    return isInside || !ports.contains { text.has($0, at: start) }
+  }
+
+  /// A port of four digits looks like a group, so only the usual ones are told apart.
+  private static let ports: [StaticString] = ["5432", "5433", "6432", "8008", "2379", "2380", "5000", "5001"]
+
   private static func isGeneric(_ address: String) -> Bool {
-    address.hasPrefix("127.") || ["0.0.0.0", "255.255.255.255", "::", "::1"].contains(address)
+    address.hasPrefix("127.") || ["0.0.0.0", "255.255.255.255", "::", "::1", "::ffff"].contains(address)
   }
 }
