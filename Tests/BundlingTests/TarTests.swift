@@ -80,12 +80,12 @@ struct CasePathTests {
   @Test("With names hidden, unknown names of files and folders are replaced")
   func hidden() {
     let names = CasePaths.names(
-      of: ["/home/alice/acme/pg1.log.gz", "acme.log", "logs/haproxy-2.log"],
+      of: ["/home/alice/acme/pg1.log.gz", "acme.log", "logs/haproxy-2.log", "acme-pg1/postgresql.acme.log"],
       hidesUnknown: true
     ) {
       $0.replacing("pg1", with: "node-1")
     }
-    #expect(names == ["folder/folder/node-1.log.gz", "log.log", "logs/haproxy-2.log"])
+    #expect(names == ["folder/folder/node-1.log.gz", "log.log", "logs/haproxy-2.log", "x-node-1/postgresql.x.log"])
   }
 }
 

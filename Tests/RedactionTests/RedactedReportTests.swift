@@ -9,6 +9,14 @@ import TestSupport
 
 @Suite("Redacted reports")
 struct RedactedReportTests {
+  @Test("The name of a source may have blanks")
+  func blanks() throws {
+    var report = try Self.report(on: try Self.files(of: "healthy"))
+    report.input.sources[0].name = "Acme Bank lb"
+    let redactor = Redactor(plan: RedactionPlan(hidden: [.names]), for: report)
+    #expect(!redactor.redacted(report).input.sources[0].name.contains("Acme"))
+  }
+
   @Test(
     "A redacted report equals the report on the redacted log",
     arguments: ["seed-failover", "switchover", "healthy", "paused-cluster", "postmaster-killed"],

@@ -15,12 +15,30 @@ public enum CasePaths {
       let kept = parts.suffix(3).enumerated().map { index, part in
         let isFile = index == min(parts.count, 3) - 1
         let renamed = rename(part)
-        return hidesUnknown && renamed == part ? hidden(part, isFile: isFile) : renamed
+        guard hidesUnknown else { return renamed }
+        return hidingWords(of: part, in: renamed == part ? hidden(part, isFile: isFile) : renamed)
       }
       let name = kept.isEmpty ? "stdin" : kept.joined(separator: "/")
       let names = (1...).lazy.map { $0 == 1 ? name : "copy\($0)/\(name)" }
       return names.first { taken.insert($0).inserted } ?? name
     }
+  }
+
+  /// Replaces by `x` the words of a name that its pseudonyms have left, unless every installation has them.
+  static func hidingWords(of original: String, in renamed: String) -> String {
+    let isSeparator = { (character: Character) in !character.isLetter && !character.isNumber }
+    let own = Set(original.split(whereSeparator: isSeparator).filter { !isCommon($0) })
+    let words = renamed.split(omittingEmptySubsequences: false, whereSeparator: isSeparator)
+    return words.map { (own.contains($0) ? "x" : String($0)) + renamed[$0.endIndex...].prefix(1) }.joined()
+  }
+
+  /// The ids of pods and containers count as common, because their logs are recognised by them.
+  private static func isCommon(_ word: Substring) -> Bool {
+    let letters = word.lowercased().prefix { $0.isLetter }
+    if word.count >= 4, word.allSatisfy(\.isHexDigit), letters.count < word.count { return true }
+    guard word.dropFirst(letters.count).allSatisfy(\.isNumber) else { return false }
+    return [common, Pseudonyms.fileEndings].contains { $0.contains(String(letters)) }
+      || GenericWords.contains(String(letters))
   }
 
   /// Hides a part that a person may have chosen.

@@ -106,7 +106,7 @@ public struct NameCollector: Sendable {
 
   /// Also adds the host name without its domain.
   private mutating func addName(_ name: String, _ kind: NameKind) {
-    guard !AddressScanner.isAddress(name), name.utf8.allSatisfy({ $0 > 0x20 && $0 != UInt8(ascii: "*") }) else {
+    guard !AddressScanner.isAddress(name), name.utf8.allSatisfy({ $0 >= 0x20 && $0 != UInt8(ascii: "*") }) else {
       return
     }
     add(name, as: kind)

@@ -76,7 +76,7 @@ struct Pseudonyms {
     return fileEndings.contains(text.text(last)) ? start : end
   }
 
-  private static let fileEndings: Set<String> = [
+  static let fileEndings: Set<String> = [
     "log", "gz", "zst", "json", "jsonl", "csv", "txt", "out", "err", "conf", "yml", "yaml", "py", "go", "c", "history",
     "service", "pid", "old", "backup", "sql", "example",
   ]
@@ -152,7 +152,8 @@ struct Pseudonyms {
 
   /// Folders may identify somebody, so only the redacted file name is kept.
   private func pseudonym(ofPath path: String) -> String {
-    replacingNames(in: String(path.split(separator: "/").last ?? "log"))
+    let file = String(path.split(separator: "/").last ?? "log")
+    return CasePaths.hidingWords(of: file, in: replacingNames(in: file))
   }
 
   private mutating func add(_ name: String, _ pseudonym: String) {
