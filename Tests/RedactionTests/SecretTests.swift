@@ -15,6 +15,9 @@ struct SecretTests {
       "{\"user\":\"app\",\"password\":\"s3cr3t\"}", "{\\\"password\\\": \\\"s3cr3t\\\"}", "Authorization: Basic s3cr3t",
       "headers={'Authorization': 'Bearer s3cr3t'}", "client_secret=s3cr3t&x=1", "api_key: s3cr3t",
       "X-Consul-Token: s3cr3t", "{\"access_token\":\"s3cr3t\"}",
+      "password=ab,s3cr3t host=pg1", "password=)s3cr3t", #"password=ab\ s3cr3t"#, "postgres://rep:ab/s3cr3t@pg1/x",
+      "pgbackrest --repo1-cipher-pass=s3cr3t", "AZURE_STORAGE_KEY=s3cr3t wal-g", "wal-g --password s3cr3t",
+      "sshpass -p s3cr3t scp",
       "ALTER ROLE app PASSWORD 's3cr3t'", "CREATE USER app WITH PASSWORD E's3\\'cr3t'",
     ]
   )
@@ -79,6 +82,7 @@ struct SecretTests {
       "STATEMENT:  START_REPLICATION SLOT \"pg2\" 0/3000000 TIMELINE 2",
       "[21:57:23] WRITE: ID=201, Data='Test data #76'",
       "Server postgres_primary/pg1 is DOWN, reason: Layer4 timeout, check duration: 3003ms.",
+      "pg_basebackup --no-password pg1", "GET http://pg1:8008/a@b",
       "GET http://pg1:8008/patroni (timed out)", "checkpoint complete: wrote 5 buffers (0.0%)",
     ]
   )

@@ -97,6 +97,10 @@ struct ByteText {
 
 extension UInt8 {
   static let blank = UInt8(ascii: " ")
+  static let tab = UInt8(ascii: "\t")
+  static let lineFeed = UInt8(ascii: "\n")
+  static let comma = UInt8(ascii: ",")
+  static let hyphen = UInt8(ascii: "-")
   static let quote = UInt8(ascii: "\"")
   static let apostrophe = UInt8(ascii: "'")
   static let slash = UInt8(ascii: "/")

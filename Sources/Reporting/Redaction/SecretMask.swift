@@ -4,20 +4,22 @@ enum SecretMask {
     var replacements: [Replacement] = []
     var index = 0
     while let keyword = KeywordFinder.all.firstIndex(in: text, from: index) {
-      guard let range = secret(in: text, at: keyword), !range.isEmpty else {
-        index = keyword + 1
-        continue
-      }
-      if !text.has("[hidden]", at: range.lowerBound) {
-        replacements.append(Replacement(range: range, replacement: "[hidden]"))
-      }
-      index = range.upperBound
+      index = mask(text, at: keyword, into: &replacements) ?? keyword + 1
     }
     return replacements
   }
 
+  /// Hides the secret at a keyword, and returns where it ends.
+  static func mask(_ text: ByteText, at keyword: Int, into replacements: inout [Replacement]) -> Int? {
+    guard let range = secret(in: text, at: keyword), !range.isEmpty else { return nil }
+    if !text.has("[hidden]", at: range.lowerBound) {
+      replacements.append(Replacement(range: range, replacement: "[hidden]"))
+    }
+    return range.upperBound
+  }
+
   /// Words that precede a secret, or begin it.
-  static let keywords: [StaticString] = keys + ["://", "scram-sha-256$", "md5"]
+  static let keywords: [StaticString] = keys + leads + ["://", "scram-sha-256$", "md5"]
 
   private static func secret(in text: ByteText, at index: Int) -> Range<Int>? {
     text[index] == .colon
@@ -27,6 +29,9 @@ enum SecretMask {
   // MARK: - Settings: password=…, "token": "…", Authorization: …
 
   private static func value(in text: ByteText, at index: Int) -> Range<Int>? {
+    if let lead = leads.first(where: { text.has($0, at: index) }) {
+      return extent(in: text, from: index + lead.utf8CodeUnitCount)
+    }
     guard let key = keys.first(where: { text.has($0, at: index) }) else { return nil }
     let isHeader = text.has("authorization", at: index)
     var place = index + key.utf8CodeUnitCount
@@ -37,11 +42,26 @@ enum SecretMask {
     if quotes.contains(text.at(place)) { place += 1 }
     place = text.skipping([.blank], from: place)
     let mark = text.at(place)
-    guard mark == .equals || mark == .colon else { return nil }
+    guard mark == .equals || mark == .colon else {
+      let isArgument = place == index + key.utf8CodeUnitCount + 1 && text.at(place - 1) == .blank && mark != .hyphen
+      return isArgument && isOption(text, endingAt: index) ? extent(in: text, from: place) : nil
+    }
     place = text.skipping([.blank], from: place + 1)
     guard mark == .equals || isQuotedKey || isHeader || text.at(place - 1) == .blank else { return nil }
-    return extent(in: text, from: place, isHeader: isHeader)
+    return extent(in: text, from: place, ends: isHeader ? quotes + [.lineFeed] : isQuotedKey ? valueEnds : nil)
   }
+
+  /// Whether the key at `index` ends an option that takes a value, such as `--password` or `--db-password`.
+  private static func isOption(_ text: ByteText, endingAt index: Int) -> Bool {
+    var start = index
+    while index - start < maxKeyLength, ByteText.isWord(text.at(start - 1)) || text.at(start - 1) == .hyphen {
+      start -= 1
+    }
+    return text.has("--", at: start) && !text.has("--no-", at: start)
+  }
+
+  /// The secret follows these directly; as keys they would match too many other words.
+  private static let leads: [StaticString] = ["_key=", "-key=", "_pass=", "-pass=", "sshpass -p "]
 
   private static let keys: [StaticString] = [
     "password", "passphrase", "passwd", "pwd", "secret", "token", "api_key", "api-key", "apikey", "access_key",
@@ -49,7 +69,7 @@ enum SecretMask {
   ]
 
   /// The value, without its quotes.
-  private static func extent(in text: ByteText, from start: Int, isHeader: Bool) -> Range<Int> {
+  private static func extent(in text: ByteText, from start: Int, ends: [UInt8]? = nil) -> Range<Int> {
     var place = start
     if text.has("[hidden]", at: place) { return place..<place }
     if text.at(place) == .backslash, quotes.contains(text.at(place + 1)) { place += 1 }
@@ -63,18 +83,37 @@ enum SecretMask {
       let isEscaped = place > start && end > place + 1 && text.at(end - 1) == .backslash
       return place + 1..<max(place + 1, min(text.count, isEscaped ? end - 1 : end))
     }
-    return start..<text.upTo(isHeader ? quotes : valueEnds, from: start)
+    return start..<(ends.map { text.upTo($0, from: start) } ?? endOfWord(in: text, from: start))
+  }
+
+  /// For libpq and the shell only a blank ends a value; quotes and punctuation at its end belong to the message.
+  private static func endOfWord(in text: ByteText, from start: Int) -> Int {
+    var end = start
+    while text.at(end) > .blank {
+      if quotes.contains(text[end]), !ByteText.isWord(text.at(end + 1)) { break }
+      end += text[end] == .backslash && text.at(end + 1) == .blank ? 2 : 1
+    }
+    while end > start + 1, text[end - 1] == .backslash || closers.contains(text[end - 1]) { end -= 1 }
+    return end
   }
 
   // MARK: - postgres://user:password@host
 
-  private static func password(ofAddressIn text: ByteText, at index: Int) -> Range<Int>? {
+  /// The password of the URL that has `://` at `index`; it may contain slashes.
+  static func password(ofAddressIn text: ByteText, at index: Int) -> Range<Int>? {
     guard text.has("//", at: index + 1) else { return nil }
-    let authority = index + 3..<text.upTo(authorityEnds, from: index + 3, within: maxAuthorityLength)
-    guard let at = authority.last(where: { text[$0] == .at }),
-      let colon = authority.first(where: { text[$0] == .colon }), colon < at
+    let url = index + 3..<text.upTo(urlEnds, from: index + 3, within: maxAuthorityLength)
+    guard let first = url.first(where: { text[$0] == .at }), let colon = url.first(where: { text[$0] == .colon }),
+      colon < first
     else { return nil }
-    return colon + 1..<at
+    if let slash = (url.lowerBound..<first).first(where: { text[$0] == .slash }) {
+      // After a host or a port, the slash begins a path.
+      let afterDigits = text.skipping(Array("0123456789".utf8), from: colon + 1)
+      let isPort = afterDigits == slash || text[afterDigits] == .comma
+      guard colon < slash, !isPort, text[url.lowerBound] != UInt8(ascii: "[") else { return nil }
+    }
+    let host = first..<text.upTo([.slash], from: first, within: url.upperBound - first)
+    return colon + 1..<(host.last { text[$0] == .at } ?? first)
   }
 
   // MARK: - Hashes of passwords as pg_authid holds them
@@ -94,6 +133,7 @@ enum SecretMask {
   private static let maxAuthorityLength = 1_024
 
   private static let quotes: [UInt8] = [.apostrophe, .quote]
-  private static let valueEnds = Array(" \t,;&\"')}]".utf8)
-  private static let authorityEnds = Array(" \"'/>".utf8)
+  private static let valueEnds = Array(" \t\r\n,;&\"')}]".utf8)
+  private static let closers = Array(",;)}]".utf8)
+  private static let urlEnds = Array(" \n\"'>".utf8)
 }
