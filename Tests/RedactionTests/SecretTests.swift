@@ -45,6 +45,14 @@ struct SecretTests {
         "LOG:  statement: SELECT * FROM t1 WHERE a = ? AND b = $1"
       ),
       ("{\"statement\":\"UPDATE t SET a = '4711'\",\"pid\":12}", "{\"statement\":\"UPDATE t SET a = '?'\",\"pid\":12}"),
+      ("STATEMENT:  SET app.key = '4711'", "STATEMENT:  SET app.key = '?'"),
+      ("LOG:  execute <unnamed>: call pay('4711')", "LOG:  execute <unnamed>: call pay('?')"),
+      ("DETAIL:  Key (lower(a::text))=(4711) already exists.", "DETAIL:  Key (lower(a::text))=(?) already exists."),
+      (#"CONTEXT:  COPY people, line 3: "4711,x""#, #"CONTEXT:  COPY people, line 3: "?""#),
+      ("CONTEXT:  unnamed portal parameter $1 = '4711'", "CONTEXT:  unnamed portal parameter $1 = '?'"),
+      (#"{"log":"STATEMENT:  SET a = 1\n","time":"21:57"}"#, #"{"log":"STATEMENT:  SET a = ?\n","time":"21:57"}"#),
+      (#"{"statement":"\nSET \"a\" = 'x'","pid":1}"#, #"{"statement":"\nSET \"a\" = '?'","pid":1}"#),
+      (#"1,"to ""PGPASSWORD=""4711"" x""",2"#, #"1,"to ""PGPASSWORD=""[hidden]"" x""",2"#),
       ("QUERY:  SELECT f($x$4711$x$)", "QUERY:  SELECT f('?')"),
       ("DETAIL:  Key (email)=(4711@x.org) already exists.", "DETAIL:  Key (email)=(?) already exists."),
       ("DETAIL:  Failing row contains (4711, x, null).", "DETAIL:  Failing row contains (?)."),
@@ -106,6 +114,32 @@ struct SecretTests {
       _ = Redactor(plan: RedactionPlan(hidden: Set(Redactable.allCases)), names: names).redacted(text)
     }
     #expect(time < .seconds(120))
+  }
+
+  private static let csvHead = #"2026-01-02 03:04:05.678 UTC,,,57,,6a.39,1,,,3/0,0,ERROR,57014,"canceled",,,,,,"#
+
+  @Test(
+    "A statement goes on in the next lines",
+    arguments: [
+      (
+        ["STATEMENT:  UPDATE t -- don't", "\tSET a = 'x", "\ty', b = 7", "FATAL:  no 1", "\tport 5432"],
+        ["STATEMENT:  UPDATE t -- don'?'", "\tSET a = '?'", "\t'?', b = ?", "FATAL:  no 1", "\tport 5432"]
+      ),
+      (
+        ["db-1 | STATEMENT:  SET a", "db-2 | \tport 5432", "db-1 | \t= 7"],
+        ["db-1 | STATEMENT:  SET a", "db-2 | \tport 5432", "db-1 | \t= ?"]
+      ),
+      (
+        [#"{"log":"STATEMENT:  SET a\n"}"#, #"{"log":"\t= 7\n","n":1}"#],
+        [#"{"log":"STATEMENT:  SET a\n"}"#, #"{"log":"\t= ?\n","n":1}"#]
+      ),
+      ([csvHead + "\"SET a", #"= 7",,,"x",0"#], [csvHead + "\"SET a", #"= ?",,,"x",0"#]),
+    ]
+  )
+  func continued(_ lines: [String], _ expected: [String]) {
+    var log = LogRedactor(Self.redactor)
+    let redacted = lines.map { log.redacted($0) }
+    #expect(redacted == expected)
   }
 
   @Test("--show-secrets shows them")

@@ -4,17 +4,20 @@
 struct KeywordFinder: Sendable {
   static let all = KeywordFinder(SecretMask.keywords + StatementMask.keywords)
 
-  private let words: [StaticString]
-  /// Indexed by the lower five bits of three letters, which are the same for `p` and `P`.
-  private var prefixes = [Bool](repeating: false, count: 1 << 15)
+  /// The words that share a prefix; the first group is empty.
+  private var groups: [[StaticString]] = [[]]
+  /// The group for the lower five bits of three letters, which are the same for `p` and `P`.
+  private var prefixes = [UInt8](repeating: 0, count: 1 << 15)
 
   private init(_ words: [StaticString]) {
-    self.words = words
     for word in words {
-      word.withUTF8Buffer { letters in
-        precondition(letters.count >= 3, "a shorter word would not be found")
-        prefixes[letters.prefix(3).reduce(0, Self.added)] = true
+      precondition(word.utf8CodeUnitCount >= 3, "a shorter word would not be found")
+      let prefix = word.withUTF8Buffer { $0.prefix(3).reduce(0, Self.added) }
+      if prefixes[prefix] == 0 {
+        prefixes[prefix] = UInt8(groups.count)
+        groups.append([])
       }
+      groups[Int(prefixes[prefix])].append(word)
     }
   }
 
@@ -35,7 +38,8 @@ struct KeywordFinder: Sendable {
       var index = start
       while index < bytes.count {
         letters = Self.added(letters, bytes[index])
-        if prefixes[letters], index >= start + 2, words.contains(where: { ByteText.has($0, bytes, at: index - 2) }) {
+        let group = Int(prefixes[letters])
+        if group != 0, index >= start + 2, groups[group].contains(where: { ByteText.has($0, bytes, at: index - 2) }) {
           return index - 2
         }
         index += 1

@@ -1,3 +1,32 @@
+/// Redacts the lines of one log in their order, since a statement may have several.
+public struct LogRedactor {
+  private let redactor: Redactor
+  /// By the service of Docker Compose, whose lines are mixed with those of the others.
+  private var statements: [ArraySlice<UInt8>: StatementMask.Open] = [:]
+  private var openColumn: Int?
+
+  public init(_ redactor: Redactor) { self.redactor = redactor }
+
+  public mutating func redacted(_ line: String) -> String {
+    let text = ByteText(line)
+    let isCSV = openColumn != nil || QuotedField.isCSVLog(text)
+    guard isCSV || !statements.isEmpty || redactor.mayChange(line) else { return line }
+    let service = isCSV ? [] : Self.service(of: text)
+    let redacted = redactor.redacted(text, statement: &statements[service], openColumn: openColumn)
+    // Behind a collector's prefix, the next line would not begin within the column.
+    guard openColumn != nil || isCSV && text.at(23) == .blank && text.at(19) == .dot else { return redacted }
+    let last = QuotedField.all(in: text, openColumn: openColumn).last
+    openColumn = last?.range.upperBound == text.count ? last?.column : nil
+    if openColumn == nil { statements[service] = nil }
+    return redacted
+  }
+
+  private static func service(of line: ByteText) -> ArraySlice<UInt8> {
+    let end = line.upTo([.blank, .tab, .quote], from: 0, within: 128)
+    return line.at(line.skipping([.blank], from: end)) == UInt8(ascii: "|") ? line.bytes[..<end] : []
+  }
+}
+
 extension Redactor {
   /// The line with its service name of Docker Compose in a column of this width.
   public static func aligned(_ line: String, width: Int) -> String {

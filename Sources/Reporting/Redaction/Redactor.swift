@@ -16,12 +16,23 @@ public struct Redactor: Sendable {
 
   public func redacted(_ text: String) -> String {
     guard mayChange(text) else { return text }
-    var bytes = ByteText(text)
-    if !plan.showsSecrets { bytes.replace(SecretMask.replacements(in: bytes)) }
+    var open: StatementMask.Open?
+    return redacted(ByteText(text), statement: &open, openColumn: nil)
+  }
+
+  /// Redacts a line that may go on with the statement, or the column of csvlog, of the line before.
+  func redacted(_ line: ByteText, statement: inout StatementMask.Open?, openColumn: Int?) -> String {
+    var line = line
     if !plan.showsSecrets || plan.hidden.contains(.sql) {
-      bytes.replace(StatementMask(hidesStatements: plan.hidden.contains(.sql)).replacements(in: bytes))
+      var mask = StatementMask(hidesStatements: plan.hidden.contains(.sql), previous: statement)
+      line.replace(mask.replacements(inLine: line, openColumn: openColumn))
+      statement = mask.open
     }
-    return renamed(bytes.text)
+    if !plan.showsSecrets {
+      var mask = SecretMask()
+      line.replace(mask.replacements(in: line, openColumn: openColumn))
+    }
+    return renamed(line.text)
   }
 
   /// Replaces names only.

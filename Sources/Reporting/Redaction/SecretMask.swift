@@ -1,17 +1,9 @@
 /// Finds passwords, password hashes and tokens.
-enum SecretMask {
-  static func replacements(in text: ByteText) -> [Replacement] {
-    var replacements: [Replacement] = []
-    var index = 0
-    while let keyword = KeywordFinder.all.firstIndex(in: text, from: index) {
-      index = mask(text, at: keyword, into: &replacements) ?? keyword + 1
-    }
-    return replacements
-  }
+struct SecretMask: Mask {
+  func replacements(inWhole field: QuotedField, of text: ByteText) -> [Replacement]? { nil }
 
-  /// Hides the secret at a keyword, and returns where it ends.
-  static func mask(_ text: ByteText, at keyword: Int, into replacements: inout [Replacement]) -> Int? {
-    guard let range = secret(in: text, at: keyword), !range.isEmpty else { return nil }
+  func mask(_ text: ByteText, at keyword: Int, into replacements: inout [Replacement]) -> Int? {
+    guard let range = Self.secret(in: text, at: keyword), !range.isEmpty else { return nil }
     if !text.has("[hidden]", at: range.lowerBound) {
       replacements.append(Replacement(range: range, replacement: "[hidden]"))
     }

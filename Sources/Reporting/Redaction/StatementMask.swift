@@ -3,34 +3,78 @@
 /// PostgreSQL prints statements after `STATEMENT:` (also translated), `statement:`, `execute …:` and `QUERY:`, and in
 /// csvlog and jsonlog (`src/backend/utils/error/elog.c`, `src/backend/tcop/postgres.c`). Some details have values, too
 /// (`Key (…)=(…)`, `Failing row contains (…)`, `parameters: $1 = …`).
-struct StatementMask {
-  /// Whether to hide whole statements or only their literals.
-  let hidesStatements: Bool
-
-  func replacements(in text: ByteText) -> [Replacement] {
-    var replacements: [Replacement] = []
-    var index = 0
-    while let keyword = KeywordFinder.all.firstIndex(in: text, from: index) {
-      if let value = Self.value(in: text, at: keyword) {
-        if !value.isEmpty { replacements.append(Replacement(range: value, replacement: "?")) }
-        index = value.upperBound
-      } else if text.has("parameters: $", at: keyword) {
-        return replacements + literals(of: keyword + 12..<text.count, in: text)
-      } else if let statement = statement(in: text, at: keyword) {
-        replacements += hidesStatements ? whole(statement, in: text) : literals(of: statement, in: text)
-        index = max(keyword + 1, statement.upperBound)
-      } else {
-        index = keyword + 1
-      }
-    }
-    return replacements
+struct StatementMask: Mask {
+  /// A statement that may go on in the next line.
+  struct Open {
+    /// What began the literal in which the line ended, such as `'`, `e'` or `$tag$`; empty outside of literals.
+    var quote: [UInt8] = []
   }
 
-  /// Words that begin a statement or precede a value.
+  /// Whether to hide whole statements or only their literals.
+  let hidesStatements: Bool
+  /// What the line before left open.
+  var previous: Open?
+  /// Whether the line begins within a column of csvlog.
+  var beginsInColumn = false
+  /// What this line leaves open.
+  var open: Open?
+
+  mutating func replacements(inLine text: ByteText, openColumn: Int?) -> [Replacement] {
+    beginsInColumn = openColumn != nil && !QuotedField.isCSVLog(text)
+    return (beginsInColumn ? nil : continuation(in: text)) ?? replacements(in: text, openColumn: openColumn)
+  }
+
+  mutating func mask(_ text: ByteText, at keyword: Int, into replacements: inout [Replacement]) -> Int? {
+    if let value = Self.value(in: text, at: keyword) {
+      if !value.isEmpty { replacements.append(Replacement(range: value, replacement: "?")) }
+      return value.upperBound
+    }
+    if text.has("parameters: $", at: keyword) || text.has("parameter $", at: keyword) {
+      let (found, rest) = Self.literals(of: Self.rest(of: text, from: keyword), in: text)
+      replacements += found
+      open = rest.quote.isEmpty ? nil : rest
+      return text.count
+    }
+    if let start = Self.endOfLabel(in: text, at: keyword) {
+      replacements += statement(in: text, from: start)
+      return text.count
+    }
+    guard !text.followsWord(keyword), Self.beginsStatement(text, at: keyword) else { return nil }
+    let range = Self.quoted(in: text, from: keyword) ?? Self.rest(of: text, from: keyword)
+    replacements += hidesStatements ? Self.whole(range, in: text) : Self.literals(of: range, in: text).replacements
+    return range.upperBound
+  }
+
+  mutating func replacements(inWhole field: QuotedField, of text: ByteText) -> [Replacement]? {
+    if beginsInColumn, field.range.lowerBound == 0, let previous {
+      return field.replacements(in: text) { statement(in: $0, from: 0, after: previous) }
+    }
+    // A statement in csvlog ends with its column.
+    if field.column != nil { open = nil }
+    if ["statement", "query", "internal_query"].contains(field.name(in: text)) {
+      return field.replacements(in: text) { statement(in: $0, from: 0) }
+    }
+    guard previous != nil, field.hasEscapes(in: text) else { return nil }
+    let found = field.replacements(in: text) { continuation(in: $0) ?? [] }
+    return found.isEmpty ? nil : found
+  }
+
+  /// Words that begin a statement or precede a value; `,,,` and the keys let csvlog and jsonlog pass the first check.
   static let keywords: [StaticString] =
-    verbs + calls + [
-      "select ", "update ", "copy ", "key (", "failing row contains (", "parameters: $", "invalid input ",
+    verbs + calls + labels + namedLabels + [
+      "select ", "update ", "copy ", "key (", "failing row contains (", "parameters: $", "parameter $",
+      "invalid input ",
+      "statement: ", ",,,", "statement\"", "statement\\", "query\"", "query\\",
     ]
+
+  /// Whatever follows these is a statement.
+  private static let labels: [StaticString] = [
+    "statement:  ", "query:  ", "process was running: ", "anweisung:  ", "anfrage:  ", "instruction:  ", "requÊte:  ",
+    "sentencia:  ", "ОПЕРАТОР:  ", "ЗАПРОС:  ", "语句:  ",
+  ]
+
+  /// The name of a prepared statement and a colon follow these.
+  private static let namedLabels: [StaticString] = ["execute ", "ms  parse ", "ms  bind "]
 
   /// Followed by these words, the verbs hardly ever occur in prose.
   private static let verbs: [StaticString] = [
@@ -43,9 +87,44 @@ struct StatementMask {
 
   // MARK: - Statements
 
-  private func statement(in text: ByteText, at index: Int) -> Range<Int>? {
-    guard !ByteText.isWord(text.at(index - 1)), Self.beginsStatement(text, at: index) else { return nil }
-    return index..<Self.end(of: text, from: index)
+  /// Where the statement begins, if PostgreSQL announces one at `index`.
+  private static func endOfLabel(in text: ByteText, at index: Int) -> Int? {
+    if let label = labels.first(where: { text.has($0, at: index) }) { return index + label.utf8CodeUnitCount }
+    // Elsewhere than at the start of a message these words are prose.
+    let beginsMessage =
+      index == 0
+      || ["  ", "log: ", "00000: "].contains { (lead: StaticString) in
+        text.has(lead, at: index - lead.utf8CodeUnitCount)
+      }
+    if text.has("statement: ", at: index) { return beginsMessage || isUpper(text[index + 1]) ? index + 11 : nil }
+    guard beginsMessage || text.has("ms ", at: index), namedLabels.contains(where: { text.has($0, at: index) }) else {
+      return nil
+    }
+    let colon = text.upTo([.colon], from: index, within: 200)
+    return text.has(": ", at: colon) ? colon + 2 : nil
+  }
+
+  /// The rest of a statement, which PostgreSQL indents by a tab (`#011` in syslog) after any prefix of a collector.
+  private mutating func continuation(in text: ByteText) -> [Replacement]? {
+    guard let previous else { return nil }
+    for index in 0..<min(text.count, 256) {
+      if text[index] == .lineFeed || text.has(":  ", at: index) || text.has("{\"", at: index) { break }
+      guard text.at(index - 1) <= .blank || text[index - 1] == .quote else { continue }
+      if text[index] == .tab { return statement(in: text, from: index + 1, after: previous) }
+      if text.has("#011", at: index) { return statement(in: text, from: index + 4, after: previous) }
+    }
+    return nil
+  }
+
+  /// Masks a statement that reaches the end of the text.
+  private mutating func statement(in text: ByteText, from start: Int, after previous: Open? = nil) -> [Replacement] {
+    let range = Self.rest(of: text, from: text.skipping([.blank, .tab, .lineFeed], from: start))
+    // Commands such as START_REPLICATION hold no data, and tell what a standby asked for.
+    let verb = text.firstWord(from: range.lowerBound)
+    if previous == nil, verb.contains(UInt8(ascii: "_")), verb.allSatisfy({ $0 < 0x60 }) { return [] }
+    let (literals, rest) = Self.literals(of: range, in: text, after: previous ?? Open())
+    open = rest
+    return hidesStatements ? Self.whole(range, in: text, keepsVerb: previous == nil) : literals
   }
 
   private static func beginsStatement(_ text: ByteText, at index: Int) -> Bool {
@@ -74,10 +153,17 @@ struct StatementMask {
 
   private static func isUpper(_ byte: UInt8) -> Bool { (0x41...0x5A).contains(byte) }
 
-  /// Where a statement ends: at the closing quote if it is in quotes, else at the end of the line.
-  private static func end(of text: ByteText, from start: Int) -> Int {
-    guard start > 0, text[start - 1] == .quote else { return text.count }
-    return closing(.quote, in: text, start..<text.count, hasEscapes: true) ?? text.count
+  /// The text from `start`, without the end of its line.
+  private static func rest(of text: ByteText, from start: Int) -> Range<Int> {
+    var end = text.count
+    while end > start, "\r\n".utf8.contains(text[end - 1]) { end -= 1 }
+    return start..<end
+  }
+
+  /// A statement that a message quotes.
+  private static func quoted(in text: ByteText, from start: Int) -> Range<Int>? {
+    guard text.at(start - 1) == .quote else { return nil }
+    return closing(.quote, in: text, start..<text.count, hasEscapes: true).map { start..<$0 }
   }
 
   /// The first index with a quotation mark that is not doubled and, where there are escapes, not escaped.
@@ -96,50 +182,69 @@ struct StatementMask {
     return nil
   }
 
-  private func whole(_ statement: Range<Int>, in text: ByteText) -> [Replacement] {
-    let rest = text.upTo([.blank], from: statement.lowerBound)..<statement.upperBound
-    return rest.isEmpty ? [] : [Replacement(range: rest, replacement: " [hidden]")]
+  private static func whole(_ statement: Range<Int>, in text: ByteText, keepsVerb: Bool = true) -> [Replacement] {
+    guard let start = statement.first(where: { !keepsVerb || !ByteText.isLetter(text[$0]) }) else { return [] }
+    let replacement = start == statement.lowerBound ? "[hidden]" : " [hidden]"
+    return [Replacement(range: start..<statement.upperBound, replacement: replacement)]
   }
 
   // MARK: - Literals
 
-  private func literals(of statement: Range<Int>, in text: ByteText) -> [Replacement] {
-    let limit = statement.upperBound
+  private static func literals(of statement: Range<Int>, in text: ByteText, after previous: Open = Open())
+    -> (replacements: [Replacement], open: Open)
+  {
     var replacements: [Replacement] = []
+    var quote = previous.quote
     var index = statement.lowerBound
-    while index < limit {
-      let endOfText =
-        text[index] == .apostrophe
-        ? Self.endOfString(text, from: index, limit: limit) : Self.endOfDollarQuote(text, from: index, limit: limit)
-      if let end = endOfText ?? Self.endOfNumber(text, from: index, limit: limit) {
-        replacements.append(Replacement(range: index..<end, replacement: endOfText == nil ? "?" : "'?'"))
+    // An apostrophe in a comment must not turn the literals after it inside out.
+    var endOfComment = 0
+    while index < statement.upperBound {
+      if quote.isEmpty, index >= endOfComment {
+        endOfComment = Self.endOfComment(text, from: index, limit: statement.upperBound)
+      }
+      let limit = index < endOfComment ? endOfComment : statement.upperBound
+      var content = index
+      if quote.isEmpty { (quote, content) = openingQuote(text, at: index, limit: limit) ?? ([], index) }
+      if !quote.isEmpty {
+        let end = endOfString(text, content..<limit, quote: quote)
+        replacements.append(Replacement(range: index..<(end ?? limit), replacement: "'?'"))
+        if end != nil || index < endOfComment { quote = [] }
+        index = end ?? limit
+      } else if let end = endOfNumber(text, from: index, limit: limit) {
+        replacements.append(Replacement(range: index..<end, replacement: "?"))
         index = end
       } else {
         index += 1
       }
     }
-    return replacements
+    return (replacements, Open(quote: quote))
   }
 
-  /// The index after the closing apostrophe; doubled ones belong to the string, and escaped ones after `E`.
-  private static func endOfString(_ text: ByteText, from start: Int, limit: Int) -> Int {
-    let hasEscapes = ByteText.lowercased(text.at(start - 1)) == UInt8(ascii: "e")
-    return closing(.apostrophe, in: text, start + 1..<limit, hasEscapes: hasEscapes).map { $0 + 1 } ?? limit
+  /// The end of the comment that begins at `start`, or 0.
+  private static func endOfComment(_ text: ByteText, from start: Int, limit: Int) -> Int {
+    if text.has("--", at: start) { return text.upTo([.lineFeed], from: start, within: limit - start) }
+    return text.has("/*", at: start) ? (start..<limit).first { text.has("*/", at: $0) } ?? limit : 0
   }
 
-  /// The index after `$tag$…$tag$`; nil for a parameter such as `$1`.
-  private static func endOfDollarQuote(_ text: ByteText, from start: Int, limit: Int) -> Int? {
+  /// The `'`, `e'` or `$tag$` that begins a string, and the index after it; nil for a parameter such as `$1`.
+  private static func openingQuote(_ text: ByteText, at start: Int, limit: Int) -> ([UInt8], Int)? {
+    if text[start] == .apostrophe {
+      let hasEscapes = text.has("e", at: start - 1) && !text.followsWord(start - 1)
+      return (Array((hasEscapes ? "e'" : "'").utf8), start + 1)
+    }
     guard text[start] == .dollar else { return nil }
     var tagEnd = start + 1
     while tagEnd < limit, ByteText.isWord(text[tagEnd]) { tagEnd += 1 }
     guard tagEnd < limit, text[tagEnd] == .dollar, !ByteText.isDigit(text[start + 1]) else { return nil }
-    let tag = Array(text.bytes[start...tagEnd])
-    var index = tagEnd + 1
-    while index + tag.count <= limit {
-      if text.bytes[index..<index + tag.count].elementsEqual(tag) { return index + tag.count }
-      index += 1
+    return (Array(text.bytes[start...tagEnd]), tagEnd + 1)
+  }
+
+  /// The index after the closing quote; nil if the string goes on.
+  private static func endOfString(_ text: ByteText, _ range: Range<Int>, quote: [UInt8]) -> Int? {
+    guard quote.first == .dollar else {
+      return closing(.apostrophe, in: text, range, hasEscapes: quote.count > 1).map { $0 + 1 }
     }
-    return limit
+    return range.first { text.bytes[$0..<range.upperBound].starts(with: quote) }.map { $0 + quote.count }
   }
 
   private static func endOfNumber(_ text: ByteText, from start: Int, limit: Int) -> Int? {
@@ -156,8 +261,15 @@ struct StatementMask {
   private static func value(in text: ByteText, at index: Int) -> Range<Int>? {
     switch text[index] {
     case UInt8(ascii: "K") where text.has("key (", at: index):
-      let close = text.upTo([UInt8(ascii: ")")], from: index, within: 1_024)
-      return text.has("=(", at: close + 1) ? inParentheses(text, from: close + 3) : nil
+      let close = (index..<min(text.count, index + 1_024)).first { text.has(")=(", at: $0) }
+      return close.map { inParentheses(text, from: $0 + 3) }
+    case UInt8(ascii: "C") where text.has("copy ", at: index):
+      let colon = text.upTo([.colon], from: index, within: 256)
+      guard text.has(": \"", at: colon), hasWord(", line ", in: text, from: index, within: colon - index) else {
+        return nil
+      }
+      return colon
+        + 3..<(text.bytes[(colon + 3)...].lastIndex(of: .quote) ?? rest(of: text, from: colon + 3).upperBound)
     case UInt8(ascii: "F") where text.has("failing row contains (", at: index):
       return inParentheses(text, from: index + 22)
     case UInt8(ascii: "i") where text.has("invalid input ", at: index):
@@ -169,6 +281,6 @@ struct StatementMask {
 
   /// Up to the last closing parenthesis, since values may contain others.
   private static func inParentheses(_ text: ByteText, from start: Int) -> Range<Int> {
-    start..<(text.bytes[start...].lastIndex(of: UInt8(ascii: ")")) ?? text.count)
+    start..<(text.bytes[start...].lastIndex(of: UInt8(ascii: ")")) ?? rest(of: text, from: start).upperBound)
   }
 }

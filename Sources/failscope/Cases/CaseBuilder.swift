@@ -12,6 +12,8 @@ struct CaseBuilder {
   private static let contexts: [Double] = [120, 900, 7200]
   /// Above this many bytes, an excerpt only has to reproduce the incidents, not the whole report.
   private static let largeLogBytes = 16 << 20
+  /// Lines read before each kept range, which may begin in the middle of a statement.
+  private static let leadIn = 200
 
   /// A log: its name in the bundle, and the file to read it from.
   private struct InputFile {
@@ -59,10 +61,7 @@ struct CaseBuilder {
       rename: redactor.renamed
     )
     let logs = try inputs.files.enumerated().map { index, file in
-      var log = CaseBundle.Log(name: names[index], bytes: [])
-      var lines = try file.lines(keeping: selection.ranges)
-      while let part = try lines.next() { Self.add(part, to: &log.bytes, redactor, width: widths[index]) }
-      return log
+      CaseBundle.Log(name: names[index], bytes: try Self.redacted(file, selection, redactor, width: widths[index]))
     }
     let standardInput = inputs.files.firstIndex { $0.name == inputs.standardInput }.map { names[$0] }
     let manifest = CaseManifest(
@@ -158,7 +157,18 @@ struct CaseBuilder {
     return (redactor, services.map { $0.map { redactor.redacted($0).count }.max() })
   }
 
-  private static func add(_ lines: [UInt8], to log: inout [UInt8], _ redactor: Redactor, width: Int?) {
+  private static func redacted(_ file: InputFile, _ selection: Selection, _ redactor: Redactor, width: Int?) throws
+    -> [UInt8]
+  {
+    var lines = try file.lines(keeping: selection.ranges.map { $0.map { $0.lowerBound - leadIn...$0.upperBound } })
+    var kept = LineFilter(keeping: selection.ranges[file.input], first: file.firstLine)
+    var redactor = LogRedactor(redactor)
+    while let part = try lines.next() { kept.take(redacted(part, &redactor, width: width)[...]) }
+    return kept.release(isLast: true)
+  }
+
+  private static func redacted(_ lines: [UInt8], _ redactor: inout LogRedactor, width: Int?) -> [UInt8] {
+    var log: [UInt8] = []
     var end = 0
     for line in lines.split(separator: 0x0A) {
       let text = String(decoding: line, as: UTF8.self)
@@ -168,6 +178,7 @@ struct CaseBuilder {
       end = line.endIndex
     }
     log += lines[end...]
+    return log
   }
 
   private func options(renamedBy redactor: Redactor) -> CaseOptions {
