@@ -28,6 +28,20 @@ struct PseudonymTests {
     #expect(Self.redactor(["host=acme"], hidden: [.names]).redacted(lead + "acme |") == lead + "node-1 |")
   }
 
+  @Test(
+    "Names in the fields of PostgreSQL and Patroni",
+    arguments: [
+      "2026-01-02 03:04:05.678 UTC [58] acme1@acme2 FATAL:  no", "2026-01-02 03:04:05 UTC:acme.org(5):a@b:[7]:LOG:  x",
+      #"2026-01-02 03:04:05.678 UTC,"acme1","acme2",57,"acme3:5000",6a.39,1,,,,0,FATAL,28P01,"for user ""acme4""",,,"#,
+      #"{"remote_host":"acme1","message":"could not translate host name \"acme2\" to address"}"#,
+      #"Got response: {"database_system_identifier": "7711169988564066340", "patroni": {"scope": "acme"}}"#,
+    ]
+  )
+  func fields(_ line: String) {
+    let text = Self.redactor([line], hidden: [.names, .users]).redacted(line)
+    #expect(!text.contains("acme") && !text.contains("7711"), "\(text)")
+  }
+
   @Test("Common words are no names")
   func generic() {
     let line = "user=postgres host=localhost dbname=postgres at 127.0.0.1 and ::1"

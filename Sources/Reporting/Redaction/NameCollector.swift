@@ -19,12 +19,66 @@ public struct NameCollector: Sendable {
     paths.formUnion(report.input.sources.map(\.path).filter { $0.contains("/") })
   }
 
-  public mutating func take(_ text: String) {
-    let text = ByteText(text)
-    for index in 0..<text.count {
+  public mutating func take(_ text: String) { take(ByteText(text), depth: 4) }
+
+  /// `depth` limits how many layers of quoting are decoded.
+  private mutating func take(_ text: ByteText, depth: Int) {
+    var start = 0
+    for field in depth > 0 ? QuotedField.all(in: text) : [] {
+      addField(field, of: text)
+      guard field.hasEscapes(in: text) else { continue }
+      addNames(in: text, start..<field.range.lowerBound)
+      take(field.decoded(in: text).text, depth: depth - 1)
+      start = field.range.upperBound
+    }
+    addNames(in: text, start..<text.count)
+    addPrefix(of: text)
+  }
+
+  private mutating func addNames(in text: ByteText, _ range: Range<Int>) {
+    for index in range where text.isBoundary(index) {
       if let address = AddressScanner.address(in: text, at: index) { add(text.text(address), as: .address) }
-      guard text.isBoundary(index) || text[index] == .colon else { continue }
       addNames(in: text, at: index)
+    }
+  }
+
+  // MARK: - Fields of PostgreSQL and Patroni
+
+  /// The fields of csvlog, jsonlog and Patroni's REST API.
+  private mutating func addField(_ field: QuotedField, of text: ByteText) {
+    var value: String { text.text(field.range) }
+    switch field.name(in: text) {
+    case "user_name": addName(value, .user)
+    case "database_name": addName(value, .database)
+    case "remote_host", "connection_from":
+      if !value.hasPrefix("["), !AddressScanner.isAddress(value) { addName(String(value.prefix { $0 != ":" }), .node) }
+    case "scope": addName(value, .cluster)
+    case "database_system_identifier": add(value, as: .number)
+    default: break
+    }
+  }
+
+  /// `%u@%d`, `%r` and `client=%h` in `log_line_prefix`, which ends with a level, a colon and two blanks.
+  private mutating func addPrefix(of text: ByteText) {
+    guard let end = (0..<min(text.count, 512)).first(where: { text[$0] == .colon && text.has(":  ", at: $0) }),
+      text.at(end - 1) >= 0x80 || (0x41...0x5A).contains(text.at(end - 1))
+    else { return }
+    let isName = { (byte: UInt8) in ByteText.isWord(byte) || byte == .hyphen || byte == .dot }
+    let words = text.bytes[..<end].split { !isName($0) }
+    for word in words {
+      let name = text.text(word.indices)
+      if text[word.endIndex] == .at {
+        // A unit of systemd, such as postgresql@15-main, looks the same.
+        guard name == "postgres" || NameKind.node.lead(for: name) != name else { continue }
+        addName(name, .user)
+        addName(String(decoding: text.bytes[(word.endIndex + 1)...].prefix(while: isName), as: UTF8.self), .database)
+      } else if text.has("client=", at: word.startIndex - 7)
+        || text[word.endIndex] == UInt8(ascii: "(") && ByteText.isDigit(text.at(word.endIndex + 1))
+      {
+        // What stands beside a colon may be a group of an IPv6 address.
+        let isGroup = word.count <= 4 && word.allSatisfy(ByteText.isHexadecimal)
+        if !isGroup { addName(name, .node) }
+      }
     }
   }
 
@@ -65,9 +119,10 @@ public struct NameCollector: Sendable {
     }
   }
 
-  /// A value may list several hosts, separated by commas; a value with a slash is a socket path.
+  /// A value may list several hosts, separated by commas; a slash begins a socket path, and `=` another key.
   private mutating func addList(_ value: String, _ kind: NameKind) {
-    for name in value.split(separator: ",") where !name.hasPrefix("/") && !name.contains(" ") {
+    for name in value.split(separator: ",").prefix(while: { !$0.contains("=") })
+    where !name.hasPrefix("/") && !name.contains(" ") {
       addName(String(name), kind)
     }
   }
@@ -87,7 +142,8 @@ public struct NameCollector: Sendable {
   /// `scheme://user:password@host:port/path`.
   private mutating func addAuthority(_ text: ByteText, _ index: Int) {
     guard text.has("//", at: index + 1) else { return }
-    let end = text.upTo(Self.ends + [.slash, UInt8(ascii: ">")], from: index + 3, within: Self.maxValueLength)
+    let host = SecretMask.password(ofAddressIn: text, at: index)?.upperBound ?? index + 3
+    let end = text.upTo(Self.ends + [.slash, UInt8(ascii: ">")], from: host, within: Self.maxValueLength)
     var authority = text.text(min(index + 3, end)..<end)
     if let at = authority.lastIndex(of: "@") {
       addName(String(authority[..<at].prefix { $0 != ":" }), .user)
@@ -126,5 +182,5 @@ public struct NameCollector: Sendable {
   /// Limits the search from each position, so that long lines do not take too long.
   private static let maxValueLength = 256
 
-  private static let ends: [UInt8] = Array(" \t;\"'(){}[]".utf8)
+  private static let ends: [UInt8] = Array(" \t\r\n;\"'(){}[]".utf8)
 }
