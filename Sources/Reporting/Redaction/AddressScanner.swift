@@ -45,7 +45,9 @@ enum AddressScanner {
         guard !hasGap else { return nil }
         hasGap = true
         index += 2
-      } else if text[index] == .colon, (1..<(hasGap ? 7 : 8)).contains(groups), isGroup(text, at: index + 1) {
+      } else if text[index] == .colon, (1..<(hasGap ? 7 : 8)).contains(groups),
+        isGroup(text, at: index + 1, hasGap: hasGap)
+      {
         index += 1
       } else if ByteText.isHexadecimal(text[index]), index == start || text[index - 1] == .colon {
         let first = index
@@ -60,15 +62,15 @@ enum AddressScanner {
   }
 
   /// Whether a group follows, and not a port or an IPv4 address, which PgBouncer and HAProxy append without brackets.
-  private static func isGroup(_ text: ByteText, at start: Int) -> Bool {
+  private static func isGroup(_ text: ByteText, at start: Int, hasGap: Bool) -> Bool {
     var end = start
     while end < start + 5, ByteText.isHexadecimal(text.at(end)) { end += 1 }
     guard (1...4).contains(end - start), endOfIPv4(text, from: start) == nil else { return false }
     let isInside = text.at(end) == UInt8(ascii: "]") || text.at(end) == .colon && ByteText.isWord(text.at(end + 1))
-    return isInside || !ports.contains { text.has($0, at: start) }
+    return !hasGap || isInside || !ports.contains { text.has($0, at: start) }
   }
 
-  /// A port of four digits looks like a group, so only the usual ones are told apart.
+  /// After `::` a port of four digits looks like a group, so only the usual ones are told apart.
   private static let ports: [StaticString] = ["5432", "5433", "6432", "8008", "2379", "2380", "5000", "5001"]
 
   private static func isGeneric(_ address: String) -> Bool {
