@@ -32,7 +32,7 @@ struct QuotedField {
       let range = index + 1..<end(in: text, from: index + 1, escape: escape)
       let after = text.at(range.upperBound + 1)
       index = range.upperBound
-      if isJSON, after == .colon {
+      if text.at(text.skipping([.blank], from: index + 1)) == .colon {
         key = range
       } else if isJSON || after <= .blank || after == .comma {
         fields.append(QuotedField(range: range, escape: escape, key: key, column: column))
