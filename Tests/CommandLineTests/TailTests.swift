@@ -30,6 +30,31 @@ struct TailTests {
     #expect(events.count == batch)
   }
 
+  @Test("secrets are hidden in events, reports and the state", arguments: ["text", "ndjson"], [false, true])
+  func secrets(format: String, areShown: Bool) throws {
+    let scratch = try ScratchDirectory()
+    let log = try scratch.write(
+      """
+      pg2 | 2025-08-10 21:57:20,000 INFO: no action. I am (pg2), the leader with the lock
+      pg2 | 2025-08-10 21:57:23.629 UTC [50] PANIC:  could not write to file "password=hunter22": No space left on device
+      pg2 | 2025-08-10 21:57:23.700 UTC [40] LOG:  server process (PID 50) was terminated by signal 6: Aborted
+      pg2 | 2025-08-10 21:57:23.701 UTC [40] LOG:  terminating any other active server processes
+
+      """,
+      to: "compose.log"
+    )
+    let folder = URL(fileURLWithPath: log).deletingLastPathComponent().path
+    let options = ["--format", format, "--events", "all", "--report", "\(folder)/report.json", "--state-dir", folder]
+    let outcome = try failscope(["tail"] + options + (areShown ? ["--show-secrets"] : []), input: .file(log))
+    let incident = try #require(try FileManager.default.contentsOfDirectory(atPath: "\(folder)/incidents").first)
+    let files = try ["report.json", "incidents/\(incident)"].map {
+      try String(contentsOfFile: "\(folder)/\($0)", encoding: .utf8)
+    }
+    for text in [outcome.output] + files {
+      #expect(text.contains("hunter22") == areShown && text.contains("password=[hidden]") != areShown)
+    }
+  }
+
   @Test("text omits routine events unless --events all is given")
   func text() throws {
     let input = BuiltProgram.Input.file(Repository.root.appendingPathComponent(failover).path)

@@ -49,6 +49,8 @@ struct LiveRun: ~Copyable {
     change: (inout LiveOptions) -> Void = { _ in }
   ) {
     var options = LiveOptions(analysis: AnalysisOptions(version: "test"))
+    // The batch analysis, with which tests compare the report, hides nothing either.
+    options.showsSecrets = true
     change(&options)
     analysis = LiveAnalysis(catalogue: catalogue, options: options)
     analysis.addInputs(from: inputs)

@@ -2,12 +2,14 @@ import Analyzer
 import Correlation
 import Model
 import Reading
+import Reporting
 
 /// One analysis of all buffered events.
 ///
 /// It works on a snapshot, so that it can run while new lines are read.
 public struct AnalysisPass: Sendable {
   let maker: ReportMaker
+  let redactor: Redactor
   let history: History
   /// The time of the latest line.
   let present: Instant?
@@ -38,7 +40,8 @@ public struct AnalysisPass: Sendable {
   public func run() -> Outcome {
     let start = ContinuousClock.now
     let (material, events) = (merged.material, merged.material.classified.events)
-    let result = maker.result(of: material, after: history)
+    var result = maker.result(of: material, after: history)
+    result.report = redacted(result.report)
     let isFull = history.isDue(events: events.count)
     let cut = isFull ? maker.cut(of: material, after: history, present: present ?? .undated) : nil
     return Outcome(
@@ -49,5 +52,12 @@ public struct AnalysisPass: Sendable {
       ranges: merged.ranges,
       places: result.places(of: events)
     )
+  }
+
+  /// Keeps the ids, because the history and the tracker know the same incident by its id.
+  private func redacted(_ report: Report) -> Report {
+    var redacted = redactor.redacted(report)
+    for (index, incident) in report.incidents.enumerated() { redacted.incidents[index].id = incident.id }
+    return redacted
   }
 }

@@ -2,6 +2,7 @@ import Analyzer
 import Correlation
 public import Model
 public import Reading
+import Reporting
 
 /// Analyzes logs while they are written.
 ///
@@ -13,12 +14,15 @@ public import Reading
 ///       let outcome = analysis.beginPass(uptime: now).run()
 ///       messages += analysis.endPass(outcome, uptime: now)
 ///     }
+///
+/// Secrets are hidden in all messages and in the state, so that no output has to hide them.
 public struct LiveAnalysis: ~Copyable {
   public private(set) var state = LiveState()
 
   private let options: LiveOptions
   private let catalogue: ParserCatalogue
   private let maker: ReportMaker
+  private let redactor: Redactor
   private var inputs: [LiveInput] = []
   private var clock = LineClock()
   private var shift = ClockShift()
@@ -49,6 +53,7 @@ public struct LiveAnalysis: ~Copyable {
     self.options = options
     self.catalogue = catalogue
     maker = ReportMaker(catalogue: catalogue, options: options.analysis)
+    redactor = Redactor(plan: RedactionPlan(showsSecrets: options.showsSecrets))
     history = History(window: options.eventLimit, wholeIncidents: .max)
     schedule = PassSchedule(options)
   }
@@ -85,7 +90,7 @@ public struct LiveAnalysis: ~Copyable {
   }
 
   public mutating func warn(_ warning: String) {
-    warnings.append(warning)
+    warnings.append(redactor.redacted(warning))
     if warnings.count > 100 { warnings.removeFirst() }
   }
 
@@ -111,7 +116,7 @@ public struct LiveAnalysis: ~Copyable {
     live.reportNewEvents { event in
       let at = clock.instant(of: event, input: input)
       let name = sources.indices.contains(event.source.index) ? sources[event.source.index].name : "?"
-      let message = LiveEvent(event: event, at: at, source: name, member: members[name])
+      let message = liveEvent(event, at: at, source: name)
       isNotable = isNotable || !message.isRoutine
       guard options.analysis.since.map({ at >= $0 }) ?? true else { return at }
       state.note(message, now: clock.latest ?? at)
@@ -124,6 +129,11 @@ public struct LiveAnalysis: ~Copyable {
     state.bufferedEvents = inputs.reduce(0) { $0 + $1.reportedTimes.count }
     if !messages.isEmpty { schedule.note(isNotable: isNotable || !state.open.isEmpty, uptime: uptime) }
     return messages
+  }
+
+  private func liveEvent(_ event: Event, at: Instant, revision: Int = 0, source: String) -> LiveEvent {
+    let event = event.changingTexts(redactor.redacted)
+    return LiveEvent(event: event, at: at, revision: revision, source: source, member: members[source])
   }
 
   var material: ReportMaterial { MergedInputs(inputs).material }
@@ -204,9 +214,14 @@ public struct LiveAnalysis: ~Copyable {
   public mutating func beginPass(uptime: Double) -> AnalysisPass {
     schedule.begin(uptime: uptime)
     passStart = uptime
-    let merged = MergedInputs(inputs)
-    let generations = inputs.map(\.generation)
-    return AnalysisPass(maker: maker, history: history, present: clock.latest, merged: merged, generations: generations)
+    return AnalysisPass(
+      maker: maker,
+      redactor: redactor,
+      history: history,
+      present: clock.latest,
+      merged: MergedInputs(inputs),
+      generations: inputs.map(\.generation)
+    )
   }
 
   /// Applies the result of a pass; returns corrected times and changes to incidents and phases.
@@ -268,8 +283,7 @@ public struct LiveAnalysis: ~Copyable {
         guard distance > max(1, timed.uncertainty) else { continue }
         let revision = live.correct(index, to: timed.at)
         let name = sources[event.source.index].name
-        let corrected = LiveEvent(event: event, at: timed.at, revision: revision, source: name, member: members[name])
-        messages.append(.event(corrected))
+        messages.append(.event(liveEvent(event, at: timed.at, revision: revision, source: name)))
       }
     }
     return messages

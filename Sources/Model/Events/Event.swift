@@ -75,6 +75,17 @@ public struct Event: Hashable, Sendable {
     return event
   }
 
+  /// A copy whose text and field values have passed `change`.
+  public func changingTexts(_ change: (String) -> String) -> Event {
+    let (newText, newFields) = (change(text), fields.changingValues(change))
+    guard newText != text || newFields != fields else { return self }
+    var values = parts.values
+    (values.text, values.fields) = (newText, newFields)
+    var event = self
+    event.parts = Parts(values)
+    return event
+  }
+
   /// A copy with a new source and position, for merging inputs.
   public func placed(in source: SourceID, arrival: Int) -> Event {
     var event = self
@@ -147,6 +158,16 @@ public struct Fields: Hashable, Sendable {
   }
 
   fileprivate var bits: UInt64 { entries.indices.reduce(0) { $0 | entries[$1].field.bit } }
+
+  fileprivate func changingValues(_ change: (String) -> String) -> Fields {
+    var changed = self
+    for index in entries.indices {
+      let value = change(entries[index].value)
+      // Writing an equal value would copy the array.
+      if value != entries[index].value { changed.entries[index].value = value }
+    }
+    return changed
+  }
 
   /// Nil also for a number so large that adding a few of them could overflow.
   public func integer(_ field: Field) -> Int? {

@@ -125,11 +125,14 @@ struct TailCommand: ParsableCommand {
   private var bundleOptions: [String] {
     reading.timezones.flatMap { ["--timezone", "\($0.source)=\($0.zone)"] }
       + reading.parsers.parserDirectories.flatMap { ["--parsers", $0] } + ["--quiet-period", "\(reading.quietPeriod)"]
+      + (output.showSecrets ? ["--show-secrets"] : [])
   }
 
   private var liveOptions: LiveOptions {
     var analysis = reading.analysisOptions()
     analysis.since = since
-    return LiveOptions(analysis: analysis)
+    var options = LiveOptions(analysis: analysis)
+    options.showsSecrets = output.showSecrets
+    return options
   }
 }

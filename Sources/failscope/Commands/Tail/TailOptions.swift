@@ -62,6 +62,11 @@ struct TailOutputOptions: ParsableArguments {
 
   @Option(help: "Whether to use colours on the screen. auto follows NO_COLOR and TERM=dumb.")
   var color = ColorChoice.auto
+
+  @Flag(
+    help: "Show passwords and the literals in SQL statements, which are hidden otherwise; also in alerts and files."
+  )
+  var showSecrets = false
 }
 
 /// What to do when an incident opens, changes its state, or closes.
