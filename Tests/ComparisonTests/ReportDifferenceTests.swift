@@ -30,6 +30,20 @@ struct ReportDifferenceTests {
     #expect(!ReportDifference(from: after, to: before).isWorse)
   }
 
+  @Test("An outage that has not ended counts with its minimum")
+  func openOutage() {
+    func isWorse(_ before: Drill, _ after: Drill) -> Bool {
+      ReportDifference(from: before.report, to: after.report).isWorse
+    }
+    let open = Drill(id: "a", outage: 30, isOpen: true)
+    #expect(isWorse(Drill(id: "b", outage: 20), open))
+    #expect(!isWorse(Drill(id: "b", outage: 40), open))
+    #expect(!isWorse(open, open))
+    #expect(isWorse(open, Drill(id: "a", outage: 50, isOpen: true)))
+    #expect(isWorse(open, Drill(id: "a", outage: 50)))
+    #expect(!isWorse(open, Drill(id: "b", outage: 50)))
+  }
+
   @Test("Incidents without a counterpart are new or gone")
   func lonely() {
     let failover = Drill(id: "a", outage: 30).report
@@ -48,6 +62,14 @@ struct ReportStatisticsTests {
     #expect(statistics.writeOutage?.maximum == 31)
   }
 
+  @Test("Outages that have not ended are counted apart, with their minimum")
+  func openOutage() {
+    let drills = [Drill(id: "a", outage: 15), Drill(id: "b", outage: 55, isOpen: true)]
+    let statistics = ReportStatistics(of: drills.map(\.report))
+    #expect(statistics.writeOutage?.count == 1 && statistics.writeOutage?.maximum == 15)
+    #expect(statistics.openWriteOutage?.count == 1 && statistics.openWriteOutage?.maximum == 55)
+  }
+
   @Test("Percentiles are measured values")
   func percentiles() throws {
     let reports = (1...10).map { Drill(id: "\($0)", outage: Double($0), detection: Double($0) * 2).report }
@@ -64,6 +86,7 @@ private struct Drill {
   var id: String
   var kind = IncidentKind.failover
   var outage: Double
+  var isOpen = false
   var detection: Double?
   var status = IncidentStatus.degraded
   var findings: [FindingCode] = []
@@ -84,7 +107,9 @@ private struct Drill {
       rootCause: RootCause(code: .unknown, confidence: 0, explanation: ""),
       milestones: Milestones(),
       impact: Impact(
-        writeOutage: ImpactWindow(from: start, to: start, duration: outage, observedBy: .client),
+        writeOutage: isOpen
+          ? ImpactWindow(from: start, minimum: outage, observedBy: .client)
+          : ImpactWindow(from: start, to: start, duration: outage, observedBy: .client),
         lostWrites: LostWrites(verdict: .none, explanation: ""),
         dualPrimary: .unknown
       ),

@@ -32,7 +32,7 @@ public struct ReportDifference: Codable, Hashable, Sendable {
 
   /// Whether there is a new incident or finding, or a write outage is longer.
   public var isWorse: Bool {
-    !new.isEmpty || incidents.contains { ($0.writeOutage.delta ?? 0) > 0.5 || !$0.newFindings.isEmpty }
+    !new.isEmpty || incidents.contains { $0.isOutageLonger || !$0.newFindings.isEmpty }
   }
 }
 
@@ -58,8 +58,11 @@ public struct IncidentDifference: Codable, Hashable, Sendable {
   public var rootCause: Change<String>
   public var status: Change<String>
   public var lostWrites: Change<String>
-  /// In seconds.
+  /// In seconds; nil if the outage is not known or has not ended.
   public var writeOutage: Change<Double>
+  /// The seconds that an outage without an end has lasted at least.
+  public var openWriteOutage: Change<Double>
+  public var isOutageLonger: Bool
   public var failedWrites: Change<Int>
   public var phases: [PhaseDifference]
   public var newFindings: [String]
@@ -73,7 +76,13 @@ public struct IncidentDifference: Codable, Hashable, Sendable {
     rootCause = Change(before: old.rootCause.code.rawValue, after: new.rootCause.code.rawValue)
     status = Change(before: old.status.rawValue, after: new.status.rawValue)
     lostWrites = Change(before: old.impact.lostWrites.verdict.rawValue, after: new.impact.lostWrites.verdict.rawValue)
-    writeOutage = Change(before: old.impact.writeOutage?.duration, after: new.impact.writeOutage?.duration)
+    let (earlier, later) = (old.impact.writeOutage, new.impact.writeOutage)
+    writeOutage = Change(before: earlier?.duration, after: later?.duration)
+    openWriteOutage = Change(before: earlier?.openMinimum, after: later?.openMinimum)
+    let known = Change(before: earlier?.duration ?? earlier?.openMinimum, after: later?.duration ?? later?.openMinimum)
+    // An outage that ended may be shorter than another one that never did.
+    let isComparable = old.id == new.id || openWriteOutage.before == nil || openWriteOutage.after != nil
+    isOutageLonger = isComparable && (known.delta ?? 0) > 0.5
     failedWrites = Change(before: old.impact.failedWrites, after: new.impact.failedWrites)
     phases = PhaseDifference.all(from: old, to: new)
     let findings = Self.codes(old.findings.map(\.code.rawValue), new.findings.map(\.code.rawValue))
@@ -106,4 +115,9 @@ public struct PhaseDifference: Codable, Hashable, Sendable {
     guard !durations.isEmpty, !durations.contains(nil) else { return nil }
     return (durations.compactMap { $0 }.reduce(0, +) * 1000).rounded() / 1000
   }
+}
+
+extension ImpactWindow {
+  /// The seconds that it has lasted at least; nil if it has ended.
+  var openMinimum: Double? { to == nil ? minimum ?? 0 : nil }
 }

@@ -11,8 +11,10 @@ public struct ReportStatistics: Codable, Hashable, Sendable {
   public var members: [Count]
   public var findings: [Count]
   public var lostWrites: [Count]
-  /// In seconds.
+  /// The outages that have ended.
   public var writeOutage: Distribution?
+  /// How long the outages without an end have lasted at least.
+  public var openWriteOutage: Distribution?
   public var phases: [PhaseDistribution]
 
   /// If an incident is in several reports, the last one counts.
@@ -28,6 +30,7 @@ public struct ReportStatistics: Codable, Hashable, Sendable {
     findings = Count.of(all.flatMap { Set($0.findings.map(\.code.rawValue)) })
     lostWrites = Count.of(all.map(\.impact.lostWrites.verdict.rawValue))
     writeOutage = Distribution(of: all.compactMap { $0.impact.writeOutage?.duration })
+    openWriteOutage = Distribution(of: all.compactMap { $0.impact.writeOutage?.openMinimum })
     phases = PhaseName.allCases.compactMap { name in
       Distribution(of: all.flatMap(\.phases).filter { $0.name == name }.compactMap(\.duration))
         .map { PhaseDistribution(name: name.rawValue, duration: $0) }

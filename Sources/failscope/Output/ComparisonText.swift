@@ -17,10 +17,17 @@ enum DifferenceText {
       ("root cause", incident.rootCause), ("status", incident.status), ("lost writes", incident.lostWrites),
     ].filter { $0.1.isChange }.map { "  \($0.0): \(text($0.1))" }
     let phases = incident.phases.filter { abs($0.duration.delta ?? 1) >= 0.05 }
-    let rows = [row("write outage", incident.writeOutage)] + phases.map { row($0.name, $0.duration) }
+    let rows = [outageRow(incident)] + phases.map { row($0.name, $0.duration) }
     lines += columns(rows).split(separator: "\n").map { "  \($0)" }
     lines += list("new findings", incident.newFindings) + list("former findings", incident.goneFindings)
     return lines + list("new remedies", incident.newRemedies) + list("former remedies", incident.goneRemedies)
+  }
+
+  private static func outageRow(_ incident: IncidentDifference) -> [String] {
+    let (ended, open) = (incident.writeOutage, incident.openWriteOutage)
+    guard open.before != nil || open.after != nil else { return row("write outage", ended) }
+    let (before, after) = (text(ended.before, atLeast: open.before), text(ended.after, atLeast: open.after))
+    return ["write outage", before, "→", after, incident.isOutageLonger ? "LONGER" : ""]
   }
 
   private static func row(_ name: String, _ change: Change<Double>) -> [String] {
@@ -31,7 +38,9 @@ enum DifferenceText {
     return [name, text(change.before), "→", text(change.after), delta ?? ""]
   }
 
-  private static func text(_ seconds: Double?) -> String { seconds.map { durationText($0) } ?? "unknown" }
+  private static func text(_ seconds: Double?, atLeast minimum: Double? = nil) -> String {
+    seconds.map { durationText($0) } ?? minimum.map { "> \(durationText($0)), not ended" } ?? "unknown"
+  }
 
   private static func text(_ change: Change<String>) -> String {
     "\(change.before ?? "unknown") → \(change.after ?? "unknown")"
@@ -46,16 +55,12 @@ enum StatisticsText {
   static func lines(of statistics: ReportStatistics) -> [String] {
     let incidents = statistics.incidents == 1 ? "1 incident" : "\(statistics.incidents) incidents"
     let head = "\(incidents) in \(statistics.reports == 1 ? "1 report" : "\(statistics.reports) reports")"
-    let durations =
-      (statistics.writeOutage.map { [("write outage", $0)] } ?? []) + statistics.phases.map { ($0.name, $0.duration) }
-    let table =
-      [["", "n", "min", "p50", "p90", "p99", "max"]]
-      + durations.map { name, distribution in
-        [
-          name, String(distribution.count), durationText(distribution.minimum), durationText(distribution.median),
-          durationText(distribution.p90), durationText(distribution.p99), durationText(distribution.maximum),
-        ]
-      }
+    let outages = [
+      row("write outage", statistics.writeOutage),
+      row("write outage, not ended", statistics.openWriteOutage, prefix: "> "),
+    ]
+    let durations = (outages + statistics.phases.map { row($0.name, $0.duration) }).compactMap(\.self)
+    let table = [["", "n", "min", "p50", "p90", "p99", "max"]] + durations
     let counts = [
       ("kinds", statistics.kinds), ("root causes", statistics.rootCauses), ("members", statistics.members),
       ("lost writes", statistics.lostWrites), ("findings", statistics.findings),
@@ -64,5 +69,11 @@ enum StatisticsText {
       + counts.filter { !$0.1.isEmpty }.map { name, counts in
         "\(name): \(counts.map { "\($0.name) ×\($0.count)" }.joined(separator: ", "))"
       }
+  }
+
+  private static func row(_ name: String, _ distribution: Distribution?, prefix: String = "") -> [String]? {
+    guard let all = distribution else { return nil }
+    let seconds = [all.minimum, all.median, all.p90, all.p99, all.maximum]
+    return [name, String(all.count)] + seconds.map { prefix + durationText($0) }
   }
 }
