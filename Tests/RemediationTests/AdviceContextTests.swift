@@ -177,6 +177,15 @@ struct AdviceContextTests {
         file: "/home/x.yaml",
         runtime: Runtime(kind: .pod, name: "pg1")
       ),
+      Typed(
+        command: "docker exec pg2 sh -c '/usr/bin/patronictl -c /etc/patroni.yml list'",
+        file: "/etc/patroni.yml",
+        runtime: Runtime(kind: .container, name: "pg1")
+      ),
+      Typed(command: "patronictl list | grep -c a/b", file: nil, runtime: Runtime(kind: .host, name: "pg1")),
+      Typed(command: "patronictl -c ~/patroni.yml list", file: nil, runtime: Runtime(kind: .host, name: "pg1")),
+      Typed(command: "patronictl -c $HOME/patroni.yml list", file: nil, runtime: Runtime(kind: .host, name: "pg1")),
+      Typed(command: "patronictl -c '/my files/p.yml' list", file: nil, runtime: Runtime(kind: .host, name: "pg1")),
       Typed(command: "patronictl list", file: nil, runtime: Runtime(kind: .host, name: "pg1")),
       Typed(command: "patronictl -c", file: nil, runtime: Runtime(kind: .host, name: "pg1")),
       Typed(command: "exec", file: nil, runtime: Runtime(kind: .host, name: "pg1")),

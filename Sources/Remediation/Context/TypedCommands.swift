@@ -3,7 +3,7 @@ import Model
 
 /// The `patronictl` commands in the log, which show how to run others.
 struct TypedCommands {
-  /// The last argument of `-c` or `--config-file`.
+  /// The last argument of patronictl's `-c` or `--config-file`.
   let configurationFile: String?
   /// Where the last one was run; nil without commands, or if they were run on the host.
   let place: Runtime.Kind?
@@ -20,7 +20,10 @@ struct TypedCommands {
     command.prefix(longestCommand).split { $0 == " " || $0 == "\t" }
   }
 
-  private static func configurationFile(in words: [Substring]) -> String? {
+  private static func configurationFile(in line: [Substring]) -> String? {
+    // Programs before and after it, such as sh, su and grep, have a -c of their own.
+    guard let program = line.lastIndex(where: { $0.hasSuffix("patronictl") }) else { return nil }
+    let words = line[program...].dropFirst().prefix { !$0.contains(where: ";|&".contains) }
     for (word, next) in zip(words, words.dropFirst().map(Optional.some) + [nil]) {
       if word == "-c" || word == "--config-file", let next { return path(next) }
       if word.hasPrefix("--config-file=") { return path(word.dropFirst("--config-file=".count)) }
@@ -28,8 +31,11 @@ struct TypedCommands {
     return nil
   }
 
+  /// Nil if the path goes on in the next word, or if the shell expanded it, since the log does not show to what.
   private static func path(_ word: Substring) -> String? {
     let bare = word.filter { $0 != "\"" && $0 != "'" }
+    let isWhole = (word.count - bare.count).isMultiple(of: 2)
+    guard isWhole, !bare.hasPrefix("~"), !bare.contains(where: "$`*?[{\\".contains) else { return nil }
     return bare.contains("/") || bare.hasSuffix(".yml") || bare.hasSuffix(".yaml") ? String(bare) : nil
   }
 
