@@ -40,9 +40,9 @@ final class ByteStream {
 
   private static func decoded(_ file: any ByteSource) throws(FileError) -> any ByteSource {
     var source = BufferedSource(file)
-    // A log that was truncated while its writer kept its position begins with NULs.
-    while case let head = try source.peek(8), head.starts(with: repeatElement(0, count: 8)) {
-      source.drop(head.prefix { $0 == 0 }.count)
+    // A log that was truncated under its writer begins with NULs; a file of nothing else keeps some, and is no text.
+    while case let head = try source.peek(9), head.count > 8, head.starts(with: repeatElement(0, count: 8)) {
+      source.drop(head.dropLast(8).prefix { $0 == 0 }.count)
     }
     for _ in 0...mostLayers {
       let head = try source.peek(6)
