@@ -70,6 +70,19 @@ import Testing
     #expect(log.misplaced(result).isEmpty)
   }
 
+  @Test func overlappingPiecesStayOnOneDay() {
+    var log = LogWriter()
+    let client = log.source("monitor", Self.monitor, framing: .plain)
+    let pooler = log.source("pgbouncer", input: 1, framing: .plain)
+    log.ticks(pooler, every: 600_000, from: -100_000_000, to: 7_200_000, event: .poolerStarting)
+    log.ticks(client, every: 10_000, to: 3_600_000, event: .clientWriteSucceeded)
+    for time in stride(from: Int64(2_400_000), to: 7_200_000, by: 10_000) {
+      log.line(client, time, delay: 3_600_000, event: .clientWriteSucceeded)
+    }
+    let times = log.chronology().sightings[client].map(\.milliseconds)
+    #expect((times.max() ?? 0) - (times.min() ?? 0) < 7_200_000)
+  }
+
   @Test func theFirstLineWithAKnownDateComesDaysLater() {
     var log = LogWriter()
     let client = log.source("monitor", Self.monitor)

@@ -62,14 +62,17 @@ extension TimeResolver {
     return hasMoved
   }
 
-  /// Whether the times of day step back, and the other logs are long enough for that to be the next day.
+  /// Whether the times of day step back, and the other logs pause long enough for that to be the next day.
   private func skipsDays(_ group: StampGroup, within span: TimeBracket) -> Bool {
     let room = span.upper - span.lower + 3_600_000
     guard group.missing == .date, room > CivilTime.millisecondsPerDay / 2 else { return false }
     var skipping = group
     skipping.skipsDays = true
     let longer = duration(of: skipping)
-    return longer <= room && longer > duration(of: group)
+    guard longer <= room, longer > duration(of: group) else { return false }
+    // Beside logs that go on, the pieces more likely overlap.
+    let times = table.marks.compactMap(\.time).sorted()
+    return zip(times, times.dropFirst()).contains { $1 - $0 > CivilTime.millisecondsPerDay / 2 }
   }
 
   /// The time from the first to the last known line among some marks.
