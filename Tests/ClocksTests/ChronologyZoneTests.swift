@@ -124,6 +124,18 @@ import Testing
     #expect(result.clocks[1].zoneFrom == .inferred)
   }
 
+  /// PostgreSQL prints its zone only before the change.
+  @Test func anHourThatSummerTimeMayHaveSkippedIsReported() throws {
+    let change = try #require(Instant(rfc3339: "2026-03-29T01:00:00Z")).milliseconds - LogWriter.start
+    var log = LogWriter()
+    let member = log.source("pg1", Style(printsZone: false), framing: .plain)
+    for time in stride(from: change - 300_000, to: change + 300_000, by: 10_000) {
+      log.line(member, time, zone: time < change ? 3600 : 7200)
+      if time < change - 60_000 { log.line(member, time + 50, style: Style(zone: 3600), event: .serverCheckpoint) }
+    }
+    #expect(log.chronology().warnings.contains { $0.contains("skip an hour") })
+  }
+
   @Test func summerTimeEndsInALogByItself() {
     var log = LogWriter()
     let agent = log.source("pg1", Style(printsZone: false), framing: .plain)

@@ -47,13 +47,32 @@ struct ClockSummary {
   // MARK: Warnings
 
   func warnings(isOrdered: [Bool]) -> [String] {
-    assumedZones() + guessedDates() + skews() + disorder(isOrdered)
+    assumedZones() + skippedHours() + guessedDates() + skews() + disorder(isOrdered)
   }
 
   private func assumedZones() -> [String] {
     let names = names(of: groups.filter { $0.origin == .assumed && !$0.printsZone && $0.option == nil })
     guard !names.isEmpty else { return [] }
     return ["UTC is assumed for \(names), whose times have no zone; --timezone changes it."]
+  }
+
+  /// Summer time begins on a Sunday by skipping a full hour of the night, which cannot be told from a silence.
+  private func skippedHours() -> [String] {
+    let hour: Int64 = 3_600_000
+    let unsure = groups.filter { group in
+      guard group.isOpen, group.origin == .inferred, group.offsets.count == 1, let offset = group.mainOffset else {
+        return false
+      }
+      let times = group.marks.lazy.map { group.isOuter ? table.marks[$0].outerTime : table.marks[$0].ownTime }
+      return zip(times, times.dropFirst()).contains { before, after in
+        guard let before, let after, (hour..<hour + 300_000).contains(after - before) else { return false }
+        let (from, to) = ((before + offset) / hour, (after + offset) / hour)
+        // Day 3 after 1970-01-01 was a Sunday.
+        return to - from == 2 && to / 24 % 7 == 3 && to % 24 <= 4
+      }
+    }
+    guard !unsure.isEmpty else { return [] }
+    return ["The times in \(names(of: unsure)) skip an hour; if summer time began then, name the zone with --timezone."]
   }
 
   private func guessedDates() -> [String] {
