@@ -149,7 +149,7 @@ import Testing
     let member = log.source("pg1", framing: .plain)
     let day: Int64 = 86_400_000
     log.ticks(member, every: 300_000, to: 2 * day, event: .agentHeartbeat)
-    for line in 0..<lines { log.line(member, 3 * day + line * 1000, delay: -2 * day) }
+    for line in 0..<lines { log.line(member, 3 * day + line * 1000, delay: 10 - 2 * day) }
     let result = log.chronology()
     #expect(result.warnings.contains { $0.contains("unlikely date") } == (lines == 1))
     #expect(log.misplaced(result).isEmpty == (lines > 1))
