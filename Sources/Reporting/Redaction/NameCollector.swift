@@ -36,9 +36,16 @@ public struct NameCollector: Sendable {
   }
 
   private mutating func addNames(in text: ByteText, _ range: Range<Int>) {
-    for index in range where text.isBoundary(index) {
-      if let address = AddressScanner.address(in: text, at: index) { add(text.text(address), as: .address) }
-      addNames(in: text, at: index)
+    var index = range.lowerBound
+    while index < range.upperBound {
+      defer { index += 1 }
+      guard text.isBoundary(index) else { continue }
+      if let address = AddressScanner.address(in: text, at: index) {
+        add(text.text(address), as: .address)
+        index = address.upperBound - 1
+      } else {
+        addNames(in: text, at: index)
+      }
     }
   }
 
