@@ -53,6 +53,7 @@ struct SecretTests {
       (#"{"log":"STATEMENT:  SET a = 1\n","time":"21:57"}"#, #"{"log":"STATEMENT:  SET a = ?\n","time":"21:57"}"#),
       (#"{"statement":"\nSET \"a\" = 'x'","pid":1}"#, #"{"statement":"\nSET \"a\" = '?'","pid":1}"#),
       (#"1,"to ""PGPASSWORD=""4711"" x""",2"#, #"1,"to ""PGPASSWORD=""[hidden]"" x""",2"#),
+      (#"CONTEXT:  SQL statement "SET a = '4711'""#, #"CONTEXT:  SQL statement "SET a = '?'""#),
       ("QUERY:  SELECT f($x$4711$x$)", "QUERY:  SELECT f('?')"),
       ("DETAIL:  Key (email)=(4711@x.org) already exists.", "DETAIL:  Key (email)=(?) already exists."),
       ("DETAIL:  Failing row contains (4711, x, null).", "DETAIL:  Failing row contains (?)."),

@@ -60,7 +60,6 @@ public struct NameCollector: Sendable {
     case "remote_host", "connection_from":
       if !value.hasPrefix("["), !AddressScanner.isAddress(value) { addName(String(value.prefix { $0 != ":" }), .node) }
     case "scope": addName(value, .cluster)
-    case "database_system_identifier": add(value, as: .number)
     default: break
     }
   }
@@ -96,7 +95,9 @@ public struct NameCollector: Sendable {
     case UInt8(ascii: "h"): addValue(after: ["hostname", "hostaddr", "host name", "host"], .node, text, index)
     case UInt8(ascii: "u"): addValue(after: ["username", "user"], .user, text, index)
     case UInt8(ascii: "r"): addValue(after: ["role"], .user, text, index)
-    case UInt8(ascii: "d"): addValue(after: ["dbname", "database", "db"], .database, text, index)
+    case UInt8(ascii: "d"):
+      addValue(after: ["dbname", "database", "db"], .database, text, index)
+      addValue(after: ["database_system_identifier"], .number, text, index)
     case UInt8(ascii: "s"):
       addValue(after: ["server at"], .node, text, index)
       addSession(text, index)

@@ -64,12 +64,13 @@ struct StatementMask: Mask {
     verbs + calls + labels + namedLabels + [
       "select ", "update ", "copy ", "key (", "failing row contains (", "parameters: $", "parameter $",
       "invalid input ",
-      "statement: ", ",,,", "statement\"", "statement\\", "query\"", "query\\",
+      "statement: ", ",,,", "statement\"", "statement\\", "sql statement ", "query\"", "query\\",
     ]
 
   /// Whatever follows these is a statement.
   private static let labels: [StaticString] = [
-    "statement:  ", "query:  ", "process was running: ", "anweisung:  ", "anfrage:  ", "instruction:  ", "requÊte:  ",
+    "statement:  ", "query:  ", "process was running: ", "sql statement \"", "anweisung:  ", "anfrage:  ",
+    "instruction:  ", "requÊte:  ",
     "sentencia:  ", "ОПЕРАТОР:  ", "ЗАПРОС:  ", "语句:  ",
   ]
 
