@@ -72,7 +72,7 @@ public struct NameCollector: Sendable {
     let isName = { (byte: UInt8) in ByteText.isWord(byte) || byte == .hyphen || byte == .dot }
     let words = text.bytes[..<end].split { !isName($0) }
     for word in words {
-      let name = text.text(word.indices)
+      var name: String { text.text(word.indices) }
       if text[word.endIndex] == .at {
         // A unit of systemd, such as postgresql@15-main, looks the same.
         guard name == "postgres" || NameKind.node.lead(for: name) != name else { continue }

@@ -22,6 +22,8 @@ public struct Redactor: Sendable {
 
   /// Redacts a line that may go on with the statement, or the column of csvlog, of the line before.
   func redacted(_ line: ByteText, statement: inout StatementMask.Open?, openColumn: Int?) -> String {
+    let isPlain = statement == nil && openColumn == nil && KeywordFinder.all.firstIndex(in: line, from: 0) == nil
+    guard !isPlain || QuotedField.isCSVLog(line) else { return renamed(line.text) }
     var line = line
     if !plan.showsSecrets || plan.hidden.contains(.sql) {
       var mask = StatementMask(hidesStatements: plan.hidden.contains(.sql), previous: statement)
