@@ -50,8 +50,10 @@ public struct History: Sendable {
     nextCompaction = count < limit ? min(next, limit) : next
     if keepsSightings { sightings += cut?.discarded ?? [] }
     if let period = cut?.thinned {
-      let from = thinned.first { $0.overlaps(period) }?.lowerBound ?? period.lowerBound
-      thinned = thinned.filter { !$0.overlaps(period) }.suffix(9) + [min(from, period.lowerBound)...period.upperBound]
+      // Without a cut in between, it is still the same incident.
+      let same = thinned.filter { $0.upperBound >= boundary }
+      let whole = same.reduce(period) { min($0.lowerBound, $1.lowerBound)...max($0.upperBound, $1.upperBound) }
+      thinned = thinned.dropLast(same.count).suffix(9) + [whole]
     }
     guard let cut, cut.boundary > boundary else { return }
     var result = cut.result
