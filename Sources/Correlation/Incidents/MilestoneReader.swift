@@ -28,8 +28,9 @@ struct MilestoneReader {
     let service = draft.trouble
     let span = Window(from: draft.start - 3, to: draft.serviceEnd?.advanced(bySeconds: 2))
     let isReplicaOnly = draft.isReplicaOnly
+    let own = Set(clients)
     let certain = observations.clients.outages.of(operation, overlapping: span.around(clients)).filter { outage in
-      if clients.contains(outage.window) { return true }
+      if own.contains(outage.window) { return true }
       // Just before or after it, an outage may be another incident's.
       let isOthers = draft.assignedOutages.contains(outage.window) && !outage.window.overlaps(service)
       return outage.window.overlaps(span) && !isReplicaOnly && !isOthers
