@@ -245,6 +245,24 @@ struct HistoryTests {
     #expect(bounded.report.input.warnings.contains { $0.contains("several incidents") })
   }
 
+  @Test("a proxy that loses its server again and again is reported to the end")
+  func flappingProxy() throws {
+    let text = (0..<1500).map { round in
+      func at(_ second: Int) -> String { Self.clock(round * 20 + second) }
+      let server = "+00:00 lb haproxy[8]: Server postgres_primary/pg1 is"
+      return """
+        pg1 | 2025-08-10 \(at(0)),000 INFO: no action. I am (pg1), the leader with the lock
+        pg2 | 2025-08-10 \(at(0)),100 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)
+        haproxy | 2025-08-10T\(at(2)).000\(server) DOWN, reason: Layer7 timeout, check duration: 3003ms. 0 active and 0 backup servers left. 1 sessions active, 0 requeued, 0 remaining in queue.
+        haproxy | 2025-08-10T\(at(8)).000\(server) UP, reason: Layer7 check passed, code: 200, check duration: 1ms. 1 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.
+
+        """
+    }.joined()
+    let whole = try Self.analysis([text], window: nil).0.report.incidents
+    let bounded = try Self.analysis([text], window: 1500, portion: 2000).0.report.incidents
+    #expect(bounded.last?.endedAt == whole.last?.endedAt)
+  }
+
   @Test("an outage that lasts stays one incident, and the report names the period that was thinned")
   func lastingOutage() throws {
     let text = Self.crashLoop(crashes: { _ in true }, starts: { _ in false })

@@ -38,12 +38,14 @@ extension Incident {
     return !lost.isEmpty && members.isSuperset(of: lost)
   }
 
-  /// The periods without writes, in no order.
+  /// The periods without writes, or without a server in the proxy, in no order.
   fileprivate var outages: [(from: Instant, to: Instant?)] {
-    ([impact.writeOutage].compactMap { $0 } + impact.otherWriteOutages).map { ($0.from, $0.to) }
+    let writes = [impact.writeOutage].compactMap { $0 } + impact.otherWriteOutages
+    let routing = phases.filter { $0.name == .routingOutage && $0.to != nil }
+    return writes.map { ($0.from, $0.to) } + routing.map { ($0.from, $0.to) }
   }
 
-  /// Whether both incidents, and all their write outages, begin and end at the same times.
+  /// Whether both incidents, and all their outages, begin and end at the same times.
   func hasTimes(of other: Incident) -> Bool {
     startedAt == other.startedAt && endedAt == other.endedAt && outages.elementsEqual(other.outages) { $0 == $1 }
   }
@@ -133,7 +135,7 @@ extension [Incident] {
     return quiet
   }
 
-  /// The latest instant, up to a given one, outside all write outages.
+  /// The latest instant, up to a given one, outside all outages.
   ///
   /// Between two of them it is at most the middle, so that lines on both sides of it show that writes work.
   func workingInstant(before instant: Instant) -> Instant {
