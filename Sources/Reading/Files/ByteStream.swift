@@ -42,7 +42,7 @@ final class ByteStream {
     var source = BufferedSource(file)
     // A log that was truncated under its writer begins with NULs; a file of nothing else keeps some, and is no text.
     while case let head = try source.peek(9), head.count > 8, head.starts(with: repeatElement(0, count: 8)) {
-      source.drop(head.dropLast(8).prefix { $0 == 0 }.count)
+      source.drop(head.firstIndex { $0 != 0 } ?? head.count - 8)
     }
     for _ in 0...mostLayers {
       let head = try source.peek(6)
