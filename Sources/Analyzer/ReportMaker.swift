@@ -67,12 +67,17 @@ public struct ReportMaker: Sendable {
   private func part(of material: ReportMaterial, after history: History, goesOn: Bool = false) -> AnalysisResult {
     let groups = SeparateLogs(material.classified, sources: material.sources).groups
     if groups.count > 1 {
-      let parts = groups.map { part(of: material.of(inputs: $0), after: history, goesOn: goesOn) }
-      let chosen = parts.filter { !isOutsideWindow($0) }
-      guard !chosen.isEmpty else { return joined(parts, of: material) }
-      var result = chosen.count > 1 ? joined(chosen, of: material) : chosen[0]
-      // Logs from outside the chosen time were read, but say nothing about it.
-      for var input in parts.filter(isOutsideWindow).map(\.report.input) {
+      var parts = groups.map { inputs in
+        let own = material.of(inputs: inputs)
+        return (result: part(of: own, after: history, goesOn: goesOn), members: own.writers)
+      }
+      // A cluster's logs of another time say nothing about the chosen one; a cluster without any is not known to be well.
+      let heard = Set(parts.filter { !isOutsideWindow($0.result) }.flatMap(\.members))
+      let isOfOtherTime = parts.map { isOutsideWindow($0.result) && !heard.isDisjoint(with: $0.members) }
+      let others = zip(parts, isOfOtherTime).filter(\.1).map(\.0.result.report.input)
+      parts = zip(parts, isOfOtherTime).filter { !$1 }.map(\.0)
+      var result = parts.count > 1 ? joined(parts.map(\.result), of: material) : parts[0].result
+      for var input in others {
         input.warnings = []
         result.report.input.add(input)
       }

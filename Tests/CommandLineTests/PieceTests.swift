@@ -155,18 +155,18 @@ struct PieceTests {
     #expect(try !report([folder.path(".")]).verdict.headline.contains("separate logs"))
   }
 
-  @Test("A separate log from outside the chosen time does not count")
-  func separateLogOutsideWindow() throws {
+  @Test("A log from outside the chosen time counts only if it is another cluster's", arguments: ["otter", "heron"])
+  func separateLogOutsideWindow(earlier: String) throws {
     let folder = try ScratchDirectory()
-    for day in [12, 13] {
+    for (day, name) in [(12, earlier), (13, "otter")] {
       let beats = (10..<50).map {
-        "2026-05-\(day) 10:01:\($0),100 INFO: no action. I am (otter), the leader with the lock\n"
+        "2026-05-\(day) 10:01:\($0),100 INFO: no action. I am (\(name)), the leader with the lock\n"
       }
       _ = try folder.write(beats.joined(), to: "\(day)/patroni.log")
     }
     let found = try report([folder.path("."), "--since", "2026-05-13T00:00:00Z"])
-    #expect(found.verdict.status == .healthy)
-    #expect(!found.input.warnings.contains { $0.contains("No line is from") })
+    #expect(found.verdict.status == (earlier == "otter" ? .healthy : .unknown))
+    #expect(found.input.warnings.contains { $0.contains("No line is from") } == (earlier == "heron"))
   }
 
   @Test("Files of two clusters in one folder are reported separately")

@@ -179,6 +179,9 @@ extension SourceTally {
 }
 
 extension ReportMaterial {
+  /// The members whose agents have logged.
+  var writers: Set<String> { Set(classified.events.lazy.filter { $0.role == .agent }.compactMap { $0[.name] }) }
+
   /// Only the events of some inputs; sources keep their numbers.
   func of(inputs: Set<Int>) -> ReportMaterial {
     func isOf(_ source: SourceID) -> Bool {
