@@ -10,8 +10,8 @@ extension CausalPairs {
 
   /// Leaves out pairs from separate files that are more likely of two incidents than of one and a wrong clock.
   ///
-  /// Lines are paired by their number, and one of each always agrees.
-  func withoutUnrelated(_ pairs: [CausalPair]) -> [CausalPair] {
+  /// Lines are paired by their number, and one of each always agrees. `areSeenByAll` says that no log misses such events.
+  func withoutUnrelated(_ pairs: [CausalPair], areSeenByAll: Bool) -> [CausalPair] {
     var spans: [Int: TimeBracket] = [:]
     func span(of source: Int) -> TimeBracket {
       if let known = spans[source] { return known }
@@ -25,17 +25,15 @@ extension CausalPairs {
       guard first.input != second.input, let one = first.ownTime, let other = second.ownTime else { return true }
       let distance = abs(other - one)
       if distance < Self.usualError { return true }
+      let (own, others) = (span(of: first.source), span(of: second.source))
+      let covers = [(own.lower...own.upper).contains(other), (others.lower...others.upper).contains(one)]
+      // A log that covers the other event's time would show that one as well.
+      if areSeenByAll, covers.contains(true) { return true }
       // A date that was only chosen may be wrong by days.
       if distance > Self.largestError { return first.own?.missing == .date || second.own?.missing == .date }
       let isOfZones = (distance + Self.leeway) % 1_800_000 < 2 * Self.leeway
-      return isOfZones || Self.mayBeOne(one, in: span(of: first.source), other, in: span(of: second.source))
+      func overlap(shift: Int64) -> Int64 { min(own.upper + shift, others.upper) - max(own.lower + shift, others.lower) }
+      return isOfZones || !covers.contains(false) || overlap(shift: other - one) > overlap(shift: 0) + Self.leeway
     }
-  }
-
-  /// Whether each log would show the other's event as well, or the logs fit better if both events are one.
-  private static func mayBeOne(_ one: Int64, in own: TimeBracket, _ other: Int64, in others: TimeBracket) -> Bool {
-    func overlap(shift: Int64) -> Int64 { min(own.upper + shift, others.upper) - max(own.lower + shift, others.lower) }
-    let areBothCovered = (own.lower...own.upper).contains(other) && (others.lower...others.upper).contains(one)
-    return areBothCovered || overlap(shift: other - one) > overlap(shift: 0) + leeway
   }
 }

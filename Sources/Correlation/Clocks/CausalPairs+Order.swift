@@ -10,7 +10,9 @@ extension CausalPairs {
       guard let earlier = time(pair.earlier), let later = time(pair.later) else { return false }
       return abs(later - earlier) <= 15_000
     }
-    return withoutUnrelated(leaderships(members) + timelines() + interruptions() + endsOfStream()) + near
+    // A timeline's number tells its promotion from any other.
+    return withoutUnrelated(leaderships(members), areSeenByAll: true) + timelines()
+      + withoutUnrelated(interruptions() + endsOfStream(), areSeenByAll: false) + near
   }
 
   /// The member that each source belongs to, as its Patroni says most often.
