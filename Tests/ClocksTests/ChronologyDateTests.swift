@@ -143,6 +143,16 @@ import Testing
     #expect(log.misplaced(result).isEmpty)
   }
 
+  /// A hardware clock in local time is ahead until the host gets the time.
+  @Test func linesThatAreAheadByAZoneAreStrays() {
+    var log = LogWriter()
+    let member = log.source("pg1", framing: .plain)
+    let hour: Int64 = 3_600_000
+    log.ticks(member, every: 10_000, to: hour, event: .agentHeartbeat)
+    for line in 0..<Int64(5) { log.line(member, 8 * hour + hour / 2 + 1000 + line * 1000, delay: -8 * hour) }
+    #expect(log.chronology().warnings.contains { $0.contains("unlikely date") })
+  }
+
   /// Monday's short file stands between those of Friday and Saturday.
   @Test(arguments: [1, 10]) func aPieceOutOfOrderKeepsItsDate(lines: Int64) {
     var log = LogWriter()

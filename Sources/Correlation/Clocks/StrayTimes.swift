@@ -9,6 +9,8 @@ struct StrayTimes {
 
   /// Milliseconds; a change between summer and winter time is smaller.
   private static let leap: Int64 = 2 * 3_600_000
+  /// A host whose hardware clock keeps local time starts with an error of less than this.
+  private static let zones: Int64 = 15 * 3_600_000
   private static let month = 31 * CivilTime.millisecondsPerDay
   /// 2000-01-01: no log of such a cluster is older.
   private static let earliest: Int64 = 946_684_800_000
@@ -44,7 +46,8 @@ struct StrayTimes {
       let (before, after) = (time(lines[run.lowerBound - 1]), time(lines[run.upperBound]))
       let (first, last) = (time(lines[run.lowerBound]), time(lines[run.upperBound - 1]))
       // Files that are named by the day and joined by name put a whole piece of the log between two others.
-      let isPiece = run.count > 3 && abs(first - before) < month && (first > before || last - first > after - before)
+      let isOfOtherDay = (zones..<month).contains(abs(first - before))
+      let isPiece = run.count > 3 && isOfOtherDay && (first > before || last - first > after - before)
       return !isPiece && abs(after - before) * 4 < abs(first - before)
     }.flatMap { lines[runs[$0]] }
   }
