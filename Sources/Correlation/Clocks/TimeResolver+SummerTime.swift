@@ -26,6 +26,8 @@ extension TimeResolver {
     let (middle, half) = (last.time + (next.time - last.time) / 2, Self.hour / 2)
     let walls = group.marks.compactMap { stamp($0, group)?.wallTime(near: middle + old) }
     for (before, after) in zip(walls, walls.dropFirst()) {
+      // A longer pause may be a gap in the log, at any hour.
+      guard (after - new) - (before - old) < 300_000 else { continue }
       let change = (after - new).floorDivided(by: half) * half
       guard (1..<half).contains(change - (before - old)), last.time < change, change <= next.time else { continue }
       return ZoneRules(transitions: [change / 1000], offsets: [new / 1000], firstOffset: old / 1000)
