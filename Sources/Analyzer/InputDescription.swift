@@ -49,7 +49,7 @@ struct InputDescription {
 
   /// What was left out to keep the memory bounded.
   private var omissions: [String] {
-    let thinned = material.classified.thinned
+    let thinned = material.classified.thinned.distinct
     var omissions = thinned.prefix(Self.shownOmissions).map {
       "\($0): most of these lines are only counted, because there are so many"
     }

@@ -41,7 +41,10 @@ extension Incident {
   /// The periods without writes, or without a server in the proxy, in no order.
   fileprivate var outages: [(from: Instant, to: Instant?)] {
     let writes = [impact.writeOutage].compactMap { $0 } + impact.otherWriteOutages
-    let routing = phases.filter { $0.name == .routingOutage && $0.to != nil }
+    let routing = phases.filter { phase in
+      guard phase.name == .routingOutage, let end = phase.to else { return false }
+      return !writes.contains { $0.from <= phase.from && end <= $0.to ?? end }
+    }
     return writes.map { ($0.from, $0.to) } + routing.map { ($0.from, $0.to) }
   }
 
@@ -85,6 +88,7 @@ extension Incident {
         return last(until: now)
       }
       end(at: first ?? rest ?? now)
+      title = title.replacing(", writes still fail", with: "")
       guard let first else { return }
       summary += " It was over when the log went on at \(first.dateAndTime)."
       guard var outage = impact.writeOutage, outage.to == nil else { return }
@@ -96,7 +100,6 @@ extension Incident {
         downtime[last].to = first
         downtime[last].duration = first.seconds(since: downtime[last].from)
       }
-      title = title.replacing(", writes still fail", with: "")
       // Then the explanation warns of promoting another member, which may have happened in the silence.
       guard impact.lostWrites.verdict == .unknown, impact.lostWrites.lower != nil else { return }
       impact.lostWrites.lower = nil
