@@ -263,6 +263,18 @@ struct HistoryTests {
     #expect(bounded.last?.endedAt == whole.last?.endedAt)
   }
 
+  @Test("refused connections that are only counted are no healthy time")
+  func countedRefusals() throws {
+    let text = (0..<16_000).map { second in
+      let time = "pg1 | 2025-08-10 \(Self.clock(second))"
+      let beat = second % 10 == 0 ? "\(time),000 INFO: no action. I am (pg1), the leader with the lock\n" : ""
+      return beat + "\(time).500 UTC [33] FATAL:  sorry, too many clients already\n"
+    }.joined()
+    let report = try Self.analysis([text], window: nil).0.report
+    #expect(report.input.warnings.contains { $0.contains("only counted") })
+    #expect(report.incidents.count == 1)
+  }
+
   @Test("an outage that lasts stays one incident, and the report names the period that was thinned")
   func lastingOutage() throws {
     let text = Self.crashLoop(crashes: { _ in true }, starts: { _ in false })

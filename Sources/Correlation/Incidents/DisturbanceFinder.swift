@@ -402,7 +402,9 @@ struct DisturbanceFinder {
   private func groups(_ kind: Disturbance.Kind, of lines: [Occurrence]) -> [Disturbance] {
     var result: [Disturbance] = []
     for line in lines {
-      if let last = result.indices.last, result[last].window.widened(bySeconds: Self.lull).contains(line.at) {
+      // Lines that were only counted fill the time before this one, if there were enough of them.
+      let counted = line.folded.map { min(Double($0.milliseconds) / 1000, Double($0.count) * Self.lull) } ?? 0
+      if let last = result.indices.last, result[last].window.widened(bySeconds: Self.lull + counted).contains(line.at) {
         result[last].window.to = line.at
         result[last].evidence.append(line)
       } else {
