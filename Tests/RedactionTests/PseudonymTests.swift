@@ -31,6 +31,7 @@ struct PseudonymTests {
   @Test(
     "Names in the fields of PostgreSQL and Patroni",
     arguments: [
+      "jdbc:postgresql://acme1/db?user=acme2&ssl=true",
       "2026-01-02 03:04:05.678 UTC [58] acme1@acme2 FATAL:  no", "2026-01-02 03:04:05 UTC:acme.org(5):a@b:[7]:LOG:  x",
       #"2026-01-02 03:04:05.678 UTC,"acme1","acme2",57,"acme3:5000",6a.39,1,,,,0,FATAL,28P01,"for user ""acme4""",,,"#,
       #"{"remote_host":"acme1","message":"could not translate host name \"acme2\" to address"}"#,

@@ -17,7 +17,7 @@ struct SecretTests {
       "X-Consul-Token: s3cr3t", "{\"access_token\":\"s3cr3t\"}",
       "password=ab,s3cr3t host=pg1", "password=)s3cr3t", #"password=ab\ s3cr3t"#, "postgres://rep:ab/s3cr3t@pg1/x",
       "pgbackrest --repo1-cipher-pass=s3cr3t", "AZURE_STORAGE_KEY=s3cr3t wal-g", "wal-g --password s3cr3t",
-      "sshpass -p s3cr3t scp", #"{"password" : "s3cr3t"}"#,
+      "postgres://rep@srv:s3cr3t@srv/x", "db?user=a&password=s3cr3t;s3cr3t", "sshpass -p s3cr3t scp", #"{"password" : "s3cr3t"}"#,
       "ALTER ROLE app PASSWORD 's3cr3t'", "CREATE USER app WITH PASSWORD E's3\\'cr3t'",
     ]
   )
@@ -54,6 +54,8 @@ struct SecretTests {
       (#"{"statement":"\nSET \"a\" = 'x'","pid":1}"#, #"{"statement":"\nSET \"a\" = '?'","pid":1}"#),
       (#"1,"to ""PGPASSWORD=""4711"" x""",2"#, #"1,"to ""PGPASSWORD=""[hidden]"" x""",2"#),
       (#"CONTEXT:  SQL statement "SET a = '4711'""#, #"CONTEXT:  SQL statement "SET a = '?'""#),
+      ("db?password=4711&sslmode=require", "db?password=[hidden]&sslmode=require"),
+      ("Host=pg1;Password=4711;Port=5432", "Host=pg1;Password=[hidden];Port=5432"),
       ("QUERY:  SELECT f($x$4711$x$)", "QUERY:  SELECT f('?')"),
       ("DETAIL:  Key (email)=(4711@x.org) already exists.", "DETAIL:  Key (email)=(?) already exists."),
       ("DETAIL:  Failing row contains (4711, x, null).", "DETAIL:  Failing row contains (?)."),
@@ -133,6 +135,11 @@ struct SecretTests {
       (
         [#"{"log":"STATEMENT:  SET a\n"}"#, #"{"log":"\t= 7\n","n":1}"#],
         [#"{"log":"STATEMENT:  SET a\n"}"#, #"{"log":"\t= ?\n","n":1}"#]
+      ),
+      (["\tSTATEMENT:  SET a", "\t2026-01-02 03:04:06 x"], ["\tSTATEMENT:  SET a", "\t2026-01-02 03:04:06 x"]),
+      (
+        [csvHead + "\"SET a", #"2026-01-02 03:04:06,000 INFO: password="abc""#],
+        [csvHead + "\"SET a", #"2026-01-02 03:04:06,000 INFO: password="[hidden]""#]
       ),
       ([csvHead + "\"SET a", #"= 7",,,"x",0"#], [csvHead + "\"SET a", #"= ?",,,"x",0"#]),
     ]

@@ -129,7 +129,7 @@ public struct NameCollector: Sendable {
 
   /// A value may list several hosts, separated by commas; a slash begins a socket path, and `=` another key.
   private mutating func addList(_ value: String, _ kind: NameKind) {
-    for name in value.split(separator: ",").prefix(while: { !$0.contains("=") })
+    for name in value.split(whereSeparator: { $0 == "," || $0 == "&" }).prefix(while: { !$0.contains("=") })
     where !name.hasPrefix("/") && !name.contains(" ") {
       addName(String(name), kind)
     }

@@ -61,7 +61,10 @@ struct QuotedField {
   }
 
   /// The key in JSON, or the name of the column in csvlog.
-  func name(in text: ByteText) -> String { column.flatMap { Self.columns[$0] } ?? text.text(key) }
+  func name(in text: ByteText) -> String {
+    // All values of a list ask for its key, so a long one would take quadratic time.
+    column.flatMap { Self.columns[$0] } ?? (key.count <= 32 ? text.text(key) : "")
+  }
 
   private static let columns = [
     1: "user_name", 2: "database_name", 4: "connection_from", 16: "internal_query", 19: "query",

@@ -9,6 +9,10 @@ public struct LogRedactor {
 
   public mutating func redacted(_ line: String) -> String {
     let text = ByteText(line)
+    // A record that was cut off must not take the lines of other programs for its column.
+    if openColumn != nil, text.at(4) == .hyphen, (statements[[]] ?? .init()).isEnded(by: text, from: 0) {
+      (openColumn, statements[[]]) = (nil, nil)
+    }
     let isCSV = openColumn != nil || QuotedField.isCSVLog(text)
     guard isCSV || !statements.isEmpty || redactor.mayChange(line) else { return line }
     let service = isCSV ? [] : Self.service(of: text)

@@ -40,7 +40,8 @@ struct SecretMask: Mask {
     }
     place = text.skipping([.blank], from: place + 1)
     guard mark == .equals || isQuotedKey || isHeader || text.at(place - 1) == .blank else { return nil }
-    return extent(in: text, from: place, ends: isHeader ? quotes + [.lineFeed] : isQuotedKey ? valueEnds : nil)
+    let ends = isQuotedKey ? valueEnds : separators[text.at(index - 1)].map { [$0, .blank, .tab, .lineFeed, .quote] }
+    return extent(in: text, from: place, ends: isHeader ? quotes + [.lineFeed] : ends)
   }
 
   /// Whether the key at `index` ends an option that takes a value, such as `--password` or `--db-password`.
@@ -95,8 +96,9 @@ struct SecretMask: Mask {
   static func password(ofAddressIn text: ByteText, at index: Int) -> Range<Int>? {
     guard text.has("//", at: index + 1) else { return nil }
     let url = index + 3..<text.upTo(urlEnds, from: index + 3, within: maxAuthorityLength)
-    guard let first = url.first(where: { text[$0] == .at }), let colon = url.first(where: { text[$0] == .colon }),
-      colon < first
+    // The user's name may have an @, too.
+    guard let colon = url.first(where: { text[$0] == .colon }),
+      let first = (colon..<url.upperBound).first(where: { text[$0] == .at })
     else { return nil }
     if let slash = (url.lowerBound..<first).first(where: { text[$0] == .slash }) {
       // After a host or a port, the slash begins a path.
@@ -124,6 +126,8 @@ struct SecretMask: Mask {
   private static let maxKeyLength = 64
   private static let maxAuthorityLength = 1_024
 
+  /// What ends a setting, by what precedes its key: in a URL's query and in .NET the next one follows without a blank.
+  private static let separators = Dictionary(uniqueKeysWithValues: zip("?&;".utf8, "&&;".utf8))
   private static let quotes: [UInt8] = [.apostrophe, .quote]
   private static let valueEnds = Array(" \t\r\n,;&\"')}]".utf8)
   private static let closers = Array(",;)}]".utf8)

@@ -8,6 +8,14 @@ struct StatementMask: Mask {
   struct Open {
     /// What began the literal in which the line ended, such as `'`, `e'` or `$tag$`; empty outside of literals.
     var quote: [UInt8] = []
+
+    /// Whether a line of the log follows, as in a table with tabs: outside of literals, SQL has no time of day.
+    func isEnded(by text: ByteText, from start: Int) -> Bool {
+      guard quote.isEmpty else { return false }
+      return (start..<text.upTo([.apostrophe], from: start, within: 64)).contains {
+        text[$0] == .colon && text.at($0 + 3) == .colon && ByteText.isDigit(text.at($0 + 1))
+      }
+    }
   }
 
   /// Whether to hide whole statements or only their literals.
@@ -111,8 +119,9 @@ struct StatementMask: Mask {
     for index in 0..<min(text.count, 256) {
       if text[index] == .lineFeed || text.has(":  ", at: index) || text.has("{\"", at: index) { break }
       guard text.at(index - 1) <= .blank || text[index - 1] == .quote else { continue }
-      if text[index] == .tab { return statement(in: text, from: index + 1, after: previous) }
-      if text.has("#011", at: index) { return statement(in: text, from: index + 4, after: previous) }
+      guard text[index] == .tab || text.has("#011", at: index) else { continue }
+      let start = index + (text[index] == .tab ? 1 : 4)
+      return previous.isEnded(by: text, from: start) ? nil : statement(in: text, from: start, after: previous)
     }
     return nil
   }
