@@ -108,14 +108,15 @@ messages:
   - id: answered_by_standby
     meaning: A standby answered a client's query.
     versions: all
-    pattern: '(?<address>(?:10\.0|10\.1|10\.2|10\.3|10\.4|10\.5|10\.6|10\.7|10\.8|10\.9|172\.|192\.168)[\d.]{3,11})(?:/32)? *\| *t$'
+    pattern: '(?<address>(?:10\.0|10\.1|10\.2|10\.3|10\.4|10\.5|10\.6|10\.7|10\.8|10\.9|172\.|192\.168)[\d.]{3,11}|(?:24|25)\d(?:\.\d{1,3}){3})(?:/32)? *\| *t$'
     event: client.read_succeeded
     examples:
       - {line: '21:57:22.119 10.0.3.12 | t', fields: {address: 10.0.3.12}}
+      - {line: '21:57:22.119 240.0.0.2 | t', fields: {address: 240.0.0.2}}
   - id: answered
     meaning: The server at this address answered a client's statement.
     versions: all
-    pattern: '(?<address>(?:10\.0|10\.1|10\.2|10\.3|10\.4|10\.5|10\.6|10\.7|10\.8|10\.9|172\.|192\.168)[\d.]{3,11})(?:/32)?(?: *\| *f)?$'
+    pattern: '(?<address>(?:10\.0|10\.1|10\.2|10\.3|10\.4|10\.5|10\.6|10\.7|10\.8|10\.9|172\.|192\.168)[\d.]{3,11}|(?:24|25)\d(?:\.\d{1,3}){3})(?:/32)?(?: *\| *f)?$'
     event: client.write_succeeded
     examples:
       - {line: '21:57:22.119 192.168.100.10', fields: {address: 192.168.100.10}}

@@ -20,6 +20,11 @@ struct PseudonymTests {
     #expect(redactor.redacted(lines[2]) == "slot node_1, acme-db10 and node-1")
   }
 
+  @Test("The pseudonym of a backend for reads is one, too")
+  func backendForReads() {
+    #expect(Self.redactor(["host=acme-replicas"], hidden: [.names]).redacted("acme-replicas") == "replicas-1")
+  }
+
   @Test(
     "A name is replaced after a colour or an escape",
     arguments: ["\u{1B}[36m", "\u{1B}[1;36m", #"\n"#, #"\u003e"#]

@@ -109,9 +109,11 @@ public struct ProxyHistory: Sendable {
   }
 
   /// Whether the name of a backend says that it is for replicas.
-  public static func isForReads(_ backend: String) -> Bool {
-    let words = backend.lowercased().split { !$0.isLetter }
-    return words.contains {
+  public static func isForReads(_ backend: String) -> Bool { wordForReads(in: backend) != nil }
+
+  public static func wordForReads(in backend: String) -> String? {
+    let words = backend.lowercased().split { !$0.isLetter }.map(String.init)
+    return words.first {
       [
         "replica", "replicas", "read", "reads", "ro", "standby", "standbys", "readonly", "slave", "slaves", "secondary",
         "secondaries",

@@ -1,13 +1,17 @@
+import Correlation
+
 /// The kinds of names; a pseudonym begins with its kind.
 enum NameKind: String, CaseIterable, Hashable, Sendable {
   case cluster, node, database, user, address, number
 
   /// The first word of a pseudonym.
   ///
-  /// It keeps the name of a program, such as `haproxy`, because failscope recognises logs by it.
+  /// It keeps the name of a program, such as `haproxy`, and a word such as `replicas`, since the analysis uses them.
   func lead(for name: String) -> String {
     guard self == .node else { return rawValue }
-    return Self.programs.first { name.lowercased().contains($0) } ?? rawValue
+    let words = [Self.programs.first { name.lowercased().contains($0) }, ProxyHistory.wordForReads(in: name)]
+    let lead = words.compactMap(\.self).joined(separator: "-")
+    return lead.isEmpty ? rawValue : lead
   }
 
   private static let programs = [
