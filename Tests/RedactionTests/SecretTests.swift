@@ -17,7 +17,8 @@ struct SecretTests {
       "X-Consul-Token: s3cr3t", "{\"access_token\":\"s3cr3t\"}",
       "password=ab,s3cr3t host=pg1", "password=)s3cr3t", #"password=ab\ s3cr3t"#, "postgres://rep:ab/s3cr3t@pg1/x",
       "pgbackrest --repo1-cipher-pass=s3cr3t", "AZURE_STORAGE_KEY=s3cr3t wal-g", "wal-g --password s3cr3t",
-      "postgres://rep@srv:s3cr3t@srv/x", "db?user=a&password=s3cr3t;s3cr3t", "sshpass -p s3cr3t scp", #"{"password" : "s3cr3t"}"#,
+      "postgres://rep@srv:s3cr3t@srv/x", "db?user=a&password=s3cr3t;s3cr3t", "sshpass -p s3cr3t scp",
+      #"{"password" : "s3cr3t"}"#,
       "ALTER ROLE app PASSWORD 's3cr3t'", "CREATE USER app WITH PASSWORD E's3\\'cr3t'",
     ]
   )

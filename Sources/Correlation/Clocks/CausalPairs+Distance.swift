@@ -32,7 +32,9 @@ extension CausalPairs {
       // A date that was only chosen may be wrong by days.
       if distance > Self.largestError { return first.own?.missing == .date || second.own?.missing == .date }
       let isOfZones = (distance + Self.leeway) % 1_800_000 < 2 * Self.leeway
-      func overlap(shift: Int64) -> Int64 { min(own.upper + shift, others.upper) - max(own.lower + shift, others.lower) }
+      func overlap(shift: Int64) -> Int64 {
+        min(own.upper + shift, others.upper) - max(own.lower + shift, others.lower)
+      }
       return isOfZones || !covers.contains(false) || overlap(shift: other - one) > overlap(shift: 0) + Self.leeway
     }
   }
