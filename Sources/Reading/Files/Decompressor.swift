@@ -9,10 +9,7 @@ class Decompressor: ByteSource {
   final var isInside = true
   private var total = (read: 0, written: 0)
 
-  fileprivate init(_ source: BufferedSource, format: String) {
-    self.source = source
-    self.format = format
-  }
+  fileprivate init(_ source: BufferedSource, format: String) { (self.source, self.format) = (source, format) }
 
   final func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int {
     while true {

@@ -81,11 +81,7 @@ struct FileStatus {
       (kind, size) = (.insideArchive, 0)
       return
     }
-    switch status.st_mode & S_IFMT {
-    case S_IFREG: kind = .regular
-    case S_IFDIR: kind = .folder
-    default: kind = .stream
-    }
+    kind = [S_IFREG: .regular, S_IFDIR: .folder][status.st_mode & S_IFMT] ?? .stream
     size = Int(status.st_size)
     identity = [UInt64(truncatingIfNeeded: status.st_dev), UInt64(truncatingIfNeeded: status.st_ino)]
   }

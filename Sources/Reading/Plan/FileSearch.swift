@@ -10,7 +10,7 @@ struct FileSearch {
   /// The budget for caching short files of archives, which saves reading the archive again for each.
   private var room = 32 << 20
   /// The identities of the folders searched, and the links to folders in them.
-  private var (folders, links): (Set<[UInt64]?>, [String]) = ([], [])
+  private(set) var (folders, links): ([[UInt64]?], [String]) = ([], [])
 
   /// `awaitsMissing` accepts a file that does not exist yet.
   init(_ path: String, awaitsMissing: Bool) {
@@ -29,9 +29,6 @@ struct FileSearch {
         var folder = path
         while folder.count > 1, folder.hasSuffix("/") { folder.removeLast() }
         walk(folder, depth: 0)
-        for link in links where !folders.contains(try FileStatus(link).identity) {
-          complain(link, "a link to a folder is not followed", help: "give it by its name if it holds logs")
-        }
       }
     } catch let error where awaitsMissing && error.isMissing {
       files.append(PlannedFile(path: path))
@@ -52,7 +49,7 @@ struct FileSearch {
       return complain(folder, "too many folders in folders", help: "give it by its name")
     }
     do throws(FileError) {
-      folders.insert(try FileStatus(folder).identity)
+      folders.append(try FileStatus(folder).identity)
       for name in try FileContents.names(inFolder: folder) where files.count <= Self.mostFiles {
         let path = folder == "/" ? "/\(name)" : "\(folder)/\(name)"
         guard let status = try? FileStatus(path) else {
@@ -85,6 +82,8 @@ struct FileSearch {
       let reader = try ArchiveReader(try FileOpener().open(archive))
       while files.count <= Self.mostFiles, try reader.next() {
         let path = "\(archive)/\(reader.path)"
+        // macOS packs the attributes of `x.log` as `._x.log`.
+        if LogFileName(path: path).stem.hasPrefix("._") { continue }
         if logs.contains(path) {
           complain(path, "only the first file of this name in the archive is read", help: "unpack the archive")
         } else if look(PlannedFile(path: path), in: reader) == .archive {

@@ -11,4 +11,10 @@ public struct InputDiagnostic: Hashable, Sendable {
 
 extension InputDiagnostic {
   init(_ path: String, _ error: FileError) { self.init(path: path, reason: error.reason, help: error.help) }
+
+  /// A link such as `pg_wal` leads to no logs, so nothing is missing.
+  init(linkToFolder link: String) {
+    self.init(path: link, reason: "a link to a folder is not followed", help: "give it by its name if it holds logs")
+    isLoss = (try? FileContents.names(inFolder: link))?.contains { LogFileName(path: $0).suffix != "" } ?? true
+  }
 }

@@ -24,9 +24,11 @@ public struct InputPlan: Sendable {
   public init(paths: [String], awaitsMissing: Bool = false) {
     var files: [PlannedFile] = []
     var (named, found): (Set<String>, Set<[UInt64]>) = ([], [])
-    for path in paths where named.insert(path).inserted {
-      let search = FileSearch(path, awaitsMissing: awaitsMissing)
-      diagnostics += search.diagnostics
+    let searches = paths.filter { named.insert($0).inserted }.map { FileSearch($0, awaitsMissing: awaitsMissing) }
+    let searched = Set(searches.flatMap(\.folders))
+    for search in searches {
+      let links = search.links.filter { !searched.contains((try? FileStatus($0))?.identity) }
+      diagnostics += search.diagnostics + links.map(InputDiagnostic.init(linkToFolder:))
       // Two paths may lead to the same file.
       files += search.files.filter { file in (file.status?.identity).map { found.insert($0).inserted } ?? true }
     }
