@@ -472,6 +472,7 @@ import Testing
       with zipfile.ZipFile(folder + "/ticket.zip", "w") as archive:
           archive.writestr("logs/pg2.log", text)
           archive.writestr("logs/readme.md", "nothing")
+          archive.writestr("__MACOSX/logs/._pg2.log", bytes([0, 5, 22, 7, 0, 2, 0, 0]))
       with zipfile.ZipFile(folder + "/nested.zip", "w") as archive: archive.writestr("inner.tgz", tar("a/pg2.log", text))
       open(folder + "/logs.tar.gz", "wb").write(tar("pg2.log", text))
       open(folder + "/pg2.log.xz", "wb").write(lzma.compress(text))
@@ -487,6 +488,7 @@ import Testing
       let lines = Self.read(["\(folder.path)/\(name)"])
       #expect(lines.map(\.payload) == Self.log.filter { $0.who == "pg2" }.map(\.text), "\(name)")
       #expect(lines.allSatisfy { $0.source == "pg2" }, "\(name)")
+      #expect(InputPlan(paths: ["\(folder.path)/\(name)"]).diagnostics == [], "\(name)")
     }
   }
 
