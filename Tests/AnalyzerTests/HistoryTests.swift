@@ -49,6 +49,7 @@ struct HistoryTests {
   private static func analysis(
     _ texts: [String],
     window: Int?,
+    folding: RoutineFolding = .none,
     wholeIncidents: Int = 100,
     compactsInBackground: Bool = false,
     portion: Int = .max
@@ -58,6 +59,7 @@ struct HistoryTests {
     var analysis = Analysis(
       catalogue: catalogue,
       options: AnalysisOptions(),
+      folding: folding,
       window: window,
       wholeIncidents: wholeIncidents,
       compactsInBackground: compactsInBackground
@@ -270,7 +272,7 @@ struct HistoryTests {
       let beat = second % 10 == 0 ? "\(time),000 INFO: no action. I am (pg1), the leader with the lock\n" : ""
       return beat + "\(time).500 UTC [33] FATAL:  sorry, too many clients already\n"
     }.joined()
-    let report = try Self.analysis([text], window: nil).0.report
+    let report = try Self.analysis([text], window: nil, folding: .inOrder).0.report
     #expect(report.input.warnings.contains { $0.contains("only counted") })
     #expect(report.incidents.count == 1)
   }
