@@ -15,7 +15,10 @@ extension Observations {
     let commit = settings.last { $0[.setting] == "synchronous_commit" }?[.value]
     guard !["local", "off", "false", "no", "0"].contains(commit?.lowercased()) else { return nil }
     let kinds: [EventKind] = [.replicationSyncChanged, .replicationSyncMissing, .serverParameterChanged]
-    let reported = occurrences.of(kinds, member: change.oldPrimary, in: before)
+    // Each term has its own synchronous standbys.
+    let earlier = leadership.terms.last { $0.member != change.oldPrimary && $0.from < change.faultAt }
+    let term = Window(from: earlier?.from ?? before.from, to: before.to)
+    let reported = occurrences.of(kinds, member: change.oldPrimary, in: term)
     let ended = reported.last { Self.ends($0, for: change.newPrimary) }
     // Of a quorum, any other standby may have confirmed a commit; only Patroni's own election makes up for that.
     let isElected = change.acquired?.kind == .leaderAcquired && !occurrences.contains(.operatorRequested, in: meanwhile)
@@ -38,8 +41,10 @@ extension Observations {
     }
     guard occurrence.kind == .replicationSyncChanged else { return true }
     switch occurrence.reason {
-    case "disabled", "inconsistent", "conflict": return true
-    case "narrowed", "removed": return !names(member, in: occurrence)
+    case "disabled", "inconsistent", "conflict", "removed": return true
+    case "narrowed": return !names(member, in: occurrence)
+    // A standby of a higher priority takes the place.
+    case "joined": return occurrence[.mode] != "quorum" && !names(member, in: occurrence)
     // PostgreSQL names one standby a line, Patroni all of them.
     case "assigned": return occurrence[.members] != nil && !names(member, in: occurrence)
     default: return false
