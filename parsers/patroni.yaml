@@ -2602,9 +2602,8 @@ messages:
     origin: patroni/ha.py
     pattern: 'Replication factor (?<total>\d+) requested, but (?<count>\d+) synchronous standbys available\. Commits will be delayed\.'
     event: replication.sync_missing
-    set: {reason: too_few}
     examples:
-      - {line: '2025-08-10 21:57:43,740 WARNING: Replication factor 2 requested, but 1 synchronous standbys available. Commits will be delayed.', fields: {total: "2", count: "1", reason: too_few}}
+      - {line: '2025-08-10 21:57:43,740 WARNING: Replication factor 2 requested, but 1 synchronous standbys available. Commits will be delayed.', fields: {total: "2", count: "1"}}
   - id: sync_quorum_set
     meaning: Patroni changed the quorum or its voting members in quorum mode.
     versions: "4.0.0-4.1.4"

@@ -118,6 +118,7 @@ struct VerdictReader {
     }
     if let silent = silence(of: observations.directory.members) { return unproven(silent) }
     if let disagreement = observations.disagreement { return unproven(disagreement) }
+    if let pastStall { return Verdict(.unknown, "Writes work, but \(pastStall).") }
     if let hole = observations.holes.longest {
       let span = "from \(hole.lowerBound.timeOfDay) to \(hole.upperBound.timeOfDay)"
       return Verdict(.healthy, "The log shows no incident, and the primary is working; there are no lines \(span).")
@@ -137,6 +138,22 @@ struct VerdictReader {
       return isSilent ? "; no client has logged a write since \(last.at.timeOfDay)" : nil
     }
     return Verdict(.healthy, "No incident: \(proof)\(early ?? idle ?? "").")
+  }
+
+  /// The last time of half a minute or more in which a primary in strict mode confirmed no commit.
+  private var pastStall: String? {
+    var (since, found): (Instant?, String?) = (nil, nil)
+    let occurrences = observations.occurrences
+    for line in occurrences.of(.replicationSyncMissing, .replicationSyncChanged) {
+      if line.kind == .replicationSyncMissing, line.reason == nil { since = since ?? line.at }
+      guard let start = since, ["joined", "assigned", "disabled"].contains(line.reason ?? "") else { continue }
+      since = nil
+      // A new cluster waits for its first standby.
+      let isNew = occurrences.contains(.bootstrapSucceeded, in: Window(from: start - 60, to: start))
+      guard !isNew, line.at.seconds(since: start) >= 30 else { continue }
+      found = "commits waited for a synchronous standby from \(start.timeOfDay) to \(line.at.timeOfDay)"
+    }
+    return found
   }
 
   private var leader: String? { Unnamed.name(observations.leadership.terms.last?.member) }
@@ -204,7 +221,31 @@ struct VerdictReader {
     }
     let isPaused = last?[.paused] != nil || last?[.state] == "paused"
     if isPaused { return "the cluster is paused: no standby takes over automatically" }
-    return storesWeakness ?? observations.directory.members.lazy.compactMap(weakness).first
+    let ofMembers = observations.directory.members.lazy.compactMap(weakness).first
+    return storesWeakness ?? ofMembers ?? lostSynchrony ?? failingPod
+  }
+
+  /// In synchronous mode, Patroni promotes only a synchronous standby; naming another one takes it a few seconds.
+  private var lostSynchrony: String? {
+    guard let term = observations.leadership.terms.last, let leader,
+      let last = observations.occurrences.of(.replicationSyncChanged, member: leader).last,
+      last.at >= term.from, observations.lastAt.seconds(since: last.at) > 15,
+      last.reason == "removed" || last.reason == "narrowed" && last[.members] == nil
+    else { return nil }
+    return "\(leader) has had no synchronous standby since \(last.at.timeOfDay): no standby takes over automatically"
+  }
+
+  /// A pod or container that is named like the members and was last seen failing, unless its agent is at work.
+  private var failingPod: String? {
+    func stem(_ name: String) -> String { String(name.reversed().drop(while: \.isNumber)) }
+    let stems = Set(observations.directory.members.map(stem))
+    let lines = observations.occurrences.of(.runtimeStateChanged)
+    let states = Dictionary(lines.compactMap { line in line[.name].map { ($0, line[.state]) } }) { $1 }
+    let failing = states.filter { $0.value == "restarting" && stems.contains(stem($0.key)) }.keys.sorted()
+    return failing.first { pod in
+      let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.heartbeats.last
+      return beat.map { observations.lastAt.seconds(since: $0.at) > 60 } ?? true
+    }.map { "\($0) kept failing, and no line shows it back" }
   }
 
   /// Why a standby could not take over.
