@@ -43,6 +43,9 @@ public struct StoreAddress: Hashable, Sendable {
     while path.last == "/" { path.removeLast() }
     self.path = String(path)
     guard (host + self.path).unicodeScalars.allSatisfy({ $0.value > 0x20 && $0.value != 0x7F }) else { return nil }
+    // A password with `/` or `?` ends the host early, and must not be printed as its port.
+    let port = host.last == "]" ? nil : host.split(separator: ":", omittingEmptySubsequences: false).dropFirst().last
+    guard kind == .cloudwatch || port.map({ UInt16($0) != nil }) ?? true else { return nil }
   }
 
   /// The address without user and password, for reports and messages.
@@ -64,7 +67,7 @@ public struct StoreAddress: Hashable, Sendable {
     text.contains { " {\"=|".contains($0) } ? text : unescaped(text)
   }
 
-  private static func unescaped(_ text: String) -> String {
+  static func unescaped(_ text: String) -> String {
     var bytes: [UInt8] = []
     var rest = Array(text.utf8)[...]
     while let byte = rest.popFirst() {

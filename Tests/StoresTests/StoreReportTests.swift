@@ -121,6 +121,15 @@ struct StoreReportTests {
     let refused = try BuiltProgram(["analyze", address]).run()
     #expect(refused.status == 1)
     #expect(refused.errors.contains("HTTP status 401") && !refused.errors.contains("tr0ub4dor"))
+    let unescaped = try BuiltProgram(["analyze", address.replacing("me:", with: "me:a/")]).run()
+    #expect(unescaped.errors.contains("%2F") && !unescaped.errors.contains("tr0ub4dor"))
+    let mixed = ["samples/healthy", "loki+https://?{a=\"b\"}"]
+    #expect(try Self.analyze(mixed, environment: variables).outcome.errors.contains("asks for TLS"))
+  }
+
+  @Test("a file that is missing forbids the all-clear, as a store does")
+  func missingFile() throws {
+    #expect(try Self.analyze(["samples/healthy", "missing.log"]).report.verdict.status == .unknown)
   }
 
   @Test("a store that cannot be reached leaves the report on the other files")

@@ -29,7 +29,10 @@ struct StoreAccess: Sendable {
       guard var found = value(urlName) else {
         throw .failed("no host is given; write it into the address or set \(prefixes[0])_\(urlName)")
       }
-      if !found.contains("://") { found = "http://\(found)" }
+      if !found.contains("://") { found = "\(address.isEncrypted ? "https" : "http")://\(found)" }
+      if address.isEncrypted, found.hasPrefix("http://") {
+        throw .failed("the address asks for TLS, but \(prefixes[0])_\(urlName) begins with http://")
+      }
       while found.last == "/" { found.removeLast() }
       url = found + address.path
     } else {
@@ -40,9 +43,10 @@ struct StoreAccess: Sendable {
     extractLoginFromURL()
     let name = value("USERNAME").map { "\($0):\(value("PASSWORD") ?? "")" }
     if let login = address.login ?? name { add(login: login) }
+    addCertificates(value)
+    guard address.login == nil else { return }
     if let token = try Self.token(value) { add(header: "Authorization: Bearer \(token)", secret: token) }
     if let key = value("API_KEY") { add(header: "Authorization: ApiKey \(key)", secret: key) }
-    addCertificates(value)
   }
 
   mutating func add(header: String, secret: String? = nil) {
@@ -97,7 +101,7 @@ struct StoreAccess: Sendable {
     guard let start = url.firstRange(of: "://")?.upperBound else { return }
     let authority = url[start...].prefix { $0 != "/" }
     guard let at = authority.lastIndex(of: "@") else { return }
-    add(login: String(authority[..<at]))
+    add(login: StoreAddress.unescaped(String(authority[..<at])))
     url = String(url[..<start] + url[url.index(after: at)...])
   }
 

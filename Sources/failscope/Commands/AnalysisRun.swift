@@ -32,7 +32,11 @@ struct AnalysisRun {
     var options = try Self.dated(input, by: readable).analysisOptions(hypotheses: hypotheses)
     if let selection { (options.keepsRoutine, options.isSelected) = (true, { selection.hasKindAndComponent(of: $0) }) }
     options.window = listsEvents || selection != nil ? nil : Self.window
-    let found = fetched.named(Self.analyze(readable, options))
+    var found = fetched.named(Self.analyze(readable, options))
+    if isUnreadable {
+      found.report.input.warnings.append("Not every given file could be read.")
+      found.report.verdict.doubt(because: "not every file could be read")
+    }
     let zones = Self.complaints(aboutZones: input.reading.timezones, sources: found.sources)
     for complaint in found.complaints + zones { Complaint.write(complaint) }
     self.isIncomplete = isIncomplete || found.isPartlyUnread

@@ -38,7 +38,8 @@ struct FetchedLogs: ~Copyable {
       }
       guard let address = StoreAddress(path) else {
         throw Failure(
-          "a store's address has no blanks before its '?'. Write loki://host:3100/?{namespace=\"db\"}.",
+          "a store's address has no blanks before its '?'. Write loki://host:3100/?{namespace=\"db\"}, and in a "
+            + "password / as %2F and ? as %3F.",
           status: .usage
         )
       }
@@ -73,6 +74,8 @@ struct FetchedLogs: ~Copyable {
       notes.append(log.summary)
     } else if log.losses.isEmpty {
       Complaint.write("\(name): there are no lines. Check the selection and --since.")
+      notes.append("There are no lines in \(name).")
+      losses.append((name, "a store has no lines"))
       isIncomplete = true
     }
   }
@@ -81,7 +84,11 @@ struct FetchedLogs: ~Copyable {
 
   private static func range(of input: InputOptions) throws -> (start: Instant, end: Instant) {
     let now = System.now
-    let end = input.until?.instant(before: now) ?? now
+    var end = input.until?.instant(before: now) ?? now
+    // At 22:00, `--since 21:30 --until 22:15` means today.
+    if case .timeOfDay? = input.since, case .timeOfDay? = input.until, end < input.since?.instant(before: now) ?? end {
+      end = now
+    }
     let start =
       input.since?.instant(before: input.until == nil ? now : min(now, end)) ?? end.advanced(bySeconds: -defaultRange)
     guard start < end else {
@@ -134,7 +141,13 @@ struct FetchedLogs: ~Copyable {
       for index in bundle.logs.indices where bundle.logs[index].name == file { bundle.logs[index].name = name }
       bundle.manifest.logs = bundle.manifest.logs.map { $0 == file ? name : $0 }
     }
-    annotate(&bundle.report)
+    if bundle.manifest.redacted.isEmpty {
+      annotate(&bundle.report)
+    } else if !losses.isEmpty {
+      // The notes name hosts, namespaces and pods.
+      bundle.report.input.warnings.append("Some lines could not be fetched.")
+      bundle.report.verdict.doubt(because: "some lines could not be fetched")
+    }
     return bundle
   }
 
@@ -151,9 +164,14 @@ struct FetchedLogs: ~Copyable {
       let component = String(loss.store.prefix { $0.isLetter })
       report.coverage.append(Coverage(component: component, wouldChange: "\(what) Run the same command again for it."))
     }
-    guard let loss = losses.first, [.healthy, .recovered].contains(report.verdict.status) else { return }
-    var claim = report.verdict.headline
-    if claim.last == "." { claim.removeLast() }
-    report.verdict = Verdict(status: .unknown, headline: "\(claim), but \(loss.text).")
+    if let loss = losses.first { report.verdict.doubt(because: loss.text) }
+  }
+}
+
+extension Verdict {
+  /// Withdraws an all-clear, since lines are missing.
+  mutating func doubt(because reason: String) {
+    guard [.healthy, .recovered].contains(status) else { return }
+    self = Verdict(status: .unknown, headline: "\(headline.dropLast(headline.last == "." ? 1 : 0)), but \(reason).")
   }
 }
