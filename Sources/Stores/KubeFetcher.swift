@@ -28,9 +28,13 @@ public struct KubeFetcher: Sendable {
     var name: String
     var pods: [Kubectl.Pod]
     var owner: ClusterOperator?
+    /// Clusters whose names begin with this one's.
+    var namesakes: [String] = []
 
     func includes(_ object: String) -> Bool {
-      owner == nil || object == name || object.hasPrefix(name + "-") || pods.contains { $0.metadata.name == object }
+      if namesakes.contains(where: { object == $0 || object.hasPrefix($0 + "-") }) { return false }
+      return owner == nil || object == name || object.hasPrefix(name + "-")
+        || pods.contains { $0.metadata.name == object }
     }
   }
 
@@ -59,7 +63,7 @@ public struct KubeFetcher: Sendable {
     while !tasks.isEmpty, !Interruption.isRequested {
       let batch = Array(tasks.prefix(Self.concurrency))
       tasks.removeFirst(batch.count)
-      for (task, result) in await logs(batch) { try add(result, of: task, to: &sorter, &losses) }
+      for (task, result) in await logs(batch) { try add(result, of: task, members, to: &sorter, &losses) }
       progress(sorter.byteCount, sorter.lineCount)
     }
     if !tasks.isEmpty { losses.append("\(tasks.count) more logs are missing: \(StoreError.stopped.reason)") }
@@ -95,7 +99,7 @@ public struct KubeFetcher: Sendable {
       let known = names.isEmpty ? "" : "; there are \(names.joined(separator: ", "))"
       throw .failed("there is no cluster \(name) in the namespace \(namespace)\(known)")
     }
-    return Members(name: name, pods: found, owner: owners[name])
+    return Members(name: name, pods: found, owner: owners[name], namesakes: names.filter { $0.hasPrefix(name + "-") })
   }
 
   /// The operator's logs; empty if the user lacks permission to list its pods.
@@ -140,16 +144,25 @@ public struct KubeFetcher: Sendable {
     }
   }
 
-  private func add(_ result: LogResult, of task: ContainerLog, to sorter: inout LineSorter, _ losses: inout [String])
+  private func add(
+    _ result: LogResult,
+    of task: ContainerLog,
+    _ members: Members,
+    to sorter: inout LineSorter,
+    _ losses: inout [String]
+  )
     throws(StoreError)
   {
     let name = "\(task.pod)/\(task.container)"
     switch result {
     case .failure(let error):
       // Kubernetes removes a previous log when it needs the space, and a container that never ran has none.
+      let excuses = ["waiting to start"] + (task.isPrevious ? ["not found", "unable to retrieve container logs"] : [])
+      // The operator's log is read only with permission.
+      let isExpected = (excuses + (task.filter == nil ? [] : ["Forbidden"])).contains { error.reason.contains($0) }
       if Interruption.isRequested {
         losses.append("the log of \(name) is missing: \(StoreError.stopped.reason)")
-      } else if !task.isPrevious, !error.reason.contains("waiting to start") {
+      } else if !isExpected {
         losses.append("the log of \(name) is missing: \(error.reason)")
       }
     case .success(let file):
@@ -157,7 +170,10 @@ public struct KubeFetcher: Sendable {
       _ = try? file.seek(offset: 0, from: .start)
       let stream = Stream(labels: ["pod": task.pod, "container": task.container])
       try StampedLines.read(file) { time, text throws(StoreError) in
-        guard task.filter.map(text.contains) ?? true else { return }
+        if let filter = task.filter, !text.contains(filter) || members.namesakes.contains(where: { text.contains($0) })
+        {
+          return
+        }
         try sorter.add(StoredLine(time: time, stream: stream, text: text))
       }
     }
