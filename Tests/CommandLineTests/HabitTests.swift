@@ -20,6 +20,14 @@ struct HabitTests {
     }
   }
 
+  @Test("the output does not replace a log", arguments: ["analyze", "bundle"])
+  func outputIsInput(command: String) throws {
+    let scratch = try ScratchDirectory()
+    let path = try scratch.write("a line\n", to: "pg1.log")
+    #expect(try failscope([command, path, "-o", path]).status == 64)
+    #expect(try String(contentsOfFile: path, encoding: .utf8) == "a line\n")
+  }
+
   @Test("--format overrides the name of the output file")
   func formatByOption() throws {
     let scratch = try ScratchDirectory()

@@ -64,6 +64,7 @@ struct AnalyzeCommand: ParsableCommand {
   var whatIf: [[HypotheticalSetting]] = []
 
   func run() throws {
+    try input.refuseOverwriting(report.output)
     let run = try AnalysisRun(
       FetchedLogs(input),
       hypotheses: whatIf.flatMap { $0 },

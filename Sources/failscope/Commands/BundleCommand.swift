@@ -35,6 +35,7 @@ struct BundleCommand: ParsableCommand {
   var redaction: RedactionOptions
 
   func run() throws {
+    try input.refuseOverwriting(output)
     let written = try CaseFile(path: output, redaction: redaction).write(FetchedLogs(input))
     try StandardOutput.write(visibleLines([written.summary]))
     if !written.isComplete { throw ExitStatus.notAnalyzed }

@@ -73,3 +73,13 @@ extension InputOptions {
     return options
   }
 }
+
+extension InputOptions {
+  /// Throws if writing the output would destroy one of the logs.
+  func refuseOverwriting(_ output: String?) throws {
+    guard let output, !System.isPipe(output), let real = System.realPath(of: output),
+      paths.contains(where: { System.realPath(of: $0) == real })
+    else { return }
+    throw Failure("\(output) is one of the logs. Choose another file for --output.", status: .usage)
+  }
+}

@@ -120,7 +120,7 @@ struct ReportOptions: ParsableArguments {
   var format: ReportFormat { chosenFormat ?? output.flatMap { ReportFormat(fileName: $0) } ?? .terminal }
 
   func write(_ result: AnalysisResult, threads: Int) throws {
-    let file = output == "-" ? nil : output
+    let file = output == "-" || output == "/dev/stdout" ? nil : output
     let (report, events) = redaction.applied(to: result, listsEvents: format == .html)
     if format == .json, file == nil { return try json(report) { try StandardOutput.write($0) } }
     guard format == .terminal else {

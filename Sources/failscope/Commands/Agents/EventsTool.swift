@@ -24,6 +24,10 @@ struct EventsTool: Tool {
     var result = try loader.analysis(of: arguments.texts(.paths), arguments, selection: selection)
     selection.member = members(arguments.texts(.member), in: result)
     let found = selection.events(in: result)
+    if found.isEmpty, !result.events.isEmpty, !(selection.member + selection.component).isEmpty {
+      let components = Set(result.events.map(\.event.component.name)).sorted().list()
+      return "0 events fit the selection. Components: \(components). The tool analyze names the members.\n"
+    }
     let limit = arguments.number(.limit) ?? Self.defaultLimit
     result.events = Array(found.prefix(limit))
     let (_, events) = loader.redaction.applied(to: result, listsEvents: true)
