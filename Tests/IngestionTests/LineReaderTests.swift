@@ -73,7 +73,7 @@ import Testing
     #expect(result.lines.map(\.payload) == ["unit", "", "{\"a\": 1}"])
     #expect(result.diagnostics.map(\.path) == [binary, folder.path + "/other"])
     #expect(result.diagnostics.map(\.isLoss) == [true, false])
-    try other.write("pg1.log", "elsewhere\n")
+    try other.write("node/pg1.log", "elsewhere\n")
     #expect(read([folder.path]).diagnostics.map(\.isLoss) == [true, true])
     #expect(read([folder.path, other.path]).diagnostics.map(\.path) == [binary])
   }

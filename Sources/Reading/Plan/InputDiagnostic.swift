@@ -12,9 +12,10 @@ public struct InputDiagnostic: Hashable, Sendable {
 extension InputDiagnostic {
   init(_ path: String, _ error: FileError) { self.init(path: path, reason: error.reason, help: error.help) }
 
-  /// A link such as `pg_wal` leads to no logs, so nothing is missing.
+  /// Nothing is missing if the folder is empty or holds PostgreSQL's data.
   init(linkToFolder link: String) {
     self.init(path: link, reason: "a link to a folder is not followed", help: "give it by its name if it holds logs")
-    isLoss = (try? FileContents.names(inFolder: link))?.contains { LogFileName(path: $0).suffix != "" } ?? true
+    let isData = link.split(separator: "/").suffix(2).contains { ["pg_wal", "pg_xlog", "pg_tblspc"].contains($0) }
+    isLoss = !isData && (try? FileContents.names(inFolder: link))?.isEmpty != true
   }
 }
