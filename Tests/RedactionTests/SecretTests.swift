@@ -17,7 +17,8 @@ struct SecretTests {
       "X-Consul-Token: s3cr3t", "{\"access_token\":\"s3cr3t\"}",
       "password=ab,s3cr3t host=pg1", "password=)s3cr3t", #"password=ab\ s3cr3t"#, "postgres://rep:ab/s3cr3t@pg1/x",
       "pgbackrest --repo1-cipher-pass=s3cr3t", "AZURE_STORAGE_KEY=s3cr3t wal-g", "wal-g --password s3cr3t",
-      "postgres://rep@srv:s3cr3t@srv/x", "db?user=a&password=s3cr3t;s3cr3t", "sshpass -p s3cr3t scp",
+      "postgres://rep@srv:s3cr3t@srv/x", "db?user=a&password=s3cr3t;s3cr3t", "a=b;Password=x;s3cr3t;Port=1",
+      "sshpass -p s3cr3t scp",
       #"{"password" : "s3cr3t"}"#,
       "ALTER ROLE app PASSWORD 's3cr3t'", "CREATE USER app WITH PASSWORD E's3\\'cr3t'",
     ]
@@ -136,6 +137,9 @@ struct SecretTests {
       (
         [#"{"log":"STATEMENT:  SET a\n"}"#, #"{"log":"\t= 7\n","n":1}"#],
         [#"{"log":"STATEMENT:  SET a\n"}"#, #"{"log":"\t= ?\n","n":1}"#]
+      ),
+      (
+        ["STATEMENT:  SET a", "\t/* 2026-01-02 03:04:06 */ = 'x'"], ["STATEMENT:  SET a", "\t/* ?-?-? ?:?:? */ = '?'"]
       ),
       (["\tSTATEMENT:  SET a", "\t2026-01-02 03:04:06 x"], ["\tSTATEMENT:  SET a", "\t2026-01-02 03:04:06 x"]),
       (

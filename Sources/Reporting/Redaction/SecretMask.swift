@@ -41,7 +41,15 @@ struct SecretMask: Mask {
     place = text.skipping([.blank], from: place + 1)
     guard mark == .equals || isQuotedKey || isHeader || text.at(place - 1) == .blank else { return nil }
     let ends = isQuotedKey ? valueEnds : separators[text.at(index - 1)].map { [$0, .blank, .tab, .lineFeed, .quote] }
-    return extent(in: text, from: place, ends: isHeader ? quotes + [.lineFeed] : ends)
+    var value = extent(in: text, from: place, ends: isHeader ? quotes + [.lineFeed] : ends)
+    guard let ends, !isHeader, !isQuotedKey, value.lowerBound == place else { return value }
+    // Unless another setting follows, the separator is part of the secret.
+    while [ends[0], .quote].contains(text.at(value.upperBound)), ByteText.isWord(text.at(value.upperBound + 1)) {
+      let next = value.upperBound + 1
+      if text.at(text.upTo(ends + [.equals], from: next)) == .equals { break }
+      value = place..<text.upTo(ends, from: next)
+    }
+    return value
   }
 
   /// Whether the key at `index` ends an option that takes a value, such as `--password` or `--db-password`.

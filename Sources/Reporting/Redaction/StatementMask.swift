@@ -9,12 +9,16 @@ struct StatementMask: Mask {
     /// What began the literal in which the line ended, such as `'`, `e'` or `$tag$`; empty outside of literals.
     var quote: [UInt8] = []
 
-    /// Whether a line of the log follows, as in a table with tabs: outside of literals, SQL has no time of day.
+    /// Whether a line of the log follows, as in a table with tabs: SQL has dates only in literals and comments.
     func isEnded(by text: ByteText, from start: Int) -> Bool {
       guard quote.isEmpty else { return false }
-      return (start..<text.upTo([.apostrophe], from: start, within: 64)).contains {
-        text[$0] == .colon && text.at($0 + 3) == .colon && ByteText.isDigit(text.at($0 + 1))
+      for index in start..<min(text.count, start + 64) {
+        let isDate = text.at(index + 4) == .hyphen && text.at(index + 13) == .colon && text.at(index + 16) == .colon
+        if isDate, ByteText.isDigit(text[index]) { return true }
+        let isOfName = ByteText.isWord(text[index]) || " \t\"|-.".utf8.contains(text[index])
+        if !isOfName || text.has("--", at: index) { break }
       }
+      return false
     }
   }
 
