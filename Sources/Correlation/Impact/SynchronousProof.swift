@@ -19,7 +19,9 @@ extension Observations {
     let earlier = leadership.terms.last { $0.member != change.oldPrimary && $0.from < change.faultAt }
     let term = Window(from: earlier?.from ?? before.from, to: before.to)
     let reported = occurrences.of(kinds, member: change.oldPrimary, in: term)
-    let ended = reported.last { Self.ends($0, for: change.newPrimary) }
+    // Where Patroni lists the standbys, one that joins displaces no other.
+    let isListed = reported.contains { $0.reason == "assigned" && $0[.members] != nil }
+    let ended = reported.last { !(isListed && $0.reason == "joined") && Self.ends($0, for: change.newPrimary) }
     // Of a quorum, any other standby may have confirmed a commit; only Patroni's own election makes up for that.
     let isElected = change.acquired?.kind == .leaderAcquired && !occurrences.contains(.operatorRequested, in: meanwhile)
     return reported.last { line in
