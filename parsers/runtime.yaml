@@ -1477,9 +1477,9 @@ messages:
     pattern: '(?:\S+ +){1,3}?(?:Normal|Warning) +BackOff +pod/(?<name>[\w.-]+) +'
     contains: 'BackOff '
     event: runtime.state_changed
-    set: {state: restarting}
+    set: {state: restarting, reason: back_off}
     examples:
-      - {line: '3m          Warning   BackOff             pod/pg-cluster-0     Back-off restarting failed container', fields: {state: restarting, name: pg-cluster-0}}
+      - {line: '3m          Warning   BackOff             pod/pg-cluster-0     Back-off restarting failed container', fields: {state: restarting, reason: back_off, name: pg-cluster-0}}
   - id: kubernetes_crash_loop
     meaning: The pod is listed with a container that keeps failing.
     versions: "all"
@@ -1488,9 +1488,9 @@ messages:
     pattern: '(?<name>[a-z0-9][\w.-]*) +\d+/\d+ +(?:Init:)?CrashLoopBackOff '
     contains: 'CrashLoopBackOff '
     event: runtime.state_changed
-    set: {state: restarting}
+    set: {state: restarting, reason: back_off}
     examples:
-      - {line: 'db-2   0/1     CrashLoopBackOff   7 (40s ago)   10m', fields: {state: restarting, name: db-2}}
+      - {line: 'db-2   0/1     CrashLoopBackOff   7 (40s ago)   10m', fields: {state: restarting, reason: back_off, name: db-2}}
   - id: kubernetes_evicted
     meaning: The pod was evicted from its node.
     versions: "all"

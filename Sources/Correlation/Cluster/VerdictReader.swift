@@ -12,7 +12,7 @@ struct VerdictReader {
   init(observations: Observations, incidents: [Incident], doubt: String?) {
     self.observations = observations
     self.incidents = incidents
-    self.doubt = doubt
+    self.doubt = doubt ?? Self.failingPod(in: observations)
     service = observations.service
     listing = ClusterListing(observations.occurrences)
   }
@@ -222,7 +222,7 @@ struct VerdictReader {
     let isPaused = last?[.paused] != nil || last?[.state] == "paused"
     if isPaused { return "the cluster is paused: no standby takes over automatically" }
     let ofMembers = observations.directory.members.lazy.compactMap(weakness).first
-    return storesWeakness ?? ofMembers ?? lostSynchrony ?? failingPod
+    return storesWeakness ?? ofMembers ?? lostSynchrony
   }
 
   /// In synchronous mode, Patroni promotes only a synchronous standby; naming another one takes it a few seconds.
@@ -235,17 +235,15 @@ struct VerdictReader {
     return "\(leader) has had no synchronous standby since \(last.at.timeOfDay): no standby takes over automatically"
   }
 
-  /// A pod or container that is named like the members and was last seen failing, unless its agent is at work.
-  private var failingPod: String? {
+  /// A pod that is named like the members and kept failing, unless its agent is at work.
+  private static func failingPod(in observations: Observations) -> String? {
     func stem(_ name: String) -> String { String(name.reversed().drop(while: \.isNumber)) }
-    let stems = Set(observations.directory.members.map(stem))
-    let lines = observations.occurrences.of(.runtimeStateChanged)
-    let states = Dictionary(lines.compactMap { line in line[.name].map { ($0, line[.state]) } }) { $1 }
-    let failing = states.filter { $0.value == "restarting" && stems.contains(stem($0.key)) }.keys.sorted()
-    return failing.first { pod in
+    let lines = observations.occurrences.of(.runtimeStateChanged).filter { $0.reason == "back_off" }
+    return lines.compactMap { $0[.name] }.distinct.first { pod in
+      guard observations.directory.members.contains(where: { stem($0) == stem(pod) }) else { return false }
       let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.heartbeats.last
       return beat.map { observations.lastAt.seconds(since: $0.at) > 60 } ?? true
-    }.map { "\($0) kept failing, and no line shows it back" }
+    }.map { "the pod \($0) kept failing, and no line of its agent shows that it is back" }
   }
 
   /// Why a standby could not take over.
