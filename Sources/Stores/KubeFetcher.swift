@@ -29,7 +29,7 @@ public struct KubeFetcher: Sendable {
     var pods: [Kubectl.Pod]
     var owner: ClusterOperator?
     /// Clusters whose names begin with this one's.
-    var namesakes: [String] = []
+    var namesakes: Set<String> = []
 
     func includes(_ object: String) -> Bool {
       if namesakes.contains(where: { object == $0 || object.hasPrefix($0 + "-") }) { return false }
@@ -99,7 +99,8 @@ public struct KubeFetcher: Sendable {
       let known = names.isEmpty ? "" : "; there are \(names.joined(separator: ", "))"
       throw .failed("there is no cluster \(name) in the namespace \(namespace)\(known)")
     }
-    return Members(name: name, pods: found, owner: owners[name], namesakes: names.filter { $0.hasPrefix(name + "-") })
+    let namesakes = Set(names.filter { $0.hasPrefix(name + "-") }).subtracting(found.map(\.metadata.name))
+    return Members(name: name, pods: found, owner: owners[name], namesakes: namesakes)
   }
 
   /// The operator's logs; empty if the user lacks permission to list its pods.

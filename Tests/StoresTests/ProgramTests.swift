@@ -162,12 +162,19 @@ struct ProgramTests {
     #expect(report.input.sources.contains { $0.name == "pg1" && $0.path == "kubernetes/shop" })
   }
 
+  @Test("a previous log that cannot be fetched is missed", .enabled(if: has("kubectl")))
+  func previousLog() throws {
+    let outcome = try Cluster(label: "cluster-name", selector: "name=postgres-operator").run(["kube", "shop-test"])
+    #expect(outcome.status == 1)
+    #expect(outcome.errors.contains("the log of shop-test-0/postgres is missing"), "\(outcome.errors)")
+  }
+
   @Test("a name is asked for if there are several clusters", .enabled(if: has("kubectl")))
   func severalClusters() throws {
     let cluster = try Cluster(label: "cluster-name", selector: "name=postgres-operator")
     let outcome = try cluster.run(["kube", "-n", "db"])
     #expect(outcome.status == 1)
-    #expect(outcome.errors.contains("name one of other, shop"))
+    #expect(outcome.errors.contains("name one of shop, shop-test"))
   }
 
   @Test("a bundle gives the same report later", .enabled(if: has("kubectl")))

@@ -3,7 +3,7 @@
 
 usage: kubernetes_server.py LABEL OPERATOR_LABEL=VALUE
 
-The namespace `db` has the cluster `shop`, whose pods have its name in LABEL, and one pod of a cluster `other`. The
+The namespace `db` has the cluster `shop`, whose pods have its name in LABEL, and one pod of a cluster `shop-test`. The
 operator's pod is in another namespace. Prints the port, and ends with its input.
 """
 
@@ -45,18 +45,18 @@ WAITING = {"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": 
 
 names = sorted({line.container for line in lines})
 pods = [pod(name, "db", {label: "shop"}, restarts=int(name == "pg1")) for name in names]
-pods += [pod("pg3", "db", {label: "shop"}), pod("other-0", "db", {label: "other"}), pod("operator-0", "operators", {operator_key: operator_value})]
+pods += [pod("pg3", "db", {label: "shop"}), pod("shop-test-0", "db", {label: "shop-test"}, restarts=1), pod("operator-0", "operators", {operator_key: operator_value})]
 events = [
     {"metadata": {"name": f"event-{number}", "namespace": "db"}, "type": "Warning", "reason": "BackOff",
      "message": "Back-off restarting failed container postgres", "lastTimestamp": stamp(lines[40].time)[:19] + "Z",
      "involvedObject": {"kind": "Pod", "name": name, "namespace": "db"}}
-    for number, name in enumerate(["pg1", "other-0"])
+    for number, name in enumerate(["pg1", "shop-test-0"])
 ]
 
 
 def log(name: str, fields: dict[str, str]) -> str:
     if name == "operator-0":
-        return "".join(f"{stamp(lines[0].time)} reconciling {cluster}\n" for cluster in ("shop", "other"))
+        return "".join(f"{stamp(lines[0].time)} reconciling {cluster}\n" for cluster in ("shop", "shop-test"))
     # pg1's container died, and what it had printed is the log of its previous run.
     if (name == "pg1") != (fields.get("previous") == "true"):
         return ""
@@ -90,6 +90,8 @@ def answer(path: str, fields: dict[str, str]) -> Document | str:
             return next(item for item in pods if item["metadata"]["name"] == name)
         case ["api", "v1", "namespaces", _, "pods", "pg3", "log"]:
             return WAITING
+        case ["api", "v1", "namespaces", _, "pods", "shop-test-0", "log"] if "previous" in fields:
+            return {**WAITING, "reason": "InternalError", "code": 500, "message": "the node does not answer"}
         case ["api", "v1", "namespaces", _, "pods", name, "log"]:
             return log(name, fields)
     return {"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": "NotFound", "code": 404}
