@@ -40,8 +40,8 @@ struct FileGroup {
     let path = files[0].path
     // A shell's `<(…)` is /dev/fd/63, whose number says nothing.
     let isNameless = path == "-" || path.hasPrefix("/dev/")
-    let source =
-      isNameless ? .init(name: "stdin") : SourceName(file: name, isFolderTelling: nodes.contains(name.folder))
+    let named = SourceName(file: name, isFolderTelling: nodes.contains(name.folder))
+    let source = isNameless ? SourceName(name: "stdin") : named
     let identity = InputIdentity(path: path, index: index, name: source.name, program: source.program)
     return InputPlan.Input(identity: identity, files: files.map(\.path))
   }

@@ -58,8 +58,7 @@ struct FileSearch {
           continue
         }
         // A link to a folder could lead back here, or to the whole disk.
-        if status.kind == .folder, FileStatus.isLink(path) { links.append(path) }
-        if status.kind == .folder, links.last != path { walk(path, depth: depth + 1) }
+        if status.kind == .folder { FileStatus.isLink(path) ? links.append(path) : walk(path, depth: depth + 1) }
         guard status.kind == .regular, look(PlannedFile(path: path, status: status)) == .archive else { continue }
         if status.size <= Self.largestArchive {
           list(path, depth: 1)
