@@ -24,14 +24,14 @@ struct EventsTool: Tool {
     var result = try loader.analysis(of: arguments.texts(.paths), arguments, selection: selection)
     selection.member = members(arguments.texts(.member), in: result)
     let found = selection.events(in: result)
+    let gap = result.isPartlyUnread ? "Not all of the input could be read, so events may be missing.\n" : ""
     if found.isEmpty, !result.events.isEmpty, !(selection.member + selection.component).isEmpty {
       let components = Set(result.events.map(\.event.component.name)).sorted().list()
-      return "0 events fit the selection. Components: \(components). The tool analyze names the members.\n"
+      return gap + "0 events fit the selection. Components: \(components). The tool analyze names the members.\n"
     }
     let limit = arguments.number(.limit) ?? Self.defaultLimit
     result.events = Array(found.prefix(limit))
     let (_, events) = loader.redaction.applied(to: result, listsEvents: true)
-    let gap = result.isPartlyUnread ? "Not all of the input could be read, so events may be missing.\n" : ""
     let lines = events.map { $0.agentLine + "\n" }.joined() + gap
     guard found.count > limit else { return lines + "\(found.count) events.\n" }
     return lines + Self.hint(on: found, after: limit)
