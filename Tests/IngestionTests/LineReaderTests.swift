@@ -61,6 +61,10 @@ import Testing
     #expect(read([folder.path]).lines.map(\.payload) == ["text", "one"])
   }
 
+  @Test func endlessNULsAreRefused() {
+    #expect(read(["/dev/zero"]).diagnostics == [InputDiagnostic("/dev/zero", .binary)])
+  }
+
   @Test func aFolderSkipsNoLogInSilence() throws {
     let (folder, other) = (try TemporaryFolder(), try TemporaryFolder())
     try folder.write("day/patroni.service.log", "unit\n")

@@ -39,10 +39,11 @@ final class ByteStream {
   }
 
   private static func decoded(_ file: any ByteSource) throws(FileError) -> any ByteSource {
-    var source = BufferedSource(file)
-    // A log that was truncated under its writer begins with NULs; a file of nothing else keeps some, and is no text.
-    while case let head = try source.peek(9), head.count > 8, head.starts(with: repeatElement(0, count: 8)) {
+    var (source, room) = (BufferedSource(file), 1 << 30)
+    // A log that was truncated under its writer begins with NULs; over 1 GiB of them, or nothing else, is no text.
+    while room > 0, case let head = try source.peek(9), head.count > 8, head.starts(with: repeatElement(0, count: 8)) {
       source.drop(head.firstIndex { $0 != 0 } ?? head.count - 8)
+      room -= head.count
     }
     for _ in 0...mostLayers {
       let head = try source.peek(6)
