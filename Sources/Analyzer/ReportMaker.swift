@@ -71,7 +71,7 @@ public struct ReportMaker: Sendable {
         let own = material.of(inputs: inputs)
         return (result: part(of: own, after: history, goesOn: goesOn), members: own.writers)
       }
-      // A cluster's logs of another time say nothing about the chosen one; a cluster without any is not known to be well.
+      // A log from outside the chosen time counts only if its cluster has no other, and so is not known to be well.
       let heard = Set(parts.filter { !isOutsideWindow($0.result) }.flatMap(\.members))
       let isOfOtherTime = parts.map { isOutsideWindow($0.result) && !heard.isDisjoint(with: $0.members) }
       let others = zip(parts, isOfOtherTime).filter(\.1).map(\.0.result.report.input)

@@ -10,7 +10,7 @@ extension CausalPairs {
 
   /// Leaves out pairs from separate files that are more likely of two incidents than of one and a wrong clock.
   ///
-  /// Lines are paired by their number, and one of each always agrees. `areSeenByAll` says that no log misses such events.
+  /// Any two logs with one event each would give a pair. `areSeenByAll` says that every log shows events of this kind.
   func withoutUnrelated(_ pairs: [CausalPair], areSeenByAll: Bool) -> [CausalPair] {
     var spans: [Int: TimeBracket] = [:]
     func span(of source: Int) -> TimeBracket {

@@ -19,7 +19,7 @@ extension TimeResolver {
     }
   }
 
-  /// The change between the zones of two stamps, if the group's times jump by as much at a full or half hour between them.
+  /// The change of zone between two stamps, if the group's times jump by as much at a full or half hour.
   private func change(in group: StampGroup, between last: Stamp, _ next: Stamp) -> ZoneRules? {
     let (old, new) = (last.milliseconds - last.time, next.milliseconds - next.time)
     guard abs(new - old) == Self.hour else { return nil }

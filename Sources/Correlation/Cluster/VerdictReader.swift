@@ -243,7 +243,7 @@ struct VerdictReader {
       guard observations.directory.members.contains(where: { stem($0) == stem(pod) }) else { return false }
       let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.heartbeats.last
       return beat.map { observations.lastAt.seconds(since: $0.at) > 60 } ?? true
-    }.map { "the pod \($0) kept failing, and no line of its agent shows that it is back" }
+    }.map { "the pod \($0) kept failing, and no line of \(observations.agentName) shows that it is back" }
   }
 
   /// Why a standby could not take over.
