@@ -5,7 +5,7 @@ public import Reading
 /// Chooses the events of a long log to discard; the rest is analyzed as a log that begins at the cut.
 ///
 /// The cut lies outside incidents, so that it does not change their reports. Of an incident that does not end, only
-/// repeated messages are discarded, unless that changes its outages: then it is cut in two, where writes work if possible.
+/// repeated messages are discarded, unless that changes its outages: then it is cut in two, at best where writes work.
 public struct EventCut: Sendable {
   /// The analysis of all events, or of those before the cut if `isSplit`, without the events.
   private(set) var result: AnalysisResult
