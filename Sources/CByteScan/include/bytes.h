@@ -30,6 +30,7 @@ static inline size_t digit_count(const uint8_t *p) {
 
 /* Clang compares all sixteen bytes in one instruction. */
 typedef uint8_t byte_vector __attribute__((vector_size(16)));
+typedef int8_t signed_vector __attribute__((vector_size(16)));
 typedef bool byte_vector_bits __attribute__((ext_vector_type(16)));
 
 static inline byte_vector load_vector(const uint8_t *p) {

@@ -10,8 +10,9 @@
 
 struct head_cursor {
   const uint8_t *p;
-  /* Where the last `head_word` began. */
-  const uint8_t *word;
+  /* A bit for each blank from `words` on, beginning with the end of the current word. */
+  const uint8_t *words;
+  uint64_t blanks;
   const struct time_cache *minute;
   struct head_fit *fit;
   int32_t level;
@@ -29,7 +30,7 @@ typedef int32_t (*head_function)(const uint8_t *start, const struct time_cache *
 #define LIKELY(condition) __builtin_expect(condition, true)
 
 HEAD_STEP struct head_cursor head_begin(const uint8_t *start, const struct time_cache *minute, struct head_fit *fit) {
-  return (struct head_cursor){start, start, minute, fit, -1, {.missing = 2}};
+  return (struct head_cursor){start, start, 0, minute, fit, -1, {.missing = 2}};
 }
 
 HEAD_STEP bool head_untimed(struct head_cursor *c) {
@@ -122,36 +123,33 @@ HEAD_STEP bool head_is_level(struct head_cursor *c, uint64_t word, uint64_t rest
   return head_take(c, true, (size_t)length);
 }
 
-/* A bit for each of sixteen bytes that equals `stop` or is at most `highest`. */
-HEAD_STEP uint32_t stop_mask(const uint8_t *p, uint8_t stop, uint8_t highest) {
-  return vector_mask((byte_vector)((load_vector(p) == stop) | (load_vector(p) <= highest)));
-}
-
-/* The distance to the first such byte, which is the line feed at the latest. */
+/* The distance to the first byte that equals `stop` or is at most `highest`, which is the line feed at the latest. */
 HEAD_STEP size_t length_to(const uint8_t *p, uint8_t stop, uint8_t highest) {
-  uint32_t found;
-  if (LIKELY((found = stop_mask(p, stop, highest)) != 0)) return (size_t)__builtin_ctz(found);
-  if (LIKELY((found = stop_mask(p + 16, stop, highest)) != 0)) return 16 + (size_t)__builtin_ctz(found);
-  size_t length = 32;
-  while ((found = stop_mask(p + length, stop, highest)) == 0) length += 16;
-  return length + (size_t)__builtin_ctz(found);
+  for (size_t length = 0;; length += 16) {
+    const uint32_t found = vector_mask((byte_vector)((load_vector(p + length) == stop) | (load_vector(p + length) <= highest)));
+    if (found) return length + (size_t)__builtin_ctz(found);
+  }
 }
 
-/* One or more bytes up to a blank or `stop`. */
-HEAD_STEP bool head_word(struct head_cursor *c, uint8_t stop) {
-  const size_t length = length_to(c->word = c->p, stop, ' ');
-  return head_take(c, length > 0, length);
-}
+/* A bit for each of sixteen bytes that is ASCII and above a blank. */
+HEAD_STEP uint64_t text_mask(const uint8_t *p) { return vector_mask((byte_vector)((signed_vector)load_vector(p) > ' ')); }
 
-/* The same for a later field of that word; searching from the word's start need not wait for the fields before it. */
-HEAD_STEP bool head_word_part(struct head_cursor *c, uint8_t stop) {
-  const size_t offset = (size_t)(c->p - c->word);
-  uint64_t found = stop_mask(c->word, stop, ' ');
-  if (stop == ' ') found |= stop_mask(c->word + 16, stop, ' ') << 16 | (uint64_t)stop_mask(c->word + 32, stop, ' ') << 32;
-  else found = offset < 16 ? found >> offset << offset : 0;
-  if (!LIKELY(found != 0)) return head_word(c, stop);
-  const size_t end = (size_t)__builtin_ctzll(found);
-  return head_take(c, end > offset, end - offset);
+/*
+ * A field up to `stop`. The blanks after several fields are found at once; `passed` is the number of them since the last field, or -1
+ * for a new search.
+ */
+HEAD_STEP bool head_text(struct head_cursor *c, int passed, uint8_t stop) {
+  const uint8_t *start = c->p;
+  for (int i = 0; i < passed; i++) c->blanks &= c->blanks - 1;
+  if (passed < 0 || !LIKELY(c->blanks != 0)) {
+    c->words = start;
+    c->blanks = ~(text_mask(start) | text_mask(start + 16) << 16 | text_mask(start + 32) << 32 | text_mask(start + 48) << 48);
+    if (!LIKELY(c->blanks != 0)) return false;
+  }
+  const uint8_t *blank = c->words + __builtin_ctzll(c->blanks);
+  const uint32_t found = vector_mask((byte_vector)(load_vector(start) == stop));
+  c->p = stop == ' ' ? blank : start + (LIKELY(found != 0) ? (size_t)__builtin_ctz(found) : length_to(start, stop, ' '));
+  return LIKELY(c->p > start) && LIKELY(c->p <= blank);
 }
 
 /* `{skip}`, up to the first byte of the next step. */

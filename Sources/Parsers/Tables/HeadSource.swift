@@ -36,7 +36,7 @@ extension ParserCatalogue {
         conditions += stride(from: 0, to: text.count, by: 8).map {
           "head_literal(&c, \(text.word(from: $0)), \(min(8, text.count - $0)))"
         }
-        if text.last == .blank, step.takesAnything { conditions.append("head_more_blanks(&c)") }
+        if text.last == .blank, step.takesAnything, !step.is(LAYOUT_FIELD) { conditions.append("head_more_blanks(&c)") }
         guard let condition = condition(at: index, of: steps, levels) else { return nil }
         conditions.append(condition)
         text = []
@@ -54,9 +54,8 @@ extension ParserCatalogue {
     let isSyslogTime =
       times.count == 3 && times[0].is(LAYOUT_MONTH_NAME) && times[0].takes_blanks
       && times[1].is(LAYOUT_LOOSE_DAY) && times[2].is(LAYOUT_CLOCK)
-    let continuesWord =
-      index > 1 && steps[index - 2].is(LAYOUT_FIELD) && steps[index - 1].is(LAYOUT_LITERAL)
-      && !steps[index - 2].takes_blanks && !steps[index - 1].takes_blanks
+    let followsField = index > 1 && steps[index - 2].is(LAYOUT_FIELD) && steps[index - 1].is(LAYOUT_LITERAL)
+    let blanks = followsField ? steps[index - 2..<index].count(where: \.takes_blanks) : -1
     let rest =
       "\(step.fraction_mark), \(step.is_fraction_optional), \(!next.is(LAYOUT_ZONE) ? -1 : step.takes_blanks ? 1 : 0)"
     switch layout_kind(UInt32(step.kind)) {
@@ -65,7 +64,7 @@ extension ParserCatalogue {
     case LAYOUT_CLOCK where !hasTime || isSyslogTime: return "head_clock(&c, \(rest))"
     case LAYOUT_LEVEL where stop?.isLetterByte == false: return condition(for: levels)
     case LAYOUT_PID: return "head_pid(&c)"
-    case LAYOUT_FIELD: return stop.map { continuesWord ? "head_word_part(&c, \($0))" : "head_word(&c, \($0))" }
+    case LAYOUT_FIELD: return stop.map { "head_text(&c, \(blanks), \($0))" }
     case LAYOUT_SKIP where next.is(LAYOUT_LEVEL):
       return levels.allSatisfy { $0.word.utf8.first.map { $0.isCapital || $0 >= 0x80 } == true }
         ? "head_skip_to_level(&c)" : nil
