@@ -42,20 +42,24 @@ int32_t line_latest_head(
   const struct parser_tables *tables, const head_function *functions, int32_t named, struct line_text line, struct line_source *source,
   struct head_fit *fit
 ) {
-  for (int i = 0; i < LATEST_HEADS && source->heads[i] >= 0; i++) {
-    const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + source->heads[i];
+  // The interpreter is slow, so it gets its turn after all compiled heads.
+  for (int turn = 0; turn < 2 * LATEST_HEADS; turn++) {
+    const int32_t number = source->heads[turn % LATEST_HEADS];
+    if (number < 0) continue;
+    const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + number;
     if (named >= 0 && named != head->component) continue;
-    // Swift parses records in JSON or columns.
-    if (head->steps.count == 0) break;
     const head_function function = functions && head->function >= 0 ? functions[head->function] : NULL;
-    int32_t compiled = function ? function(line.start, &source->minute, fit) : HEAD_MISMATCH;
+    int32_t compiled = function && turn < LATEST_HEADS ? function(line.start, &source->minute, fit) : HEAD_MISMATCH;
     if (compiled == HEAD_MISMATCH) {
+      if (turn < LATEST_HEADS) continue;
+      // Swift parses records in JSON or columns.
+      if (head->steps.count == 0) break;
       if (!head_match(tables, head->steps, head->component, line, &source->minute, fit, NULL)) continue;
       if (fit->is_weak) break;
       compiled = MESSAGE_UNDECIDED;
     }
     if (has_more_specific(tables, head, line, &source->minute, fit->message)) break;
-    line_source_remember(source, source->heads[i]);
+    line_source_remember(source, number);
     const struct table_group *group = (const struct table_group *)table_items(tables, tables->groups) + head->component;
     source->first_slot = group->first_slot;
     if (group->is_bundled && head->more_specific.count == 0) source->function = function;
@@ -111,7 +115,7 @@ __attribute__((noinline)) static bool absorb(
     const bool may_buffer = routine != ROUTINE_NEVER && run->retention->allowance <= 0 && record->length <= LONGEST_BUFFERED_LINE;
     struct routine_buffer *buffer =
       may_buffer ? routine_buffer_find(run->retention, &source->buffers, record->source, routine, slot, message) : NULL;
-    const struct clock_reading reading = {fit->time, record->outer, record->number, run->arrival, record->source};
+    const struct clock_reading reading = {fit->time, record->number, record->outer, run->arrival, record->source};
     if (!buffer || !routine_buffer_add(run->retention, buffer, line, source->heads[0], &reading)) {
       run->found = (struct line_found){.head = source->heads[0], .slot = slot};
       return false;
@@ -131,11 +135,12 @@ struct line_found line_run(
   struct line_run run = {parsers, counts.functions > 0 ? functions : NULL, retention, programs, counts.programs, bytes};
   run.found = (struct line_found){.head = -1, .slot = NO_MESSAGE};
   const struct line_record *record = lines + index, *last = lines + counts.lines;
+  const int64_t limit = (int64_t)counts.bytes - TEXT_PADDING;
   for (int64_t arrival = first_arrival + (int64_t)index; record < last; record++, arrival++) {
-    const size_t end = (size_t)record->start + record->length;
-    if ((uint32_t)record->source >= counts.sources || record->length - 1 >= LONGEST_LINE || end + TEXT_PADDING > counts.bytes) break;
+    const int64_t end = (int64_t)record->start + record->length;
+    if ((uint32_t)record->source >= counts.sources || record->length - 1 >= LONGEST_LINE || end > limit) break;
     // Compiled heads need a line feed after the line, and no trailing blank.
-    if ((uint16_t)(load_word(bytes + end - 1) - ('\n' << 8 | '!')) > 0xFF - '!') break;
+    if (bytes[end] != '\n' || bytes[end - 1] <= ' ') break;
     __builtin_prefetch(bytes + end + 256);
     __builtin_prefetch(bytes + end + 320);
     struct line_source *source = sources + (uint32_t)record->source;
@@ -151,7 +156,7 @@ struct line_found line_run(
     }
     source->lines++;
     if (clock_sampler_skip(&source->clock, fit.time, record, arrival)) continue;
-    const struct clock_reading reading = {fit.time, record->outer, record->number, arrival, record->source};
+    const struct clock_reading reading = {fit.time, record->number, record->outer, arrival, record->source};
     clock_sampler_add(&source->clock, retention, &reading);
   }
   run.found.index = (size_t)(record - lines);

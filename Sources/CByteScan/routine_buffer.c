@@ -105,10 +105,9 @@ bool routine_buffer_add(
   if (buffer->epoch != retention->epoch || buffer->remaining > 0 || time <= buffer->until) return false;
   if (breaks_rhythm(retention, buffer, stamp_of(reading)) || is_burst(buffer, time)) return false;
   follow_rhythm(buffer, time);
-  retention->has_buffered_lines = true;
   struct buffered_line *buffered = ring_append(&buffer->pending, buffered_size);
   const size_t length = (size_t)(text.end - text.start);
-  *buffered = (struct buffered_line){time, *reading, head, (uint32_t)length};
+  buffered->time = time, buffered->reading = *reading, buffered->head = head, buffered->length = (uint32_t)length;
   uint8_t *target = (uint8_t *)(buffered + 1);
   // Copying whole blocks is faster than an exact length.
 #pragma clang loop unroll(disable)

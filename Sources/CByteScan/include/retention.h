@@ -19,8 +19,8 @@ struct ring_buffer {
 
 struct clock_reading {
   struct line_time own;
-  struct line_time outer;
   int64_t number;
+  struct line_time outer;
   int64_t arrival;
   int32_t source;
   /* Whether lines of the source were skipped since its previous reading. */
@@ -71,8 +71,6 @@ struct buffered_line {
   uint32_t length;
 };
 
-static inline const uint8_t *buffered_text(const struct buffered_line *line) { return (const uint8_t *)(line + 1); }
-
 /* The latest lines of one routine message of one source. */
 struct routine_buffer {
   int32_t source;
@@ -105,7 +103,6 @@ struct retention_state {
   int64_t since, until;
   /* False if arrival order is not time order; the sampling step then doubles as the log grows. */
   bool buffers_readings;
-  bool has_buffered_lines;
   int32_t slot_count;
   /* The number of disturbances so far. */
   int64_t epoch;
@@ -121,17 +118,13 @@ void clock_sampler_restart(struct clock_sampler *clock);
 
 void clock_sampler_add(struct clock_sampler *clock, struct retention_state *retention, const struct clock_reading *reading);
 
-static inline bool is_within(int64_t time, int64_t other, int64_t step) {
-  return (uint64_t)time - (uint64_t)other + (uint64_t)step - 1 < (uint64_t)step * 2 - 1;
-}
-
-/* The fast path of `clock_sampler_add`; false if a clock has moved far enough for a sample. */
+/* The fast path of `clock_sampler_add`; false if a clock has gone back, or far enough for a sample. */
 static inline bool clock_sampler_skip(
   struct clock_sampler *clock, struct line_time own, const struct line_record *record, int64_t arrival
 ) {
-  const int64_t step = arrival == clock->latest.arrival + 1 ? clock->step : clock->short_step;
-  if (own.kind == TIME_NONE || !is_within(own.milliseconds, clock->sampled[own.kind], step)) return false;
-  if (record->outer.kind != TIME_NONE && !is_within(record->outer.milliseconds, clock->sampled[TIME_NONE], step)) return false;
+  const uint64_t step = arrival == clock->latest.arrival + 1 ? clock->step : clock->short_step;
+  if (own.kind == TIME_NONE || (uint64_t)own.milliseconds - clock->sampled[own.kind] >= step) return false;
+  if (record->outer.kind != TIME_NONE && (uint64_t)record->outer.milliseconds - clock->sampled[TIME_NONE] >= step) return false;
   clock->latest.own = own;
   clock->latest.outer = record->outer;
   clock->latest.number = record->number;

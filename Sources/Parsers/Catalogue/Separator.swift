@@ -8,8 +8,7 @@ enum Separator: UInt8 {
 
   func splitting(_ whole: Substring) -> [Substring] {
     var (rest, parts) = (whole.utf8, [Substring]())
-    let offset = { (bytes: UnsafeBufferPointer<UInt8>) in byte_find(bytes.baseAddress, bytes.count, rawValue, rawValue)
-    }
+    let offset: (UnsafeBufferPointer<UInt8>) -> Int = { byte_find($0.baseAddress, $0.count, rawValue, rawValue) }
     while let length = rest.withContiguousStorageIfAvailable(offset), length < rest.count {
       parts.append(Substring(rest.prefix(length)))
       rest = rest.dropFirst(length + 1)

@@ -177,8 +177,9 @@ public struct Classifier: ~Copyable {
   /// Turns all buffered lines into events, in arrival order.
   private mutating func flushBuffered() {
     var source = line_source_new()
-    for buffered in events.takeBuffered().sorted(by: { $0.line.reading.arrival < $1.line.reading.arrival }) {
-      let text = buffered.line.text
+    let lines = events.takeBuffered()
+    for index in lines.indices.sorted(by: { lines[$0].line.reading.arrival < lines[$1].line.reading.arrival }) {
+      let (buffered, text) = (lines[index], lines[index].line.text)
       let found =
         buffered.head < 0
         ? recognizer.headless(text) : recognizer.fitted(buffered.head, text, &source, slot: buffered.slot)

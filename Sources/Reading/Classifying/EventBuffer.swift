@@ -87,12 +87,11 @@ struct EventBuffer: ~Copyable {
 
   /// Empties the buffers; the texts are valid until the next line is buffered.
   mutating func takeBuffered() -> [BufferedLine] {
-    guard retention.has_buffered_lines else { return [] }
-    retention.has_buffered_lines = false
     var lines: [BufferedLine] = []
     for buffer in (0..<Int(retention.buffer_count)).map({ retention.buffers + $0 }) {
       for position in 0..<buffer.pointee.pending.count {
-        guard let entry = routine_buffer_line(buffer, position), let start = buffered_text(entry) else { continue }
+        guard let entry = routine_buffer_line(buffer, position) else { continue }
+        let start = UnsafeRawPointer(entry + 1).assumingMemoryBound(to: UInt8.self)
         let text = LineText(start: start, end: start + Int(entry.pointee.length))
         let line = LineContext(text: text, reading: entry.pointee.reading)
         lines.append(
@@ -106,9 +105,8 @@ struct EventBuffer: ~Copyable {
 
   mutating func moveReadings() {
     let first = retention.output.items?.assumingMemoryBound(to: clock_reading.self)
-    output.readings += UnsafeBufferPointer(start: first, count: Int(retention.output.count)).lazy.map {
-      ClockReading($0)
-    }
+    let emitted = UnsafeBufferPointer(start: first, count: Int(retention.output.count))
+    for reading in emitted { output.readings.append(ClockReading(reading)) }
     retention.output.count = 0
   }
 }

@@ -116,7 +116,9 @@ final class RecordHead: Sendable {
     return JSONWalker(line, start..<line.count)
   }
 
-  func first(_ part: Part, in cells: [Cell?]) -> Cell? { zip(places, cells).first { $0.part == part && $1 != nil }?.1 }
+  func first(_ part: Part, in cells: [Cell?]) -> Cell? {
+    cells.indices.prefix(places.count).first { cells[$0] != nil && places[$0].part == part }.flatMap { cells[$0] }
+  }
 }
 
 extension JSONWalker {
