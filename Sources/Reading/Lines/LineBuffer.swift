@@ -70,8 +70,11 @@ struct LineBuffer: Sendable {
 
   /// Reuses the spare block if there is one.
   private mutating func makeRoom(for count: Int) {
-    if lines.isEmpty, spare.count > bytes.count {
-      spare.replaceSubrange(..<filled, with: bytes[..<filled])
+    if lines.isEmpty, spare.count > bytes.count + 64 {
+      // The kernel copies faster to the start of a cache line.
+      let gap = filled == 0 ? 0 : spare.withUnsafeBytes { -(Int(bitPattern: $0.baseAddress) + filled) & 63 }
+      spare.replaceSubrange(gap..<gap + filled, with: bytes[..<filled])
+      (filled, scan.scanned, scan.line_start) = (filled + gap, scan.scanned + gap, scan.line_start + gap)
       swap(&bytes, &spare)
       spare = []
     }
