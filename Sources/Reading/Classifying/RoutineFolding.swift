@@ -3,7 +3,7 @@ public import Model
 /// The limits on routine lines in memory.
 public struct RoutineFolding: Hashable, Sendable {
   /// The lines of each message and source that are kept on both sides of a disturbance.
-  var count = 16
+  var count = 8
   /// The milliseconds that are kept on both sides of a disturbance.
   var window: Int64 = 45_000
   /// The number of routine events kept before buffering begins.
