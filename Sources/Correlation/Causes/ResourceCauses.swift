@@ -40,7 +40,7 @@ extension RootCauseReader {
 extension [Occurrence] {
   /// What the lines say together, if each is about one connection.
   var refusedConnections: String {
-    let number = first?.role == .pooler ? clients : reduce(count) { $0 + ($1.folded?.count ?? 0) }
+    let number = first?.role == .pooler ? clients : lineCount
     return number == 1 ? "one connection was refused" : "\(number) connections were refused"
   }
 }

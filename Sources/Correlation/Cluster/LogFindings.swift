@@ -175,7 +175,7 @@ struct LogFindings {
       slow.count < 5
         ? nil
         : observations.finding(.dcsSlow, .warning, by: [slow.first, slow.last]) {
-          "The DCS answered slowly (\(slow.count) warnings)."
+          "The DCS answered slowly (\(slow.lineCount) warnings)."
         },
       unusableStore(cut),
       // If its only member stops, the cluster has no leader.

@@ -86,7 +86,7 @@ public final class Observations: Sendable {
 
   public var clocks: [SourceClock] { chronology.clocks }
 
-  func name(of source: SourceID) -> String { sources[source]?.name ?? "?" }
+  public func name(of source: SourceID) -> String { sources[source]?.name ?? "?" }
 
   /// The name of a source as that of its node; nil if it is the only one and called `stdin` or the like.
   public func node(of source: SourceID) -> String? {

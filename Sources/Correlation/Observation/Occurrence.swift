@@ -81,6 +81,9 @@ extension String {
 }
 
 extension [Occurrence] {
+  /// Includes the similar lines that were folded into these.
+  var lineCount: Int { reduce(count) { $0 + ($1.folded?.count ?? 0) } }
+
   /// The first and the last line, or the only one.
   var ends: [Occurrence] { count > 2 ? [self[0], self[count - 1]] : self }
 }

@@ -27,25 +27,24 @@ public struct NotableLines {
     var windows = incidents.filter(\.startedAt.isDated).map { Window(from: $0.startedAt, to: $0.endedAt) }
       .sorted { $0.from < $1.from }[...]
     var groups: [Key: Group] = [:]
-    let all = observations.occurrences.all
     // If only a few lines were pasted, the user may be asking about any of them.
-    let isPaste = all.count <= Self.paste
+    let isPaste = observations.occurrences.all.count <= Self.paste
     let lasting = [observations.lostEntrance, observations.openPause].compactMap { $0?.index }
-    for line in all where line.kind.routine(reason: line.reason).isRelevant {
+    let kinds = EventKind.allCases.filter { $0.routine.isRelevant || $0.routine(reason: "").isRelevant }
+    for line in observations.occurrences.list(of: kinds) where line.kind.routine(reason: line.reason).isRelevant {
       guard let advice = LineAdvice(for: line.event, isLasting: lasting.contains(line.index)),
         !observations.isOfNewData(line), !observations.proxies.isForeign(line)
       else { continue }
-      let evidence = observations.evidence(line)
       let key = Key(message: line.event.message, member: line.member, reason: line.reason, severity: advice.severity)
-      var group = groups[key] ?? Group(first: line, evidence: evidence, advice: advice)
-      defer { groups[key] = group }
-      group.count += 1
       // Lesser trouble during an incident is explained by the incident. There may be thousands of both.
       windows = windows.drop { $0.to.map { $0 < line.at } ?? false }
       let isOfIncident =
         advice.severity != .critical && windows.prefix { $0.from <= line.at }.contains { $0.contains(line.at) }
-      if isPaste || !isOfIncident && !isOver(line) { group.isOpen = true }
-      if cited.contains(Place(source: evidence.source, line: evidence.line)) { group.isCited = true }
+      groups[key, default: Group(first: line, advice: advice)].add(
+        line,
+        isOpen: isPaste || !isOfIncident && !isOver(line),
+        isCited: cited.contains(Place(source: observations.name(of: line.source), line: line.event.line))
+      )
     }
     let left = groups.values.filter { $0.isOpen && !$0.isCited }.sorted(by: Self.isMoreSerious)
     // If there is real trouble, harmless lines are left out.
@@ -57,7 +56,7 @@ public struct NotableLines {
 
   private func notable(_ group: Group) -> Notable {
     Notable(
-      evidence: group.evidence,
+      evidence: observations.evidence(group.first),
       count: group.count,
       severity: group.advice.severity,
       member: Unnamed.name(group.first.member),
@@ -96,12 +95,16 @@ public struct NotableLines {
 
   private struct Group {
     var first: Occurrence
-    var evidence: Evidence
     var advice: LineAdvice
     var count = 0
     var isCited = false
     /// Whether at least one of the lines is not explained by anything else.
     var isOpen = false
+
+    mutating func add(_ line: Occurrence, isOpen: Bool, isCited: Bool) {
+      count += 1 + (line.folded?.count ?? 0)
+      (self.isOpen, self.isCited) = (self.isOpen || isOpen, self.isCited || isCited)
+    }
   }
 
   private struct Place: Hashable {
