@@ -15,11 +15,13 @@ extension Classified {
       let (source, time) = (max(0, events[position].source.index), times[position])
       while earlier.count <= source { earlier.append([]) }
       // Duplicates have the same time, or only one of them has a time.
-      let others = earlier[source].suffix(Self.reach).filter { other in
-        ((time == nil) != (times[other] == nil) || time != nil && time == times[other])
-          && events[other].kind == events[position].kind
+      var others: [Event] = []
+      for other in earlier[source].suffix(Self.reach) where events[other].kind == events[position].kind {
+        if (time == nil) != (times[other] == nil) || time != nil && time == times[other] {
+          others.append(events[other])
+        }
       }
-      if !others.isEmpty, let duplicate = Self.duplicate(of: events[position], among: others.map { events[$0] }) {
+      if !others.isEmpty, let duplicate = Self.duplicate(of: events[position], among: others) {
         duplicates.insert(duplicate)
       }
       earlier[source].append(position)

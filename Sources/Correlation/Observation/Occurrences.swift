@@ -7,13 +7,14 @@ public struct Occurrences: Sendable {
 
   init(_ events: [TimedEvent], directory: MemberDirectory) {
     let events = Self.withoutBlindHeartbeats(events)
-    let log = OccurrenceLog(events, members: events.map { directory.member(on: $0.event) })
+    let members = events.indices.map { events[$0].event.role.isOnNode ? directory.member(on: events[$0].event) : nil }
+    let log = OccurrenceLog(events, members: members)
     var every = OccurrenceIndex()
     var ofMember: [String: OccurrenceIndex] = [:]
     for index in events.indices {
       let occurrence = Occurrence(index, in: log)
       every.add(occurrence)
-      if let member = occurrence.member { ofMember[member, default: OccurrenceIndex()].add(occurrence) }
+      if let member = members[index] { ofMember[member, default: OccurrenceIndex()].add(occurrence) }
     }
     self.every = every
     self.ofMember = ofMember
@@ -21,7 +22,7 @@ public struct Occurrences: Sendable {
 
   /// An agent whose server rejects connections ends its round with the usual heartbeat, which then proves nothing.
   private static func withoutBlindHeartbeats(_ events: [TimedEvent]) -> [TimedEvent] {
-    guard events.contains(where: { $0.event.kind == .agentServerUnresponsive }) else { return events }
+    guard !events.of([.agentServerUnresponsive]).isEmpty else { return events }
     var (rejected, assumed) = (Instant.undated, Instant.undated)
     var member: String?
     return events.filter { line in
@@ -64,7 +65,7 @@ public struct Occurrences: Sendable {
 
   /// The occurrences of some kinds, of one member if one is named, in a window if one is given, in time order.
   public func of(_ kinds: [EventKind], member: String? = nil, in window: Window? = nil) -> [Occurrence] {
-    let found = each(kinds, member, window).filter { !$0.isEmpty }
+    let found = each(kinds, member, window)
     return found.count > 1 ? found.joined().sorted { $0.index < $1.index } : Array(found.first ?? [])
   }
 
@@ -93,7 +94,7 @@ public struct Occurrences: Sendable {
   }
 
   func contains(_ kinds: [EventKind], member: String?, in window: Window?) -> Bool {
-    each(kinds, member, window).contains { !$0.isEmpty }
+    !each(kinds, member, window).isEmpty
   }
 
   /// Whether any line of some kinds has a value in a field.
@@ -101,11 +102,21 @@ public struct Occurrences: Sendable {
     each(kinds, nil, nil).joined().contains { $0[field] == value }
   }
 
-  /// The occurrences of each kind.
+  /// The occurrences of each kind that has any; most have none, which takes no allocation.
   private func each(_ kinds: [EventKind], _ member: String?, _ window: Window?) -> [ArraySlice<Occurrence>] {
     guard let lines = member.map({ ofMember[$0] }) ?? every else { return [] }
-    return kinds.map { kind in window.map { lines[kind].within($0) } ?? lines[kind][...] }
+    var found: [ArraySlice<Occurrence>] = []
+    for kind in kinds where !lines[kind].isEmpty {
+      let inside = window.map(lines[kind].within) ?? lines[kind][...]
+      if !inside.isEmpty { found.append(inside) }
+    }
+    return found
   }
+}
+
+extension ComponentRole {
+  /// Whether its lines may be about a member's node.
+  fileprivate var isOnNode: Bool { self == .agent || self == .server || self == .runtime || self == .operation }
 }
 
 /// Some occurrences in time order, all and by kind.

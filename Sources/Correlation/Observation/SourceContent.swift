@@ -26,9 +26,12 @@ struct SourceContent {
   /// The contents of each source; there are at least `count`.
   static func all(in events: [TimedEvent], sources count: Int) -> [SourceContent] {
     var all = Array(repeating: SourceContent(), count: count)
-    for event in events.lazy.map(\.event) where event.source.index >= 0 {
-      while all.count <= event.source.index { all.append(SourceContent()) }
-      all[event.source.index].add(event)
+    for index in events.indices {
+      let (source, kind, role) = (events[index].event.source.index, events[index].event.kind, events[index].event.role)
+      while all.count <= source { all.append(SourceContent()) }
+      // Most lines are a client's, and copying one costs a cache miss.
+      guard source >= 0, role != .client || !all[source].isClients || kind == .dcsMemberChanged else { continue }
+      all[source].add(events[index].event)
     }
     return all
   }

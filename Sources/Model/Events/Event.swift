@@ -151,7 +151,7 @@ public struct Fields: Hashable, Sendable {
       return nil
     }
     set {
-      let place = entries.firstIndex { $0.field == field }
+      let place = entries.indices.first { entries[$0].field == field }
       if let place { entries.remove(at: place) }
       if let newValue { entries.append(Entry(field: field, value: newValue)) }
     }

@@ -22,11 +22,11 @@ struct SentenceTemplate: Sendable {
     }
   }
 
-  private static func pieces(of text: Substring, between open: Character, and close: Character)
+  private static func pieces(of text: Substring, between open: Unicode.Scalar, and close: Unicode.Scalar)
     -> [(text: Substring, isInside: Bool)]
   {
-    let pieces = text.split(omittingEmptySubsequences: false) { $0 == open || $0 == close }
-    return pieces.enumerated().map { place, piece in (piece, !place.isMultiple(of: 2)) }
+    let pieces = text.unicodeScalars.split(omittingEmptySubsequences: false) { $0 == open || $0 == close }
+    return pieces.enumerated().map { place, piece in (Substring(piece), !place.isMultiple(of: 2)) }
   }
 
   /// The sentence for one occurrence.
