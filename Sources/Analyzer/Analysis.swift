@@ -54,13 +54,26 @@ struct Analysis: ~Copyable {
 
   /// `unread` is the number of inputs that could not be read completely.
   borrowing func result(sources: [Source], bytes: Int, complaints: [String], unread: Int = 0) -> AnalysisResult {
+    maker.result(of: material(sources: sources, bytes: bytes, complaints: complaints, unread: unread), after: history)
+  }
+
+  borrowing func material(sources: [Source], bytes: Int, complaints: [String], unread: Int) -> ReportMaterial {
     var material = ReportMaterial(classified: left, sources: sources, bytes: bytes, complaints: complaints)
     material.unread = unread
     if filter.isFull {
       material.unread += 1
       material.complaints.append("there are too many events, and later ones are left out; choose a shorter time")
     }
-    return maker.result(of: material, after: history)
+    return material
+  }
+
+  /// Keeps only the first events of each source, at most `count` in all.
+  mutating func keepSample(of count: Int) {
+    var room = [Int](repeating: count / max(1, classified.tallies.count), count: classified.tallies.count)
+    classified.events.removeAll { event in
+      room[event.source.index] -= 1
+      return room[event.source.index] < 0
+    }
   }
 
   // MARK: - Compaction

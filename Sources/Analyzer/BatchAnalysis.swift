@@ -11,6 +11,19 @@ public struct BatchAnalysis: Sendable {
     var catalogue = ParserCatalogue.bundled
     let mistakes = options.parserDirectories.flatMap { catalogue.load(directory: $0) }
     let plan = InputPlan(paths: paths)
+    let complaints = mistakes.map(\.description)
+    return run(plan, catalogue, complaints, rereads: plan.isRepeatable, progress)
+  }
+
+  /// With `rereads`, several files with too many events are read a second time, side by side.
+  private func run(
+    _ plan: InputPlan,
+    _ catalogue: ParserCatalogue,
+    _ mistakes: [String],
+    rereads: Bool,
+    _ progress: (AnalysisProgress) -> Void
+  ) -> AnalysisResult {
+    let window = options.since == nil && options.until == nil && !options.keepsRoutine ? options.window : nil
     // Only a single unfiltered input delivers lines near each other in time together, and the latest ones last.
     let isInOrder = plan.inputs.count == 1 && options.since == nil && options.until == nil
     var folding: RoutineFolding = options.keepsRoutine ? .none : isInOrder ? .inOrder : .outOfOrder
@@ -19,23 +32,41 @@ public struct BatchAnalysis: Sendable {
       catalogue: catalogue,
       options: options,
       folding: folding,
-      window: isInOrder && !options.keepsRoutine ? options.window : nil,
+      window: isInOrder ? window : nil,
       compactsInBackground: options.threads > 1
     )
     var reader = LineReader(plan: plan, readsAhead: options.threads > 1 && plan.isLarge)
     var pasted = PastedLines()
+    var isSampled = false
     while let batch = reader.next() {
       pasted.consume(batch)
       analysis.consume(batch, sources: reader.sources)
+      if rereads, !isInOrder, let window, analysis.heldEvents > window * 2 {
+        analysis.keepSample(of: window / 4)
+        isSampled = true
+      }
       progress(AnalysisProgress(bytes: reader.bytesRead, lines: reader.linesRead))
     }
     analysis.finish()
-    let complaints = mistakes.map(\.description) + reader.diagnostics.map(Self.line)
+    let (complaints, unread) = (mistakes + reader.diagnostics.map(Self.line), reader.diagnostics.count(where: \.isLoss))
+    if isSampled {
+      analysis.keepSample(of: (window ?? 0) / 4)
+      let sample = analysis.material(
+        sources: reader.sources,
+        bytes: reader.bytesRead,
+        complaints: complaints,
+        unread: unread
+      )
+      var files = SideBySide(plan, sample: sample, catalogue: catalogue, options: options)
+      if let result = files?.result(progress: progress) { return result }
+      files = nil
+      return run(plan, catalogue, mistakes, rereads: false, progress)
+    }
     var result = analysis.result(
       sources: reader.sources,
       bytes: reader.bytesRead,
       complaints: complaints,
-      unread: reader.diagnostics.count(where: \.isLoss)
+      unread: unread
     )
     pasted.explain(in: &result, catalogue, options)
     return result

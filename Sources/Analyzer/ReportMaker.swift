@@ -11,6 +11,8 @@ public struct ReportMaterial: Sendable {
   /// Errors in the input, one line each.
   public var complaints: [String]
   public var unread = 0
+  /// Whether that is known from more lines than these.
+  var isOneCluster = false
 
   public init(classified: Classified, sources: [Source], bytes: Int, complaints: [String] = []) {
     self.classified = classified
@@ -50,8 +52,13 @@ public struct ReportMaker: Sendable {
 
   /// Chooses the events to discard; see `EventCut.init`.
   public func cut(of material: ReportMaterial, after history: History, present: Instant? = nil) -> EventCut? {
-    let result = part(of: material, after: history, goesOn: true)
-    return EventCut(result, of: material.classified.events, window: history.window ?? .max / 2, present: present) {
+    cut(of: material, by: part(of: material, after: history, goesOn: true), after: history, present: present)
+  }
+
+  func cut(of material: ReportMaterial, by result: AnalysisResult, after history: History, present: Instant?)
+    -> EventCut?
+  {
+    EventCut(result, of: material.classified.events, window: history.window ?? .max / 2, present: present) {
       cut in
       var left = material
       cut.shorten(&left.classified, range: material.classified.events.indices)
@@ -64,8 +71,8 @@ public struct ReportMaker: Sendable {
   }
 
   /// Analyses the lines after those in `history`; `goesOn` says that more lines follow.
-  private func part(of material: ReportMaterial, after history: History, goesOn: Bool = false) -> AnalysisResult {
-    let groups = SeparateLogs(material.classified, sources: material.sources).groups
+  func part(of material: ReportMaterial, after history: History, goesOn: Bool = false) -> AnalysisResult {
+    let groups = material.isOneCluster ? [] : SeparateLogs(material.classified, sources: material.sources).groups
     if groups.count > 1 {
       var parts = groups.map { inputs in
         let own = material.of(inputs: inputs)

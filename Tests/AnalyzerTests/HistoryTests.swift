@@ -26,7 +26,7 @@ struct HistoryTests {
 
   /// The recorded failover every four minutes, to its end, in turns from pg1 to pg2 and back, with a client that writes
   /// all the time.
-  private static func failover(_ number: Int) throws -> String {
+  static func failover(_ number: Int) throws -> String {
     let start = 3600 + number * 240
     func writes(_ seconds: Range<Int>) -> String {
       seconds.map { "monitor    | [2025-08-10 \(clock(start + $0))] WRITE: ID=\(start + $0), Data='x'\n" }.joined()

@@ -13,6 +13,8 @@ public struct EventCut: Sendable {
   ///
   /// It is later than the cut, so that the first incident of the rest is reported with what came before it.
   private(set) var boundary = Instant(milliseconds: .min / 2)
+  /// The time of the first event that is left, if older ones are discarded.
+  private(set) var beginning = Instant(milliseconds: .min / 2)
   /// Whether the cut goes through an incident, whose rest will be reported as another one.
   private(set) var isSplit = false
   /// The period whose repeated messages are discarded.
@@ -67,7 +69,8 @@ public struct EventCut: Sendable {
       for position in isKept.indices where order.places[position].map({ $0 < first }) ?? false {
         isKept[position] = false
       }
-      boundary = max(order.instant(at: first), next)
+      beginning = order.instant(at: first)
+      boundary = max(beginning, next)
       discarded = result.events[..<first].map { EventPlace($0) }
       if isSplit {
         self.result = resultBefore(boundary)

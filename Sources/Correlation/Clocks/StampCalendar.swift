@@ -1,9 +1,9 @@
-import Model
+public import Model
 
 /// Completes times without a date or year. All values are milliseconds of local time.
 extension Stamp {
   /// The time with these digits that is nearest to `target`.
-  func wallTime(near target: Int64) -> Int64 {
+  public func wallTime(near target: Int64) -> Int64 {
     switch missing {
     case .nothing:
       return milliseconds

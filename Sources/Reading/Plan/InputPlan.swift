@@ -12,6 +12,8 @@ public struct InputPlan: Sendable {
   public private(set) var diagnostics: [InputDiagnostic] = []
   /// Whether a second thread is worth starting.
   public private(set) var isLarge = false
+  /// False with a pipe, which can be read only once.
+  public private(set) var isRepeatable = false
 
   /// The contents of short files, which need not be opened again.
   private(set) var texts: [String: [UInt8]] = [:]
@@ -32,6 +34,7 @@ public struct InputPlan: Sendable {
       // Two paths may lead to the same file.
       files += search.files.filter { file in (file.status?.identity).map { found.insert($0).inserted } ?? true }
     }
+    isRepeatable = files.allSatisfy { $0.path != "-" && $0.status?.kind != .stream }
     for file in files where file.isWhole { texts[file.path] = file.firstBytes }
     let duplicates = DuplicateFiles(files)
     diagnostics += duplicates.diagnostics
