@@ -14,6 +14,7 @@
   FUNCTION(archive_entry_filetype) \
   FUNCTION(archive_entry_pathname) \
   FUNCTION(archive_entry_pathname_utf8) \
+  FUNCTION(archive_entry_size) \
   FUNCTION(archive_error_string) \
   FUNCTION(archive_filter_bytes) \
   FUNCTION(archive_format) \

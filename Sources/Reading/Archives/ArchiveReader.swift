@@ -8,7 +8,7 @@ final class ArchiveReader: ByteSource {
   /// Set if the archive is a file, in which libarchive may seek.
   private let file: OpenFile?
   private var total = (read: 0, written: 0)
-  private(set) var path = ""
+  private(set) var (path, size): (String, Int64) = ("", 0)
 
   /// `isRaw` reads a single compressed file; otherwise `next` goes to the archive's first file.
   init(_ source: any ByteSource, isRaw: Bool = false) throws(FileError) {
@@ -64,7 +64,7 @@ final class ArchiveReader: ByteSource {
       let name = functions.archive_entry_pathname_utf8(entry) ?? functions.archive_entry_pathname(entry)
       // Nothing is written, but the name is shown and parsed.
       let parts = name.map { String(cString: $0) }?.split(separator: "/").filter { $0 != "." && $0 != ".." }
-      path = parts?.joined(separator: "/") ?? "nameless"
+      (path, size) = (parts?.joined(separator: "/") ?? "nameless", Int64(functions.archive_entry_size(entry)))
       return true
     }
   }
@@ -87,15 +87,12 @@ final class ArchiveReader: ByteSource {
   }
 
   private func check() throws(FileError) {
-    let unpacked = Int(functions.archive_filter_bytes(archive, 0))
-    try Expansion.check(read: total.read, written: max(total.written, unpacked))
+    try Expansion.check(read: total.read, written: max(total.written, Int(functions.archive_filter_bytes(archive, 0))))
   }
 
   private var fault: FileError {
     let words = functions.archive_error_string(archive).map { String(cString: $0) } ?? "it breaks off"
-    return FileError(
-      reason: "the archive cannot be read: \(words)",
-      help: "unpack it, or copy it again if it is damaged"
-    )
+    let help = "unpack it, or copy it again if it is damaged"
+    return FileError(reason: "the archive cannot be read: \(words)", help: help)
   }
 }

@@ -76,19 +76,22 @@ struct FileSearch {
     guard depth <= FileOpener.deepest else {
       return complain(archive, "too many archives in archives", help: "unpack it if there are logs in it")
     }
-    var (inner, logs): ([String], Set<String>) = ([], [])
+    var (inner, logs): ([String], [String: (size: Int64, head: [UInt8])]) = ([], [:])
     do throws(FileError) {
       let reader = try ArchiveReader(try FileOpener().open(archive))
       while files.count <= Self.mostFiles, try reader.next() {
-        let path = "\(archive)/\(reader.path)"
+        var file = PlannedFile(path: "\(archive)/\(reader.path)")
         // macOS packs the attributes of `x.log` as `._x.log`.
-        if LogFileName(path: path).stem.hasPrefix("._") { continue }
-        if logs.contains(path) {
-          complain(path, "only the first file of this name in the archive is read", help: "unpack the archive")
-        } else if look(PlannedFile(path: path), in: reader) == .archive {
-          inner.append(path)
+        if file.name.stem.hasPrefix("._") { continue }
+        if let first = logs[file.path] {
+          _ = file.readHead(from: reader, kept: first.head.count)
+          // A log only grows, so the same start and size show a copy; an unknown size is 0.
+          if first.size > 0, first.size == reader.size, first.head == file.firstBytes { continue }
+          complain(file.path, "only the first file of this name in the archive is read", help: "unpack the archive")
+        } else if look(file, in: reader) == .archive {
+          inner.append(file.path)
         }
-        if files.last?.path == path { logs.insert(path) }
+        if let last = files.last, last.path == file.path { logs[file.path] = (reader.size, last.firstBytes) }
       }
     } catch {
       complain(archive, error.reason, help: error.help)
