@@ -26,6 +26,7 @@ public struct KubeFetcher: Sendable {
 
   private struct Members {
     var name: String
+    var namespace: String
     var pods: [Kubectl.Pod]
     var owner: ClusterOperator?
     /// Clusters whose names begin with this one's.
@@ -35,6 +36,15 @@ public struct KubeFetcher: Sendable {
       if namesakes.contains(where: { object == $0 || object.hasPrefix($0 + "-") }) { return false }
       return owner == nil || object == name || object.hasPrefix(name + "-")
         || pods.contains { $0.metadata.name == object }
+    }
+
+    /// Whether an operator's line is about this cluster; another namespace may have one of the same name.
+    func isMeant(by line: String) -> Bool {
+      if namesakes.contains(where: { line.contains($0) }) { return false }
+      // Operators write `"namespace":"db"`, `namespace=db` or `cluster-name=db/shop`.
+      let words = line.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "-" }
+      let named = zip(words, words.dropFirst()).filter { $0.0 == "namespace" || $0.0 == "cluster-name" }
+      return named.isEmpty || named.contains { $0.1 == namespace }
     }
   }
 
@@ -94,13 +104,15 @@ public struct KubeFetcher: Sendable {
     guard cluster != nil || names.count < 2 else {
       throw .failed("the namespace \(namespace) has several clusters; name one of \(names.joined(separator: ", "))")
     }
-    guard let name = cluster ?? names.first else { return Members(name: "all programs", pods: pods, owner: nil) }
+    guard let name = cluster ?? names.first else {
+      return Members(name: "all programs", namespace: namespace, pods: pods, owner: nil)
+    }
     guard let found = members[name] else {
       let known = names.isEmpty ? "" : "; there are \(names.joined(separator: ", "))"
       throw .failed("there is no cluster \(name) in the namespace \(namespace)\(known)")
     }
     let namesakes = Set(names.filter { $0.hasPrefix(name + "-") }).subtracting(found.map(\.metadata.name))
-    return Members(name: name, pods: found, owner: owners[name], namesakes: namesakes)
+    return Members(name: name, namespace: namespace, pods: found, owner: owners[name], namesakes: namesakes)
   }
 
   /// The operator's logs; empty if the user lacks permission to list its pods.
@@ -171,10 +183,7 @@ public struct KubeFetcher: Sendable {
       _ = try? file.seek(offset: 0, from: .start)
       let stream = Stream(labels: ["pod": task.pod, "container": task.container])
       try StampedLines.read(file) { time, text throws(StoreError) in
-        if let filter = task.filter, !text.contains(filter) || members.namesakes.contains(where: { text.contains($0) })
-        {
-          return
-        }
+        if let filter = task.filter, !text.contains(filter) || !members.isMeant(by: text) { return }
         try sorter.add(StoredLine(time: time, stream: stream, text: text))
       }
     }

@@ -162,6 +162,14 @@ struct ProgramTests {
     #expect(report.input.sources.contains { $0.name == "pg1" && $0.path == "kubernetes/shop" })
   }
 
+  @Test("a redacted report does not name the cluster", .enabled(if: has("kubectl")))
+  func redactedCluster() throws {
+    let cluster = try Cluster(label: "cluster-name", selector: "name=postgres-operator")
+    let outcome = try cluster.run(["kube", "shop", "--redact", "names", "--format", "json"])
+    #expect(outcome.status == 0, "\(outcome.errors)")
+    #expect(!outcome.output.contains("shop") && !outcome.output.contains("namespace db"))
+  }
+
   @Test("a previous log that cannot be fetched is missed", .enabled(if: has("kubectl")))
   func previousLog() throws {
     let outcome = try Cluster(label: "cluster-name", selector: "name=postgres-operator").run(["kube", "shop-test"])

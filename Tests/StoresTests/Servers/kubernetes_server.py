@@ -56,7 +56,8 @@ events = [
 
 def log(name: str, fields: dict[str, str]) -> str:
     if name == "operator-0":
-        return "".join(f"{stamp(lines[0].time)} reconciling {cluster}\n" for cluster in ("shop", "shop-test"))
+        clusters = ("cluster-name=db/shop", "shop-test", "cluster-name=db-test/shop", '"namespace":"qa","name":"shop"')
+        return "".join(f"{stamp(lines[0].time)} reconciling {cluster}\n" for cluster in clusters)
     # pg1's container died, and what it had printed is the log of its previous run.
     if (name == "pg1") != (fields.get("previous") == "true"):
         return ""
