@@ -93,6 +93,12 @@ struct HabitTests {
     #expect(outcome.output.contains("pg2"))
   }
 
+  @Test("a bundle can be written to standard output")
+  func bundleInPipe() throws {
+    let line: Substring = "failscope bundle incident.log -o - > c.tar.zst && test ! -e ./- && failscope c.tar.zst"
+    #expect(try Self.status(of: line, in: Self.folderOfLogs()) == 0)
+  }
+
   @Test("the output of a command can be given as a file")
   func processSubstitution() throws {
     let scratch = try Self.folderOfLogs()
@@ -107,6 +113,8 @@ struct HabitTests {
     arguments: [
       ("tar -cf ticket.tar incident && failscope analyze ticket.tar/incident/compose.log", 0),
       ("tar -cf ticket.tar incident && failscope analyze ticket.tar/incident/other.log", 1),
+      ("tar -cf t.tar pg1.log && tar -rf t.tar pg1.log && failscope analyze t.tar", 0),
+      ("tar -cf t.tar pg1.log && echo >> pg1.log && tar -rf t.tar pg1.log && failscope analyze t.tar", 1),
       ("head -c 2000 pg2.log.gz | failscope analyze -", 1),
       ("cat pg2.log.gz | failscope analyze -", 0),
     ]

@@ -7,6 +7,8 @@ struct CaseFile {
   let path: String
   let redaction: RedactionOptions
 
+  var isStandardOutput: Bool { path == "-" || path == "/dev/stdout" }
+
   /// Bundles the readable inputs; `isComplete` is false if any could not be read.
   func write(_ fetched: borrowing FetchedLogs) throws -> (isComplete: Bool, summary: String) {
     let paths = try AnalysisRun.readablePaths(fetched.input)
@@ -20,13 +22,18 @@ struct CaseFile {
     for diagnostic in unread { Complaint.write(diagnostic) }
     let input = try AnalysisRun.dated(fetched.input, by: paths.readable)
     let bundle = fetched.named(try CaseBuilder(input: input, redaction: redaction).bundle(of: paths.readable))
+    let name = isStandardOutput ? "the bundle" : path
     do {
-      try System.replaceFile(path, with: try bundle.archived())
+      if isStandardOutput {
+        try System.write(try bundle.archived(), to: System.standardOutput)
+      } else {
+        try System.replaceFile(path, with: try bundle.archived())
+      }
     } catch {
-      throw Failure("cannot write \(path): \(error). Choose another file.")
+      throw Failure("cannot write \(name): \(error). Choose another file.")
     }
     let isComplete = !paths.isIncomplete && !fetched.isIncomplete && unread.isEmpty
-    return (isComplete, Self.summary(of: bundle, at: path))
+    return (isComplete, Self.summary(of: bundle, at: name))
   }
 
   private static func summary(of bundle: CaseBundle, at path: String) -> String {

@@ -26,7 +26,7 @@ struct BundleCommand: ParsableCommand {
 
   @Option(
     name: [.customShort("o"), .long],
-    help: ArgumentHelp("File to write.", valueName: "file"),
+    help: ArgumentHelp("File to write, or - for standard output.", valueName: "file"),
     completion: .file()
   )
   var output: String
@@ -36,8 +36,16 @@ struct BundleCommand: ParsableCommand {
 
   func run() throws {
     try input.refuseOverwriting(output)
-    let written = try CaseFile(path: output, redaction: redaction).write(FetchedLogs(input))
-    try StandardOutput.write(visibleLines([written.summary]))
+    let file = CaseFile(path: output, redaction: redaction)
+    if file.isStandardOutput, System.isTerminal(System.standardOutput) {
+      throw Failure("a bundle is not written to a terminal. Give a file with --output.", status: .usage)
+    }
+    let written = try file.write(FetchedLogs(input))
+    if file.isStandardOutput {
+      Complaint.write(written.summary)
+    } else {
+      try StandardOutput.write(visibleLines([written.summary]))
+    }
     if !written.isComplete { throw ExitStatus.notAnalyzed }
   }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Model
+import Reporting
 import Stores
 
 struct KubeCommand: ParsableCommand {
@@ -50,11 +51,17 @@ struct KubeCommand: ParsableCommand {
   var report: ReportOptions
 
   func run() throws {
+    if let bundle, CaseFile(path: bundle, redaction: report.redaction).isStandardOutput {
+      throw Failure("standard output is for the report. Give a file with --bundle.", status: .usage)
+    }
     let name = ["kubernetes", namespace, cluster].compactMap { $0 }.joined(separator: "/")
     let input = try InputOptions.parse([])
     let folder = System.temporaryFolder
     let fetcher = KubeFetcher(namespace: namespace, cluster: cluster, context: context, since: since, folder: folder)
-    let fetched = try FetchedLogs(FetchedLogs.fetching(fetcher.run), name: name, input: input)
+    var log = FetchedLogs.fetching(fetcher.run)
+    // The summary names the cluster and its namespace, which get no pseudonyms.
+    if report.redaction.redact.contains(.names) { log.summary = "Read the logs and events from Kubernetes." }
+    let fetched = try FetchedLogs(log, name: name, input: input)
     if let bundle {
       let written = try CaseFile(path: bundle, redaction: report.redaction).write(fetched)
       // Standard output is for the report.
