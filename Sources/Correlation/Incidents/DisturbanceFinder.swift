@@ -17,7 +17,7 @@ struct DisturbanceFinder {
       + replicaTroubles() + upstreamComplaints()
       + routing() + proxyRestarts() + poolerDowns() + lostEntrances()
       + groups(.connectionsExhausted, of: occurrences.of(.faultConnectionsExhausted))
-      + groups(.diskFull, of: occurrences.of(.faultDiskFull))
+      + groups(.diskFull, of: occurrences.of(.faultDiskFull).filter { !mayBeForeign($0) })
       + groups(.transactionIDsExhausted, of: observations.wraparounds)
       + groups(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
@@ -413,6 +413,15 @@ struct DisturbanceFinder {
     }
     if let last = result.indices.last, isOpen(result[last]) { result[last].window.to = nil }
     return result
+  }
+
+  /// In a host's journal, the bare output of a tool or of Python may be any program's if the agent works as usual.
+  private func mayBeForeign(_ line: Occurrence) -> Bool {
+    guard line.role == .agent, line.event.level == nil, let framing = observations.sources[line.source]?.framing,
+      framing.rawValue.hasPrefix("journald") || framing.rawValue.hasPrefix("syslog")
+    else { return false }
+    let around = Window(from: line.at, to: line.at).widened(bySeconds: Self.lull)
+    return occurrences.contains(.agentHeartbeat, member: line.member, in: around)
   }
 
   /// Whether a problem may not be over: the log ends with it, or nothing shows that the primary serves clients again.
