@@ -20,13 +20,21 @@ extension CausalPairs {
       spans[source] = span
       return span
     }
+    var gaps: [Int: [Range<Int64>]] = [:]
+    func shows(_ source: Int, _ time: Int64) -> Bool {
+      // Only a log that shows every event of this kind is never silent for long.
+      let silent = gaps[source] ?? (areSeenByAll ? silences(of: source) : [])
+      gaps[source] = silent
+      let whole = span(of: source)
+      return (whole.lower...whole.upper).contains(time) && !silent.contains { $0.contains(time) }
+    }
     return pairs.filter { pair in
       let (first, second) = (table.marks[pair.earlier], table.marks[pair.later])
       guard first.input != second.input, let one = first.ownTime, let other = second.ownTime else { return true }
       let distance = abs(other - one)
       if distance < Self.usualError { return true }
       let (own, others) = (span(of: first.source), span(of: second.source))
-      let covers = [(own.lower...own.upper).contains(other), (others.lower...others.upper).contains(one)]
+      let covers = [shows(first.source, other), shows(second.source, one)]
       // A log that covers the other event's time would show that one as well.
       if areSeenByAll, covers.contains(true) { return true }
       // A date that was only chosen may be wrong by days.
@@ -36,6 +44,15 @@ extension CausalPairs {
         min(own.upper + shift, others.upper) - max(own.lower + shift, others.lower)
       }
       return isOfZones || !covers.contains(false) || overlap(shift: other - one) > overlap(shift: 0) + Self.leeway
+    }
+  }
+
+  /// The long times in which a source wrote nothing.
+  private func silences(of source: Int) -> [Range<Int64>] {
+    let readings = table.marks[table.inputs[table.inputOfSource[source]]].filter { $0.source == source && $0.isReading }
+    return zip(readings, readings.dropFirst()).compactMap { before, after -> Range<Int64>? in
+      guard !after.followsOthers, let from = before.ownTime, let to = after.ownTime else { return nil }
+      return to - from > Self.usualError ? (from + 1)..<to : nil
     }
   }
 }

@@ -118,7 +118,7 @@ struct VerdictReader {
     }
     if let silent = silence(of: observations.directory.members) { return unproven(silent) }
     if let disagreement = observations.disagreement { return unproven(disagreement) }
-    if let pastStall { return Verdict(.unknown, "Writes work, but \(pastStall).") }
+    if let stall = pastStall ?? givenUpWaits { return Verdict(.unknown, "Writes work, but \(stall).") }
     if let hole = observations.holes.longest {
       let span = "from \(hole.lowerBound.timeOfDay) to \(hole.upperBound.timeOfDay)"
       return Verdict(.healthy, "The log shows no incident, and the primary is working; there are no lines \(span).")
@@ -142,11 +142,13 @@ struct VerdictReader {
 
   /// The last time of half a minute or more in which a primary in strict mode confirmed no commit.
   private var pastStall: String? {
-    var (since, found): (Instant?, String?) = (nil, nil)
+    var (since, found): (Occurrence?, String?) = (nil, nil)
     let occurrences = observations.occurrences
-    for line in occurrences.of(.replicationSyncMissing, .replicationSyncChanged) {
-      if line.kind == .replicationSyncMissing, line.reason == nil { since = since ?? line.at }
-      guard let start = since, ["joined", "assigned", "disabled"].contains(line.reason ?? "") else { continue }
+    for line in occurrences.of(.replicationSyncMissing, .replicationSyncChanged, .serverParameterChanged) {
+      if line.kind == .replicationSyncMissing, line.reason == nil { since = since ?? line }
+      let isReleased = line.endsSynchrony && line.member == since?.member
+      let isOver = isReleased || ["joined", "assigned", "disabled"].contains(line.reason ?? "")
+      guard let start = since?.at, isOver else { continue }
       since = nil
       // A new cluster waits for its first standby.
       let isNew = occurrences.contains(.bootstrapSucceeded, in: Window(from: start - 60, to: start))
@@ -154,6 +156,13 @@ struct VerdictReader {
       found = "commits waited for a synchronous standby from \(start.timeOfDay) to \(line.at.timeOfDay)"
     }
     return found
+  }
+
+  /// The last time at which three sessions in two minutes gave up their wait; a single one may have its own reason.
+  private var givenUpWaits: String? {
+    let times = observations.occurrences.of(.replicationSyncMissing).filter { $0.reason != nil }.map(\.at)
+    let last = times.indices.last { $0 >= 2 && times[$0].seconds(since: times[$0 - 2]) <= 120 }
+    return last.map { "sessions kept giving up their wait for a synchronous standby until \(times[$0].timeOfDay)" }
   }
 
   private var leader: String? { Unnamed.name(observations.leadership.terms.last?.member) }
@@ -238,9 +247,11 @@ struct VerdictReader {
   /// A pod that is named like the members and kept failing, unless its agent is at work.
   private static func failingPod(in observations: Observations) -> String? {
     func stem(_ name: String) -> String { String(name.reversed().drop(while: \.isNumber)) }
-    let lines = observations.occurrences.of(.runtimeStateChanged).filter { $0.reason == "back_off" }
-    return lines.compactMap { $0[.name] }.distinct.first { pod in
+    let lines = observations.occurrences.of(.runtimeStateChanged)
+    let byPod = Dictionary(grouping: lines) { $0[.name] ?? "" }
+    return lines.filter { $0.reason == "back_off" }.compactMap { $0[.name] }.distinct.first { pod in
       guard observations.directory.members.contains(where: { stem($0) == stem(pod) }) else { return false }
+      if observations.showsRecovery(ofPod: byPod[pod] ?? []) { return false }
       let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.heartbeats.last
       return beat.map { observations.lastAt.seconds(since: $0.at) > 60 } ?? true
     }.map { "the pod \($0) kept failing, and no line of \(observations.agentName) shows that it is back" }

@@ -98,6 +98,11 @@ extension Occurrence {
   /// When a session through a proxy began, which is logged at its end.
   var sessionStart: Instant { at - Double(min(max(integer(.durationMilliseconds) ?? 0, 0), .init(Int32.max))) / 1000 }
 
+  /// Whether a server has emptied its list of synchronous standbys, which releases every waiting commit.
+  var endsSynchrony: Bool {
+    role == .server && self[.setting] == "synchronous_standby_names" && (self[.value] ?? "").isEmpty
+  }
+
   /// Whether a signal killed only the agent; its server may still be running.
   public var isAgentKilled: Bool {
     kind == .runtimeExited && isOfAgentUnit && self[.signal].map { $0 != "15" } == true

@@ -27,6 +27,7 @@ extension Observations {
   /// again, and each attempt is logged.
   public func harm(to member: String) -> Occurrence? {
     let written = clients.writesSucceeded.last?.index ?? -1
+    let started = occurrences.last(.serverReady, member: member)?.index ?? -1
     let saved = occurrences.last(.serverReady, .serverCheckpoint, member: member)?.index ?? -1
     // One session that gives up its wait may have its own reason; several show that commits hang.
     let waits = occurrences.of(.replicationSyncMissing, member: member).filter { $0.reason != nil }
@@ -43,7 +44,9 @@ extension Observations {
       guard line.harmsWrites, line.index > written else { return false }
       let end = line.kind == .faultDiskFull ? seen ?? line.at : lastAt
       let isOver = line.kind != .faultOther && line.event.level != .panic && end.seconds(since: line.at) > 30
-      return (!isOver || line == waits.last && goesOn(waits)) && (line.reason == "wraparound" || line.index > saved)
+      // A checkpoint waits for no standby.
+      let proof = line.kind == .replicationSyncMissing ? started : saved
+      return (!isOver || line == waits.last && goesOn(waits)) && (line.reason == "wraparound" || line.index > proof)
     }
   }
 

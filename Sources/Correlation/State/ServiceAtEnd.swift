@@ -185,6 +185,8 @@ extension Observations {
     let lines = occurrences.of(.replicationSyncMissing, member: member)
     // With a reason, one session has given up its wait, which says nothing of the standbys.
     guard let missing = lines.last(where: { $0.reason == nil }) else { return false }
+    let settings = occurrences.of(.serverParameterChanged, member: member).after(index: missing.index)
+    if settings.last(where: { $0[.setting] == "synchronous_standby_names" })?.endsSynchrony == true { return false }
     let later = occurrences.of(.replicationSyncChanged, member: member).after(index: missing.index)
     return !later.contains { ["assigned", "disabled"].contains($0.reason ?? "") }
   }
