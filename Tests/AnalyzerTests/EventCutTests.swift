@@ -60,6 +60,24 @@ struct EventCutTests {
     #expect(Self.left(Self.seconds, window: 900, incidents: [incident], present: 1000) == Array(440..<1000))
   }
 
+  @Test("the clock readings of an incident that does not end stay few, and show that the sources went on")
+  func endlessReadings() {
+    var log = Classified()
+    for round in 1...20 {
+      let arrivals = (round - 1) * 10_000..<round * 10_000
+      log.readings += arrivals.map {
+        ClockReading(source: SourceID($0 % 2), line: $0, arrival: $0, stamp: nil, outer: nil)
+      }
+      log.thinReadings(in: 100..<arrivals.upperBound - 100)
+      #expect(log.readings.count < 2300)
+    }
+    let own = log.readings.filter { $0.source.index == 0 }
+    for (before, next) in zip(own, own.dropFirst()) {
+      #expect(next.arrival - before.arrival < 500)
+      #expect(next.followsOthers == (next.arrival - before.arrival > 2))
+    }
+  }
+
   @Test("an incident that fills everything keeps its beginning, and loses what it repeats")
   func endlessIncident() throws {
     let incident = try Self.incident(from: 70, to: nil)

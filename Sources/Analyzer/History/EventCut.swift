@@ -23,6 +23,8 @@ public struct EventCut: Sendable {
   private(set) var discarded: [EventPlace] = []
   /// By position in the event array.
   private var isKept: [Bool]
+  /// Whether an event is in the part whose repetitions are discarded.
+  private var isInside: [Bool] = []
   /// The repetitions that were discarded just before a kept event, by its position.
   private var folded: [Int: FoldedRun] = [:]
 
@@ -96,7 +98,7 @@ public struct EventCut: Sendable {
 
   /// Discards the repetitions of each message in a span, except the first and last ones; false if too many remain.
   private mutating func thinOut(_ events: [Event], _ order: TimeOrder, _ span: Range<Int>, to most: Int) -> Bool {
-    let isInside = order.places.map { $0.map(span.contains) ?? false }
+    isInside = order.places.map { $0.map(span.contains) ?? false }
     let counts = events.indices.filter { isInside[$0] }.reduce(into: [:]) {
       $0[MessageKey(events[$1]), default: 0] += 1
     }
@@ -138,8 +140,8 @@ public struct EventCut: Sendable {
   /// Removes the discarded events and their clock readings, and returns the first arrival that is left.
   @discardableResult
   public func shorten(_ classified: inout Classified, range: Range<Int>) -> Int {
-    let repetitions = folded.isEmpty ? nil : range.first { !isKept[$0] }
-    if let repetitions { classified.thinReadings(after: classified.events[repetitions - range.lowerBound].arrival) }
+    let thin = range.filter { !folded.isEmpty && isInside[$0] }.map { classified.events[$0 - range.lowerBound].arrival }
+    if let first = thin.min(), let last = thin.max() { classified.thinReadings(in: first..<last) }
     for (position, run) in folded where range.contains(position) {
       let event = classified.events[position - range.lowerBound]
       classified.events[position - range.lowerBound] = event.telling(of: run)
@@ -164,19 +166,18 @@ extension Classified {
     }
   }
 
-  /// Drops every second reading of each source in the older half of those after a line.
-  fileprivate mutating func thinReadings(after arrival: Int) {
-    let first = readings.firstIndex { $0.arrival > arrival } ?? readings.count
-    let old = first..<(first + readings.count) / 2
-    var interrupted: Set<SourceID> = []
-    readings = readings.indices.compactMap { position in
-      var reading = readings[position]
-      if interrupted.remove(reading.source) != nil {
-        reading.followsOthers = true
-      } else if old.contains(position) {
-        interrupted.insert(reading.source)
+  /// Keeps about a thousand readings of each source among some lines, evenly spread.
+  mutating func thinReadings(in arrivals: Range<Int>) {
+    var latest: [SourceID: (arrival: Int, isInterrupted: Bool)] = [:]
+    readings = readings.compactMap { reading in
+      var reading = reading
+      let kept = latest[reading.source]
+      if let kept, arrivals.contains(reading.arrival), (reading.arrival - kept.arrival) * 1024 < arrivals.count {
+        latest[reading.source] = (kept.arrival, true)
         return nil
       }
+      if kept?.isInterrupted == true { reading.followsOthers = true }
+      latest[reading.source] = (reading.arrival, false)
       return reading
     }
   }
