@@ -13,7 +13,7 @@ let language: [SwiftSetting] = [
 let settings = language + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 
 // Every line and event passes through these modules. Debug builds run five times as fast with them optimized, and file by
-// file the optimizer takes several times as long for the largest.
+// file the optimizer takes several times as long for the largest. Inlining across modules gains nothing.
 let optimized = language + [.unsafeFlags(["-O", "-whole-module-optimization", "-num-threads", "2"])]
 
 let subprocess: [Target.Dependency] = [

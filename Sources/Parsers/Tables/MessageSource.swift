@@ -16,6 +16,7 @@ extension ParserCatalogue {
               && other.message.mayMeet(message)
           }
       }
+      // Comparing a few literals in turn is faster than a tree of tests on single bytes.
       let cases = Dictionary(grouping: routine) { $0.text.word(from: 0) & 0xFFFF_FFFF }.sorted { $0.key < $1.key }
       let body = cases.map { first, literals in
         let comparisons = literals.map {

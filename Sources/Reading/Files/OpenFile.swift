@@ -7,7 +7,7 @@ protocol ByteSource: AnyObject {
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int
 }
 
-/// `-` is standard input, which is never closed.
+/// `-` is standard input, which is never closed; mapping a file is slower, and ends the program if it is truncated.
 final class OpenFile: ByteSource {
   private let number: Int32
 

@@ -85,7 +85,7 @@ struct AnalysisRun {
     return log
   }
 
-  /// Events kept in memory; the longest incidents have a few thousand.
+  /// Events kept in memory; the longest incidents have a few thousand, and a smaller window is no faster.
   static let window = 20_000
 
   var isEmpty: Bool { result.report.input.lines == 0 }
