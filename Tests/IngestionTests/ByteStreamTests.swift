@@ -6,6 +6,7 @@ import Testing
 struct ByteStreamTests {
   /// Gives as many bytes at a time as asked for.
   private final class Trickle: ByteSource {
+    let expansion = Expansion(read: 0)
     private var bytes: ArraySlice<UInt8>
     private let portion: Int
 

@@ -7,7 +7,9 @@ final class ArchiveReader: ByteSource {
   private let input: BufferedSource
   /// Set if the archive is a file, in which libarchive may seek.
   private let file: OpenFile?
-  private var total = (read: 0, written: 0)
+  /// The bytes handed out, and those charged to the budget, which include the files that were passed over.
+  private var total = (written: 0, charged: 0)
+  var expansion: Expansion { input.expansion }
   private(set) var (path, size): (String, Int64) = ("", 0)
 
   /// `isRaw` reads a single compressed file; otherwise `next` goes to the archive's first file.
@@ -55,11 +57,11 @@ final class ArchiveReader: ByteSource {
   /// Goes to the next regular file; false at the end of the archive.
   func next() throws(FileError) -> Bool {
     while true {
+      try check()
       var entry: OpaquePointer?
       let result = functions.archive_read_next_header(archive, &entry)
       if result == ARCHIVE_EOF { return false }
       guard result >= ARCHIVE_WARN, let entry else { throw fault }
-      try check()
       guard functions.archive_entry_filetype(entry) == 0o100000 else { continue }
       let name = functions.archive_entry_pathname_utf8(entry) ?? functions.archive_entry_pathname(entry)
       // Nothing is written, but the name is shown and parsed.
@@ -82,17 +84,20 @@ final class ArchiveReader: ByteSource {
     guard let bytes = try? input.peek() else { return -1 }
     input.drop(bytes.count)
     target?.pointee = bytes.baseAddress
-    total.read += bytes.count
     return bytes.count
   }
 
   private func check() throws(FileError) {
-    try Expansion.check(read: total.read, written: max(total.written, Int(functions.archive_filter_bytes(archive, 0))))
+    // Without compression, the two positions are equal, however far libarchive seeks.
+    let growth = functions.archive_filter_bytes(archive, 0) - functions.archive_filter_bytes(archive, -1)
+    let unpacked = max(total.charged, total.written, Int(growth))
+    expansion.written += unpacked - exchange(&total.charged, with: unpacked)
+    if let excess = expansion.excess { throw excess }
   }
 
   private var fault: FileError {
     let words = functions.archive_error_string(archive).map { String(cString: $0) } ?? "it breaks off"
     let help = "unpack it, or copy it again if it is damaged"
-    return FileError(reason: "the archive cannot be read: \(words)", help: help)
+    return expansion.excess ?? FileError(reason: "the archive cannot be read: \(words)", help: help)
   }
 }

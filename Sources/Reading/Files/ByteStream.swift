@@ -66,6 +66,7 @@ final class BufferedSource: ByteSource {
   private let source: any ByteSource
   private let block = UnsafeMutableRawBufferPointer.allocate(byteCount: 64 * 1024, alignment: 16)
   private var rest = 0..<0
+  var expansion: Expansion { source.expansion }
 
   init(_ source: any ByteSource) { self.source = source }
 

@@ -7,7 +7,7 @@ class Decompressor: ByteSource {
   private let format: String
   /// Whether the current part is incomplete.
   final var isInside = true
-  private var total = (read: 0, written: 0)
+  final var expansion: Expansion { source.expansion }
 
   fileprivate init(_ source: BufferedSource, format: String) { (self.source, self.format) = (source, format) }
 
@@ -18,8 +18,8 @@ class Decompressor: ByteSource {
         throw FileError(reason: "the \(format) data is damaged", help: "copy the file again")
       }
       source.drop(step.read)
-      total = (total.read + step.read, total.written + step.written)
-      try Expansion.check(read: total.read, written: total.written)
+      expansion.written += step.written
+      if let excess = expansion.excess { throw excess }
       if step.written > 0 { return step.written }
       guard input.isEmpty else { continue }
       guard isInside else { return 0 }
@@ -90,16 +90,19 @@ final class ZstdDecompressor: Decompressor {
   }
 }
 
-/// The limits against decompression bombs.
-enum Expansion {
+/// The limits against decompression bombs: one budget for a file and all that is packed in it.
+final class Expansion {
   private static let largest = 64 << 30
   private static let highestRatio = 1000
   /// Below this size any ratio is accepted.
-  private static let harmless = 1 << 30
+  private static let harmless = 64 << 20
+  var (read, written) = (0, 0)
 
-  static func check(read: Int, written: Int) throws(FileError) {
-    guard written > harmless, written > largest || written / highestRatio > read else { return }
-    let reason = "it unpacks to more than \(highestRatio) times its size, or to more than \(largest >> 30) GB"
-    throw FileError(reason: reason, help: "unpack the logs that matter, and give these")
+  init(read: Int) { self.read = read }
+
+  var excess: FileError? {
+    guard written > Self.harmless, written > Self.largest || written / Self.highestRatio > read else { return nil }
+    let limit = written > Self.largest ? "\(Self.largest >> 30) GB" : "\(Self.highestRatio) times its size"
+    return FileError(reason: "it unpacks to more than \(limit)", help: "unpack the logs that matter, and give these")
   }
 }

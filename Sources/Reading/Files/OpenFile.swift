@@ -5,11 +5,14 @@ import Glibc
 protocol ByteSource: AnyObject {
   /// Returns 0 at the end.
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int
+  /// The budget of the outermost file that the bytes come from.
+  var expansion: Expansion { get }
 }
 
 /// `-` is standard input, which is never closed; mapping a file is slower, and ends the program if it is truncated.
 final class OpenFile: ByteSource {
   private let number: Int32
+  let expansion = Expansion(read: 0)
 
   init(_ path: String) throws(FileError) {
     number = path == "-" ? 0 : open(path, O_RDONLY | O_CLOEXEC)
@@ -23,6 +26,7 @@ final class OpenFile: ByteSource {
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int {
     while true {
       let count = Glibc.read(number, buffer.baseAddress, buffer.count)
+      expansion.read += max(0, count)
       if count >= 0 { return count }
       guard errno == EINTR else { throw FileError(number: errno) }
     }

@@ -1,7 +1,8 @@
 final class MemorySource: ByteSource {
   private var rest: ArraySlice<UInt8>
+  let expansion: Expansion
 
-  init(_ bytes: [UInt8]) { rest = bytes[...] }
+  init(_ bytes: [UInt8]) { (rest, expansion) = (bytes[...], Expansion(read: bytes.count)) }
 
   func read(into buffer: UnsafeMutableRawBufferPointer) -> Int {
     let part = rest.prefix(buffer.count)
@@ -16,6 +17,7 @@ final class UTF16Text: ByteSource {
   private let source: BufferedSource
   private let isLittleEndian: Bool
   private var decoded = MemorySource([])
+  var expansion: Expansion { source.expansion }
 
   /// Nil unless `head` has a UTF-16 byte order mark, or a zero in each code unit.
   init?(_ source: BufferedSource, _ head: UnsafeRawBufferPointer) {
