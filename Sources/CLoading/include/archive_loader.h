@@ -23,6 +23,7 @@
   FUNCTION(archive_read_new) \
   FUNCTION(archive_read_next_header) \
   FUNCTION(archive_read_open1) \
+  FUNCTION(archive_read_open_memory) \
   FUNCTION(archive_read_set_callback_data) \
   FUNCTION(archive_read_set_read_callback) \
   FUNCTION(archive_read_set_seek_callback) \

@@ -2,11 +2,13 @@ import CLoading
 
 /// Streams an archive or a compressed file through libarchive, without unpacking it to disk.
 final class ArchiveReader: ByteSource {
+  static let sevenZip: [UInt8] = [0x37, 0x7A, 0xBC, 0xAF, 0x27, 0x1C]
   private let functions: archive_functions
   private let archive: OpaquePointer
   private let input: BufferedSource
   /// Set if the archive is a file, in which libarchive may seek.
   private let file: OpenFile?
+  private var held: UnsafeMutableRawBufferPointer?
   /// The bytes handed out, and those charged to the budget, which include the files that were passed over.
   private var total = (written: 0, charged: 0)
   var expansion: Expansion { input.expansion }
@@ -29,6 +31,15 @@ final class ArchiveReader: ByteSource {
       functions.archive_read_support_format_zip,
     ]
     for enable in compressions + (isRaw ? [functions.archive_read_support_format_raw] : formats) { _ = enable(archive) }
+    if file == nil, try input.peek(6).starts(with: Self.sevenZip) {
+      // A 7z has its index at the end, which a file inside an archive cannot seek.
+      let room = UnsafeMutableRawBufferPointer.allocate(byteCount: 64 << 20 + 1, alignment: 16)
+      held = room
+      let count = ByteStream(input).fill(room)
+      guard count < room.count else { throw .large7z }
+      guard functions.archive_read_open_memory(archive, room.baseAddress, count) == ARCHIVE_OK else { throw fault }
+      return
+    }
     _ = functions.archive_read_set_callback_data(archive, Unmanaged.passUnretained(self).toOpaque())
     _ = functions.archive_read_set_read_callback(archive) { _, reader, target in
       reader.map { Unmanaged<ArchiveReader>.fromOpaque($0).takeUnretainedValue().feed(target) } ?? -1
@@ -43,7 +54,10 @@ final class ArchiveReader: ByteSource {
     if isRaw, try !next() { throw FileError(reason: "the compressed data is empty") }
   }
 
-  deinit { _ = functions.archive_read_free(archive) }
+  deinit {
+    _ = functions.archive_read_free(archive)
+    held?.deallocate()
+  }
 
   private static let library: Result<archive_functions, FileError> = {
     var words = [CChar](repeating: 0, count: 512)

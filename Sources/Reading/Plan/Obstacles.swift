@@ -2,6 +2,10 @@ extension FileError {
   static let archive = FileError(reason: "this is an archive", help: "give its path, since it is not read from a pipe")
   static let binary = FileError(reason: "this is no text", help: "give text logs, or .gz or .zst of them")
   static let mixedForms = FileError(reason: "a part in another form is not read", help: "give joined files one by one")
+  static let large7z = FileError(
+    reason: "a 7z of over 64 MB is not read inside an archive",
+    help: "unpack that archive"
+  )
 
   /// Why a file that begins so is not read as text; a few NULs are no reason to refuse a log.
   static func obstacle(in head: ArraySlice<UInt8>) -> FileError? {
@@ -12,7 +16,7 @@ extension FileError {
     if head.starts(with: "{\\rtf".utf8) {
       return FileError(reason: "this is a document of a word processor", help: "save it as text")
     }
-    let isZipOr7z = head.starts(with: "PK\u{3}\u{4}".utf8) || head.starts(with: [0x37, 0x7A, 0xBC, 0xAF, 0x27, 0x1C])
+    let isZipOr7z = head.starts(with: "PK\u{3}\u{4}".utf8) || head.starts(with: ArchiveReader.sevenZip)
     if isZipOr7z || head.dropFirst(257).starts(with: "ustar".utf8) { return .archive }
     // Of random bytes, one in ten is a control character.
     let sample = head.prefix(4096)
