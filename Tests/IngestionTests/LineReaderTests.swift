@@ -75,11 +75,11 @@ import Testing
     try FileManager.default.createSymbolicLink(atPath: folder.path + "/other", withDestinationPath: other.path)
     let result = read([folder.path])
     #expect(result.lines.map(\.payload) == ["unit", "", "{\"a\": 1}"])
-    #expect(result.diagnostics.map(\.path) == [binary, folder.path + "/other"])
-    #expect(result.diagnostics.map(\.isLoss) == [true, false])
+    #expect(result.diagnostics.map(\.path) == [binary, folder.path, folder.path + "/other"])
+    #expect(result.diagnostics.map(\.isLoss) == [true, false, false])
     try other.write("node/pg1.log", "elsewhere\n")
-    #expect(read([folder.path]).diagnostics.map(\.isLoss) == [true, true])
-    #expect(read([folder.path, other.path]).diagnostics.map(\.path) == [binary])
+    #expect(read([folder.path]).diagnostics.map(\.isLoss) == [true, false, true])
+    #expect(read([folder.path, other.path]).diagnostics.map(\.path) == [binary, folder.path])
   }
 
   private static func row(_ number: Int, key: String = "body") -> String {

@@ -488,7 +488,8 @@ import Testing
       let lines = Self.read(["\(folder.path)/\(name)"])
       #expect(lines.map(\.payload) == Self.log.filter { $0.who == "pg2" }.map(\.text), "\(name)")
       #expect(lines.allSatisfy { $0.source == "pg2" }, "\(name)")
-      #expect(InputPlan(paths: ["\(folder.path)/\(name)"]).diagnostics == [], "\(name)")
+      let notes = InputPlan(paths: ["\(folder.path)/\(name)"]).diagnostics.map(\.reason)
+      #expect(notes == (name == "ticket.zip" ? ["1 other file was not read: logs/readme.md"] : []), "\(name)")
     }
   }
 

@@ -61,9 +61,9 @@ struct LogFileName: Hashable {
     return ending
   }
 
-  /// Cuts off `.old` or up to four digits, `.1`.
+  /// Cuts off `.old`, `.bak` or up to four digits, `.1`.
   private mutating func cutNumber() {
-    if cut([".old"]) != "" { piece = .rotated(-1) }
+    if cut([".old", ".bak"]) != "" { piece = .rotated(-1) }
     let digits = stem.split(separator: ".").dropFirst().last ?? ""
     guard piece == .current, (1...4).contains(digits.utf8.count), digits.utf8.allSatisfy(\.isDigit) else { return }
     piece = .rotated(-(Int(digits) ?? 0))

@@ -9,6 +9,7 @@ struct FileSearch {
   private static let largestArchive = 1 << 30
   /// The budget for caching short files of archives, which saves reading the archive again for each.
   private var room = 32 << 20
+  private var others: [String] = []
   /// The identities of the folders searched, and the links to folders in them.
   private(set) var (folders, links): ([[UInt64]?], [String]) = ([], [])
 
@@ -39,6 +40,12 @@ struct FileSearch {
       let place = (try? FileStatus(path))?.kind == .folder ? "folder" : "archive"
       complain(path, "no log files in this \(place)", help: "give the log files themselves")
     }
+    if !others.isEmpty {
+      let names = others.prefix(5).map { $0.dropFirst(path.count).drop { $0 == "/" } }.joined(separator: ", ")
+      let count = others.count == 1 ? "1 other file was" : "\(others.count) other files were"
+      let reason = "\(count) not read: \(names)\(others.count > 5 ? " …" : "")"
+      diagnostics.append(InputDiagnostic(path: path, reason: reason, isLoss: false))
+    }
     guard files.count > Self.mostFiles else { return }
     files.removeLast()
     complain(path, "only the first \(Self.mostFiles) logs in it are read", help: "give fewer of them")
@@ -53,12 +60,14 @@ struct FileSearch {
       for name in try FileContents.names(inFolder: folder) where files.count <= Self.mostFiles {
         let path = folder == "/" ? "/\(name)" : "\(folder)/\(name)"
         guard let status = try? FileStatus(path) else {
-          // A dangling link is no input.
-          if !FileStatus.isLink(path) { complain(path, "it cannot be opened by this name", help: "rename it") }
+          let isLink = FileStatus.isLink(path)
+          let (reason, help) = isLink ? ("the link is broken", "") : ("it cannot be opened by this name", "rename it")
+          isLink && !PlannedFile(path: path).isNamedAsLog ? others.append(path) : complain(path, reason, help: help)
           continue
         }
         // A link to a folder could lead back here, or to the whole disk.
         if status.kind == .folder { FileStatus.isLink(path) ? links.append(path) : walk(path, depth: depth + 1) }
+        if status.kind == .stream { others.append(path) }
         guard status.kind == .regular, look(PlannedFile(path: path, status: status)) == .archive else { continue }
         if status.size <= Self.largestArchive {
           list(path, depth: 1)
@@ -99,31 +108,25 @@ struct FileSearch {
     for path in inner { list(path, depth: depth + 1) }
   }
 
-  /// Adds a file if it is a log; returns why it is no text, if it was read and is none.
+  /// Adds a file to the logs, the complaints or the others; returns `.archive` for an archive instead.
   private mutating func look(_ found: PlannedFile, in reader: ArchiveReader? = nil) -> FileError? {
     var file = found
-    let ending = file.name.stem.split(separator: ".", omittingEmptySubsequences: false).dropFirst().last ?? ""
-    guard !file.name.suffix.isEmpty || !Self.otherEndings.contains(ending.lowercased()) else { return nil }
     do throws(FileError) {
       let source: any ByteSource = if let reader { reader } else { try OpenFile(file.path) }
       let kept = reader != nil && room > 0 ? PlannedFile.headSize : PlannedFile.leastSize
       let obstacle = file.readHead(from: source, kept: kept)
-      if reader != nil { room -= file.firstBytes.count }
-      if file.isLog { files.append(file) }
-      if let obstacle, obstacle != .archive, file.name.suffix == "log" { throw obstacle }
-      return obstacle
+      if obstacle == .archive { return obstacle }
+      if let obstacle, obstacle != .binary || file.isNamedAsLog { throw obstacle }
+      if file.isLog, reader != nil { room -= file.firstBytes.count }
+      if file.isLog { files.append(file) } else { others.append(file.path) }
     } catch {
-      complain(file.path, error.reason, help: error.help)
-      return nil
+      // Keys and settings are often closed to the user who reads the logs.
+      if file.isOfOtherKind { others.append(file.path) } else { complain(file.path, error.reason, help: error.help) }
     }
+    return nil
   }
 
   private mutating func complain(_ path: String, _ reason: String, help: String) {
     diagnostics.append(InputDiagnostic(path: path, reason: reason, help: help))
   }
-
-  private static let otherEndings: Set<String> = [
-    "md", "yml", "yaml", "html", "htm", "xml", "py", "sh", "sql", "conf", "cfg", "ini", "toml", "swift", "c", "h", "go",
-    "js", "css", "rst", "tf", "j2", "env", "pid", "lock", "crt", "pem", "key", "bak", "swp", "service", "history",
-  ]
 }

@@ -2,22 +2,28 @@ extension FileError {
   static let archive = FileError(reason: "this is an archive", help: "give its path, since it is not read from a pipe")
   static let binary = FileError(reason: "this is no text", help: "give text logs, or .gz or .zst of them")
   static let mixedForms = FileError(reason: "a part in another form is not read", help: "give joined files one by one")
-  static let large7z = FileError(
-    reason: "a 7z of over 64 MB is not read inside an archive",
-    help: "unpack that archive"
-  )
+  static let large7z = FileError(reason: "a 7z of over 64 MB is not read in an archive", help: "unpack that archive")
+  static let attachment = FileError(reason: "this mail has an archive attached", help: "save that, and give it")
+
+  private static let unreadable = [
+    "LPKSHHRH": ("a binary journal of systemd", "print it: journalctl --file FILE -o json | failscope analyze -"),
+    "{\\rtf": ("a document of a word processor", "save it as text"),
+    "%PDF-": ("a PDF document", "save it as text"),
+    "Rar!\u{1A}": ("a RAR archive", "unpack it and give the folder"),
+  ]
+  /// An office file is a zip whose first file has such a name.
+  private static let officeParts = ["[Content_Types]", "_rels/", "docProps/", "word/", "xl/", "mimetype"]
 
   /// Why a file that begins so is not read as text; a few NULs are no reason to refuse a log.
   static func obstacle(in head: ArraySlice<UInt8>) -> FileError? {
-    if head.starts(with: "LPKSHHRH".utf8) {
-      let help = "print it: journalctl --file FILE -o json | failscope analyze -"
-      return FileError(reason: "this is a binary journal of systemd", help: help)
+    for (start, (kind, help)) in unreadable where head.starts(with: start.utf8) {
+      return FileError(reason: "this is \(kind)", help: help)
     }
-    if head.starts(with: "{\\rtf".utf8) {
-      return FileError(reason: "this is a document of a word processor", help: "save it as text")
+    if head.starts(with: "PK\u{3}\u{4}".utf8) {
+      let isOffice = officeParts.contains { head.dropFirst(30).starts(with: $0.utf8) }
+      return isOffice ? FileError(reason: "this is an office file", help: "save it as CSV or text") : .archive
     }
-    let isZipOr7z = head.starts(with: "PK\u{3}\u{4}".utf8) || head.starts(with: ArchiveReader.sevenZip)
-    if isZipOr7z || head.dropFirst(257).starts(with: "ustar".utf8) { return .archive }
+    if head.starts(with: ArchiveReader.sevenZip) || head.dropFirst(257).starts(with: "ustar".utf8) { return .archive }
     // Of random bytes, one in ten is a control character.
     let sample = head.prefix(4096)
     let controls = sample.count { $0 < 0x20 && !(0x08...0x0D).contains($0) && $0 != 0x1B }

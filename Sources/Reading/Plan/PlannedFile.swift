@@ -21,6 +21,15 @@ struct PlannedFile {
   /// Most files differ within so many bytes.
   static let leastSize = 512
 
+  private static let otherEndings: Set<String> = [
+    "md", "yml", "yaml", "html", "htm", "xml", "py", "sh", "sql", "conf", "cfg", "ini", "toml", "swift", "c", "h", "go",
+    "js", "css", "rst", "tf", "j2", "env", "pid", "lock", "crt", "pem", "key", "swp", "service", "history",
+  ]
+
+  private var ending: String { name.stem.split(separator: ".").dropFirst().last?.lowercased() ?? "" }
+  var isOfOtherKind: Bool { name.suffix.isEmpty && Self.otherEndings.contains(ending) }
+  var isNamedAsLog: Bool { name.suffix == "log" || ["lzma", "lz", "z", "xls", "doc", "msg"].contains(ending) }
+
   init(path: String, status: FileStatus? = nil) {
     self.path = path
     self.status = status
@@ -39,14 +48,29 @@ struct PlannedFile {
     isWhole = bytes.count <= kept && bytes.count < Self.headSize && stream.fault == nil
     lookForTimes(bytes.span)
     switch name.suffix {
+    case "" where isOfOtherKind: break
     // Without a log's extension, only times distinguish a log from settings, keys and licences.
     case "": isLog = firstStamp != nil || LineShape.record(in: bytes.span, bytes.indices, upTo: 400) != nil
     case "json": isLog = Self.holdsJSONLines(bytes)
     default: isLog = true
     }
     // The error is reported when the file is read.
-    if bytes.isEmpty, stream.fault != nil { isLog = true }
-    return nil
+    if bytes.isEmpty, stream.fault != nil, !isOfOtherKind { isLog = true }
+    return !isLog && (showsTime || ending == "eml") ? lookForRecords(bytes) : nil
+  }
+
+  /// Takes a file of any name that consists of log lines or exports them, but none that only quotes some.
+  private mutating func lookForRecords(_ head: [UInt8]) -> FileError? {
+    let form = TransferFormat(head[...])
+    // failscope's own report, which may consist mostly of quoted lines, has this policy.
+    if head.prefix(200).contains("default-src 'none'; style-src 'sha256-".utf8) { return nil }
+    let text = form.map { Array($0.plain(head).prefix(Self.headSize)) } ?? head
+    let lines = text.lines.filter { !$0.isEmpty }
+    let records = lines.count { LineShape.isRecord(text.span, $0) || LineShape.record(in: text.span, $0) != nil }
+    // An export has a time beside each line, which the examples in a parser file or a manual lack.
+    let isExport = records > 0 && ending != "md" && Wrapping(text[...])?.time != nil
+    isLog = isExport || records >= 10 && records * 2 > lines.count
+    return form == .mail && records == 0 && text.contains("PK\u{3}\u{4}".utf8) ? .attachment : nil
   }
 
   private mutating func lookForTimes(_ bytes: Span<UInt8>) {

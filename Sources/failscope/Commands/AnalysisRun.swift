@@ -107,7 +107,7 @@ struct AnalysisRun {
   func requireRecognition() throws {
     guard result.isRecognised else {
       // An archive or a binary file has no lines either, and the warning about it has been printed.
-      if isEmpty, !result.complaints.isEmpty { throw ExitStatus.notAnalyzed }
+      if isEmpty, isIncomplete { throw ExitStatus.notAnalyzed }
       let lines = result.report.input.lines
       let text = lines == 1 ? "the only line was not recognised" : "none of \(lines) lines was recognised"
       throw Failure(
