@@ -218,6 +218,15 @@ import Testing
     #expect(lines.map { $0.outer?.instant } == Self.log.map { Instant(rfc3339: $0.at) })
   }
 
+  /// Lines of one second repeat the number, as the lines of a pod repeat its name.
+  @Test(arguments: ["", ".740", "740", "740000", "740000000"])
+  func takesAUnixTimeForNoPod(fraction: String) throws {
+    let text = Self.log.map { "1754863063\(fraction) \($0.who) \($0.text)\n" }.joined()
+    let lines = try Self.read("export.txt", Array(text.utf8))
+    #expect(lines.map { "\($0.source) \($0.payload)" } == Self.log.map { "\($0.who) \($0.text)" })
+    #expect(lines.allSatisfy { $0.outer?.milliseconds == (fraction.isEmpty ? 1_754_863_063_000 : 1_754_863_063_740) })
+  }
+
   /// Each writer's lines stand together, and no collector's time is beside them.
   private static let groupedForms = [
     grouped("a string for each writer", open: "{", separator: ",\n", close: "}") { who, lines in

@@ -120,7 +120,8 @@ struct Framer: Sendable {
     let seen = names[bytes.key(pod)] ?? 0
     if seen > 1 { return true }
     let isComposite = pod.contains { !bytes[$0].isLetter && bytes[$0] != UInt8(ascii: ".") }
-    guard isRecord, isComposite else { return false }
+    // Digits alone are a collector's time or a line's number.
+    guard isRecord, isComposite, pod.contains(where: { bytes[$0].isLetter }) else { return false }
     let dash = pod.last { bytes[$0] == UInt8(ascii: "-") }
     let isNumbered = dash.map { (($0 + 1)..<pod.upperBound).contains { bytes[$0].isDigit } } ?? false
     note(bytes.key(pod), as: isNumbered || current == .stern ? 2 : seen + 1)
