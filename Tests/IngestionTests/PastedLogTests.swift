@@ -26,6 +26,7 @@ import Testing
     Form(name: "indented") { "    " + $0 },
     Form(name: "indented by a tab") { "\t" + $0 },
     Form(name: "with no-break spaces") { $0.replacing(" ", with: "\u{A0}") },
+    Form(name: "recorded from less") { "\u{1B}[?1h\u{1B}=\r" + $0 + "\u{1B}[m\r" },
     Form(name: "as HTML") {
       $0.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(">", with: "&gt;")
         .replacing("\"", with: "&quot;").replacing("'", with: "&#39;")

@@ -64,6 +64,7 @@ extension [UInt8] {
       let feed = span.firstIndex(of: 0x0A, from: start, to: count)
       var end = feed
       while end > start, self[end - 1] == 0x0D { end -= 1 }
+      while start < end, self[start] == 0x0D { start += 1 }
       lines.append(start..<end)
       start = feed + 1
     }

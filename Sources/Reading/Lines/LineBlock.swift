@@ -36,6 +36,8 @@ struct LineBlock: Sendable {
       // C code reads a line in place only if a line feed follows it.
       if end < lines[position].end { bytes[end] = 0x0A }
       lines[position].end = UInt32(end)
+      // `less` returns the cursor before it prints the first line.
+      while lines[position].start < end, bytes[Int(lines[position].start)] == 0x0D { lines[position].start += 1 }
     }
   }
 }
