@@ -13,6 +13,14 @@ import Testing
     "  File \"ha.py\", line 1, in run",
   ]
 
+  private static let records = [
+    "2025-08-10 21:57:21,376 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)",
+    "2025-08-10 21:57:23.629 UTC [50] FATAL:  could not receive data from WAL stream: connection reset by peer",
+    "2025-08-10 21:57:43,701 WARNING: Request failed to pg1: GET http://pg1:8008/patroni (timed out)",
+    "2025-08-10 21:57:43,740 INFO: promoted self to leader by acquiring session lock",
+    "2025-08-10 21:57:43.802 UTC [29] LOG:  database system is ready to accept connections",
+  ]
+
   struct Form: CustomTestStringConvertible {
     var name: String
     var change: @Sendable (String) -> String
@@ -79,6 +87,22 @@ import Testing
     #expect(read.map(\.payload) == lines)
     #expect(read.last.map { $0.number <= broken.count } == true)
     #expect(ReadLine.read(Array((broken.joined(separator: "\n") + "\n").utf8), portions: [7]) == read)
+  }
+
+  /// The edge falls behind the prefix at 34 columns, and tmux drops the blanks at the end of a row.
+  @Test(arguments: ["pg2        | ", "Aug 10 21:57:43 pg2 patroni[812]: ", ""], [30, 34, 40, 41, 50, 80])
+  func joinsTheRowsOfAnyTerminal(prefix: String, width: Int) {
+    let lines = (0..<4).flatMap { _ in Self.records }
+    let rows = lines.map { Array(prefix + $0) }.flatMap { line in
+      stride(from: 0, to: line.count, by: width).map { String(line[$0...].prefix(width)) }
+    }
+    let text = rows.map { String($0.reversed().drop { $0 == " " }.reversed()) + "\n" }.joined()
+    #expect(ReadLine.read(text).map(\.payload) == lines)
+  }
+
+  @Test func joinsNothingInALogOfShortLines() {
+    let lines = (10..<30).flatMap { ["[21:57:\($0)] WRITE ERROR: connection is lost", "trying again"] }
+    #expect(ReadLine.read(lines.joined(separator: "\n") + "\n").map(\.payload) == lines)
   }
 
   @Test func joinsLinesThatAMailProgramHasBrokenBetweenWords() {

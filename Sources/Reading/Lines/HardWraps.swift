@@ -8,8 +8,10 @@ struct HardWraps: Sendable {
   /// The width at which a pager has cut lines off and marked them with `>`.
   private(set) var cutWidth: Int?
 
-  /// Narrower terminals would wrap nearly every line.
-  private static let widths = 60...512
+  /// Narrower rows would not hold a record's time.
+  private static let widths = 30...512
+  /// Below this width, ordinary short lines are often equally long, and no mail program wraps.
+  private static let narrow = 60
   /// Copying from a terminal drops blanks at the end of a row.
   private static let mostBlanksLost = 3
   /// The longest word that a mail program is assumed to move to the next line.
@@ -43,12 +45,17 @@ struct HardWraps: Sendable {
         lines[index].count >= 3
         && (0..<3).allSatisfy { bytes[lines[index - 1].lowerBound + $0] == bytes[lines[index].lowerBound + $0] }
       if isAlike || begins[index] == .record {
-        columns.complete += 1
+        // The edge may lie between a prefix and its record.
+        if isAlike || isFramed[index] || !isFramed[index - 1] { columns.complete += 1 }
       } else if begins[index] == .rest {
         columns.goingOn += 1
       }
     }
-    isBrokenAtWords = words.goingOn >= 3 && words.goingOn > words.others * 4 && words.notFull * 3 > words.goingOn
+    if longest >= Self.narrow {
+      isBrokenAtWords = words.goingOn >= 3 && words.goingOn > words.others * 4 && words.notFull * 3 > words.goingOn
+    } else if columns.goingOn * 5 < lines.count || !Self.differ(bytes, full.map { lines[$0] }) {
+      return
+    }
     let isBroken = isBrokenAtWords || columns.goingOn >= 3 && columns.goingOn > columns.complete * 4
     if isBroken { (width, cutWidth) = (longest, nil) }
   }
@@ -60,10 +67,16 @@ struct HardWraps: Sendable {
     return 0...(isBrokenAtWords ? Self.longestWord : Self.mostBlanksLost) ~= room ? room : nil
   }
 
-  /// Whether a line continues one that had `room` columns left.
-  func isRest(_ line: Range<Int>, _ bytes: Span<UInt8>, room: Int) -> Bool {
+  /// Whether a line continues one that had `room` columns left; behind a prefix, it may look like a record.
+  func isRest(_ line: Range<Int>, _ bytes: Span<UInt8>, room: Int, followsPrefix: Bool) -> Bool {
+    if followsPrefix, room <= 1, !isBrokenAtWords { return !line.isEmpty }
     let hadRoom = isBrokenAtWords && Self.firstWord(bytes, line) < room
     return !hadRoom && Beginning(bytes, line) != .record
+  }
+
+  /// Whether equally long lines are of several messages, whose length an edge explains better than chance.
+  private static func differ(_ bytes: Span<UInt8>, _ lines: [Range<Int>]) -> Bool {
+    Set(lines.map { line in line.dropFirst().count { bytes[$0] == .blank && bytes[$0 - 1] != .blank } }).count >= 3
   }
 
   private static func firstWord(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Int {

@@ -6,6 +6,7 @@ struct LineJoiner: Sendable {
     var line: WholeLine
     fileprivate var kind: Kind
     fileprivate var lines = 0
+    fileprivate var isFramed = false
   }
 
   fileprivate enum Kind {
@@ -45,6 +46,7 @@ struct LineJoiner: Sendable {
     case .broken(let room):
       if record.lines > 0 { record.text += repeatElement(.blank, count: breaks.isBrokenAtWords ? 1 : room) }
       bytes.append(line, to: &record.text)
+      record.isFramed = record.lines == 0 && isFramed()
       let next = breaks.room(behind: line, bytes)
       record.kind = .broken(room: next ?? 0)
       isOpen = next != nil && record.text.count < LineBuffer.longestLine
@@ -67,7 +69,7 @@ struct LineJoiner: Sendable {
     case .entry: return line.isEmpty || Self.field(bytes, line) != nil
     case .object:
       return open.lines < Self.mostLines && open.text.count <= Self.longestObject && Self.isMember(bytes, line)
-    case .broken(let room): return breaks.isRest(line, bytes, room: room) && !isFramed()
+    case .broken(let room): return breaks.isRest(line, bytes, room: room, followsPrefix: open.isFramed) && !isFramed()
     }
   }
 
