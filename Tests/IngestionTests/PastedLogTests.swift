@@ -141,12 +141,28 @@ import Testing
     #expect(lines.count == 12)
   }
 
-  @Test func tellsThatAPagerHasCutLines() throws {
+  private static func warnings(_ lines: [String]) throws -> [String] {
     let folder = try TemporaryFolder()
-    let line = "Aug 10 21:57:43 pg2 patroni[812]: 2025-08-10 21:57:43,740 INFO: no action. I am (pg2), a seco>"
-    let path = try folder.write("cut.log", Array(repeating: line, count: 5).joined(separator: "\n") + "\n")
-    var reader = LineReader(plan: InputPlan(paths: [path]))
+    var reader = LineReader(plan: InputPlan(paths: [try folder.write("cut.log", lines.joined(separator: "\n") + "\n")]))
     while reader.next() != nil {}
-    #expect(reader.diagnostics.map(\.reason).contains { $0.contains("cut off after \(line.count)") })
+    return reader.diagnostics.map(\.reason)
+  }
+
+  @Test func tellsThatAPagerHasCutLines() throws {
+    let line = "Aug 10 21:57:43 pg2 patroni[812]: 2025-08-10 21:57:43,740 INFO: no action. I am (pg2), a seco>"
+    #expect(try Self.warnings(Array(repeating: line, count: 5)).contains { $0.contains("cut off after \(line.count)") })
+  }
+
+  @Test(arguments: ["", "..."])
+  func tellsThatRecordsEndAtOneWidth(mark: String) throws {
+    let cut = (Self.records + Self.records).map { String($0.prefix(70 - mark.count)) + mark }
+    let rows = ["at,who,line"] + cut.map { "2025-08-10T21:57:43Z,pg2,\"\($0)\"" }
+    for lines in [cut, rows] { #expect(try Self.warnings(lines).contains { $0.contains("cut off after 70") }) }
+  }
+
+  @Test func takesNeitherRepeatedNorPaddedLinesForCut() throws {
+    let lines = (0..<6).flatMap { _ in Self.records }
+    #expect(try Self.warnings(lines) == [])
+    #expect(try Self.warnings(lines.map { $0 + String(repeating: " ", count: 120 - $0.count) }) == [])
   }
 }

@@ -5,8 +5,6 @@ struct HardWraps: Sendable {
   /// In characters; 0 if lines are not wrapped.
   private(set) var width = 0
   private(set) var isBrokenAtWords = false
-  /// The width at which a pager has cut lines off and marked them with `>`.
-  private(set) var cutWidth: Int?
 
   /// Narrower rows would not hold a record's time.
   private static let widths = 30...512
@@ -22,11 +20,8 @@ struct HardWraps: Sendable {
   /// `isFramed` says which of the lines have a prefix.
   init(_ bytes: Span<UInt8>, at lines: [Range<Int>], isFramed: [Bool]) {
     let lengths = lines.map { Self.characters(bytes, $0) }
-    guard let longest = lengths.max(), longest >= Self.widths.lowerBound else { return }
+    guard let longest = lengths.max(), Self.widths ~= longest else { return }
     let full = lines.indices.filter { lengths[$0] == longest }
-    let cut = full.count { lines[$0].last.map { bytes[$0] == UInt8(ascii: ">") } ?? false }
-    if cut >= 3, cut * 10 >= full.count * 9 { cutWidth = longest }
-    guard longest <= Self.widths.upperBound else { return }
     let begins = lines.indices.map { isFramed[$0] ? .record : Beginning(bytes, lines[$0]) }
     var words = (goingOn: 0, notFull: 0, others: 0)
     var columns = (goingOn: 0, complete: 0)
@@ -57,7 +52,21 @@ struct HardWraps: Sendable {
       return
     }
     let isBroken = isBrokenAtWords || columns.goingOn >= 3 && columns.goingOn > columns.complete * 4
-    if isBroken { (width, cutWidth) = (longest, nil) }
+    if isBroken { width = longest }
+  }
+
+  /// The width at which lines are cut off: a pager has marked it with `>`, or records of several messages end there.
+  static func cutWidth(_ bytes: Span<UInt8>, at lines: [Range<Int>]) -> Int? {
+    let lengths = lines.map { characters(bytes, $0) }
+    guard let longest = lengths.max(), longest >= widths.lowerBound else { return nil }
+    let full = zip(lines, lengths).filter { $1 == longest }.map(\.0)
+    let marked = full.count { bytes[$0.upperBound - 1] == UInt8(ascii: ">") }
+    // Tables and screens fill their rows up to one length.
+    let records = full.filter {
+      !"|+ ".utf8.contains(bytes[$0.upperBound - 1])
+        && (LineShape.looksLikeRecord(bytes, $0) || LineShape.record(in: bytes, $0, upTo: 100) != nil)
+    }
+    return marked >= 3 && marked * 10 >= full.count * 9 || records.count >= 5 && differ(bytes, records) ? longest : nil
   }
 
   /// The columns left behind a line; nil if there are too many for it to have a continuation.

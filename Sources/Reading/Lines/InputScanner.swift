@@ -39,12 +39,12 @@ public struct InputScanner: Sendable {
     return take(into: &table, isDue: true, isLast: true)
   }
 
-  /// A warning if gzip follows the text, as after `cat app.log app.log.2.gz`, or if a pager has cut the lines off.
+  /// A warning if gzip follows the text, as after `cat app.log app.log.2.gz`, or if the lines are cut off.
   mutating func complaint(path: String) -> InputDiagnostic? {
     if exchange(&hasGzip, with: false) { return InputDiagnostic(path, .mixedForms) }
-    return router.joiner.breaks.cutWidth.map { width in
+    return router.cutWidth.map { width in
       let reason = "lines are cut off after \(width) characters, so that their ends are missing"
-      let help = "print them whole: journalctl --no-pager, or less without -S"
+      let help = "export or print them whole: journalctl --no-pager, or less without -S"
       return InputDiagnostic(path: path, reason: reason, help: help, isLoss: false)
     }
   }
@@ -68,6 +68,7 @@ public struct InputScanner: Sendable {
 
   mutating func batch(of text: UnwrappedText, into table: inout SourceTable) -> LineBatch? {
     router.writer.reset(arenaStart: text.bytes.count, capacity: text.lines.count)
+    router.cutWidth = HardWraps.cutWidth(text.bytes.span, at: text.lines.prefix(LineBuffer.sampleLines).map(\.text))
     router.route(text, &table)
     return batch(of: text.bytes + router.writer.arena, &table)
   }

@@ -7,7 +7,7 @@ struct LineRouter: Sendable {
   private var framer = Framer()
   private var cache = FramingCache()
   private var marks = PasteMarks()
-  private(set) var joiner = LineJoiner()
+  private var joiner = LineJoiner()
   /// Set only for live input, which cannot be read completely first.
   private var wrapping: Wrapping?
   /// The origin of lines without a name in their prefix.
@@ -16,6 +16,7 @@ struct LineRouter: Sendable {
   private var section: LineOrigin?
   private var heading: SourceName?
   private var last: LineOrigin?
+  var cutWidth: Int?
   var number = 0
   var writer = RecordWriter()
 
@@ -30,6 +31,7 @@ struct LineRouter: Sendable {
     let isFramed = lines.map { framer.recognise(bytes, $0) != nil }
     framer.dropUnprovenNames()
     joiner.breaks = HardWraps(bytes, at: lines, isFramed: isFramed)
+    cutWidth = joiner.breaks.width == 0 ? HardWraps.cutWidth(bytes, at: lines) : nil
     guard unwraps, joiner.breaks.width == 0 else { return }
     wrapping = Wrapping(raw.flatMap { block.bytes[$0] + [0x0A] }[...])
     if case .encoded = wrapping?.form { wrapping = nil }
