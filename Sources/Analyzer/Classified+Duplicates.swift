@@ -6,7 +6,7 @@ extension Classified {
   ///
   /// Patroni with two handlers prints each record without a time (`INFO:patroni.ha:…`) and with one, which is kept. Two
   /// collectors that feed one log repeat each line to the millisecond.
-  var withoutDuplicates: Classified {
+  func withoutDuplicates(in sources: [Source]) -> Classified {
     // Of each source, the positions of its events so far.
     var earlier: [[Int]] = []
     var duplicates: Set<Int> = []
@@ -27,6 +27,7 @@ extension Classified {
       earlier[source].append(position)
     }
     guard !duplicates.isEmpty else { return self }
+    duplicates.formUnion(coarseCopies(beside: duplicates, in: sources))
     var result = self
     result.events = events.filter { !duplicates.contains($0.arrival) }
     for event in events where duplicates.contains(event.arrival) && result.tallies.indices.contains(event.source.index)
@@ -34,6 +35,38 @@ extension Classified {
       result.tallies[event.source.index].events -= 1
     }
     return result
+  }
+
+  /// The arrivals of every second equal event without an exact time, in inputs whose exact events come twice.
+  private func coarseCopies(beside duplicates: Set<Int>, in sources: [Source]) -> [Int] {
+    struct Content: Hashable {
+      var stamp: Stamp?
+      var fields: Fields
+      var texts: [String]
+    }
+    func input(_ event: Event) -> Int {
+      sources.indices.contains(event.source.index) ? sources[event.source.index].input : -1
+    }
+    // A few events lack their copy at the ends of a log and of a folded run.
+    func isHalf(_ copies: Int, of all: Int) -> Bool { copies * 5 >= all * 2 }
+    var exact: [Int: (all: Int, copies: Int)] = [:]
+    for event in events where Self.isExact(event) {
+      exact[input(event), default: (0, 0)].all += 1
+      if duplicates.contains(event.arrival) { exact[input(event)]?.copies += 1 }
+    }
+    let doubled = exact.filter { $1.copies >= 3 && isHalf($1.copies, of: $1.all) }
+    guard !doubled.isEmpty else { return [] }
+    let coarse = events.filter { !Self.isExact($0) && doubled[input($0)] != nil }
+    return Dictionary(grouping: coarse, by: \.source).values.flatMap { events in
+      var single: Set<Content> = []
+      let copies = events.filter {
+        let content = Content(stamp: $0.stamp, fields: $0.fields, texts: [$0.message, $0.text])
+        single.formSymmetricDifference([content])
+        return !single.contains(content)
+      }
+      // The second collector may have read only some of the writers.
+      return isHalf(copies.count, of: events.count) ? copies.map(\.arrival) : []
+    }
   }
 
   /// A duplicate is searched for among so many of the source's latest events.
@@ -54,10 +87,12 @@ extension Classified {
   }
 
   /// Equal times in whole seconds do not prove a copy.
+  private static func isExact(_ event: Event) -> Bool {
+    event.stamp?.resolution == 1 && event.stamp?.missing == .nothing
+  }
+
   private static func isCopy(_ event: Event, of other: Event) -> Bool {
-    guard let stamp = event.stamp, stamp.resolution == 1, stamp.missing == .nothing, stamp == other.stamp else {
-      return false
-    }
+    guard isExact(event), event.stamp == other.stamp else { return false }
     return event.line != other.line && event.message == other.message && event.text == other.text
   }
 }

@@ -94,7 +94,7 @@ public struct ReportMaker: Sendable {
     correlation.earlier = history.context
     correlation.goesOn = goesOn
     var heard = material
-    heard.classified = material.classified.withoutDuplicates
+    heard.classified = material.classified.withoutDuplicates(in: material.sources)
     let chronology = windowed(
       Correlation.chronology(
         of: heard.classified.events,

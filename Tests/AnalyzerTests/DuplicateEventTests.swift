@@ -11,11 +11,12 @@ struct DuplicateEventTests {
     _ text: String,
     stamp: Int64?,
     message: String = "patroni.owner",
-    resolution: UInt16 = 1
+    resolution: UInt16 = 1,
+    source: Int = 0
   ) -> Event {
     Event(
       kind: .agentLockOwner,
-      source: SourceID(0),
+      source: SourceID(source),
       line: line,
       arrival: line,
       stamp: stamp.map { Stamp(milliseconds: $0, resolution: resolution) },
@@ -29,7 +30,8 @@ struct DuplicateEventTests {
   private static func heard(_ events: [Event]) -> [Int] {
     var classified = Classified()
     classified.events = events
-    return classified.withoutDuplicates.events.map(\.line)
+    let sources = [0, 0, 1].map { Source(name: "pg1", path: "-", input: $0, framing: .compose, isNamedByPrefix: true) }
+    return classified.withoutDuplicates(in: sources).events.map(\.line)
   }
 
   private static let undated = "INFO:patroni.ha:Lock owner: pg1; I am pg1"
@@ -52,5 +54,19 @@ struct DuplicateEventTests {
   @Test func wholeSecondsDoNotTellACopy() {
     let events = [1, 2].map { Self.event($0, Self.dated, stamp: 1000, resolution: 1000) }
     #expect(Self.heard(events) == [1, 2])
+  }
+
+  @Test func wholeSecondsCountHalfWhereMillisecondsComeTwice() {
+    func heard(_ seconds: [Int64], source: Int) -> [Int] {
+      let exact = (0..<6).map { Self.event($0, Self.dated, stamp: Int64($0 / 2)) }
+      let coarse = seconds.enumerated().map {
+        Self.event(10 + $0, Self.dated, stamp: $1 * 1000, resolution: 1000, source: source)
+      }
+      return Self.heard(exact + coarse).filter { $0 >= 10 }
+    }
+    #expect(heard([1, 1, 2, 2, 2, 2], source: 1) == [10, 12, 14])
+    // Neither a writer whose other lines come once, nor another input.
+    #expect(heard([1, 2, 2, 3], source: 1) == [10, 11, 12, 13])
+    #expect(heard([1, 1], source: 2) == [10, 11])
   }
 }
