@@ -9,6 +9,7 @@ import Testing
     "2025-08-10 21:57:43,740 INFO: Got response from pg2 http://pg2:8008/patroni: \"ok\" <1>",
     "[21:57:44] WRITE ERROR: relation 'x' & y",
     "[WARNING]  (8) : Server primary/pg1 is DOWN",
+    "[NOTICE]   (8) : Loading success.",
     "Traceback (most recent call last):",
     "  File \"ha.py\", line 1, in run",
   ]
@@ -35,6 +36,7 @@ import Testing
     Form(name: "indented by a tab") { "\t" + $0 },
     Form(name: "with no-break spaces") { $0.replacing(" ", with: "\u{A0}") },
     Form(name: "recorded from less") { "\u{1B}[?1h\u{1B}=\r" + $0 + "\u{1B}[m\r" },
+    Form(name: "with Jira's escapes") { $0.replacing("[", with: "\\[").replacing("]", with: "\\]") },
     Form(name: "as HTML") {
       $0.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(">", with: "&gt;")
         .replacing("\"", with: "&quot;").replacing("'", with: "&#39;")
@@ -49,24 +51,32 @@ import Testing
     #expect(ReadLine.read(Array(text.utf8), portions: [1]).map(\.payload) == Self.lines)
   }
 
+  @Test func restoresTheQuotesOfWindows1252() {
+    let quotes: [UInt8: UInt8] = [0x22: 0x94, 0x27: 0x92]
+    let bytes = (Self.lines.joined(separator: "\r\n") + "\r\n").utf8.map { quotes[$0] ?? $0 }
+    #expect(ReadLine.read(bytes).map(\.payload) == Self.lines)
+  }
+
   @Test func leavesALogAloneThatHoldsBothForms() {
     let text = "2025-08-10 21:57:43.740 UTC [1] LOG:  statement: SELECT '&lt;', '<', '“', '\"', 'a &amp; b'\n"
     #expect(ReadLine.read(text).map(\.payload) == [String(text.dropLast())])
   }
 
-  @Test func readsUTF16() throws {
+  /// The longer text does not fit into the first block.
+  @Test(arguments: [1, 2000])
+  func readsUTF16(copies: Int) throws {
     let folder = try TemporaryFolder()
     for (name, mark, encoding) in [
       ("little", "\u{FEFF}", String.Encoding.utf16LittleEndian), ("big", "\u{FEFF}", .utf16BigEndian),
       ("little-bare", "", .utf16LittleEndian), ("big-bare", "", .utf16BigEndian),
     ] {
-      let text = mark + "2025-08-10 21:57:43,740 INFO: é 𝄞\r\nsecond\r\n"
+      let text = mark + String(repeating: "2025-08-10 21:57:43,740 INFO: é 𝄞\r\nsecond\r\n", count: copies)
       let data = try #require(text.data(using: encoding))
       let path = try folder.write("\(name).log", Array(data))
       var reader = LineReader(plan: InputPlan(paths: [path]))
       var payloads: [String] = []
       while let batch = reader.next() { payloads += ReadLine.lines(batch, reader.sources).map(\.payload) }
-      #expect(payloads == ["2025-08-10 21:57:43,740 INFO: é 𝄞", "second"])
+      #expect(payloads == (0..<copies).flatMap { _ in ["2025-08-10 21:57:43,740 INFO: é 𝄞", "second"] })
       #expect(reader.diagnostics.isEmpty)
     }
   }

@@ -218,6 +218,15 @@ import Testing
     #expect(lines.map { $0.outer?.instant } == Self.log.map { Instant(rfc3339: $0.at) })
   }
 
+  /// Grafana's download, Docker Desktop's export, and syslog without a host.
+  @Test(arguments: ["1754863063740\t2025-08-10T21:57:43.740Z\t", "2025-08-10 23:57:43 ", "Aug 10 23:57:43 db[707]: "])
+  func takesOffATimeWithoutAName(prefix: String) throws {
+    let texts = [1, 4, 0, 2, 5].map { Self.log[$0].text }
+    let lines = try Self.read("pg2.txt", Array(texts.map { prefix + $0 + "\n" }.joined().utf8))
+    #expect(lines.map { "\($0.source) \($0.payload)" } == texts.map { "pg2 " + $0 })
+    #expect(lines.allSatisfy { $0.outer != nil })
+  }
+
   /// Lines of one second repeat the number, as the lines of a pod repeat its name.
   @Test(arguments: ["", ".740", "740", "740000", "740000000"])
   func takesAUnixTimeForNoPod(fraction: String) throws {
@@ -240,6 +249,15 @@ import Testing
       "logs/\(who).log\n" + lines.enumerated().map { "\($0 + 1):\($1)\n" }.joined()
     },
     grouped("a path between rules") { who, lines in ":::::\n\(who).log\n:::::\n" + lines.joined(separator: "\n") },
+    grouped("the results of an Ansible command") { who, lines in
+      "\(who) | CHANGED | rc=0 >>\n" + lines.joined(separator: "\n")
+    },
+    grouped("a host before each line, as pdsh prints it") { who, lines in
+      lines.map { "\(who): \($0)" }.joined(separator: "\n")
+    },
+    grouped("no blank behind the bar, as nerdctl prints it") { who, lines in
+      lines.map { "\(who) |\($0)" }.joined(separator: "\n")
+    },
     grouped("indented lines below a name") { who, lines in "\(who):" + lines.map { "\n    \($0)" }.joined() },
     grouped("matches of grep with their context") { who, lines in
       lines.enumerated().map { $0 % 2 == 0 ? "\(who).log:\($0 + 1):\($1)" : "\(who).log-\($0 + 1)-\($1)" }
@@ -459,7 +477,10 @@ import Testing
     let rows = Self.log.map { "<tr><td>\($0.who)</td><td>\($0.text.replacing("<", with: "&lt;"))</td></tr>" }
     let table = "<table><tr><th>node</th><th>line</th></tr>\(rows.joined())</table>"
     let returns = text.replacing("\n", with: "\r")
-    for file in [Array(page.utf8), Array(mail.utf8), frames, Array(table.utf8), Array(returns.utf8)] {
+    let printable =
+      "From: a@b.c\nMIME-Version: 1.0\nContent-Transfer-Encoding: quoted-printable\n\n"
+      + text.replacing("=", with: "=3D").replacing("\t", with: "=09").replacing("leader", with: "lea=\r\nder")
+    for file in [page, mail, printable, table, returns].map({ Array($0.utf8) }) + [frames] {
       let lines = try Self.read("saved.txt", file).filter { $0.isNamedByPrefix }
       #expect(lines.map(\.payload) == Self.log.map(\.text))
       #expect(lines.map(\.source) == Self.log.map(\.who))
