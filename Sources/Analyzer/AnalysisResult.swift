@@ -9,6 +9,8 @@ public struct AnalysisResult: Sendable {
   /// Errors in the input or in parser files, one line each.
   public var complaints: [String]
   public var isPartlyUnread = false
+  /// Set if nothing was recognised, and the first input is a table or JSON.
+  public internal(set) var export: ExportOutline?
   /// Empty without `AnalysisOptions.keepsSightings`.
   public internal(set) var discarded: [EventPlace] = []
   /// When members came back that an earlier part of the log had lost.

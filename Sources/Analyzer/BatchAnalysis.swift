@@ -36,10 +36,11 @@ public struct BatchAnalysis: Sendable {
       compactsInBackground: options.threads > 1
     )
     var reader = LineReader(plan: plan, readsAhead: options.threads > 1 && plan.isLarge)
-    var pasted = PastedLines()
+    var (pasted, first) = (PastedLines(), FirstLines())
     var isSampled = false
     while let batch = reader.next() {
       pasted.consume(batch)
+      first.consume(batch)
       analysis.consume(batch, sources: reader.sources)
       if rereads, !isInOrder, let window, analysis.heldEvents > window * 2 {
         analysis.keepSample(of: window / 4)
@@ -69,6 +70,7 @@ public struct BatchAnalysis: Sendable {
       unread: unread
     )
     pasted.explain(in: &result, catalogue, options)
+    if !result.isRecognised { result.export = first.outline(in: result) }
     return result
   }
 

@@ -51,7 +51,9 @@ struct CaseBuilder {
     options.window = AnalysisRun.window
     options.keepsSightings = true
     let whole = BatchAnalysis(options: options).run(paths: paths)
-    guard whole.isRecognised else { throw Failure("no line was recognised, so there is nothing to bundle.") }
+    guard whole.isRecognised else {
+      throw Failure(whole.export == nil ? "no line was recognised, so there is nothing to bundle." : whole.refusal)
+    }
     let selection = try select(from: inputs, whole)
     let (redactor, widths) = try redactor(for: whole.report, inputs, selection)
     let report = redactor.redacted(whole.report)

@@ -108,12 +108,10 @@ struct AnalysisRun {
     guard result.isRecognised else {
       // An archive or a binary file has no lines either, and the warning about it has been printed.
       if isEmpty, isIncomplete { throw ExitStatus.notAnalyzed }
-      let lines = result.report.input.lines
-      let text = lines == 1 ? "the only line was not recognised" : "none of \(lines) lines was recognised"
       throw Failure(
         isEmpty
           ? "the input is empty. Give the logs of Patroni, PostgreSQL, etcd, HAProxy or PgBouncer."
-          : "\(text). Run 'failscope parsers list' to see which logs failscope reads."
+          : result.refusal
       )
     }
     if isIncomplete { throw ExitStatus.notAnalyzed }

@@ -1,0 +1,41 @@
+import TestSupport
+import Testing
+
+@Suite("Inputs that are refused with the cause")
+struct RefusalTests {
+  private static func table(_ header: String, _ separator: String, rows: Int = 1200) -> String {
+    let row = ["2025-08-10T21:57:21.333+00:00", "pg1", "info"].joined(separator: separator) + "\r\n"
+    return header + "\r\n" + String(repeating: row, count: rows)
+  }
+
+  private static let object = #"{"time": "2025-08-10T21:57:21.333+00:00", "host": "pg1", "level": "info"}"#
+  private static let objects = [String](repeating: object, count: 1200)
+  private static let columns = "1,200 rows, none has a log line; columns are time, host, level; export the message"
+  private static let keys = "1,200 JSON objects, none has a log line; keys are time, host, level; export the message"
+
+  private static let cases: [(text: String, complaint: String)] = [
+    (table("time,host,level", ","), columns),
+    (table("time\thost\tlevel", "\t"), columns),
+    (table("Export\ntime;host;level", ";"), columns),
+    (table("time,host,level", ",", rows: 1), "the only row has no log line"),
+    (table("time,host,@message", ","), "; '@message' holds no line of a known program. Run"),
+    (table("time,ho\u{202E}st,\(String(repeating: "x", count: 99))", ","), #"ho\u{202e}st, xxxxxxxxxx"#),
+    (objects.joined(separator: "\n"), keys),
+    ("[" + objects.joined(separator: ", ") + "]", keys),
+    (table("2025-08-10T21:57:20.333+00:00,pg1,info", ","), "none of 1201 lines was recognised"),
+    ("Hello, team\nSorry, no logs\nBye, Ann\n", "none of 3 lines was recognised"),
+  ]
+
+  @Test("An export without log lines is described, from a file and from a pipe", arguments: cases.indices)
+  func export(_ index: Int) throws {
+    let (text, complaint) = Self.cases[index]
+    let scratch = try ScratchDirectory()
+    let file = try scratch.write(text, to: "export.txt")
+    for outcome in [try failscope(["analyze", file]), try failscope("analyze -", input: .text(text))] {
+      #expect(outcome.status == 1)
+      #expect(outcome.hasOneComplaint)
+      #expect(outcome.errors.contains(complaint), "\(outcome.errors)")
+      #expect(outcome.errors.count < 250)
+    }
+  }
+}
