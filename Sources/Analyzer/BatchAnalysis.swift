@@ -36,11 +36,12 @@ public struct BatchAnalysis: Sendable {
       compactsInBackground: options.threads > 1
     )
     var reader = LineReader(plan: plan, readsAhead: options.threads > 1 && plan.isLarge)
-    var (pasted, first) = (PastedLines(), FirstLines())
+    var (pasted, first, attached) = (PastedLines(), FirstLines(), AttachedArchives())
     var isSampled = false
     while let batch = reader.next() {
       pasted.consume(batch)
       first.consume(batch)
+      attached.consume(batch, sources: reader.sources)
       analysis.consume(batch, sources: reader.sources)
       if rereads, !isInOrder, let window, analysis.heldEvents > window * 2 {
         analysis.keepSample(of: window / 4)
@@ -49,7 +50,8 @@ public struct BatchAnalysis: Sendable {
       progress(AnalysisProgress(bytes: reader.bytesRead, lines: reader.linesRead))
     }
     analysis.finish()
-    let (complaints, unread) = (mistakes + reader.diagnostics.map(Self.line), reader.diagnostics.count(where: \.isLoss))
+    let complaints = mistakes + reader.diagnostics.map(Self.line) + attached.complaints
+    let unread = reader.diagnostics.count(where: \.isLoss) + attached.complaints.count
     if isSampled {
       analysis.keepSample(of: (window ?? 0) / 4)
       let sample = analysis.material(

@@ -38,4 +38,26 @@ struct RefusalTests {
       #expect(outcome.errors.count < 250)
     }
   }
+
+  @Test("An archive that is attached to a mail is reported as not read")
+  func attachment() throws {
+    let mail = """
+      From: ann@example.com
+      MIME-Version: 1.0
+      Content-Type: multipart/mixed; boundary="part"
+
+      --part
+
+      2025-08-10 21:57:21,333 INFO: no action. I am (pg1), the leader with the lock
+      --part
+      Content-Transfer-Encoding: base64
+
+      UEsDBBQAAAAAAAAAIQAfCOpGAgAAAAIAAAAFAAAAYS5sb2d4ClBLAQIUAxQAAAAAAAAAIQAfCOpG
+      AgAAAAIAAAAFAAAAAAAAAAAAAACAAQAAAABhLmxvZ1BLBQYAAAAAAQABADMAAAAlAAAAAAA=
+      --part--
+      """
+    let outcome = try failscope("analyze -", input: .text(mail))
+    #expect(outcome.status == 1)
+    #expect(outcome.errors.contains("an attached archive is not read; save it"), "\(outcome.errors)")
+  }
 }
