@@ -31,9 +31,22 @@ struct CaseBuilder {
   private struct Inputs {
     var files: [InputFile] = []
     var standardInput: String?
-    /// Lines per input, and bytes in total.
+    /// Lines and bytes per input.
     var lines: [Int] = []
-    var bytes = 0
+    var sizes: [Int] = []
+
+    var bytes: Int { sizes.reduce(0, +) }
+
+    /// The smallest inputs, which together have at most a quarter of the bytes.
+    var small: Set<Int> {
+      var room = bytes / 4
+      return Set(
+        sizes.indices.sorted { sizes[$0] < sizes[$1] }.prefix { input in
+          room -= sizes[input]
+          return room >= 0
+        }
+      )
+    }
   }
 
   /// The lines that go into the bundle.
@@ -90,7 +103,7 @@ struct CaseBuilder {
     var names = CasePaths.names(of: files.flatMap { $0 })[...]
     var inputs = Inputs()
     for (input, parts) in files.enumerated() {
-      var count = 0
+      var (count, size) = (0, 0)
       for path in parts {
         var file = InputFile(name: names.popFirst() ?? path, path: path, input: input, firstLine: count + 1)
         if path == "-" {
@@ -101,39 +114,46 @@ struct CaseBuilder {
         var lines = try KeptLines(of: file.path, keeping: [])
         while try lines.next() != nil {}
         count += lines.filter.lines
-        inputs.bytes += lines.bytesRead
+        size += lines.bytesRead
         inputs.files.append(file)
       }
       inputs.lines.append(count)
+      inputs.sizes.append(size)
     }
     return inputs
   }
 
   // MARK: - Selecting
 
-  /// The smallest excerpt that gives the same report.
+  /// The smallest excerpt that gives the same report, or for a long log the same incidents.
   private func select(from inputs: Inputs, _ whole: AnalysisResult) throws -> Selection {
     let excerpt = Excerpt(report: whole.report, sources: whole.sources, positions: whole.eventPositions)
     let isLong = inputs.bytes > Self.largeLogBytes
     let everything = Selection(ranges: inputs.lines.map { [1...max(1, $0)] }, keptLines: inputs.lines.reduce(0, +))
     guard isLong || !whole.report.incidents.isEmpty else { return everything }
-    for isBrief in isLong ? [false, true] : [false] {
-      for context in Self.contexts {
-        let ranges = try inputs.lines.indices.map { input in
+    let names = inputs.files.map(\.name)
+    let replay = CaseReplay(names: names, standardInput: inputs.standardInput, options: input.analysisOptions())
+    // Logs are cut at different times, and one that is silent while others go on looks like an outage.
+    let uncut = isLong ? [[], inputs.small].distinct : [[]]
+    var tried: Set<[[ClosedRange<Int>]]> = []
+    for context in Self.contexts {
+      for isBrief in isLong ? [false, true] : [false] {
+        let cut = try inputs.lines.indices.map { input in
           try excerpt.lines(ofInput: input, count: inputs.lines[input], context: context, isBrief: isBrief)
         }
-        let keptLines = ranges.joined().reduce(0) { $0 + $1.count }
-        guard keptLines < everything.keptLines else { break }
-        let names = inputs.files.map(\.name)
-        let replay = CaseReplay(names: names, standardInput: inputs.standardInput, options: input.analysisOptions())
-        let report = try replay.run { folder in
-          for file in inputs.files {
-            var lines = try file.lines(keeping: ranges)
-            try folder.write(to: file.name) { try lines.next()?[...] }
+        for uncut in uncut {
+          let ranges = cut.indices.map { uncut.contains($0) && inputs.lines[$0] > 0 ? everything.ranges[$0] : cut[$0] }
+          let keptLines = ranges.joined().reduce(0) { $0 + $1.count }
+          guard keptLines < everything.keptLines, tried.insert(ranges).inserted else { continue }
+          let report = try replay.run { folder in
+            for file in inputs.files {
+              var lines = try file.lines(keeping: ranges)
+              try folder.write(to: file.name) { try lines.next()?[...] }
+            }
+          }.report.withTotals(of: whole.report)
+          if isLong ? Self.outline(report) == Self.outline(whole.report) : report == whole.report {
+            return Selection(ranges: ranges, context: context, keptLines: keptLines)
           }
-        }.report.withTotals(of: whole.report)
-        if report == whole.report || isBrief && Self.outline(report) == Self.outline(whole.report) {
-          return Selection(ranges: ranges, context: context, keptLines: keptLines)
         }
       }
     }
