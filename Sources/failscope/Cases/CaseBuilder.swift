@@ -75,8 +75,10 @@ struct CaseBuilder {
       hidesUnknown: redaction.plan.hidden.contains(.names),
       rename: redactor.renamed
     )
-    let logs = try inputs.files.enumerated().map { index, file in
-      CaseBundle.Log(name: names[index], bytes: try Self.redacted(file, selection, redactor, width: widths[index]))
+    // The logs wait on disk until the replay is over and their sizes are known, so that they are in memory only once.
+    var logs = try ScratchFolder()
+    for (index, file) in inputs.files.enumerated() {
+      try Self.write(file, selection, redactor, width: widths[index], to: names[index], in: &logs)
     }
     let standardInput = inputs.files.firstIndex { $0.name == inputs.standardInput }.map { names[$0] }
     let manifest = CaseManifest(
@@ -90,7 +92,9 @@ struct CaseBuilder {
       keptLines: selection.keptLines,
       redacted: redaction.plan.hidden.map(\.rawValue).sorted()
     )
-    return try withReplayedReport(CaseBundle(manifest: manifest, report: report, logs: logs))
+    let replayed = try replayed(report, manifest, in: logs)
+    let contents = try names.map { CaseBundle.Log(name: $0, bytes: try logs.bytes(of: $0)) }
+    return CaseBundle(manifest: manifest, report: replayed, logs: contents)
   }
 
   // MARK: - Reading
@@ -179,14 +183,23 @@ struct CaseBuilder {
     return (redactor, services.map { $0.map { redactor.redacted($0).count }.max() })
   }
 
-  private static func redacted(_ file: InputFile, _ selection: Selection, _ redactor: Redactor, width: Int?) throws
-    -> [UInt8]
-  {
+  private static func write(
+    _ file: InputFile,
+    _ selection: Selection,
+    _ redactor: Redactor,
+    width: Int?,
+    to name: String,
+    in folder: inout ScratchFolder
+  ) throws {
     var lines = try file.lines(keeping: selection.ranges.map { $0.map { $0.lowerBound - leadIn...$0.upperBound } })
     var kept = LineFilter(keeping: selection.ranges[file.input], first: file.firstLine)
     var redactor = LogRedactor(redactor)
-    while let part = try lines.next() { kept.take(redacted(part, &redactor, width: width)[...]) }
-    return kept.release(isLast: true)
+    try folder.write(to: name) {
+      guard let part = try lines.next() else { return nil }
+      kept.take(redacted(part, &redactor, width: width)[...])
+      // Only the last part may end without a line feed, so no line is left behind.
+      return kept.release(isLast: true)[...]
+    }
   }
 
   private static func redacted(_ lines: [UInt8], _ redactor: inout LogRedactor, width: Int?) -> [UInt8] {
@@ -213,17 +226,17 @@ struct CaseBuilder {
     )
   }
 
-  /// Replaces the report by that of the redacted lines, and warns if their incidents differ.
-  private func withReplayedReport(_ bundle: CaseBundle) throws -> CaseBundle {
-    var result = bundle
-    let options = try bundle.manifest.options.applied(to: input.analysisOptions())
-    result.report = try bundle.replayed(with: options).report.withTotals(of: bundle.report)
-    if Self.outline(result.report) != Self.outline(bundle.report) {
+  /// The report on the redacted lines; warns if its incidents differ from those of `whole`.
+  private func replayed(_ whole: Report, _ manifest: CaseManifest, in logs: borrowing ScratchFolder) throws -> Report {
+    let options = try manifest.options.applied(to: input.analysisOptions())
+    let replay = CaseReplay(names: manifest.logs, standardInput: manifest.standardInput, options: options)
+    let report = try replay.run(in: logs).report.withTotals(of: whole)
+    if Self.outline(report) != Self.outline(whole) {
       Complaint.write(
         "the report on the redacted lines differs from the original one. Compare both before you share them."
       )
     }
-    return result
+    return report
   }
 
   /// A fingerprint for comparing two reports, which ignores names and their order.

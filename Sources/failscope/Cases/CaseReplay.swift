@@ -16,6 +16,10 @@ struct CaseReplay {
   func run(_ write: (inout ScratchFolder) throws -> Void) throws -> AnalysisResult {
     var folder = try ScratchFolder()
     try write(&folder)
+    return try run(in: folder)
+  }
+
+  func run(in folder: borrowing ScratchFolder) throws -> AnalysisResult {
     if let standardInput { try System.readStandardInput(from: "\(folder.path)/\(standardInput)") }
     let paths = names.map { $0 == standardInput ? "-" : $0 }
     var options = options
@@ -46,7 +50,7 @@ extension CaseBundle {
   /// The largest archive to unpack: a small file may expand to a huge one.
   private static let maxBytes = 4 << 30
 
-  func replayed(with options: AnalysisOptions) throws -> AnalysisResult {
+  private func replayed(with options: AnalysisOptions) throws -> AnalysisResult {
     try CaseReplay(names: logs.map(\.name), standardInput: manifest.standardInput, options: options).run { folder in
       for log in logs { try folder.write(log.bytes, to: log.name) }
     }
