@@ -134,20 +134,20 @@ extension TimeResolver {
     lasting duration: Int64,
     beside others: [Int64]
   ) -> Placing {
-    var best: Placing?
-    for start in starts(of: group, offset: offset, over: span) {
+    let placings = starts(of: group, offset: offset, over: span).map { start in
       let covered = extent(of: group, offset: offset, from: start, lasting: duration)
-      let placing = Placing(
+      return Placing(
         offset: offset,
         start: start,
         fit: Self.fit(of: covered, over: span),
         company: others.partition { $0 > covered.upper } - others.partition { $0 >= covered.lower },
         endDistance: abs(covered.upper - span.upper)
       )
-      let isBetter =
-        best.map { (placing.fit, placing.company, -placing.endDistance) > ($0.fit, $0.company, -$0.endDistance) }
-        ?? true
-      if isBetter { best = placing }
+    }
+    // A log may end a little after the others, which must not move it to the day before.
+    let enough = (placings.map(\.fit).max() ?? 0) * 0.9
+    let best = placings.filter { $0.fit >= enough }.max {
+      ($0.company, $0.fit, -$0.endDistance) < ($1.company, $1.fit, -$1.endDistance)
     }
     return best ?? Placing(offset: offset, start: span.lower, fit: 0, endDistance: 0)
   }
