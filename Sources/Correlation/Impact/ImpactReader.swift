@@ -15,8 +15,8 @@ struct ImpactReader {
       otherReadOutages: allButLongest(reads),
       readOnlyWindow: readOnlyWindow,
       routingOutage: routingOutage,
-      failedWrites: facts.hasClients ? failures(facts.writeOutages).count : nil,
-      failedReads: facts.hasClients ? failures(facts.readOutages).count : nil,
+      failedWrites: facts.hasClients ? failures(facts.writeOutages).values.reduce(0, +) : nil,
+      failedReads: facts.hasClients ? failures(facts.readOutages).values.reduce(0, +) : nil,
       errors: errors,
       lostWrites: LostWritesReader(facts: facts).lostWrites(),
       dualPrimary: dualPrimary
@@ -185,13 +185,25 @@ struct ImpactReader {
     return window(span, minimum, span.seconds.map { $0 + 1 }, by: .proxy)
   }
 
-  private func failures(_ outages: [ClientOutage]) -> [Occurrence] {
-    outages.flatMap(\.failures).filter { $0.kind != .clientConnectFailed }
+  /// The number of failed operations by error, with the lines that were folded into others.
+  private func failures(_ outages: [ClientOutage]) -> [String: Int] {
+    guard let start = outages.map(\.window.from).min() else { return [:] }
+    var counts: [String: Int] = [:]
+    var previous: [SourceID: String] = [:]
+    for line in outages.flatMap(\.failures) where line.kind != .clientConnectFailed {
+      let error = line[.error] ?? "unknown"
+      let before = previous.updateValue(error, forKey: line.source)
+      counts[error, default: 0] += 1
+      // A run that began earlier holds failures of other incidents.
+      guard let run = line.folded, line.latest - Double(run.milliseconds) / 1000 >= start else { continue }
+      // Lines are folded whatever their error is.
+      counts[before == error ? error : "unknown", default: 0] += run.count
+    }
+    return counts
   }
 
   private var errors: [ErrorCount] {
-    let all = failures(facts.writeOutages) + failures(facts.readOutages)
-    let counts = Dictionary(grouping: all) { $0[.error] ?? "unknown" }.mapValues(\.count)
+    let counts = failures(facts.writeOutages).merging(failures(facts.readOutages), uniquingKeysWith: +)
     return counts.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map { ErrorCount(text: $0.key, count: $0.value) }
   }
 
