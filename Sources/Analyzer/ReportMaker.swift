@@ -179,6 +179,7 @@ public struct ReportMaker: Sendable {
       whole = next.following(whole)
       whole.incidents = incidents
     }
+    whole.withdrawRepairs(ofFirst: whole.incidents.count - parts[parts.count - 1].report.incidents.count)
     whole.verdict = whole.verdictOnWhole().besides(whole.notable, whole.incidents, whole.remediation)
     let longest = silences.max { $0.to.seconds(since: $0.from) < $1.to.seconds(since: $1.from) }
     guard whole.verdict.status == .healthy, let longest else { return whole }

@@ -148,6 +148,7 @@ public struct History: Sendable {
     var report = frame.map { last.report.following($0) } ?? last.report
     report.incidents = earlier.incidents + earlier.news(in: last.report)
     report.verdict = report.verdictOnWhole(besides: retired, doubted: Set(last.doubted.keys))
+    report.withdrawRepairs(ofFirst: earlier.incidents.count)
     if wasSplit {
       report.input.warnings.append("trouble that went on for very many lines is reported as several incidents in a row")
     }

@@ -48,6 +48,16 @@ extension Report {
     return Verdict(status: .recovered, headline: "All is well again after \(count), the last: \(latest.title).")
   }
 
+  /// Withdraws the advice of the first incidents to overwrite a member, if writes fail and no primary runs at the end.
+  ///
+  /// Its data may then be the only copy.
+  mutating func withdrawRepairs(ofFirst count: Int) {
+    guard verdict.status == .outage, cluster.primaryAtEnd == nil else { return }
+    for index in 0..<count {
+      incidents[index].remediation.removeAll { [.reinitMember, .rewindMember].contains($0.code) }
+    }
+  }
+
   /// Whether a member that the incident lost is not running at the end.
   private func leavesMemberOut(_ incident: Incident, _ doubted: Set<String>) -> Bool {
     incident.losses.contains { name, _ in
@@ -69,7 +79,11 @@ extension Cluster {
     cluster.primaryAtStart = earlier.primaryAtStart
     cluster.timelineAtStart = earlier.timelineAtStart
     cluster.timelineAtEnd = timelineAtEnd ?? earlier.timelineAtEnd
-    cluster.primaryAtEnd = primaryAtEnd ?? earlier.primaryAtEnd
+    // Lines that say nothing about any primary leave the earlier one in place.
+    let state = members.first { $0.name == earlier.primaryAtEnd }?.stateAtEnd ?? .unknown
+    if primaryAtStart == nil, [.running, .unknown].contains(state) {
+      cluster.primaryAtEnd = primaryAtEnd ?? earlier.primaryAtEnd
+    }
     for old in earlier.members {
       if let index = cluster.members.firstIndex(where: { $0.name == old.name }) {
         cluster.members[index].roleAtStart = old.roleAtStart
