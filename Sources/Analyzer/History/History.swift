@@ -66,8 +66,17 @@ public struct History: Sendable {
     (isSplit, wasSplit) = (cut.isSplit, wasSplit || cut.isSplit)
     doubted = cut.result.doubted
     part.incidents = []
-    frame = frame.map { part.following($0) } ?? part
+    frame = framed(part)
     for index in 0..<shortened { incidents[index] = incidents[index].shortened }
+  }
+
+  /// The report on a later part with the frame merged in.
+  private func framed(_ later: Report) -> Report {
+    guard let frame else { return later }
+    var report = later.following(frame)
+    // As in a log that is held at once, the first line that names a timeline counts.
+    if frame.cluster.timelineAtEnd == nil { report.cluster.timelineAtStart = later.cluster.timelineAtStart }
+    return report
   }
 
   private var shortened: Int { max(0, incidents.count - wholeIncidents) }
@@ -145,7 +154,7 @@ public struct History: Sendable {
     guard !isEmpty else { return last.report }
     var earlier = self
     earlier.settle(by: last)
-    var report = frame.map { last.report.following($0) } ?? last.report
+    var report = framed(last.report)
     report.incidents = earlier.incidents + earlier.news(in: last.report)
     report.verdict = report.verdictOnWhole(besides: retired, doubted: Set(last.doubted.keys))
     report.withdrawRepairs(ofFirst: earlier.incidents.count)
