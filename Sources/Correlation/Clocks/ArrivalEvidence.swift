@@ -19,17 +19,21 @@ struct ArrivalEvidence {
 
   init(table: ClockTable) {
     self.table = table
+    var marksOfSource = [[Int]](repeating: [], count: table.sources.count)
     for (input, range) in table.inputs.enumerated() {
       if OffsetEvidence.isOneClock(input: input, table: table), runsBack(range, by: \.outerTime) {
         // The collector's clock runs backwards, so the lines were reordered later.
         isOrdered.append(false)
         continue
       }
-      var marksOfSource = [[Int]](repeating: [], count: table.sources.count)
+      var sources: [Int] = []
       for index in range where table.marks[index].ownTime != nil {
-        marksOfSource[table.marks[index].source].append(index)
+        let source = table.marks[index].source
+        if marksOfSource[source].isEmpty { sources.append(source) }
+        marksOfSource[source].append(index)
       }
-      let sources = marksOfSource.indices.filter { !marksOfSource[$0].isEmpty }
+      sources.sort()
+      defer { for source in sources { marksOfSource[source] = [] } }
       let busiest = Set(
         sources.sorted { (-marksOfSource[$0].count, $0) < (-marksOfSource[$1].count, $1) }.prefix(Self.sourceLimit)
       )
