@@ -17,6 +17,7 @@ public struct AnalysisResult: Sendable {
   var returns: [String: Instant] = [:]
   /// See `CorrelationContext.doubted`.
   var doubted: [String: MemberState] = [:]
+  var sourceReports = SourceReports()
 
   /// Each event's position in time order, or nil if it was left out; events of one line share a position.
   public func places(of held: [Event]) -> [Int?] {

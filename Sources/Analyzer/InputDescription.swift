@@ -12,12 +12,13 @@ struct InputDescription {
   private static let shownErrors = 10
   private static let shownOmissions = 5
 
-  private var sources: [Source] { material.sources }
   private var tallies: [SourceTally] { material.classified.tallies }
 
+  var sources: [InputSource] { tallies.indices.map(source) }
+
+  /// Without the sources.
   var input: Input {
     Input(
-      sources: sources.indices.map(source),
       lines: tallies.reduce(0) { $0 + $1.lines },
       bytes: material.bytes,
       recognisedLines: tallies.reduce(0) { $0 + $1.recognizedLines },
@@ -29,13 +30,13 @@ struct InputDescription {
   }
 
   private func source(_ index: Int) -> InputSource {
-    let tally = index < tallies.count ? tallies[index] : SourceTally()
+    let (source, tally) = (material.sources[index], tallies[index])
     let sightings = index < chronology.sightings.count ? chronology.sightings[index] : []
     let clock = index < chronology.clocks.count ? chronology.clocks[index] : nil
     return InputSource(
-      name: sources[index].name,
-      path: sources[index].path,
-      framing: sources[index].framing.rawValue,
+      name: source.name,
+      path: source.path,
+      framing: source.framing.rawValue,
       components: tally.components.map { components[$0].name },
       member: directory.member(lookedForIn: SourceID(index)),
       lines: tally.lines,
@@ -65,7 +66,7 @@ struct InputDescription {
     let total = tallies.reduce(0) { $0 + $1.unrecognizedErrors }
     guard total > 0 else { return [] }
     let shown = tallies.enumerated().flatMap { index, tally in
-      tally.samples.map { "\(sources[index].name):\($0.line) is not recognised: \($0.text)" }
+      tally.samples.map { "\(material.sources[index].name):\($0.line) is not recognised: \($0.text)" }
     }
     let rest = total - min(total, min(shown.count, Self.shownErrors))
     return Array(shown.prefix(Self.shownErrors))

@@ -74,20 +74,24 @@ public struct ReportMaker: Sendable {
   func part(of material: ReportMaterial, after history: History, goesOn: Bool = false) -> AnalysisResult {
     let groups = material.isOneCluster ? [] : SeparateLogs(material.classified, sources: material.sources).groups
     if groups.count > 1 {
-      var parts = groups.map { inputs in
-        let own = material.of(inputs: inputs)
-        return (result: part(of: own, after: history, goesOn: goesOn), members: own.writers)
+      var parts = material.split(into: groups).map { group in
+        let result = part(of: group.material, after: history, goesOn: goesOn)
+        return (result: group.renumbered(result), members: group.material.writers)
       }
       // A log from outside the chosen time counts only if its cluster has no other, and so is not known to be well.
       let heard = Set(parts.filter { !isOutsideWindow($0.result) }.flatMap(\.members))
       let isOfOtherTime = parts.map { isOutsideWindow($0.result) && !heard.isDisjoint(with: $0.members) }
-      let others = zip(parts, isOfOtherTime).filter(\.1).map(\.0.result.report.input)
+      let others = zip(parts, isOfOtherTime).filter(\.1).map(\.0.result)
       parts = zip(parts, isOfOtherTime).filter { !$1 }.map(\.0)
       var result = parts.count > 1 ? joined(parts.map(\.result), of: material) : parts[0].result
-      for var input in others {
-        input.warnings = []
-        result.report.input.add(input)
+      for other in others {
+        result.report.input.add(other.report.input)
+        for (id, entry) in other.sourceReports.entries {
+          result.sourceReports.entries[id] = SourceReports.Entry(source: entry.source, coverage: [])
+        }
       }
+      result.sources = material.sources
+      result.report.list(result.sourceReports)
       return result
     }
     var correlation = options.correlation
@@ -103,33 +107,46 @@ public struct ReportMaker: Sendable {
         options: options.clocks
       )
     )
+    let whole = LogSummary(summaries(of: heard.classified.tallies), unread: material.unread)
+    var sourceReports = SourceReports()
     let parts = chronology.stretches(silence: Self.longSilence).map { stretch in
       // A member may have been repaired during a silence.
       defer { correlation.earlier?.doubted = [:] }
-      return report(on: stretch, heard, correlation)
+      let (result, sources) = report(on: stretch, heard.counts(of: stretch.sources), whole, correlation)
+      sourceReports.add(sources)
+      return result
     }
+    var report = Self.continued(parts)
+    report.list(sourceReports)
     return AnalysisResult(
-      report: Self.continued(parts),
+      report: report,
       events: chronology.events,
       sources: material.sources,
       complaints: material.complaints,
       returns: parts.reduce(into: [:]) { $0.merge($1.returns) { first, _ in first } },
-      doubted: parts.last?.doubted ?? [:]
+      doubted: parts.last?.doubted ?? [:],
+      sourceReports: sourceReports
     )
   }
 
   /// After so many seconds without any line, the state of the cluster is unknown.
   private static let longSilence = 3600.0
 
-  /// Analyses one period without a long silence.
-  private func report(on chronology: Chronology, _ material: ReportMaterial, _ correlation: CorrelationOptions)
-    -> AnalysisResult
+  /// Analyses one period without a long silence; the report does not list the sources yet.
+  private func report(
+    on stretch: Stretch,
+    _ material: ReportMaterial,
+    _ whole: LogSummary,
+    _ correlation: CorrelationOptions
+  )
+    -> (AnalysisResult, SourceReports)
   {
+    let chronology = stretch.chronology
     let log = CorrelatedLog(
       observations: Observations(chronology: chronology, sources: material.sources),
       summaries: summaries(of: material.classified.tallies),
       options: correlation,
-      unread: material.unread
+      whole: whole
     )
     let description = InputDescription(
       material: material,
@@ -151,17 +168,21 @@ public struct ReportMaker: Sendable {
       findings: log.findings,
       remediation: steps,
       notable: unexplained,
-      coverage: log.coverage,
+      coverage: log.missingLogs,
       settingsObserved: log.settings,
       verdict: log.verdict.besides(unexplained, incidents, steps)
     )
-    return AnalysisResult(
-      report: report,
-      events: [],
-      sources: [],
-      complaints: [],
-      returns: log.returns,
-      doubted: log.doubted
+    let entries = zip(description.sources, log.coverage).map(SourceReports.Entry.init)
+    return (
+      AnalysisResult(
+        report: report,
+        events: [],
+        sources: [],
+        complaints: [],
+        returns: log.returns,
+        doubted: log.doubted
+      ),
+      SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
     )
   }
 
@@ -169,16 +190,20 @@ public struct ReportMaker: Sendable {
   private static func continued(_ parts: [AnalysisResult]) -> Report {
     guard var whole = parts.first?.report, parts.count > 1 else { return parts[0].report }
     var silences: [(from: Instant, to: Instant)] = []
-    for later in parts.dropFirst() {
+    var incidents = whole.incidents
+    // Most parts cannot end an incident that lost a member, and only the last one says how long it has lasted.
+    var ongoing = incidents.indices.filter { incidents[$0].status == .ongoing }
+    for (number, later) in parts.enumerated().dropFirst() {
       let next = later.report
-      for index in whole.incidents.indices where whole.incidents[index].status != .resolved {
-        whole.incidents[index].end(by: later, since: next.input.firstAt)
+      for index in number == parts.count - 1 || !later.returns.isEmpty ? Array(incidents.indices) : ongoing {
+        incidents[index].end(by: later, since: next.input.firstAt)
       }
       if let from = whole.input.lastAt, let to = next.input.firstAt { silences.append((from, to)) }
-      let incidents = whole.incidents + next.incidents
+      incidents += next.incidents
+      ongoing = (ongoing + incidents.indices.suffix(next.incidents.count)).filter { incidents[$0].status == .ongoing }
       whole = next.following(whole)
-      whole.incidents = incidents
     }
+    whole.incidents = incidents
     whole.withdrawRepairs(ofFirst: whole.incidents.count - parts[parts.count - 1].report.incidents.count)
     whole.verdict = whole.verdictOnWhole().besides(whole.notable, whole.incidents, whole.remediation)
     let longest = silences.max { $0.to.seconds(since: $0.from) < $1.to.seconds(since: $1.from) }
@@ -195,14 +220,15 @@ public struct ReportMaker: Sendable {
   private func joined(_ parts: [AnalysisResult], of material: ReportMaterial) -> AnalysisResult {
     var whole = parts[0].report
     for part in parts.dropFirst() {
-      let (before, next) = (whole, part.report)
-      whole = next.following(before)
-      whole.incidents = (before.incidents + next.incidents).sorted { $0.startedAt < $1.startedAt }
+      let before = whole
+      whole = part.report.following(before)
       whole.input.add(before.input)
     }
+    whole.incidents = parts.flatMap(\.report.incidents).sorted { $0.startedAt < $1.startedAt }
+    whole.input.warnings = parts.flatMap(\.report.input.warnings).reversed().distinct.reversed()
     let names = parts.map { part in
       let paths = part.report.input.sources.filter { $0.lines > 0 }.map(\.path)
-      return paths.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }.joined(separator: ", ")
+      return paths.distinct.joined(separator: ", ")
     }
     whole.input.warnings.append(
       "These are \(parts.count) logs of different clusters or times, read one after the other: \(names.joined(separator: "; "))"
@@ -220,7 +246,8 @@ public struct ReportMaker: Sendable {
       events: parts.flatMap(\.events).sorted { $0.at < $1.at },
       sources: material.sources,
       complaints: material.complaints,
-      returns: parts.reduce(into: [:]) { $0.merge($1.returns) { first, _ in first } }
+      returns: parts.reduce(into: [:]) { $0.merge($1.returns) { first, _ in first } },
+      sourceReports: parts.reduce(into: SourceReports()) { $0.add($1.sourceReports) }
     )
   }
 

@@ -8,7 +8,9 @@ public struct CorrelatedLog: Sendable {
   public let incidents: [Incident]
   public let cluster: Cluster
   public let findings: [Finding]
-  public let coverage: [Coverage]
+  /// For each of the summaries.
+  public let coverage: [[Coverage]]
+  public let missingLogs: [Coverage]
   public let settings: [ObservedSetting]
   public let verdict: Verdict
   /// When members came back that an earlier part of the log had lost.
@@ -18,15 +20,19 @@ public struct CorrelatedLog: Sendable {
 
   /// Finds the incidents in the observations.
   ///
-  /// A pure function: the same observations give the same result. `unread` is the number of inputs that could not be
-  /// read completely.
-  public init(observations: Observations, summaries: [SourceSummary], options: CorrelationOptions, unread: Int = 0) {
+  /// A pure function: the same observations give the same result.
+  public init(
+    observations: Observations,
+    summaries: [SourceSummary],
+    options: CorrelationOptions,
+    whole: LogSummary = LogSummary()
+  ) {
     let disturbances = DisturbanceFinder(observations: observations).disturbances()
     let drafts = Segmentation(observations: observations, quietPeriod: options.quietPeriod).drafts(from: disturbances)
     let facts = zip(drafts, drafts.dropFirst().map(Optional.some) + [nil]).map { draft, next in
       IncidentFacts(draft: draft, observations: observations, until: next?.start)
     }
-    var cluster = ClusterReader(observations: observations, incidents: facts, summaries: summaries).cluster()
+    var cluster = ClusterReader(observations: observations, incidents: facts, store: whole.store).cluster()
     let settings = SettingsReader(observations: observations, incidents: facts).settings()
     let earlier = options.earlier
     // Values from earlier parts of the log still hold; the first value of a setting is used.
@@ -50,17 +56,19 @@ public struct CorrelatedLog: Sendable {
     self.incidents = incidents
     self.cluster = cluster
     findings = LogFindings(observations: observations, incidents: facts, options: options).findings()
-    coverage = CoverageReader(
+    let reader = CoverageReader(
       observations: observations,
-      summaries: summaries,
+      hasStoreLog: whole.store != nil,
+      heardEarlier: earlier?.heardMembers ?? [],
       facts: facts,
       incidents: incidents
-    ).coverage()
+    )
+    (coverage, missingLogs) = (summaries.map(reader.present), reader.missingLogs)
     self.settings = settings
     verdict = VerdictReader(
       observations: observations,
       incidents: incidents,
-      doubt: summaries.doubt(unread: unread)
+      doubt: whole.doubt
     ).verdict()
   }
 }

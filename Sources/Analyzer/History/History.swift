@@ -9,6 +9,7 @@ public struct History: Sendable {
   private var incidents: [Incident] = []
   /// The report on the discarded part, without its incidents; nil if nothing was discarded.
   private var frame: Report?
+  private var sourceReports = SourceReports()
   /// See `CorrelationContext.doubted`.
   private var doubted: [String: MemberState] = [:]
 
@@ -67,6 +68,7 @@ public struct History: Sendable {
     doubted = cut.result.doubted
     part.incidents = []
     frame = framed(part)
+    sourceReports.add(result.sourceReports)
     for index in 0..<shortened { incidents[index] = incidents[index].shortened }
   }
 
@@ -139,7 +141,7 @@ public struct History: Sendable {
     return CorrelationContext(
       clusterName: frame?.cluster.name,
       settings: frame?.settingsObserved ?? [],
-      heardMembers: Set(frame?.coverage.compactMap { $0.source == nil ? nil : $0.member } ?? []),
+      heardMembers: Set(sourceReports.entries.values.flatMap(\.coverage).compactMap(\.member)),
       losses: Dictionary(incidents.flatMap(\.losses), uniquingKeysWith: max),
       doubted: doubted
     )
@@ -154,7 +156,9 @@ public struct History: Sendable {
     guard !isEmpty else { return last.report }
     var earlier = self
     earlier.settle(by: last)
+    earlier.sourceReports.add(last.sourceReports)
     var report = framed(last.report)
+    report.list(earlier.sourceReports)
     report.incidents = earlier.incidents + earlier.news(in: last.report)
     report.verdict = report.verdictOnWhole(besides: retired, doubted: Set(last.doubted.keys))
     report.withdrawRepairs(ofFirst: earlier.incidents.count)

@@ -2,16 +2,11 @@ import Model
 import Remediation
 
 extension Report {
-  /// This report with the cluster, findings and coverage of an earlier part merged in; incidents are not merged.
+  /// This report with the cluster and findings of an earlier part merged in, but not its incidents and sources.
   func following(_ earlier: Report) -> Report {
     var report = self
     report.input.firstAt = earlier.input.firstAt ?? input.firstAt
     report.input.lastAt = input.lastAt ?? earlier.input.lastAt
-    for (index, source) in earlier.input.sources.enumerated() where index < report.input.sources.count {
-      report.input.sources[index].firstAt = source.firstAt ?? report.input.sources[index].firstAt
-      report.input.sources[index].lastAt = report.input.sources[index].lastAt ?? source.lastAt
-      report.input.sources[index].member = report.input.sources[index].member ?? source.member
-    }
     report.cluster = cluster.following(earlier.cluster)
     let shown = earlier.findings.filter { old in
       !Self.onWholeLog.contains(old.code) && !findings.contains { $0.code == old.code && $0.member == old.member }
@@ -28,7 +23,6 @@ extension Report {
     report.notable = Array(
       (reported + notable).sorted { $0.severity.rank < $1.severity.rank }.prefix(NotableLines.most)
     )
-    report.coverage = coverage.following(earlier.coverage)
     report.settingsObserved = settingsObserved.following(earlier.settingsObserved)
     return report
   }
@@ -101,28 +95,6 @@ extension Cluster {
   }
 }
 
-extension [Coverage] {
-  /// The latest ones are reported.
-  private var mostGaps: Int { 1000 }
-
-  fileprivate func following(_ earlier: [Coverage]) -> [Coverage] {
-    var all = self
-    for old in earlier {
-      let place = all.firstIndex { $0.member == old.member && $0.component == old.component && $0.source == old.source }
-      guard let place else {
-        if old.source != nil { all.append(old) }
-        continue
-      }
-      all[place].firstAt = old.firstAt ?? all[place].firstAt
-      all[place].lastAt = all[place].lastAt ?? old.lastAt
-      all[place].gaps =
-        (old.gaps.filter { gap in !all[place].gaps.contains { $0.from <= gap.to && gap.from <= $0.to } }
-        + all[place].gaps).suffix(mostGaps)
-    }
-    return all
-  }
-}
-
 extension [ObservedSetting] {
   fileprivate func following(_ earlier: [ObservedSetting]) -> [ObservedSetting] {
     // A value from a line is more exact than bounds inferred from intervals.
@@ -138,17 +110,13 @@ extension [ObservedSetting] {
 }
 
 extension Input {
-  /// Merges the counts of other sources of the same list.
+  /// Merges the counts of other sources.
   mutating func add(_ other: Input) {
-    for (index, source) in other.sources.enumerated() where index < sources.count && sources[index].lines == 0 {
-      sources[index] = source
-    }
     lines += other.lines
     recognisedLines += other.recognisedLines
     eventCount += other.eventCount
     firstAt = [firstAt, other.firstAt].compactMap { $0 }.min()
     lastAt = [lastAt, other.lastAt].compactMap { $0 }.max()
-    warnings = other.warnings.filter { !warnings.contains($0) } + warnings
   }
 }
 

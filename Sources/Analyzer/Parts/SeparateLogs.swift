@@ -1,3 +1,4 @@
+import Correlation
 import Model
 import Reading
 
@@ -39,8 +40,9 @@ struct SeparateLogs {
     }
     var groups = found.map { Set($0.flatMap(\.inputs)) }
     let clients = Set(classified.events.lazy.filter { $0.role == .client }.map(\.source.index))
-    for input in inputs.subtracting(groups.joined()).sorted() {
-      let own = sources.indices.filter { sources[$0].input == input }
+    let others = inputs.subtracting(groups.joined())
+    let sourcesOfInput = Dictionary(grouping: sources.indices) { sources[$0].input }
+    for (input, own) in sourcesOfInput.filter({ others.contains($0.key) }).sorted(by: { $0.key < $1.key }) {
       let path = sources[own[0]].path
       let folder = Self.folder(of: path)
       let depths = found.map { group in
@@ -182,17 +184,56 @@ extension ReportMaterial {
   /// The members whose agents have logged.
   var writers: Set<String> { Set(classified.events.lazy.filter { $0.role == .agent }.compactMap { $0[.name] }) }
 
-  /// Only the events of some inputs; sources keep their numbers.
-  func of(inputs: Set<Int>) -> ReportMaterial {
-    func isOf(_ source: SourceID) -> Bool {
-      source.index < sources.count && inputs.contains(sources[source.index].input)
-    }
+  /// The counts of some sources, numbered by their position, without any lines; the others count as empty.
+  func counts(of ids: [SourceID], where isOwn: (SourceID) -> Bool = { _ in true }) -> ReportMaterial {
     var part = self
-    part.classified.events.removeAll { !isOf($0.source) }
-    part.classified.readings.removeAll { !isOf($0.source) }
-    for index in part.classified.tallies.indices where !isOf(SourceID(index)) {
-      part.classified.tallies[index] = SourceTally()
+    part.sources = ids.map { sources[$0.index] }
+    part.classified.tallies = ids.map {
+      isOwn($0) && $0.index < classified.tallies.count ? classified.tallies[$0.index] : SourceTally()
     }
+    (part.classified.events, part.classified.readings) = ([], [])
     return part
+  }
+
+  /// The lines of each group of inputs.
+  func split(into groups: [Set<Int>]) -> [MaterialGroup] {
+    let sourcesOfInput = Dictionary(grouping: sources.indices.map(SourceID.init)) { sources[$0.index].input }
+    var places: [SourceID: (group: Int, source: SourceID)] = [:]
+    var parts = groups.enumerated().map { group, inputs in
+      let own = Set(inputs.flatMap { sourcesOfInput[$0] ?? [] })
+      let ids = [SourceID](own, of: sources.count)
+      for (position, id) in ids.enumerated() where own.contains(id) { places[id] = (group, SourceID(position)) }
+      return MaterialGroup(material: counts(of: ids, where: own.contains), ids: ids, own: own)
+    }
+    for event in classified.events {
+      guard let place = places[event.source] else { continue }
+      parts[place.group].material.classified.events.append(event.placed(in: place.source, arrival: event.arrival))
+    }
+    for var reading in classified.readings {
+      guard let place = places[reading.source] else { continue }
+      reading.source = place.source
+      parts[place.group].material.classified.readings.append(reading)
+    }
+    return parts
+  }
+}
+
+/// One of several separate logs, with its sources numbered anew.
+struct MaterialGroup {
+  var material: ReportMaterial
+  /// The numbers of its sources among all.
+  let ids: [SourceID]
+  let own: Set<SourceID>
+
+  /// Its result with the sources numbered as among all.
+  func renumbered(_ result: AnalysisResult) -> AnalysisResult {
+    var result = result
+    for index in result.events.indices {
+      let event = result.events[index].event
+      result.events[index].event = event.placed(in: ids[event.source.index], arrival: event.arrival)
+    }
+    let entries = result.sourceReports.entries.map { (ids[$0.key.index], $0.value) }
+    result.sourceReports.entries = Dictionary(uniqueKeysWithValues: entries.filter { own.contains($0.0) })
+    return result
   }
 }

@@ -1,10 +1,55 @@
-import Model
+public import Model
+
+/// A period of a log without a long silence.
+public struct Stretch: Sendable {
+  /// Its sources are numbered by their position in `sources`.
+  public var chronology: Chronology
+  /// Their numbers in the whole log.
+  public var sources: [SourceID]
+}
+
+extension [SourceID] {
+  /// Some of `count` sources in order, for an analysis of their own.
+  ///
+  /// The first and the last of all are added, since a log that is alone is named and judged differently.
+  public init(_ some: some Sequence<SourceID>, of count: Int) {
+    self = Set(some).union(count > 0 ? [SourceID(0), SourceID(count - 1)] : []).sorted()
+  }
+}
 
 extension Chronology {
   /// Splits the log at long silences of all sources, if some of them usually write regularly.
   ///
-  /// Nothing is known about a time without logs, so an outage must not last through it.
-  public func stretches(silence: Double) -> [Chronology] {
+  /// Nothing is known about a time without logs, so an outage must not last through it. The last stretch has all
+  /// sources; the others leave out those without lines, as there may be thousands of both.
+  public func stretches(silence: Double) -> [Stretch] {
+    let cuts = cuts(silence: silence)
+    let all = sightings.indices.map(SourceID.init)
+    guard !cuts.isEmpty else { return [Stretch(chronology: self, sources: all)] }
+    var seen = [[SourceID: [Instant]]](repeating: [:], count: cuts.count + 1)
+    for source in all {
+      for time in sightings[source.index] { seen[cuts.partition { $0 > time }][source, default: []].append(time) }
+    }
+    let edges = [0] + cuts.map { cut in events.partition { $0.at >= cut } } + [events.count]
+    return seen.indices.map { number in
+      var own = Array(events[edges[number]..<edges[number + 1]])
+      let isLast = number == cuts.count
+      let sources = isLast ? all : [SourceID](own.map(\.event.source) + seen[number].keys, of: all.count)
+      for index in own.indices where !isLast {
+        let event = own[index].event
+        own[index].event = event.placed(in: SourceID(sources.partition { $0 >= event.source }), arrival: event.arrival)
+      }
+      var part = isLast ? self : Chronology()
+      part.events = own
+      part.clocks = sources.compactMap { clocks[$0] }
+      part.sightings = sources.map { seen[number][$0] ?? [] }
+      part.spoken = sources.map { spoken[$0] ?? [] }
+      return Stretch(chronology: part, sources: sources)
+    }
+  }
+
+  /// The first times after the silences.
+  private func cuts(silence: Double) -> [Instant] {
     let times = sightings.joined().sorted()
     let pauses = zip(times, times.dropFirst()).filter { $1.seconds(since: $0) >= silence }
     let regular = events.lazy.filter {
@@ -12,7 +57,7 @@ extension Chronology {
     }
     // In a log with many such gaps, they are normal.
     guard !pauses.isEmpty, pauses.count * 4 < times.count, let first = regular.first, let last = regular.last else {
-      return [self]
+      return []
     }
     var cuts: [Instant] = []
     var next = 0
@@ -20,14 +65,7 @@ extension Chronology {
       while next < events.count, events[next].at < cut { next += 1 }
       if !hasLines(before: next), !isEndOfOutage(at: next) { cuts.append(cut) }
     }
-    guard !cuts.isEmpty else { return [self] }
-    let edges = [Instant(milliseconds: .min)] + cuts + [Instant(milliseconds: .max)]
-    return zip(edges, edges.dropFirst()).map { from, to in
-      var stretch = self
-      stretch.events = events.filter { $0.at >= from && $0.at < to }
-      stretch.sightings = sightings.map { $0.filter { $0 >= from && $0 < to } }
-      return stretch
-    }
+    return cuts
   }
 
   /// Whether the first lines after the gap show that a server had stopped in it.

@@ -4,7 +4,8 @@ public import Model
 struct ClusterReader {
   let observations: Observations
   let incidents: [IncidentFacts]
-  let summaries: [SourceSummary]
+  /// The name of the DCS whose log is there.
+  let store: String?
 
   func cluster() -> Cluster {
     let identity = observations.occurrences.last(.clusterListed)
@@ -12,7 +13,7 @@ struct ClusterReader {
     return Cluster(
       name: scope,
       systemIdentifier: identity?[.systemID],
-      dcs: summaries.flatMap(\.components).first { $0.role == .dcs }?.name,
+      dcs: store,
       members: observations.directory.members.filter { Unnamed.name($0) != nil }.map(member),
       primaryAtStart: Unnamed.name(observations.leadership.terms.first?.member),
       primaryAtEnd: primaryAtEnd,

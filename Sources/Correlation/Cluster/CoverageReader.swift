@@ -3,17 +3,17 @@ import Model
 /// Lists which logs there are, where they are silent or cut, and what a missing one could change.
 struct CoverageReader {
   let observations: Observations
-  let summaries: [SourceSummary]
+  let hasStoreLog: Bool
+  /// Members whose logs began in an earlier part.
+  let heardEarlier: Set<String>
   let facts: [IncidentFacts]
   let incidents: [Incident]
 
-  func coverage() -> [Coverage] {
-    summaries.flatMap(present) + missingMembers + missingHalves + missingStoreAndClients
-  }
+  var missingLogs: [Coverage] { missingMembers + missingHalves + missingStoreAndClients }
 
   // MARK: - What is there
 
-  private func present(_ summary: SourceSummary) -> [Coverage] {
+  func present(_ summary: SourceSummary) -> [Coverage] {
     summary.components.map { component in
       let sightings = observations.sightings(of: summary.source)
       let gaps = hasRhythm(component) ? gaps(in: sightings, of: summary.source) : []
@@ -42,7 +42,10 @@ struct CoverageReader {
         + access.command(for: first, component: component.name)
     }
     guard let member = member(of: source, component) else { return nil }
-    let cut = LogCuts(observations: observations, incidents: facts).cut(of: source)
+    let cut = LogCuts(observations: observations, incidents: facts).cut(
+      of: source,
+      hasBegun: heardEarlier.contains(member)
+    )
     let open = cut.map { [$0.question(about: member)] } ?? gaps.compactMap { question($0, about: member) }
     guard !open.isEmpty else { return nil }
     return "More of \(member)'s log would show \(open.prefix(3).joined(separator: "; ")): "
@@ -107,7 +110,6 @@ struct CoverageReader {
   /// The DCS and the clients, if a conclusion depends on what others say about them.
   private var missingStoreAndClients: [Coverage] {
     var result: [Coverage] = []
-    let hasStoreLog = summaries.contains { $0.components.contains { $0.role == .dcs } }
     let store = Array(questions.store().prefix(3)).list(separator: "; ")
     if !hasStoreLog, !store.isEmpty {
       let name = storeName

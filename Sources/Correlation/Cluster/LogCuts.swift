@@ -23,19 +23,19 @@ struct LogCuts {
   private static let slack = 30.0
 
   /// Only a source with its own file can be cut: the sources of one file begin and end together, and a silent node is
-  /// no cut.
-  func cut(of source: SourceID) -> Cut? {
+  /// no cut. `hasBegun` says that it may have lines in an earlier part of the log.
+  func cut(of source: SourceID, hasBegun: Bool = false) -> Cut? {
     let sightings = observations.sightings(of: source)
-    guard let first = sightings.first, let last = sightings.last, hasOwnInput(source) else { return nil }
+    guard let first = sightings.first, let last = sightings.last else { return nil }
     for incident in incidents {
       let end = incident.end ?? observations.lastAt
-      if first > incident.start, first < end, first.seconds(since: observations.firstAt) > Self.slack,
+      if !hasBegun, first > incident.start, first < end, first.seconds(since: observations.firstAt) > Self.slack,
         first.seconds(since: incident.start) > 1
       {
-        return .beginning(first)
+        return hasOwnInput(source) ? .beginning(first) : nil
       }
       if last > incident.start, last < end, observations.lastAt.seconds(since: last) > Self.slack {
-        return .end(last)
+        return hasOwnInput(source) ? .end(last) : nil
       }
     }
     return nil

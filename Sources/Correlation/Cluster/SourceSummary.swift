@@ -30,9 +30,22 @@ public struct SourceSummary: Hashable, Sendable {
   public var unrecognisedLines: Int { max(0, lines - recognisedLines) }
 }
 
+/// What holds for all sources of a log, whichever period of it is analysed.
+public struct LogSummary: Sendable {
+  /// The name of the DCS whose log is there.
+  let store: String?
+  let doubt: String?
+
+  /// `unread` is the number of inputs that could not be read completely.
+  public init(_ sources: [SourceSummary] = [], unread: Int = 0) {
+    store = sources.lazy.flatMap(\.components).first { $0.role == .dcs }?.name
+    doubt = sources.doubt(unread: unread)
+  }
+}
+
 extension [SourceSummary] {
   /// Why the log does not prove that all is well; nil if there is no reason to doubt it.
-  func doubt(unread: Int) -> String? {
+  fileprivate func doubt(unread: Int) -> String? {
     if unread > 0 { return "not all of the input could be read" }
     let errors = reduce(0) { $0 + $1.unrecognisedErrors }
     if errors > 0 { return "\(errors) \(errors == 1 ? "error was" : "errors were") not recognised" }
