@@ -18,6 +18,8 @@ public struct AnalysisResult: Sendable {
   /// See `CorrelationContext.doubted`.
   var doubted: [String: MemberState] = [:]
   var sourceReports = SourceReports()
+  /// Their texts are among the report's warnings.
+  var clockWarnings: [ClockWarning] = []
 
   /// Each event's position in time order, or nil if it was left out; events of one line share a position.
   public func places(of held: [Event]) -> [Int?] {

@@ -125,7 +125,8 @@ public struct ReportMaker: Sendable {
       complaints: material.complaints,
       returns: parts.reduce(into: [:]) { $0.merge($1.returns) { first, _ in first } },
       doubted: parts.last?.doubted ?? [:],
-      sourceReports: sourceReports
+      sourceReports: sourceReports,
+      clockWarnings: chronology.clockWarnings
     )
   }
 
@@ -247,7 +248,8 @@ public struct ReportMaker: Sendable {
       sources: material.sources,
       complaints: material.complaints,
       returns: parts.reduce(into: [:]) { $0.merge($1.returns) { first, _ in first } },
-      sourceReports: parts.reduce(into: SourceReports()) { $0.add($1.sourceReports) }
+      sourceReports: parts.reduce(into: SourceReports()) { $0.add($1.sourceReports) },
+      clockWarnings: parts.flatMap(\.clockWarnings)
     )
   }
 
@@ -303,7 +305,7 @@ public struct ReportMaker: Sendable {
     result.events = chronology.events.filter { $0.at >= since && $0.at <= until }
     result.sightings = chronology.sightings.map { $0.filter { $0 >= since && $0 <= until } }
     if result.firstAt == nil, let first = chronology.firstAt, let last = chronology.lastAt {
-      result.warnings.append("No line is from the chosen time: the log covers \(first.rfc3339) to \(last.rfc3339).")
+      result.remarks.append("No line is from the chosen time: the log covers \(first.rfc3339) to \(last.rfc3339).")
     }
     return result
   }

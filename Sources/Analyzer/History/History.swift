@@ -10,6 +10,8 @@ public struct History: Sendable {
   /// The report on the discarded part, without its incidents; nil if nothing was discarded.
   private var frame: Report?
   private var sourceReports = SourceReports()
+  /// The latest ones, as a live log never ends.
+  private var clockWarnings: [ClockWarning] = []
   /// See `CorrelationContext.doubted`.
   private var doubted: [String: MemberState] = [:]
 
@@ -69,6 +71,7 @@ public struct History: Sendable {
     part.incidents = []
     frame = framed(part)
     sourceReports.add(result.sourceReports)
+    clockWarnings = ClockWarning.merged(clockWarnings + result.clockWarnings).suffix(100)
     for index in 0..<shortened { incidents[index] = incidents[index].shortened }
   }
 
@@ -150,6 +153,11 @@ public struct History: Sendable {
   /// The report on the whole log, given the result for the events in memory.
   func completed(by last: AnalysisResult) -> Report {
     var last = last
+    if !clockWarnings.isEmpty {
+      let own = Set(last.clockWarnings.map(\.text))
+      last.report.input.warnings.removeAll(where: own.contains)
+      last.report.input.warnings += ClockWarning.merged(clockWarnings + last.clockWarnings).map(\.text)
+    }
     last.report.input.warnings += thinned.map {
       "from \($0.lowerBound.rfc3339) to \($0.upperBound.rfc3339), most repeated lines are only counted, because there are so many"
     }

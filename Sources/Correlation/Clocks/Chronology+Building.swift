@@ -53,7 +53,8 @@ public func chronology(
     clocks: summary.clocks(),
     sightings: sightings,
     spoken: spoken,
-    warnings: strays.warnings + resolver.warnings + summary.warnings(isOrdered: evidence.isOrdered)
+    clockWarnings: (strays.warnings + resolver.warnings).map { ClockWarning($0) }
+      + summary.warnings(isOrdered: evidence.isOrdered)
   )
 }
 

@@ -10,8 +10,12 @@ public struct Chronology: Sendable {
   public var sightings: [[Instant]] = []
   /// For each source, periods without recorded times in which it wrote nevertheless.
   var spoken: [[ClosedRange<Instant>]] = []
-  /// Warnings about clocks and time zones, one sentence each.
-  public var warnings: [String] = []
+  public var clockWarnings: [ClockWarning] = []
+  /// Warnings about the chosen period, one sentence each.
+  public var remarks: [String] = []
+
+  /// One sentence each.
+  public var warnings: [String] { clockWarnings.map(\.text) + remarks }
 
   /// Nil for an empty log.
   public var firstAt: Instant? { sightings.compactMap { $0.first }.min() }

@@ -46,18 +46,18 @@ struct ClockSummary {
 
   // MARK: Warnings
 
-  func warnings(isOrdered: [Bool]) -> [String] {
-    assumedZones() + skippedHours() + guessedDates() + skews() + disorder(isOrdered)
+  func warnings(isOrdered: [Bool]) -> [ClockWarning] {
+    [assumedZones(), skippedHours(), guessedDates()].compactMap(\.self) + skews()
+      + disorder(isOrdered).map { ClockWarning($0) }
   }
 
-  private func assumedZones() -> [String] {
+  private func assumedZones() -> ClockWarning? {
     let names = names(of: groups.filter { $0.origin == .assumed && !$0.printsZone && $0.option == nil })
-    guard !names.isEmpty else { return [] }
-    return ["UTC is assumed for \(names), whose times have no zone; --timezone changes it."]
+    return ClockWarning("UTC is assumed for ", names, ", whose times have no zone; --timezone changes it.")
   }
 
   /// Summer time begins on a Sunday by skipping a full hour of the night, which cannot be told from a silence.
-  private func skippedHours() -> [String] {
+  private func skippedHours() -> ClockWarning? {
     let hour: Int64 = 3_600_000
     let unsure = groups.filter { group in
       guard group.isOpen, group.origin == .inferred, group.offsets.count == 1, let offset = group.mainOffset else {
@@ -71,33 +71,30 @@ struct ClockSummary {
         return to - from == 2 && to / 24 % 7 == 3 && to % 24 <= 4
       }
     }
-    guard !unsure.isEmpty else { return [] }
-    return ["The times in \(names(of: unsure)) skip an hour; if summer time began then, name the zone with --timezone."]
+    let advice = "if summer time began then, name the zone with --timezone."
+    return ClockWarning("The times in ", names(of: unsure), " skip an hour; " + advice)
   }
 
-  private func guessedDates() -> [String] {
+  private func guessedDates() -> ClockWarning? {
     let names = names(of: groups.filter(\.isDateGuessed))
-    return names.isEmpty ? [] : ["The times in \(names) have no date; the day that fits the other logs best is used."]
+    return ClockWarning("The times in ", names, " have no date; the day that fits the other logs best is used.")
   }
 
-  private func names(of groups: [StampGroup]) -> String {
-    let sources = Set(groups.map(\.source)).sorted().map { table.sources[$0].name }
-    guard sources.count > 5 else { return sources.list() }
-    return Array(sources.prefix(4)).list() + " and \(sources.count - 4) others"
+  private func names(of groups: [StampGroup]) -> [String] {
+    Set(groups.map(\.source)).sorted().map { table.sources[$0].name }
   }
 
-  private func skews() -> [String] {
-    table.sources.indices.flatMap { source -> [String] in
+  private func skews() -> [ClockWarning] {
+    table.sources.indices.flatMap { source -> [ClockWarning] in
       let segments = offsets[source].segments
       let name = table.sources[source].name
-      var warnings: [String] = []
+      var warnings: [ClockWarning] = []
       if segments.count == 1, let only = segments.first, let drift = only.drift, only.isSignificant {
-        warnings.append(Self.text(drift, of: name))
+        warnings.append(ClockWarning(Self.text(drift, of: name), topic: "clock of " + name))
       } else if segments.count == 1, let only = segments.first, only.isSignificant {
         let side = only.estimate > 0 ? "ahead of" : "behind"
-        warnings.append(
-          "The clock of \(name) is \(Self.text(only.estimate)) s \(side) the others; its times are corrected."
-        )
+        let text = "The clock of \(name) is \(Self.text(only.estimate)) s \(side) the others; its times are corrected."
+        warnings.append(ClockWarning(text, topic: "clock of " + name))
       }
       for index in segments.indices.dropFirst() {
         let (before, after) = (segments[index - 1], segments[index])
@@ -105,7 +102,7 @@ struct ClockSummary {
         let mark = table.marks[after.firstMark]
         let at = mark.ownTime.map { " at " + Instant(milliseconds: $0 - after.correction).rfc3339 } ?? ""
         let direction = change > 0 ? "forward" : "back"
-        warnings.append("The clock of \(name) was set \(direction) by \(Self.text(change)) s\(at).")
+        warnings.append(ClockWarning("The clock of \(name) was set \(direction) by \(Self.text(change)) s\(at)."))
       }
       return warnings
     }
