@@ -116,10 +116,10 @@ public struct ReportMaker: Sendable {
       sourceReports.add(sources)
       return result
     }
-    var report = Self.continued(parts)
-    report.list(sourceReports)
+    var merged = Self.continued(parts)
+    merged.list(sourceReports)
     return AnalysisResult(
-      report: report,
+      report: merged,
       events: chronology.events,
       sources: material.sources,
       complaints: material.complaints,

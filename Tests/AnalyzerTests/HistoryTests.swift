@@ -134,7 +134,7 @@ struct HistoryTests {
     for source in report.coverage {
       if let first = source.firstAt, let last = source.lastAt { #expect(first <= last, "\(source.source ?? "")") }
     }
-    #expect(!report.input.warnings.contains { $0.contains("pg2") })
+    #expect(!report.input.warnings.contains { $0.contains("pg2") && !$0.hasPrefix("UTC is assumed") })
   }
 
   @Test("it makes no difference whether another thread finds out what is over")

@@ -40,7 +40,7 @@ struct PartialLogTests {
       10:00:46.200 pg2 agent.heartbeat name=pg2 role=leader
       """
     ).log
-    let missing = try #require(log.coverage.first { $0.member == "pg1" })
+    let missing = try #require(log.missingLogs.first { $0.member == "pg1" })
     #expect(missing.source == nil)
     let change = try #require(missing.wouldChange)
     #expect(change.contains("whether pg1 stayed primary after"))
@@ -72,7 +72,7 @@ struct PartialLogTests {
       10:00:10.000 pg2 agent.heartbeat name=pg2 role=replica leader=$(reboot)
       """
     ).log
-    let commands = log.coverage.compactMap(\.wouldChange).map { $0.split(separator: ": ").last ?? "" }
+    let commands = log.missingLogs.compactMap(\.wouldChange).map { $0.split(separator: ": ").last ?? "" }
     #expect(!commands.isEmpty)
     #expect(commands.allSatisfy { !$0.contains("$(") })
   }
@@ -89,8 +89,7 @@ struct PartialLogTests {
     ).log
     #expect(log.cluster.members.map(\.name) == ["pg1", "pg2"])
     #expect(log.findings.filter { $0.code == .missingSource }.isEmpty)
-    #expect(log.coverage.allSatisfy { $0.source != nil })
-    #expect(log.coverage.isEmpty || log.coverage.contains { $0.wouldChange?.contains("without names") == true })
+    #expect(log.missingLogs.isEmpty)
   }
 
   // MARK: - Logs that begin or end inside an incident

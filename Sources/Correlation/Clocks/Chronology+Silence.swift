@@ -13,7 +13,7 @@ extension [SourceID] {
   ///
   /// The first and the last of all are added, since a log that is alone is named and judged differently.
   public init(_ some: some Sequence<SourceID>, of count: Int) {
-    self = Set(some).union(count > 0 ? [SourceID(0), SourceID(count - 1)] : []).sorted()
+    self = Set(some).union([SourceID(0), SourceID(count - 1)]).filter { (0..<count).contains($0.index) }.sorted()
   }
 }
 
