@@ -59,7 +59,7 @@ struct MergedPartsTests {
       compactsInBackground: false
     )
     for (index, file) in files.enumerated() {
-      var scanner = InputScanner(input: InputIdentity(index: index, path: file.path, name: String(file.path.prefix(3))))
+      var scanner = InputScanner(input: InputIdentity(path: file.path, index: index, name: String(file.path.prefix(3))))
       if let batch = scanner.feed(Array(file.text.utf8), into: &table) {
         analysis.consume(batch, sources: table.sources)
       }
