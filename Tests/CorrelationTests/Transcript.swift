@@ -51,8 +51,7 @@ struct Transcript {
     let chronology = Chronology(
       events: events,
       clocks: sources.map { _ in clock },
-      sightings: sightings.map { $0.sorted() },
-      warnings: []
+      sightings: sightings.map { $0.sorted() }
     )
     observations = Observations(chronology: chronology, sources: sources)
   }

@@ -47,12 +47,12 @@ struct OffsetEvidence {
       add([interval], of: table.marks[cause.later].source, lessThatOf: table.marks[cause.earlier].source)
     }
     for (input, range) in table.inputs.enumerated() where hasCollector[input] {
-      var found = [[OffsetInterval]](repeating: [], count: table.sources.count)
+      var found: [Int: [OffsetInterval]] = [:]
       for index in range {
         guard let interval = Self.collected(table.marks[index], index) else { continue }
-        found[table.marks[index].source].append(interval)
+        found[table.marks[index].source, default: []].append(interval)
       }
-      for source in found.indices { add(found[source], of: source, lessThatOf: collector(ofInput: input)) }
+      for (source, own) in found { add(own, of: source, lessThatOf: collector(ofInput: input)) }
     }
     for pair in intervals.keys.sorted() {
       pairsOfClock[pair.first, default: []].append(pair)
