@@ -72,6 +72,15 @@ extension Advice {
     return context.manager != .patroni && plan.contains(.rebuild) ? plan.union(.reinit) : plan
   }
 
+  /// Whether only the end of the pause may start the member's server.
+  ///
+  /// A paused Patroni starts a former primary as it is, which makes it a second primary.
+  func waitsForResume(_ member: MemberOutlook) -> Bool {
+    guard context.isPaused, context.manager == .patroni, !member.condition.isAlive else { return false }
+    let state = state(of: member)
+    return !state.isLeader && !state.isHealed && (state.isOldPrimary || state.codes.contains(.dualPrimary))
+  }
+
   func codes(about member: String) -> Set<FindingCode> {
     let unnamed = incident.oldPrimary ?? incident.lostMembers.first
     return incident.findings.codes(about: member, oldPrimary: incident.oldPrimary, unnamed: unnamed)

@@ -146,6 +146,19 @@ struct RemedyTests {
     )
   }
 
+  @Test(
+    "the end of the pause starts an old primary, as a restart would make it a second one",
+    arguments: [true, false]
+  )
+  func pausedOldPrimary(isAgentAlive: Bool) {
+    let sample = ClusterSample(condition: .down, isPaused: true, isAgentAlive: isAgentAlive)
+    let resume = "docker exec pg2 patronictl -c /etc/patroni.yml resume postgres-cluster --wait"
+    for advice in [sample.failover(.leaderLost, .clusterPaused), sample.failover(.leaderLost)] {
+      let commands = advice.filter { $0.urgency == .now }.flatMap(\.commands)
+      #expect(commands == (isAgentAlive ? [resume] : ["docker start pg1", resume]))
+    }
+  }
+
   @Test("a DCS that is back is not restored, failsafe mode is advised for the next time")
   func storeIsBack() {
     let advice = ClusterSample(condition: .streaming).remedies(

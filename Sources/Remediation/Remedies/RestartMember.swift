@@ -35,8 +35,10 @@ enum RestartMember: MemberRepair {
     guard isAdvised(for: member, in: advice) else { return nil }
     let state = advice.state(of: member)
     let isWhole = advice.context.manager != .patroni || member.condition.isStopped && !member.isAgentAlive
+    let waits = advice.waitsForResume(member)
+    guard isWhole || !waits else { return nil }
     // In a paused cluster, Patroni starts without its server.
-    let isLeftStopped = advice.context.isPaused && advice.context.manager == .patroni
+    let isLeftStopped = advice.context.isPaused && advice.context.manager == .patroni && !waits
     let restart = advice.commands.patronictl(
       "restart \(advice.commands.scope) \(advice.commands.name(member.name)) --force"
     )
@@ -49,7 +51,7 @@ enum RestartMember: MemberRepair {
       preconditions: preconditions(for: member, state: state, in: advice),
       verify: [
         "\(advice.commands.list) shows \(member.name) \(advice.commands.streaming)"
-          + (state.isLeader ? " or as leader" : "")
+          + (state.isLeader ? " or as leader" : waits ? " once the cluster is resumed" : "")
       ],
       answers: advice.found(.leaderLost, .memberStartFailed, .replicationBroken, .noPromotableMember)
         .filter { $0 != .noPromotableMember || state.isLeader }
@@ -68,6 +70,9 @@ enum RestartMember: MemberRepair {
       if let leader = leaderToWaitFor(member, in: advice) {
         return
           "Start \(member.name) only when \(leader) leads again: alone, it could be promoted without the last writes."
+      }
+      if advice.waitsForResume(member) {
+        return "Start Patroni on \(member.name) again, but not PostgreSQL: it rejoins when the cluster is resumed."
       }
       if advice.context.leader == member.name, advice.isOver {
         // Clients write again, so another member may have newer writes.

@@ -16,7 +16,9 @@ enum ResumeCluster: SingleRemedy {
     """
 
   static func remedy(in advice: Advice) -> Remedy? {
-    guard advice.has(.clusterPaused), advice.context.isPaused, let command = advice.commands.resume else { return nil }
+    let waiting = advice.concerned.first(where: advice.waitsForResume)?.name
+    guard advice.has(.clusterPaused) || waiting != nil, advice.context.isPaused, let command = advice.commands.resume
+    else { return nil }
     let agent = advice.context.manager.agent
     var conditions = ["check that the reason for the pause no longer applies"]
     if !advice.context.isLeaderHealthy, let old = advice.context.leader {
@@ -24,16 +26,22 @@ enum ResumeCluster: SingleRemedy {
         "start PostgreSQL on \(old) if it can be started, and wait until it is the leader: it has the newest writes"
       )
     }
+    if let waiting {
+      conditions.append(
+        "leave PostgreSQL on \(waiting) stopped: started during the pause, it would be a second primary"
+      )
+    }
+    let rejoin = waiting.map { " \($0) rejoins as a standby, which discards writes that exist only there." } ?? ""
     return Remedy(
       code: code,
       urgency: .now,
       summary: "Resume the cluster: while it is paused, \(agent) promotes no standby and starts no server.",
       commands: [command],
       risk: "\(agent) acts at once: without a leader, it promotes the best member that it can reach, and writes that "
-        + "exist only on an unreachable member are lost; a primary without the leader lock is demoted.",
+        + "exist only on an unreachable member are lost; a primary without the leader lock is demoted." + rejoin,
       preconditions: conditions,
       verify: ["\(advice.commands.list) shows a leader and no maintenance mode"],
-      answers: [.clusterPaused]
+      answers: advice.found(waiting == nil ? [.clusterPaused] : [.clusterPaused, .leaderLost])
     )
   }
 
