@@ -22,6 +22,11 @@ func remedies(in incident: IncidentOutlook, context: AdviceContext) -> [Remedy] 
   for definition in remedyDefinitions where context.manager == .patroni || !definition.kind.isForPatroni {
     advice.remedies += definition.remedies(in: advice)
   }
+  // A fenced pod starts again and may be rewound, so its data is copied before that.
+  if advice.concerned.contains(where: { $0.runtime.kind == .pod }) {
+    let copies = advice.remedies.filter { $0.code == .salvageDivergedWrites }
+    advice.remedies = copies + advice.remedies.filter { $0.code != .salvageDivergedWrites }
+  }
   for index in advice.remedies.indices {
     advice.remedies[index].commands = Placeholder.explained(advice.remedies[index].commands, by: context.manager)
   }

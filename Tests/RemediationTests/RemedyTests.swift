@@ -159,6 +159,14 @@ struct RemedyTests {
     }
   }
 
+  @Test("a pod is copied before it is fenced, as it starts again")
+  func fencedPod() {
+    let advice = ClusterSample(condition: .primary, runtime: { Runtime(kind: .pod, name: $0) }).failover(.dualPrimary)
+    #expect(Array(advice.codes.prefix(2)) == [.salvageDivergedWrites, .fenceOldPrimary])
+    #expect(advice.first(.fenceOldPrimary)?.risk?.contains("unchanged") == false)
+    #expect(advice.first(.salvageDivergedWrites)?.risk?.contains("is stopped") == false)
+  }
+
   @Test("a DCS that is back is not restored, failsafe mode is advised for the next time")
   func storeIsBack() {
     let advice = ClusterSample(condition: .streaming).remedies(

@@ -43,14 +43,20 @@ enum FenceOldPrimary: MemberRepair {
       let process = "\"$(sudo head -n 1 \(member.dataDirectoryWord)/postmaster.pid)\""
       commands.append(member.runtime.runningHere("sudo kill -INT \(process)"))
     }
+    let isPod = member.runtime.kind == .pod
+    let data =
+      isPod
+      ? "The pod starts again, and a rewind may then overwrite the writes that exist only there."
+      : "Its data stays unchanged."
     return Remedy(
       code: code,
       urgency: .now,
       summary: "Stop \(member.name): it \(advice.has(.dualPrimary) ? "still runs" : "may still run") as primary beside "
         + "\(advice.leaderName), and writes to it are lost to the cluster.",
       commands: commands,
-      risk: "Ends all sessions on \(member.name). Its data stays unchanged.",
-      preconditions: ["compare the writes on both: \(advice.leaderName) has to be the one that stays primary"],
+      risk: "Ends all sessions on \(member.name). \(data)",
+      preconditions: ["compare the writes on both: \(advice.leaderName) has to be the one that stays primary"]
+        + (isPod ? ["copy \(member.name)'s data directory aside"] : []),
       verify: [
         "\(advice.commands.list) shows one leader",
         "clients of \(member.name) are now connected to \(advice.leaderName)",

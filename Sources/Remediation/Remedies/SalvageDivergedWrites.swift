@@ -50,16 +50,22 @@ enum SalvageDivergedWrites: MemberRepair {
   static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
     // These steps may overwrite the data; a start may, as Patroni can rewind the member then.
     let overwriting = RepairPlan.destructive.union([.fence, .restore, .restart])
+    let isPod = member.runtime.kind == .pod
+    let meanwhile =
+      isPod
+      ? "A pod cannot be stopped: if PostgreSQL runs there, the copy may be inconsistent and lacks later writes."
+      : "\(member.name) is stopped while it is made."
     return Remedy(
       code: code,
       urgency: advice.plan(for: member).isDisjoint(with: overwriting) ? .soon : .now,
       summary: "Copy \(member.name)'s data directory aside before you start, rewind or rebuild it: confirmed writes "
         + "that never reached \(advice.leaderName) may exist only there.",
       commands: stop(member, advice) + [copy(member, as: "diverged")] + readBack(member) + start(member, advice),
-      risk: "None for the data. The copy needs as much space as the data directory, and \(member.name) is stopped "
-        + "while it is made.",
+      risk:
+        "None for the data. The copy needs as much space as the data directory\(isPod ? "." : ", and") \(meanwhile)",
       preconditions: [
-        "check that there is enough space for the copy, and that PostgreSQL on \(member.name) is stopped"
+        "check that there is enough space for the copy, and that "
+          + (isPod ? "no client writes to \(member.name)" : "PostgreSQL on \(member.name) is stopped")
       ],
       verify: [
         "pg_waldump lists the commits after the fork",
