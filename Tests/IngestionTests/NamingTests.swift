@@ -3,6 +3,15 @@ import Testing
 @testable import Reading
 
 @Suite struct NamingTests {
+  @Test("a source that is named after its container keeps the name of its pod")
+  func podOfSource() {
+    var table = SourceTable()
+    let input = InputIdentity(path: "pods/prod_pg1-0_0a1b/pg1/0.log", index: 0, name: "pg1")
+    _ = table.addSource(of: input, framing: .cri)
+    _ = table.addSource(of: input, framing: .kubectl, named: PodName.source(pod: "pg2-0", container: "pg2"))
+    #expect(table.sources.map(\.name) == ["pg1", "pg2"] && table.sources.map(\.pod) == ["pg1-0", "pg2-0"])
+  }
+
   @Test(arguments: [
     ("pg1.log", "pg1", "pg"),
     ("haproxy.log", "haproxy", "haproxy"),

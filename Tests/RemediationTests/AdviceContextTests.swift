@@ -243,6 +243,15 @@ struct AdviceContextTests {
     }
   }
 
+  @Test("a pod is reached by its whole name")
+  func wholePodName() {
+    var log = WrittenLog(framing: .kubectl)
+    log.pods = ["pg1": "pg1-0"]
+    log.beat(leader: "pg1")
+    let runtime = AdviceContext(observations: log.observations).member("pg1").runtime
+    #expect(runtime.running("date") == "kubectl exec pg1-0 -- date")
+  }
+
   @Test("a container that compose numbered is reached by its service")
   func numberedContainer() {
     var log = WrittenLog(framing: .compose)

@@ -7,6 +7,8 @@ struct WrittenLog {
   private var events: [TimedEvent] = []
   private var second: Int64 = 0
   private let framing: Framing
+  /// The pods of sources that are yet to be added.
+  var pods: [String: String] = [:]
 
   init(framing: Framing = .compose) {
     self.framing = framing
@@ -61,7 +63,9 @@ struct WrittenLog {
 
   private mutating func sourceIndex(_ name: String) -> Int {
     if let index = sources.firstIndex(where: { $0.name == name }) { return index }
-    sources.append(Source(name: name, path: "log", input: 0, framing: framing, isNamedByPrefix: framing != .plain))
+    sources.append(
+      Source(name: name, path: "log", input: 0, framing: framing, isNamedByPrefix: framing != .plain, pod: pods[name])
+    )
     return sources.count - 1
   }
 

@@ -39,7 +39,7 @@ struct LogAccess {
   /// The name of the member's container or pod if it differs from the member's.
   private func placeName(_ name: String) -> String {
     let source = observations.directory.source(of: name).flatMap { observations.sources[$0] }
-    let printed = source.flatMap { $0.isNamedByPrefix ? $0.name : nil } ?? name
+    let printed = source.flatMap { $0.pod ?? ($0.isNamedByPrefix ? $0.name : nil) } ?? name
     return Self.isPlainWord(printed) ? printed : "NAME"
   }
 

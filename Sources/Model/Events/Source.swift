@@ -18,13 +18,16 @@ public struct Source: Hashable, Sendable {
   public var framing: Framing
   /// Whether the name was taken from a prefix, so that other sources share the input and its arrival order.
   public var isNamedByPrefix: Bool
+  /// The whole name of its pod (`pg1-0`), if the prefix or the path shows it.
+  public var pod: String?
 
-  public init(name: String, path: String, input: Int, framing: Framing, isNamedByPrefix: Bool) {
+  public init(name: String, path: String, input: Int, framing: Framing, isNamedByPrefix: Bool, pod: String? = nil) {
     self.name = name
     self.path = path
     self.input = input
     self.framing = framing
     self.isNamedByPrefix = isNamedByPrefix
+    self.pod = pod
   }
 }
 

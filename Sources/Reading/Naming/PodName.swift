@@ -7,9 +7,9 @@ enum PodName {
   ]
 
   /// `pg2` for pod `pg2-0` with container `pg2`; the pod's name where the container's is the same in every pod.
-  static func source(pod: String, container: String) -> String {
-    guard pod.hasPrefix(container + "-"), !genericContainers.contains(container.lowercased()) else { return pod }
-    return isReplicaSuffix(pod.dropFirst(container.count + 1)) ? container : pod
+  static func source(pod: String, container: String) -> SourceName {
+    let isOwn = pod.hasPrefix(container + "-") && !genericContainers.contains(container.lowercased())
+    return SourceName(name: isOwn && isReplicaSuffix(pod.dropFirst(container.count + 1)) ? container : pod, pod: pod)
   }
 
   /// An ordinal, or the hash or hashes that a controller appends.

@@ -3,12 +3,13 @@ struct SourceName: Hashable {
   var name: String
   /// The program that the file's name suggests.
   var program: String?
+  var pod: String?
 }
 
 extension SourceName {
   /// Uses the stem, or with `isFolderTelling` the folder if the stem is only a program: `pg1/patroni.log`.
   init(file: LogFileName, isFolderTelling: Bool) {
-    if let known = Self.container(of: file).map({ SourceName(name: $0) }) ?? Self.node(in: file.stem) {
+    if let known = Self.container(of: file) ?? Self.node(in: file.stem) {
       self = known
       return
     }
@@ -65,11 +66,11 @@ extension SourceName {
     return SourceName(name: String(name), program: isLast ? last : first)
   }
 
-  private static func container(of file: LogFileName) -> String? {
+  private static func container(of file: LogFileName) -> SourceName? {
     if let (pod, container) = file.podAndContainer { return PodName.source(pod: pod, container: container) }
     // Docker's `<id>-json.log` and the kubelet's `<pod>_<namespace>_<container>-<id>.log`.
     let parts = file.stem.split(separator: "-")
-    if parts.count == 2, parts[1] == "json", isContainerID(parts[0]) { return String(parts[0].prefix(12)) }
+    if parts.count == 2, parts[1] == "json", isContainerID(parts[0]) { return Self(name: String(parts[0].prefix(12))) }
     let names = file.stem.split(separator: "_")
     guard names.count == 3, let id = parts.last, isContainerID(id) else { return nil }
     return PodName.source(pod: String(names[0]), container: String(names[2].dropLast(id.count + 1)))

@@ -37,7 +37,10 @@ public struct SourceTable: Sendable {
   /// Without `prefix`, the source is named after the input.
   mutating func addSource(of input: InputIdentity, framing: Framing, named prefix: SourceName? = nil) -> LineOrigin {
     let (name, isNamed) = (prefix?.name ?? input.name, prefix != nil)
-    sources.append(Source(name: name, path: input.path, input: input.index, framing: framing, isNamedByPrefix: isNamed))
+    let pod = (prefix ?? SourceName(file: LogFileName(path: input.path), isFolderTelling: false)).pod
+    sources.append(
+      Source(name: name, path: input.path, input: input.index, framing: framing, isNamedByPrefix: isNamed, pod: pod)
+    )
     return LineOrigin(source: SourceID(sources.count - 1), program: program(isNamed ? prefix?.program : input.program))
   }
 
@@ -74,10 +77,10 @@ public struct SourceTable: Sendable {
     case .pod:
       // `pod/container`, `pod container` or only `pod`
       let parts = printed.split(maxSplits: 1) { $0 == "/" || $0 == " " }.map(String.init)
-      let name = PodName.source(pod: parts.first ?? printed, container: parts.last ?? printed)
+      let source = PodName.source(pod: parts.first ?? printed, container: parts.last ?? printed)
       // Two pods of one deployment must not become one source's name.
-      let isTaken = sources.contains { $0.isNamedByPrefix && $0.name == name }
-      return SourceName(name: isTaken ? parts.first ?? printed : name)
+      let isTaken = sources.contains { $0.isNamedByPrefix && $0.name == source.name }
+      return isTaken ? SourceName(name: source.pod ?? printed, pod: source.pod) : source
     }
   }
 }

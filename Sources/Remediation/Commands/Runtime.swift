@@ -14,9 +14,11 @@ struct Runtime: Hashable, Sendable {
 
   var kind: Kind
   var name: String
+  /// The name of the pod, of which `name` may be only the beginning.
+  var pod: String?
 
   /// The name as a word of a command.
-  var word: String { ShellWord.word(name, or: kind.rawValue) }
+  var word: String { ShellWord.word(kind == .pod ? pod ?? name : name, or: kind.rawValue) }
 
   /// A command that is run at the member.
   func running(_ command: String) -> String {

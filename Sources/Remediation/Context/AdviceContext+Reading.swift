@@ -138,6 +138,8 @@ extension Observations {
     sources.indices.contains(source.index) ? sources[source.index].name : ""
   }
 
+  func pod(of source: SourceID) -> String? { sources.indices.contains(source.index) ? sources[source.index].pod : nil }
+
   func framing(of source: SourceID) -> Framing {
     sources.indices.contains(source.index) ? sources[source.index].framing : .plain
   }

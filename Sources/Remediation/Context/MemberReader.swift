@@ -34,7 +34,8 @@ struct MemberReader {
       source: source.map(observations.name) ?? member,
       framing: similar.map(observations.framing) ?? .plain,
       member: member,
-      typed: typed
+      typed: typed,
+      pod: source.flatMap(observations.pod)
     )
   }
 

@@ -52,7 +52,7 @@ struct TypedCommands {
 
 extension Runtime {
   /// Derives the runtime from the format of the log.
-  init(source: String, framing: Framing, member: String, typed: Runtime.Kind? = nil) {
+  init(source: String, framing: Framing, member: String, typed: Runtime.Kind? = nil, pod: String? = nil) {
     let service = Self.service(source)
     switch framing {
     // Docker and Kubernetes write the same times, and only the file's name stands for the container.
@@ -60,9 +60,9 @@ extension Runtime {
     case .compose, .composeTimestamps, .dockerTimestamps, .dockerJSON:
       let isService = typed == .composeService || source != member && service != source
       self.init(kind: isService ? .composeService : .container, name: isService ? service : source)
-    case .kubectl, .stern, .cri: self.init(kind: .pod, name: source)
+    case .kubectl, .stern, .cri: self.init(kind: .pod, name: source, pod: pod)
     case .plain, .journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424, .svlogd:
-      self.init(kind: typed ?? .host, name: member)
+      self.init(kind: typed ?? .host, name: member, pod: pod)
     }
   }
 
@@ -75,7 +75,13 @@ extension Runtime {
       let container = observations.name(of: source)
       return container != member && Self.service(container) != container
     }
-    self.init(source: name, framing: observations.framing(of: source), member: isNumbered ? "" : name, typed: typed)
+    self.init(
+      source: name,
+      framing: observations.framing(of: source),
+      member: isNumbered ? "" : name,
+      typed: typed,
+      pod: observations.pod(of: source)
+    )
   }
 
   /// The service of a container that compose numbered: `pg1` for `pg1-1` and `pg1_1`.
