@@ -167,6 +167,16 @@ struct RemedyTests {
     #expect(advice.first(.salvageDivergedWrites)?.risk?.contains("is stopped") == false)
   }
 
+  @Test("repmgr's old primary in a container is started only if the container lets it rejoin")
+  func repmgrContainer() {
+    var context = ClusterSample(condition: .down, isAgentAlive: false).context
+    context.manager = .repmgr
+    var incident = IncidentOutlook(kind: .failover, status: .degraded, findings: [], lostMembers: ["pg1"])
+    (incident.oldPrimary, incident.newPrimary) = ("pg1", "pg2")
+    let conditions = remedies(in: incident, context: context).first(.restartMember)?.preconditions ?? []
+    #expect(conditions.contains { $0.contains("container runs repmgr node rejoin") })
+  }
+
   @Test("a DCS that is back is not restored, failsafe mode is advised for the next time")
   func storeIsBack() {
     let advice = ClusterSample(condition: .streaming).remedies(

@@ -113,7 +113,10 @@ enum RestartMember: MemberRepair {
     }
     if state.isOldPrimary, advice.context.manager == .repmgr {
       conditions.append(
-        "stop PostgreSQL on \(member.name) if it has started with its host: it is a second primary then"
+        member.runtime.kind == .host
+          ? "stop PostgreSQL on \(member.name) if it has started with its host: it is a second primary then"
+          : "check that the container runs repmgr node rejoin or standby clone before it starts PostgreSQL: otherwise "
+            + "\(member.name) starts as a second primary"
       )
     }
     if state.isLeader, member.condition.isStopped, advice.context.members.count > 1 {
