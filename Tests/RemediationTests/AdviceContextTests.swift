@@ -252,6 +252,20 @@ struct AdviceContextTests {
     #expect(runtime.running("date") == "kubectl exec pg1-0 -- date")
   }
 
+  @Test("the end of a timeline is no fork for a member that led or followed after it", arguments: [true, false])
+  func earlierFork(leads: Bool) {
+    var log = failover()
+    log.add("pg3", .agent, .agentHeartbeat, [.name: "pg3", .role: "replica", .leader: "pg2"])
+    log.add("pg3", .server, .timelineEnded, [.timeline: "1", .lsn: "0/3000000"])
+    if leads {
+      log.add("pg3", .agent, .leaderAcquired, [.name: "pg3"])
+    } else {
+      log.add("pg3", .server, .replicationStreaming, [.timeline: "2"])
+    }
+    log.add("pg3", .server, .timelineSelected, [.timeline: "3"])
+    #expect(AdviceContext(observations: log.observations).member("pg3").fork == nil)
+  }
+
   @Test("a container that compose numbered is reached by its service")
   func numberedContainer() {
     var log = WrittenLog(framing: .compose)

@@ -120,6 +120,11 @@ struct MemberReader {
   private var fork: ForkPoint? {
     let line = occurrences.of(.timelineEnded, member: member).last { $0.fields.lsn(.lsn) != nil }
     guard let line, let lsn = line.fields.lsn(.lsn), let timeline = line.fields.integer(.timeline) else { return nil }
+    // If the member went on to lead or to follow a newer timeline, the line is about an earlier failover.
+    let streams = occurrences.of(.replicationStreaming, member: member).filter { $0.index > line.index }
+    guard !streams.contains(where: { $0.fields.integer(.timeline) ?? 0 > timeline }),
+      !observations.leadership.terms.contains(where: { $0.member == member && $0.from > line.at })
+    else { return nil }
     // Promoted there, it wrote on a timeline of its own.
     let selected = occurrences.of(.timelineSelected, member: member).first { $0.index > line.index }
     return ForkPoint(timeline: selected?.fields.integer(.timeline) ?? timeline, lsn: lsn)
