@@ -177,6 +177,14 @@ struct RemedyTests {
     #expect(conditions.contains { $0.contains("container runs repmgr node rejoin") })
   }
 
+  @Test("after a second primary is fenced, commands run on the leader, which needs no start")
+  func afterFence() throws {
+    let sample = ClusterSample(condition: .primary, isLeaderHealthy: false, isPaused: true)
+    let resume = try #require(sample.failover(.dualPrimary, .clusterPaused).first(.resumeCluster))
+    #expect(resume.commands.first?.hasPrefix("docker exec pg2 ") == true)
+    #expect(!resume.preconditions.contains { $0.hasPrefix("start PostgreSQL") })
+  }
+
   @Test("a DCS that is back is not restored, failsafe mode is advised for the next time")
   func storeIsBack() {
     let advice = ClusterSample(condition: .streaming).remedies(

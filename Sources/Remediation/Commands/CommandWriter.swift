@@ -43,8 +43,9 @@ struct CommandWriter {
 
   private var host: MemberOutlook? {
     if context.isLeaderHealthy, let leader { return leader }
-    return context.members.first { $0.isAgentAlive && !$0.condition.isStopped }
-      ?? context.members.first { !$0.condition.isStopped }
-      ?? context.members.first
+    // A second primary is fenced by the first step.
+    let running = context.members.filter { !$0.condition.isStopped }
+    let staying = running.filter { $0.condition != .primary }
+    return staying.first(where: \.isAgentAlive) ?? staying.first ?? running.first ?? context.members.first
   }
 }

@@ -21,7 +21,10 @@ enum ResumeCluster: SingleRemedy {
     else { return nil }
     let agent = advice.context.manager.agent
     var conditions = ["check that the reason for the pause no longer applies"]
-    if !advice.context.isLeaderHealthy, let old = advice.context.leader {
+    // Beside a second primary, not even a running leader counts as healthy.
+    let isRivalled =
+      advice.commands.leader?.condition == .leader && advice.context.members.contains { $0.condition == .primary }
+    if !advice.context.isLeaderHealthy, !isRivalled, let old = advice.context.leader {
       conditions.append(
         "start PostgreSQL on \(old) if it can be started, and wait until it is the leader: it has the newest writes"
       )
