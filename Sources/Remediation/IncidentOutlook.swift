@@ -32,6 +32,8 @@ struct IncidentOutlook: Hashable, Sendable {
   var vetoed: String?
   /// Whether connections were refused only for the limit of a role or a database.
   var hasOwnLimit: Bool = false
+  /// The first host name that did not resolve.
+  var unresolvedHost: String?
 }
 
 extension IncidentOutlook {
@@ -55,7 +57,8 @@ extension IncidentOutlook {
       refusal: facts.refusal?.reason,
       recreator: facts.recreation?.member,
       vetoed: facts.of(.promotionFailed, .serverReady).last.flatMap { $0.reason == "pre_promote" ? $0.member : nil },
-      hasOwnLimit: !refused.isEmpty && refused.allSatisfy { $0.text.contains("too many connections for ") }
+      hasOwnLimit: !refused.isEmpty && refused.allSatisfy { $0.text.contains("too many connections for ") },
+      unresolvedHost: Self.unresolvedHost(facts)
     )
   }
 
@@ -66,6 +69,12 @@ extension IncidentOutlook {
       exit.member.flatMap { member in exit.fields.integer(.code).map { (member, $0) } }
     }
     return Dictionary(exits) { $1 }
+  }
+
+  private static func unresolvedHost(_ facts: IncidentFacts) -> String? {
+    let failures = facts.of(.replicationConnectFailed, .candidatePeerUnreachable, .poolerServerClosed, .proxyServerDown)
+    let lines = facts.of(.faultNameUnresolved) + failures.filter { $0.reason == "dns" }
+    return lines.sorted { $0.index < $1.index }.lazy.compactMap { $0[.host] ?? $0[.member] }.first
   }
 
   private static func startErrors(_ facts: IncidentFacts) -> [String: String] {

@@ -185,6 +185,15 @@ struct RemedyTests {
     #expect(!resume.preconditions.contains { $0.hasPrefix("start PostgreSQL") })
   }
 
+  @Test("the name that did not resolve is looked up, not that of the old primary")
+  func unresolvedHost() {
+    let sample = ClusterSample()
+    var incident = IncidentOutlook(kind: .dcsOutage, status: .ongoing, findings: [sample.finding(.dnsFailure)])
+    (incident.oldPrimary, incident.unresolvedHost) = ("pg1", "etcd1")
+    let commands = remedies(in: incident, context: sample.context).first(.fixDNS)?.commands
+    #expect(commands?.first == "docker exec pg1 sh -c 'date; getent hosts etcd1; date'")
+  }
+
   @Test("a DCS that is back is not restored, failsafe mode is advised for the next time")
   func storeIsBack() {
     let advice = ClusterSample(condition: .streaming).remedies(

@@ -14,20 +14,20 @@ enum FixDNS: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     guard let finding = advice.finding(.dnsFailure) else { return nil }
-    let name = advice.commands.name(advice.incident.oldPrimary ?? finding.member, or: "HOST_NAME")
+    let name = advice.commands.name(advice.incident.unresolvedHost, or: "HOST_NAME")
     let asking = finding.member.map { advice.context.member($0) }
     let lookUp = "date; getent hosts \(name); date"
     return Remedy(
       code: code,
       urgency: advice.isOver ? .later : .soon,
-      summary: "Make the members' names resolve even while they are down: use fixed addresses or entries in "
+      summary: "Make names resolve even while their hosts are down: use fixed addresses or entries in "
         + "/etc/hosts. The name of a stopped container does not resolve.",
       commands: [
         asking.map { $0.runtime.runningScript(lookUp) } ?? lookUp,
         "# /etc/hosts of each member, or extra_hosts in compose.yaml:", "IP_ADDRESS \(name)",
       ],
       risk: "A fixed entry is wrong as soon as the address changes.",
-      verify: ["the name of a stopped member resolves, or fails within two seconds"],
+      verify: ["the name of a stopped host resolves, or fails within two seconds"],
       answers: [.dnsFailure]
     )
   }
