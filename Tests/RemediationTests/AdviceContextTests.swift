@@ -266,6 +266,18 @@ struct AdviceContextTests {
     #expect(AdviceContext(observations: log.observations).member("pg3").fork == nil)
   }
 
+  @Test("a timeline from before the leader took over is not its own")
+  func earlierTimeline() {
+    var log = WrittenLog()
+    log.beat(leader: "pg1", replica: "pg2")
+    log.add("pg2", .server, .replicationStreaming, [.timeline: "1"])
+    log.add("pg2", .agent, .leaderAcquired, [.name: "pg2"])
+    log.beat(leader: "pg2")
+    #expect(AdviceContext(observations: log.observations).leaderTimeline == nil)
+    log.add("pg1", .server, .timelineDiverged, [.reason: "forked_before", .timeline: "2"])
+    #expect(AdviceContext(observations: log.observations).leaderTimeline == 2)
+  }
+
   @Test("a container that compose numbered is reached by its service")
   func numberedContainer() {
     var log = WrittenLog(framing: .compose)

@@ -17,7 +17,7 @@ extension AdviceContext {
     let health = LeaderHealth(observations: observations, members: members)
     isLeaderHealthy = health.isShown
     isLeaderReported = health.isReported
-    leaderTimeline = leader.flatMap { Self.timeline(of: $0, in: occurrences) }
+    leaderTimeline = leader.flatMap { Self.timeline(of: $0, in: observations) }
     isPaused = Self.isPaused(occurrences)
     hasFailsafe = occurrences.contains(.dcsFailsafe) || occurrences.of(.leaderKept).contains { $0.reason == "failsafe" }
     isSynchronous = Self.isSynchronous(occurrences)
@@ -49,12 +49,22 @@ extension AdviceContext {
     return Runtime(source: name, framing: isContainer ? .compose : framing, member: name)
   }
 
-  private static func timeline(of leader: String, in occurrences: Occurrences) -> Int? {
-    let own = occurrences.of(.timelineSelected, .clusterMemberListed, member: leader)
+  /// The leader's timeline, by lines that were written since it took over.
+  private static func timeline(of leader: String, in observations: Observations) -> Int? {
+    let (occurrences, terms) = (observations.occurrences, observations.leadership.terms)
+    let before = terms.lastIndex { $0.member != leader }
+    let term = before.map { Window(from: terms[$0 + 1].from, to: nil) }
+    // The server may be promoted before a line shows that the member leads.
+    let promotion = before.map { Window(from: terms[$0].from, to: nil) }
+    let own =
+      occurrences.of(.timelineSelected, member: leader, in: promotion)
+      + occurrences.of(.clusterMemberListed, member: leader, in: term)
+    let reported = own.filter { $0.fields.integer(.timeline) != nil }.max { $0.index < $1.index }
     // The highest timeline is the leader's, as a diverged member streams on its old one for a moment.
-    let reported = own.last { $0.fields.integer(.timeline) != nil }?.fields.integer(.timeline)
-    return reported
-      ?? occurrences.of(.replicationStreaming, .timelineOfLeader).compactMap { $0.fields.integer(.timeline) }.max()
+    let seen =
+      occurrences.of(.replicationStreaming, .timelineOfLeader, in: term)
+      + occurrences.of(.timelineDiverged, in: term).filter { $0.reason == "forked_before" }
+    return reported?.fields.integer(.timeline) ?? seen.compactMap { $0.fields.integer(.timeline) }.max()
   }
 
   private static func isRewindEnabled(_ occurrences: Occurrences) -> Bool {
