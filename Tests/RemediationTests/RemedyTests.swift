@@ -194,6 +194,16 @@ struct RemedyTests {
     #expect(commands?.first == "docker exec pg1 sh -c 'date; getent hosts etcd1; date'")
   }
 
+  @Test("a full disk is read as root on a host, and beside a container that has exited")
+  func fullDisk() {
+    func command(_ sample: ClusterSample) -> String {
+      sample.failover(.diskFull).first(.freeDiskSpace)?.commands.first ?? ""
+    }
+    #expect(command(ClusterSample(runtime: { Runtime(kind: .host, name: $0) })).hasPrefix("sudo df "))
+    #expect(command(ClusterSample(condition: .down, isAgentAlive: false)).hasPrefix("docker run "))
+    #expect(command(ClusterSample(condition: .down)).hasPrefix("docker exec pg1 df "))
+  }
+
   @Test("a DCS that is back is not restored, failsafe mode is advised for the next time")
   func storeIsBack() {
     let advice = ClusterSample(condition: .streaming).remedies(

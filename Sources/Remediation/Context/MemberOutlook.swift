@@ -21,6 +21,12 @@ struct MemberOutlook: Hashable, Sendable {
 
   /// The data directory as a word of a command.
   var dataDirectoryWord: String { ShellWord.word(dataDirectory, or: "DATA_DIRECTORY") }
+
+  /// Runs a program that reads the data directory, which needs root on a host, and a new container for a stopped one.
+  func readingData(_ program: String, _ arguments: String) -> String {
+    runtime.kind == .host || condition.isStopped && !isAgentAlive
+      ? runtime.runningBeside(program, arguments) : runtime.runningHere("\(program) \(arguments)")
+  }
 }
 
 extension MemberOutlook {

@@ -40,7 +40,7 @@ enum CheckCloneSource: SingleRemedy {
       commands: advice.commands.leader.map { source in
         [
           advice.commands.psql("SHOW max_wal_senders", on: source), advice.commands.psql(query, on: source),
-          source.runtime.runningHere("df -h \(source.dataDirectoryWord)"),
+          source.readingData("df", "-h \(source.dataDirectoryWord)"),
         ]
       } ?? [],
       verify: ["\(advice.commands.list) shows the member creating replica, then streaming"],

@@ -40,8 +40,8 @@ enum FreeDiskSpace: SingleRemedy {
       + "pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END, restart_lsn)) AS keeps FROM pg_replication_slots "
       + "ORDER BY restart_lsn"
     return [
-      member.runtime.runningHere("df -h \(directory) \(directory)/pg_wal"),
-      member.runtime.runningHere("du -xsh \(directory)/pg_wal \(directory)/base \(directory)/log"),
+      member.readingData("df", "-h \(directory) \(directory)/pg_wal"),
+      member.readingData("du", "-xsh \(directory)/pg_wal \(directory)/base \(directory)/log"),
     ] + (member.condition.isStopped ? [] : [advice.commands.psql(slots, on: member)])
   }
 }

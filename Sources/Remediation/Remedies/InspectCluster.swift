@@ -25,7 +25,7 @@ enum InspectCluster: SingleRemedy {
         summary:
           "\(member.name) serves a newly created cluster. Unless that is intended, stop the clients, and find the "
           + "volume with the old data or restore a backup.",
-        commands: [advice.commands.list, member.runtime.runningHere("df -h \(member.dataDirectoryWord)")],
+        commands: [advice.commands.list, member.readingData("df", "-h \(member.dataDirectoryWord)")],
         verify: ["the application's tables are there"],
         answers: advice.found(.writesAtRisk)
       )
@@ -89,7 +89,7 @@ enum InspectCluster: SingleRemedy {
       let summary = "Raise the limit of processes on \(name) (nproc, TasksMax or pids.max), or end idle sessions."
       return (summary, shell("ps -u postgres -o pid,etime,args"))
     case .diskSpace:
-      let command = shell("df -h \(leader.dataDirectoryWord)")
+      let command = leader.readingData("df", "-h \(leader.dataDirectoryWord)")
       return ("Free space on \(name), but never delete files from pg_wal yourself.", command)
     case .connections:
       let query = "SELECT usename, client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1, 2, 3 ORDER BY 4 DESC"

@@ -22,7 +22,7 @@ enum RewindMember: DataReplacement {
       summary: "As an alternative to rebuilding \(member.name), let Patroni run pg_rewind on it if data checksums or "
         + "wal_log_hints are enabled.",
       commands: [
-        member.runtime.runningHere("PG_BIN/pg_controldata \(member.dataDirectoryWord)"),
+        member.readingData("PG_BIN/pg_controldata", member.dataDirectoryWord),
         advice.commands.editConfig("-s postgresql.use_pg_rewind=true"),
         member.runtime.restarting(),
       ],
