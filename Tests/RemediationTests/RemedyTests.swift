@@ -204,6 +204,12 @@ struct RemedyTests {
     #expect(command(ClusterSample(condition: .down)).hasPrefix("docker exec pg1 df "))
   }
 
+  @Test("a fetched log does not overwrite the one that was analysed")
+  func fetchedLog() {
+    let command = ClusterSample().failover(.truncatedLog).first(.collectMoreLogs)?.commands.first
+    #expect(command == "mkdir -p more-logs && docker logs --timestamps pg1 > more-logs/pg1.log 2>&1")
+  }
+
   @Test("a DCS that is back is not restored, failsafe mode is advised for the next time")
   func storeIsBack() {
     let advice = ClusterSample(condition: .streaming).remedies(

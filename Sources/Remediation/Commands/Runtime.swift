@@ -102,10 +102,17 @@ struct Runtime: Hashable, Sendable {
     kind == .host ? "" : " Loading the new configuration restarts the container, which ends all sessions through it."
   }
 
+  /// Where logs are fetched to, as the analysed ones may have the same names.
+  static let logFolder = "more-logs"
+
   /// Fetches the member's log with a time on each line.
   func log(of unit: String) -> String {
     let file = ShellWord.word(name.contains("/") ? nil : Unnamed.name(name).map { $0 + ".log" }, or: "MEMBER.log")
-    return switch kind {
+    return "mkdir -p \(Self.logFolder) && " + log(of: unit, into: "\(Self.logFolder)/\(file)")
+  }
+
+  private func log(of unit: String, into file: String) -> String {
+    switch kind {
     case .host:
       "journalctl --unit \(unit) --output short-iso-precise --since SINCE --until UNTIL > \(file)  # on \(word)"
     case .container: "docker logs --timestamps \(word) > \(file) 2>&1"

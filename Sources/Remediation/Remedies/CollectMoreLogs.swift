@@ -23,7 +23,7 @@ enum CollectMoreLogs: SingleRemedy {
       urgency: advice.isOver ? .later : .soon,
       summary: summary(for: answered, in: advice),
       commands: members(in: advice).map(advice.commands.log) + [advice.commands.history].compactMap { $0 },
-      verify: ["failscope analyze with all files shows the missing part"],
+      verify: ["failscope analyze with the files in \(Runtime.logFolder) and the other logs shows the missing part"],
       answers: answered
     )
   }
