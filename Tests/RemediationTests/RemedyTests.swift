@@ -210,6 +210,12 @@ struct RemedyTests {
     #expect(command == "mkdir -p more-logs && docker logs --timestamps pg1 > more-logs/pg1.log 2>&1")
   }
 
+  @Test("a server that does not start is restarted although no restart is pending")
+  func wrongSetting() {
+    let advice = ClusterSample(condition: .startFailed, startFailure: .environment).failover(.memberStartFailed)
+    #expect(advice.first(.fixConfiguration)?.commands.last?.hasSuffix("restart postgres-cluster pg1 --force") == true)
+  }
+
   @Test("a DCS that is back is not restored, failsafe mode is advised for the next time")
   func storeIsBack() {
     let advice = ClusterSample(condition: .streaming).remedies(

@@ -64,14 +64,14 @@ enum FixConfiguration: RemedyDefinition {
   /// A setting prevents a server from starting, or pauses its replay.
   private static func settings(of member: MemberOutlook, in advice: Advice) -> Remedy {
     let commands = advice.commands
+    // A server that does not start has no pending restart.
+    let options = member.condition == .startFailed ? "--force" : "--pending --force"
+    let restart = commands.patronictl("restart \(commands.scope) \(commands.name(member.name)) \(options)")
     return Remedy(
       code: code,
       urgency: .now,
       summary: "Correct the setting that PostgreSQL on \(member.name) reports: the data is not the problem.",
-      commands: [
-        commands.showConfiguration,
-        commands.patronictl("restart \(commands.scope) \(commands.name(member.name)) --pending --force"),
-      ],
+      commands: [commands.showConfiguration] + (advice.waitsForResume(member) ? [] : [restart]),
       preconditions: [
         "change the value where it is set: patronictl edit-config for the cluster, else \(member.name)'s own Patroni "
           + "file"
