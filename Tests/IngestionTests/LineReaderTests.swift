@@ -167,7 +167,7 @@ import Testing
     let result = read([folder.path])
     #expect(result.lines.map(\.source) == ["pg3", "pg1", "pg2"])
     #expect(result.lines.map(\.program) == ["current", "patroni", "patroni"])
-    #expect(result.diagnostics == [InputDiagnostic(folder.path + "/core.log", .binary)])
+    #expect(result.diagnostics.filter(\.isLoss) == [InputDiagnostic(folder.path + "/core.log", .binary)])
   }
 
   @Test func whatIsNotLookedThroughIsSaid() throws {

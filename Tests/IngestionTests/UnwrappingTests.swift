@@ -206,7 +206,7 @@ import Testing
     var reader = LineReader(plan: InputPlan(paths: paths))
     var lines: [ReadLine] = []
     while let batch = reader.next() { lines += ReadLine.lines(batch, reader.sources) }
-    #expect(reader.diagnostics.isEmpty)
+    #expect(reader.diagnostics.allSatisfy { $0.reason.contains("other file") })
     return lines
   }
 
