@@ -9,7 +9,7 @@ struct FolderAndArchiveTests {
 
   /// Python's standard library writes neither 7z nor lz4, so these are put together without compression.
   private static let tools = #"""
-    import base64, gzip, io, json, lzma, os, struct, sys, tarfile, zipfile, zlib
+    import base64, bz2, gzip, io, json, lzma, os, struct, sys, tarfile, zipfile, zlib
     os.chdir(sys.argv[1])
     lines = sys.argv[2:]
     text = "".join(line + "\n" for line in lines)
@@ -119,7 +119,7 @@ struct FolderAndArchiveTests {
   }
 
   @Test func theFilesOfAnArchiveShareOneBudget() throws {
-    try make(#"write("a.zip", zipped(dict.fromkeys("abcd", lzma.compress(b"x" * (30 << 20), preset=0))))"#)
+    try make(#"write("a.zip", zipped(dict.fromkeys("abcd", bz2.compress(b"x" * (30 << 20)))))"#)
     let opener = FileOpener()
     let faults = ["a", "b", "c", "d"].map { name -> String? in
       do throws(FileError) {
@@ -130,8 +130,14 @@ struct FolderAndArchiveTests {
         return error.reason
       }
     }
-    let refusal = "it unpacks to more than 1000 times its size"
+    let refusal = "it unpacks to more than 5000 times its size"
     #expect(faults == [nil, nil, refusal, refusal])
+  }
+
+  @Test func aRepetitiveLogIsNotRefused() throws {
+    // Each part has a ratio of about 2000.
+    try make(#"write("a.xz", lzma.compress(bytes(range(256)) + b"x" * (1 << 20), preset=0) * 80)"#)
+    #expect(try FileContents.decompressed(folder.path + "/a.xz").count > 80 << 20)
   }
 
   @Test func aLargeFileThatIsPassedOverIsNoExpansion() throws {

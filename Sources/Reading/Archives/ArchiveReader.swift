@@ -95,7 +95,8 @@ final class ArchiveReader: ByteSource {
 
   /// libarchive's read callback; the bytes must stay in place until its next call.
   private func feed(_ target: UnsafeMutablePointer<UnsafeRawPointer?>?) -> Int {
-    guard let bytes = try? input.peek() else { return -1 }
+    // libarchive passes over a file in one call, however large it is.
+    guard (try? check()) != nil, let bytes = try? input.peek() else { return -1 }
     input.drop(bytes.count)
     target?.pointee = bytes.baseAddress
     return bytes.count

@@ -64,7 +64,8 @@ final class ByteStream {
 
 final class BufferedSource: ByteSource {
   private let source: any ByteSource
-  private let block = UnsafeMutableRawBufferPointer.allocate(byteCount: 64 * 1024, alignment: 16)
+  /// Small, because what is read ahead counts for the budget of expansion.
+  private let block = UnsafeMutableRawBufferPointer.allocate(byteCount: 16 * 1024, alignment: 16)
   private var rest = 0..<0
   var expansion: Expansion { source.expansion }
 

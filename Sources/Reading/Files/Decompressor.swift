@@ -93,16 +93,16 @@ final class ZstdDecompressor: Decompressor {
 /// The limits against decompression bombs: one budget for a file and all that is packed in it.
 final class Expansion {
   private static let largest = 64 << 30
-  private static let highestRatio = 1000
-  /// Below this size any ratio is accepted.
-  private static let harmless = 64 << 20
+  /// The highest ratio beyond a size; a crash loop with tracebacks passes 1000 under xz.
+  private static let ratios = [(size: 64 << 20, ratio: 5000), (size: 1 << 30, ratio: 1000)]
   var (read, written) = (0, 0)
 
   init(read: Int) { self.read = read }
 
   var excess: FileError? {
-    guard written > Self.harmless, written > Self.largest || written / Self.highestRatio > read else { return nil }
-    let limit = written > Self.largest ? "\(Self.largest >> 30) GB" : "\(Self.highestRatio) times its size"
+    let ratio = Self.ratios.first { written > $0.size && written / $0.ratio > read }?.ratio
+    guard ratio != nil || written > Self.largest else { return nil }
+    let limit = ratio.map { "\($0) times its size" } ?? "\(Self.largest >> 30) GB"
     return FileError(reason: "it unpacks to more than \(limit)", help: "unpack the logs that matter, and give these")
   }
 }
