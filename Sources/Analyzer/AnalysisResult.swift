@@ -27,7 +27,7 @@ public struct AnalysisResult: Sendable {
     return held.map { places[$0.arrival] }
   }
 
-  public var isRecognised: Bool { report.input.recognisedLines > 0 }
+  public var isRecognised: Bool { report.input.recognisedLines > 0 && export == nil }
 }
 
 public struct AnalysisProgress: Hashable, Sendable {

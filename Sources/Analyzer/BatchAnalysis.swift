@@ -72,7 +72,7 @@ public struct BatchAnalysis: Sendable {
       unread: unread
     )
     pasted.explain(in: &result, catalogue, options)
-    if !result.isRecognised { result.export = first.outline(in: result) }
+    result.export = first.outline(in: result)
     return result
   }
 

@@ -27,6 +27,7 @@ public struct ExportOutline: Sendable {
 /// Keeps the beginning of the first input, since a pipe cannot be read again.
 struct FirstLines {
   private var text: [UInt8] = []
+  /// The lines that are not empty.
   private var count = 0
   private var source: SourceID?
 
@@ -44,17 +45,19 @@ struct FirstLines {
       guard text.count < Self.enough else { break }
       text += batch.bytes[record.range].prefix(Self.longestLine)
       text.append(0x0A)
-      count += 1
+      if !record.range.isEmpty { count += 1 }
     }
   }
 
-  /// Nil unless the input begins with JSON objects, or with a table that has a header.
+  /// Nil unless no program was found, and the input begins with JSON objects or a table with a header.
   func outline(in result: AnalysisResult) -> ExportOutline? {
-    guard let source, result.sources.indices.contains(source.index), let found = objects ?? table else { return nil }
-    let input = result.sources[source.index].input
-    let lines = zip(result.sources, result.report.input.sources).reduce(0) {
-      $0 + ($1.0.input == input ? $1.1.lines : 0)
-    }
+    let tallies = result.report.input.sources
+    // Empty lines count as recognised, but belong to no program.
+    guard tallies.allSatisfy({ $0.components.isEmpty && $0.events == 0 }), let source,
+      result.sources.indices.contains(source.index), let found = objects ?? table
+    else { return nil }
+    let own = zip(result.sources, tallies).filter { $0.0.input == result.sources[source.index].input }
+    let lines = own.reduce(0) { $0 + $1.1.lines - $1.1.recognisedLines }
     let isWhole = lines <= count && text.count < Self.longestLine
     let hasRowPerLine = found.rows > 1 && found.above + found.rows == count
     return ExportOutline(
@@ -90,9 +93,9 @@ struct FirstLines {
   private static func isHeader(_ cells: [String], of body: ArraySlice<[String]>) -> Bool {
     let rows = body.filter { $0.count == cells.count }
     let names = cells.filter { !$0.isEmpty }
-    func hasDigit(_ cell: String) -> Bool { cell.contains(where: \.isNumber) }
+    func isNumeric(_ cell: String) -> Bool { cell.first?.isNumber == true || cell.count(where: \.isNumber) >= 4 }
     return names.count > 1 && !rows.isEmpty && rows.count * 4 >= body.count * 3
       && names.allSatisfy { $0.first?.isNumber == false && !$0.contains { ":=".contains($0) } }
-      && cells.indices.contains { column in !hasDigit(cells[column]) && rows.allSatisfy { hasDigit($0[column]) } }
+      && cells.indices.contains { column in !isNumeric(cells[column]) && rows.allSatisfy { isNumeric($0[column]) } }
   }
 }
