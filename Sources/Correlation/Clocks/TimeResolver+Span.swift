@@ -126,7 +126,7 @@ extension TimeResolver {
     return groups.indices.first { writers[$0] == writer && groups[$0].isOpen && groups[$0].mainOffset != nil }
   }
 
-  /// The date at which the group covers the span best; of several, that on which the others had most to say.
+  /// The date at which the group covers the span best; of several, the last or that on which the others say most.
   private func bestPlacing(
     of group: StampGroup,
     offset: Int64,
@@ -144,12 +144,12 @@ extension TimeResolver {
         endDistance: abs(covered.upper - span.upper)
       )
     }
-    // A log may end a little after the others, which must not move it to the day before.
-    let enough = (placings.map(\.fit).max() ?? 0) * 0.9
-    let best = placings.filter { $0.fit >= enough }.max {
-      ($0.company, $0.fit, -$0.endDistance) < ($1.company, $1.fit, -$1.endDistance)
-    }
-    return best ?? Placing(offset: offset, start: span.lower, fit: 0, endDistance: 0)
+    let best = placings.max { ($0.fit, $0.company, -$0.endDistance) < ($1.fit, $1.company, -$1.endDistance) }
+    guard let best else { return Placing(offset: offset, start: span.lower, fit: 0, endDistance: 0) }
+    // Logs are saved together, so ending with the others says more than a slightly better fit or a busier day.
+    let last = placings.first { $0.endDistance <= min(duration / 10, 3_600_000) }
+    guard let last, last.fit >= best.fit * 0.9, last.company * 2 >= best.company else { return best }
+    return last
   }
 
   /// Rates a position: 0.5 for lying within the span, 0.5 for covering it, 0.5 for the same start and end.
