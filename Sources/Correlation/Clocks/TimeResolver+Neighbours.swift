@@ -5,10 +5,10 @@ extension TimeResolver {
   ///
   /// Returns whether that worked for any group.
   mutating func resolveByNeighbours(_ witness: Witness) -> Bool {
-    let open = groups.indices.filter { groups[$0].origin == nil && mayTell(witness, of: $0) }
+    let open = openGroups(for: witness)
     guard !open.isEmpty else { return false }
     let neighbours = neighbours(witness)
-    let known = groups.filter { $0.printsZone && $0.origin != nil }.compactMap(\.mainOffset)
+    let known = groups.filter { $0.printsZone && $0.origin != nil }.compactMap(\.mainOffset).distinct
     var settled: [(Int, [Int64], [TimeBracket?])] = []
     for group in open {
       let brackets = brackets(of: groups[group], witness, neighbours)
@@ -23,13 +23,16 @@ extension TimeResolver {
     return !settled.isEmpty
   }
 
-  /// Whether there are known times of this kind.
-  private func mayTell(_ witness: Witness, of group: Int) -> Bool {
+  /// The groups that are not settled, and for which there are known times of this kind.
+  private func openGroups(for witness: Witness) -> [Int] {
+    let open = groups.indices.filter { groups[$0].origin == nil }
     switch witness {
-    case .line: groups.contains(where: \.isOuter)
-    case .partner: hasPartners
-    case .source: groups.contains { $0.origin != nil && $0.source == groups[group].source }
-    case .input: true
+    case .line: return groups.contains(where: \.isOuter) ? open : []
+    case .partner: return hasPartners ? open : []
+    case .source:
+      let settled = Set(groups.lazy.filter { $0.origin != nil }.map(\.source))
+      return open.filter { settled.contains(groups[$0].source) }
+    case .input: return open
     }
   }
 
