@@ -71,8 +71,12 @@ public struct History: Sendable {
     part.incidents = []
     frame = framed(part)
     sourceReports.add(result.sourceReports)
-    clockWarnings = ClockWarning.merged(clockWarnings + result.clockWarnings).suffix(100)
+    keep(result.clockWarnings)
     for index in 0..<shortened { incidents[index] = incidents[index].shortened }
+  }
+
+  mutating func keep(_ warnings: [ClockWarning]) {
+    clockWarnings = ClockWarning.merged(clockWarnings + warnings).suffix(100)
   }
 
   /// The report on a later part with the frame merged in.

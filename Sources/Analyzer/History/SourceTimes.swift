@@ -8,11 +8,14 @@ struct SourceTimes {
   private let beginnings: [Instant?]
   /// From the printed time to the true one, in milliseconds.
   private let shifts: [Int64]
+  /// A part of the log may be too short to show that the day was a choice.
+  let guessedDates: [ClockWarning]
 
   init(_ sample: ReportMaterial, options: ClockOptions) {
     let lines = sample.classified
     let whole = chronology(of: lines.events, readings: lines.readings, sources: sample.sources, options: options)
     (sources, beginnings) = (sample.sources, whole.sightings.map(\.first))
+    guessedDates = whole.clockWarnings.filter(\.isAboutGuessedDate)
     shifts = zip(beginnings, lines.tallies).map { beginning, tally in
       guard let time = beginning?.milliseconds, let stamp = tally.first?.outer ?? tally.first?.stamp else { return 0 }
       return time - stamp.wallTime(near: time)

@@ -77,7 +77,7 @@ struct ClockSummary {
 
   private func guessedDates() -> ClockWarning? {
     let names = names(of: groups.filter(\.isDateGuessed))
-    return ClockWarning("The times in ", names, " have no date; the day that fits the other logs best is used.")
+    return ClockWarning("The times in ", names, ClockWarning.guessedDate)
   }
 
   private func names(of groups: [StampGroup]) -> [String] {

@@ -19,6 +19,10 @@ public struct ClockWarning: Sendable {
     (topic, self.sources, words) = (after, sources, (before, after))
   }
 
+  static let guessedDate = " have no date; the day that fits the other logs best is used."
+
+  public var isAboutGuessedDate: Bool { topic == Self.guessedDate }
+
   public var text: String {
     let names =
       sources.count > 5 ? Array(sources.prefix(4)).list() + " and \(sources.count - 4) others" : sources.list()
