@@ -23,7 +23,9 @@ struct LogCuts {
   private static let slack = 30.0
 
   /// Only a source with its own file can be cut: the sources of one file begin and end together, and a silent node is
-  /// no cut. `hasBegun` says that it may have lines in an earlier part of the log.
+  /// no cut.
+  ///
+  /// `hasBegun` says that it may have lines in an earlier part of the log.
   func cut(of source: SourceID, hasBegun: Bool = false) -> Cut? {
     let sightings = observations.sightings(of: source)
     guard let first = sightings.first, let last = sightings.last else { return nil }
