@@ -110,6 +110,22 @@ import Testing
     #expect(ReadLine.read(text).map(\.payload) == lines)
   }
 
+  /// The second row begins with a process id, or looks like a record behind a prefix of its own.
+  @Test(arguments: [
+    ("2025-08-10T21:57:43.515238+0000 pg2 patroni", "[1]: "), ("[pod/pg2-0/pg2] 2025-08-10T21:57:43.143988000Z", " "),
+  ])
+  func joinsRowsThatEndInsideThePrefix(row: String, rest: String) throws {
+    let lines = (0..<4).flatMap { _ in Self.records }
+    let text = lines.map { Array(row + rest + $0) }.flatMap { line in
+      stride(from: 0, to: line.count, by: row.count).map { String(line[$0...].prefix(row.count)) + "\n" }
+    }
+    let folder = try TemporaryFolder()
+    var reader = LineReader(plan: InputPlan(paths: [try folder.write("pane.log", text.joined())]))
+    var payloads: [String] = []
+    while let batch = reader.next() { payloads += ReadLine.lines(batch, reader.sources).map(\.payload) }
+    #expect(payloads == lines)
+  }
+
   @Test func joinsNothingInALogOfShortLines() {
     let lines = (10..<30).flatMap { ["[21:57:\($0)] WRITE ERROR: connection is lost", "trying again"] }
     #expect(ReadLine.read(lines.joined(separator: "\n") + "\n").map(\.payload) == lines)

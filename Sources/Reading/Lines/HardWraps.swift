@@ -104,7 +104,8 @@ struct HardWraps: Sendable {
     init(_ bytes: Span<UInt8>, _ line: Range<Int>) {
       var cursor = LineCursor(line)
       let next = cursor.peek(bytes, 1)
-      let isPlainBracket = cursor.peek(bytes) == UInt8(ascii: "[") && !next.isDigit && !next.isCapital
+      let isProcessID = line.dropFirst().first { !bytes[$0].isDigit }.map { bytes[$0] } == UInt8(ascii: "]")
+      let isPlainBracket = cursor.peek(bytes) == UInt8(ascii: "[") && (isProcessID || !next.isDigit && !next.isCapital)
       if cursor.peek(bytes).isBlank {
         self = .indented
       } else if line.isEmpty || "|+".utf8.contains(cursor.peek(bytes))

@@ -109,11 +109,14 @@ struct Wrapping: Sendable {
     if lines.contains(where: { head.span.has("-[ RECORD ", at: $0.lowerBound, end: $0.upperBound) }) { return false }
     var (framer, marks) = (Framer(), PasteMarks())
     marks.look(head.span, at: lines)
-    var (records, hidden) = (0, 0)
+    let edge = lines.map(\.count).max() ?? 0
+    var (records, hidden, followsPrefix) = (0, 0, false)
     for line in lines.map({ marks.content(head.span, $0) }) where !line.isEmpty {
       let found = framer.recognise(head.span, line)
       let payload = found?.payload ?? line
-      if LineShape.isRecord(head.span, payload) {
+      // A narrow terminal puts the record into the row below its prefix.
+      defer { followsPrefix = found != nil && line.count >= edge - 1 }
+      if LineShape.isRecord(head.span, payload) || followsPrefix && found == nil {
         records += 1
       } else if LineShape.record(in: head.span, payload) != nil {
         // A spreadsheet quotes only the rows that have a comma or a quote.
