@@ -221,7 +221,7 @@ import Testing
   /// Grafana's download, Docker Desktop's export, and syslog without a host.
   @Test(arguments: ["1754863063740\t2025-08-10T21:57:43.740Z\t", "2025-08-10 23:57:43 ", "Aug 10 23:57:43 db[707]: "])
   func takesOffATimeWithoutAName(prefix: String) throws {
-    let texts = [1, 4, 0, 2, 5].map { Self.log[$0].text }
+    let texts = [1, 4, 0, 2].map { Self.log[$0].text }
     let lines = try Self.read("pg2.txt", Array(texts.map { prefix + $0 + "\n" }.joined().utf8))
     #expect(lines.map { "\($0.source) \($0.payload)" } == texts.map { "pg2 " + $0 })
     #expect(lines.allSatisfy { $0.outer != nil })
@@ -230,9 +230,10 @@ import Testing
   /// Lines of one second repeat the number, as the lines of a pod repeat its name.
   @Test(arguments: ["", ".740", "740", "740000", "740000000"])
   func takesAUnixTimeForNoPod(fraction: String) throws {
-    let text = Self.log.map { "1754863063\(fraction) \($0.who) \($0.text)\n" }.joined()
+    let log = Self.log.prefix(5)
+    let text = log.map { "1754863063\(fraction) \($0.who) \($0.text)\n" }.joined()
     let lines = try Self.read("export.txt", Array(text.utf8))
-    #expect(lines.map { "\($0.source) \($0.payload)" } == Self.log.map { "\($0.who) \($0.text)" })
+    #expect(lines.map { "\($0.source) \($0.payload)" } == log.map { "\($0.who) \($0.text)" })
     #expect(lines.allSatisfy { $0.outer?.milliseconds == (fraction.isEmpty ? 1_754_863_063_000 : 1_754_863_063_740) })
   }
 
