@@ -16,7 +16,7 @@ import Testing
 
   private static let records = [
     "2025-08-10 21:57:21,376 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)",
-    "2025-08-10 21:57:23.629 UTC [50] FATAL:  could not receive data from WAL stream: connection reset by peer",
+    "2025-08-10 21:57:23.629 UTC [50] FATAL:  could not receive data from WAL stream: Connection reset by peer",
     "2025-08-10 21:57:43,701 WARNING: Request failed to pg1: GET http://pg1:8008/patroni (timed out)",
     "2025-08-10 21:57:43,740 INFO: promoted self to leader by acquiring session lock",
     "2025-08-10 21:57:43.802 UTC [29] LOG:  database system is ready to accept connections",

@@ -48,7 +48,7 @@ struct HardWraps: Sendable {
     }
     if longest >= Self.narrow {
       isBrokenAtWords = words.goingOn >= 3 && words.goingOn > words.others * 4 && words.notFull * 3 > words.goingOn
-    } else if (full.count - columns.complete) * 5 < lines.count || !Self.differ(bytes, full.map { lines[$0] }) {
+    } else if columns.goingOn * 5 < lines.count || !Self.differ(bytes, full.map { lines[$0] }) {
       return
     }
     let isBroken = isBrokenAtWords || columns.goingOn >= 3 && columns.goingOn > columns.complete * 4
