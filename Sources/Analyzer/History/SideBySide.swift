@@ -26,6 +26,7 @@ struct SideBySide {
     material = sample
     (material.classified.thinned, material.isOneCluster) = ([], true)
     let clocks = SourceTimes(sample, options: options.clocks)
+    history.keep(clocks.guessedDates)
     inputs = plan.inputs.compactMap { OrderedInput($0, clocks) }.sorted { $0.front < $1.front }
   }
 
