@@ -116,7 +116,9 @@ struct FileSearch {
       let kept = reader != nil && room > 0 ? PlannedFile.headSize : PlannedFile.leastSize
       let obstacle = file.readHead(from: source, kept: kept)
       if obstacle == .archive { return obstacle }
-      if let obstacle, obstacle != .binary || file.isNamedAsLog { throw obstacle }
+      // A runbook or a chart among a ticket's attachments is no lost log.
+      let isOther = obstacle == .binary || obstacle?.isDocument == true && !file.name.stem.lowercased().contains("log")
+      if let obstacle, !isOther || file.isNamedAsLog { throw obstacle }
       if file.isLog, reader != nil { room -= file.firstBytes.count }
       if file.isLog { files.append(file) } else { others.append(file.path) }
     } catch {

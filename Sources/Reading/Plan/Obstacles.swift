@@ -14,6 +14,8 @@ extension FileError {
   /// An office file is a zip whose first file has such a name.
   private static let officeParts = ["[Content_Types]", "_rels/", "docProps/", "word/", "xl/", "mimetype"]
 
+  var isDocument: Bool { help.hasPrefix("save it as") }
+
   /// Why a file that begins so is not read as text; a few NULs are no reason to refuse a log.
   static func obstacle(in head: ArraySlice<UInt8>) -> FileError? {
     for (start, (kind, help)) in unreadable where head.starts(with: start.utf8) {
