@@ -1491,19 +1491,6 @@ messages:
     set: {state: restarting, reason: back_off}
     examples:
       - {line: 'db-2   0/1     CrashLoopBackOff   7 (40s ago)   10m', fields: {state: restarting, reason: back_off, name: db-2}}
-  - id: kubernetes_ready
-    meaning: The pod is listed with all of its containers ready.
-    versions: "all"
-    origin: kubectl get pods
-    headless: true
-    pattern: '(?<name>[a-z0-9][\w.-]*) +(?:1/1|2/2|3/3|4/4|5/5|6/6|7/7|8/8) +Running '
-    contains: ' Running '
-    event: runtime.state_changed
-    set: {state: healthy, action: listed}
-    examples:
-      - {line: 'db-2   1/1     Running   8 (11m ago)   12d', fields: {state: healthy, action: listed, name: db-2}}
-    near_misses:
-      - 'db-2   1/2     Running   8 (11m ago)   12d'
   - id: kubernetes_evicted
     meaning: The pod was evicted from its node.
     versions: "all"

@@ -247,11 +247,9 @@ struct VerdictReader {
   /// A pod that is named like the members and kept failing, unless its agent is at work.
   private static func failingPod(in observations: Observations) -> String? {
     func stem(_ name: String) -> String { String(name.reversed().drop(while: \.isNumber)) }
-    let lines = observations.occurrences.of(.runtimeStateChanged)
-    let byPod = Dictionary(grouping: lines) { $0[.name] ?? "" }
-    return lines.filter { $0.reason == "back_off" }.compactMap { $0[.name] }.distinct.first { pod in
+    let lines = observations.occurrences.of(.runtimeStateChanged).filter { $0.reason == "back_off" }
+    return lines.compactMap { $0[.name] }.distinct.first { pod in
       guard observations.directory.members.contains(where: { stem($0) == stem(pod) }) else { return false }
-      if observations.showsRecovery(ofPod: byPod[pod] ?? []) { return false }
       let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.heartbeats.last
       return beat.map { observations.lastAt.seconds(since: $0.at) > 60 } ?? true
     }.map { "the pod \($0) kept failing, and no line of \(observations.agentName) shows that it is back" }

@@ -14,9 +14,7 @@ enum StoryRank: Int, Comparable {
 
   init(of occurrence: Occurrence) {
     // An etcd member that starts prints its list of members once for each entry that it replays.
-    let isVoters = occurrence.kind == .dcsMemberChanged && occurrence[.action] == "voters"
-    // A list of pods has no time, and would seem to show them well in the middle of an outage.
-    let isList = isVoters || occurrence.kind == .runtimeStateChanged && occurrence[.action] == "listed"
+    let isList = occurrence.kind == .dcsMemberChanged && occurrence[.action] == "voters"
     let isRoutine =
       isList || occurrence.kind == .poolerServerClosed && Self.routineEnds.contains(occurrence.reason ?? "other")
     self = isRoutine ? .omitted : Self.ranks[occurrence.kind.number]

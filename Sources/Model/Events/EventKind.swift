@@ -425,8 +425,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   /// A container or unit changed state.
   ///
   /// `name` (*required*), `state`: `starting`, `started`, `stopping`, `stopped`, `killing`, `killed`, `restarting`,
-  /// `removed`, `paused`, `unpaused`, `healthy`, `unhealthy`, `created`, `oom`, `disconnected`; `process`;
-  /// `action`: `listed` for a row of a list.
+  /// `removed`, `paused`, `unpaused`, `healthy`, `unhealthy`, `created`, `oom`, `disconnected`; `process`.
   /// `reason`, for a pod that was deleted: `drained`, `evicted`, `preempted`, `node_gone`, `replaced`.
   case runtimeStateChanged = "runtime.state_changed"
   /// The containers whose output follows. `members`.
