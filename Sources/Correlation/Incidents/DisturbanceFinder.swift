@@ -420,6 +420,11 @@ struct DisturbanceFinder {
     guard line.role == .agent, line.event.level == nil, let framing = observations.sources[line.source]?.framing,
       framing.rawValue.hasPrefix("journald") || framing.rawValue.hasPrefix("syslog")
     else { return false }
+    // A traceback follows the agent's own error.
+    let before = occurrences.all.within(Window(from: line.at - 1, to: line.at)).suffix(20)
+    if before.contains(where: { $0.role == .agent && $0.source == line.source && $0.event.level ?? .info >= .error }) {
+      return false
+    }
     let around = Window(from: line.at, to: line.at).widened(bySeconds: Self.lull)
     return occurrences.contains(.agentHeartbeat, member: line.member, in: around)
   }
