@@ -58,11 +58,13 @@ extension Classified {
     guard !doubled.isEmpty else { return [] }
     let coarse = events.filter { !Self.isExact($0) && doubled[input($0)] != nil }
     return Dictionary(grouping: coarse, by: \.source).values.flatMap { events in
-      var single: Set<Content> = []
-      let copies = events.filter {
-        let content = Content(stamp: $0.stamp, fields: $0.fields, texts: [$0.message, $0.text])
-        single.formSymmetricDifference([content])
-        return !single.contains(content)
+      var single: [Content: Int] = [:]
+      let copies = events.filter { event in
+        let content = Content(stamp: event.stamp, fields: event.fields, texts: [event.message, event.text])
+        // A line without a time that comes again much later reports a second failure.
+        let isCopy = single[content].map { event.stamp != nil || event.line - $0 <= Self.reach } ?? false
+        single[content] = isCopy ? nil : event.line
+        return isCopy
       }
       // The second collector may have read only some of the writers.
       return isHalf(copies.count, of: events.count) ? copies.map(\.arrival) : []

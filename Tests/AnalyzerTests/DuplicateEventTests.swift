@@ -56,6 +56,12 @@ struct DuplicateEventTests {
     #expect(Self.heard(events) == [1, 2])
   }
 
+  @Test func aDistantLineWithoutATimeIsNoCopy() {
+    let exact = (0..<6).map { Self.event($0, Self.dated, stamp: Int64($0 / 2)) }
+    let untimed = [10, 50].map { Self.event($0, "Server primary/pg1 is DOWN", stamp: nil, source: 1) }
+    #expect(Self.heard(exact + untimed).suffix(2) == [10, 50])
+  }
+
   @Test func wholeSecondsCountHalfWhereMillisecondsComeTwice() {
     func heard(_ seconds: [Int64], source: Int) -> [Int] {
       let exact = (0..<6).map { Self.event($0, Self.dated, stamp: Int64($0 / 2)) }
