@@ -95,6 +95,19 @@ struct BundleTests {
     #expect(try failscope(["analyze", bundle]).output.split(separator: "\n").prefix(8) == title.prefix(8))
   }
 
+  @Test("A redacted report does not name the files that were not read")
+  func otherFiles() throws {
+    let scratch = try ScratchDirectory()
+    _ = try scratch.write(
+      "2025-08-10 21:57:21,333 INFO: no action. I am (pg1), the leader with the lock\n",
+      to: "a.log"
+    )
+    let folder = try scratch.write("ttl: 30\n", to: "db7.acme.yml").dropLast("db7.acme.yml".count)
+    let arguments = ["analyze", String(folder), "--format", "json"]
+    #expect(try failscope(arguments).output.contains("db7.acme"))
+    #expect(try !failscope(arguments + ["--redact", "names"]).output.contains("acme"))
+  }
+
   @Test("A damaged bundle gives a single error")
   func damaged() throws {
     let scratch = try ScratchDirectory()

@@ -17,6 +17,12 @@ extension Redactor {
   public func redacted(_ report: Report) -> Report {
     var cache = RedactionCache()
     var redacted = report
+    if hidesNames {
+      // Files that were not read may be named after servers and people that no log line reveals.
+      redacted.input.warnings.removeAll {
+        $0.contains(" other file was not read: ") || $0.contains(" other files were not read: ")
+      }
+    }
     redacted.changeTexts { text, origin in
       guard mayChange(text) else { return }
       // SQL in a command must not be hidden.

@@ -2,7 +2,7 @@
 public struct Redactor: Sendable {
   private let plan: RedactionPlan
   private let pseudonyms: Pseudonyms
-  private let hidesNames: Bool
+  let hidesNames: Bool
 
   /// `names` must come from all texts that will be redacted.
   public init(plan: RedactionPlan, names: NameCollector = NameCollector()) {
