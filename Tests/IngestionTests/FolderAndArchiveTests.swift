@@ -99,6 +99,16 @@ struct FolderAndArchiveTests {
     #expect(notes.first?.reason.contains(cause) == true)
   }
 
+  @Test(arguments: [
+    #"write("topology.pdf", "%PDF-1.4")"#, #"write("runbook.doc", bytes(range(256)))"#,
+    ##"write("runbook.md", "# Failover\n" + text)"##,
+  ])
+  func aDocumentIsOnlyNamed(script: String) throws {
+    try make(script + #"; write("pg1.log", log)"#)
+    #expect(read().lines.count == Self.lines.count)
+    #expect(read().notes.map(\.isLoss) == [false])
+  }
+
   @Test func oneNoteNamesTheOtherFiles() throws {
     try make(
       #"""

@@ -14,7 +14,7 @@ struct FileSearch {
   private(set) var (folders, links): ([[UInt64]?], [String]) = ([], [])
 
   /// `awaitsMissing` accepts a file that does not exist yet.
-  init(_ path: String, awaitsMissing: Bool) {
+  init(_ path: String, awaitsMissing: Bool, besides named: Set<String>) {
     do throws(FileError) {
       let status = path == "-" ? nil : try FileStatus(path)
       var file = PlannedFile(path: path, status: status)
@@ -40,6 +40,7 @@ struct FileSearch {
       let place = (try? FileStatus(path))?.kind == .folder ? "folder" : "archive"
       complain(path, "no log files in this \(place)", help: "give the log files themselves")
     }
+    others.removeAll(where: named.contains)
     if !others.isEmpty {
       let names = others.prefix(5).map { $0.dropFirst(path.count).drop { $0 == "/" } }.joined(separator: ", ")
       let count = others.count == 1 ? "1 other file was" : "\(others.count) other files were"
@@ -117,7 +118,7 @@ struct FileSearch {
       let obstacle = file.readHead(from: source, kept: kept)
       if obstacle == .archive { return obstacle }
       // A runbook or a chart among a ticket's attachments is no lost log.
-      let isOther = obstacle == .binary || obstacle?.isDocument == true && !file.name.stem.lowercased().contains("log")
+      let isOther = obstacle == .binary || obstacle?.isDocument == true && !file.mentionsLog
       if let obstacle, !isOther || file.isNamedAsLog { throw obstacle }
       if file.isLog, reader != nil { room -= file.firstBytes.count }
       if file.isLog { files.append(file) } else { others.append(file.path) }

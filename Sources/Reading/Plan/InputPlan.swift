@@ -26,7 +26,8 @@ public struct InputPlan: Sendable {
   public init(paths: [String], awaitsMissing: Bool = false) {
     var files: [PlannedFile] = []
     var (named, found): (Set<String>, Set<[UInt64]>) = ([], [])
-    let searches = paths.filter { named.insert($0).inserted }.map { FileSearch($0, awaitsMissing: awaitsMissing) }
+    let distinct = paths.filter { named.insert($0).inserted }
+    let searches = distinct.map { FileSearch($0, awaitsMissing: awaitsMissing, besides: named) }
     let searched = Set(searches.flatMap(\.folders))
     for search in searches {
       let links = search.links.filter { !searched.contains((try? FileStatus($0))?.identity) }

@@ -28,7 +28,14 @@ struct PlannedFile {
 
   private var ending: String { name.stem.split(separator: ".").dropFirst().last?.lowercased() ?? "" }
   var isOfOtherKind: Bool { name.suffix.isEmpty && Self.otherEndings.contains(ending) }
-  var isNamedAsLog: Bool { name.suffix == "log" || ["lzma", "lz", "z", "xls", "doc", "msg"].contains(ending) }
+  /// `logs.pdf`, but not `topology.pdf`.
+  var mentionsLog: Bool {
+    name.stem.lowercased().split { !$0.isLetter }.contains { ["log", "logs", "syslog"].contains($0) }
+  }
+  var isNamedAsLog: Bool {
+    name.suffix == "log" || ["lzma", "lz", "z"].contains(ending)
+      || ["xls", "doc", "msg"].contains(ending) && mentionsLog
+  }
 
   init(path: String, status: FileStatus? = nil) {
     self.path = path
@@ -66,6 +73,8 @@ struct PlannedFile {
     if head.prefix(200).contains("default-src 'none'; style-src 'sha256-".utf8) { return nil }
     let text = form.map { Array($0.plain(head).prefix(Self.headSize)) } ?? head
     let lines = text.lines.filter { !$0.isEmpty }
+    // A runbook or a postmortem quotes the lines of another day under its headings.
+    if ending == "md", lines.contains(where: { text[$0].first == UInt8(ascii: "#") }) { return nil }
     let records = lines.count { LineShape.isRecord(text.span, $0) || LineShape.record(in: text.span, $0) != nil }
     // An export has a time beside each line, which the examples in a parser file or a manual lack.
     let isExport = records > 0 && ending != "md" && Wrapping(text[...])?.time != nil
