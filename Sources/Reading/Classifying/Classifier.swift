@@ -39,7 +39,8 @@ public struct Classifier: ~Copyable {
       }
       index += 1
     }
-    finishBatch()
+    // With thousands of files, a batch has fewer lines than there are sources.
+    finishBatch(lines.count < states.count ? batch.lines.map { Int($0.source) } : Array(states.indices))
   }
 
   /// Lets `line_run` handle noise and routine lines, and returns the first other line.
@@ -67,16 +68,18 @@ public struct Classifier: ~Copyable {
       clock_sampler_finish(&events.sources[source].clock, &events.retention)
     }
     flushBuffered()
-    finishBatch()
+    finishBatch(Array(states.indices))
   }
 
   /// Resets the sampling steps and message counts after a compaction.
   public mutating func restart() { events.restart() }
 
-  private mutating func finishBatch() {
+  private mutating func finishBatch(_ sources: [Int]) {
     events.moveReadings()
     while events.output.tallies.count < states.count { events.output.tallies.append(SourceTally()) }
-    for source in states.indices { states[source].update(&events.output.tallies[source], events.sources[source]) }
+    for source in sources where states.indices.contains(source) {
+      states[source].update(&events.output.tallies[source], events.sources[source])
+    }
   }
 
   /// `known` has the head and the message if `line_run` has found them.

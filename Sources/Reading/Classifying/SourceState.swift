@@ -9,10 +9,7 @@ struct SourceState {
   var pending: PendingRecord?
 
   func update(_ tally: inout SourceTally, _ line: borrowing line_source) {
-    // Most of thousands of sources have no line in a batch.
-    let counts = (Int(line.lines), Int(line.recognized_lines), Int(line.events))
-    if (tally.lines, tally.recognizedLines, tally.events) == counts { return }
-    (tally.lines, tally.recognizedLines, tally.events) = counts
+    (tally.lines, tally.recognizedLines, tally.events) = (Int(line.lines), Int(line.recognized_lines), Int(line.events))
     tally.componentBits = line.components
     tally.unrecognizedErrors = unrecognizedErrors
     tally.samples = samples
