@@ -3,6 +3,8 @@
 enum {
   MOST_BUFFERS = 512,
   MOST_BUFFERED_LINES = 256,
+  /* A clock that stands still never leaves the window after a disturbance. */
+  MOST_NEAR_LINES = 10000,
   /* Three events within so many milliseconds are a burst. */
   BURST = 10000,
   HALF_HOUR = 1800000,
@@ -102,7 +104,7 @@ bool routine_buffer_add(
   struct retention_state *retention, struct routine_buffer *buffer, struct line_text text, int32_t head, const struct clock_reading *reading
 ) {
   const int64_t time = time_of(reading);
-  if (buffer->epoch != retention->epoch || buffer->remaining > 0 || time <= buffer->until) return false;
+  if (buffer->epoch != retention->epoch || buffer->remaining > (time <= buffer->until ? -MOST_NEAR_LINES : 0)) return false;
   if (breaks_rhythm(retention, buffer, stamp_of(reading)) || is_burst(buffer, time)) return false;
   follow_rhythm(buffer, time);
   struct buffered_line *buffered = ring_append(&buffer->pending, buffered_size);

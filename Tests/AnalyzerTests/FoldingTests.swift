@@ -102,6 +102,17 @@ struct FoldingTests {
     #expect(result.report.input.warnings.contains { $0.contains("only counted") })
   }
 
+  @Test func foldsLinesWhoseClockStandsStill() throws {
+    let beat = "2026-03-01 10:00:00,100 INFO: no action. I am (pg1), the leader with the lock"
+    var (table, kept) = (SourceTable(), Classified())
+    var scanner = InputScanner(input: .standardInput)
+    var classifier = Classifier(catalogue: Self.catalogue, folding: .inOrder)
+    let batch = scanner.feed(Array(String(repeating: beat + "\n", count: 30_000).utf8), into: &table)
+    classifier.consume(try #require(batch), into: &kept)
+    #expect(kept.tallies.map(\.events) == [30_000])
+    #expect(kept.events.count < 12_000)
+  }
+
   /// That etcd is slow tells of etcd; what others wrote meanwhile is as ordinary as before.
   @Test func keepsSlowRequestsWithoutTheirNeighbours() throws {
     let beats = stride(from: 0, to: 3600, by: 10).map { second in
