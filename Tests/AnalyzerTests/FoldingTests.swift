@@ -12,7 +12,7 @@ struct FoldingTests {
   private static let catalogue = ParserCatalogue.bundled
 
   /// Tighter than what the program uses, so that short logs are folded too.
-  private static let tight = RoutineFolding(count: 16, window: 20_000, allowance: 0)
+  private static let tight = RoutineFolding(window: 20_000, allowance: 0)
 
   @Test(arguments: ["healthy", "seed-failover", "switchover", "postmaster-killed", "paused-cluster"])
   func keepsTheReportOnSample(_ name: String) {
@@ -79,7 +79,7 @@ struct FoldingTests {
     let recorded = (try? FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)) ?? []
     let samples = ["healthy", "seed-failover", "switchover", "postmaster-killed", "paused-cluster"]
     let inputs = samples.map { [Self.root.appending(path: "samples/\($0)").path] }
-    let folding = RoutineFolding(count: 16, window: 45_000, allowance: 0, readings: 0)
+    let folding = RoutineFolding(window: 45_000, allowance: 0, readings: 0)
     for input in inputs + recorded.sorted(by: { $0.path < $1.path }).compactMap(Self.inputs) where input.count == 1 {
       let (whole, folded) = (Self.analysis(input, .none).report, Self.analysis(input, folding).report)
       #expect(folded.incidents.map(\.id) == whole.incidents.map(\.id), "\(input)")
