@@ -27,7 +27,8 @@ public struct AnalysisResult: Sendable {
     return held.map { places[$0.arrival] }
   }
 
-  public var isRecognised: Bool { report.input.recognisedLines > 0 && export == nil }
+  /// Whether any line is of a known program; the number of recognised lines includes empty ones.
+  public var isRecognised: Bool { report.input.sources.contains { !$0.components.isEmpty || $0.events > 0 } }
 }
 
 public struct AnalysisProgress: Hashable, Sendable {

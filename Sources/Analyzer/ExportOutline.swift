@@ -52,9 +52,7 @@ struct FirstLines {
   /// Nil unless no program was found, and the input begins with JSON objects or a table with a header.
   func outline(in result: AnalysisResult) -> ExportOutline? {
     let tallies = result.report.input.sources
-    // Empty lines count as recognised, but belong to no program.
-    guard tallies.allSatisfy({ $0.components.isEmpty && $0.events == 0 }), let source,
-      result.sources.indices.contains(source.index), let found = objects ?? table
+    guard !result.isRecognised, let source, result.sources.indices.contains(source.index), let found = objects ?? table
     else { return nil }
     let own = zip(result.sources, tallies).filter { $0.0.input == result.sources[source.index].input }
     let lines = own.reduce(0) { $0 + $1.1.lines - $1.1.recognisedLines }

@@ -42,6 +42,13 @@ struct RefusalTests {
     }
   }
 
+  @Test("An empty line does not make other text a log")
+  func emptyLine() throws {
+    let outcome = try failscope("analyze -", input: .text("foo bar\n\nbaz qux\n"))
+    #expect(outcome.status == 1)
+    #expect(outcome.errors.contains("none of 3 lines was recognised"), "\(outcome.errors)")
+  }
+
   @Test("An archive that is attached to a mail is reported as not read")
   func attachment() throws {
     let mail = """
