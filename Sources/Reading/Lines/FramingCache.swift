@@ -1,18 +1,20 @@
 import CByteScan
 import Model
 
-/// Caches the framing of each writer's lines, so that C code only has to compare bytes.
+/// Caches the framing of each writer's lines, so that C code only has to compare bytes and read a time of day.
 struct FramingCache: Sendable {
   /// More writers than this rarely alternate.
-  private static let most = 32
+  private static let most = 64
 
   private var cache = framing_cache()
   private var entries: [cached_framing] = []
-  /// The bytes of all entries, with padding for C code.
-  private var texts = [UInt8](repeating: 0, count: Int(TEXT_PADDING))
-  private var framings: [Framing] = []
+  private var rows: [framing_row] = []
+  private var writers: [(framing: Framing, origin: LineOrigin)] = []
+  private var known: Set<[UInt8]> = []
+  private var composeWidth: Int?
 
-  var framing: Framing { framings[Int(cache.latest)] }
+  /// The framing and origin of the last line found.
+  var latest: (framing: Framing, origin: LineOrigin) { writers[Int(cache.latest)] }
 
   /// Writes records up to the first line without a cached framing, and returns their number.
   mutating func find(_ bytes: inout [UInt8], _ lines: ArraySlice<LineRange>, number: Int, _ writer: inout RecordWriter)
@@ -21,41 +23,75 @@ struct FramingCache: Sendable {
     guard !entries.isEmpty else { return 0 }
     let count = bytes.count
     return writer.append(lines) { ranges, records in
-      strip_framing(&cache, entries, entries.count, texts, &bytes, count, ranges, lines.count, Int64(number), records)
+      strip_framing(&cache, entries, entries.count, rows, &bytes, count, ranges, lines.count, Int64(number), records)
     }
   }
 
-  /// Adds a line's framing if it is of a kind that repeats byte for byte.
+  /// Adds a line's framing, in which any digits may change except those of the date, the zone and the names.
   mutating func remember(_ found: FramedLine, _ writer: LineOrigin, _ bytes: Span<UInt8>, _ line: Range<Int>) {
-    guard let source = Int32(exactly: writer.source.index), line.count <= 4096 else { return }
-    let (text, time) = (found.payload, found.time)
-    guard time.isEmpty || bytes[time.upperBound - 1] == UInt8(ascii: "Z") else { return }
-    var around = [line.lowerBound..<(time.isEmpty ? text : time).lowerBound]
-    var isMoved = false
-    switch found.framing {
-    case .dockerTimestamps where found.fractionDigits > 6: break
-    case .compose, .composeTimestamps, .kubectl:
-      guard bytes[around[0].upperBound - 1] == .blank else { return }
-      // Compose moves the bar when a longer name appears, and old entries could then match table rows.
-      isMoved = found.framing != .kubectl && entries.first.map { Int($0.prefix) != around[0].count } == true
-    case .dockerJSON where found.encoding == .json && time.lowerBound > text.upperBound:
-      // Without its line feed, the text may continue in the next line.
-      let feed = text.upperBound - 2
-      guard bytes.has("\\n", at: feed, end: line.upperBound),
-        bytes.firstIndex(of: .quote, or: .backslash, from: text.lowerBound, to: feed) == feed
-      else { return }
-      around = [line.lowerBound..<text.lowerBound, feed..<time.lowerBound, time.upperBound..<line.upperBound]
-    default: return
+    guard let end = found.repeatingEnd(bytes), let (clock, midnight) = found.clock(bytes) else { return }
+    let (prefix, suffix) = (line.lowerBound..<found.payload.lowerBound, end..<line.upperBound)
+    guard prefix.count + suffix.count <= 1024 else { return }
+    var pattern: [UInt8] = []
+    for part in [prefix, suffix] {
+      for row in stride(from: part.lowerBound, to: part.upperBound, by: 16) {
+        let start = pattern.count
+        pattern += repeatElement(.max, count: 32)
+        for place in row..<min(row + 16, part.upperBound) {
+          let isFixed =
+            found.time ~= place && !clock.contains(place) || found.name ~= place || found.identifier ~= place
+          let varies = bytes[place].isDigit && !isFixed
+          (pattern[start + place - row], pattern[start + place - row + 16]) = varies ? (0x30, 9) : (bytes[place], 0)
+        }
+      }
     }
-    if isMoved || entries.count == Self.most { self = FramingCache() }
+    // Compose moves the bar when a longer name appears, and old entries could then match table rows.
+    let isCompose = found.framing == .compose || found.framing == .composeTimestamps
+    let width =
+      isCompose ? (found.time.isEmpty ? found.payload : found.time).lowerBound - line.lowerBound : composeWidth
+    if width != composeWidth || entries.count == Self.most { self = FramingCache() }
+    composeWidth = width
+    guard known.insert(pattern).inserted else { return }
     var entry = cached_framing()
-    (entry.text, entry.prefix) = (UInt32(texts.count) - UInt32(TEXT_PADDING), UInt32(around[0].count))
-    entry.ignored = 0xFFFF << entry.prefix & 0xFFFF
-    texts.insert(contentsOf: around.joined().map { bytes[$0] }, at: Int(entry.text))
-    if around.count > 1 { (entry.infix, entry.suffix) = (UInt32(around[1].count), UInt32(around[2].count)) }
-    let place = time.isEmpty ? TIME_ABSENT : around.count > 1 ? TIME_IN_SUFFIX : TIME_IN_PREFIX
-    (entry.time, entry.source, entry.program) = (UInt32(place), source, writer.program)
+    (entry.row, entry.prefix, entry.suffix) = (UInt32(rows.count), UInt32(prefix.count), UInt32(suffix.count))
+    entry.clock = Int32(clamping: clock.lowerBound - (clock.lowerBound < end ? line.lowerBound : line.upperBound))
+    (entry.source, entry.program, entry.midnight) = (Int32(writer.source.index), writer.program, line_time(midnight))
     entries.append(entry)
-    framings.append(found.framing)
+    rows += pattern.withUnsafeBytes { Array($0.bindMemory(to: framing_row.self)) }
+    writers.append((found.framing, writer))
+    cache.name = prefix.contains(found.name.lowerBound) ? UInt32(min(found.name.lowerBound - line.lowerBound, 48)) : 0
+  }
+}
+
+extension FramedLine {
+  /// Where the text ends; nil unless the same framing around another text would be read in the same way.
+  fileprivate func repeatingEnd(_ bytes: Span<UInt8>) -> Int? {
+    switch framing {
+    case .dockerJSON:
+      // Without its line feed, the text may continue in the next line.
+      let feed = payload.upperBound - 2
+      let isPlain =
+        bytes.firstIndex(of: .quote, or: .backslash, from: payload.lowerBound, to: payload.upperBound) == feed
+      return encoding == .json && outer != nil && isPlain && bytes[feed + 1] == UInt8(ascii: "n") ? feed : nil
+    case .plain, .svlogd, .journaldJSON, .journaldExport: return nil
+    default:
+      // A time with fewer digits, and without a host or a stream after it, may be the component's.
+      let isSure = outer == nil ? nameKind != .host : nameKind == .host || framing == .cri || fractionDigits > 6
+      return isSure && goesOn == false && bytes[payload.lowerBound - 1] == .blank ? payload.upperBound : nil
+    }
+  }
+
+  /// The collector's `hh:mm:ss` with its fraction, and the beginning of that day; nil if its time has another form.
+  fileprivate func clock(_ bytes: Span<UInt8>) -> (text: Range<Int>, midnight: Stamp?)? {
+    guard var midnight = outer else { return (0..<0, nil) }
+    guard let start = time.first(where: { bytes.looksLike("00:00:00", at: $0, end: time.upperBound) }),
+      midnight.resolution == 1 || midnight.resolution == 1000, midnight.milliseconds >= 0,
+      // Neither AM or PM, nor a leap second.
+      bytes[time.upperBound - 1] != UInt8(ascii: "M"), bytes[start + 6] != UInt8(ascii: "6")
+    else { return nil }
+    var cursor = LineCursor(at: start + (midnight.resolution == 1 ? 9 : 8), end: time.upperBound)
+    cursor.take(bytes) { $0.isDigit }
+    midnight.milliseconds -= midnight.milliseconds % 86_400_000
+    return (start..<cursor.at, midnight)
   }
 }

@@ -61,7 +61,7 @@ struct LineRouter: Sendable {
     else { return 0 }
     let number = number + 1
     let framed = cache.find(&bytes, lines, number: number, &writer)
-    if framed > 0 { framer.current = cache.framing }
+    if framed > 0 { (framer.current, last) = (cache.latest.framing, cache.latest.origin) }
     let isPlain = !line.isEmpty && (bytes[line.lowerBound] == .tab || LineShape.beginsWithDate(bytes.span, line))
     guard framed == 0, framer.current == .plain, isPlain else { return framed }
     let origin = section ?? inputOrigin(.plain, &table)

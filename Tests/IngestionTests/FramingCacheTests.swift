@@ -1,0 +1,48 @@
+import Model
+@testable import Reading
+import Testing
+
+/// A line at the end of the bytes is never read from the cache, so bytes that come one by one are the oracle.
+@Suite struct FramingCacheTests {
+  /// `D` is a day, `K` a time of day, `F` a fraction of up to nine digits, `N` a number, `H` a host, `X` the text.
+  private static let framings = [
+    "H  | X", "H  | 2025-08-DTK.123456789Z X", "[pod/H-0/db] 2025-08-DTK.123456789+02:00 X", "H-0 db X",
+    "2025-08-DTK.123456789Z X", "2025-08-DTKFZ stderr ϕ X", "Aug D K H patroni[N]: X", "Aug D K H postgres[N]: [N-1] X",
+    "2025-08-DTK+0200 H patroni: X", "2025-08-DTKF-07:00 H pg2agent[N]: X", "<N>Aug D K H haproxy[N]: X",
+    "<134>1 2025-08-DTKFZ H patroni N - - X", "[N.N] H patroni[N]: X",
+    #"{"log":"X\n","stream":"stderr","time":"2025-08-DTKFZ"}"#,
+    #"{"time":"2025-08-DTKFZ","container_name":"H","log":"X\n"}"#,
+  ]
+  private static let texts = [
+    "2025-08-10 21:57:21,333 INFO: no action.", "2025-08-10 21:57:22.185 UTC [1] LOG:  promoted", "[21:57:22] WRITE",
+    "[3-1] LOG:  numbered", "#011continued", "\u{FEFF}marked", "container die 4f2a", "stdout F inside", "",
+    "2025-08-10T21:57:43.742913446Z timed", #"with \"quotes\""#,
+  ]
+
+  private static func line(_ framing: String, _ random: inout Generator) -> String {
+    func one(of texts: [String]) -> String { texts.randomElement(using: &random) ?? "" }
+    func two(_ limit: Int) -> String { String(String(Int.random(in: 100...100 + limit, using: &random)).dropFirst()) }
+    return framing.map { mark in
+      switch mark {
+      case "D": one(of: ["10", "11"])
+      case "K": "\(two(24)):\(two(60)):\(two(60))"
+      case "F": one(of: ["", ".5", ".25", ".\(two(99))7", ".\(two(99))3456", ".\(two(99))3456789"])
+      case "ϕ": one(of: ["F", "F", "F", "P"])
+      case "N": String(Int.random(in: 1...190, using: &random))
+      case "H": one(of: ["pg1", "pg2"])
+      case "X": one(of: Bool.random(using: &random) ? texts : Array(texts.prefix(2)))
+      default: String(mark)
+      }
+    }.joined() + "\n"
+  }
+
+  @Test(arguments: framings.indices)
+  func readsLinesAsWithoutIt(framing: Int) {
+    var random = Generator(state: UInt64(framing))
+    let bytes = Array((0..<1500).map { _ in Self.line(Self.framings[framing], &random) }.joined().utf8)
+    let (cached, uncached) = (ReadLine.read(bytes), ReadLine.read(bytes, portions: [1]))
+    #expect(cached.count { $0.framing != .plain } > 500)
+    #expect(cached.count == uncached.count)
+    #expect(zip(cached, uncached).first { $0 != $1 }.map { "\($0) at \($0.outer as Any), \($1)" } == nil)
+  }
+}
