@@ -42,7 +42,8 @@ int32_t line_latest_head(
   const struct parser_tables *tables, const head_function *functions, int32_t named, struct line_text line, struct line_source *source,
   struct head_fit *fit
 ) {
-  // The interpreter is slow, so it gets its turn after all compiled heads.
+  // Compiled heads know only the cached minute. The interpreter is slow, so it gets its turn after all of them.
+  if (!time_cache_has(&source->minute, line.start)) time_cache_read(&source->minute, line.start);
   for (int turn = 0; turn < 2 * LATEST_HEADS; turn++) {
     const int32_t number = source->heads[turn % LATEST_HEADS];
     if (number < 0) continue;
