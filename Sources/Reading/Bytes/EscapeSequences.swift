@@ -7,23 +7,19 @@ enum EscapeSequences {
   /// Compacts `bytes[start..<end]` in place and returns the new end.
   static func strip(_ bytes: inout [UInt8], _ start: Int, _ end: Int) -> Int {
     var source = bytes.span.firstIndex(of: escape, or: 0, from: start, to: end)
-    guard source < end else { return end }
-    var span = bytes.mutableSpan
     var target = source
     while source < end {
-      if span[source] == escape {
-        if target > start, span[target - 1] == 0x0D, span.span.has("\u{1B}[K", at: source, end: end) {
-          // A pager clears its prompt this way before it writes the next line.
-          while target > start, span[target - 1] != 0x0A { target -= 1 }
-        }
-        source = endOfSequence(span.span, source, end)
-        continue
+      if target > start, bytes[target - 1] == 0x0D, bytes.span.has("\u{1B}[K", at: source, end: end) {
+        // A pager clears its prompt this way before it writes the next line.
+        while target > start, bytes[target - 1] != 0x0A { target -= 1 }
       }
-      if span[source] != 0 {
-        span[target] = span[source]
-        target += 1
+      let first = bytes[source] == escape ? endOfSequence(bytes.span, source, end) : source + 1
+      source = bytes.span.firstIndex(of: escape, or: 0, from: first, to: end)
+      bytes.withUnsafeMutableBytes { all in
+        let text = UnsafeRawBufferPointer(rebasing: all[first..<source])
+        UnsafeMutableRawBufferPointer(rebasing: all[target...]).copyMemory(from: text)
       }
-      source += 1
+      target += source - first
     }
     return target
   }
