@@ -14,28 +14,32 @@ extension ParserCatalogue {
   /// The compact form is trusted to be well-formed; without `functions`, layouts are interpreted.
   public init(definitions: String, tables: [UInt64], functions: [head_function?] = []) {
     (self.tables, self.functions) = (ParserTables(words: tables), functions)
-    var (rows, headCount) = (Separator.row.splitting(definitions[...])[...], 0)
-    while let row = rows.popFirst()?.row {
+    var (rows, headCount) = (Separator.row.splitting(0..<definitions.utf8.count, of: definitions)[...], 0)
+    while let row = rows.popFirst().map(definitions.row) {
       var component = CatalogueComponent(row)
       let heads = Array(rows.prefix(Int(row[0][4]) ?? 0))
       let messages = Array(rows.dropFirst(heads.count).prefix(Int(row[0][5]) ?? 0))
       rows.removeFirst(heads.count + messages.count)
       component.heads = DefinitionList(endIndex: heads.count) { [headCount] index in
-        HeadDefinition(heads[index].row, function: headCount + index)
+        HeadDefinition(definitions.row(heads[index]), function: headCount + index)
       }
       component.messages = DefinitionList(endIndex: messages.count) { [name = component.component.name] index in
-        MessageDefinition(messages[index].row, component: name)
+        MessageDefinition(definitions.row(messages[index]), component: name)
       }
-      component.messageName = { String(Substring(messages[$0].utf8.prefix { $0 != Separator.text.rawValue })) }
+      component.messageName = { definitions.text(Separator.text.splitting(messages[$0], of: definitions)[0]) }
       headCount += heads.count
       components.append(component)
     }
   }
 }
 
-extension Substring {
-  fileprivate var row: [[String]] {
-    Separator.list.splitting(self).map { Separator.text.splitting($0).map(String.init) }
+extension String {
+  fileprivate func row(_ bytes: Range<Int>) -> [[String]] {
+    Separator.list.splitting(bytes, of: self).map { Separator.text.splitting($0, of: self).map(text) }
+  }
+
+  fileprivate func text(_ bytes: Range<Int>) -> String {
+    utf8.span.extracting(bytes).withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
   }
 }
 

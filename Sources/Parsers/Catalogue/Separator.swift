@@ -6,13 +6,17 @@ enum Separator: UInt8 {
 
   func joining(_ parts: [String]) -> String { parts.map { $0 + String(Unicode.Scalar(rawValue)) }.joined() }
 
-  func splitting(_ whole: Substring) -> [Substring] {
-    var (rest, parts) = (whole.utf8, [Substring]())
-    let offset: (UnsafeBufferPointer<UInt8>) -> Int = { byte_find($0.baseAddress, $0.count, rawValue, rawValue) }
-    while let length = rest.withContiguousStorageIfAvailable(offset), length < rest.count {
-      parts.append(Substring(rest.prefix(length)))
-      rest = rest.dropFirst(length + 1)
+  /// The parts of a range of `text`'s bytes.
+  func splitting(_ whole: Range<Int>, of text: String) -> [Range<Int>] {
+    text.utf8.span.withUnsafeBufferPointer { bytes in
+      var (start, parts) = (whole.lowerBound, [Range<Int>]())
+      while start < whole.upperBound {
+        let end =
+          start + byte_find(bytes.baseAddress?.advanced(by: start), whole.upperBound - start, rawValue, rawValue)
+        parts.append(start..<end)
+        start = end + 1
+      }
+      return parts
     }
-    return parts
   }
 }
