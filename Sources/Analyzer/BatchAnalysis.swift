@@ -36,12 +36,11 @@ public struct BatchAnalysis: Sendable {
       compactsInBackground: options.threads > 1
     )
     var reader = LineReader(plan: plan, readsAhead: options.threads > 1 && plan.isLarge)
-    var (pasted, first, attached) = (PastedLines(), FirstLines(), AttachedArchives())
+    var (pasted, first) = (PastedLines(), FirstLines())
     var isSampled = false
     while let batch = reader.next() {
       pasted.consume(batch)
       first.consume(batch)
-      attached.consume(batch, sources: reader.sources)
       analysis.consume(batch, sources: reader.sources)
       if rereads, !isInOrder, let window, analysis.heldEvents > window * 2 {
         analysis.keepSample(of: window / 4)
@@ -50,8 +49,8 @@ public struct BatchAnalysis: Sendable {
       progress(AnalysisProgress(bytes: reader.bytesRead, lines: reader.linesRead))
     }
     analysis.finish()
-    let complaints = mistakes + reader.diagnostics.map(Self.line) + attached.complaints
-    let unread = reader.diagnostics.count(where: \.isLoss) + attached.complaints.count
+    let complaints = mistakes + reader.diagnostics.map(Self.line)
+    let unread = reader.diagnostics.count(where: \.isLoss)
     if isSampled {
       analysis.keepSample(of: (window ?? 0) / 4)
       let sample = analysis.material(

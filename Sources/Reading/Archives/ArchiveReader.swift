@@ -68,6 +68,10 @@ final class ArchiveReader: ByteSource {
     return .failure(FileError(reason: reason, help: help))
   }()
 
+  static func beginsZipOr7z(_ bytes: ArraySlice<UInt8>) -> Bool {
+    bytes.starts(with: "PK\u{3}\u{4}".utf8) || bytes.starts(with: sevenZip)
+  }
+
   /// Goes to the next regular file; false at the end of the archive.
   func next() throws(FileError) -> Bool {
     while true {

@@ -78,6 +78,9 @@ final class BatchReader {
     let unwrapped = UnwrappedText(text, wrapping)
     if unwrapped == nil { scanner.buffer.append(text) }
     if unwrapped?.isWhole == false { diagnostics.append(InputDiagnostic(file.path, .mixedForms)) }
+    if case .encoded(.mail) = wrapping.form, let attachment = FileError.attachment(in: unwrapped?.bytes ?? []) {
+      diagnostics.append(InputDiagnostic(file.path, attachment))
+    }
     return unwrapped.flatMap { scanner.batch(of: $0, into: &table) }
   }
 

@@ -8,7 +8,7 @@ public struct InputScanner: Sendable {
   private var router: LineRouter
   private var textRepair: TextRepair?
   private let unwraps: Bool
-  private var hasGzip = false
+  private var hasPackedPart = false
 
   /// `unwraps` is false where the caller reads files with a `Wrapping` completely.
   public init(input: InputIdentity, unwraps: Bool = true) {
@@ -39,9 +39,9 @@ public struct InputScanner: Sendable {
     return take(into: &table, isDue: true, isLast: true)
   }
 
-  /// A warning if gzip follows the text, as after `cat app.log app.log.2.gz`, or if the lines are cut off.
+  /// A warning if gzip or an archive follows the text, as after `cat app.log app.log.2.gz`, or if the lines are cut off.
   mutating func complaint(path: String) -> InputDiagnostic? {
-    if exchange(&hasGzip, with: false) { return InputDiagnostic(path, .mixedForms) }
+    if exchange(&hasPackedPart, with: false) { return InputDiagnostic(path, .mixedForms) }
     return router.cutWidth.map { width in
       let reason = "lines are cut off after \(width) characters, so that their ends are missing"
       let help = "export or print them whole: journalctl --no-pager, or less without -S"
@@ -49,11 +49,15 @@ public struct InputScanner: Sendable {
     }
   }
 
+  private static func isPacked(_ line: ArraySlice<UInt8>) -> Bool {
+    line.starts(with: [0x1F, 0x8B]) || ArchiveReader.beginsZipOr7z(line)
+  }
+
   /// The batch shares the buffer's bytes, unless records had to be joined.
   mutating func take(into table: inout SourceTable, isDue: Bool = false, isLast: Bool = false) -> LineBatch? {
     let isFirst = textRepair == nil
     guard var block = buffer.take(isDue: isDue || !isFirst) ?? (isLast ? LineBlock() : nil) else { return nil }
-    hasGzip = hasGzip || block.hasControls && block.lines.contains { block.bytes[$0.range].starts(with: [0x1F, 0x8B]) }
+    hasPackedPart = hasPackedPart || block.hasControls && block.lines.contains { Self.isPacked(block.bytes[$0.range]) }
     block.clean()
     let repair = textRepair ?? TextRepair(lookingAt: block.beginning)
     textRepair = repair

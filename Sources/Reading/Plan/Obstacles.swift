@@ -3,7 +3,6 @@ extension FileError {
   static let binary = FileError(reason: "this is no text", help: "give text logs, or .gz or .zst of them")
   static let mixedForms = FileError(reason: "a part in another form is not read", help: "give joined files one by one")
   static let large7z = FileError(reason: "a 7z of over 64 MB is not read in an archive", help: "unpack that archive")
-  static let attachment = FileError(reason: "this mail has an archive attached", help: "save that, and give it")
 
   private static let unreadable = [
     "LPKSHHRH": ("a binary journal of systemd", "print it: journalctl --file FILE -o json | failscope analyze -"),
@@ -15,6 +14,12 @@ extension FileError {
   private static let officeParts = ["[Content_Types]", "_rels/", "docProps/", "word/", "xl/", "mimetype"]
 
   var isDocument: Bool { help.hasPrefix("save it as") }
+
+  /// The complaint about a zip or 7z archive in the decoded text of a mail; nil if there is none.
+  static func attachment(in text: [UInt8]) -> FileError? {
+    guard text.indices.contains(where: { ArchiveReader.beginsZipOr7z(text[$0...]) }) else { return nil }
+    return FileError(reason: "an attached archive is not read", help: "save it as a file, and give that")
+  }
 
   /// Why a file that begins so is not read as text; a few NULs are no reason to refuse a log.
   static func obstacle(in head: ArraySlice<UInt8>) -> FileError? {

@@ -79,7 +79,7 @@ struct PlannedFile {
     // An export has a time beside each line, which the examples in a parser file or a manual lack.
     let isExport = records > 0 && ending != "md" && Wrapping(text[...])?.time != nil
     isLog = isExport || records >= 10 && records * 2 > lines.count
-    return form == .mail && records == 0 && text.contains("PK\u{3}\u{4}".utf8) ? .attachment : nil
+    return form == .mail && records == 0 ? .attachment(in: text) : nil
   }
 
   private mutating func lookForTimes(_ bytes: Span<UInt8>) {
