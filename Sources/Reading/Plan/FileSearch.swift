@@ -1,3 +1,5 @@
+import Model
+
 /// Finds the logs at a path: a file, a folder or an archive.
 struct FileSearch {
   private(set) var files: [PlannedFile] = []
@@ -42,9 +44,7 @@ struct FileSearch {
     }
     others.removeAll(where: named.contains)
     if !others.isEmpty {
-      let names = others.prefix(5).map { $0.dropFirst(path.count).drop { $0 == "/" } }.joined(separator: ", ")
-      let count = others.count == 1 ? "1 other file was" : "\(others.count) other files were"
-      let reason = "\(count) not read: \(names)\(others.count > 5 ? " …" : "")"
+      let reason = OtherFilesNote.text(others.map { String($0.dropFirst(path.count).drop { $0 == "/" }) })
       diagnostics.append(InputDiagnostic(path: path, reason: reason, isLoss: false))
     }
     guard files.count > Self.mostFiles else { return }

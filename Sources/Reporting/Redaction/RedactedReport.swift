@@ -19,9 +19,7 @@ extension Redactor {
     var redacted = report
     if hidesNames {
       // Files that were not read may be named after servers and people that no log line reveals.
-      redacted.input.warnings.removeAll {
-        $0.contains(" other file was not read: ") || $0.contains(" other files were not read: ")
-      }
+      redacted.input.warnings.removeAll(where: OtherFilesNote.isPart)
     }
     redacted.changeTexts { text, origin in
       guard mayChange(text) else { return }
