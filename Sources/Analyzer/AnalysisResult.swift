@@ -27,8 +27,7 @@ public struct AnalysisResult: Sendable {
     return held.map { places[$0.arrival] }
   }
 
-  /// Whether any line is of a known program; the number of recognised lines includes empty ones.
-  public var isRecognised: Bool { report.input.sources.contains { !$0.components.isEmpty || $0.events > 0 } }
+  public var isRecognised: Bool { report.input.isRecognised }
 }
 
 public struct AnalysisProgress: Hashable, Sendable {

@@ -47,6 +47,7 @@ struct RefusalTests {
     let outcome = try failscope("analyze -", input: .text("foo bar\n\nbaz qux\n"))
     #expect(outcome.status == 1)
     #expect(outcome.errors.contains("none of 3 lines was recognised"), "\(outcome.errors)")
+    #expect(outcome.output.contains(", 0 recognised"), "\(outcome.output)")
   }
 
   @Test("An archive that is attached to a mail is reported as not read")

@@ -30,6 +30,9 @@ public struct Input: Codable, Hashable, Sendable {
     self.warnings = warnings
   }
 
+  /// Whether any line is of a known program; `recognisedLines` includes empty ones.
+  public var isRecognised: Bool { sources.contains { !$0.components.isEmpty || $0.events > 0 } }
+
   private enum CodingKeys: String, CodingKey {
     case sources, lines, bytes
     case recognisedLines = "recognised_lines"

@@ -18,5 +18,7 @@ extension Input {
     return "The log covers \(spanText(from: first, to: last)), \(durationText(last.seconds(since: first)))."
   }
 
-  var linesText: String { "\(countText(lines, "line")) read, \(groupedText(recognisedLines)) recognised" }
+  var linesText: String {
+    "\(countText(lines, "line")) read, \(groupedText(isRecognised ? recognisedLines : 0)) recognised"
+  }
 }
