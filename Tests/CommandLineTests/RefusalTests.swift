@@ -50,6 +50,15 @@ struct RefusalTests {
     #expect(outcome.output.contains(", 0 recognised"), "\(outcome.output)")
   }
 
+  @Test("A path into an archive that cannot be read gets the advice for that cause")
+  func pathIntoArchive() throws {
+    let scratch = try ScratchDirectory()
+    let archive = try scratch.write("This is no archive.\n", to: "logs.zip")
+    let outcome = try failscope(["analyze", archive + "/pg1.log"])
+    #expect(outcome.status == 1)
+    #expect(outcome.errors.contains(". Unpack it, or copy it again"), "\(outcome.errors)")
+  }
+
   @Test("An archive that is attached to a mail is reported as not read")
   func attachment() throws {
     let mail = """

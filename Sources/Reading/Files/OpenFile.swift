@@ -43,7 +43,7 @@ public struct FileError: Error, Hashable, CustomStringConvertible {
   /// Begins in lower case.
   public var reason: String
   public var help = ""
-  var isMissing = false
+  public var isMissing = false
 
   public var description: String { reason }
 }

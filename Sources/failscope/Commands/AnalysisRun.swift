@@ -143,7 +143,8 @@ struct AnalysisRun {
       return true
     } catch {
       let command = Failscope.command(like: path).map { "Did you mean 'failscope \($0)'?" }
-      Complaint.write("\(path): \(error.reason). \(command ?? "Check the name and the permissions.")")
+      let help = error.isMissing || error.help.isEmpty ? "check the name and the permissions" : error.help
+      Complaint.write("\(path): \(error.reason). \(command ?? "\(help.capitalised).")")
       return false
     }
   }
