@@ -51,7 +51,8 @@ struct PlannedFile {
     }
     if let obstacle = FileError.obstacle(in: bytes[...]) { return obstacle }
     isRead = true
-    firstBytes = Array(bytes.prefix(kept))
+    // `Array(_:)` would keep the whole block of a short file.
+    firstBytes = bytes.prefix(kept).map(\.self)
     isWhole = bytes.count <= kept && bytes.count < Self.headSize && stream.fault == nil
     lookForTimes(bytes.span)
     switch name.suffix {
