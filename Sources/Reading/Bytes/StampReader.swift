@@ -86,12 +86,13 @@ struct StampReader: Sendable {
     return printed
   }
 
+  private static let epochDivisors = [10: 1, 13: 1000, 16: 1_000_000, 19: 1_000_000_000]
+
   /// Unix time in seconds, milliseconds, microseconds or nanoseconds, by the number of digits.
   private func epoch(_ bytes: Span<UInt8>, _ start: LineCursor) -> PrintedTime? {
     var cursor = start
-    let divisors = [10: 1, 13: 1000, 16: 1_000_000, 19: 1_000_000_000]
     guard let number = cursor.number(upTo: 19, bytes), !cursor.peek(bytes).isDigit,
-      let divisor = divisors[cursor.at - start.at]
+      let divisor = Self.epochDivisors[cursor.at - start.at]
     else { return nil }
     let milliseconds = divisor == 1 ? number * 1000 : number / (divisor / 1000)
     let stamp = Stamp(milliseconds: Int64(milliseconds), zoneOffset: 0, resolution: divisor == 1 ? 1000 : 1)
@@ -110,7 +111,8 @@ struct StampReader: Sendable {
     let mark = cursor.peek(bytes)
     guard "/.- ".utf8.contains(mark), cursor.skip(mark, bytes) else { return nil }
     let name = cursor.take(bytes) { $0.isLetter }
-    let month = name.isEmpty ? nil : MonthNames.month(bytes.text(name))
+    // Looking a name up is slow, and `333 INFO:` is in most lines of Patroni.
+    let month = name.isEmpty || cursor.peek(bytes) != mark ? nil : MonthNames.month(bytes.text(name))
     guard let second = month ?? cursor.number(upTo: 2, bytes), cursor.skip(mark, bytes),
       let last = cursor.number(upTo: 4, bytes)
     else { return nil }

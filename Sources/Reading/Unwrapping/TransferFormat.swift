@@ -13,8 +13,8 @@ enum TransferFormat: Hashable, Sendable {
 
   /// Nil for plain text.
   init?(_ head: ArraySlice<UInt8>) {
-    let beginning = String(decoding: head.prefix(4096), as: UTF8.self).lowercased()
-    let lines = beginning.split(whereSeparator: \.isNewline)
+    func text(_ length: Int) -> String { String(decoding: head.prefix(length), as: UTF8.self).lowercased() }
+    let beginning = text(32)
     let beginsWithHeader = head.prefix(100).drop(while: \.isNameByte).starts(with: ": ".utf8)
     if Self.frame(in: head) != nil {
       self = .dockerFrames
@@ -23,7 +23,9 @@ enum TransferFormat: Hashable, Sendable {
     } else if ["<!doctype html", "<html", "<head", "<meta", "<table", "<pre"].contains(where: beginning.hasPrefix) {
       // Only the start counts, since a client may have written a tag into a log.
       self = .page
-    } else if beginsWithHeader, lines.contains(where: { $0.hasPrefix("mime-version: ") }) {
+    } else if beginsWithHeader,
+      text(4096).split(whereSeparator: \.isNewline).contains(where: { $0.hasPrefix("mime-version: ") })
+    {
       self = .mail
     } else {
       return nil
