@@ -9,6 +9,9 @@ extension Placement {
     var after: Int?
   }
 
+  /// The first and last time of an input.
+  private typealias Ends = (input: Int, first: Int64, last: Int64)
+
   /// Gives lines without a time one between their neighbours.
   mutating func placeUntimed(events: [Event]) {
     let untimed = times.indices.filter { times[$0] == nil }
@@ -26,11 +29,12 @@ extension Placement {
     }
     let open = table.inputs.indices.filter { input in table.inputs[input].contains { times[$0] == nil } }
     guard !open.isEmpty else { return }
-    let ends = table.inputs.map { range -> (first: Int64, last: Int64)? in
-      let timed = range.compactMap { times[$0] }
+    let ends = table.inputs.indices.compactMap { input -> Ends? in
+      let timed = table.inputs[input].compactMap { times[$0] }
       guard let first = timed.map(\.at).min(), let last = timed.map(\.at).max() else { return nil }
-      return (first, last)
+      return (input, first, last)
     }
+    let latest = ends.max { $0.last < $1.last }
     let beats = times.indices.filter { mark in
       table.marks[mark].event.map { events[$0].kind == .agentHeartbeat && events[$0][.role] == "leader" } ?? false
     }
@@ -42,7 +46,9 @@ extension Placement {
     let leader = leaders[0] == leaders[1] ? nil : leaders[1]
     for input in open {
       let isLast = leader.map { isListing(table.inputs[input], under: $0, events: events) } ?? false
-      placeWholeInput(input, among: ends, isLast: isLast)
+      let next = ends.partition { $0.input > input }
+      let previous = ends[..<ends.partition { $0.input >= input }].last
+      placeWholeInput(input, after: isLast ? latest : previous, before: isLast ? nil : ends[next...].first)
     }
   }
 
@@ -110,10 +116,7 @@ extension Placement {
   }
 
   /// An input without any times follows the input before it, or all of them.
-  private mutating func placeWholeInput(_ input: Int, among ends: [(first: Int64, last: Int64)?], isLast: Bool) {
-    let previous =
-      isLast ? ends.compactMap(\.self).max { $0.last < $1.last } : ends[..<input].last { $0 != nil } ?? nil
-    let next = isLast ? nil : ends[(input + 1)...].first { $0 != nil } ?? nil
+  private mutating func placeWholeInput(_ input: Int, after previous: Ends?, before next: Ends?) {
     let time: Time
     if let previous {
       time = Time(at: previous.last, earliest: previous.last, latest: max(previous.last, next?.first ?? previous.last))

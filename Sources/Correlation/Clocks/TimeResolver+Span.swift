@@ -19,18 +19,14 @@ extension TimeResolver {
     var marks = [[Int]](repeating: [], count: table.sources.count)
     for mark in table.marks.indices { marks[table.marks[mark].source].append(mark) }
     // Kept up to date, as there may be thousands of sources.
-    var spans = marks.map { span(of: $0) }
-    var zones = groups.map(\.mainOffset)
+    var spans = SourceSpans(marks.map { span(of: $0) })
+    var zones = KnownZones()
+    for group in groups.indices { zones.add(groups[group], at: group, writer: writers[group]) }
     var times: [Int64] = []
     var settled = false
     for group in groups.indices where groups[group].origin == nil {
       let source = groups[group].source
-      var others: TimeBracket?
-      for other in spans.indices where other != source {
-        guard let span = spans[other] else { continue }
-        others = others.map { TimeBracket(min($0.lower, span.lower), max($0.upper, span.upper)) } ?? span
-      }
-      guard let span = others ?? spans[source] else { continue }
+      guard let span = spans.all(besides: source) ?? spans[source] else { continue }
       // Sorted anew only after a log with dates, as there may be thousands without.
       if groups[group].missing != .date {
         times = []
@@ -40,7 +36,7 @@ extension TimeResolver {
       groups[group].skipsDays = skipsDays(groups[group], within: span)
       place(group, over: span, zones, beside: times)
       spans[source] = self.span(of: marks[source])
-      zones[group] = groups[group].mainOffset
+      zones.add(groups[group], at: group, writer: writers[group])
       settled = true
     }
     return settled
@@ -82,15 +78,13 @@ extension TimeResolver {
     return TimeBracket(first, last)
   }
 
-  /// Finds the date and the zone of a group; `zones` are the known ones of all groups, `others` all known times.
-  private mutating func place(_ index: Int, over span: TimeBracket, _ zones: [Int64?], beside others: [Int64]) {
+  /// Finds the date and the zone of a group; `others` are all known times.
+  private mutating func place(_ index: Int, over span: TimeBracket, _ zones: KnownZones, beside others: [Int64]) {
     let group = groups[index]
-    var preferred: [Int64] = [0]
-    for other in groups.indices where groups[other].source != group.source {
-      if let zone = zones[other], !preferred.contains(zone) { preferred.append(zone) }
-    }
-    let piece = group.isOpen ? otherPiece(of: index) : nil
-    let usual = piece.flatMap { zones[$0] }
+    let preferred = [0] + zones.offsets(besides: group.source).filter { $0 != 0 }
+    // A node does not change its zone between two files.
+    let piece = group.isOpen ? writers[index].flatMap { zones.firstGroupOfWriter[$0] } : nil
+    let usual = piece.flatMap { groups[$0].mainOffset }
     let duration = duration(of: group)
     let printed = extent(of: group, offset: usual ?? 0, from: span.lower, lasting: duration)
     let gap = max(span.lower - printed.upper, printed.lower - span.upper)
@@ -118,12 +112,6 @@ extension TimeResolver {
       groups[index].isDateGuessed = true
     }
     settle(index, offsets: [best.offset], origin: origin, brackets: [], startingPoint: best.start)
-  }
-
-  /// Another file of the same node whose zone is known; a node does not change its zone between two files.
-  private func otherPiece(of index: Int) -> Int? {
-    guard let writer = writers[index] else { return nil }
-    return groups.indices.first { writers[$0] == writer && groups[$0].isOpen && groups[$0].mainOffset != nil }
   }
 
   /// The date at which the group covers the span best; of several, the last or that on which the others say most.
