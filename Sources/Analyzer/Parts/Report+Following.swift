@@ -79,12 +79,11 @@ extension Cluster {
       cluster.primaryAtEnd = primaryAtEnd ?? earlier.primaryAtEnd
     }
     for old in earlier.members {
-      if let index = cluster.members.firstIndex(where: { $0.name == old.name }) {
+      if let index = members.firstIndex(where: { $0.name == old.name }) {
         cluster.members[index].roleAtStart = old.roleAtStart
         cluster.members[index].timelineAtEnd = cluster.members[index].timelineAtEnd ?? old.timelineAtEnd
         // An address that has moved to another member is no longer an alias of the first.
-        let taken = cluster.members.flatMap(\.aliases)
-        for alias in old.aliases where !taken.contains(alias) {
+        for alias in old.aliases where !cluster.members.contains(where: { $0.aliases.contains(alias) }) {
           cluster.members[index].aliases.append(alias)
         }
       } else {

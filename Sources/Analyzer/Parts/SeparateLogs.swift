@@ -11,48 +11,29 @@ struct SeparateLogs {
   let groups: [Set<Int>]
 
   /// Captures with a shorter gap continue each other, in milliseconds.
-  private static let pause: Int64 = 60_000
+  fileprivate static let pause: Int64 = 60_000
   /// The largest difference of time zones between nodes, in milliseconds.
   private static let zones: Int64 = 14 * 3_600_000
 
   init(_ classified: Classified, sources: [Source]) {
     let inputs = Set(sources.map(\.input))
     let captures = inputs.count > 1 ? Self.captures(in: classified, sources) : []
-    var found: [[Capture]] = []
-    for capture in captures.sorted(by: { $0.span.lowerBound < $1.span.lowerBound }) {
-      let places = found.indices.filter { place in found[place].contains { $0.belongs(with: capture) } }
-      guard let place = places.first else {
-        found.append([capture])
-        continue
-      }
-      // Standbys name only their leader, whose log joins them; groups that share a member were kept apart for a reason.
-      for other in places.dropFirst().reversed() {
-        let writers = Set(found[place].flatMap(\.writers))
-        guard found[other].allSatisfy({ $0.writers.isDisjoint(with: writers) }) else { continue }
-        let joined = found.remove(at: other)
-        found[place] += joined
-      }
-      found[place].append(capture)
-    }
+    let found = captures.count > 1 ? Self.groups(of: captures) : []
     guard found.count > 1 else {
       groups = [inputs]
       return
     }
-    var groups = found.map { Set($0.flatMap(\.inputs)) }
+    var groups = found.map(\.inputs)
     let clients = Set(classified.events.lazy.filter { $0.role == .client }.map(\.source.index))
     let others = inputs.subtracting(groups.joined())
     let sourcesOfInput = Dictionary(grouping: sources.indices) { sources[$0].input }
+    let folders = Self.folders(of: found)
     for (input, own) in sourcesOfInput.filter({ others.contains($0.key) }).sorted(by: { $0.key < $1.key }) {
       let path = sources[own[0]].path
-      let folder = Self.folder(of: path)
-      let depths = found.map { group in
-        group.map { zip($0.folder, folder).prefix { $0 == $1 }.count }.max() ?? 0
-      }
-      let nearest = depths.indices.filter { depths[$0] == depths.max() }
-      let named = nearest.first { group in found[group].contains { $0.writers.contains { path.contains($0) } } }
+      var folder = Self.folder(of: path)
+      while folders[folder] == nil { folder.removeLast() }
       let stamps = own.filter(classified.tallies.indices.contains).flatMap { classified.tallies[$0].stamps }
-      let during = nearest.filter { group in found[group].contains { stamps.contains(where: $0.covers) } }
-      let fitting = named.map { [$0] } ?? (during.isEmpty ? nearest : during)
+      let fitting = folders[folder, default: Folder()].groups(fitting: path, stamps, among: found)
       if fitting.count > 1, own.contains(where: clients.contains) {
         // Its writes would prove that the wrong cluster works.
         groups.append([input])
@@ -64,6 +45,93 @@ struct SeparateLogs {
   }
 
   private static func folder(of path: String) -> [Substring] { path.split(separator: "/").dropLast() }
+
+  /// The captures of one cluster in one period.
+  private struct Group {
+    /// Their positions in time order.
+    var captures: [Int] = []
+    var inputs: Set<Int> = []
+    var writers: Set<String> = []
+    var folders: Set<[Substring]> = []
+    var spans: [ClosedRange<Int64>] = []
+
+    mutating func add(_ other: Group) {
+      captures += other.captures
+      inputs.formUnion(other.inputs)
+      writers.formUnion(other.writers)
+      folders.formUnion(other.folders)
+      spans += other.spans
+    }
+  }
+
+  /// The earliest first.
+  private static func groups(of unsorted: [Capture]) -> [Group] {
+    let captures = unsorted.sorted { $0.span.lowerBound < $1.span.lowerBound }
+    let reach = captures.allSatisfy(\.isMerged) ? pause : zones
+    var (found, placeOfCapture): ([Group], [Int]) = ([], [])
+    // Only captures with a member in common, and near enough in time, can belong together.
+    var recent: [String: [(number: Int, end: Int64)]] = [:]
+    for (number, capture) in captures.enumerated() {
+      var places: [Int] = []
+      for member in capture.members {
+        recent[member]?.removeAll { capture.span.lowerBound - $0.end > reach }
+        for (other, _) in recent[member, default: []].reversed() where !places.contains(placeOfCapture[other]) {
+          if captures[other].belongs(with: capture) { places.append(placeOfCapture[other]) }
+        }
+        recent[member, default: []].append((number, capture.span.upperBound))
+      }
+      let place = places.min() ?? found.count
+      if place == found.count { found.append(Group()) }
+      // Standbys name only their leader, whose log joins them; groups that share a member were kept apart for a reason.
+      for other in places.sorted(by: >).dropLast() where found[other].writers.isDisjoint(with: found[place].writers) {
+        let joined = exchange(&found[other], with: Group())
+        for moved in joined.captures { placeOfCapture[moved] = place }
+        found[place].add(joined)
+      }
+      placeOfCapture.append(place)
+      found[place].add(
+        Group(
+          captures: [number],
+          inputs: capture.inputs,
+          writers: capture.writers,
+          folders: [capture.folder],
+          spans: [capture.span]
+        )
+      )
+    }
+    return found.filter { !$0.captures.isEmpty }
+  }
+
+  /// The groups with a capture in a folder or below it.
+  private struct Folder {
+    var groups: [Int] = []
+    var firstGroupOfWriter: [String: Int] = [:]
+
+    /// The group whose member the path names, else those that cover a time, else all.
+    func groups(fitting path: String, _ stamps: [Stamp], among found: [Group]) -> [Int] {
+      guard groups.count > 1 else { return groups }
+      if let named = firstGroupOfWriter.filter({ path.contains($0.key) }).values.min() { return [named] }
+      guard !stamps.isEmpty else { return groups }
+      let during = groups.filter { group in
+        found[group].spans.contains { span in stamps.contains { $0.lies(in: span) } }
+      }
+      return during.isEmpty ? groups : during
+    }
+  }
+
+  /// The empty path has all groups.
+  private static func folders(of groups: [Group]) -> [[Substring]: Folder] {
+    var folders: [[Substring]: Folder] = [:]
+    for (place, group) in groups.enumerated() {
+      for folder in Set(group.folders.flatMap { own in (0...own.count).map { Array(own.prefix($0)) } }) {
+        folders[folder, default: Folder()].groups.append(place)
+        for writer in group.writers where folders[folder]?.firstGroupOfWriter[writer] == nil {
+          folders[folder]?.firstGroupOfWriter[writer] = place
+        }
+      }
+    }
+    return folders
+  }
 
   /// Logs that were saved together: one input with several nodes' lines, or the files of one folder.
   private struct Capture {
@@ -90,13 +158,6 @@ struct SeparateLogs {
       }
       // Overlapping captures of one member must have lines in common.
       return distance <= SeparateLogs.pause && (distance > 0 || !lines.isDisjoint(with: other.lines))
-    }
-
-    /// A time without a date may be of any day.
-    func covers(_ stamp: Stamp) -> Bool {
-      let (day, distance): (Int64, Int64) = (86_400_000, stamp.milliseconds - span.lowerBound + SeparateLogs.pause)
-      let since = stamp.missing == .nothing ? distance : (distance % day + day) % day
-      return since >= 0 && since <= span.upperBound - span.lowerBound + 2 * SeparateLogs.pause
     }
 
     var members: Set<String> { writers.union(named) }
@@ -173,6 +234,15 @@ struct SeparateLogs {
     let folders = Dictionary(grouping: captures.filter { !$0.isMerged }, by: \.folder)
     let sorted = folders.sorted { $0.key.lexicographicallyPrecedes($1.key) }
     return captures.filter(\.isMerged) + sorted.flatMap { clusters(in: $0.value) }
+  }
+}
+
+extension Stamp {
+  /// Whether it is in a capture's span or near it; a time without a date may be of any day.
+  fileprivate func lies(in span: ClosedRange<Int64>) -> Bool {
+    let (day, distance): (Int64, Int64) = (86_400_000, milliseconds - span.lowerBound + SeparateLogs.pause)
+    let since = missing == .nothing ? distance : (distance % day + day) % day
+    return since >= 0 && since <= span.upperBound - span.lowerBound + 2 * SeparateLogs.pause
   }
 }
 
