@@ -61,7 +61,9 @@ public struct CorrelatedLog: Sendable {
       hasStoreLog: whole.store != nil,
       heardEarlier: earlier?.heardMembers ?? [],
       facts: facts,
-      incidents: incidents
+      incidents: incidents,
+      cuts: LogCuts(observations: observations, incidents: facts),
+      access: LogAccess(observations: observations, incidents: facts)
     )
     (coverage, missingLogs) = (summaries.map(reader.present), reader.missingLogs)
     self.settings = settings

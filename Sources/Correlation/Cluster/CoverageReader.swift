@@ -8,6 +8,8 @@ struct CoverageReader {
   let heardEarlier: Set<String>
   let facts: [IncidentFacts]
   let incidents: [Incident]
+  let cuts: LogCuts
+  let access: LogAccess
 
   var missingLogs: [Coverage] { missingMembers + missingHalves + missingStoreAndClients }
 
@@ -42,10 +44,7 @@ struct CoverageReader {
         + access.command(for: first, component: component.name)
     }
     guard let member = member(of: source, component) else { return nil }
-    let cut = LogCuts(observations: observations, incidents: facts).cut(
-      of: source,
-      hasBegun: heardEarlier.contains(member)
-    )
+    let cut = cuts.cut(of: source, hasBegun: heardEarlier.contains(member))
     let open = cut.map { [$0.question(about: member)] } ?? gaps.compactMap { question($0, about: member) }
     guard !open.isEmpty else { return nil }
     return "More of \(member)'s log would show \(open.prefix(3).joined(separator: "; ")): "
@@ -82,7 +81,6 @@ struct CoverageReader {
   // MARK: - What is missing
 
   private var questions: OpenQuestions { OpenQuestions(incidents: incidents) }
-  private var access: LogAccess { LogAccess(observations: observations, incidents: facts) }
 
   /// Members that other logs mention, but whose own log is missing.
   private var missingMembers: [Coverage] {

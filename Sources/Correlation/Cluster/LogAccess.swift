@@ -1,17 +1,25 @@
 import Model
 
 /// Commands that fetch a missing log, for the environment that the other logs come from.
-struct LogAccess {
-  let observations: Observations
-  let incidents: [IncidentFacts]
+///
+/// A class, so that it remembers what is the same for each of thousands of files.
+final class LogAccess {
+  private let observations: Observations
+  private let from: Instant
+  private let to: Instant
+  private var fileOfComponent: [String: String?] = [:]
+
+  init(observations: Observations, incidents: [IncidentFacts]) {
+    self.observations = observations
+    from = incidents.map(\.start).min() ?? observations.firstAt
+    to = incidents.map { $0.end ?? observations.lastAt }.max() ?? observations.lastAt
+  }
 
   /// The command for a component's log; `name` is its member, or the node, container or service it runs on.
   ///
   /// It covers the incidents, or the whole log if there are none, and five minutes on either side.
   func command(for name: String?, component: String) -> String {
     let place = name.map { placeName($0) } ?? "NAME"
-    let from = incidents.map(\.start).min() ?? observations.firstAt
-    let to = incidents.map { $0.end ?? observations.lastAt }.max() ?? observations.lastAt
     let since = observations.firstAt.hasDay ? seconds(from - 300) : "SINCE"
     let until = observations.firstAt.hasDay ? seconds(to + 300) : "UNTIL"
     switch framing(of: name) {
@@ -32,7 +40,7 @@ struct LogAccess {
   /// The log format of the member's own source, else that of the other members.
   private func framing(of name: String?) -> Framing {
     let own = name.flatMap { observations.directory.source(of: $0) ?? observations.directory.sharedSource(of: $0) }
-    let others = observations.directory.members.lazy.compactMap { observations.directory.source(of: $0) }
+    let others = observations.directory.members.lazy.compactMap(observations.directory.source(of:))
     return observations.sources[own ?? others.first ?? SourceID(0)]?.framing ?? .plain
   }
 
@@ -45,10 +53,13 @@ struct LogAccess {
 
   /// The path of the same component's log on another node, if it is in /var/log.
   private func file(like component: String) -> String? {
-    observations.sources.first { source in
+    if let known = fileOfComponent[component] { return known }
+    let path = observations.sources.first { source in
       source.path.hasPrefix("/var/log/") && source.path.contains(component)
         && source.path.split(separator: "/").allSatisfy { Self.isPlainWord(String($0)) }
     }?.path
+    fileOfComponent[component] = .some(path)
+    return path
   }
 
   /// Names come from logs, so only those without special meaning for a shell are printed.

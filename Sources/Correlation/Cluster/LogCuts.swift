@@ -2,8 +2,18 @@ import Model
 
 /// Finds logs that begin or end during an incident.
 struct LogCuts {
-  let observations: Observations
-  let incidents: [IncidentFacts]
+  private let observations: Observations
+  private let incidents: [IncidentFacts]
+  /// Those of the incidents.
+  private let periods: [(start: Instant, end: Instant)]
+  /// The number of sources of each input.
+  private var counts: [Int: Int] = [:]
+
+  init(observations: Observations, incidents: [IncidentFacts]) {
+    (self.observations, self.incidents) = (observations, incidents)
+    periods = incidents.map { ($0.start, $0.end ?? observations.lastAt) }
+    for source in observations.sources { counts[source.input, default: 0] += 1 }
+  }
 
   /// The point at which a log stops too early or begins too late.
   enum Cut {
@@ -29,14 +39,13 @@ struct LogCuts {
   func cut(of source: SourceID, hasBegun: Bool = false) -> Cut? {
     let sightings = observations.sightings(of: source)
     guard let first = sightings.first, let last = sightings.last else { return nil }
-    for incident in incidents {
-      let end = incident.end ?? observations.lastAt
-      if !hasBegun, first > incident.start, first < end, first.seconds(since: observations.firstAt) > Self.slack,
-        first.seconds(since: incident.start) > 1
+    for (start, end) in periods {
+      if !hasBegun, first > start, first < end, first.seconds(since: observations.firstAt) > Self.slack,
+        first.seconds(since: start) > 1
       {
         return hasOwnInput(source) ? .beginning(first) : nil
       }
-      if last > incident.start, last < end, observations.lastAt.seconds(since: last) > Self.slack {
+      if last > start, last < end, observations.lastAt.seconds(since: last) > Self.slack {
         return hasOwnInput(source) ? .end(last) : nil
       }
     }
@@ -79,6 +88,6 @@ struct LogCuts {
 
   private func hasOwnInput(_ source: SourceID) -> Bool {
     guard let input = observations.sources[source]?.input else { return false }
-    return observations.sources.count { $0.input == input } == 1 && observations.sources.contains { $0.input != input }
+    return counts[input] == 1 && counts.count > 1
   }
 }

@@ -14,6 +14,8 @@ public struct MemberDirectory: Sendable {
   private var aliasesOfMember: [String: Set<String>] = [:]
   /// Sources with lines of several agents.
   private var shared: [SourceID: SharedSource] = [:]
+  private var firstSharedOfMember: [String: SourceID] = [:]
+  private var mixed: Set<String> = []
   private let sources: [Source]
 
   /// No cluster has more; the names of a forged log would take time with the square of their number.
@@ -88,12 +90,10 @@ public struct MemberDirectory: Sendable {
   }
 
   /// The source that the member's agent shares with other agents, so that not every line has an owner.
-  func sharedSource(of member: String) -> SourceID? {
-    shared.filter { $0.value.members.contains(member) }.map(\.key).min()
-  }
+  func sharedSource(of member: String) -> SourceID? { firstSharedOfMember[member] }
 
   /// Whether only some of the member's lines can be told from those of others.
-  func isMixed(_ member: String) -> Bool { shared.values.contains { $0.isMixed && $0.members.contains(member) } }
+  func isMixed(_ member: String) -> Bool { mixed.contains(member) }
 
   /// The members whose agents share a source, in the order in which they first appear.
   public func members(sharing source: SourceID) -> [String] {
@@ -112,25 +112,33 @@ public struct MemberDirectory: Sendable {
 extension MemberDirectory {
   /// A source belongs to the member that its agent names; a source with several agents belongs to none.
   private mutating func nameSources(by contents: [SourceContent], _ events: [TimedEvent]) {
+    var ownerOfName: [String: String] = [:]
+    var sharedLines: [SourceID: [TimedEvent]] = [:]
     for (index, content) in contents.enumerated() where !content.names.isEmpty {
       ownerOfSource[index] = content.name
-      if content.name == nil { shared[SourceID(index)] = SharedSource(SourceID(index), in: events) }
+      if content.name == nil { sharedLines[SourceID(index)] = [] }
+      if let name = sources[SourceID(index)]?.name, ownerOfName[name] == nil { ownerOfName[name] = content.name }
     }
-    let namesakes = Dictionary(grouping: sources.indices, by: { sources[$0].name })
+    if !sharedLines.isEmpty {
+      for line in events { sharedLines[line.event.source]?.append(line) }
+      shared = sharedLines.mapValues(SharedSource.init)
+    }
     var nameless: [Int] = []
     let hasUnnamed = contents.contains { $0.names.isEmpty && $0.isServers }
     let known = hasUnnamed ? Self.namesOfNodes(in: events) : []
     for (index, source) in sources.enumerated() where contents[index].names.isEmpty && contents[index].isServers {
       // `pg1/patroni.log` and `pg1/postgresql.log` have the same source name, and the agent's log names the member.
-      let agents = namesakes[source.name, default: []].filter { !contents[$0].names.isEmpty }
-      ownerOfSource[index] =
-        agents.compactMap { ownerOfSource[$0] }.first ?? source.nodeName(isAlone: sources.count == 1, known: known)
+      ownerOfSource[index] = ownerOfName[source.name] ?? source.nodeName(isAlone: sources.count == 1, known: known)
       if ownerOfSource[index] == nil { nameless.append(index) }
     }
     nameNameless(nameless, by: contents)
     nameListed(events, by: contents)
-    for (_, source) in shared.sorted(by: { $0.key < $1.key }) {
-      for member in source.members { add(member) }
+    for (id, source) in shared.sorted(by: { $0.key < $1.key }) {
+      for member in source.members where firstSharedOfMember[member] == nil {
+        add(member)
+        firstSharedOfMember[member] = id
+      }
+      if source.isMixed { mixed.formUnion(source.members) }
     }
     for (index, owner) in ownerOfSource.enumerated() {
       guard let owner else { continue }
@@ -158,14 +166,19 @@ extension MemberDirectory {
   /// Assigns a server's log without a node name to the agent whose log is closest in the file system, if that is
   /// unambiguous.
   private mutating func nameNameless(_ nameless: [Int], by contents: [SourceContent]) {
+    guard !nameless.isEmpty else { return }
     let agents = sources.indices.filter { contents[$0].name != nil }
-    let nearest = nameless.map { index in
-      let shared = agents.map { agent in (agent, Self.sharedFolders(sources[index].path, sources[agent].path)) }
-      let most = shared.map(\.1).max()
-      return Set(shared.filter { $0.1 == most }.compactMap { ownerOfSource[$0.0] }).only
+    var ownersBelow: [[Substring]: Set<String>] = [:]
+    for agent in agents {
+      guard let owner = ownerOfSource[agent] else { continue }
+      for folder in Self.folders(above: sources[agent].path) { ownersBelow[folder, default: []].insert(owner) }
     }
+    let nearest = nameless.map { index in
+      Self.folders(above: sources[index].path).compactMap { ownersBelow[$0] }.last?.only
+    }
+    let claims = nearest.reduce(into: [String: Int]()) { if let owner = $1 { $0[owner, default: 0] += 1 } }
     for (index, owner) in zip(nameless, nearest) {
-      if let owner, nearest.count(where: { $0 == owner }) == 1 {
+      if let owner, claims[owner] == 1 {
         ownerOfSource[index] = owner
       } else {
         ownerOfSource[index] = nameless.count == 1 && agents.isEmpty ? Unnamed.server : sources[index].name
@@ -190,10 +203,10 @@ extension MemberDirectory {
     }
   }
 
-  /// The number of leading folders that two paths have in common.
-  private static func sharedFolders(_ one: String, _ other: String) -> Int {
-    let folders = [one, other].map { $0.split(separator: "/", omittingEmptySubsequences: false).dropLast() }
-    return zip(folders[0], folders[1]).prefix { $0 == $1 }.count
+  /// The folders that a path leads through, from the empty one to its own.
+  private static func folders(above path: String) -> [[Substring]] {
+    let parts = path.split(separator: "/", omittingEmptySubsequences: false)
+    return parts.indices.map { Array(parts[..<$0]) }
   }
 
   /// Adds members that only other members mention.

@@ -14,8 +14,8 @@ struct SharedSource: Sendable {
   /// Who wrote lines that do not say it but fit one member only, by their arrival numbers.
   private var writers: [Int: String] = [:]
 
-  init(_ source: SourceID, in events: [TimedEvent]) {
-    let lines = events.filter { $0.event.source == source }.sorted { $0.event.arrival < $1.event.arrival }
+  init(_ events: [TimedEvent]) {
+    let lines = events.sorted { $0.event.arrival < $1.event.arrival }
     let named = lines.indices.filter { lines[$0].agentName != nil }
     members = lines.compactMap(\.agentName).distinct
     writers = LineWriters.of(lines, among: members)
