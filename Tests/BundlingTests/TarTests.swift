@@ -6,17 +6,31 @@ import Testing
 @Suite("The archive of a bundle")
 struct TarTests {
   private static let archive = TarArchive(entries: [
-    TarArchive.Entry(name: "a/manifest.json", bytes: Array("{}".utf8)),
-    TarArchive.Entry(name: "a/empty", bytes: []),
-    TarArchive.Entry(
+    ArchivedFile(name: "a/manifest.json", bytes: ArraySlice("{}".utf8)),
+    ArchivedFile(name: "a/empty", bytes: []),
+    ArchivedFile(
       name: String(repeating: "folder/", count: 20) + "long.log",
-      bytes: [UInt8](repeating: 7, count: 1025)
+      bytes: ArraySlice(repeating: 7, count: 1025)
     ),
   ])
 
   @Test("An archive can be read again")
   func roundTrip() throws {
-    #expect(try TarArchive(bytes: Self.archive.bytes()) == Self.archive)
+    let read = try TarArchive(bytes: Self.archive.bytes()).entries
+    #expect(read.map(\.name) == Self.archive.entries.map(\.name))
+    #expect(try read.map { try $0.read(0..<$0.size) } == Self.archive.entries.map { try $0.read(0..<$0.size) })
+  }
+
+  @Test("A large file is written without being read as a whole")
+  func largeFile() throws {
+    let content = (0..<1_000_003).map { UInt8($0 % 251) }
+    let file = ArchivedFile(name: "a.log", size: content.count) { part in
+      #expect(part.count < content.count / 2)
+      return Array(content[part])
+    }
+    let read = try #require(try TarArchive(bytes: TarArchive(entries: [file]).bytes()).entries.first)
+    let isSame = try read.parts.flatMap(read.read) == content
+    #expect(isSame)
   }
 
   @Test("tar itself reads it")
@@ -41,8 +55,8 @@ struct TarTests {
     arguments: ["../x", "/etc/passwd", "a/../../b", "a//b", "", "./x"]
   )
   func hostileNames(_ name: String) throws {
-    #expect(throws: CaseError.self) { try TarArchive(entries: [TarArchive.Entry(name: name, bytes: [])]).bytes() }
-    var bytes = try TarArchive(entries: [TarArchive.Entry(name: "abcdefghijkl", bytes: [])]).bytes()
+    #expect(throws: CaseError.self) { try TarArchive(entries: [ArchivedFile(name: name, bytes: [])]).bytes() }
+    var bytes = try TarArchive(entries: [ArchivedFile(name: "abcdefghijkl", bytes: [])]).bytes()
     for (offset, byte) in (Array(name.utf8) + [0]).enumerated() { bytes[offset] = byte }
     Self.mendChecksum(&bytes)
     #expect(throws: CaseError.name(name)) { try TarArchive(bytes: bytes) }
@@ -111,7 +125,7 @@ struct LineSieveTests {
 }
 
 extension TarArchive {
-  fileprivate func bytes() throws(CaseError) -> [UInt8] {
+  fileprivate func bytes() throws -> [UInt8] {
     var result: [UInt8] = []
     try write { result += $0 }
     return result

@@ -1,23 +1,13 @@
 public import Model
 
 /// A shareable incident: its log lines, the report, and the options that reproduce it.
-public struct CaseBundle: Hashable, Sendable {
-  /// A log in which omitted lines are empty.
-  public struct Log: Hashable, Sendable {
-    public var name: String
-    public var bytes: [UInt8]
-
-    public init(name: String, bytes: [UInt8]) {
-      self.name = name
-      self.bytes = bytes
-    }
-  }
-
+public struct CaseBundle: Sendable {
   public var manifest: CaseManifest
   public var report: Report
-  public var logs: [Log]
+  /// Omitted lines are empty.
+  public var logs: [ArchivedFile]
 
-  public init(manifest: CaseManifest, report: Report, logs: [Log]) {
+  public init(manifest: CaseManifest, report: Report, logs: [ArchivedFile]) {
     self.manifest = manifest
     self.report = report
     self.logs = logs
@@ -34,19 +24,21 @@ public struct CaseBundle: Hashable, Sendable {
   }
 
   /// The compressed archive; equal bundles give equal bytes.
-  public func archived() throws(CaseError) -> [UInt8] {
-    guard let manifest = try? json(manifest), let report = try? json(report) else { throw .content("report.json") }
-    let entries = [
-      TarArchive.Entry(name: Self.manifestName, bytes: Array(manifest.utf8)),
-      TarArchive.Entry(name: Self.reportName, bytes: Array(report.utf8)),
-    ]
-    let logs = logs.map { TarArchive.Entry(name: Self.logFolder + $0.name, bytes: $0.bytes) }
+  public func archived() throws -> [UInt8] {
+    let entries = [try Self.file(Self.manifestName, of: manifest), try Self.file(Self.reportName, of: report)]
+    let logs = logs.map { ArchivedFile(name: Self.logFolder + $0.name, size: $0.size, read: $0.read) }
     // Level 9 makes a log a sixth smaller than level 3, and takes seven times as long.
-    var archive = Zstandard(level: logs.reduce(0) { $0 + $1.bytes.count } < 16 << 20 ? 9 : 3)
+    var archive = Zstandard(level: logs.reduce(0) { $0 + $1.size } < 16 << 20 ? 9 : 3)
     try TarArchive(entries: entries + logs).write { archive.add($0) }
     archive.add([], isLast: true)
-    guard !archive.isFailed else { throw .compression }
+    guard !archive.isFailed else { throw CaseError.compression }
     return archive.bytes
+  }
+
+  private static func file(_ name: String, of value: some Encodable) throws(CaseError) -> ArchivedFile {
+    var text: [UInt8] = []
+    do { try json(value) { text += $0 } } catch { throw .content("report.json") }
+    return ArchivedFile(name: name, bytes: text[...])
   }
 
   /// Reads a decompressed archive.
@@ -60,12 +52,13 @@ public struct CaseBundle: Hashable, Sendable {
     logs = []
     for name in manifest.logs {
       guard let entry = archive.entries.first(where: { $0.name == Self.logFolder + name }) else { throw .content(name) }
-      logs.append(Log(name: name, bytes: entry.bytes))
+      logs.append(ArchivedFile(name: name, size: entry.size, read: entry.read))
     }
   }
 
   private static func value<Value: Decodable>(_ name: String, in archive: TarArchive) throws(CaseError) -> Value {
-    guard let entry = archive.entries.first(where: { $0.name == name }), let value = try? Value(json: entry.bytes)
+    guard let entry = archive.entries.first(where: { $0.name == name }),
+      let value = try? Value(json: entry.read(0..<entry.size))
     else { throw .content(name) }
     return value
   }

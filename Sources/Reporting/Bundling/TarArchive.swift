@@ -1,23 +1,18 @@
 /// A tar archive of regular files (POSIX.1-1988, `ustar`), without times and owners, so that equal files give equal
 /// bytes.
-struct TarArchive: Hashable, Sendable {
-  struct Entry: Hashable, Sendable {
-    var name: String
-    var bytes: [UInt8]
-  }
-
-  var entries: [Entry]
+struct TarArchive: Sendable {
+  var entries: [ArchivedFile]
 
   static let blockSize = 512
 
   /// Calls `write` with the parts of the archive, which is never held as a whole.
   ///
-  /// Throws `CaseError` if a name is too long.
-  func write(_ write: ([UInt8]) -> Void) throws(CaseError) {
+  /// Throws `CaseError` if a name is too long, and what reading a file throws.
+  func write(_ write: ([UInt8]) -> Void) throws {
     for entry in entries {
-      write(try TarHeader(name: entry.name, size: entry.bytes.count).bytes())
-      write(entry.bytes)
-      write([UInt8](repeating: 0, count: Self.padding(after: entry.bytes.count)))
+      write(try TarHeader(name: entry.name, size: entry.size).bytes())
+      for part in entry.parts { write(try entry.read(part)) }
+      write([UInt8](repeating: 0, count: Self.padding(after: entry.size)))
     }
     write([UInt8](repeating: 0, count: 2 * Self.blockSize))
   }
@@ -39,7 +34,7 @@ extension TarArchive {
       let content = start + Self.blockSize
       guard header.size <= bytes.count - content else { throw .truncated }
       if header.isRegularFile {
-        entries.append(Entry(name: header.name, bytes: Array(bytes[content..<content + header.size])))
+        entries.append(ArchivedFile(name: header.name, bytes: bytes[content..<content + header.size]))
       }
       start = content + header.size + Self.padding(after: header.size)
     }

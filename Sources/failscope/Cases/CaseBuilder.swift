@@ -57,7 +57,8 @@ struct CaseBuilder {
     var keptLines: Int
   }
 
-  func bundle(of paths: [String]) throws -> CaseBundle {
+  /// The bundle's logs are files in `logs`, so that they are never in memory.
+  func bundle(of paths: [String], in logs: inout ScratchFolder) throws -> CaseBundle {
     var folder = try ScratchFolder()
     let inputs = try inputs(of: paths, &folder)
     var options = input.analysisOptions()
@@ -75,8 +76,6 @@ struct CaseBuilder {
       hidesUnknown: redaction.plan.hidden.contains(.names),
       rename: redactor.renamed
     )
-    // The logs wait on disk until the replay is over and their sizes are known, so that they are in memory only once.
-    var logs = try ScratchFolder()
     for (index, file) in inputs.files.enumerated() {
       try Self.write(file, selection, redactor, width: widths[index], to: names[index], in: &logs)
     }
@@ -93,8 +92,7 @@ struct CaseBuilder {
       redacted: redaction.plan.hidden.map(\.rawValue).sorted()
     )
     let replayed = try replayed(report, manifest, in: logs)
-    let contents = try names.map { CaseBundle.Log(name: $0, bytes: try logs.bytes(of: $0)) }
-    return CaseBundle(manifest: manifest, report: replayed, logs: contents)
+    return CaseBundle(manifest: manifest, report: replayed, logs: try names.map { try logs.file($0) })
   }
 
   // MARK: - Reading

@@ -21,7 +21,9 @@ struct CaseFile {
     let unread = InputPlan(paths: paths.readable).diagnostics.filter(\.isLoss)
     for diagnostic in unread { Complaint.write(diagnostic) }
     let input = try AnalysisRun.dated(fetched.input, by: paths.readable)
-    let bundle = fetched.named(try CaseBuilder(input: input, redaction: redaction).bundle(of: paths.readable))
+    var logs = try ScratchFolder()
+    let builder = CaseBuilder(input: input, redaction: redaction)
+    let bundle = fetched.named(try builder.bundle(of: paths.readable, in: &logs))
     let name = isStandardOutput ? "the bundle" : path
     do {
       if isStandardOutput {

@@ -52,7 +52,10 @@ extension CaseBundle {
 
   private func replayed(with options: AnalysisOptions) throws -> AnalysisResult {
     try CaseReplay(names: logs.map(\.name), standardInput: manifest.standardInput, options: options).run { folder in
-      for log in logs { try folder.write(log.bytes, to: log.name) }
+      for log in logs {
+        var parts = log.parts[...]
+        try folder.write(to: log.name) { try parts.popFirst().map(log.read)?[...] }
+      }
     }
   }
 
