@@ -39,13 +39,3 @@ public struct AnalysisProgress: Hashable, Sendable {
     self.lines = lines
   }
 }
-
-public struct EventPlace: Hashable, Sendable {
-  public var source: SourceID
-  public var line: Int
-  public var at: Instant
-
-  public init(_ timed: TimedEvent) {
-    (source, line, at) = (timed.event.source, timed.event.line, timed.at)
-  }
-}

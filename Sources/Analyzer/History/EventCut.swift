@@ -73,7 +73,7 @@ public struct EventCut: Sendable {
       }
       beginning = order.instant(at: first)
       boundary = max(beginning, next)
-      discarded = result.events[..<first].map { EventPlace($0) }
+      discarded = result.events[..<first].map { EventPlace($0.event, at: $0.at) }
       if isSplit {
         self.result = resultBefore(boundary)
         self.result.events = []

@@ -2,86 +2,84 @@ public import Model
 
 /// Selects the lines to keep in a bundle: the first and last ones, and those around the lines that the report cites.
 public struct Excerpt: Sendable {
-  /// The line and time of an event.
-  public struct EventPosition: Hashable, Sendable {
-    public var input: Int
-    public var line: Int
-    public var at: Instant
-
-    public init(input: Int, line: Int, at: Instant) {
-      self.input = input
-      self.line = line
-      self.at = at
-    }
-  }
-
   /// At the start of a log, components print their versions and settings.
   private static let head = 200
   private static let tail = 50
   /// Lines kept before and after each other kept line, since a message may have several lines.
   private static let margin = 5
 
-  private let report: Report
   private let sources: [Source]
-  private let positions: [EventPosition]
+  private let places: [[EventPlace]]
+  /// For each input, the lines that the report cites.
+  private var cited: [Int: Set<Int>] = [:]
+  /// The times of the lines that incidents cite, in order.
+  private var shown: [Instant] = []
 
-  /// `positions` are in order of time; `sources` are those of the analysis.
-  public init(report: Report, sources: [Source], positions: [EventPosition]) {
-    self.report = report
-    self.sources = sources
-    self.positions = positions
+  /// `sources` are those of the analysis; `places` are those of all its events, in parts and in any order.
+  public init(report: Report, sources: [Source], places: [[EventPlace]]) throws {
+    (self.sources, self.places) = (sources, places)
+    let inputs = Dictionary(grouping: sources, by: \.name).mapValues { $0.map(\.input) }
+    // As a `JSONValue`, all incidents at once would take several times the size of their text.
+    for incident in report.incidents { cite(try JSONValue(encoding: incident), inputs) }
+    var shown: [Instant] = []
+    forEachPlace { input, place in
+      if cited[input]?.contains(place.line) == true { shown.append(place.at) }
+    }
+    self.shown = shown.sorted()
+    var rest = report
+    rest.incidents = []
+    cite(try JSONValue(encoding: rest), inputs)
   }
 
-  /// The numbers of the lines to keep, with `context` seconds around each incident.
+  /// For each input, the numbers of the lines to keep, with `context` seconds around each incident.
   ///
-  /// `isBrief` leaves out lines that are cited only outside of incidents.
-  public func lines(ofInput input: Int, count: Int, context: Double, isBrief: Bool) throws -> [ClosedRange<Int>] {
-    var ranges = [1...max(1, Self.head), max(1, count - Self.tail)...max(1, count)]
-    var windows = try windows(context: context)[...]
-    // The first and last line within the current window.
-    var range: ClosedRange<Int>?
-    for position in positions where position.input == input {
-      while let window = windows.first, window.upperBound < position.at {
-        if let range { ranges.append(range) }
-        range = nil
-        windows.removeFirst()
-      }
-      guard let window = windows.first, window.contains(position.at) else { continue }
-      range = min(range?.lowerBound ?? .max, position.line)...max(range?.upperBound ?? 0, position.line)
+  /// `counts` are the inputs' numbers of lines. `isBrief` leaves out lines that are cited only outside of incidents.
+  public func lines(counts: [Int], context: Double, isBrief: Bool) -> [[ClosedRange<Int>]] {
+    let windows = Self.joined(shown.map { $0.advanced(bySeconds: -context)...$0.advanced(bySeconds: context) })
+    // For each input, its first and last line within each window.
+    var spans = [[Int: ClosedRange<Int>]](repeating: [:], count: counts.count)
+    forEachPlace { input, place in
+      guard spans.indices.contains(input), let window = Self.position(of: place.at, in: windows) else { return }
+      let span = spans[input][window] ?? place.line...place.line
+      spans[input][window] = min(span.lowerBound, place.line)...max(span.upperBound, place.line)
     }
-    if let range { ranges.append(range) }
-    if !isBrief { ranges += try cited(by: JSONValue(encoding: report), input: input).map { $0...$0 } }
-    let widened = ranges.map { max(1, $0.lowerBound - Self.margin)...$0.upperBound + Self.margin }
-    let existing = widened.filter { $0.lowerBound <= count }.map { $0.clamped(to: 1...count) }
-    return Self.joined(existing.sorted { $0.lowerBound < $1.lowerBound })
+    return counts.enumerated().map { input, count in
+      var ranges = [1...Self.head, max(1, count - Self.tail)...max(1, count)] + spans[input].values
+      if !isBrief { ranges += cited[input, default: []].map { $0...$0 } }
+      let widened = ranges.map { max(1, $0.lowerBound - Self.margin)...$0.upperBound + Self.margin }
+      let existing = widened.filter { $0.lowerBound <= count }.map { $0.clamped(to: 1...count) }
+      return Self.joined(existing.sorted { $0.lowerBound < $1.lowerBound })
+    }
   }
 
-  /// The time spans around the lines that incidents cite.
-  private func windows(context: Double) throws -> [ClosedRange<Instant>] {
-    let incidents = try JSONValue(encoding: report.incidents)
-    var cited: [Int: Set<Int>] = [:]
-    for input in Set(sources.map(\.input)) { cited[input] = self.cited(by: incidents, input: input) }
-    let shown = positions.filter { cited[$0.input]?.contains($0.line) == true }
-    return Self.joined(shown.map { $0.at.advanced(bySeconds: -context)...$0.at.advanced(bySeconds: context) })
+  private func forEachPlace(_ body: (_ input: Int, EventPlace) -> Void) {
+    for place in places.joined() where sources.indices.contains(place.source.index) {
+      body(sources[place.source.index].input, place)
+    }
   }
 
-  /// The lines of an input that a part of the report cites.
-  private func cited(by part: JSONValue, input: Int) -> Set<Int> {
-    let names = Set(sources.filter { $0.input == input }.map(\.name))
-    var lines: Set<Int> = []
-    func collect(_ value: JSONValue) {
-      switch value {
-      case .object(let members):
-        if let source = value["source"]?.string, let line = value["line"]?.integer, names.contains(source) {
-          lines.insert(line)
-        }
-        for member in members { collect(member.value) }
-      case .array(let elements): elements.forEach(collect)
-      case .null, .boolean, .integer, .number, .string: break
+  /// Notes the lines that a part of the report cites; `inputs` are those of the sources with each name.
+  private mutating func cite(_ part: JSONValue, _ inputs: [String: [Int]]) {
+    switch part {
+    case .object(let members):
+      if let source = part["source"]?.string, let line = part["line"]?.integer {
+        for input in inputs[source] ?? [] { cited[input, default: []].insert(line) }
       }
+      for member in members { cite(member.value, inputs) }
+    case .array(let elements): for element in elements { cite(element, inputs) }
+    case .null, .boolean, .integer, .number, .string: break
     }
-    collect(part)
-    return lines
+  }
+
+  /// Which of the sorted windows contains an instant.
+  private static func position(of instant: Instant, in windows: [ClosedRange<Instant>]) -> Int? {
+    var (low, high) = (0, windows.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if windows[middle].contains(instant) { return middle }
+      if instant < windows[middle].lowerBound { high = middle } else { low = middle + 1 }
+    }
+    return nil
   }
 
   /// Merges overlapping ranges, which must be sorted by lower bound.

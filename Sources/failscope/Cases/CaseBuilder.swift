@@ -1,4 +1,5 @@
 import Analyzer
+import Correlation
 import Reporting
 import Model
 import Reading
@@ -36,6 +37,7 @@ struct CaseBuilder {
     var sizes: [Int] = []
 
     var bytes: Int { sizes.reduce(0, +) }
+    var isLong: Bool { bytes > CaseBuilder.largeLogBytes }
 
     /// The smallest inputs, which together have at most a quarter of the bytes.
     var small: Set<Int> {
@@ -57,20 +59,17 @@ struct CaseBuilder {
     var keptLines: Int
   }
 
+  /// An excerpt to try: line numbers of each input.
+  private typealias Cut = (context: Double, ranges: [[ClosedRange<Int>]])
+
   /// The bundle's logs are files in `logs`, so that they are never in memory.
   func bundle(of paths: [String], in logs: inout ScratchFolder) throws -> CaseBundle {
     var folder = try ScratchFolder()
     let inputs = try inputs(of: paths, &folder)
-    var options = input.analysisOptions()
-    options.window = AnalysisRun.window
-    options.keepsSightings = true
-    let whole = BatchAnalysis(options: options).run(paths: paths)
-    guard whole.isRecognised else {
-      throw Failure(whole.export == nil ? "no line was recognised, so there is nothing to bundle." : whole.refusal)
-    }
-    let selection = try select(from: inputs, whole)
-    let (redactor, widths) = try redactor(for: whole.report, inputs, selection)
-    let report = redactor.redacted(whole.report)
+    let (whole, cuts) = try analyze(paths, inputs)
+    let selection = try select(from: cuts, inputs, whole)
+    let (redactor, widths) = try redactor(for: whole, inputs, selection)
+    let report = redactor.redacted(whole)
     let names = CasePaths.names(
       of: InputPlan(paths: paths).inputs.flatMap(\.files),
       hidesUnknown: redaction.plan.hidden.contains(.names),
@@ -127,35 +126,49 @@ struct CaseBuilder {
 
   // MARK: - Selecting
 
+  /// The report on all lines, and the excerpts to try, in order.
+  ///
+  /// They are all worked out here, so that the events are freed before the next analysis.
+  private func analyze(_ paths: [String], _ inputs: Inputs) throws -> (Report, [Cut]) {
+    var options = input.analysisOptions()
+    options.window = AnalysisRun.window
+    options.keepsSightings = true
+    let whole = BatchAnalysis(options: options).run(paths: paths)
+    guard whole.isRecognised else {
+      throw Failure(whole.export == nil ? "no line was recognised, so there is nothing to bundle." : whole.refusal)
+    }
+    guard inputs.isLong || !whole.report.incidents.isEmpty else { return (whole.report, []) }
+    let held = whole.events.map { EventPlace($0.event, at: $0.at) }
+    let excerpt = try Excerpt(report: whole.report, sources: whole.sources, places: [whole.discarded, held])
+    let cuts = Self.contexts.flatMap { context in
+      (inputs.isLong ? [false, true] : [false]).map { isBrief -> Cut in
+        (context, excerpt.lines(counts: inputs.lines, context: context, isBrief: isBrief))
+      }
+    }
+    return (whole.report, cuts)
+  }
+
   /// The smallest excerpt that gives the same report, or for a long log the same incidents.
-  private func select(from inputs: Inputs, _ whole: AnalysisResult) throws -> Selection {
-    let excerpt = Excerpt(report: whole.report, sources: whole.sources, positions: whole.eventPositions)
-    let isLong = inputs.bytes > Self.largeLogBytes
+  private func select(from cuts: [Cut], _ inputs: Inputs, _ whole: Report) throws -> Selection {
     let everything = Selection(ranges: inputs.lines.map { [1...max(1, $0)] }, keptLines: inputs.lines.reduce(0, +))
-    guard isLong || !whole.report.incidents.isEmpty else { return everything }
     let names = inputs.files.map(\.name)
     let replay = CaseReplay(names: names, standardInput: inputs.standardInput, options: input.analysisOptions())
     // Logs are cut at different times, and one that is silent while others go on looks like an outage.
-    let uncut = isLong ? [[], inputs.small].distinct : [[]]
+    let uncut = inputs.isLong ? [[], inputs.small].distinct : [[]]
     var tried: Set<[[ClosedRange<Int>]]> = []
-    for context in Self.contexts {
-      for isBrief in isLong ? [false, true] : [false] {
-        let cut = try inputs.lines.indices.map { input in
-          try excerpt.lines(ofInput: input, count: inputs.lines[input], context: context, isBrief: isBrief)
-        }
-        for uncut in uncut {
-          let ranges = cut.indices.map { uncut.contains($0) && inputs.lines[$0] > 0 ? everything.ranges[$0] : cut[$0] }
-          let keptLines = ranges.joined().reduce(0) { $0 + $1.count }
-          guard keptLines < everything.keptLines, tried.insert(ranges).inserted else { continue }
-          let report = try replay.run { folder in
-            for file in inputs.files {
-              var lines = try file.lines(keeping: ranges)
-              try folder.write(to: file.name) { try lines.next()?[...] }
-            }
-          }.report.withTotals(of: whole.report)
-          if isLong ? Self.outline(report) == Self.outline(whole.report) : report == whole.report {
-            return Selection(ranges: ranges, context: context, keptLines: keptLines)
+    for (context, cut) in cuts {
+      for uncut in uncut {
+        let ranges = cut.indices.map { uncut.contains($0) && inputs.lines[$0] > 0 ? everything.ranges[$0] : cut[$0] }
+        let keptLines = ranges.joined().reduce(0) { $0 + $1.count }
+        guard keptLines < everything.keptLines, tried.insert(ranges).inserted else { continue }
+        let report = try replay.run { folder in
+          for file in inputs.files {
+            var lines = try file.lines(keeping: ranges)
+            try folder.write(to: file.name) { try lines.next()?[...] }
           }
+        }.report.withTotals(of: whole)
+        if inputs.isLong ? Self.outline(report) == Self.outline(whole) : report == whole {
+          return Selection(ranges: ranges, context: context, keptLines: keptLines)
         }
       }
     }
@@ -245,16 +258,5 @@ struct CaseBuilder {
         return "\(incident.kind) \(incident.status) \(incident.startedAt) \(incident.rootCause.code) \(findings) "
           + "\(incident.impact.writeOutage?.duration ?? -1)"
       }
-  }
-}
-
-extension AnalysisResult {
-  /// The positions of all events, sorted by time.
-  fileprivate var eventPositions: [Excerpt.EventPosition] {
-    let all = discarded + events.map { EventPlace($0) }
-    return all.sorted { $0.at < $1.at }.compactMap { place in
-      guard sources.indices.contains(place.source.index) else { return nil }
-      return Excerpt.EventPosition(input: sources[place.source.index].input, line: place.line, at: place.at)
-    }
   }
 }
