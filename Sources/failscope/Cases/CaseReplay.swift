@@ -24,6 +24,8 @@ struct CaseReplay {
     let paths = names.map { $0 == standardInput ? "-" : $0 }
     var options = options
     options.window = AnalysisRun.window
+    // A batch of empty lines takes 12 MiB, and a second thread would read several ahead.
+    options.threads = 1
     return try folder.inside { AnalysisRun.analyze(paths, options) }
   }
 }
