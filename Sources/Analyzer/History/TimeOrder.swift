@@ -31,7 +31,31 @@ struct TimeOrder {
 
   /// Whether the sources are interleaved and in time order, so that no older part of the log can follow.
   func isSettled(before first: Int) -> Bool {
-    Writers(events[..<first]).overlap(in: Writers(events[first...])) && isInOrder(around: instant(at: first))
+    let isMixed = twoWrite(around: first) { $0.source } || twoWrite(around: first, Self.writer)
+    return isMixed && isInOrder(around: instant(at: first))
+  }
+
+  /// Whether two or more write on both sides of a position; with one, the files may simply have been concatenated.
+  private func twoWrite<Writer: Hashable>(around first: Int, _ writer: (Event) -> Writer?) -> Bool {
+    var (earlier, later) = (Set<Writer>(), Set<Writer>())
+    var both = 0
+    // Going outwards from the position mostly finds them within a few events.
+    for step in 0..<max(first, events.count - first) {
+      if step < first, let one = writer(events[first - step - 1].event), earlier.insert(one).inserted {
+        if later.contains(one) { both += 1 }
+      }
+      if first + step < events.count, let one = writer(events[first + step].event), later.insert(one).inserted {
+        if earlier.contains(one) { both += 1 }
+      }
+      if both >= 2 { return true }
+    }
+    return false
+  }
+
+  /// The member or program, which tells the writers in a collector's file apart.
+  private static func writer(of event: Event) -> String? {
+    // A server shares its file with its agent.
+    event.role == .agent ? event[.name] : event.role == .server ? nil : event.component.name
   }
 
   /// Whether at most one event in a hundred from before an instant arrived long after later ones.
@@ -44,26 +68,5 @@ struct TimeOrder {
       if isPast, events[place].at < instant { late += 1 }
     }
     return late * 100 <= places.count
-  }
-}
-
-/// The sources in a part of a log, and for a collector's file the members and programs.
-private struct Writers {
-  private var sources: Set<SourceID> = []
-  private var names: Set<String> = []
-
-  init(_ events: ArraySlice<TimedEvent>) {
-    for event in events.lazy.map(\.event) {
-      sources.insert(event.source)
-      // A server shares its file with its agent.
-      if let name = event.role == .agent ? event[.name] : event.role == .server ? nil : event.component.name {
-        names.insert(name)
-      }
-    }
-  }
-
-  /// Whether two or more write in both parts; with one, the files may simply have been concatenated.
-  func overlap(in other: Writers) -> Bool {
-    sources.intersection(other.sources).count >= 2 || names.intersection(other.names).count >= 2
   }
 }
