@@ -1,4 +1,5 @@
 @testable import Analyzer
+import Correlation
 import Model
 import Foundation
 @testable import Reading
@@ -285,6 +286,8 @@ struct HistoryTests {
     #expect(held * 2 < all)
     #expect(bounded.report.incidents.map(\.id) == whole.report.incidents.map(\.id))
     #expect(bounded.report.input.warnings.count { $0.hasPrefix("from 2025-08-10T00:") } == 1)
+    let counted = bounded.events.reduce(0) { $0 + 1 + ($1.event.folded?.count ?? 0) }
+    #expect(counted == whole.events.count)
   }
 
   @Test("a log whose parts were joined one after another is not put away in parts")

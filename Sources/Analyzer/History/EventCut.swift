@@ -99,29 +99,25 @@ public struct EventCut: Sendable {
   /// Discards the repetitions of each message in a span, except the first and last ones; false if too many remain.
   private mutating func thinOut(_ events: [Event], _ order: TimeOrder, _ span: Range<Int>, to most: Int) -> Bool {
     isInside = order.places.map { $0.map(span.contains) ?? false }
-    let counts = events.indices.filter { isInside[$0] }.reduce(into: [:]) {
-      $0[MessageKey(events[$1]), default: 0] += 1
+    var positions: [MessageKey: [Int]] = [:]
+    for position in events.indices where isInside[position] {
+      positions[MessageKey(events[position]), default: []].append(position)
     }
-    guard counts.count * 2 <= most else { return false }
+    guard positions.count * 2 <= most else { return false }
     var enough = most / 2
-    while enough > 1, counts.values.reduce(0, { $0 + min($1, enough * 2) }) > most { enough /= 2 }
-    var seen: [MessageKey: Int] = [:]
-    var runs: [MessageKey: FoldedRun] = [:]
-    for position in events.indices where isKept[position] {
-      let (event, key) = (events[position], MessageKey(events[position]))
-      let time = (event.stamp ?? event.outer)?.milliseconds ?? 0
-      let number = seen[key] ?? 0
-      if isInside[position] { seen[key] = number + 1 }
-      let before = event.folded ?? FoldedRun(count: 0, milliseconds: 0)
-      if isInside[position], number >= enough, number < counts[key, default: 0] - enough {
+    while enough > 1, positions.values.reduce(0, { $0 + min($1.count, enough * 2) }) > most { enough /= 2 }
+    func time(_ event: Event) -> Int64 { (event.stamp ?? event.outer)?.milliseconds ?? 0 }
+    for all in positions.values where all.count > enough * 2 {
+      let (first, next) = (events[all[enough]], all[all.count - enough])
+      let start = time(first) - (first.folded?.milliseconds ?? 0)
+      var count = events[next].folded?.count ?? 0
+      for position in all[enough..<all.count - enough] {
         isKept[position] = false
+        count += (events[position].folded?.count ?? 0) + 1
         let at = order.instant(at: order.places[position] ?? span.lowerBound)
         thinned = min(thinned?.lowerBound ?? at, at)...max(thinned?.upperBound ?? at, at)
-        // `milliseconds` holds the run's start until its end is known.
-        runs[key, default: FoldedRun(count: 0, milliseconds: time - before.milliseconds)].count += before.count + 1
-      } else if let run = runs.removeValue(forKey: key) {
-        folded[position] = FoldedRun(count: run.count + before.count, milliseconds: max(0, time - run.milliseconds))
       }
+      folded[next] = FoldedRun(count: count, milliseconds: max(0, time(events[next]) - start))
     }
     return true
   }
@@ -168,16 +164,17 @@ extension Classified {
 
   /// Keeps about a thousand readings of each source among some lines, evenly spread.
   mutating func thinReadings(in arrivals: Range<Int>) {
-    var latest: [SourceID: (arrival: Int, isInterrupted: Bool)] = [:]
+    let sources = readings.reduce(0) { max($0, $1.source.index + 1) }
+    var latest = [(arrival: Int, isInterrupted: Bool)?](repeating: nil, count: sources)
     readings = readings.compactMap { reading in
       var reading = reading
-      let kept = latest[reading.source]
+      let kept = latest[reading.source.index]
       if let kept, arrivals.contains(reading.arrival), (reading.arrival - kept.arrival) * 1024 < arrivals.count {
-        latest[reading.source] = (kept.arrival, true)
+        latest[reading.source.index] = (kept.arrival, true)
         return nil
       }
       if kept?.isInterrupted == true { reading.followsOthers = true }
-      latest[reading.source] = (reading.arrival, false)
+      latest[reading.source.index] = (reading.arrival, false)
       return reading
     }
   }
