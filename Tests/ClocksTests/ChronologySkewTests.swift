@@ -176,6 +176,51 @@ import Testing
     #expect(warning.contains("pg3") && warning.contains("was set"))
   }
 
+  /// Members that write every 3 s, in turn, and of which the first one's clock is set.
+  private func log(members: Int, step: Int64, at: Int64, hasCollector: Bool = false) -> LogWriter {
+    var log = LogWriter()
+    for number in 0..<members {
+      let member = log.source("pg\(number + 1)", framing: hasCollector ? .composeTimestamps : .compose)
+      for time in stride(from: Int64(number * 700), to: 1_800_000, by: 3000) {
+        let style = Style(skew: number == 0 && time >= at ? step : 0)
+        log.line(member, time, style: style, outer: hasCollector ? Style() : nil)
+      }
+    }
+    return log
+  }
+
+  /// Without its step, the first member would be the reference.
+  @Test(arguments: [8000, -8000], [Int64(1_080_000), 1_500_000])
+  func theReferenceIsSet(step: Int64, at: Int64) {
+    for var log in [log(members: 3, step: step, at: at), log(members: 2, step: step, at: at, hasCollector: true)] {
+      let result = log.chronology()
+      #expect(result.warnings.count == 1)
+      #expect(result.warnings.allSatisfy { $0.hasPrefix("The clock of pg1 was set") && !$0.contains("pg2") })
+      #expect(log.misplaced(result).isEmpty)
+    }
+  }
+
+  /// The pooler pauses after the step, so that the members are each other's only neighbours.
+  @Test(arguments: [8000, -8000])
+  func aClockThatWasSetIsNoWitness(step: Int64) {
+    var log = log(members: 2, step: step, at: 1_500_000)
+    let pooler = log.source("pgbouncer")
+    log.ticks(pooler, every: 500, from: 100, to: 1_600_000)
+    log.ticks(pooler, every: 500, from: 1_700_100, to: 1_800_000)
+    let result = log.chronology()
+    #expect(result.warnings.count == 1)
+    #expect(result.warnings.allSatisfy { $0.hasPrefix("The clock of pg1 was set") && !$0.contains("pgbouncer") })
+    #expect(log.misplaced(result).isEmpty)
+  }
+
+  @Test(arguments: [Int64(900_000), 1_500_000])
+  func twoClocksDoNotShowWhichWasSet(at: Int64) {
+    var log = log(members: 2, step: 8000, at: at)
+    let warnings = log.chronology().warnings
+    #expect(warnings.count == 1)
+    #expect(warnings.allSatisfy { $0.contains("pg1") && $0.contains("pg2") && $0.hasSuffix("does not show which.") })
+  }
+
   @Test func queuedLinesAreNoStep() {
     var log = log(skew: 0)
     let member = log.source("pg3")

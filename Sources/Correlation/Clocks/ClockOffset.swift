@@ -24,6 +24,8 @@ struct ClockOffset {
   var isReference = false
   /// In order; empty if nothing is known about the clock.
   var segments: [Segment] = []
+  /// The clock that may have been set instead, if the log does not show which of the two it was.
+  var otherSuspect: Int?
 
   /// The segment with the most observations.
   var main: Segment? {
@@ -58,7 +60,8 @@ extension ClockOffset.Segment {
 extension ClockOffset {
   /// The number of contradicting observations that justifies the assumption that the clock was set.
   private static let stepCost = 4
-  private static let smallestSegment = 8
+  /// The fewest observations between two steps.
+  static let smallestSegment = 8
 
   /// Splits the log where the clock was set, or finds a drift that explains the observations better.
   static func segments(of intervals: [OffsetInterval], time: (Int) -> Int64?) -> [Segment] {

@@ -101,8 +101,12 @@ struct ClockSummary {
         let change = after.estimate - before.estimate
         let mark = table.marks[after.firstMark]
         let at = mark.ownTime.map { " at " + Instant(milliseconds: $0 - after.correction).rfc3339 } ?? ""
-        let direction = change > 0 ? "forward" : "back"
-        warnings.append(ClockWarning("The clock of \(name) was set \(direction) by \(Self.text(change)) s\(at)."))
+        let (direction, opposite) = change > 0 ? ("forward", "back") : ("back", "forward")
+        let other = offsets[source].otherSuspect.flatMap { table.sources[SourceID($0)] }
+        let doubt = other.map { ", or that of \($0.name) \(opposite); the log does not show which" } ?? ""
+        warnings.append(
+          ClockWarning("The clock of \(name) was set \(direction) by \(Self.text(change)) s\(at)\(doubt).")
+        )
       }
       return warnings
     }

@@ -36,16 +36,18 @@ struct OffsetSolver {
     let groups = connectedGroups(of: timed)
     guard let largest = groups.max(by: { rank($0) < rank($1) }) else { return offsets }
     for group in groups {
-      let reference = reference(of: group)
-      let agreeing = agreeing(with: reference, in: group)
       let isMain = group == largest
-      offsets[reference].isReference = isMain
-      guard group.count > 1 else { continue }
-      let observations = TrustedObservations(evidence: evidence, trusted: agreeing, reference: reference)
-      for clock in group where clock != reference {
-        let segments = ClockOffset.segments(of: observations.intervals(of: clock), time: printedTime(of:))
-        // Outside of the main group, only clocks that contradict each other get an offset.
-        offsets[clock].segments = isMain || segments.contains(where: \.isSignificant) ? segments : []
+      guard group.count > 1 else {
+        offsets[group[0]].isReference = isMain
+        continue
+      }
+      let best = bestExplanation(of: group)
+      let rival = rival(of: best, in: group)
+      offsets[best.reference].isReference = isMain
+      // Outside of the main group, only clocks that contradict each other get an offset.
+      for (clock, segments) in best.segments where isMain || segments.contains(where: \.isSignificant) {
+        offsets[clock].segments = segments
+        if rival?.isSteady(clock) == true { offsets[clock].otherSuspect = best.reference }
       }
       if isMain { follow(group, &offsets) }
     }
@@ -146,4 +148,80 @@ struct OffsetSolver {
   private func agrees(_ mode: OffsetMode) -> Bool {
     mode.lower <= 150 && mode.upper >= -150
   }
+}
+
+// MARK: - Which clock was set
+
+extension OffsetSolver {
+  /// The offsets of a group's clocks, measured without the `distrusted` ones.
+  private struct Explanation {
+    let distrusted: Set<Int>
+    let reference: Int
+    let trusted: Set<Int>
+    var segments: [Int: [ClockOffset.Segment]] = [:]
+    /// The steps and drifts that it assumes or leaves unexplained.
+    var changes = 0
+
+    func isSteady(_ clock: Int) -> Bool { segments[clock, default: []].changes == 0 }
+  }
+
+  /// Limits the clocks that are tried and distrusted, since each try reads all marks.
+  private static let suspectLimit = 6
+
+  /// Stops trusting clocks that were set, one by one, so that the fewest changes remain.
+  ///
+  /// Such a clock may agree with the others for most of the log, and makes them seem set for the rest of it.
+  private func bestExplanation(of group: [Int]) -> Explanation {
+    var best = explanation(of: group, distrusting: [])
+    while best.changes > 0, best.distrusted.count < min(Self.suspectLimit, group.count - 1) {
+      let suspects = best.trusted.filter { !best.isSteady($0) }.sorted().prefix(Self.suspectLimit)
+      let trials = (suspects + [best.reference]).compactMap { suspect -> Explanation? in
+        let trial = explanation(of: group, distrusting: best.distrusted.union([suspect]))
+        return !trial.isSteady(suspect) && (suspect != best.reference || trial.changes < best.changes) ? trial : nil
+      }
+      guard let next = trials.min(by: { $0.changes < $1.changes }) else { break }
+      best = next
+    }
+    return best
+  }
+
+  /// An explanation in which the reference was set, if it is as good.
+  private func rival(of best: Explanation, in group: [Int]) -> Explanation? {
+    guard best.changes > 0 else { return nil }
+    let rival = explanation(of: group, distrusting: [best.reference])
+    return !rival.isSteady(best.reference) && rival.changes <= best.changes ? rival : nil
+  }
+
+  private func explanation(of group: [Int], distrusting distrusted: Set<Int>) -> Explanation {
+    let candidates = group.filter { !distrusted.contains($0) }
+    let reference = reference(of: candidates)
+    let trusted = agreeing(with: reference, in: candidates)
+    let observations = TrustedObservations(evidence: evidence, trusted: trusted, reference: reference)
+    var result = Explanation(distrusted: distrusted, reference: reference, trusted: trusted)
+    for clock in group where clock != reference {
+      let segments = ClockOffset.segments(of: observations.intervals(of: clock), time: printedTime(of:))
+      result.segments[clock] = segments
+      result.changes += segments.changes
+    }
+    // A step of the reference shows in no offset if the other trusted clocks outvote it.
+    let unexplained = links[reference].count {
+      result.isSteady($0.other) && changes($0.mode, from: reference, to: $0.other)
+    }
+    result.changes += unexplained
+    return result
+  }
+
+  /// Whether the difference of two clocks, which is `usual` most of the time, changes within the log.
+  private func changes(_ usual: OffsetMode, from clock: Int, to other: Int) -> Bool {
+    let intervals = evidence.intervals[.init(first: min(clock, other), second: max(clock, other))] ?? []
+    let estimate = clock < other ? usual.estimate : -usual.estimate
+    // Counting spares nearly all logs the search.
+    return intervals.count { !$0.contains(estimate, slack: OffsetMode.slack) } >= ClockOffset.smallestSegment
+      && ClockOffset.segments(of: intervals, time: printedTime(of:)).changes > 0
+  }
+}
+
+extension [ClockOffset.Segment] {
+  /// How often the clock was set; a drift counts as once.
+  fileprivate var changes: Int { first?.drift != nil ? 1 : Swift.max(0, count - 1) }
 }
