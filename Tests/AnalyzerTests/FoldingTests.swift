@@ -130,6 +130,14 @@ struct FoldingTests {
     #expect(slow.events.count { $0.event.kind == .agentHeartbeat } == idle.events.count)
   }
 
+  @Test func findsAGapBetweenThinnedReadings() throws {
+    let lines = (0..<9000).filter { !(7000..<7040).contains($0) }.map { second in
+      "monitor | [2026-03-01 \(Self.clock(second))] WRITE: ID=\(second + 1), Data='x'"
+    }
+    let report = try Self.analysis(of: lines, RoutineFolding(window: 20_000, allowance: 0, readings: 0)).report
+    #expect(report.coverage.flatMap(\.gaps).map(\.duration) == [41])
+  }
+
   private static func clock(_ second: Int) -> String {
     [second / 3600, second / 60 % 60, second % 60].map { $0 < 10 ? "0\($0)" : "\($0)" }.joined(separator: ":")
   }

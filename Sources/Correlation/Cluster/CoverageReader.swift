@@ -73,7 +73,9 @@ struct CoverageReader {
     let steps = zip(sightings, sightings.dropFirst())
     let long = steps.filter { $1.seconds(since: $0) > 15 && !observations.spoke(source, from: $0, to: $1) }
     guard sightings.count > 5, !long.isEmpty else { return [] }
-    let lengths = steps.map { $1.milliseconds - $0.milliseconds }.sorted(byNumber: \.self)
+    // The steps between thinned readings are no pauses, and would make a real one seem usual.
+    let pauses = steps.filter { $1.seconds(since: $0) <= 15 } + long
+    let lengths = pauses.map { $1.milliseconds - $0.milliseconds }.sorted(byNumber: \.self)
     let usual = Double(lengths[(lengths.count - 1) / 2]) / 1000
     return long.map { Gap(from: $0, to: $1, duration: $1.seconds(since: $0)) }.filter { $0.duration > usual * 5 }
   }
