@@ -20,7 +20,7 @@ public struct Check: Encodable, Hashable, Sendable {
 
   /// Why the cluster needs attention although the report advises nothing that is left to do; nil if it does not.
   public var trouble: String? {
-    notes.first(where: \.isLeaderless)?.summary
+    notes.first { $0.isLeaderless || $0.code == .leaderUnknown }?.summary
       ?? cluster.members.first(where: \.isOut).map { "\($0.name) \($0.summary)." }
   }
 
@@ -47,12 +47,13 @@ public enum CheckOutcome: String, Codable, CaseIterable, Hashable, Sendable {
   case cannotTell = "cannot_tell"
   case noAnswer = "no_answer"
 
-  static func of(_ remedies: [CheckedRemedy], notes: [CheckNote], asked: [AskedSource], isMemberOut: Bool) -> Self {
-    guard asked.contains(where: \.isAnswered) else { return .noAnswer }
+  static func of(_ remedies: [CheckedRemedy], notes: [CheckNote], isAnswered: Bool, isMemberOut: Bool) -> Self {
+    guard isAnswered else { return .noAnswer }
     let answers = Set(remedies.map(\.answer))
     if answers.contains(.nowDangerous) || notes.contains(where: { $0.severity == .critical }) { return .nowDangerous }
     if answers.contains(.stillNeeded) { return .stillNeeded }
     if notes.contains(where: \.isLeaderless) { return .nowDangerous }
+    if notes.contains(where: { $0.code == .leaderUnknown }) { return .cannotTell }
     return answers.contains(.cannotTell) || isMemberOut ? .cannotTell : .allDone
   }
 }
@@ -139,6 +140,8 @@ public enum CheckNoteCode: String, Codable, CaseIterable, Hashable, Sendable {
   /// There is no leader, or the holder of the leader lock does not run as primary.
   case noLeader = "no_leader"
   case leaderDisputed = "leader_disputed"
+  /// No source shows whether there is a healthy leader.
+  case leaderUnknown = "leader_unknown"
   case promotedSince = "promoted_since"
   case clusterPaused = "cluster_paused"
   case memberUnreachable = "member_unreachable"

@@ -22,8 +22,6 @@ extension CheckMaker {
     CheckNote(code: code, severity: code.severity, member: member, summary: summary)
   }
 
-  private var isAnswered: Bool { cluster.members.contains(where: \.hasAnswered) || cluster.listedBy != nil }
-
   private var primaries: [CheckNote] {
     let primaries = cluster.primaries
     guard primaries.count > 1 else { return [] }
@@ -46,6 +44,9 @@ extension CheckMaker {
     if holders.count > 1 {
       let words = "Different sources call \(listText(holders.sorted())) the leader"
       return [note(.leaderDisputed, "\(words): leadership is changing, or these are different clusters.")]
+    }
+    if case .unknown(let why) = leader.health, isAnswered {
+      return [note(.leaderUnknown, of: leader.name, "It is not known whether there is a healthy leader: \(why).")]
     }
     guard case .missing(let why) = leader.health, cluster.primaries.count < 2 else { return [] }
     return [note(.noLeader, of: leader.name, "There is no healthy leader: \(why).")]
@@ -102,7 +103,7 @@ extension CheckNoteCode {
   fileprivate var severity: Severity {
     switch self {
     case .otherCluster, .dualPrimary, .systemIDMismatch, .timelineWentBack: .critical
-    case .noLeader, .leaderDisputed, .promotedSince, .clusterPaused, .memberUnreachable: .warning
+    case .noLeader, .leaderDisputed, .leaderUnknown, .promotedSince, .clusterPaused, .memberUnreachable: .warning
     case .identityUnproven, .unnamedMember, .incompleteAnswer: .info
     }
   }

@@ -26,13 +26,21 @@ public struct CheckMaker {
       checkedAt: now,
       reportedUntil: report.input.lastAt,
       identity: comparison.identity,
-      outcome: .of(remedies, notes: notes, asked: asked, isMemberOut: checked.members.contains(where: \.isOut)),
+      outcome: .of(
+        remedies,
+        notes: notes,
+        isAnswered: maker.isAnswered,
+        isMemberOut: checked.members.contains(where: \.isOut)
+      ),
       cluster: checked,
       asked: asked,
       notes: notes,
       remedies: remedies
     )
   }
+
+  /// Whether any source shows the cluster's state, which a history alone does not.
+  var isAnswered: Bool { cluster.members.contains(where: \.hasAnswered) || cluster.listedBy != nil }
 
   private var asked: [AskedSource] {
     let naming = MemberNaming(report: report, answers: answers)

@@ -88,7 +88,11 @@ extension ObservedCluster {
       return .missing("the saved list names no leader")
     }
     let asked = members.filter(\.wasQueried)
-    guard !asked.isEmpty else { return .unknown("no member was queried") }
+    guard !asked.isEmpty else {
+      return .unknown(
+        listedBy == .file ? "the saved list names none, but is older than a minute" : "no member was queried"
+      )
+    }
     guard asked.contains(where: \.hasAnswered) else { return .unknown("no member answers") }
     let silent = asked.filter { !$0.hasAnswered }.map(\.name)
     if !silent.isEmpty { return .unknown("\(listText(silent)) did not answer, and may be the leader") }

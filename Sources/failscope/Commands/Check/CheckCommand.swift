@@ -32,7 +32,7 @@ struct CheckCommand: ParsableCommand {
         2   a remedy is still needed
         3   a remedy has become dangerous, or the cluster is in danger
         4   no source answered
-        5   for some remedies, no source shows whether they are needed; or a member is down
+        5   no source shows whether a remedy is needed or who leads; or a member is down
         64  wrong arguments
         69  libpq or curl is needed, but not installed
       """

@@ -1,0 +1,50 @@
+import Model
+import Testing
+
+@testable import Remediation
+
+/// The report advises nothing, so the outcome depends on the cluster alone.
+@Suite("The outcome of a check")
+struct OutcomeTests {
+  private func check(servers: [ServerAnswers] = [], agents: [PatroniAnswers] = [], files: [SavedFile] = []) -> Check {
+    var answers = ClusterAnswers()
+    (answers.servers, answers.agents, answers.files) = (servers, agents, files)
+    let report = Samples.report()
+    return CheckMaker.check(report, answers: answers, at: Samples.now, generator: report.generator)
+  }
+
+  /// Without `isInRecovery`, the server does not answer.
+  private func server(_ name: String?, isInRecovery: Bool?, timeline: Int = 5) -> ServerAnswers {
+    var server = ServerAnswers(place: Place(host: name ?? "10.0.0.9", port: 5432), givenName: name)
+    server.facts = isInRecovery.map { ServerFacts(isInRecovery: $0, timeline: timeline) }
+    server.unanswered = isInRecovery == nil ? Unanswered(.silent, "timeout expired") : nil
+    return server
+  }
+
+  /// The roles and states of pg2, pg1 and pg3, in this order.
+  private func list(_ rows: [(role: String, state: String)], age: Double = 1) -> SavedFile {
+    let members = zip(["pg2", "pg1", "pg3"], rows).map {
+      ListedMember(name: $0, role: $1.role, state: $1.state, timeline: 5)
+    }
+    return SavedFile(name: "list.json", age: age, listing: Listing(members: members))
+  }
+
+  private let leader = (role: "leader", state: "running")
+  private let standby = (role: "replica", state: "streaming")
+
+  @Test("nothing is all done unless the leader is known")
+  func unknownLeader() {
+    #expect(check(files: [list([leader, standby, standby])]).outcome == .allDone)
+    let (frozen, following) = (server("pg2", isInRecovery: nil), server("pg1", isInRecovery: true))
+    let checks = [
+      check(servers: [following]), check(servers: [following, frozen]),
+      check(files: [list([standby, standby, standby], age: 120)]),
+      check(files: [list([leader, standby, standby], age: 120)]),
+    ]
+    for check in checks {
+      #expect(check.outcome == .cannotTell)
+      #expect(check.trouble?.hasPrefix("It is not known whether there is a healthy leader: ") == true)
+    }
+    #expect(check(servers: [frozen], files: [SavedFile(name: "history.json", history: [])]).outcome == .noAnswer)
+  }
+}
