@@ -52,6 +52,10 @@ struct DecisionTableTests {
     Row(code: .promoteManually, target: .streams, others: .leaderHeard, answer: .nowDangerous),
     Row(code: .promoteManually, target: .leads, others: .leaderHeard, answer: .alreadyDone),
     Row(code: .promoteManually, target: .notStreaming, others: .nobody, answer: .stillNeeded),
+    // PostgreSQL may run without its Patroni.
+    Row(code: .fenceOldPrimary, target: .agentRefused, others: .leaderHeard, answer: .cannotTell),
+    Row(code: .promoteManually, target: .agentRefused, others: .nobody, answer: .cannotTell),
+    Row(code: .restartMember, target: .agentRefused, others: .leaderHeard, answer: .stillNeeded),
     // The state in etcd may only be deleted if no member runs.
     Row(code: .removeDCSState, target: .streams, others: .leaderHeard, answer: .nowDangerous),
     Row(code: .removeDCSState, target: .stopped, others: .nobody, answer: .cannotTell),

@@ -7,7 +7,7 @@ struct Scenario: CustomStringConvertible, Sendable {
   /// The state of pg1.
   enum Target: CaseIterable, Sendable {
     case leads, primaryBesideLeader, streams, behind, notStreaming, diverged, startFailed, stopped, refused, silent
-    case absent, creating, starting, unheard
+    case agentRefused, absent, creating, starting, unheard
   }
 
   /// The state of the other members.
@@ -82,6 +82,7 @@ struct Scenario: CustomStringConvertible, Sendable {
     case .stopped: member.state = Fact("stopped", .patroni)
     case .refused: member.serverProblem = Unanswered(.refused, "Connection refused")
     case .silent: member.serverProblem = Unanswered(.silent, "timeout expired")
+    case .agentRefused: member.agentProblem = Unanswered(.refused, "connection refused")
     case .absent: member.role = nil
     case .creating: member.state = Fact("creating replica", .patroni)
     case .starting: member.state = Fact("starting", .patroni)

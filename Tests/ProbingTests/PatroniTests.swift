@@ -47,7 +47,9 @@ struct PatroniTests {
 
     try await script.tell("kill pg1")
     try await script.tell("leads pg2")
-    let degraded = try await CheckRun(both, report: report)
+    #expect(try await CheckRun(both, report: report).answer(.fenceOldPrimary) == "cannot_tell")
+    let server = "pg1=host=127.0.0.1 port=\(try #require(ports["pg1"]?["port"]))"
+    let degraded = try await CheckRun(both + ["--dsn", server], report: report)
     #expect(degraded.condition("pg1") == "down" && degraded.condition("pg2") == "leader")
     #expect(degraded.answer(.restartMember) == "still_needed")
     #expect(degraded.answer(.fenceOldPrimary) == "already_done")

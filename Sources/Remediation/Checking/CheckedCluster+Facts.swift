@@ -48,6 +48,8 @@ extension CheckedMember {
     case .settled(.diverged): return "has diverged\(timeline)"
     case .settled(.startFailed): return "does not start (\(member.state?.value ?? "start failed"))"
     case .settled(.down): return "is down" + (problem.isEmpty ? member.state.map { " (\($0.value))" } ?? "" : problem)
+    case .settled(.unreachable) where member.isOnlyAgentDown:
+      return "has no running Patroni\(problem); its PostgreSQL was not queried, and may still run"
     case .settled(.unreachable):
       let isAbsent = cluster.isAbsentFromStore(member)
       return (isAbsent ? "has no key in \(cluster.store)" : "does not answer")

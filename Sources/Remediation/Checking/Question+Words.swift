@@ -48,6 +48,8 @@ extension Question {
       "\(name) has diverged: it has WAL beyond the end of timeline \(member.timeline?.value ?? 0)"
     case .settled(.startFailed): "PostgreSQL on \(name) does not start (\(member.state?.value ?? "start failed"))"
     case .settled(.down): "\(name) is down\(cause)"
+    case .settled(.unreachable) where member.isOnlyAgentDown:
+      "\(name)'s Patroni is stopped\(cause), but its PostgreSQL may still run"
     case .settled(.unreachable):
       cluster.isAbsentFromStore(member)
         ? "\(name) has no key in \(cluster.store): its Patroni is stopped or cut off\(cause)"

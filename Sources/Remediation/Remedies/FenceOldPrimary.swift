@@ -31,7 +31,8 @@ enum FenceOldPrimary: MemberRepair {
     case .settled(.unreachable), .settled(.unknown), .busy:
       return question.unclear(
         "\(question.summary). It may still accept writes from clients that reach it.",
-        tell: "Run the check from a client's host."
+        tell: question.member.isOnlyAgentDown
+          ? "Query PostgreSQL on \(question.name): --dsn." : "Run the check from a client's host."
       )
     }
   }

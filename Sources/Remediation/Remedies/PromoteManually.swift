@@ -79,7 +79,7 @@ extension Question {
     if case .unknown(let why) = leader.health {
       return unclear("There may be a leader: \(why).", tell: "Query PostgreSQL on every member: --dsn.")
     }
-    if let old = incident.oldPrimary, case .settled(.unreachable) = conditionOf(old) {
+    for case let old? in [incident.oldPrimary, leader.name] where conditionOf(old) == .settled(.unreachable) {
       return unclear(
         "\(old) does not answer, and may still be a primary.",
         tell: "Make sure that \(old) is stopped or fenced."

@@ -87,7 +87,7 @@ enum RemoveDCSState: SingleRemedy {
     guard !question.cluster.members.isEmpty, silent.isEmpty else {
       return question.unclear(
         silent.isEmpty ? "No member is known." : "\(listText(silent)) may be running.",
-        tell: "Make sure that Patroni is stopped on every member."
+        tell: "Make sure that Patroni and PostgreSQL are stopped on every member: --patroni and --dsn."
       )
     }
     return .needed("No member is running: \(listText(question.cluster.members.map { "\($0.name) is down" })).")

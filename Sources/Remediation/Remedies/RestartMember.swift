@@ -151,7 +151,7 @@ extension Question {
         tell: "Run failscope analyze on \(name)'s newer log."
       )
     case .settled(.unreachable):
-      if cluster.isAbsentFromStore(member) { return startOfStopped }
+      if cluster.isAbsentFromStore(member) || member.isOnlyAgentDown { return startOfStopped }
       return unclear(
         "\(summary).",
         tell: "Check its host and network: a host that is up would have refused the connection."

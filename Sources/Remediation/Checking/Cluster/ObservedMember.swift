@@ -30,14 +30,15 @@ struct ObservedMember: Hashable, Sendable {
   /// Whether it was queried itself, not only listed by others.
   var wasQueried: Bool { hasAnswered || serverProblem != nil || agentProblem != nil }
 
-  /// Whether its ports are closed, which shows that nothing is running there.
+  /// Whether PostgreSQL's port is closed, and Patroni's too if that was queried.
   var isDown: Bool {
-    guard !hasAnswered else { return false }
-    let failures = [serverProblem, agentProblem].compactMap { $0?.failure }
-    return !failures.isEmpty && failures.allSatisfy { $0 == .refused }
+    !hasAnswered && serverProblem?.failure == .refused && (agentProblem?.failure ?? .refused) == .refused
   }
 
-  /// Whether it was queried and did not answer, for an unknown reason.
+  /// Whether Patroni's port is closed and PostgreSQL, which can outlive it, was not queried.
+  var isOnlyAgentDown: Bool { !hasAnswered && serverProblem == nil && agentProblem?.failure == .refused }
+
+  /// Whether it was queried and did not answer, but may be running.
   var isOutOfReach: Bool { wasQueried && !hasAnswered && !isDown }
 
   var onTimeline: String { timeline.map { " on timeline \($0.value)" } ?? "" }
