@@ -47,4 +47,24 @@ struct OutcomeTests {
     }
     #expect(check(servers: [frozen], files: [SavedFile(name: "history.json", history: [])]).outcome == .noAnswer)
   }
+
+  @Test("a standby that is gone, does not stream or does not replay forbids the all-clear")
+  func standbyOut() {
+    var agent = PatroniAnswers(place: Place(host: "pg2", port: 8008), givenName: nil)
+    agent.listing = list([leader, standby]).listing
+    var paused = server("pg3", isInRecovery: true)
+    paused.facts?.isReplayPaused = true
+    let whole = list([leader, standby, standby])
+    let checks = [
+      check(agents: [agent]), check(files: [list([leader, standby])]), check(servers: [paused], files: [whole]),
+      check(files: [list([leader, standby, ("replica", "in archive recovery")])]),
+      check(servers: [server("pg3", isInRecovery: nil)], files: [whole]),
+    ]
+    for check in checks {
+      #expect(check.outcome == .cannotTell)
+      #expect(check.trouble?.hasPrefix("pg3 ") == true)
+    }
+    // Older versions of Patroni list a standby that streams as running.
+    #expect(check(files: [list([leader, standby, ("replica", "running")])]).outcome == .allDone)
+  }
 }

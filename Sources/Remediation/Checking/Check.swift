@@ -110,9 +110,12 @@ public struct CheckedMember: Encodable, Hashable, Sendable {
   /// Such as `streaming`; docs/check.md lists the values.
   public var condition: String
   public var facts: [CheckedFact] = []
+  /// Whether a source shows that it neither leads nor follows the leader.
+  var isOut: Bool
 
-  /// Whether it is known to be out of service.
-  var isOut: Bool { ["down", "start_failed", "diverged"].contains(condition) }
+  private enum CodingKeys: String, CodingKey {
+    case name, summary, condition, facts
+  }
 }
 
 public struct CheckedFact: Encodable, Hashable, Sendable {

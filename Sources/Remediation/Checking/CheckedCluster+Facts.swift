@@ -18,11 +18,19 @@ extension CheckedCluster {
 extension CheckedMember {
   init(_ member: ObservedMember, in cluster: ObservedCluster, leader: ObservedLeader) {
     let condition = cluster.condition(of: member, leader: leader)
+    let isReplayPaused = member.isReplayPaused?.value == true
+    let isOut =
+      switch condition {
+      case .settled(.leader), .settled(.streaming): false
+      case .settled(.unknown): cluster.isUnlisted(member)
+      default: true
+      }
     self.init(
       name: member.name,
-      summary: Self.summary(of: member, condition, in: cluster),
+      summary: Self.summary(of: member, condition, in: cluster) + (isReplayPaused ? "; its replay is paused" : ""),
       condition: condition.word,
-      facts: Self.facts(of: member)
+      facts: Self.facts(of: member),
+      isOut: isOut || isReplayPaused
     )
   }
 
@@ -32,6 +40,7 @@ extension CheckedMember {
     let timeline = member.onTimeline
     let problem = (member.serverProblem ?? member.agentProblem).map { ": \($0.words)" } ?? ""
     let lag = member.lag.map { $0.value > 0 ? ", \($0.value) bytes behind" : ", without lag" } ?? ""
+    let absence = ": it is stopped or cut off, or was removed"
     switch condition {
     case .busy(let state): return "is \(state)"
     case .settled(.leader):
@@ -53,8 +62,9 @@ extension CheckedMember {
     case .settled(.unreachable):
       let isAbsent = cluster.isAbsentFromStore(member)
       return (isAbsent ? "has no key in \(cluster.store)" : "does not answer")
-        + (member.wasQueried ? problem : ", and was not queried")
+        + (member.wasQueried ? problem : absence)
     case .settled(.unknown):
+      if cluster.isUnlisted(member) { return "is not in the saved list\(absence)" }
       if let state = member.state?.value { return "is \(state)\(timeline); no source shows whether it is streaming" }
       return member.isInRecovery == nil ? "was not queried, and no source mentions it" : "is a standby\(timeline)"
     }

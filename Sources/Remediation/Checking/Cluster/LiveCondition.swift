@@ -52,9 +52,10 @@ extension ObservedCluster {
   }
 
   /// Whether Patroni's record in the DCS lacks the member's key, which a running Patroni renews.
-  func isAbsentFromStore(_ member: ObservedMember) -> Bool {
-    listedBy == .dcs && member.role == nil && !member.hasAnswered
-  }
+  func isAbsentFromStore(_ member: ObservedMember) -> Bool { listedBy == .dcs && isUnlisted(member) }
+
+  /// Whether a member that has not answered is missing from the live or saved member list.
+  func isUnlisted(_ member: ObservedMember) -> Bool { listedBy != nil && member.role == nil && !member.hasAnswered }
 
   func isOnOlderTimeline(_ member: ObservedMember, than leader: ObservedLeader) -> Bool {
     guard let own = member.timeline?.value, let current = leader.timeline else { return false }
