@@ -67,4 +67,22 @@ struct OutcomeTests {
     // Older versions of Patroni list a standby that streams as running.
     #expect(check(files: [list([leader, standby, ("replica", "running")])]).outcome == .allDone)
   }
+
+  @Test("a primary without a name may be the leader, unless a fact tells them apart")
+  func unnamedPrimary() {
+    var agent = PatroniAnswers(place: Place(host: "pg2", port: 8008), givenName: nil)
+    agent.listing = list([leader, standby, standby]).listing
+    agent.facts = AgentFacts(name: "pg2", role: "primary", state: "running", timeline: 5)
+    let unnamed = server(nil, isInRecovery: false)
+    let saved = list([leader, standby, standby])
+    for check in [check(servers: [unnamed], agents: [agent]), check(servers: [unnamed], files: [saved])] {
+      #expect(check.outcome == .cannotTell)
+      #expect(check.trouble?.contains("10.0.0.9:5432 may be pg2") == true)
+    }
+    let seconds = [
+      [server(nil, isInRecovery: false, timeline: 4)], [server("pg1", isInRecovery: false)],
+      [unnamed, server("pg2", isInRecovery: false)],
+    ]
+    for servers in seconds { #expect(check(servers: servers, agents: [agent]).notes.first?.code == .dualPrimary) }
+  }
 }

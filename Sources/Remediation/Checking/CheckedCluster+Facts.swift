@@ -64,6 +64,7 @@ extension CheckedMember {
       return (isAbsent ? "has no key in \(cluster.store)" : "does not answer")
         + (member.wasQueried ? problem : absence)
     case .settled(.unknown):
+      if let name = member.possibleName { return "is a primary\(timeline), and may be \(name) under another address" }
       if cluster.isUnlisted(member) { return "is not in the saved list\(absence)" }
       if let state = member.state?.value { return "is \(state)\(timeline); no source shows whether it is streaming" }
       return member.isInRecovery == nil ? "was not queried, and no source mentions it" : "is a standby\(timeline)"

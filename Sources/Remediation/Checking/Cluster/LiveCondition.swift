@@ -16,6 +16,7 @@ enum LiveCondition: Hashable, Sendable {
 
 extension ObservedCluster {
   func condition(of member: ObservedMember, leader: ObservedLeader) -> LiveCondition {
+    if member.possibleName != nil { return .settled(.unknown) }
     if member.isInRecovery?.value == false {
       // If several members are primaries and none holds the lock, none of them counts as the leader.
       let isOnlyOne = primaries.count == 1 && lockHolders.isEmpty && listedBy != .dcs

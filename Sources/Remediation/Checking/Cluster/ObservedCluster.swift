@@ -55,6 +55,21 @@ extension ObservedCluster {
     let histories = answers.agents.compactMap(\.history) + answers.files.compactMap(\.history)
     history = histories.max { $0.count < $1.count } ?? []
     addStreams()
+    let unnamed =
+      answers.servers.filter { naming.knownName(of: $0) == nil }.map(\.place)
+      + answers.agents.filter { naming.knownName(of: $0) == nil }.map(\.place)
+    markPossibleLeaders(among: unnamed.map(\.description))
+  }
+
+  /// One server may have been reached in two ways, as through its Patroni and under an address that no list has.
+  private mutating func markPossibleLeaders(among unnamed: [String]) {
+    guard let name = lockHolders.first?.value ?? primaries.first?.name else { return }
+    var known = member(name)
+    for other in primaries where other.name != name && unnamed.contains(other.name) && other.mayBe(known) {
+      update(other.name) { $0.possibleName = name }
+      known.server = known.server ?? other.server
+      known.agent = known.agent ?? other.agent
+    }
   }
 
   private mutating func addLists(_ lists: [Listing], from source: FactSource, naming: MemberNaming) {

@@ -21,13 +21,24 @@ struct ObservedLeader: Hashable, Sendable {
 }
 
 extension ObservedCluster {
-  /// The members that PostgreSQL or their own Patroni call a primary.
-  var primaries: [ObservedMember] { members.filter { $0.isInRecovery?.value == false } }
+  /// The members that PostgreSQL or their own Patroni call a primary; two that may be the same count once.
+  var primaries: [ObservedMember] {
+    var seen: Set<String> = []
+    return members.filter { $0.isInRecovery?.value == false && seen.insert($0.possibleName ?? $0.name).inserted }
+  }
 
   /// The current leader.
   ///
   /// Remedies that destroy data need a healthy leader, so in doubt it does not count as healthy.
   var leader: ObservedLeader {
+    var leader = leaderByLock
+    if leader.isHealthy, let name = leader.name, let other = members.first(where: { $0.possibleName != nil }) {
+      leader.health = .unknown("\(other.name) may be \(name) or a second primary, so give its name")
+    }
+    return leader
+  }
+
+  private var leaderByLock: ObservedLeader {
     let holders = Set(lockHolders.map(\.value))
     if holders.count > 1 {
       return ObservedLeader(health: .missing("different sources call \(listText(holders.sorted())) the leader"))
@@ -39,7 +50,7 @@ extension ObservedCluster {
   }
 
   private func health(of member: ObservedMember, holder: Fact<String>) -> ObservedLeader.Health {
-    let rivals = primaries.filter { $0.name != member.name }
+    let rivals = primaries.filter { $0.name != member.name && $0.possibleName == nil }
     if !rivals.isEmpty {
       return .missing("\(listText(rivals.map(\.name))) \(rivals.count == 1 ? "is a primary" : "are primaries"), too")
     }

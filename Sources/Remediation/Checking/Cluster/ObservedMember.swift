@@ -24,6 +24,8 @@ struct ObservedMember: Hashable, Sendable {
   var isReadingStore = false
   var serverProblem: Unanswered?
   var agentProblem: Unanswered?
+  /// The leader's name, if this is a primary without a name that may be the leader under another address.
+  var possibleName: String?
 
   var hasAnswered: Bool { server != nil || agent != nil }
 
@@ -42,6 +44,15 @@ struct ObservedMember: Hashable, Sendable {
   var isOutOfReach: Bool { wasQueried && !hasAnswered && !isDown }
 
   var onTimeline: String { timeline.map { " on timeline \($0.value)" } ?? "" }
+
+  /// Whether this primary and the other member were queried in different ways, and no fact tells them apart.
+  func mayBe(_ other: ObservedMember) -> Bool {
+    func agree<Value>(_ fact: KeyPath<ObservedMember, Fact<Value>?>) -> Bool {
+      Set([self, other].compactMap { $0[keyPath: fact]?.value }).count < 2
+    }
+    return (server == nil || other.server == nil) && (agent == nil || other.agent == nil) && agree(\.isInRecovery)
+      && agree(\.timeline) && agree(\.systemIdentifier)
+  }
 
   mutating func learn(_ facts: ServerFacts) {
     server = facts
