@@ -85,4 +85,10 @@ struct OutcomeTests {
     ]
     for servers in seconds { #expect(check(servers: servers, agents: [agent]).notes.first?.code == .dualPrimary) }
   }
+
+  @Test("the leader of a standby cluster is healthy as a standby", arguments: ["streaming", "in archive recovery"])
+  func standbyLeader(state: String) {
+    #expect(check(files: [list([("standby_leader", state), standby, standby])]).outcome == .allDone)
+    #expect(check(files: [list([("leader", state), standby, standby])]).outcome == .nowDangerous)
+  }
 }

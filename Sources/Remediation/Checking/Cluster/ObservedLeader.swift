@@ -54,8 +54,8 @@ extension ObservedCluster {
     if !rivals.isEmpty {
       return .missing("\(listText(rivals.map(\.name))) \(rivals.count == 1 ? "is a primary" : "are primaries"), too")
     }
+    let isStandbyLeader = member.role?.value == "standby_leader"
     if let isInRecovery = member.isInRecovery {
-      let isStandbyLeader = member.role?.value == "standby_leader"
       if !isInRecovery.value || isStandbyLeader { return healthOfAnswering(member) }
       let source = isInRecovery.source == .postgresql ? "PostgreSQL" : "Patroni"
       return .missing("\(member.name) holds the leader lock, but \(source) calls it a standby")
@@ -64,7 +64,9 @@ extension ObservedCluster {
       let words = "\(member.name) holds the leader lock, but does not answer: \(problem.words)"
       return problem.failure == .unwilling ? .unknown(words) : .missing(words)
     }
-    guard member.state?.value == "running" else {
+    // A standby leader has the states of a standby.
+    let states = isStandbyLeader ? ["running", "streaming", "in archive recovery"] : ["running"]
+    guard states.contains(member.state?.value ?? "") else {
       return .missing("\(member.name) holds the leader lock, but its state is \(member.state?.value ?? "unknown")")
     }
     if holder.source == .file, (listAge ?? .infinity) > ObservedLeader.longestListAge {
