@@ -124,6 +124,21 @@ struct MonitorTests {
     #expect(run.output.contains("Lost=0, Duplicated=0, "))
   }
 
+  @Test("a commit that waits for a synchronous standby in vain is not acknowledged")
+  func synchronous() throws {
+    let server = try PostgresServer(settings: PostgresServer.replication + ["synchronous_standby_names = 'gone'"])
+    try server.query(
+      """
+      SET synchronous_commit = local;
+      CREATE TABLE failscope_monitor (id bigserial, run text, attempt bigint, data text)
+      """
+    )
+    let arguments = ["monitor", "--dsn", server.connectionString, "--count", "1", "--statement-timeout", "1"]
+    let output = try failscope(arguments).output
+    #expect(output.contains("] WRITE ERROR: timeout expired\n"), "\(output)")
+    #expect(output.contains("Acknowledged=0, Refused=0, Unknown=1"))
+  }
+
   @Test("--verify finds lost, duplicated and unexpected rows")
   func verify() throws {
     let server = try PostgresServer()

@@ -90,7 +90,10 @@ final class Session {
       // The server's last error explains more than the closed connection after it.
       guard results.hasFailed else { throw error }
     }
-    return try results.outcome()
+    let rows = try results.outcome()
+    // Cancelling the wait for a synchronous standby ends in success, with only a warning (syncrep.c).
+    guard !wait.isCancelled else { throw .interrupted(.timeout) }
+    return rows
   }
 
   private func send(_ statement: String, _ parameters: [String?]) throws(PostgresError) {
