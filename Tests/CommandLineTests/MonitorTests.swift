@@ -139,6 +139,16 @@ struct MonitorTests {
     #expect(output.contains("Acknowledged=0, Refused=0, Unknown=1"))
   }
 
+  @Test("a table that is dropped is created again")
+  func dropped() throws {
+    let server = try PostgresServer()
+    let run = try monitor(server.connectionString)
+    #expect(run.waitFor("] READ: "))
+    try server.query("DROP TABLE failscope_monitor")
+    #expect(run.waitFor("] Connection restored after "))
+    #expect(run.end(SIGINT) == 0, "\(run.output)")
+  }
+
   @Test("--verify finds lost, duplicated and unexpected rows")
   func verify() throws {
     let server = try PostgresServer()

@@ -96,6 +96,7 @@ public actor MonitorClient {
       if settings.reconnectsEachTime { await disconnect(open) }
       return rows
     } catch {
+      if error.report.sqlState == Self.undefinedTable { tableExists = !settings.createsTable }
       // The server may no longer be the primary, so the next operation connects again.
       if settings.reconnectsEachTime || error.report.sqlState == Self.readOnly { await disconnect(open) }
       throw error
