@@ -149,6 +149,17 @@ struct MonitorTests {
     #expect(run.end(SIGINT) == 0, "\(run.output)")
   }
 
+  @Test("a connect_timeout of any size is taken")
+  func longTimeout() throws {
+    let server = try PostgresServer()
+    for seconds in ["1e30", "inf"] {
+      let outcome = try failscope([
+        "monitor", "--dsn", "\(server.connectionString) connect_timeout=\(seconds)", "--count", "1",
+      ])
+      #expect(outcome.status == 0, "\(outcome.errors)")
+    }
+  }
+
   @Test("--verify finds lost, duplicated and unexpected rows")
   func verify() throws {
     let server = try PostgresServer()

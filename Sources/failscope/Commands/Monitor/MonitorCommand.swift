@@ -115,7 +115,7 @@ struct MonitorCommand: ParsableCommand {
     let settings = MonitorClient.Settings(
       target: target,
       table: table,
-      connectTimeout: .seconds(connectTimeout ?? 3),
+      connectTimeout: .seconds(min(connectTimeout ?? 3, MonitorValues.longestTimeout)),
       statementTimeout: .seconds(statementTimeout),
       createsTable: !noCreate,
       reconnectsEachTime: newConnections
@@ -127,6 +127,9 @@ struct MonitorCommand: ParsableCommand {
 }
 
 enum MonitorValues {
+  /// In seconds.
+  static let longestTimeout = 86_400.0
+
   static func table(_ text: String) throws -> Identifier {
     guard let table = Identifier(text) else { throw ValidationError("Write a table as name, schema.name or \"Name\"") }
     return table
@@ -134,7 +137,9 @@ enum MonitorValues {
 
   static func timeout(_ text: String) throws -> Double {
     let seconds = try OptionValues.seconds(text)
-    guard seconds >= 0.01, seconds <= 86_400 else { throw ValidationError("Write seconds as a number, such as 3") }
+    guard seconds >= 0.01, seconds <= longestTimeout else {
+      throw ValidationError("Write seconds as a number, such as 3")
+    }
     return seconds
   }
 }
