@@ -107,6 +107,15 @@ struct StoreReportTests {
     #expect(run.report.input.warnings.contains { $0.contains("lines have the time") } == !isWhole)
   }
 
+  @Test("a shard that does not answer is a loss, and the lines of the others are read")
+  func unassignedShard() throws {
+    let server = try StoreServer("store_server.py", ["elasticsearch", "failover", "red", "red"])
+    let run = try Self.analyze([Store.elasticsearch.address(server.port)] + Self.evening)
+    #expect(run.outcome.status == 1)
+    #expect(run.report.input.lines == 128)
+    #expect(run.report.input.warnings.count { $0.contains("shards") } == 1)
+  }
+
   @Test("Loki gets the user's credentials, and nobody else sees them")
   func credentials() throws {
     let server = try StoreServer("store_server.py", ["loki", "failover", "ok", "401"])

@@ -35,7 +35,8 @@ protocol PagedStore: LogStore {
   var maxSpan: Int64 { get }
 
   /// The first `limit` lines of a time span, in the order of time.
-  func page(_ query: LogQuery, in span: TimeSpan, limit: Int) async throws(StoreError) -> [StoredLine]
+  func page(_ query: LogQuery, in span: TimeSpan, limit: Int, losses: inout [String]) async throws(StoreError)
+    -> [StoredLine]
 }
 
 extension PagedStore {
@@ -49,7 +50,7 @@ extension PagedStore {
       let part = reached..<min(span.upperBound, reached + pages.span)
       let page: [StoredLine]
       do throws(StoreError) {
-        page = try await self.page(query, in: part, limit: pages.lines)
+        page = try await self.page(query, in: part, limit: pages.lines, losses: &losses)
       } catch {
         try pages.shrink(after: error)
         continue

@@ -26,12 +26,14 @@ struct Elasticsearch: PagedStore {
     selection = address.selection
   }
 
-  func page(_ query: LogQuery, in span: TimeSpan, limit: Int) async throws(StoreError) -> [StoredLine] {
+  func page(_ query: LogQuery, in span: TimeSpan, limit: Int, losses: inout [String]) async throws(StoreError)
+    -> [StoredLine]
+  {
     let text = try await client.request(
       "/\(percentEncoded(index).replacing("%2A", with: "*").replacing("%2C", with: ","))/_search",
       [
         ("ignore_unavailable", "true"), ("allow_no_indices", "true"),
-        ("filter_path", "timed_out,_shards.failed,hits.hits._source,hits.hits.sort"),
+        ("filter_path", "timed_out,_shards.total,_shards.successful,hits.hits._source,hits.hits.sort"),
       ],
       body: (type: "application/json", text: body(query, in: span, limit: limit))
     )
@@ -40,8 +42,10 @@ struct Elasticsearch: PagedStore {
       throw .failed("the answer is not that of Elasticsearch")
     }
     if isTimedOut { throw .rangeTooLong("the search timed out") }
-    if let failed = reply["_shards"]?["failed"]?.integer, failed > 0 {
-      throw .failed("\(failed) of its shards failed to answer")
+    // An unassigned shard does not count as `failed`, and a skipped one counts as `successful`.
+    if let shards = reply["_shards"], shards["successful"]?.integer ?? 0 < shards["total"]?.integer ?? 0 {
+      let loss = "some shards of the index did not answer, so their lines are missing"
+      if !losses.contains(loss) { losses.append(loss) }
     }
     return try (reply["hits"]?["hits"]?.elements ?? []).map(Self.line)
   }

@@ -26,7 +26,9 @@ struct Loki: PagedStore {
     selection = address.selection
   }
 
-  func page(_ query: LogQuery, in span: TimeSpan, limit: Int) async throws(StoreError) -> [StoredLine] {
+  func page(_ query: LogQuery, in span: TimeSpan, limit: Int, losses: inout [String]) async throws(StoreError)
+    -> [StoredLine]
+  {
     let text = try await client.request(
       "/loki/api/v1/query_range",
       [

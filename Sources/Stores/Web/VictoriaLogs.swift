@@ -16,7 +16,9 @@ struct VictoriaLogs: PagedStore {
     selection = address.selection.isEmpty ? "*" : address.selection
   }
 
-  func page(_ query: LogQuery, in span: TimeSpan, limit: Int) async throws(StoreError) -> [StoredLine] {
+  func page(_ query: LogQuery, in span: TimeSpan, limit: Int, losses: inout [String]) async throws(StoreError)
+    -> [StoredLine]
+  {
     let logsQL = "\(queryText(query, in: span)) | sort by (_time) limit \(limit)"
     let text = try await client.request(
       "/select/logsql/query",

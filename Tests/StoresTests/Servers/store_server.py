@@ -4,9 +4,9 @@
 usage: store_server.py STORE CORPUS [FAULT …]
 
 Each fault spoils one request, in their order: a status such as 429 or 503, `cut` for a connection that ends in the
-middle of the answer, `junk` for a text that is no answer, `ok` for none. The store `opensearch` wants its requests signed
-as Amazon's service does. Prints its port, the size of all its lines, and for each line of its input what was asked and
-sent so far, as JSON.
+middle of the answer, `junk` for a text that is no answer, `red` for a shard that is unassigned, `ok` for none. The store
+`opensearch` wants its requests signed as Amazon's service does. Prints its port, the size of all its lines, and for each
+line of its input what was asked and sent so far, as JSON.
 """
 
 from __future__ import annotations
@@ -129,13 +129,13 @@ def elasticsearch(path: str, fields: dict[str, str], body: str) -> str:
     conditions = search["query"]["bool"]["filter"]
     span = conditions[0]["range"]["@timestamp"]
     found = stored.search(read_stamp(span["gte"]), read_stamp(span["lt"]), lambda line: matches(search["query"], line))
-    assert fields["filter_path"] == "timed_out,_shards.failed,hits.hits._source,hits.hits.sort"
+    assert fields["filter_path"] == "timed_out,_shards.total,_shards.successful,hits.hits._source,hits.hits.sort"
     hits = [{"sort": [line.time, None, 7], "_source": {
         "message": line.text, "kubernetes": {"namespace": "db", "labels": {"a": "b"}},
         "container": {"name": line.container},
     }} for line in itertools.islice(found, search["size"])]
-    reply = {"timed_out": False, "_shards": {"failed": 0}, "hits": {"hits": hits}}
-    return json.dumps(reply if hits else {"timed_out": False, "_shards": {"failed": 0}}, separators=(",", ":"))
+    reply = {"timed_out": False, "_shards": {"total": 2, "successful": 2}}
+    return json.dumps({**reply, "hits": {"hits": hits}} if hits else reply, separators=(",", ":"))
 
 
 ANSWERS: dict[str, Callable[[str, dict[str, str], str], str]] = {
@@ -194,6 +194,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 status, text = refusal.args
         if fault == "junk":
             text = "\x1b]0;owned\x07\x1b[2J{" + "[" * 100_000
+        if fault == "red":
+            text = text.replace('"successful":2', '"successful":1')
         data = text.encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(data)))
