@@ -30,7 +30,8 @@ extension StoredLine {
   init(time: Int64, document fields: [String: String]) {
     let key = CollectorWrapper.keys.first { fields[$0] != nil }
     let stream = Stream(labels: fields.filter { $0.key != key })
-    self = StoredLine(time: time, stream: stream, text: key.flatMap { fields[$0] } ?? "").unwrapped
+    self =
+      StoredLine(time: time, stream: stream, text: key.flatMap { fields[$0] } ?? "", isUnreadable: key == nil).unwrapped
   }
 
   var unwrapped: StoredLine {

@@ -44,18 +44,25 @@ public struct StoreFetcher: Sendable {
     var found = SearchResult(spans: [whole], scope: .everything)
     if !readsAll { found = try await search(store, in: whole, &losses) }
     var sorter = LineSorter(folder: folder)
+    var unreadable = 0
     for span in found.spans {
       var reached = span.lowerBound
       do throws(StoreError) {
         try await store.read(.everything(found.scope), in: span, reached: &reached, losses: &losses) {
           lines throws(StoreError) in
-          for line in lines { try sorter.add(line) }
+          for line in lines {
+            if line.isUnreadable { unreadable += 1 } else { try sorter.add(line) }
+          }
           progress(sorter.byteCount, sorter.lineCount)
         }
       } catch {
         losses.append("lines after \(reached.minute) UTC are missing: \(error.reason)")
         break
       }
+    }
+    if unreadable > 0 {
+      let documents = unreadable == 1 ? "1 document has" : "\(unreadable) documents have"
+      losses.append("\(documents) no text in a known field, such as message, log or body")
     }
     let count = sorter.lineCount
     let summary = summary(found, count: count, size: Self.size(sorter.byteCount))

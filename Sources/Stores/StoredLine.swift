@@ -5,6 +5,8 @@ struct StoredLine: Sendable {
   var stream: Stream
   /// May contain line breaks.
   var text: String
+  /// Whether it is a document with its text in no known field.
+  var isUnreadable = false
 }
 
 /// The source of a line.

@@ -53,6 +53,14 @@ struct PartsTests {
     #expect(Stream(labels: ["container": "a | b\u{1b}[2J\n"]).prefix == "a-b-2J |")
   }
 
+  @Test("VictoriaLogs' placeholder is no text, and an empty line is no loss")
+  func placeholder() {
+    let empty = ["_msg": "missing _msg field; see the documentation", "host": "pg1"]
+    let line = VictoriaLogs.line(time: 0, fields: empty)
+    #expect(line.text.isEmpty && !line.isUnreadable)
+    #expect(VictoriaLogs.line(time: 0, fields: empty.merging(["record.message": "shutting down"]) { $1 }).isUnreadable)
+  }
+
   @Test("a line with values in values in values is no more work than others")
   func nesting() {
     let deep = String(repeating: #"{"a":"#, count: 40) + #""x""# + String(repeating: "}", count: 40)

@@ -116,6 +116,14 @@ struct StoreReportTests {
     #expect(run.report.input.warnings.count { $0.contains("shards") } == 1)
   }
 
+  @Test("documents without a known text field are a loss", arguments: [Store.elasticsearch, .victorialogs])
+  func unknownField(store: Store) throws {
+    let server = try StoreServer("store_server.py", [store.rawValue, "failover", "field"])
+    let run = try Self.analyze([store.address(server.port), "--all"] + Self.evening)
+    #expect(run.outcome.status == 1)
+    #expect(run.outcome.errors.contains("2 documents have no text in a known field"), "\(run.outcome.errors)")
+  }
+
   @Test("Loki gets the user's credentials, and nobody else sees them")
   func credentials() throws {
     let server = try StoreServer("store_server.py", ["loki", "failover", "ok", "401"])

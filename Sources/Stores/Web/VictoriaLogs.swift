@@ -28,8 +28,18 @@ struct VictoriaLogs: PagedStore {
       guard let fields = JSONValue(parsing: row)?.fields, let time = fields["_time"].flatMap(Instant.nanoseconds) else {
         throw .failed("the answer is not that of VictoriaLogs")
       }
-      return StoredLine(time: time, document: fields)
+      return Self.line(time: time, fields: fields)
     }
+  }
+
+  static func line(time: Int64, fields: [String: String]) -> StoredLine {
+    var fields = fields
+    // This is the default of `-defaultMsgValue`.
+    if fields["_msg"]?.hasPrefix("missing _msg field") == true { fields["_msg"] = nil }
+    var line = StoredLine(time: time, document: fields)
+    // An empty line has no `_msg` either, so text is only missed if another field has words.
+    line.isUnreadable = line.isUnreadable && fields.contains { $0.key != "_stream" && $0.value.contains(" ") }
+    return line
   }
 
   private func queryText(_ query: LogQuery, in span: TimeSpan) -> String {

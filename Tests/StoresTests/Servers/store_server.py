@@ -4,9 +4,9 @@
 usage: store_server.py STORE CORPUS [FAULT …]
 
 Each fault spoils one request, in their order: a status such as 429 or 503, `cut` for a connection that ends in the
-middle of the answer, `junk` for a text that is no answer, `red` for a shard that is unassigned, `ok` for none. The store
-`opensearch` wants its requests signed as Amazon's service does. Prints its port, the size of all its lines, and for each
-line of its input what was asked and sent so far, as JSON.
+middle of the answer, `junk` for a text that is no answer, `red` for a shard that is unassigned, `field` for two documents
+with their text in an unknown field, `ok` for none. The store `opensearch` wants its requests signed as Amazon's service
+does. Prints its port, the size of all its lines, and for each line of its input what was asked and sent so far, as JSON.
 """
 
 from __future__ import annotations
@@ -196,6 +196,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             text = "\x1b]0;owned\x07\x1b[2J{" + "[" * 100_000
         if fault == "red":
             text = text.replace('"successful":2', '"successful":1')
+        if fault == "field":
+            text = re.sub('"message":|"_msg":', '"other":', text, count=2)
         data = text.encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(data)))
