@@ -13,17 +13,32 @@ struct StoredLine: Sendable {
 struct Stream: Hashable, Sendable {
   /// The store's labels or fields.
   var labels: [String: String]
-  /// The line prefix, in the style of Docker Compose or kubectl.
-  var prefix: String
+  var origin: Origin
+
+  /// What tells the lines of one source from those of others.
+  struct Origin: Hashable, Sendable {
+    /// `pod/NAME/CONTAINER` for a pod.
+    var name: String
+    /// Nil for a pod, whose name is the same on any host.
+    var host: String?
+
+    /// The line prefix, in the style of Docker Compose or kubectl.
+    func prefix(withHost: Bool) -> String {
+      if name.hasPrefix("pod/") { return "[\(name)]" }
+      guard withHost, let host else { return "\(name) |" }
+      return "\(name)-\(host) |"
+    }
+  }
 
   init(labels: [String: String], defaultName: String = "log") {
     self.labels = labels
     let container = Self.first(Self.containers, labels)
     if let pod = Self.first(Self.pods, labels) {
-      prefix = "[pod/\(pod)/\(container ?? "main")]"
+      origin = Origin(name: "pod/\(pod)/\(container ?? "main")")
     } else {
-      let name = Self.first(["compose_service"], labels) ?? container ?? Self.first(Self.others, labels)
-      prefix = "\(name ?? Self.name(defaultName) ?? "log") |"
+      let host = Self.first(Self.hosts, labels)
+      let name = Self.first(Self.composeServices, labels) ?? container ?? host ?? Self.first(Self.services, labels)
+      origin = Origin(name: name ?? Self.name(defaultName) ?? "log", host: host)
     }
   }
 
@@ -36,10 +51,11 @@ struct Stream: Hashable, Sendable {
     "kubernetes.container.name", "kubernetes.container_name", "kubernetes.container", "container.name",
     "docker.container.name",
   ]
-  private static let others = [
+  private static let hosts = [
     "host", "hostname", "host.name", "host.hostname", "nodename", "node_name", "_HOSTNAME", "instance", "agent.name",
-    "service_name", "service.name", "service", "app", "job", "unit",
   ]
+  private static let composeServices = ["compose_service"]
+  private static let services = ["service_name", "service.name", "service", "app", "job", "unit"]
 
   private static func first(_ keys: [String], _ labels: [String: String]) -> String? {
     keys.lazy.compactMap { labels[$0].flatMap(name) }.first

@@ -43,14 +43,29 @@ struct PartsTests {
     #expect(lines.first == "pg1 | 1970-01-01T00:00:00.001000000Z line 1")
   }
 
+  @Test("containers of one name on several hosts or in several tasks are kept apart", arguments: [1 << 20, 50])
+  func hosts(memory: Int) throws {
+    let tasks = ["a", "b"].map { CloudWatch.labels(ofStream: "ecs/db/\(String(repeating: $0, count: 32))") }
+    let containers = [("patroni", "pg1"), ("patroni", "pg2"), ("haproxy", "pg1")]
+    var sorter = LineSorter(folder: FileManager.default.temporaryDirectory.path, memory: memory)
+    for labels in containers.map({ ["container.name": $0, "host.name": $1] }) + tasks {
+      try sorter.add(StoredLine(time: 0, stream: Stream(labels: labels), text: "line"))
+    }
+    let file = try sorter.finish()
+    defer { try? file.close() }
+    let text = try String(contentsOfFile: UnlinkedFile.path(of: file), encoding: .utf8)
+    let names = text.split(separator: "\n").map { $0.prefix { $0 != " " } }
+    #expect(names == ["patroni-pg1", "patroni-pg2", "haproxy", "db-aaaaaaaaaaaa", "db-bbbbbbbbbbbb"])
+  }
+
   @Test("names and lines are taken out of what collectors put around them")
   func collectors() {
     let fluent = #"{"log":"line\n","kubernetes":{"pod_name":"db-0","container_name":"postgres"}}"#
     let line = StoredLine(time: 0, stream: Stream(labels: [:]), text: fluent).unwrapped
-    #expect(line.text == "line\n" && line.stream.prefix == "[pod/db-0/postgres]")
+    #expect(line.text == "line\n" && line.stream.origin.prefix(withHost: true) == "[pod/db-0/postgres]")
     #expect(CollectorWrapper.unwrapped("2025-08-10T21:57:23.6Z stderr F FATAL:  x").text == "FATAL:  x")
     #expect(CollectorWrapper.unwrapped("a stderr F b").text == "a stderr F b")
-    #expect(Stream(labels: ["container": "a | b\u{1b}[2J\n"]).prefix == "a-b-2J |")
+    #expect(Stream(labels: ["container": "a | b\u{1b}[2J\n"]).origin.name == "a-b-2J")
   }
 
   @Test("VictoriaLogs' placeholder is no text, and an empty line is no loss")

@@ -80,7 +80,7 @@ struct CloudWatch: LogStore {
   }
 
   /// Extracts pod and container from the stream names of Fluent Bit and ECS.
-  private static func labels(ofStream name: String) -> [String: String] {
+  static func labels(ofStream name: String) -> [String: String] {
     if let start = name.firstRange(of: "var.log.containers.")?.upperBound {
       let parts = name[start...].split(separator: "_")
       guard parts.count == 3, let dash = parts[2].lastIndex(of: "-") else { return [:] }
@@ -88,7 +88,8 @@ struct CloudWatch: LogStore {
     }
     let parts = name.split(separator: "/")
     guard parts.count == 3, parts[2].count == 32, parts[2].allSatisfy(\.isHexDigit) else { return [:] }
-    return ["container": String(parts[1])]
+    // All tasks of a service have the same container names, so the task takes the place of a host.
+    return ["container": String(parts[1]), "host": String(parts[2].prefix(12))]
   }
 
   // MARK: - Requests

@@ -7,6 +7,8 @@ import SystemPackage
 struct LineSorter: ~Copyable {
   private struct Entry {
     var time: Int64
+    /// Its number in `origins`.
+    var origin: Int
     var start: Int
     var length: Int
   }
@@ -15,6 +17,7 @@ struct LineSorter: ~Copyable {
   private let memory: Int
   private var bytes: [UInt8] = []
   private var entries: [Entry] = []
+  private var origins: [Stream.Origin: Int] = [:]
   private var runs: [FileDescriptor] = []
   private(set) var lineCount = 0
   private(set) var byteCount = 0
@@ -26,10 +29,10 @@ struct LineSorter: ~Copyable {
 
   deinit { for run in runs { try? run.close() } }
 
-  /// Adds the lines of a text, each with the stream's prefix and the time.
+  /// Adds the lines of a text, each with the time.
   mutating func add(_ line: StoredLine) throws(StoreError) {
     let start = bytes.count
-    let head = Array("\(line.stream.prefix) \(Instant.text(nanoseconds: line.time)) ".utf8)
+    let head = Array("\(Instant.text(nanoseconds: line.time)) ".utf8)
     var parts = Array(line.text.utf8).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
     if parts.count > 1, parts.last?.isEmpty == true { parts.removeLast() }
     for part in parts {
@@ -37,21 +40,31 @@ struct LineSorter: ~Copyable {
       bytes += part.last == UInt8(ascii: "\r") ? part.dropLast() : part
       bytes.append(UInt8(ascii: "\n"))
     }
-    entries.append(Entry(time: line.time, start: start, length: bytes.count - start))
+    let origin = origins[line.stream.origin] ?? origins.count
+    if origin == origins.count { origins[line.stream.origin] = origin }
+    entries.append(Entry(time: line.time, origin: origin, start: start, length: bytes.count - start))
     lineCount += parts.count
     byteCount += bytes.count - start
     if bytes.count >= memory { try spill() }
   }
 
-  /// Writes all lines to a temporary file, which the caller closes.
+  /// Writes all lines with their prefixes to a temporary file, which the caller closes.
   mutating func finish() throws(StoreError) -> FileDescriptor {
-    guard !runs.isEmpty else { return try Self.file(in: folder) { try writeSorted(to: &$0, withTimes: false) } }
+    guard !runs.isEmpty else { return try Self.file(in: folder) { try writeSorted(to: &$0, isRun: false) } }
     try spill()
     return try Self.file(in: folder) { try merge(into: &$0) }
   }
 
+  /// The prefix of each origin by its number; a name that occurs on several hosts gets the host's name, too.
+  private var prefixes: [[UInt8]] {
+    let hosts = Dictionary(grouping: origins.keys.filter { $0.host != nil }, by: \.name)
+    return origins.sorted { $0.value < $1.value }.map { origin, _ in
+      Array("\(origin.prefix(withHost: hosts[origin.name, default: []].count > 1)) ".utf8)
+    }
+  }
+
   private mutating func spill() throws(StoreError) {
-    let run = try Self.file(in: folder) { try writeSorted(to: &$0, withTimes: true) }
+    let run = try Self.file(in: folder) { try writeSorted(to: &$0, isRun: true) }
     runs.append(run)
   }
 
@@ -71,23 +84,27 @@ struct LineSorter: ~Copyable {
     }
   }
 
-  private mutating func writeSorted(to output: inout BlockWriter, withTimes: Bool) throws {
+  private mutating func writeSorted(to output: inout BlockWriter, isRun: Bool) throws {
+    let prefixes = prefixes
     entries.sort { ($0.time, $0.start) < ($1.time, $1.start) }
     for entry in entries {
-      if withTimes {
-        output.write(number: entry.time)
-        output.write(number: Int64(entry.length))
+      let text = bytes[entry.start..<entry.start + entry.length]
+      if isRun {
+        for number in [entry.time, Int64(entry.origin), Int64(entry.length)] { output.write(number: number) }
+        try output.write(text)
+      } else {
+        try output.write(lines: text, prefix: prefixes[entry.origin])
       }
-      try output.write(bytes[entry.start..<entry.start + entry.length])
     }
     entries.removeAll(keepingCapacity: true)
     bytes.removeAll(keepingCapacity: true)
   }
 
   private func merge(into output: inout BlockWriter) throws {
+    let prefixes = prefixes
     var readers = try runs.map(RunReader.init)
     while let next = readers.indices.min(by: { readers[$0].time < readers[$1].time }), !readers[next].isAtEnd {
-      try output.write(readers[next].text[...])
+      try output.write(lines: readers[next].text[...], prefix: prefixes[readers[next].origin])
       try readers[next].advance()
     }
   }
@@ -100,6 +117,15 @@ private struct BlockWriter {
   mutating func write(_ bytes: ArraySlice<UInt8>) throws {
     block += bytes
     if block.count >= 1 << 20 { try flush() }
+  }
+
+  mutating func write(lines: ArraySlice<UInt8>, prefix: [UInt8]) throws {
+    var rest = lines
+    while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
+      block += prefix
+      try write(rest[...end])
+      rest = rest[(end + 1)...]
+    }
   }
 
   mutating func write(number: Int64) {
@@ -119,6 +145,7 @@ private struct RunReader {
   private var position = 0
   /// The current line's time; `.max` at the end of the run.
   private(set) var time: Int64 = 0
+  private(set) var origin = 0
   private(set) var text: [UInt8] = []
 
   init(_ file: FileDescriptor) throws {
@@ -129,13 +156,14 @@ private struct RunReader {
   var isAtEnd: Bool { time == .max }
 
   mutating func advance() throws {
-    let head = try take(16)
-    guard head.count == 16 else {
+    let head = try take(24)
+    guard head.count == 24 else {
       time = .max
       return
     }
     time = head.withUnsafeBytes { $0.loadUnaligned(as: Int64.self) }
-    let length = head.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: 8, as: Int64.self) }
+    origin = Int(head.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: 8, as: Int64.self) })
+    let length = head.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: 16, as: Int64.self) }
     text = try take(Int(length))
   }
 
