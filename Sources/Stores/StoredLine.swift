@@ -42,6 +42,9 @@ struct Stream: Hashable, Sendable {
     }
   }
 
+  /// The labels from which the origin is taken.
+  static let keys = pods + containers + composeServices + hosts + services
+
   private static let pods = [
     "pod", "pod_name", "k8s_pod_name", "k8s.pod.name", "kubernetes_pod_name", "kubernetes.pod.name",
     "kubernetes.pod_name", "kubernetes.pod",

@@ -76,6 +76,13 @@ struct PartsTests {
     #expect(VictoriaLogs.line(time: 0, fields: empty.merging(["record.message": "shutting down"]) { $1 }).isUnreadable)
   }
 
+  @Test("the source of an OpenTelemetry document is named by its resource")
+  func openTelemetry() throws {
+    let hit = #"{"sort":[1],"_source":{"body":{"text":"line"},"resource":{"attributes":{"host.name":"pg1"}}}}"#
+    let line = try Elasticsearch.line(try #require(JSONValue(parsing: hit.utf8)))
+    #expect(line.text == "line" && line.stream.origin.name == "pg1")
+  }
+
   @Test("a line with values in values in values is no more work than others")
   func nesting() {
     let deep = String(repeating: #"{"a":"#, count: 40) + #""x""# + String(repeating: "}", count: 40)

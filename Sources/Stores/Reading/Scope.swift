@@ -6,7 +6,7 @@ struct Scope: Sendable {
   private(set) var labels: [(key: String, values: [String])] = []
 
   /// Labels that say to which cluster a stream belongs.
-  private static let keys = [
+  static let keys = [
     "cluster", "cluster_name", "namespace", "k8s_namespace_name", "k8s.namespace.name", "kubernetes_namespace",
     "kubernetes.namespace", "kubernetes.namespace_name", "kubernetes.pod_namespace", "kubernetes.labels.cluster-name",
   ]

@@ -50,10 +50,14 @@ struct Elasticsearch: PagedStore {
     return try (reply["hits"]?["hits"]?.elements ?? []).map(Self.line)
   }
 
-  private static func line(_ hit: JSONValue) throws(StoreError) -> StoredLine {
+  static func line(_ hit: JSONValue) throws(StoreError) -> StoredLine {
     // The first sort key is the time in nanoseconds.
     guard let time = hit["sort"]?[0]?.integer else { throw .failed("it sorts by something other than the time") }
-    return StoredLine(time: Int64(time), document: hit["_source"]?.fields ?? [:])
+    let source = hit["_source"]
+    var fields = source?.fields ?? [:]
+    // OpenTelemetry's documents have their labels here.
+    fields.merge(source?["resource"]?["attributes"]?.fields ?? [:]) { own, _ in own }
+    return StoredLine(time: Int64(time), document: fields)
   }
 
   // MARK: - Request body
@@ -77,7 +81,11 @@ struct Elasticsearch: PagedStore {
     let body: JSONValue = [
       "size": .integer(limit), "track_total_hits": false,
       "query": ["bool": ["filter": .array(filter)]],
-      "_source": .array((CollectorWrapper.keys + Self.fields).map { .string($0) }),
+      "_source": [
+        "includes": .array(Self.fields.map { .string($0) }),
+        // Where `host` is an object, these parts of it are longer than most lines.
+        "excludes": ["host.ip", "host.mac", "host.os"],
+      ],
       // Filebeat's file offset orders lines that have the same timestamp.
       "sort": [
         ["@timestamp": ["order": "asc", "numeric_type": "date_nanos"]],
@@ -87,18 +95,14 @@ struct Elasticsearch: PagedStore {
     return body.line
   }
 
-  /// Fields that may identify a line's source.
-  private static let fields = [
-    "kubernetes.*", "container.*", "docker.container.name", "k8s.*", "host.name", "host.hostname", "hostname",
-    "agent.name", "service.name", "cluster", "cluster_name", "namespace", "pod", "container_name", "pod_name",
-    "resource.attributes.*",
-  ]
+  /// The fields with a line's text, source and cluster.
+  private static let fields = CollectorWrapper.keys + Stream.keys + Scope.keys + ["resource.attributes.*"]
 
   private static func phrase(_ text: String) -> JSONValue {
     [
       "multi_match": [
         "query": .string(text), "type": "phrase", "lenient": true,
-        "fields": .array(["message", "log", "body", "body.text", "event.original"]),
+        "fields": .array(CollectorWrapper.keys.map { .string($0) }),
       ]
     ]
   }

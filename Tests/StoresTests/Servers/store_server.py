@@ -130,6 +130,7 @@ def elasticsearch(path: str, fields: dict[str, str], body: str) -> str:
     span = conditions[0]["range"]["@timestamp"]
     found = stored.search(read_stamp(span["gte"]), read_stamp(span["lt"]), lambda line: matches(search["query"], line))
     assert fields["filter_path"] == "timed_out,_shards.total,_shards.successful,hits.hits._source,hits.hits.sort"
+    assert {"MESSAGE", "host", "_HOSTNAME", "kubernetes.namespace"} <= set(search["_source"]["includes"])
     hits = [{"sort": [line.time, None, 7], "_source": {
         "message": line.text, "kubernetes": {"namespace": "db", "labels": {"a": "b"}},
         "container": {"name": line.container},
