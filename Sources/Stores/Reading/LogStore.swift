@@ -76,7 +76,8 @@ extension PagedStore {
         losses.append(
           "more than \(page.count) lines have the time \(Instant.text(nanoseconds: last)), and the store does not send the rest"
         )
-        reached = last + 1
+        // A store that keeps only milliseconds would cut the next nanosecond back to the same time.
+        reached = min(span.upperBound, last + (last.isMultiple(of: 1_000_000) ? 1_000_000 : 1))
       }
       count += lines.count
       try take(lines)

@@ -128,7 +128,11 @@ def elasticsearch(path: str, fields: dict[str, str], body: str) -> str:
         raise Refusal(400, f"Result window is too large, from + size must be less than or equal to: [{MOST}] but was")
     conditions = search["query"]["bool"]["filter"]
     span = conditions[0]["range"]["@timestamp"]
-    found = stored.search(read_stamp(span["gte"]), read_stamp(span["lt"]), lambda line: matches(search["query"], line))
+    start = read_stamp(span["gte"])
+    if name == "crowd":
+        # A field of the type `date` has only milliseconds.
+        start -= start % 1_000_000
+    found = stored.search(start, read_stamp(span["lt"]), lambda line: matches(search["query"], line))
     assert fields["filter_path"] == "timed_out,_shards.total,_shards.successful,hits.hits._source,hits.hits.sort"
     assert {"MESSAGE", "host", "_HOSTNAME", "kubernetes.namespace"} <= set(search["_source"]["includes"])
     hits = [{"sort": [line.time, None, 7], "_source": {
