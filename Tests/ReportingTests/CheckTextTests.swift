@@ -29,7 +29,8 @@ struct CheckTextTests {
     member: CheckedMember = CheckedMember(
       name: "pg1",
       summary: "streams from pg2 on timeline 5",
-      condition: "streaming"
+      condition: "streaming",
+      isOut: false
     )
   ) -> Check {
     let asked = [AskedSource(kind: .patroni, place: "pg2:8008", problem: problem)]
@@ -37,7 +38,7 @@ struct CheckTextTests {
       generator: Generator(name: "failscope", version: "test"),
       checkedAt: Instant(milliseconds: 1_754_863_000_000),
       identity: .same,
-      outcome: .of(remedies, notes: notes, asked: asked, isMemberOut: member.isOut),
+      outcome: .of(remedies, notes: notes, isAnswered: problem == nil, isMemberOut: member.isOut),
       cluster: CheckedCluster(name: "main", members: [member]),
       asked: asked,
       notes: notes,
@@ -64,7 +65,10 @@ struct CheckTextTests {
   @Test("nothing is left to do only in a cluster that works")
   func troubledCluster() {
     let leaderless = CheckNote(code: .noLeader, severity: .warning, summary: "There is no healthy leader: pg1 is down.")
-    let down = check([], member: CheckedMember(name: "pg1", summary: "is down (stopped)", condition: "down"))
+    let down = check(
+      [],
+      member: CheckedMember(name: "pg1", summary: "is down (stopped)", condition: "down", isOut: true)
+    )
     #expect(check([], notes: [leaderless]).outcome == .nowDangerous)
     #expect(down.outcome == .cannotTell)
     #expect(down.headline == "The report advises nothing that is left to do. But: pg1 is down (stopped).")
