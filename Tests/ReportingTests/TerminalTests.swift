@@ -43,6 +43,25 @@ struct TerminalTests {
     #expect(text.hasPrefix("No writes from 21:57:23 to 2025-08-11 21:58:23"), "\(text)")
   }
 
+  @Test("An outage that lasts has its length so far, and no other answer repeats that it lasts")
+  func lastingOutage() {
+    var report = Report.failover
+    let start = instant("21:57:23")
+    report.verdict.status = .outage
+    report.incidents[0].status = .ongoing
+    report.incidents[0].impact.writeOutage = ImpactWindow(from: start, minimum: 130, observedBy: .client)
+    report.incidents[0].downtime = [
+      DowntimeSegment(from: start, waitingFor: "the pooler", explanation: DowntimeSegment.withoutReason)
+    ]
+    let answers = Answers.all(to: report.incidents[0], in: report)
+    #expect(answers.map(\.label) == ["What happened:", "Clients:", "Data lost?", "Why so long:"])
+    #expect(answers[1].text.hasPrefix("No writes since 21:57:23, 2 min 10 s so far (seen by clients)"))
+    #expect(answers.last?.text == "Waiting for the pooler.")
+    report.verdict.status = .unknown
+    #expect(Answers.all(to: report.incidents[0], in: report).contains { $0.label == "Now:" })
+    #expect(!Answers.clients(of: report.incidents[0], in: report).contains("so far"))
+  }
+
   @Test func aWrongClockIsToldOnce() {
     var report = Report.quiet
     let summary = "The clock of pg3 is 0.7 s behind the others; the times in this report are corrected."

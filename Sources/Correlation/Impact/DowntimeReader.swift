@@ -78,13 +78,11 @@ struct OpenWait {
   }
 
   var explanation: String {
-    let end = "The log does not show the end of this wait."
-    if facts.refusal != nil { return end }
-    if isFull { return "PostgreSQL cannot write because the disk is full. \(end)" }
-    if isPaused { return "The cluster is paused, so \(facts.agentName) promotes no standby. \(end)" }
-    if let member = primary { return "\(member) accepts writes, but no client has written since. \(end)" }
-    guard let refusal else { return end }
-    return "\(refusal) \(end)"
+    // In these cases, `waitingFor` names the reason.
+    if facts.refusal != nil || isFull { return DowntimeSegment.withoutReason }
+    if isPaused { return "The cluster is paused, so \(facts.agentName) promotes no standby." }
+    if let member = primary { return "\(member) accepts writes, but no client has written since." }
+    return refusal ?? DowntimeSegment.withoutReason
   }
 
   /// The primary after a failure if it accepts writes when the log ends, so that only the way to it can be missing.

@@ -193,6 +193,9 @@ public struct Phase: Codable, Hashable, Sendable {
 
 /// A part of the write outage and what clients waited for.
 public struct DowntimeSegment: Codable, Hashable, Sendable {
+  /// The explanation of an unfinished wait about which nothing else is known.
+  public static let withoutReason = "The log does not show the end of this wait."
+
   public var from: Instant
   /// Nil if the log does not show the end of the outage.
   public var to: Instant?

@@ -10,19 +10,22 @@ struct Answer {
 /// The summary of an incident, in short sentences that do not repeat each other.
 enum Answers {
   static func all(to incident: Incident, in report: Report) -> [Answer] {
-    let waits = waits(of: incident)
+    let style = incident.status.style
+    // "No writes since …" is already the state at the end of the log.
+    let lasts = incident.isFailing(in: report) && incident.impact.writeOutage.map { $0.to == nil } ?? false
     let answers = [
       Answer(label: "What happened:", text: story(of: incident, in: report)),
-      Answer(label: "Clients:", text: clients(of: incident, in: report)),
-      Answer(label: "Now:", text: state(of: incident, in: report), style: incident.status.style),
+      Answer(label: "Clients:", text: clients(of: incident, in: report), style: lasts ? style : .plain),
+      Answer(label: "Now:", text: lasts ? "" : state(of: incident, in: report), style: style),
       Answer(
         label: "Data lost?",
         text: loss(in: incident, of: report),
         style: incident.impact.lostWrites.verdict.style
       ),
+      Answer(label: "Why so long:", text: waits(of: incident)),
+      Answer(label: "Next:", text: incident.nextSteps.isEmpty ? withoutStep(in: incident) : ""),
     ]
-    return answers + (waits.isEmpty ? [] : [Answer(label: "Why so long:", text: waits)])
-      + (incident.nextSteps.isEmpty ? [Answer(label: "Next:", text: withoutStep(in: incident))] : [])
+    return answers.filter { !$0.text.isEmpty }
   }
 
   /// The root cause, and which member took over.
@@ -74,7 +77,8 @@ enum Answers {
     let failed = impact.failedWrites.map { $0 > 0 ? "; \(countText($0, "write")) failed" : "" } ?? ""
     let others = impact.otherWriteOutages.count
     let more = others > 0 ? " Also \(countText(others, "shorter outage"))." : ""
-    guard let span = span ?? (incident.isFailing(in: report) ? "since \(start)" : nil) else {
+    let soFar = window.minimum.flatMap { $0 >= 1 ? ", \(durationText($0)) so far" : nil } ?? ""
+    guard let span = span ?? (incident.isFailing(in: report) ? "since \(start)\(soFar)" : nil) else {
       return
         "Writes stopped at \(start) (\(window.observedBy.label))\(failed); no line shows when they worked again.\(more)"
     }
@@ -122,7 +126,10 @@ enum Answers {
   private static func waits(of incident: Incident) -> String {
     let total = incident.downtime.reduce(0) { $0 + ($1.duration ?? 0) }
     let waits = incident.downtime.compactMap { segment in
-      guard let duration = segment.duration else { return "waiting for \(segment.waitingFor). \(segment.explanation)" }
+      guard let duration = segment.duration else {
+        let reason = segment.explanation == DowntimeSegment.withoutReason ? "" : " \(segment.explanation)"
+        return "waiting for \(segment.waitingFor).\(reason)"
+      }
       let isVague = incident.impact.writeOutage.map { $0.isStartVague && $0.from == segment.from } ?? false
       let length = (isVague ? "up to " : "") + durationText(duration)
       return total >= 5 && duration >= total / 5 ? "\(length) waiting for \(segment.waitingFor)" : nil
