@@ -27,9 +27,7 @@ func remedies(in incident: IncidentOutlook, context: AdviceContext) -> [Remedy] 
     let copies = advice.remedies.filter { $0.code == .salvageDivergedWrites }
     advice.remedies = copies + advice.remedies.filter { $0.code != .salvageDivergedWrites }
   }
-  for index in advice.remedies.indices {
-    advice.remedies[index].commands = Placeholder.explained(advice.remedies[index].commands, by: context.manager)
-  }
+  for index in advice.remedies.indices { Placeholder.explain(in: &advice.remedies[index], by: context.manager) }
   // Remedies of the same urgency keep their order, but redundancy comes after a look at why writes fail.
   return Urgency.allCases.flatMap { urgency in
     let same = advice.remedies.filter { $0.urgency == urgency }

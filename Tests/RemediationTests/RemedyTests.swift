@@ -322,6 +322,23 @@ struct RemedyTests {
     #expect(!copy.commands.contains { $0.hasPrefix("docker exec pg1") })
   }
 
+  @Test("a placeholder in a condition or a check is explained once")
+  func placeholdersBesideCommands() {
+    var remedy = Remedy(
+      code: .restartMember,
+      urgency: .now,
+      summary: "Start pg1.",
+      commands: ["docker start pg1"],
+      preconditions: ["check with patronictl -c PATRONI_YML list that nobody leads"],
+      verify: ["patronictl -c PATRONI_YML list CLUSTER shows pg1", "CLUSTER has a leader"],
+      answers: []
+    )
+    Placeholder.explain(in: &remedy, by: .patroni)
+    #expect(remedy.commands.map { $0.prefix { $0 != ":" } } == ["docker start pg1", "# PATRONI_YML"])
+    #expect(remedy.verify[0].contains("shows pg1 (CLUSTER: ") && !remedy.verify[0].contains("PATRONI_YML:"))
+    #expect(remedy.verify[1] == "CLUSTER has a leader")
+  }
+
   @Test("every upper-case placeholder says where its value stands", arguments: MemberCondition.allCases)
   func placeholdersAreExplained(_ condition: MemberCondition) {
     let words: Set = [

@@ -4,28 +4,20 @@ import Model
 /// Upper-case words in commands for values that the log does not show, with an explanation of where to find them.
 enum Placeholder {
   static let places: [(word: String, place: String)] = [
-    ("CLUSTER", "`scope` in Patroni's configuration; patronictl list prints it first"),
-    ("PATRONI_YML", "the file that Patroni was started with: /etc/patroni/config.yml on Debian, else ps -ef shows it"),
+    ("CLUSTER", "`scope` in Patroni's configuration; patronictl list shows it"),
+    ("PATRONI_YML", "Patroni's configuration file; ps -ef shows it"),
     ("DATA_DIRECTORY", "postgresql.data_dir in Patroni's configuration"),
-    (
-      "PG_BIN",
-      "the folder of PostgreSQL's programs: /usr/lib/postgresql/VERSION/bin on Debian, /usr/pgsql-VERSION/bin "
-        + "on Red Hat"
-    ),
+    ("PG_BIN", "/usr/lib/postgresql/VERSION/bin or /usr/pgsql-VERSION/bin"),
     ("BACKUP_DIRECTORY", "a folder with room for all data of the member"),
-    ("OLD_TIMELINE", "the current timeline in the line `new timeline … forked off` of the member's log"),
-    ("FORK_LSN", "the place where the timelines part: patronictl history lists it"),
+    ("OLD_TIMELINE", "`current … timeline` in the member's line `forked off`"),
+    ("FORK_LSN", "where the timelines part; patronictl history lists it"),
     ("DCS_HOST", "a host of the DCS, as Patroni's configuration names it"),
-    ("DCS_PORT", "its port there: often 2379 for etcd, 8500 for Consul, 2181 for ZooKeeper"),
-    ("DCS_HOSTS", "all hosts of the DCS with a comma between, each as http://HOST:2379"),
+    ("DCS_PORT", "often 2379 for etcd, 8500 for Consul, 2181 for ZooKeeper"),
+    ("DCS_HOSTS", "all hosts of the DCS, as http://a:2379,http://b:2379"),
     ("CERTIFICATE_FILE", "first `cert`, then `cacert` in the DCS section of Patroni's configuration"),
     ("NAMESPACE", "the namespace of the member's pod"),
     ("SERVICE_ACCOUNT", "spec.serviceAccountName of the member's pod"),
-    (
-      "HAPROXY_CFG",
-      "the file that HAProxy was started with: /etc/haproxy/haproxy.cfg, or /usr/local/etc/haproxy/haproxy.cfg "
-        + "in its own image"
-    ),
+    ("HAPROXY_CFG", "HAProxy's configuration file; ps -ef shows it after -f"),
     ("PROXY_HOST", "the host that runs HAProxy"),
     ("POOLER_HOST", "the host that runs PgBouncer"),
     ("CANDIDATE", "the member with the least lag in patronictl list"),
@@ -56,15 +48,26 @@ enum Placeholder {
     "MEMBER": "the member's name",
   ]
 
-  /// Adds a comment for each placeholder in the commands.
-  static func explained(_ commands: [String], by manager: ClusterManager) -> [String] {
-    let runs = commands.flatMap { command in
-      Array(command.utf8).split { !(0x41...0x5A ~= $0 || 0x30...0x39 ~= $0 || $0 == UInt8(ascii: "_")) }
+  /// Explains the placeholders of commands and conditions in comments after the commands, and others in their check.
+  static func explain(in remedy: inout Remedy, by manager: ClusterManager) {
+    var explained = explanations(for: remedy.commands + remedy.preconditions, by: manager)
+    remedy.commands += explained.map { "# \($0)" }
+    // Some formats leave the checks out, where a comment about them would explain nothing.
+    for (index, check) in remedy.verify.enumerated() {
+      let new = explanations(for: [check], by: manager).filter { !explained.contains($0) }
+      remedy.verify[index] += new.map { " (\($0))" }.joined()
+      explained += new
+    }
+  }
+
+  private static func explanations(for texts: [String], by manager: ClusterManager) -> [String] {
+    let runs = texts.flatMap { text in
+      Array(text.utf8).split { !(0x41...0x5A ~= $0 || 0x30...0x39 ~= $0 || $0 == UInt8(ascii: "_")) }
     }
     let words = runs.filter { $0.count > 2 }.map { String(decoding: $0, as: UTF8.self) }
-    guard !words.isEmpty else { return commands }
+    guard !words.isEmpty else { return [] }
     let others = manager == .patroni ? [:] : otherPlaces
     let known = places.filter { others[$0.word] == nil } + others.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
-    return commands + known.filter { words.contains($0.word) }.map { "# \($0.word): \($0.place)" }
+    return known.filter { words.contains($0.word) }.map { "\($0.word): \($0.place)" }
   }
 }
