@@ -68,6 +68,27 @@ struct PieceTests {
     #expect(try report([], input: logins.joined() + line).notable.isEmpty)
   }
 
+  @Test(
+    "Patroni's lines name the store without its own log, unless they leave a doubt",
+    arguments: [
+      ("Request to server http://10.0.0.7:2379 failed: ReadTimeoutError()", "etcd"),
+      ("Request to server https://10.96.0.1:443 failed: etcdserver: request timed out", "Kubernetes"),
+      ("Request to server https://10.96.0.1:8443 failed: ReadTimeoutError()", "the DCS"),
+      ("Request to server http://etcd.service.consul:4001 failed: ReadTimeoutError()", "the DCS"),
+    ]
+  )
+  func nameOfStore(error: String, name: String) throws {
+    let log = """
+      pg1 | 2025-08-10 21:57:20,000 INFO: no action. I am (pg1), the leader with the lock
+      pg1 | 2025-08-10 21:57:33,000 ERROR: \(error)
+      pg1 | 2025-08-10 21:57:40,000 ERROR: Error communicating with DCS
+      pg1 | 2025-08-10 21:57:40,100 INFO: demoting self because DCS is not accessible and I was a leader
+
+      """
+    let text = try failscope(["analyze", "--width", "200"], input: .text(log)).output
+    #expect(text.contains("pg1 could not reach \(name)"), "\(text)")
+  }
+
   @Test("Standard input is no host in a command")
   func hostOfAPipe() throws {
     let report = try report([], input: "2025-08-10 21:57:24.236 UTC [1] LOG got SIGTERM, fast exit\n")

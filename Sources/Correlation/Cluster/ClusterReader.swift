@@ -13,7 +13,7 @@ struct ClusterReader {
     return Cluster(
       name: scope,
       systemIdentifier: identity?[.systemID],
-      dcs: store,
+      dcs: store ?? observations.store.nameByAgents,
       members: observations.directory.members.filter { Unnamed.name($0) != nil }.map(member),
       primaryAtStart: Unnamed.name(observations.leadership.terms.first?.member),
       primaryAtEnd: primaryAtEnd,

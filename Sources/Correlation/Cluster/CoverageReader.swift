@@ -130,11 +130,9 @@ struct CoverageReader {
     return Coverage(member: member, component: component, wouldChange: "\(log) would show \(asked): \(command)")
   }
 
-  /// The name of the DCS, from the agents' error messages.
+  /// The name of the DCS, if it has a log of its own.
   private var storeName: String? {
-    let errors = observations.occurrences.of(.dcsUnreachable, .dcsTimedOut, .dcsSlow, .leaderRenewFailed).prefix(20)
-    let names = ["etcd", "consul", "zookeeper", "kubernetes"]
-    return names.first { name in errors.contains { $0.text.lowercased().contains(name) } }
+    ["etcd", "consul", "zookeeper", "kubernetes"].first { $0 == observations.store.nameByAgents }
   }
 }
 

@@ -21,7 +21,7 @@ public struct StoreHistory: Sendable {
   public let names: Set<String>
   /// The name in the first of these lines; nil without such lines.
   public let name: String?
-  /// The kind of DCS that the agents' lines show, such as `consul` or `kubernetes`; nil for etcd.
+  /// The kind of DCS that the agents' lines show, such as `etcd`, `consul` or `kubernetes`.
   public let nameByAgents: String?
 
   init(_ occurrences: Occurrences, contents: [SourceContent], sources: [Source]) {
@@ -42,8 +42,19 @@ public struct StoreHistory: Sendable {
     singleMember = Self.singleMember(occurrences, storeSources: storeSources)
     names = contents.reduce(into: Set()) { $0.formUnion($1.stores) }
     name = names.isEmpty ? nil : occurrences.all.first { $0.role == .dcs }?.component.name
-    nameByAgents =
-      occurrences.of(.dcsUnreachable, .dcsReconnected, .dcsLeaseLost).last { $0[.store] != nil }.flatMap { $0[.store] }
+    nameByAgents = Self.name(in: occurrences.of(.dcsUnreachable, .dcsReconnected, .dcsLeaseLost))
+  }
+
+  /// The store that a parser names, or else the only one that the first lines mention.
+  private static func name(in lines: [Occurrence]) -> String? {
+    if let named = lines.last(where: { $0[.store] != nil }) { return named[.store] }
+    let signs = [
+      "etcd": ["etcd", ":2379", "could not get the list of servers"], "consul": ["consul"], "zookeeper": ["zookeeper"],
+      "kubernetes": ["kubernetes"],
+    ]
+    let texts = lines.prefix(20).map { $0.text.prefix(300).lowercased() }
+    let mentioned = signs.filter { _, words in texts.contains { text in words.contains { text.contains($0) } } }
+    return mentioned.count == 1 ? mentioned.keys.first : nil
   }
 
   /// Members of the DCS that were lost during a window or up to a minute before it.

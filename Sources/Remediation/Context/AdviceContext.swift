@@ -51,7 +51,7 @@ public struct AdviceContext: Hashable, Sendable {
 
 /// The state of the DCS at the end of the log.
 struct StoreOutlook: Hashable, Sendable {
-  /// `etcd`, `consul`, `zookeeper` …; nil without its own log.
+  /// `etcd`, `consul`, `zookeeper` …; nil if no line shows it.
   var name: String?
   /// Whether it still has no quorum, or no member can reach it.
   var isOut: Bool = false

@@ -3,7 +3,10 @@ import Model
 extension Report {
   /// The report with "etcd" or another name instead of "the DCS", if the log shows which one the cluster uses.
   var withStoreName: Report {
-    guard let store = cluster.dcs else { return self }
+    // Raft runs within Patroni, so its name would not help.
+    guard let code = cluster.dcs, code != "raft" else { return self }
+    let names = ["consul": "Consul", "zookeeper": "ZooKeeper", "exhibitor": "ZooKeeper", "kubernetes": "Kubernetes"]
+    let store = names[code] ?? code
     var report = self
     report.changeTexts { text, origin in
       guard origin == .sentence || origin == .step, text.contains("DCS") else { return }
