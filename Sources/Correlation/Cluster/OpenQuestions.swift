@@ -69,7 +69,7 @@ struct OpenQuestions {
     let cause =
       incident.rootCause.code == .unknown
       ? "why \(member) was lost"
-      : "what caused the trouble on \(member) (\(incident.rootCause.code.rawValue) is only "
+      : "what caused the trouble on \(member) (the reported cause is only "
         + "\(Int((incident.rootCause.confidence * 100).rounded())) % sure)"
     return [
       isSettled ? nil : "whether \(member) stayed primary after \(fault.timeOfDay)",
