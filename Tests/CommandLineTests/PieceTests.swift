@@ -95,6 +95,13 @@ struct PieceTests {
     #expect(report.incidents.first?.remediation.first?.commands == ["sudo systemctl start pgbouncer  # on pgbouncer"])
   }
 
+  @Test("One line of a promotion says that a server took the lock, and which logs would tell more")
+  func promotionAlone() throws {
+    let line = "2025-08-10 21:57:43,740 INFO: promoted self to leader by acquiring session lock\n"
+    let text = try failscope(["analyze", "--width", "200"], input: .text(line)).output
+    #expect(text.contains("A server took the leader lock at 21:57:43; no line names it."), "\(text)")
+  }
+
   @Test("A promotion in syslog's format counts, and an unknown year is not shown")
   func timeOfSyslog() throws {
     let line = "Aug 10 21:57:43 db1 patroni[12]: INFO: promoted self to leader by acquiring session lock\n"

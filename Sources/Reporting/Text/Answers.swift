@@ -31,7 +31,8 @@ enum Answers {
   /// The root cause, and which member took over.
   private static func story(of incident: Incident, in report: Report) -> String {
     let start = incident.rootCause.explanation
-    guard let new = incident.newPrimary, new != incident.oldPrimary else { return start }
+    guard let new = incident.newPrimary else { return start + unnamedLeader(of: incident, in: report) }
+    guard new != incident.oldPrimary else { return start }
     guard let taken = incident.milestones.leaderElectedAt else {
       return incident.oldPrimary == nil ? start : "\(start) \(new) took over while the log was silent."
     }
@@ -52,6 +53,16 @@ enum Answers {
         "\(start) \(new) was to take over from \(incident.timeText(taken)) on, but no line shows that it accepted writes."
     }
     return "\(start) \(new) took over at \(incident.timeText(taken))\(writable ?? "")."
+  }
+
+  /// The takeover by a server that the log does not name, as a further sentence; empty if there was none.
+  private static func unnamedLeader(of incident: Incident, in report: Report) -> String {
+    guard [.failover, .switchover].contains(incident.kind),
+      let taken = incident.timeline.last(where: { $0.kind == EventKind.leaderAcquired.rawValue }),
+      !report.cluster.members.contains(where: { $0.name == taken.member })
+    else { return "" }
+    let what = taken.component == "patroni" ? "the leader lock" : "over"
+    return " A server took \(what) at \(incident.timeText(taken.at)); no line names it."
   }
 
   /// From when to when clients could not write.
