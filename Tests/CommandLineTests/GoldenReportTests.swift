@@ -59,6 +59,14 @@ struct GoldenReportTests {
     #expect(try Repository.text(page).contains(Repository.text(golden)))
   }
 
+  @Test("the short report leaves its title on a screen of 80×24", arguments: Sample.allCases)
+  func fitsTheScreen(_ sample: Sample) throws {
+    let lines = try failscope("analyze samples/\(sample.rawValue)").output.dropLast()
+      .split(separator: "\n", omittingEmptySubsequences: false)
+    let body = lines.suffix(from: lines.firstIndex { $0.hasPrefix("Incident ") } ?? 0)
+    #expect(body.reduce(0) { $0 + max(1, ($1.count + 79) / 80) } < 24)
+  }
+
   @Test("every sample is covered")
   func samplesAreCovered() throws {
     let folder = Repository.root.appendingPathComponent("samples").path

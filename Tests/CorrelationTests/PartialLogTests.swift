@@ -45,6 +45,7 @@ struct PartialLogTests {
     let change = try #require(missing.wouldChange)
     #expect(change.contains("whether pg1 stayed primary after"))
     #expect(change.contains("whether confirmed writes were lost"))
+    #expect(!change.contains("_"), "no code such as host_lost")
     #expect(change.contains("docker compose logs"))
     #expect(change.hasSuffix(" pg1"))
     #expect(log.findings.filter { $0.code == .missingSource }.map(\.member) == ["pg1"])

@@ -86,7 +86,43 @@ struct TerminalTests {
     report.incidents[0].remediation[0].preconditions = [wordy, wordy]
     report.verdict.headline = wordy
     let lines = terminal(report, options: TerminalOptions(isBrief: true)).split(separator: "\n")
-    #expect(lines.prefix(40).contains { $0.hasSuffix("docker start pg1") })
+    #expect(lines.count < 30)
+    #expect(lines.contains { $0.hasPrefix("  1. ") })
+  }
+
+  @Test("A step that does not fit has its summary, and neither it nor a later step has commands")
+  func longStep() {
+    var report = Report.failover
+    report.incidents[0].whatIf = nil
+    var long = report.incidents[0].nextSteps[0]
+    (long.summary, long.risk, long.preconditions) = ("Copy the data.", "It takes space.", ["stop pg1"])
+    long.commands = (1...12).map { "cp part\($0) aside" }
+    report.incidents[0].remediation.insert(long, at: 0)
+    let small = terminal(report, options: TerminalOptions(isBrief: true))
+    #expect(small.count { $0 == "\n" } < 24)
+    #expect(small.contains("1. Copy the data. First read the conditions, risk and commands with --full."))
+    #expect(small.contains("  2. ") && !small.contains("cp part") && !small.contains("docker start pg1"))
+    let tall = terminal(report, options: TerminalOptions(height: 60, isBrief: true))
+    #expect(tall.count { $0 == "\n" } < 40)
+    #expect(tall.contains("Risk: It takes space.") && tall.contains("cp part12 aside"))
+  }
+
+  @Test func aNoteIsNotCutInMidSentence() {
+    var report = Report.failover
+    report.incidents[0].whatIf = nil
+    report.input.warnings = [String(repeating: "Lines are cut off, ", count: 8) + "so some are missing; fetch them."]
+    let text = terminal(report, options: TerminalOptions(isBrief: true))
+    #expect(text.count { $0 == "\n" } < 24)
+    #expect(text.contains("missing") && !text.contains("…") && text.contains("docker start pg1"))
+  }
+
+  @Test func manyIncidentsTakeAtMostFortyRows() {
+    var report = Report.failover
+    report.incidents[0].whatIf = nil
+    var earlier = Incident.switchover
+    earlier.title = String(repeating: "A long title. ", count: 5)
+    report.incidents = Array(repeating: earlier, count: 12) + report.incidents
+    #expect(terminal(report, options: TerminalOptions(isBrief: true)).count { $0 == "\n" } <= 40)
   }
 
   @Test func theBriefReportFitsOneScreen() {
@@ -178,14 +214,16 @@ struct TerminalTests {
     #expect(terminal(report, options: TerminalOptions(isBrief: true)).contains("At 21:57:30: The monitor's clock"))
   }
 
-  @Test func whileWritesFailTheBriefReportHasEveryStep() throws {
+  @Test func laterStepsHaveTheirConditionsAndRepeatNoPlaceholder() throws {
     var report = Report.failover
     report.incidents[0].status = .ongoing
     var other = try #require(report.incidents[0].remediation.first { $0.urgency == .now })
     other.preconditions = ["see that pg1 stays down"]
-    other.commands = ["patronictl failover"]
+    other.commands = ["patronictl failover", "# CLUSTER: its name"]
+    report.incidents[0].remediation[0].commands.append("# CLUSTER: its name")
     report.incidents[0].remediation.append(other)
-    let text = terminal(report, options: TerminalOptions(isBrief: true))
+    let text = terminal(report, options: TerminalOptions(height: 40, isBrief: true))
+    #expect(text.ranges(of: "# CLUSTER").count == 1)
     let condition = try #require(text.firstRange(of: "see that pg1 stays down"))
     let command = try #require(text.firstRange(of: "patronictl failover"))
     #expect(condition.upperBound < command.lowerBound)

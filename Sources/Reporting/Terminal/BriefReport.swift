@@ -1,69 +1,139 @@
 import Model
 
-/// A standard 24-line terminal, minus the shell prompt.
-private let screenLines = 23
-/// The first step, and all steps while writes fail, may take a second screen, but not a third.
-private let maxLines = 40
+/// The most rows of a short report, also on a tall terminal and with a table of incidents.
+private let maxRows = 40
 
-extension TerminalPage {
-  /// The one-screen report: what happened, the current state, and what to do next.
-  mutating func brief(_ report: Report) {
-    let printed: [Finding]
-    if let index = report.mainIncidentIndex {
-      let incident = report.incidents[index]
-      if report.incidents.count > 1 {
-        verdict(report.verdict)
-        latest(report, with: index)
-        blank()
-      }
-      summary(of: incident, titled: report.title(at: index), in: report)
-      let steps = incident.nextSteps + report.remediation.filter { $0.urgency == .now }
-      printed = others(in: report, besides: steps + incident.remediation.prefix(incident.nextSteps.isEmpty ? 1 : 0))
-      for line in report.notable.filter({ $0.isGrave(besides: report.incidents) }).prefix(2) {
-        let text = (line.member.map { "\($0): " } ?? "") + line.meaning
-        labelled("Also:", report.input.timeText(line.evidence.at) + text, style: line.severity.style, most: 2)
-      }
-      next(steps, isOngoing: incident.status == .ongoing)
-      section(incident.whatIfSection)
-    } else {
-      printed = summaryWithoutIncident(report)
-      next(report.remediation.filter { $0.urgency != .later }, isOngoing: false)
+/// What the short report gives up to fit the screen; each case includes those before it.
+private enum Saving: Comparable, CaseIterable {
+  case nothing
+  case emptyLines
+  /// The note's text after its first clause.
+  case restOfNote
+  /// Why the outage took so long, or all but two of the other lines worth checking.
+  case background
+  /// The summaries of later steps, and all but one of the other lines.
+  case laterSteps
+}
+
+/// The one-screen report: what happened, the current state, and what to do next.
+///
+/// A terminal shows the last rows of a longer text, so the report is shortened until its title stays visible.
+struct BriefReport {
+  private let report: Report
+  private let options: TerminalOptions
+  /// The incident that is described.
+  private let main: Int?
+  private let steps: [Remedy]
+  private let graveLines: [Notable]
+
+  init(_ report: Report, options: TerminalOptions) {
+    self.report = report
+    self.options = options
+    main = report.mainIncidentIndex
+    guard let incident = main.map({ report.incidents[$0] }) else {
+      (steps, graveLines) = (report.remediation.filter { $0.urgency != .later }, [])
+      return
     }
-    blank()
-    note(report.input.warnings.filter { warning in !printed.contains { $0.isRepeated(by: warning) } })
-    paragraph("All phases, evidence and advice: \(options.rest). Times are UTC.", style: .faint)
+    let next = incident.nextSteps + report.remediation.filter { $0.urgency == .now }
+    let needsLogs = incident.rootCause.code == .unknown && !incident.nextSteps.isEmpty
+    let logs = (incident.remediation + report.remediation).first { needsLogs && $0.code == .collectMoreLogs }
+    steps = (next + [logs].compactMap(\.self)).distinct
+    graveLines = Array(report.notable.filter { $0.isGrave(besides: report.incidents) }.prefix(2))
   }
 
-  // MARK: - Incidents
+  var page: TerminalPage {
+    let (saving, whole) = layout
+    let body = body(saving: saving, wholeSteps: whole, hasWhatIf: true)
+    guard let main, report.incidents.count > 1 else { return body }
+    var page = overview(with: main, rows: maxRows - body.screenRows)
+    page.append(body)
+    return page
+  }
 
-  /// The latest incidents in a table, the newest last, and the one that is described below.
-  private mutating func latest(_ report: Report, with main: Int) {
+  /// The layout that fits with the commands of most steps, or else the shortest.
+  private var layout: (saving: Saving, wholeSteps: Int) {
+    // The shell's prompt takes a row.
+    let rows = min(options.height, maxRows) - 1
+    for whole in (0...min(steps.count, 8)).reversed() {
+      // Only the commands of an urgent first step are worth more than facts.
+      let isWorthFacts = whole == 0 || whole == 1 && steps[0].urgency == .now
+      for saving in Saving.allCases where isWorthFacts || saving < .background {
+        // Whoever asks for --what-if gets it in addition to the screen.
+        if body(saving: saving, wholeSteps: whole, hasWhatIf: false).screenRows <= rows { return (saving, whole) }
+      }
+    }
+    return (.laterSteps, 0)
+  }
+
+  /// Everything but the table of incidents; the first `wholeSteps` steps have their commands.
+  private func body(saving: Saving, wholeSteps: Int, hasWhatIf: Bool) -> TerminalPage {
+    var page = TerminalPage(options: options)
+    page.hasBlanks = saving < .emptyLines
+    let listed = steps.prefix(max(1, wholeSteps + (saving < .laterSteps ? 2 : 0)))
+    let findings: [Finding]
+    if let main {
+      let incident = report.incidents[main]
+      let answers = Answers.all(to: incident, in: report).filter { saving < .background || !$0.isBackground }
+      page.summary(answers, of: incident, titled: report.title(at: main))
+      findings = others(besides: Array(listed) + incident.remediation.prefix(incident.nextSteps.isEmpty ? 1 : 0))
+      also(findings, on: &page)
+      next(listed, whole: wholeSteps, isOngoing: incident.status == .ongoing, on: &page)
+      if hasWhatIf { page.section(incident.whatIfSection) }
+    } else {
+      findings = others(besides: [])
+      summaryWithoutIncident(on: &page)
+      also(findings, on: &page)
+      let lines = saving < .background ? 3 : saving < .laterSteps ? 2 : 1
+      page.section(.notable(report.notable.prefix(lines)))
+      page.paragraph(restText(report.notable.count - lines, "more line"), indent: 2, style: .faint)
+      next(listed, whole: wholeSteps, isOngoing: false, on: &page)
+    }
+    page.blank()
+    let warnings = report.input.warnings.filter { warning in !findings.contains { $0.isRepeated(by: warning) } }
+    if let first = warnings.first {
+      let count = warnings.count > 1 ? "1 of \(warnings.count): " : ""
+      page.labelled("Note:", count + (saving < .restOfNote ? first : first.firstClause), style: .faint, most: 8)
+    }
+    page.paragraph("All phases, evidence and advice: \(options.rest). Times are UTC.", style: .faint)
+    return page
+  }
+
+  // MARK: - What happened
+
+  /// The verdict, and a table of the incident that is described below and of as many of the latest as fit.
+  private func overview(with main: Int, rows: Int) -> TerminalPage {
     let all = report.incidentTable
-    let isEarlier = main < all.rows.count - 8
-    let rows = (isEarlier ? [all.rows[main]] : []) + all.rows.suffix(isEarlier ? 7 : 8)
-    blank()
-    table(Table(titles: all.titles, rows: rows, right: all.right))
-    paragraph(restText(all.rows.count - 8, "earlier incident"), indent: 2, style: .faint)
+    func page(listing count: Int) -> TerminalPage {
+      let isEarlier = main < all.rows.count - count
+      let listed = (isEarlier ? [all.rows[main]] : []) + all.rows.suffix(isEarlier ? count - 1 : count)
+      var page = TerminalPage(options: options)
+      page.verdict(report.verdict)
+      page.blank()
+      page.table(Table(titles: all.titles, rows: listed, right: all.right))
+      page.paragraph(restText(all.rows.count - count, "earlier incident"), indent: 2, style: .faint)
+      page.blank()
+      return page
+    }
+    return page(listing: (3...8).last { page(listing: $0).screenRows <= rows } ?? 2)
   }
 
-  /// Prints the title and the summary.
-  mutating func summary(of incident: Incident, titled title: String, in report: Report) {
-    let at = incident.startedAt.isDated ? "\(startText(incident.startedAt)) UTC" : ""
-    let space = width - visible(title).width
-    if space >= at.count + 2 {
-      line(Run(title, .strong), Run(cell(at, space, right: true), .faint))
-    } else {
-      paragraph(title, style: .strong, most: 3)
-      paragraph(at, style: .faint)
+  private func summaryWithoutIncident(on page: inout TerminalPage) {
+    page.verdict(report.verdict)
+    page.blank()
+    page.paragraph("\(report.input.periodText) \(report.input.linesText).")
+    let incomplete = report.coverage.filter(\.isIncomplete)
+    if !incomplete.isEmpty {
+      let names =
+        incomplete.prefix(4).map { "\($0.name) (\($0.incompleteText))" } + (incomplete.count > 4 ? ["others"] : [])
+      page.labelled("Incomplete:", names.list(), most: 3)
     }
-    blank()
-    for answer in Answers.all(to: incident, in: report) {
-      labelled(answer.label, answer.text, style: answer.style, most: options.isBrief ? 5 : 20)
+    if report.verdict.status == .unknown, let change = incomplete.compactMap(\.wouldChange).first {
+      page.labelled("To find out:", change, most: 4)
     }
   }
 
-  /// Prints and returns findings outside the incidents, unless a step covers the same finding and member.
-  private mutating func others(in report: Report, besides steps: [Remedy] = []) -> [Finding] {
+  /// The first findings outside the incidents, unless a step covers the same finding and member.
+  private func others(besides steps: [Remedy]) -> [Finding] {
     let serious = report.findings.filter { finding in
       finding.severity != .info
         && !steps.contains { step in
@@ -72,65 +142,63 @@ extension TerminalPage {
             && step.summary.split(whereSeparator: " .,:'()".contains).contains { $0 == finding.member ?? "" }
         }
     }
-    for finding in serious.prefix(2) {
-      let time = finding.concernsWholeLog ? "" : report.input.timeText(finding.evidence.first?.at)
-      labelled("Also:", time + finding.summary, style: finding.severity.style, most: 2)
-    }
     return Array(serious.prefix(2))
   }
 
-  private mutating func next(_ steps: [Remedy], isOngoing: Bool) {
+  /// Prints the findings, and the critical lines outside the incidents.
+  private func also(_ findings: [Finding], on page: inout TerminalPage) {
+    for finding in findings {
+      let time = finding.concernsWholeLog ? "" : report.input.timeText(finding.evidence.first?.at)
+      page.labelled("Also:", time + finding.summary, style: finding.severity.style, most: 2)
+    }
+    for line in graveLines {
+      let text = (line.member.map { "\($0): " } ?? "") + line.meaning
+      page.labelled("Also:", report.input.timeText(line.evidence.at) + text, style: line.severity.style, most: 2)
+    }
+  }
+
+  // MARK: - What to do
+
+  /// Prints the first `whole` steps with their commands, so that no command is seen before those of earlier steps.
+  private func next(_ listed: ArraySlice<Remedy>, whole: Int, isOngoing: Bool, on page: inout TerminalPage) {
     guard !steps.isEmpty else { return }
-    blank()
-    line(Run(isOngoing || steps.contains { $0.urgency == .now } ? "Next" : "Soon", .strong))
-    for (index, step) in steps.enumerated() {
+    page.blank()
+    page.line(Run(isOngoing || steps.contains { $0.urgency == .now } ? "Next" : "Soon", .strong))
+    var explained: Set<String> = []
+    for (index, step) in listed.enumerated() {
       // The first screen has no room for checks and notes.
-      let lead = "  \(index + 1)."
-      let entry = Entry(
-        lead: lead,
-        style: .strong,
-        text: step.summary,
-        cautions: step.cautions,
-        commands: step.commands
-      )
-      var page = TerminalPage(options: options, isFirst: false)
-      page.entry(entry, column: 5, indent: 5)
-      let room = (index == 0 || isOngoing ? maxLines : screenLines) - 2 - screenRows
-      guard index == 0 || page.screenRows <= room else {
-        return paragraph(restText(steps.count - index, "more step"), indent: 2, style: .faint)
+      var entry = Entry(lead: "  \(index + 1).", style: .strong, text: step.summary)
+      if index < whole {
+        entry.cautions = step.cautions
+        entry.commands = step.commands.filter { !$0.explainsPlaceholder || explained.insert($0).inserted }
+      } else {
+        entry.text += step.referral
       }
-      append(page)
+      page.entry(entry, column: 5, indent: 5)
     }
+    page.paragraph(restText(steps.count - listed.count, "more step"), indent: 2, style: .faint)
+  }
+}
+
+extension Remedy {
+  /// What a summary alone leaves out and where to read it, as a further sentence.
+  fileprivate var referral: String {
+    let parts = [
+      preconditions.isEmpty ? nil : "conditions", risk.map { _ in "risk" }, commands.isEmpty ? nil : "commands",
+    ].compactMap(\.self)
+    guard !parts.isEmpty else { return "" }
+    return " \(cautions.isEmpty ? "See" : "First read") the \(listText(parts)) with --full."
+  }
+}
+
+extension String {
+  /// Whether it is a comment such as `# CLUSTER: …`.
+  fileprivate var explainsPlaceholder: Bool {
+    hasPrefix("# ") && dropFirst(2).drop { $0.isUppercase || $0.isNumber || $0 == "_" }.hasPrefix(": ")
   }
 
-  /// Prints the first input warning in the remaining screen space.
-  private mutating func note(_ warnings: [String]) {
-    guard let first = warnings.first else { return }
-    let others = warnings.count > 1 ? "1 of \(warnings.count): " : ""
-    labelled("Note:", others + first, style: .faint, most: max(1, screenLines - 1 - screenRows))
-  }
-
-  // MARK: - No incident
-
-  /// Returns the findings that it has printed.
-  private mutating func summaryWithoutIncident(_ report: Report) -> [Finding] {
-    verdict(report.verdict)
-    blank()
-    paragraph("\(report.input.periodText) \(report.input.linesText).")
-    let incomplete = report.coverage.filter(\.isIncomplete)
-    if !incomplete.isEmpty {
-      let names =
-        incomplete.prefix(4).map { "\($0.name) (\($0.incompleteText))" } + (incomplete.count > 4 ? ["others"] : [])
-      labelled("Incomplete:", names.list(), most: 3)
-    }
-    if report.verdict.status == .unknown, let change = incomplete.compactMap(\.wouldChange).first {
-      labelled("To find out:", change, most: 4)
-    }
-    let printed = others(in: report)
-    section(.notable(report.notable.prefix(3)))
-    paragraph(restText(report.notable.count - 3, "more line"), indent: 2, style: .faint)
-    return printed
-  }
+  /// The text before its first semicolon, as a sentence.
+  fileprivate var firstClause: String { firstRange(of: "; ").map { String(self[..<$0.lowerBound]) + "." } ?? self }
 }
 
 extension Finding {

@@ -4,6 +4,8 @@
 public struct TerminalOptions: Hashable, Sendable {
   /// Columns, at least 40.
   public var width: Int
+  /// The rows of the screen that the short report has to fit, at least 24.
+  public var height: Int
   /// Whether to use colours; no information depends on them.
   public var color: Bool
   /// Whether to use ASCII only, for terminals and tickets that cannot show other characters.
@@ -17,6 +19,7 @@ public struct TerminalOptions: Hashable, Sendable {
 
   public init(
     width: Int = 80,
+    height: Int? = nil,
     color: Bool = false,
     ascii: Bool = false,
     isBrief: Bool = false,
@@ -24,6 +27,7 @@ public struct TerminalOptions: Hashable, Sendable {
     threads: Int = 1
   ) {
     self.width = max(40, width)
+    self.height = max(24, height ?? 0)
     self.color = color
     self.ascii = ascii
     self.isBrief = isBrief

@@ -11,6 +11,8 @@ struct TerminalPage {
   private(set) var output: [UInt8] = []
   /// The number of lines, and of the extra rows taken by commands that the terminal wraps.
   private(set) var screenRows = 0
+  /// Whether `blank` adds empty lines.
+  var hasBlanks = true
   /// Whether no other page comes before this one.
   private let isFirst: Bool
 
@@ -62,7 +64,7 @@ struct TerminalPage {
   }
 
   /// Adds an empty line, unless the page begins here or already ends with one.
-  mutating func blank() { if !endsEmpty { endLine() } }
+  mutating func blank() { if hasBlanks, !endsEmpty { endLine() } }
 
   /// Whether the page ends with an empty line or needs none.
   private var endsEmpty: Bool {

@@ -12,12 +12,9 @@ public func terminal(_ report: Report, options: TerminalOptions = TerminalOption
 ///
 /// Converting it to a string would copy tens of megabytes for thousands of incidents.
 public func terminalBytes(_ report: Report, options: TerminalOptions = TerminalOptions()) -> [UInt8] {
-  var page = TerminalPage(options: options)
   let report = report.withStoreName
-  if options.isBrief {
-    page.brief(report)
-    return page.output
-  }
+  if options.isBrief { return BriefReport(report, options: options).page.output }
+  var page = TerminalPage(options: options)
   // With a single incident, the verdict would repeat it.
   if report.incidents.count != 1 { page.verdict(report.verdict) }
   page.section(report.overview)
@@ -33,6 +30,20 @@ public func terminalBytes(_ report: Report, options: TerminalOptions = TerminalO
 extension TerminalPage {
   mutating func verdict(_ verdict: Verdict) {
     item(verdict.status.rawValue.uppercased() + "  ", verdict.headline, style: verdict.status.style)
+  }
+
+  /// Prints the title and the summary.
+  mutating func summary(_ answers: [Answer], of incident: Incident, titled title: String) {
+    let at = incident.startedAt.isDated ? "\(startText(incident.startedAt)) UTC" : ""
+    let space = width - visible(title).width
+    if space >= at.count + 2 {
+      line(Run(title, .strong), Run(cell(at, space, right: true), .faint))
+    } else {
+      paragraph(title, style: .strong, most: 3)
+      paragraph(at, style: .faint)
+    }
+    blank()
+    for answer in answers { labelled(answer.label, answer.text, style: answer.style, most: options.isBrief ? 5 : 20) }
   }
 
   mutating func footer(_ text: String) {
@@ -66,7 +77,7 @@ extension TerminalPage {
       Run("  \(incident.id)", .faint)
     )
     rule(double: true)
-    summary(of: incident, titled: incident.title, in: report)
+    summary(Answers.all(to: incident, in: report), of: incident, titled: incident.title)
     for section in incident.sections(in: report) { self.section(section) }
   }
 }

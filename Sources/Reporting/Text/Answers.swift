@@ -5,6 +5,8 @@ struct Answer {
   let label: String
   let text: String
   var style = Style.plain
+  /// Whether a small screen can do without it.
+  var isBackground = false
 }
 
 /// The summary of an incident, in short sentences that do not repeat each other.
@@ -22,7 +24,7 @@ enum Answers {
         text: loss(in: incident, of: report),
         style: incident.impact.lostWrites.verdict.style
       ),
-      Answer(label: "Why so long:", text: waits(of: incident)),
+      Answer(label: "Why so long:", text: waits(of: incident), isBackground: true),
       Answer(label: "Next:", text: incident.nextSteps.isEmpty ? withoutStep(in: incident) : ""),
     ]
     return answers.filter { !$0.text.isEmpty }

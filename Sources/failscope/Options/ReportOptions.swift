@@ -129,6 +129,7 @@ struct ReportOptions: ParsableArguments {
     let display = file == nil ? Display.standardOutput : .file
     let options = TerminalOptions(
       width: display.width(width),
+      height: display.rows,
       color: display.isColored(color),
       ascii: ascii,
       isBrief: !full,

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Live
 
 enum ColorChoice: String, OptionWord {
   case auto
@@ -11,6 +12,8 @@ struct Display {
   var isTerminal: Bool
   /// The width of the terminal, or else `COLUMNS`.
   var columns: Int?
+  /// The height of the terminal.
+  var rows: Int?
 
   static let file = Display(isTerminal: false)
 
@@ -18,7 +21,8 @@ struct Display {
     let wanted = System.environment("COLUMNS").flatMap(Int.init).flatMap { $0 > 0 ? $0 : nil }
     return Display(
       isTerminal: System.isTerminal(System.standardOutput),
-      columns: System.columns(of: System.standardOutput) ?? wanted
+      columns: System.columns(of: System.standardOutput) ?? wanted,
+      rows: System.size(of: System.standardOutput)?.rows
     )
   }
 

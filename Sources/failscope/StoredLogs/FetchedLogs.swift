@@ -64,7 +64,6 @@ struct FetchedLogs: ~Copyable {
 
   private mutating func add(_ log: StoredLog, name: String) {
     for loss in log.losses { Complaint.write("\(name): \(loss).") }
-    // The store comes last, because the brief report truncates the sentence.
     notes += log.losses.map { "\($0.capitalised) (\(name))." }
     losses += log.losses.map { (name, $0) }
     isIncomplete = isIncomplete || !log.losses.isEmpty

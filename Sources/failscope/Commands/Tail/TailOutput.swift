@@ -55,8 +55,10 @@ struct TailOutput {
   /// The summary that stays on the terminal when the screen closes; nil if there was no incident.
   private static func last(_ state: LiveState) -> String? {
     guard let report = state.fullReport, !report.incidents.isEmpty else { return nil }
-    let width = Display.standardOutput.width(nil)
-    return terminal(report, options: TerminalOptions(width: width, isBrief: true, rest: "failscope analyze --full"))
+    let display = Display.standardOutput
+    let rest = "failscope analyze --full"
+    let options = TerminalOptions(width: display.width(nil), height: display.rows, isBrief: true, rest: rest)
+    return terminal(report, options: options)
   }
 
   private static func end(_ state: LiveState, _ verdict: Verdict) -> JSONValue {
