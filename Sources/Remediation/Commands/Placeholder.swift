@@ -5,11 +5,11 @@ import Model
 enum Placeholder {
   static let places: [(word: String, place: String)] = [
     ("CLUSTER", "`scope` in Patroni's configuration; patronictl list shows it"),
-    ("PATRONI_YML", "Patroni's configuration file; ps -ef shows it"),
+    ("PATRONI_YML", "Patroni's file in ps -ef, such as /etc/patroni/config.yml"),
     ("DATA_DIRECTORY", "postgresql.data_dir in Patroni's configuration"),
     ("PG_BIN", "/usr/lib/postgresql/VERSION/bin or /usr/pgsql-VERSION/bin"),
     ("BACKUP_DIRECTORY", "a folder with room for all data of the member"),
-    ("OLD_TIMELINE", "`current … timeline` in the member's line `forked off`"),
+    ("OLD_TIMELINE", "the second timeline in the member's line `… forked off …`"),
     ("FORK_LSN", "where the timelines part; patronictl history lists it"),
     ("DCS_HOST", "a host of the DCS, as Patroni's configuration names it"),
     ("DCS_PORT", "often 2379 for etcd, 8500 for Consul, 2181 for ZooKeeper"),
@@ -17,7 +17,7 @@ enum Placeholder {
     ("CERTIFICATE_FILE", "first `cert`, then `cacert` in the DCS section of Patroni's configuration"),
     ("NAMESPACE", "the namespace of the member's pod"),
     ("SERVICE_ACCOUNT", "spec.serviceAccountName of the member's pod"),
-    ("HAPROXY_CFG", "HAProxy's configuration file; ps -ef shows it after -f"),
+    ("HAPROXY_CFG", "HAProxy's file in ps -ef, such as /etc/haproxy/haproxy.cfg"),
     ("PROXY_HOST", "the host that runs HAProxy"),
     ("POOLER_HOST", "the host that runs PgBouncer"),
     ("CANDIDATE", "the member with the least lag in patronictl list"),
