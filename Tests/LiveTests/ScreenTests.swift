@@ -247,6 +247,23 @@ struct ScreenTests {
     #expect(Self.text(state, view, size) == top)
   }
 
+  @Test("paging skips no line if a message takes room from the page")
+  func paging() throws {
+    let state = try Self.state(at: .recovered)
+    let size = ScreenSize(columns: 80, rows: 10)
+    var view = ViewState()
+    _ = view.press(.character("i"), in: state, on: size)
+    let whole = Self.text(state, view, ScreenSize(columns: 80, rows: 200)).split(separator: "\n")
+    var seen: Set<Substring> = []
+    for _ in 0..<whole.count {
+      view.message = "A warning."
+      seen.formUnion(Self.text(state, view, size).split(separator: "\n"))
+      _ = view.press(.pageDown, in: state, on: size)
+    }
+    seen.formUnion(Self.text(state, view, size).split(separator: "\n"))
+    #expect(whole.dropFirst().dropLast().allSatisfy { seen.contains($0) })
+  }
+
   @Test("bytes are keys")
   func keyBytes() {
     #expect(

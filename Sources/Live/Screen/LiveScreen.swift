@@ -28,8 +28,7 @@ public struct LiveScreen {
 
   /// The lines of the screen, one for each row.
   public var lines: [ScreenLine] {
-    let (title, footer) = (title, footer)
-    let room = size.rows - title.count - footer.count
+    let room = room
     let body = (view.page == .overview ? overview(room) : scrolled(longPage, to: room)).prefix(room)
     return title + body + Array(repeating: line(), count: room - body.count) + footer
   }
@@ -43,8 +42,14 @@ public struct LiveScreen {
     }
   }
 
+  /// The rows between the title and the footer.
+  private var room: Int { size.rows - title.count - footer.count }
+
   /// The greatest number of lines by which the page can be scrolled.
-  var scrollLimit: Int { max(0, longPage.count - (size.rows - title.count - footer.count)) }
+  var scrollLimit: Int { max(0, longPage.count - room) }
+
+  /// How many lines of a long page are shown above the one that says how much follows.
+  var pageLength: Int { max(1, room - 1) }
 
   /// The part of a long page that the user has scrolled to; its last line says how much follows.
   private func scrolled(_ page: [ScreenLine], to room: Int) -> [ScreenLine] {

@@ -35,8 +35,10 @@ public struct ViewState: Hashable, Sendable {
 
   /// Handles a key, and returns what the program has to do if the view cannot do it itself.
   public mutating func press(_ key: Key, in state: LiveState, on size: ScreenSize) -> Action? {
+    // A message takes room from the page that the user has just read.
+    let pageLength = LiveScreen(state: state, view: self, size: size).pageLength
     message = nil
-    if page != .overview, let lines = Self.lines(for: key, on: size) {
+    if page != .overview, let lines = Self.lines(for: key, page: pageLength) {
       let limit = LiveScreen(state: state, view: self, size: size).scrollLimit
       scrolledLines = max(0, min(min(scrolledLines, limit) + lines, limit))
       return nil
@@ -81,9 +83,8 @@ public struct ViewState: Hashable, Sendable {
   // MARK: - Keys
 
   /// By how many lines a key scrolls a long page, down if positive; nil for other keys.
-  private static func lines(for key: Key, on size: ScreenSize) -> Int? {
-    let page = size.rows - 3
-    return switch key {
+  private static func lines(for key: Key, page: Int) -> Int? {
+    switch key {
     case .up, .character("k"): -1
     case .down, .character("j"): 1
     case .pageUp: -page
