@@ -5,7 +5,7 @@ import Foundation
 @testable import Reading
 import Testing
 
-/// A long log is told without holding all of its events, and tells the same.
+/// A long log gives the same report although not all of its events stay in memory.
 struct HistoryTests {
   private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
     .deletingLastPathComponent()
@@ -83,7 +83,7 @@ struct HistoryTests {
     return stride(from: 0, to: text.count, by: size).map { Array(text[$0..<min($0 + size, text.count)]) }
   }
 
-  @Test("what is over is put away, and the incidents are told as if all were held")
+  @Test("events of finished incidents are discarded, and the report stays the same")
   func longLog() throws {
     let texts = try (0..<16).map(Self.failover)
     let (whole, all) = try Self.analysis(texts, window: nil)
@@ -122,7 +122,7 @@ struct HistoryTests {
     return report
   }
 
-  @Test("where a log was cut, no silence is told that was none")
+  @Test("where a log was cut, no false silence is reported")
   func silences() throws {
     #expect(try Self.report(on: Self.idle).coverage.flatMap(\.gaps) == [])
   }
@@ -148,7 +148,7 @@ struct HistoryTests {
     #expect(heldAside == heldAlone)
   }
 
-  @Test("of very many incidents the first are told in short, and the report says so")
+  @Test("of very many incidents the first are only summarised, and the report says so")
   func manyIncidents() throws {
     let count = 16
     let (bounded, _) = try Self.analysis(try (0..<count).map(Self.failover), window: 1500, wholeIncidents: 3)
@@ -290,7 +290,7 @@ struct HistoryTests {
     #expect(counted == whole.events.count)
   }
 
-  @Test("a log whose parts were joined one after another is not put away in parts")
+  @Test("a log whose parts were joined one after another is analysed as a whole")
   func joinedLogs() throws {
     let lines = try (0..<8).map(Self.failover).joined().split(separator: "\n", omittingEmptySubsequences: false)
     let names = ["pg1 ", "pg2 ", "monitor ", "haproxy ", "etcd"]

@@ -23,7 +23,7 @@ struct MergedPartsTests {
     "\(name) | \(time(second)).000 UTC [50] \(message)\n"
   }
 
-  private static func calm(_ seconds: Range<Int>, hasStandby: Bool = true) -> [String] {
+  private static func heartbeats(_ seconds: Range<Int>, hasStandby: Bool = true) -> [String] {
     stride(from: seconds.lowerBound, to: seconds.upperBound, by: 10).map {
       agent("pg1", $0, leads) + (hasStandby ? agent("pg2", $0, follows) : "")
     }
@@ -74,7 +74,7 @@ struct MergedPartsTests {
   @Test("files of one name keep their own coverage over a silence")
   func namesakes() {
     let ready = "LOG:  database system is ready to accept connections"
-    let beats = Self.calm(0..<600, hasStandby: false) + Self.calm(9000..<9600, hasStandby: false)
+    let beats = Self.heartbeats(0..<600, hasStandby: false) + Self.heartbeats(9000..<9600, hasStandby: false)
     let report = Self.report(files: [
       ("pg1/patroni.log", Self.plain([Self.server("pg1", 0, ready)] + beats)),
       ("pg1/postgresql.log", Self.plain([Self.server("pg1", 100, ready)])),
@@ -87,7 +87,7 @@ struct MergedPartsTests {
   @Test("a source without lines in the last part has one row and its clock's warning")
   func earlySource() {
     let early = Self.agent("pg3", 0, Self.follows.replacing("pg2", with: "pg3"))
-    let texts = [early] + Self.calm(0..<20_000)
+    let texts = [early] + Self.heartbeats(0..<20_000)
     let (whole, parts) = (Self.report(texts), Self.report(texts, window: 1000))
     #expect(parts.input.warnings.contains { $0.contains("held at once") })
     #expect(parts.coverage.filter { $0.source != nil }.map(\.member) == ["pg3", "pg1", "pg2"])
@@ -98,14 +98,14 @@ struct MergedPartsTests {
   @Test("the first timeline may be named in a later part")
   func firstTimeline() {
     let stream = Self.server("pg2", 20_000, "LOG:  started streaming WAL from primary at 0/4000000 on timeline 3")
-    let texts = Self.calm(0..<20_000) + [stream] + Self.calm(20_000..<21_000)
+    let texts = Self.heartbeats(0..<20_000) + [stream] + Self.heartbeats(20_000..<21_000)
     #expect(Self.report(texts, window: 1000).cluster.timelineAtStart == 3)
   }
 
   @Test("a primary that stops in the last part is not the primary at the end")
   func lostPrimary() {
     let stop = ["LOG:  received fast shutdown request", "LOG:  database system is shut down"]
-    let texts = Self.calm(0..<20_000) + stop.map { Self.server("pg1", 20_000, $0) }
+    let texts = Self.heartbeats(0..<20_000) + stop.map { Self.server("pg1", 20_000, $0) }
     #expect(Self.report(texts, window: 1000).cluster.primaryAtEnd == nil)
   }
 
@@ -126,7 +126,7 @@ struct MergedPartsTests {
     let sparse = stride(from: 0, to: end - 3600, by: 600).map { Self.agent("pg1", $0, Self.leads) }
     let writes = (end - 3600..<end + 120).map { "[\(Self.time($0).suffix(8))] WRITE: ID=\($0), Data='x'\n" }
     let report = Self.report(files: [
-      ("pg1/patroni.log", Self.plain(sparse + Self.calm(end - 3600..<end, hasStandby: false))),
+      ("pg1/patroni.log", Self.plain(sparse + Self.heartbeats(end - 3600..<end, hasStandby: false))),
       ("monitor.log", writes.joined()),
     ])
     #expect(report.input.sources.last?.firstAt == Self.instant(end - 3600))

@@ -55,7 +55,7 @@ extension CausalPairs {
 
   private func clientInterruptions() -> [Int: [Interruption]] {
     interruptions(good: .clientWriteSucceeded, bad: marks(of: .clientWriteFailed, .clientConnectFailed))
-      .merging(pauses()) { told, silent in told.isEmpty ? silent : told }
+      .merging(pauses()) { logged, silent in logged.isEmpty ? silent : logged }
   }
 
   private func poolerInterruptions() -> [Int: [Interruption]] {
@@ -101,13 +101,13 @@ extension CausalPairs {
 
   private func pairs(of interruptions: [Int: [Interruption]], with returns: [Return]) -> [CausalPair] {
     interruptions.sorted { $0.key < $1.key }.flatMap { witness, seen -> [CausalPair] in
-      let told = returns.filter { source($0.ready) != witness }.sorted { time($0.ready) ?? 0 < time($1.ready) ?? 0 }
+      let restarts = returns.filter { source($0.ready) != witness }.sorted { time($0.ready) ?? 0 < time($1.ready) ?? 0 }
       let suffered = seen.sorted { time($0.firstGood) ?? 0 < time($1.firstGood) ?? 0 }
-      guard told.count == suffered.count else { return [] }
-      let delays = zip(told, suffered).map { (time($1.firstGood) ?? 0) - (time($0.ready) ?? 0) }
+      guard restarts.count == suffered.count else { return [] }
+      let delays = zip(restarts, suffered).map { (time($1.firstGood) ?? 0) - (time($0.ready) ?? 0) }
       // If they were paired in the wrong order, the delays would differ.
       guard let least = delays.min(), let most = delays.max(), most - least <= 60_000 else { return [] }
-      return zip(told, suffered).flatMap { back, outage -> [CausalPair] in
+      return zip(restarts, suffered).flatMap { back, outage -> [CausalPair] in
         let end = back.end.flatMap { end in outage.lastGood.map { CausalPair.order($0, end, minimumDelay: -200) } }
         return [.order(back.ready, outage.firstGood, minimumDelay: -200)] + [end].compactMap { $0 }
       }

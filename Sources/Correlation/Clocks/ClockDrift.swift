@@ -35,16 +35,16 @@ extension ClockDrift {
   /// The rate is the median slope between parts of the log, so that a few late lines do not change it. It is calculated
   /// twice, because the drift also blurs the offset within each part.
   init?(_ intervals: [OffsetInterval], time: (Int) -> Int64?) {
-    let told = intervals.compactMap { interval -> (time: Int64, interval: OffsetInterval)? in
+    let samples = intervals.compactMap { interval -> (time: Int64, interval: OffsetInterval)? in
       guard interval.isTwoSided, let time = time(interval.mark) else { return nil }
       return (time, interval)
     }
-    guard told.count >= Self.chunkCount * Self.smallestChunk, let first = told.map(\.time).min(),
-      let last = told.map(\.time).max(), last > first
+    guard samples.count >= Self.chunkCount * Self.smallestChunk, let first = samples.map(\.time).min(),
+      let last = samples.map(\.time).max(), last > first
     else { return nil }
     self.init(rate: 0, middle: first + (last - first) / 2, halfSpan: (last - first) / 2)
     for _ in 0..<2 {
-      let steady = told.map { (time: $0.time, interval: removed(from: $0.interval, at: $0.time)) }
+      let steady = samples.map { (time: $0.time, interval: removed(from: $0.interval, at: $0.time)) }
       guard let slope = Self.slope(of: steady) else { return nil }
       rate += slope
       // Otherwise, the gain may overflow.
@@ -54,10 +54,10 @@ extension ClockDrift {
   }
 
   /// The median slope between equal parts of the log.
-  private static func slope(of told: [(time: Int64, interval: OffsetInterval)]) -> Double? {
-    let size = told.count / chunkCount
+  private static func slope(of samples: [(time: Int64, interval: OffsetInterval)]) -> Double? {
+    let size = samples.count / chunkCount
     let points = (0..<chunkCount).compactMap { chunk -> (time: Int64, offset: Int64)? in
-      let part = told[(chunk * size)..<((chunk + 1) * size)]
+      let part = samples[(chunk * size)..<((chunk + 1) * size)]
       return OffsetMode(part.map(\.interval)).map { (part[part.startIndex + size / 2].time, $0.estimate) }
     }
     let slopes = points.indices.flatMap { first in

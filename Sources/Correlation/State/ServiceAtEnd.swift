@@ -195,14 +195,14 @@ extension Observations {
   func isStandby(_ member: String) -> Bool {
     let primary = occurrences.last(.serverReady, .promotionRequested, member: member)
     let standby = occurrences.last(.serverReadyReadOnly, .recoveryStandbyEntered, member: member)
-    let told = occurrences.of(
+    let standbySign = occurrences.of(
       [.replicationStreaming, .replicationWALMissing, .timelineDiverged, .serverWasShutDown, .serverWasInterrupted],
       member: member
     ).last { line in
       let isStart = line.kind == .serverWasShutDown || line.kind == .serverWasInterrupted
       return isStart ? line[.role] == "replica" : !line.isSaidByUpstream
     }
-    return max(standby?.index ?? -1, told?.index ?? -1) > primary?.index ?? -1
+    return max(standby?.index ?? -1, standbySign?.index ?? -1) > primary?.index ?? -1
   }
 
   /// Whether the leader of a standby cluster is replicating at the end of the log; clients cannot write there by
