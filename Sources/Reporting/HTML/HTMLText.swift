@@ -49,7 +49,9 @@ enum HTMLText {
     }
     let head = row("th", table.titles.map { escaped($0) })
     let body = table.rows.map { row("td", $0) }.joined(separator: "\n")
-    return element("table", ["aria-label": caption], "<thead>\(head)</thead>\n<tbody>\n\(body)\n</tbody>")
+    let markup = element("table", ["aria-label": caption], "<thead>\(head)</thead>\n<tbody>\n\(body)\n</tbody>")
+    // A table that is wider than the page scrolls by itself, also with the keyboard.
+    return element("div", ["class": "table", "tabindex": "0"], markup)
   }
 
   static func commands(_ lines: [String]) -> String {
