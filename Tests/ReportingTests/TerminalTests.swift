@@ -35,6 +35,14 @@ struct TerminalTests {
     }
   }
 
+  @Test func theFullReportDoesNotRepeatTheSummary() {
+    let text = terminal(.failover, options: TerminalOptions(width: 1_000))
+    let incident = Report.failover.withStoreName.incidents[0]
+    for sentence in [incident.rootCause.explanation, incident.impact.lostWrites.explanation] {
+      #expect(text.ranges(of: sentence).count == 1, "\(sentence)")
+    }
+  }
+
   @Test func aTimeOnALaterDayHasItsDate() throws {
     var report = Report.failover
     let start = try #require(report.incidents[0].impact.writeOutage?.from)

@@ -5,7 +5,7 @@ extension Incident {
   func sections(in report: Report) -> [Section] {
     let later = remediation.filter { !nextSteps.contains($0) }
     return [
-      .steps(nextSteps, title: "Next", importance: .answers), whatIfSection, impactSection(in: report),
+      .steps(nextSteps, title: "Next", importance: .answers), whatIfSection, impactSection,
       downtimeSection(in: report), phaseSection, timelineSection(in: report),
       .findings(findings, title: "Findings", importance: .story),
       .steps(later, title: "What to do later", importance: .story), causeSection,
@@ -29,15 +29,15 @@ extension Incident {
     )
   }
 
-  private func impactSection(in report: Report) -> Section {
+  private var impactSection: Section {
     let errors = impact.errors.prefix(12).map { [groupedText($0.count), $0.text] }
     let lost = impact.lostWrites
-    let loss = Answers.loss(in: self, of: report)
-    let entry = Entry(lead: "data loss", style: lost.verdict.style, text: loss, evidence: lost.evidence)
+    let text = "The answer above rests on these lines."
+    let loss = Entry(lead: "data loss", style: lost.verdict.style, text: text, evidence: lost.evidence)
     let blocks: [Block] = [
       .table(Table(titles: ["Clients saw", "Took", "When (UTC)"], rows: impact.windowRows, right: [1])),
       .text(impact.countsText), .table(Table(titles: ["Times", "Error"], rows: errors, right: [0])),
-      .text(restText(impact.errors.count - errors.count, "other error")), .entries([entry]),
+      .text(restText(impact.errors.count - errors.count, "other error")), .entries(lost.evidence.isEmpty ? [] : [loss]),
     ]
     return Section(title: "Impact", importance: .causes, blocks: blocks)
   }
@@ -87,10 +87,10 @@ extension Incident {
   }
 
   private var causeSection: Section {
+    // The summary begins with the explanation of the cause.
     let cause = Entry(
       lead: "cause",
       title: rootCause.headline,
-      text: rootCause.explanation,
       note: rootCause.component.map { "Seen in: \($0)" } ?? "",
       evidence: rootCause.evidence
     )
