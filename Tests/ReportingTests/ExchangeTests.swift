@@ -89,14 +89,43 @@ struct ExchangeTests {
     #expect(!block.contains("{expand}"))
   }
 
-  @Test("What is needed first stands before the fold")
+  @Test("The answers and the next step stand before the fold, and all commands behind it")
   func jiraFold() throws {
     let text = jira(.failover)
     let fold = try #require(text.firstRange(of: "{expand:"))
-    for needed in ["*What happened:*", "*Data lost?*", "docker start pg1"] {
+    for needed in ["*What happened:*", "*Data lost?*", "1. now:"] {
       #expect(text[..<fold.lowerBound].contains(needed), "\(needed)")
     }
+    for command in Remedy.failover.flatMap(\.commands) {
+      #expect(text[fold.upperBound...].contains(command), "\(command)")
+    }
+  }
+
+  @Test("A ticket begins with about ten lines", arguments: [1, 40])
+  func beginning(incidents: Int) {
+    var report = Report.failover
+    report.incidents = Array(repeating: report.incidents[0], count: incidents)
+    let head = markdown(report).split(separator: "\n").prefix { $0 != "<details>" }
+    #expect(head.count <= (incidents == 1 ? 10 : 12))
+  }
+
+  @Test("A ticket that is too long keeps its commands")
+  func jiraCommands() {
+    var report = Report.failover
+    report.incidents = Array(repeating: report.incidents[0], count: 8)
+    let text = jira(report)
+    #expect(text.contains("left out for length") && !text.contains("What to do later: left out"))
     for command in Remedy.failover.flatMap(\.commands) { #expect(text.contains(command), "\(command)") }
+  }
+
+  @Test("A comment for GitLab has every command, also without an incident")
+  func gitLabCommands() {
+    var report = Report.quiet
+    #expect(gitLabTimeline(report).isEmpty)
+    report.remediation = Remedy.failover
+    for text in [gitLabTimeline(report), gitLabTimeline(.failover)] {
+      for command in Remedy.failover.flatMap(\.commands) { #expect(text.contains(command), "\(command)") }
+    }
   }
 
   @Test("A description fits into Jira's field, and says what it leaves out")

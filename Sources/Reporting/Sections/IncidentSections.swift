@@ -8,7 +8,7 @@ extension Incident {
       .steps(nextSteps, title: "Next", importance: .answers), whatIfSection, impactSection,
       downtimeSection(in: report), phaseSection, timelineSection(in: report),
       .findings(findings, title: "Findings", importance: .story),
-      .steps(later, title: "What to do later", importance: .story), causeSection,
+      .steps(later, title: "What to do later", importance: .advice), causeSection,
     ]
   }
 

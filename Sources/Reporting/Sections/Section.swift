@@ -7,6 +7,8 @@ struct Section {
   enum Importance: Int {
     /// A ticket shows these and collapses all others.
     case answers
+    /// Steps that can wait; their commands matter more than any description.
+    case advice
     case causes
     case story
     /// Dropped first if a ticket is too long.

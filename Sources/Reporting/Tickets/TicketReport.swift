@@ -12,35 +12,54 @@ extension Ticket {
   /// More incidents would make a ticket unreadable.
   private static var maxIncidents: Int { 12 }
 
-  fileprivate init(_ report: Report) {
+  /// The most important incident comes first, and each of the others is folded whole.
+  ///
+  /// A comment has only the answers and the advice.
+  init(_ report: Report, isComment: Bool = false) {
     self.init()
-    let isOnly = report.incidents.count == 1
-    if !isOnly { head(of: report) }
-    if report.incidents.count > Self.maxIncidents {
-      add(Markup.emphasised("Below are \(Self.maxIncidents) of them; the JSON report has all."))
-    }
-    for (number, incident) in report.incidentsByImportance.prefix(Self.maxIncidents) {
-      let level = isOnly ? 1 : 2
-      summary(of: incident, number: number, level: level, in: report)
-      let sections = incident.sections(in: report) + [.evidence(incident.allEvidence)]
-      add(sections, level: level + 1, fold: "All phases, evidence and advice")
+    let isWanted = { (section: Section) in !isComment || [.answers, .advice].contains(section.importance) }
+    let level = report.incidents.count == 1 ? 1 : 2
+    if level > 1 { head(of: report) }
+    var advice: Set<[String]> = []
+    for (rank, (number, incident)) in report.incidentsByImportance.prefix(Self.maxIncidents).enumerated() {
+      let all = incident.withoutRepeated(&advice).sections(in: report) + [.evidence(incident.allEvidence)]
+      let sections = all.filter(isWanted)
+      if rank == 0 {
+        summary(of: incident, number: number, level: level, in: report)
+        add(sections, level: level + 1, fold: isComment ? "More advice" : "All phases, evidence and advice")
+        if level > 1 { overview(of: report) }
+      } else {
+        // Jira cannot show a fold inside another.
+        let fold = Markup.fold("Incident \(number), \(incident.status.rawValue)")
+        add(fold.begin)
+        summary(of: incident, number: number, level: level, in: report)
+        for section in sections { add(section, level: level + 1) }
+        add(fold.end)
+      }
     }
     let evidence = report.findings.flatMap(\.evidence) + report.notable.map(\.evidence)
-    add(report.sections + [.evidence(evidence)], level: 2, fold: "Members, settings and logs")
+    add((report.sections + [.evidence(evidence)]).filter(isWanted), level: 2, fold: "Members, settings and logs")
+    guard !isComment else { return }
     if !report.incidents.isEmpty { addPrompts() }
     let name = Markup.prose("\(report.generator.name) \(report.generator.version)")
     add(Markup.emphasised("\(name): \(report.input.linesText). Times are UTC."))
   }
 
-  mutating func head(of report: Report) {
+  private mutating func head(of report: Report) {
     add(Markup.heading(report.incidents.isEmpty ? "No incident in this log" : "Incidents", level: 1))
     let verdict = Markup.strong(report.verdict.status.rawValue.uppercased())
     add("\(verdict): \(Markup.prose(report.verdict.headline))")
+  }
+
+  private mutating func overview(of report: Report) {
     add(report.overview, level: 2)
+    let isCut = report.incidents.count > Self.maxIncidents
+    let cut = isCut ? "This ticket describes \(Self.maxIncidents) of them; the JSON report has all. " : ""
+    add(Markup.emphasised(cut + "Later steps that several incidents have in common are listed once."))
   }
 
   /// Adds the title and the summary.
-  mutating func summary(of incident: Incident, number: Int, level: Int, in report: Report) {
+  private mutating func summary(of incident: Incident, number: Int, level: Int, in report: Report) {
     add(Markup.heading(Markup.prose(report.title(at: number - 1), limit: 400), level: level))
     let levels = "\(incident.severity.rawValue), \(incident.status.rawValue)"
     add("\(Markup.strong(levels)), \(Markup.prose(incident.labels)) \(Markup.code(incident.id, limit: 200))")
@@ -56,5 +75,17 @@ extension Ticket {
     add(Markup.heading("Follow-ups", level: 2))
     add(Markup.prompt("Who does what until when?"))
     add(Markup.task(""))
+  }
+}
+
+extension Incident {
+  /// The incident without the later steps that are in `advice`, to which it adds its own steps.
+  fileprivate func withoutRepeated(_ advice: inout Set<[String]>) -> Incident {
+    let next = nextSteps
+    var incident = self
+    incident.remediation = remediation.filter { step in
+      advice.insert([step.summary] + step.cautions + step.commands).inserted || next.contains(step)
+    }
+    return incident
   }
 }

@@ -3,12 +3,29 @@ import Model
 extension Ticket {
   /// Adds the answers, and everything else folded.
   mutating func add(_ sections: [Section], level: Int, fold title: String) {
-    for section in sections where section.importance == .answers { add(section, level: level) }
-    let folded = sections.filter { $0.importance != .answers && !$0.isEmpty }
-    guard !folded.isEmpty else { return }
+    for section in sections where section.importance == .answers { addAnswers(section, level: level) }
+    fold(sections.filter { $0.importance != .answers }, level: level, title: title)
+  }
+
+  /// Shows one line for each step, and folds the commands together with their conditions.
+  private mutating func addAnswers(_ section: Section, level: Int) {
+    guard case .entries(let steps)? = section.blocks.first,
+      steps.contains(where: { !($0.cautions + $0.commands + $0.checks).isEmpty })
+    else { return add(section, level: level) }
+    let lines = steps.map { Entry(lead: $0.lead, text: $0.text) }
+    add(Section(title: section.title, importance: .answers, blocks: [.entries(lines)]), level: level)
+    let rest = steps.map {
+      Entry(lead: $0.lead, cautions: $0.cautions, commands: $0.commands, checks: $0.checks, note: $0.note)
+    }
+    let commands = Section(title: "Step by step", note: section.note, importance: .answers, blocks: [.entries(rest)])
+    fold([commands], level: level + 1, title: "Conditions, commands and checks")
+  }
+
+  private mutating func fold(_ sections: [Section], level: Int, title: String) {
+    guard sections.contains(where: { !$0.isEmpty }) else { return }
     let fold = Markup.fold(title)
     add(fold.begin)
-    for section in folded { add(section, level: level) }
+    for section in sections { add(section, level: level) }
     add(fold.end)
   }
 

@@ -1,19 +1,17 @@
 public import Model
 
-/// The incidents as comments for GitLab: a short ticket, then `/timeline` quick actions that fill the incident's timeline.
+/// The report as a comment for GitLab: a short ticket, then `/timeline` quick actions that fill the incident's timeline.
+///
+/// It is empty if there is no incident, finding, notable line or step, so that a script has nothing to post.
 public func gitLabTimeline(_ report: Report) -> String {
   let report = report.withStoreName
-  var overview = Ticket<MarkdownText>()
-  let level = report.incidents.count > 1 ? 2 : 1
-  if level > 1 { overview.head(of: report) }
-  let comments = report.incidentsByImportance.map { number, incident in
-    var ticket = Ticket<MarkdownText>()
-    ticket.summary(of: incident, number: number, level: level, in: report)
-    ticket.add(.steps(incident.nextSteps, title: "Next", importance: .answers), level: level + 1)
-    let actions = GitLabTimeline(incident: incident).lines.map { $0 + "\n" }.joined()
-    return ticket.text + "\n" + (actions.isEmpty ? missingDates : actions)
-  }
-  return ((level > 1 ? [overview.text] : []) + comments).joined(separator: "\n")
+  let hasAnswers = report.sections.contains { $0.importance == .answers && !$0.isEmpty }
+  guard hasAnswers || !report.incidents.isEmpty else { return "" }
+  let timelines = report.incidentsByImportance.map { GitLabTimeline(incident: $0.incident).lines }
+  let actions = timelines.joined().map { $0 + "\n" }.joined()
+  let comment = Ticket<MarkdownText>(report, isComment: true).text
+  let parts = [comment, timelines.contains([]) ? missingDates : "", actions]
+  return parts.filter { !$0.isEmpty }.joined(separator: "\n")
 }
 
 private let missingDates = """
