@@ -26,9 +26,11 @@ public struct ComposeFollower {
     /// The arguments; `since` replaces the value for the first start.
     func arguments(since: String?) -> [String] {
       if isKubernetes {
-        // One pod that is not ready must not end the others' logs.
+        // One pod that is not ready must not end the others' logs. With a selector, --tail is 10 unless it is given.
         return ["logs", "--follow", "--prefix", "--timestamps", "--all-containers", "--ignore-errors"]
-          + ["--max-log-requests=1000", (since ?? self.since).map { "--since-time=\($0)" } ?? "--since=1h"]
+          + [
+            "--tail=-1", "--max-log-requests=1000", (since ?? self.since).map { "--since-time=\($0)" } ?? "--since=1h",
+          ]
           + projectOptions
       }
       let logs = projectOptions + ["logs", "--follow", "--timestamps", "--no-color"]
