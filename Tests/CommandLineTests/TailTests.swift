@@ -347,12 +347,13 @@ struct TailScreenTests {
   /// Runs the full-screen view, calls `act`, and returns the complete output.
   private func onScreen(
     _ environment: [String: String] = ["TERM": "xterm-256color"],
+    path: String = Repository.root.appendingPathComponent(failover).path,
     _ act: (Process, FileHandle) throws -> Void
   ) throws -> (status: Int32, text: String) {
     let scratch = try ScratchDirectory()
     var terminal = try PseudoTerminal()
     let process = try BuiltProgram(
-      ["tail", "--from", "beginning", Repository.root.appendingPathComponent(failover).path],
+      ["tail", "--from", "beginning", path],
       environment: environment
     ).process(scratch: scratch.url)
     process.standardInput = terminal.handle
@@ -380,6 +381,20 @@ struct TailScreenTests {
     let rest = try #require(outcome.text.components(separatedBy: Self.leave).last)
     #expect(rest.contains("Writes work, but not every member is back"))
     #expect(!rest.contains(Self.escape))
+  }
+
+  @Test(
+    "the last line is the command for the full report, whatever the file is called",
+    arguments: [("pg.log", "/pg.log"), ("a $(b).log", "/a $(b).log'"), ("a'\u{1b}.log", #"/a\047\033.log'"#)]
+  )
+  func fullReportCommand(name: String, ending: String) throws {
+    let scratch = try ScratchDirectory()
+    let log = try String(contentsOf: Repository.root.appendingPathComponent(failover), encoding: .utf8)
+    let outcome = try onScreen(path: try scratch.write(log, to: name)) { _, keys in
+      try keys.write(contentsOf: Data("q".utf8))
+    }
+    let line = try #require(outcome.text.split(whereSeparator: \.isNewline).last)
+    #expect(line.hasPrefix("  failscope analyze --full ") && line.hasSuffix(ending), "\(line)")
   }
 
   @Test("every signal restores the terminal", arguments: [SIGINT, SIGTERM, SIGHUP, SIGSEGV])

@@ -133,6 +133,10 @@ struct ComposeFollowerTests {
     var old = command
     old.isStandalone = true
     #expect(old.arguments(since: "T").joined(separator: " ") == "-f prod.yml logs --follow --timestamps --no-color")
+    let pods = ComposeFollower.Command.kubernetes(options: ["-l", "app=pg"], since: nil)
+    #expect(pods.arguments(since: nil).contains("--tail=-1"))
+    let once = pods.arguments(since: nil, follows: false)
+    #expect(!once.contains("--follow") && !once.contains("--since=1h") && once.suffix(2) == ["-l", "app=pg"])
   }
 
   @Test("a program that is not there, and one that only complains, are given up with their words")

@@ -46,6 +46,14 @@ public struct FollowedInputs: ~Copyable {
 
   public var unreadableFiles: [UnreadableFile] { files.unreadableFiles }
 
+  /// The files and folders that the user's paths stand for now.
+  public var paths: [String] { files.paths.current }
+
+  public var readsStandardInput: Bool { pipe != nil }
+
+  /// The program and the arguments that print the logs of Compose or Kubernetes once; nil for other inputs.
+  public var printingCommand: [String]? { compose?.printingCommand }
+
   public var descriptors: [Int32] { pipe?.descriptors ?? compose?.descriptors ?? [] }
 
   /// The inputs whose logs were deleted since the last call; they may come back.

@@ -23,7 +23,9 @@ struct ReadingOptions: ParsableArguments {
     ),
     transform: OptionValues.seconds
   )
-  var quietPeriod: Double = 30
+  var quietPeriod = Self.defaultQuietPeriod
+
+  static let defaultQuietPeriod = 30.0
 
   func analysisOptions(year: Int? = nil, hypotheses: [HypotheticalSetting] = []) -> AnalysisOptions {
     let zones = Dictionary(timezones.map { ($0.source, $0.zone) }, uniquingKeysWith: { _, last in last })

@@ -24,17 +24,17 @@ public struct ComposeFollower {
     var name: String { isKubernetes ? "kubectl logs" : "docker compose logs" }
 
     /// The arguments; `since` replaces the value for the first start.
-    func arguments(since: String?) -> [String] {
+    func arguments(since: String?, follows: Bool = true) -> [String] {
+      let since = since ?? self.since
+      let logs = follows ? ["logs", "--follow"] : ["logs"]
       if isKubernetes {
+        let start = since.map { ["--since-time=\($0)"] } ?? (follows ? ["--since=1h"] : [])
         // One pod that is not ready must not end the others' logs. With a selector, --tail is 10 unless it is given.
-        return ["logs", "--follow", "--prefix", "--timestamps", "--all-containers", "--ignore-errors"]
-          + [
-            "--tail=-1", "--max-log-requests=1000", (since ?? self.since).map { "--since-time=\($0)" } ?? "--since=1h",
-          ]
-          + projectOptions
+        let all = ["--all-containers", "--ignore-errors", "--tail=-1", "--max-log-requests=1000"]
+        return logs + ["--prefix", "--timestamps"] + all + start + projectOptions
       }
-      let logs = projectOptions + ["logs", "--follow", "--timestamps", "--no-color"]
-      return isStandalone ? logs : ["compose"] + logs + ((since ?? self.since).map { ["--since", $0] } ?? [])
+      let words = projectOptions + logs + ["--timestamps", "--no-color"]
+      return isStandalone ? words : ["compose"] + words + (since.map { ["--since", $0] } ?? [])
     }
   }
 
@@ -75,6 +75,9 @@ public struct ComposeFollower {
   mutating func replay(_ bytes: [UInt8]) {
     for line in bytes.split(separator: 0x0A) { resumption.replay(line) }
   }
+
+  /// The program and the arguments that print the logs once.
+  var printingCommand: [String] { [command.program] + command.arguments(since: nil, follows: false) }
 
   var descriptors: [Int32] { child.map { [$0.output.number, $0.errors.number] } ?? [] }
 

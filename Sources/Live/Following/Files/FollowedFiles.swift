@@ -6,7 +6,7 @@ final class FollowedFiles {
   /// Events from the last scan that `read` has not returned yet.
   private var pending: [FollowedInputs.Arrival] = []
 
-  private let paths: WatchedPaths
+  let paths: WatchedPaths
   private var logs: [FollowedLog] = []
   /// Files that could not be read at the last scan.
   private var unreadable: [InputDiagnostic] = []

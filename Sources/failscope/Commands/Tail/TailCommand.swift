@@ -87,7 +87,7 @@ struct TailCommand: ParsableCommand {
       state,
       recent: live.wholeIncidents,
       needsAllLines: words.contains("-"),
-      analysis: bundleOptions
+      analysis: readingOptions
     ) { warnings.add($0) }
     let inputs = followedInputs(words, storage.previousRun?.inputs ?? [])
     let diagnostics = isCommand ? [] : InputPlan(paths: words, awaitsMissing: true).diagnostics
@@ -100,7 +100,7 @@ struct TailCommand: ParsableCommand {
       resolveDelay: reading.quietPeriod
     )
     var run = try TailRun(inputs: inputs, options: live, output: output, actions: actions, storage: storage)
-    try run.run()
+    try run.run(analyzeOptions: readingOptions + (since.map { ["--since", $0.rfc3339] } ?? []))
     if diagnostics.contains(where: \.isLoss) { throw ExitStatus.notAnalyzed }
   }
 
@@ -121,10 +121,12 @@ struct TailCommand: ParsableCommand {
     return FollowedInputs(compose: .here(projectOptions: paths, since: time), checkpoints: checkpoints)
   }
 
-  /// The options with which `failscope bundle` reads the same lines in the same way.
-  private var bundleOptions: [String] {
-    reading.timezones.flatMap { ["--timezone", "\($0.source)=\($0.zone)"] }
-      + reading.parsers.parserDirectories.flatMap { ["--parsers", $0] } + ["--quiet-period", "\(reading.quietPeriod)"]
+  /// The options with which `bundle` and `analyze` read the same lines in the same way.
+  private var readingOptions: [String] {
+    let isDefault = reading.quietPeriod == ReadingOptions.defaultQuietPeriod
+    return reading.timezones.flatMap { ["--timezone", "\($0.source)=\($0.zone)"] }
+      + reading.parsers.parserDirectories.flatMap { ["--parsers", $0] }
+      + (isDefault ? [] : ["--quiet-period", "\(reading.quietPeriod)"])
       + (output.showSecrets ? ["--show-secrets"] : [])
   }
 

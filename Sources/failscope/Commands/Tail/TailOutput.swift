@@ -41,24 +41,30 @@ struct TailOutput {
   }
 
   /// Prints the state of the cluster at the end.
-  func finish(_ state: LiveState) throws {
+  func finish(_ state: LiveState, command: FullReportCommand) throws {
     guard let verdict = state.report?.verdict else { return }
     let sentence = "\(verdict.status.rawValue): \(visible(verdict.headline))\n"
     if let screen {
       screen.end()
-      try StandardOutput.writeUntilStopped(Self.last(state) ?? sentence)
+      try StandardOutput.writeUntilStopped(Self.last(state, command) ?? sentence)
     } else {
       try StandardOutput.writeUntilStopped(isJSON ? Self.end(state, verdict).line + "\n" : "END  " + sentence)
     }
   }
 
   /// The summary that stays on the terminal when the screen closes; nil if there was no incident.
-  private static func last(_ state: LiveState) -> String? {
+  private static func last(_ state: LiveState, _ command: FullReportCommand) -> String? {
     guard let report = state.fullReport, !report.incidents.isEmpty else { return nil }
     let display = Display.standardOutput
-    let rest = "failscope analyze --full"
-    let options = TerminalOptions(width: display.width(nil), height: display.rows, isBrief: true, rest: rest)
-    return terminal(report, options: options)
+    let rest = command.needsPipe ? "pipe the log into this command" : "the command below"
+    let options = TerminalOptions(
+      width: display.width(nil),
+      height: display.rows.map { $0 - 1 },
+      isBrief: true,
+      rest: rest
+    )
+    // The report wraps its sentences, and a wrapped command cannot be pasted.
+    return terminal(report, options: options) + "  \(command.text)\n"
   }
 
   private static func end(_ state: LiveState, _ verdict: Verdict) -> JSONValue {

@@ -73,7 +73,9 @@ struct TailRun: ~Copyable {
   }
 
   /// Runs until the input ends, a signal arrives, the user quits, or the reader of the output is gone.
-  mutating func run() throws {
+  ///
+  /// `analyzeOptions` are for the command that prints the full report.
+  mutating func run(analyzeOptions: [String]) throws {
     output.screen?.begin()
     defer { output.screen?.end() }
     var isStopped = false
@@ -91,7 +93,7 @@ struct TailRun: ~Copyable {
     let last = analysis.finish(uptime: System.uptime, isComplete: inputs.isFinished)
     do {
       try emit(last)
-      try output.finish(analysis.state)
+      try output.finish(analysis.state, command: FullReportCommand(inputs: inputs, options: analyzeOptions))
     } catch is ReaderGone {}
     output.screen?.end()
     finishActions()
