@@ -1,7 +1,7 @@
 public import Model
-import Remediation
 public import Testing
 
+@testable import Remediation
 @testable import Reporting
 
 extension CodeMeaning: CustomTestStringConvertible {
@@ -45,6 +45,18 @@ struct ExplanationTests {
     #expect(explanation(of: word) != nil)
   }
 
+  @Test(arguments: Placeholder.places.map(\.word) + CodeFamily.allCases.filter { $0 != .term }.map(\.rawValue))
+  func everyPlaceholderAndFamilyIsExplained(_ word: String) {
+    #expect(explanation(of: word) != nil)
+  }
+
+  @Test func aSynonymStandsForOneTermAndHidesNone() {
+    let all = synonyms.values.joined()
+    #expect(Set(all).count == all.count)
+    #expect(Set(all).isDisjoint(with: allMeanings.map(\.code)))
+    for (code, words) in synonyms { #expect(words.allSatisfy { explanation(of: $0)?.code == code }, "\(code)") }
+  }
+
   @Test(arguments: allMeanings)
   func isFoundAsReportsPrintIt(_ meaning: CodeMeaning) {
     #expect(explanation(of: words(of: meaning.code))?.code == meaning.code)
@@ -75,6 +87,7 @@ struct ExplanationTests {
     "General terms are explained, and titles that name the store",
     arguments: [
       ("WAL", "wal"), ("two primaries", "dual_primary"), ("to spare", "time_to_spare"), ("etcd outage", "dcs_outage"),
+      ("Data lost?", "data_loss"), ("made worse by", "made_worse_by"), ("patroni.yml", "patroni_yml"),
     ]
   )
   func otherWordsOfReports(_ word: String, _ code: String) {

@@ -22,8 +22,8 @@ extension CodeMeaning {
 /// Reports print `leader lost` where the code is `leader_lost`, and `etcd outage` for `dcs_outage`: both are found, in
 /// upper and lower case, and so are other names.
 public func explanation(of word: String) -> CodeMeaning? {
-  let name = normalised(word).replacing("etcd", with: "dcs")
-  let word = synonyms[name] ?? name
+  let name = placeholders.contains(word) ? "placeholder" : normalised(word).replacing("etcd", with: "dcs")
+  let word = synonyms.first { $0.value.contains(name) }?.key ?? name
   return allMeanings.first { $0.code == word || normalised(words(of: $0.code)) == word }
 }
 
@@ -41,7 +41,7 @@ public func codeSuggestions(for word: String) -> [String] {
 }
 
 private func normalised(_ word: String) -> String {
-  word.lowercased().replacing("-", with: "_").replacing(" ", with: "_")
+  word.lowercased().split { " -.?:".contains($0) }.joined(separator: "_")
 }
 
 /// The number of insertions, deletions, replacements and swapped neighbours between two words.

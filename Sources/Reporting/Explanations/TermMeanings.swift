@@ -14,6 +14,60 @@ let terms: Glossary = """
     92 % sure means that the log supports this explanation well and others badly. It is an estimate from the evidence,
     not a measured frequency.
     See unknown
+  root_cause: The event with which an incident began
+    failscope names the one that the log supports best, and says how sure it is.
+    See confidence, made_worse_by, less_likely
+  made_worse_by: Something that did not start the incident but made it longer or more harmful
+    The section Root cause lists these below the cause.
+    See root_cause
+  less_likely: Another possible root cause, which the log supports less
+    The report says what speaks against it.
+    See root_cause, confidence
+  incident_kind: What sort of incident it was, such as failover or replica outage
+    `failscope explain` lists all kinds.
+    See incident
+  incident_status: Whether an incident is over at the end of the log
+    It is resolved, degraded or ongoing.
+    See resolved, degraded, ongoing
+  severity: How serious an incident or a finding is
+    It is critical, warning or info.
+    See critical, warning, info
+  verdict: The state of the cluster at the end of the log
+    It is healthy, recovered, degraded, outage, or unknown if no line near the end shows whether writes work.
+    See healthy, recovered, degraded, outage
+  phase: A part of an incident with a beginning and an end, such as detection or promotion
+    Phases can overlap. Only those on the critical path make the write outage longer.
+    See critical_path, time_to_spare
+  impact: What clients saw of an incident
+    The section lists when writes and reads failed, and with which errors.
+    See write_outage, data_loss
+  data_loss: Whether confirmed writes are missing after an incident
+    "The log shows no loss" is weaker than "No": clients that are not in the log may have lost writes. "Not so far"
+    means that writes can still be lost.
+    See confirmed_write, writes_lost, writes_at_risk
+  remedy: A step that failscope advises, with its conditions, commands, risk and checks
+    failscope never runs the commands. Read the lines that begin with First and Risk before you do.
+    See now, soon, later, placeholder
+  placeholder: A word in capitals in a command, for a value that the log does not show
+    Replace it before you run the command. A comment below the command says where to find the value.
+    See remedy
+  notable: A log line that reports trouble outside the incidents
+    Reports list these as "Other lines worth checking".
+  coverage: Which logs were read, and which are missing or incomplete
+    The section "What the log does not show" says what each of them could change.
+    See has_gaps, missing_source
+  has_gaps: A log has no lines for a time in which it should have some
+    The program may have hung or been stopped, or its lines were lost. The log does not show what it did in that time.
+    See coverage, stall
+  event: A log line whose meaning failscope knows, with its time and member
+    `failscope events` lists them. Routine events, such as heartbeats, say that nothing has changed.
+    See heartbeat, recognised
+  parser: A YAML file that says what the lines of one program mean
+    `failscope parsers` lists them, and --parsers adds your own.
+    See recognised
+  redaction: Hiding names, addresses, users or SQL in a report or bundle
+    --redact replaces names by pseudonyms such as node-2. Read a report before you publish it: a name in the text of a
+    message can remain.
   write_outage: The time during which clients could not write
     failscope measures it from the log of a client if there is one, otherwise from the proxy, PostgreSQL or Patroni.
     The report says which of them saw it.
@@ -40,7 +94,8 @@ let terms: Glossary = """
     patronictl list shows as TL. The section Timeline of a report lists the events in order of time.
     See timeline_switch, timeline_split
   fork: The WAL position at which a new timeline branches off the old one
-    WAL that the old primary wrote after this position is missing on the new primary.
+    WAL that the old primary wrote after this position is missing on the new primary. patronictl history lists the
+    position, for which commands have FORK_LSN if the log does not show it.
     See timeline_split
   redundancy: Another member that can take over
     The cluster has redundancy while at least one replica streams from the primary.
@@ -203,10 +258,167 @@ let terms: Glossary = """
   fall: HAProxy's setting for how many checks must fail before a server is DOWN, 3 by default
     Until then, HAProxy still sends clients to a dead server.
     See inter, rise
+  fastinter: HAProxy's setting for the time between health checks while a server goes UP or DOWN
+    Without it, HAProxy uses inter.
+    See inter, downinter
+  downinter: HAProxy's setting for the time between health checks of a server that is DOWN
+    Without it, HAProxy uses inter.
+    See inter, fastinter
+  health_check: A request with which the proxy finds out whether a server should get clients
+    HAProxy usually asks Patroni's REST API for /primary, and marks the server UP or DOWN.
+    See inter, rise, fall
+  cluster: A primary and its replicas
+    With Patroni, its name is the scope in the configuration.
+    See scope, member
+  patroni: The program that runs beside each PostgreSQL server and manages failovers
+    It starts and stops PostgreSQL, and promotes it once it holds the leader lock.
+    See leader_lock, patronictl
+  patronictl: Patroni's command line
+    patronictl list shows all members with their roles, states, timelines and lag.
+    See patroni_yml
+  patroni_yml: The configuration file that Patroni was started with
+    On Debian it is /etc/patroni/config.yml; elsewhere, ps -ef shows it. Commands have PATRONI_YML in its place if the
+    log does not show it.
+    See placeholder
+  stepped_down: The leader stopped being the primary
+    Patroni demotes its PostgreSQL when it cannot renew the leader lock, or for a switchover.
+    See demotion, demoted_without_dcs
+  fencing: Making sure that an old primary accepts no more writes
+    Stop it or cut it off from its clients before another member is promoted.
+    See fence_old_primary, split_brain
+  data_directory: The folder in which a PostgreSQL server keeps its data, also called PGDATA
+    It is postgresql.data_dir in Patroni's configuration, and SHOW data_directory prints it.
+    See data_directory_lost, pg_wal
+  rewind: To undo a member's changes after the fork with pg_rewind, so that it can follow the new primary
+    Writes that exist only on this member are lost. pg_rewind needs wal_log_hints or data checksums. Patroni runs it by
+    itself if use_pg_rewind is on.
+    See fork, rewind_member, enable_rewind
+  base_backup: A copy of a whole data directory, as pg_basebackup makes it
+    New and rebuilt replicas usually begin with one.
+    See reinit, replica_creation_failed
+  replication: How replicas get the primary's changes
+    It is asynchronous by default: the primary confirms a write before a replica has it, so a failover can lose the
+    newest writes.
+    See streaming, sync_standby
+  replication_slot: The primary's record of how much WAL a replica has received
+    The primary keeps the WAL that the replica still needs, up to max_slot_wal_keep_size. The slot of a replica that
+    stays away can fill the disk.
+    See use_replication_slots, wal_removed
+  lag: How far a replica is behind the primary
+    It is counted in bytes of WAL or in seconds. A failover loses the WAL that the new primary had not received.
+    See replica_lagging, maximum_lag_on_failover
+  replay: To repeat the changes in the WAL, also called redo or recovery
+    A replica does so all the time, and is read-only meanwhile. A promotion waits until it has replayed all that it has.
+    See wal, crash_recovery
+  checkpoint: A point at which PostgreSQL has written all earlier changes to its data files
+    Crash recovery begins at the last one. checkpoint_timeout and max_wal_size decide how often there is one.
+    See crash_recovery
+  archiving: Copying each finished WAL file to a safe place
+    archive_command copies the files, and restore_command fetches them. While archiving fails, they stay in pg_wal.
+    See fix_archiving, pg_wal
+  pg_wal: The folder with the WAL, in the data directory
+    Never delete files in it by hand: the server may not start again.
+    See wal, free_disk_space
+  pg_waldump: PostgreSQL's program that prints WAL as text
+    It shows which transactions an old primary committed after the fork.
+    See fork, salvage_diverged_writes
+  system_identifier: The number that all data directories of one cluster share
+    initdb chooses it, and pg_controldata prints it. Servers with different numbers cannot replicate from each other.
+    See system_id_mismatch
+  maximum_lag_on_failover: Patroni's setting for how far behind a replica may be and still take over, 1 MB by default
+    If all replicas are further behind, there is no automatic failover.
+    See lag, no_promotable_member
+  primary_start_timeout: Patroni's setting for how long a crashed primary may recover before a failover, 300 s by default
+    With 0, another member takes over at once, which can lose writes. Its former name is master_start_timeout.
+    See crash_recovery
+  synchronous_mode: Patroni's setting that lets only a synchronous standby take over automatically
+    If no standby is left, the primary confirms writes alone; with synchronous_mode_strict, they wait instead. Patroni
+    sets synchronous_standby_names itself.
+    See sync_standby, commits_waiting
+  connect_address: Patroni's setting for the address at which others reach a member
+    Replicas get the leader's in their primary_conninfo.
+    See primary_conninfo
+  primary_conninfo: PostgreSQL's setting for how a replica connects to its upstream
+    Patroni writes it itself whenever the leader changes.
+    See upstream, wal_receiver
+  connect_timeout: How long a client of PostgreSQL waits for a connection
+    It is part of the connection string, and does not limit the lookup of a host name.
+    See set_connect_timeout
+  target_session_attrs: The part of a connection string that says which kind of server the client wants
+    With read-write, the client tries the hosts in turn until one accepts writes.
+    See check_writable_before_routing
+  wal_sender_timeout: PostgreSQL's setting for how long a primary waits for a silent replica, 60 s by default
+    After that, it closes the replication connection.
+    See wal_receiver_timeout
+  wal_receiver_timeout: PostgreSQL's setting for how long a replica waits for a silent upstream, 60 s by default
+    After that, it closes the connection and tries again.
+    See wal_receiver
+  max_connections: PostgreSQL's setting for how many connections it accepts, 100 by default
+    Some are kept for superusers (superuser_reserved_connections). A change needs a restart.
+    See connections_exhausted
+  server_connect_timeout: PgBouncer's setting for how long it tries to connect to a server, 15 s by default
+    An attempt to reach a lost primary can hang this long.
+    See server_login_retry, tune_pooler
+  server_login_retry: PgBouncer's setting for the pause after a failed connection to a server, 15 s by default
+    Meanwhile it opens no connection for that pool, even if the new primary is ready.
+    See server_connect_timeout, tune_pooler
+  query_wait_timeout: PgBouncer's setting for how long a client may wait for a server connection, 120 s by default
+    After that, PgBouncer disconnects the client.
+    See pool_exhausted
+  default_pool_size: PgBouncer's setting for the server connections per user and database, 20 by default
+    If all are in use, further clients wait.
+    See pool_exhausted, enlarge_pool
   """
 
-/// Synonyms that reports and manuals use.
-let synonyms = [
-  "acknowledged_write": "confirmed_write", "no_writes": "write_outage", "paused": "maintenance_mode",
-  "standby": "replica", "to_spare": "time_to_spare", "two_primaries": "dual_primary",
+/// The other words that reports and manuals use for a code or term.
+let synonyms: [String: [String]] = [
+  "archiving": ["archive_command", "restore_command"],
+  "base_backup": ["pg_basebackup"],
+  "checkpoint": ["checkpoint_timeout", "max_wal_size"],
+  "confidence": ["sure"],
+  "confirmed_write": ["acknowledged_write"],
+  "data_directory": ["data_dir", "pgdata"],
+  "data_loss": ["data_lost"],
+  "dcs": ["consul", "zookeeper"],
+  "dual_primary": ["two_primaries"],
+  "event": ["routine"],
+  "failsafe": ["failsafe_mode"],
+  "fencing": ["fence"],
+  "finding": ["findings"],
+  "fork": ["fork_lsn"],
+  "has_gaps": ["gap", "gaps"],
+  "leader_lock": ["lock", "leader_key"],
+  "maintenance_mode": ["paused", "pause"],
+  "max_connections": ["superuser_reserved_connections"],
+  "phase": ["phases"],
+  "pooler": ["pgbouncer"],
+  "primary_start_timeout": ["master_start_timeout"],
+  "promotion": ["promote", "promoted"],
+  "proxy": ["haproxy"],
+  "read_only_writes": ["read_only"],
+  "recognised": ["partly_recognised"],
+  "redaction": ["redact", "pseudonym"],
+  "reinit": ["rebuild", "rebuilt"],
+  "remedy": ["advice", "remediation", "remedies", "step"],
+  "replay": ["replayed", "recovery", "redo"],
+  "replica": ["standby", "secondary"],
+  "replication": ["asynchronous"],
+  "replication_slot": ["slot", "use_slots", "max_slot_wal_keep_size"],
+  "rewind": ["pg_rewind", "use_pg_rewind", "wal_log_hints"],
+  "root_cause": ["cause"],
+  "stepped_down": ["step_down", "demote", "demoted"],
+  "sync_standby": ["synchronous_standby"],
+  "synchronous_mode": ["synchronous_mode_strict", "synchronous_standby_names"],
+  "system_identifier": ["pg_controldata"],
+  "time_to_spare": ["to_spare"],
+  "transaction_wraparound": ["wraparound"],
+  "write_outage": ["no_writes"],
+]
+
+/// The placeholders in commands that have no term of their own; in lower case, many are ordinary words.
+let placeholders: Set = [
+  "BACKUP_DIRECTORY", "CANDIDATE", "CERTIFICATE_FILE", "CONTAINER", "DATABASE", "DCS_HOST", "DCS_HOSTS", "DCS_PORT",
+  "HAPROXY_CFG", "HOST", "HOST1", "HOST_NAME", "IP_ADDRESS", "NAMESPACE", "OLD_PRIMARY", "OLD_TIMELINE", "PG_BIN",
+  "POD", "POOLER_HOST", "POOL_LIMIT", "PRIMARY_HOST", "PROXY_HOST", "REPLICATION_USER", "REPMGR_CONF", "SERVICE",
+  "SERVICE_ACCOUNT", "SINCE", "UNTIL",
 ]
