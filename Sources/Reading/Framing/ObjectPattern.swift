@@ -31,6 +31,7 @@ enum ObjectPattern {
   /// Nil if a component wrote the object.
   static func match(_ bytes: Span<UInt8>, _ line: Range<Int>, _ stamps: inout StampReader) -> FramedLine? {
     var (reader, row) = (RowReader(), RowReader.Row())
+    row.cells.reserveCapacity(24)
     reader.gather(bytes, Cell(column: Cell.top, text: line), into: &row)
     func first(of columns: [UInt64]) -> Range<Int>? {
       columns.lazy.compactMap { column in row.cells.first { $0.column == column } }.first?.text
@@ -42,7 +43,8 @@ enum ObjectPattern {
       return found
     }
     for pattern in known {
-      guard let text = (row.cells + row.lists).first(where: { $0.column == pattern.line }),
+      let isLine = { (cell: Cell) in cell.column == pattern.line }
+      guard let text = row.cells.first(where: isLine) ?? row.lists.first(where: isLine),
         text.encoding == .json || text.encoding == .byteList && pattern.line == journalMessage,
         first(of: pattern.others) != nil
       else { continue }

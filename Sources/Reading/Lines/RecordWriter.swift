@@ -83,15 +83,16 @@ struct RecordWriter: Sendable {
   }
 
   /// A record with line feeds in it becomes several lines.
-  private mutating func write(_ part: Part) {
-    var text = part.text
+  private mutating func write(_ part: consuming Part) {
+    var text = exchange(&part.text, with: [])
     text.removeLast(text.count - EscapeSequences.strip(&text, 0, text.count))
     while text.last == 0x0A || text.last == 0x0D { text.removeLast() }
     let lines = text.lines
     for line in lines.isEmpty ? [0..<0] : lines {
       let start = arenaStart + arena.count
       append(start..<start + line.count, part.origin, part.number, part.outer)
-      arena += text[line] + [0x0A]
+      text.span.append(line, to: &arena)
+      arena.append(0x0A)
     }
   }
 
