@@ -59,6 +59,8 @@ public struct BatchAnalysis: Sendable {
         complaints: complaints,
         unread: unread
       )
+      // Its tables for each source would otherwise stay in memory during the next reading.
+      _ = consume analysis
       var files = SideBySide(plan, sample: sample, catalogue: catalogue, options: options)
       if let result = files?.result(progress: progress) { return result }
       files = nil
