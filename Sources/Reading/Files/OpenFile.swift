@@ -44,6 +44,8 @@ public struct FileError: Error, Hashable, CustomStringConvertible {
   public var reason: String
   public var help = ""
   public var isMissing = false
+  /// Whether the file is of a word processor or the like, and so rarely holds a log.
+  var isDocument = false
 
   public var description: String { reason }
 }

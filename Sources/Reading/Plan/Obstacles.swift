@@ -5,15 +5,15 @@ extension FileError {
   static let large7z = FileError(reason: "a 7z of over 64 MB is not read in an archive", help: "unpack that archive")
 
   private static let unreadable = [
-    "LPKSHHRH": ("a binary journal of systemd", "print it: journalctl --file FILE -o json | failscope analyze -"),
-    "{\\rtf": ("a document of a word processor", "save it as text"),
-    "%PDF-": ("a PDF document", "save it as text"),
-    "Rar!\u{1A}": ("a RAR archive", "unpack it and give the folder"),
+    "LPKSHHRH": (
+      "a binary journal of systemd", "print it: journalctl --file FILE -o json | failscope analyze -", false
+    ),
+    "{\\rtf": ("a document of a word processor", "save it as text", true),
+    "%PDF-": ("a PDF document", "save it as text", true),
+    "Rar!\u{1A}": ("a RAR archive", "unpack it and give the folder", false),
   ]
   /// An office file is a zip whose first file has such a name.
   private static let officeParts = ["[Content_Types]", "_rels/", "docProps/", "word/", "xl/", "mimetype"]
-
-  var isDocument: Bool { help.hasPrefix("save it as") }
 
   /// The complaint about a zip or 7z archive in the decoded text of a mail; nil if there is none.
   static func attachment(in text: [UInt8]) -> FileError? {
@@ -23,12 +23,13 @@ extension FileError {
 
   /// Why a file that begins so is not read as text; a few NULs are no reason to refuse a log.
   static func obstacle(in head: ArraySlice<UInt8>) -> FileError? {
-    for (start, (kind, help)) in unreadable where head.starts(with: start.utf8) {
-      return FileError(reason: "this is \(kind)", help: help)
+    for (start, (kind, help, isDocument)) in unreadable where head.starts(with: start.utf8) {
+      return FileError(reason: "this is \(kind)", help: help, isDocument: isDocument)
     }
     if head.starts(with: "PK\u{3}\u{4}".utf8) {
       let isOffice = officeParts.contains { head.dropFirst(30).starts(with: $0.utf8) }
-      return isOffice ? FileError(reason: "this is an office file", help: "save it as CSV or text") : .archive
+      return isOffice
+        ? FileError(reason: "this is an office file", help: "save it as CSV or text", isDocument: true) : .archive
     }
     if head.starts(with: ArchiveReader.sevenZip) || head.dropFirst(257).starts(with: "ustar".utf8) { return .archive }
     // Of random bytes, one in ten is a control character.
