@@ -26,3 +26,9 @@ void use_huge_pages(void) {
   free(room);
 #endif
 }
+
+void release_free_memory(void) {
+#ifdef __GLIBC__
+  malloc_trim(0);
+#endif
+}

@@ -1,3 +1,4 @@
+import CLoading
 import Reporting
 import Model
 import Reading
@@ -24,6 +25,8 @@ struct CaseFile {
     var logs = try ScratchFolder()
     let builder = CaseBuilder(input: input, redaction: redaction)
     let bundle = fetched.named(try builder.bundle(of: paths.readable, in: &logs))
+    // The compressor takes one large block, which does not fit into what the analyses have freed.
+    release_free_memory()
     let name = isStandardOutput ? "the bundle" : path
     do {
       if isStandardOutput {
