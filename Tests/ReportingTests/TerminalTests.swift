@@ -93,6 +93,7 @@ struct TerminalTests {
     report.incidents[0].remediation[0].risk = wordy
     report.incidents[0].remediation[0].preconditions = [wordy, wordy]
     report.verdict.headline = wordy
+    report.incidents[0].whatIf = nil
     let lines = terminal(report, options: TerminalOptions(isBrief: true)).split(separator: "\n")
     #expect(lines.count < 30)
     #expect(lines.contains { $0.hasPrefix("  1. ") })
