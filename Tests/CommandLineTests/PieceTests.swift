@@ -72,7 +72,7 @@ struct PieceTests {
     "Patroni's lines name the store without its own log, unless they leave a doubt",
     arguments: [
       ("Request to server http://10.0.0.7:2379 failed: ReadTimeoutError()", "etcd"),
-      ("Request to server https://10.96.0.1:443 failed: etcdserver: request timed out", "Kubernetes"),
+      ("Request to server https://10.96.0.1:443 failed: etcdserver: request timed out", "the Kubernetes API"),
       ("Request to server https://10.96.0.1:8443 failed: ReadTimeoutError()", "the DCS"),
       ("Request to server http://etcd.service.consul:4001 failed: ReadTimeoutError()", "the DCS"),
     ]
@@ -86,7 +86,8 @@ struct PieceTests {
 
       """
     let text = try failscope(["analyze", "--width", "200"], input: .text(log)).output
-    #expect(text.contains("pg1 could not reach \(name)"), "\(text)")
+    #expect(["reach", "use"].contains { text.contains("pg1 could not \($0) \(name)") }, "\(text)")
+    #expect(!text.contains("members of the Kubernetes API"), "\(text)")
   }
 
   @Test("Standard input is no host in a command")

@@ -19,18 +19,21 @@ enum RestoreDCS: SingleRemedy {
     let answered = advice.found(.dcsQuorumLost, .demotedWithoutDCS, .failsafeActive, .dcsUnreachable)
     let store = advice.context.store
     guard !answered.isEmpty, store.needsRestoring else { return nil }
+    // The Kubernetes API has no members or data directories that a database's operator could reach.
+    let isAboutMembers = store.refusal == nil && store.name != "kubernetes"
     return Remedy(
       code: code,
       urgency: .now,
       summary: summary(for: answered, store),
       commands: store.lostMembers.map { $0.starting("etcd") } + StoreCommands.credentials(of: store)
         + StoreCommands.health(of: store),
-      risk: store.refusal == nil
+      risk: isAboutMembers
         ? "While a majority of its members can still be started, do not use force-new-cluster and do not remove "
           + "their data directories: the DCS would forget the cluster." : nil,
-      preconditions: store.lostMembers.isEmpty && store.refusal == nil
+      preconditions: store.lostMembers.isEmpty && isAboutMembers
         ? ["check that the members of the DCS have free disk space"] : [],
-      verify: ["all members of the DCS are healthy and agree on one leader", "\(advice.commands.list) shows a leader"],
+      verify: (store.name == "kubernetes" ? [] : ["all members of the DCS are healthy and agree on one leader"])
+        + ["\(advice.commands.list) shows a leader"],
       answers: answered
     )
   }
