@@ -49,7 +49,7 @@ let terms: Glossary = """
     failscope never runs the commands. Read the lines that begin with First and Risk before you do.
     See now, soon, later, placeholder
   placeholder: A word in capitals in a command, for a value that the log does not show
-    Replace it before you run the command. A comment below the command says where to find the value.
+    Replace it before you run the command. The step says where to find the value.
     See remedy
   notable: A log line that reports trouble outside the incidents
     Reports list these as "Other lines worth checking".
