@@ -24,11 +24,11 @@ static uint64_t text_hash(struct line_text text) {
 __attribute__((noinline)) static struct routine_buffer *search_buffers(
   struct retention_state *retention, int32_t **latest, struct routine_buffer wanted
 ) {
-  if (!*latest && !(*latest = calloc((size_t)retention->slot_count, sizeof **latest))) abort();
   if (!retention->buffers && !(retention->buffers = malloc(MOST_BUFFERS * sizeof *retention->buffers))) abort();
   struct routine_buffer *buffer = retention->buffers, *end = buffer + retention->buffer_count;
   while (buffer < end && (buffer->source != wanted.source || buffer->slot != wanted.slot || buffer->text != wanted.text)) buffer++;
   if (buffer == retention->buffers + MOST_BUFFERS) return NULL;
+  if (!*latest && !(*latest = calloc((size_t)retention->slot_count, sizeof **latest))) abort();
   if (buffer == end) retention->buffers[retention->buffer_count++] = wanted;
   (*latest)[wanted.slot] = (int32_t)(buffer - retention->buffers) + 1;
   return buffer;
