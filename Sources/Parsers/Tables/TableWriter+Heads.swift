@@ -52,10 +52,10 @@ extension TableWriter {
     return ranked.sorted { $0.rank < $1.rank }.map(\.placed)
   }
 
-  /// A test of a line's first byte; true in doubt.
+  /// A test of a line's first byte, which for indented JSON is its brace; true in doubt.
   private static func mayBegin(_ placed: PlacedHead, _ levels: [LevelWord]) -> (UInt8) -> Bool {
     switch placed.head.shape {
-    case .record(let shape) where shape.columns.isEmpty: return { $0 == UInt8(ascii: "{") || $0.isBlank }
+    case .record(let shape) where shape.columns.isEmpty: return { $0 == UInt8(ascii: "{") }
     case .record(let shape): return { shape.columns.first != "time" || $0.isDigit || $0 == .quote }
     case .layout:
       let first = placed.steps[0]

@@ -76,7 +76,8 @@ final class RecordHead: Sendable {
     guard isTable else { return members(of: line).map { ($0, false) } }
     var position = 0
     let row = Cell.row(of: line, &position, separator: UInt8(ascii: ","))
-    return (row.cells, row.isOpen)
+    // An implicit conversion would cast each cell at run time.
+    return (row.cells.map(Optional.some), row.isOpen)
   }
 
   func fields(of line: Span<UInt8>) -> [(field: Field, text: Range<Int>)] {
