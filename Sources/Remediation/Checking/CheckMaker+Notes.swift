@@ -6,7 +6,7 @@ extension CheckMaker {
   /// Most severe first.
   func notes(asked: [AskedSource]) -> [CheckNote] {
     let notes = identity + primaries + identifiers + leadership + promotions + pause + silence + gaps + unnamed(asked)
-    return Severity.allCases.flatMap { severity in notes.filter { $0.severity == severity } }
+    return Severity.allCases.flatMap { severity in notes.filter { $0.severity == severity } } + doubt
   }
 
   private var identity: [CheckNote] {
@@ -45,11 +45,13 @@ extension CheckMaker {
       let words = "Different sources call \(listText(holders.sorted())) the leader"
       return [note(.leaderDisputed, "\(words): leadership is changing, or these are different clusters.")]
     }
-    if case .unknown(let why) = leader.health, isAnswered {
-      return [note(.leaderUnknown, of: leader.name, "It is not known whether there is a healthy leader: \(why).")]
-    }
     guard case .missing(let why) = leader.health, cluster.primaries.count < 2 else { return [] }
     return [note(.noLeader, of: leader.name, "There is no healthy leader: \(why).")]
+  }
+
+  private var doubt: [CheckNote] {
+    guard case .unknown(let why) = leader.health, isAnswered, leadership.isEmpty else { return [] }
+    return [note(.leaderUnknown, of: leader.name, "It is not known whether there is a healthy leader: \(why).")]
   }
 
   private var promotions: [CheckNote] {
@@ -58,10 +60,10 @@ extension CheckMaker {
       let words = "The leader is on timeline \(leader.timeline ?? 0), but the report ended on timeline \(end)"
       return [note(.timelineWentBack, "\(words): a backup was restored since then, or this is another cluster.")]
     }
-    let told = report.promotionsSince(cluster.history)
-    let count = max(told.count, report.timelinesSince(leader) ?? 0)
+    let recorded = report.promotionsSince(cluster.history)
+    let count = max(recorded.count, report.timelinesSince(leader) ?? 0)
     guard count > 0 else { return [] }
-    let leaders = told.map { promotion in
+    let leaders = recorded.map { promotion in
       (promotion.leader ?? "an unnamed member") + " to timeline \(promotion.from + 1)"
         + (promotion.at.map { " at \($0.rfc3339)" } ?? "")
     }
@@ -103,8 +105,8 @@ extension CheckNoteCode {
   fileprivate var severity: Severity {
     switch self {
     case .otherCluster, .dualPrimary, .systemIDMismatch, .timelineWentBack: .critical
-    case .noLeader, .leaderDisputed, .leaderUnknown, .promotedSince, .clusterPaused, .memberUnreachable: .warning
-    case .identityUnproven, .unnamedMember, .incompleteAnswer: .info
+    case .noLeader, .leaderDisputed, .promotedSince, .clusterPaused, .memberUnreachable: .warning
+    case .identityUnproven, .unnamedMember, .incompleteAnswer, .leaderUnknown: .info
     }
   }
 }

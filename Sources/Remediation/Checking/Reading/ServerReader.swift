@@ -29,8 +29,8 @@ public enum ServerReader {
     facts.systemIdentifier = json["system_identifier"]?.shortText
     guard facts.isInRecovery == true else { return }
     let newest = json["newest_wal_file"]?.shortText.flatMap(timelineOfFile)
-    let told = [json["checkpoint_timeline"]?.integer, json["recovery_timeline"]?.integer, facts.timeline, newest]
-    facts.timeline = told.compactMap { $0 }.filter { $0 > 0 }.max()
+    let timelines = [json["checkpoint_timeline"]?.integer, json["recovery_timeline"]?.integer, facts.timeline, newest]
+    facts.timeline = timelines.compactMap { $0 }.filter { $0 > 0 }.max()
   }
 
   private static func readReceiver(_ json: JSONValue?, into facts: inout ServerFacts) {
