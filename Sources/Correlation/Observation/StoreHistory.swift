@@ -49,10 +49,16 @@ public struct StoreHistory: Sendable {
   private static func name(in lines: [Occurrence]) -> String? {
     if let named = lines.last(where: { $0[.store] != nil }) { return named[.store] }
     let signs = [
-      "etcd": ["etcd", ":2379", "could not get the list of servers"], "consul": ["consul"], "zookeeper": ["zookeeper"],
-      "kubernetes": ["kubernetes"],
+      "etcd": ["etcd", "could not get the list of servers", "failed to get list of machines"], "consul": ["consul"],
+      "zookeeper": ["zookeeper"], "kubernetes": ["kubernetes"],
     ]
-    let texts = lines.prefix(20).map { $0.text.prefix(300).lowercased() }
+    // Of an address only etcd's port counts, because an etcd may be called `dcs.service.consul`.
+    let texts = lines.prefix(20).map { line in
+      line.text.prefix(300).lowercased().split(separator: " ").map { word in
+        word.contains(":2379") || word.contains("port=2379")
+          ? "etcd" : word.contains("://") || word.contains("host=") ? "" : word
+      }.joined(separator: " ")
+    }
     let mentioned = signs.filter { _, words in texts.contains { text in words.contains { text.contains($0) } } }
     return mentioned.count == 1 ? mentioned.keys.first : nil
   }
