@@ -11,6 +11,7 @@ import Testing
     "2025-08-DTK+0200 H patroni: X", "2025-08-DTKF-07:00 H pg2agent[N]: X", "<N>Aug D K H haproxy[N]: X",
     "<134>1 2025-08-DTKFZ H patroni N - - X", "[N.N] H patroni[N]: X",
     #"{"log":"X\n","stream":"stderr","time":"2025-08-DTKFZ"}"#,
+    #"{"log":"X\n","stream":"stderr","time":"08/D/2025 K PM +01:00"}"#,
     #"{"time":"2025-08-DTKFZ","container_name":"H","log":"X\n"}"#,
   ]
   private static let texts = [

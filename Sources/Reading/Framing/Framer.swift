@@ -68,6 +68,7 @@ struct Framer: Sendable {
         isPlausible(time, bytes, found.payload)
       {
         (found.outer, found.time, found.payload) = (time.outer, time.time, time.payload)
+        found.fractionDigits = time.fractionDigits
         if found.framing == .compose { found.framing = .composeTimestamps }
       }
       latest = index

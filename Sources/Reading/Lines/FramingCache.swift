@@ -87,7 +87,8 @@ extension FramedLine {
     guard let start = time.first(where: { bytes.looksLike("00:00:00", at: $0, end: time.upperBound) }),
       midnight.resolution == 1 || midnight.resolution == 1000, midnight.milliseconds >= 0,
       // Neither AM or PM, nor a leap second.
-      bytes[time.upperBound - 1] != UInt8(ascii: "M"), bytes[start + 6] != UInt8(ascii: "6")
+      !(start..<time.upperBound).contains(where: { bytes[$0] == UInt8(ascii: "M") }),
+      bytes[start + 6] != UInt8(ascii: "6")
     else { return nil }
     var cursor = LineCursor(at: start + (midnight.resolution == 1 ? 9 : 8), end: time.upperBound)
     cursor.take(bytes) { $0.isDigit }
