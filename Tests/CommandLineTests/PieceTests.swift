@@ -74,7 +74,7 @@ struct PieceTests {
       ("Request to server http://10.0.0.7:2379 failed: ReadTimeoutError()", "etcd"),
       ("Request to server https://10.96.0.1:443 failed: etcdserver: request timed out", "the Kubernetes API"),
       ("Request to server https://10.96.0.1:8443 failed: ReadTimeoutError()", "the DCS"),
-      ("Request to server https://dcs.kubernetes.example.com:443 failed: ReadTimeoutError()", "the DCS"),
+      ("Request to server https://dcs.kubernetes.example.com:8443 failed: ReadTimeoutError()", "the DCS"),
       ("Request to server http://dcs.service.consul:2379 failed: ReadTimeoutError()", "etcd"),
       ("Request to server http://etcd.service.consul:4001 failed: ReadTimeoutError()", "the DCS"),
     ]
