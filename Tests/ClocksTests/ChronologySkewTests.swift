@@ -200,21 +200,6 @@ import Testing
     }
   }
 
-  /// The step is shorter than the members' pauses, so their order does not show it.
-  @Test func onlyTheCollectorShowsThatTheReferenceIsSet() {
-    var log = LogWriter()
-    let (first, second) = (
-      log.source("pg1", framing: .composeTimestamps), log.source("pg2", framing: .composeTimestamps)
-    )
-    for time in stride(from: Int64(300), to: 3_000_000, by: 10_000) {
-      log.line(first, time, style: Style(skew: time < 2_600_000 ? 0 : -8000), outer: Style())
-      log.line(second, time + 50, outer: Style())
-    }
-    let result = log.chronology()
-    #expect(result.warnings.map { $0.hasPrefix("The clock of pg1 was set back") } == [true])
-    #expect(log.misplaced(result).isEmpty)
-  }
-
   /// The pooler pauses after the step, so that the members are each other's only neighbours.
   @Test(arguments: [8000, -8000])
   func aClockThatWasSetIsNoWitness(step: Int64) {

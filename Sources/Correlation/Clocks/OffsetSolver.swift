@@ -161,10 +161,6 @@ extension OffsetSolver {
     var segments: [Int: [ClockOffset.Segment]] = [:]
     /// The steps and drifts that it assumes or leaves unexplained.
     var changes = 0
-    var unexplained = 0
-
-    /// Less is better; of two with equally many changes, the one that explains them.
-    var cost: (Int, Int) { (changes, unexplained) }
 
     func isSteady(_ clock: Int) -> Bool { segments[clock, default: []].changes == 0 }
   }
@@ -181,9 +177,9 @@ extension OffsetSolver {
       let suspects = best.trusted.filter { !best.isSteady($0) }.sorted().prefix(Self.suspectLimit)
       let trials = (suspects + [best.reference]).compactMap { suspect -> Explanation? in
         let trial = explanation(of: group, distrusting: best.distrusted.union([suspect]))
-        return !trial.isSteady(suspect) && (suspect != best.reference || trial.cost < best.cost) ? trial : nil
+        return !trial.isSteady(suspect) && (suspect != best.reference || trial.changes < best.changes) ? trial : nil
       }
-      guard let next = trials.min(by: { $0.cost < $1.cost }) else { break }
+      guard let next = trials.min(by: { $0.changes < $1.changes }) else { break }
       best = next
     }
     return best
@@ -193,7 +189,7 @@ extension OffsetSolver {
   private func rival(of best: Explanation, in group: [Int]) -> Explanation? {
     guard best.changes > 0 else { return nil }
     let rival = explanation(of: group, distrusting: [best.reference])
-    return !rival.isSteady(best.reference) && rival.cost <= best.cost ? rival : nil
+    return !rival.isSteady(best.reference) && rival.changes <= best.changes ? rival : nil
   }
 
   private func explanation(of group: [Int], distrusting distrusted: Set<Int>) -> Explanation {
@@ -208,10 +204,10 @@ extension OffsetSolver {
       result.changes += segments.changes
     }
     // A step of the reference shows in no offset if the other trusted clocks outvote it.
-    result.unexplained = links[reference].count { [result] in
+    let unexplained = links[reference].count {
       result.isSteady($0.other) && changes($0.mode, from: reference, to: $0.other)
     }
-    result.changes += result.unexplained
+    result.changes += unexplained
     return result
   }
 
