@@ -293,7 +293,7 @@ struct VerdictReader {
       }
   }
 
-  /// Why losing the primary or a proxy now would cause an outage.
+  /// Why an outage is near, or would follow the loss of the primary or of a proxy.
   private var weakness: String? {
     let occurrences = observations.occurrences
     let last = occurrences.last(.agentHeartbeat, .agentPauseChanged, .leaderKept, .leaderAcquired)
@@ -306,7 +306,21 @@ struct VerdictReader {
     let isPaused = last?[.paused] != nil || last?[.state] == "paused"
     if isPaused { return "the cluster is paused: no standby takes over automatically" }
     let ofMembers = observations.directory.members.lazy.compactMap(weakness).first
-    return storesWeakness ?? ofMembers ?? lostSynchrony ?? observations.strandedProxy
+    return storesWeakness ?? ofMembers ?? lostSynchrony ?? observations.strandedProxy ?? stuckArchiving
+  }
+
+  /// One WAL file that cannot be archived for a minute or more, up to the end of the log.
+  private var stuckArchiving: String? {
+    let failures = observations.occurrences.of(.faultArchiving)
+    guard let last = failures.last(where: { $0[.segment] != nil }) else { return nil }
+    let tries = failures.filter { $0[.segment] == last[.segment] && $0.member == last.member }
+    // Successes are not logged, but the archiver tries again a minute after it gave up.
+    let pause = zip(tries, tries.dropFirst()).suffix(3).reduce(60) { max($0, $1.1.at.seconds(since: $1.0.at)) }
+    guard let first = tries.first, last.at.seconds(since: first.at) >= 60,
+      observations.lastAt.seconds(since: last.at) <= pause + 15
+    else { return nil }
+    let name = Unnamed.name(last.member) ?? "the server"
+    return "WAL archiving on \(name) has failed since \(first.at.timeOfDay): pg_wal grows, and backups lack that WAL"
   }
 
   /// In synchronous mode, Patroni promotes only a synchronous standby; naming another one takes it a few seconds.
