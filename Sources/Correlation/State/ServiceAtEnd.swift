@@ -161,6 +161,15 @@ extension Observations {
     func lastBeat(of member: String) -> Occurrence? {
       agents[member]?.heartbeats.last.flatMap { lastAt.seconds(since: $0.at) <= 60 ? $0 : nil }
     }
+    let standbyLeaders = directory.members.compactMap(lastBeat).filter { $0[.role] == "standby_leader" }
+    // After a change of the leader, the last heartbeat of the old one comes before the first of the new one.
+    if let first = standbyLeaders.min(by: { $0.index < $1.index }), let one = first.member,
+      let other = standbyLeaders.compactMap(\.member).first(where: {
+        $0 != one && agents[$0]?.heartbeats.last(upTo: first.at)?[.role] == "standby_leader"
+      })
+    {
+      return "\(one) and \(other) both say that they lead: there are two standby leaders, or two clusters in this log"
+    }
     guard lastBeat(of: leader)?[.role] == "leader" else { return nil }
     return directory.members.lazy.filter { $0 != leader }.compactMap { member -> String? in
       let role = self.occurrences.last(.timelineSelected, .replicationStreaming, .serverStarting, member: member)
