@@ -306,7 +306,19 @@ struct VerdictReader {
     let isPaused = last?[.paused] != nil || last?[.state] == "paused"
     if isPaused { return "the cluster is paused: no standby takes over automatically" }
     let ofMembers = observations.directory.members.lazy.compactMap(weakness).first
-    return storesWeakness ?? ofMembers ?? lostSynchrony ?? observations.strandedProxy ?? stuckArchiving
+    return storesWeakness ?? ofMembers ?? lostSynchrony ?? observations.strandedProxy ?? crashLoop ?? stuckArchiving
+  }
+
+  /// Three crashes of one server within an hour, if the log ends too soon after them to show that they are over.
+  private var crashLoop: String? {
+    guard let last = observations.occurrences.last(.serverResettingSessions) else { return nil }
+    let hour = Window(from: last.at - 3600, to: nil)
+    let crashes = observations.occurrences.of(.serverResettingSessions, member: last.member, in: hour)
+    guard let third = crashes.dropLast(2).last,
+      observations.lastAt.seconds(since: last.at) <= last.at.seconds(since: third.at)
+    else { return nil }
+    let place = Unnamed.name(last.member).map { " on \($0)" } ?? ""
+    return "PostgreSQL\(place) keeps crashing: \(crashes.count) times, last at \(last.at.timeOfDay)"
   }
 
   /// One WAL file that cannot be archived for a minute or more, up to the end of the log.

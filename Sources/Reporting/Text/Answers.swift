@@ -25,7 +25,7 @@ enum Answers {
         style: incident.impact.lostWrites.verdict.style
       ),
       Answer(label: "Why so long:", text: waits(of: incident), isBackground: true),
-      Answer(label: "Next:", text: incident.nextSteps.isEmpty ? withoutStep(in: incident) : ""),
+      Answer(label: "Next:", text: incident.nextSteps.isEmpty ? withoutStep(in: incident, of: report) : ""),
     ]
     return answers.filter { !$0.text.isEmpty }
   }
@@ -158,7 +158,7 @@ enum Answers {
   }
 
   /// What to print instead of a next step.
-  private static func withoutStep(in incident: Incident) -> String {
+  private static func withoutStep(in incident: Incident, of report: Report) -> String {
     let first = incident.remediation.first
     let later = first.map { " \($0.urgency == .soon ? "Soon" : "Later"): \($0.summary)" }
     switch incident.status {
@@ -176,6 +176,8 @@ enum Answers {
     if lost == .possible || lost == .unknown && incident.impact.dualPrimary == .proven {
       return "Check whether the application is missing writes from that time." + (later ?? "")
     }
+    // The verdict names trouble that goes on.
+    if let first, report.verdict.status == .degraded, !incident.isOver(in: report) { return first.summary }
     return later.map { "Nothing urgent." + $0 } ?? "Nothing."
   }
 
