@@ -243,6 +243,17 @@ struct AdviceContextTests {
     }
   }
 
+  @Test(arguments: [
+    ("shop-0", "/home/postgres/pgdata/pgroot/data", Runtime.Kind.pod),
+    ("3f2a9c", "/home/postgres/pgdata/pgroot/data", .container), ("shop-0", "/home/postgres/pgdata", .host),
+  ])
+  func pathsShowSpilo(member: String, path: String, kind: Runtime.Kind) {
+    var log = WrittenLog(framing: .plain)
+    log.beat(leader: member)
+    log.add(member, .server, .serverStartFailed, text: "data directory \"\(path)\" has invalid permissions")
+    #expect(AdviceContext(observations: log.observations).member(member).runtime.kind == kind)
+  }
+
   @Test("a pod is reached by its whole name")
   func wholePodName() {
     var log = WrittenLog(framing: .kubectl)

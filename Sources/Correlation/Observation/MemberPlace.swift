@@ -41,6 +41,10 @@ extension Observations {
     if namespace != nil, [nil, .plain, .dockerTimestamps].contains(framing) {
       return MemberPlace(name: member, framing: .kubectl)
     }
+    // Spilo runs only in containers, and the pods of a StatefulSet end in a number.
+    if framing == .plain, isSpilo {
+      return MemberPlace(name: member, framing: MemberPlace.service(member) == member ? .dockerJSON : .kubectl)
+    }
     let isService = similar?.viewer?.framing == .compose
     // Lines with the runtime's times stay in the source of their file, which may hold the output of several commands.
     let typed = similar?.viewer.flatMap { viewer in
@@ -54,6 +58,17 @@ extension Observations {
     func renamed(_ name: String?) -> String? { name.flatMap { MemberPlace.renamed($0, from: model, to: member) } }
     let name = other?.isNamedByPrefix == true ? renamed(other?.name) : typed
     return MemberPlace(name: name ?? member, framing: framing, pod: renamed(other?.pod), isService: isService)
+  }
+
+  /// Whether recent lines about trouble have paths of Spilo's image; /home/postgres/pgdata alone is common on hosts, too.
+  private var isSpilo: Bool {
+    let kinds: [EventKind] = [
+      .runtimeExited, .serverStartFailed, .agentStartFailed, .agentException, .cloneDataRemoved, .rewindFailed,
+      .faultDiskFull, .faultDataLost, .faultConfiguration,
+    ]
+    return kinds.lazy.flatMap { self.occurrences.of($0).suffix(4) }.contains {
+      $0.text.holds("/home/postgres/pgdata/pgroot") || $0.text.holds("/patroni: finished with code=")
+    }
   }
 
   /// The only namespace that typed commands and Patroni's requests to Kubernetes name.
