@@ -98,7 +98,9 @@ extension IncidentOutlook {
   private static func standbysWithoutWAL(_ facts: IncidentFacts, _ findings: [Finding]) -> [String] {
     guard findings.contains(where: { $0.code == .walRemoved && $0.member == nil }) else { return [] }
     let addresses = facts.of(.replicationWALMissing).compactMap { $0[.peer] }.distinct
-    let slots = facts.of(.replicationSlotLost).compactMap { $0[.slot] }.distinct
+    let lost = facts.of(.replicationSlotLost)
+    let logical = Set(lost.filter(\.isOfLogicalSlot).map { $0[.slot] })
+    let slots = lost.compactMap { $0[.slot] }.distinct.filter { !logical.contains($0) }
     return addresses.isEmpty ? slots.map { "the standby that used the slot \($0)" } : addresses
   }
 

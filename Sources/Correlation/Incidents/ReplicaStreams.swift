@@ -28,6 +28,7 @@ extension ReplicaTrouble {
     switch sign.kind {
     case .faultDataCorrupt: sign.reason != "page" && sign.reason != "other"
     case .timelineDiverged: sign.reason != "not_in_history" || recovery(after: sign.at) == nil
+    case .replicationSlotLost: !sign.isOfLogicalSlot
     case .replicationAhead: observations.isLastingLead(sign)
     case .replicationWALMissing:
       !observations.isOvercome(sign)
@@ -101,4 +102,9 @@ extension ReplicaTrouble {
   }
 
   private func isBehind(_ listed: Occurrence) -> Bool { (listed.integer(.lag) ?? 0) > Self.bearableLag }
+}
+
+extension Occurrence {
+  /// Whether a line about a lost slot shows it to be a logical one; a standby's WAL receiver would end with FATAL.
+  public var isOfLogicalSlot: Bool { text.holds("get changes from") || !isSaidByUpstream && event.level == .error }
 }

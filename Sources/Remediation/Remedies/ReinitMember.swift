@@ -56,7 +56,7 @@ enum ReinitMember: DataReplacement {
       risk: "Destroys the standby's data directory. The copy puts load on the primary.",
       preconditions: [
         "check that no archive has the missing WAL: with restore_command, the standby would fetch it itself",
-        "check with \(advice.commands.list) that this member is no leader",
+        "check with \(advice.commands.list) that this is a member, not a logical subscriber, and that it is no leader",
       ],
       verify: ["\(advice.commands.list) shows the standby \(advice.commands.streaming)"],
       answers: advice.found(.walRemoved)
