@@ -217,15 +217,19 @@ public struct ProxyHistory: Sendable {
 
   /// The last loss of a proxy after which it neither started nor marked a server UP.
   private static func stranded(_ losses: [Occurrence], _ occurrences: Occurrences) -> Occurrence? {
+    guard !losses.isEmpty else { return nil }
+    var firstLines: [SourceID: Instant] = [:]
+    for kind in [EventKind.proxyServerUp, .proxyServerDown, .proxySessionEnded] {
+      for line in occurrences.of(kind) { firstLines[line.source] = min(firstLines[line.source] ?? line.at, line.at) }
+    }
+    let returns = occurrences.of(.proxyServerUp, .proxyAddressChanged)
+    let ups = Dictionary(grouping: returns.filter { $0.kind == .proxyServerUp || $0.reason == "dns" }) { $0[.backend] }
     var seen: Set<[String?]> = []
     return losses.reversed().first { loss in
       guard seen.insert(["\(loss.source.index)", loss[.backend]]).inserted else { return false }
+      let later = ups[loss[.backend], default: []].within(Window(from: loss.at, to: nil))
       // A log that begins later may be the same proxy's next file, or that of the pod that replaced it.
-      let early = occurrences.of(.proxyServerUp, .proxyServerDown, .proxySessionEnded, in: .upTo(loss.at + 15))
-      let peers = Set(early.map(\.source)).subtracting([loss.source])
-      let later = occurrences.of(.proxyServerUp, .proxyAddressChanged, in: Window(from: loss.at, to: nil))
-        .filter { $0.kind == .proxyServerUp || $0.reason == "dns" }
-      return !later.contains { $0[.backend] == loss[.backend] && !peers.contains($0.source) }
+      return later.allSatisfy { $0.source != loss.source && firstLines[$0.source].map { $0 <= loss.at + 15 } == true }
         && !occurrences.of(.proxyStarting).after(index: loss.index).contains { $0.source == loss.source }
     }
   }
