@@ -239,6 +239,16 @@ messages:
       - line: '2026-11-23 01:31:36.944 UTC [1] ERROR S: login failed: FATAL: the database system is in recovery mode'
         fields: {error: the database system is in recovery mode, reason: recovery}
         real: true
+  - id: login_failed_full
+    meaning: PostgreSQL had no connection left for PgBouncer.
+    versions: '1.12-1.25'
+    origin: server.c
+    pattern: '(?:S: login failed|server login failed): (?:[A-Z]+:? )?(?<error>(?:sorry, too many clients|too many connections for|remaining connection slots are) .+)'
+    event: pooler.login_failed
+    set: {reason: too_many}
+    examples:
+      - line: '2025-08-10 21:57:39.244 UTC [1] WARNING server login failed: FATAL sorry, too many clients already'
+        fields: {error: 'sorry, too many clients already', reason: too_many}
   - id: login_failed
     meaning: PostgreSQL rejected PgBouncer's login with this error.
     versions: '1.12-1.25'

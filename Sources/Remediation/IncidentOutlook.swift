@@ -32,6 +32,8 @@ struct IncidentOutlook: Hashable, Sendable {
   var vetoed: String?
   /// Whether connections were refused only for the limit of a role or a database.
   var hasOwnLimit: Bool = false
+  /// Whether connections were refused only for the pooler's own limit.
+  var isPoolerFull: Bool = false
   /// Whether a server got errors from its disk or file system.
   var hasDiskErrors: Bool = false
   /// The first host name that did not resolve.
@@ -45,7 +47,8 @@ struct IncidentOutlook: Hashable, Sendable {
 extension IncidentOutlook {
   init(facts: IncidentFacts, findings: [Finding], impact: Impact, status: IncidentStatus) {
     let split = findings.first { $0.code == .timelineSplit }
-    let refused = facts.of(.faultConnectionsExhausted)
+    let slots = facts.of(.faultConnectionsExhausted)
+    let refused = slots.isEmpty ? facts.fullPoolerLines : slots
     self.init(
       kind: facts.kind,
       status: status,
@@ -64,6 +67,7 @@ extension IncidentOutlook {
       recreator: facts.recreation?.member,
       vetoed: facts.of(.promotionFailed, .serverReady).last.flatMap { $0.reason == "pre_promote" ? $0.member : nil },
       hasOwnLimit: !refused.isEmpty && refused.allSatisfy { $0.text.contains("too many connections for ") },
+      isPoolerFull: refused.first?.kind == .poolerClientFailed,
       hasDiskErrors: facts.of(.faultOther, member: facts.subject).contains {
         $0.reason == "storage" && $0.role == .server
       },

@@ -206,8 +206,7 @@ extension RootCauseReader {
     cause.support(0.85, if: full.count >= 2, by: [full.first, full.last]) {
       "The pooler reached its own connection limit and rejected \(full.clients) clients."
     }
-    let limits = ["too many clients", "too many connections", "connection slots are reserved"]
-    let refused = facts.of(.poolerLoginFailed).filter { line in limits.contains { line.text.contains($0) } }
+    let refused = facts.of(.poolerLoginFailed).filter { $0.reason == "too_many" }
     cause.support(0.8, if: refused.count >= 2, by: [refused.first, refused.last]) {
       "PostgreSQL had no connection left for the pooler."
     }

@@ -58,10 +58,9 @@ extension FindingDetectors {
 
   var connectionsExhausted: Finding? {
     let slots = facts.of(.faultConnectionsExhausted)
-    let sentAway = facts.of(.poolerClientFailed).filter { $0.reason == "too_many" }
-    let lines = slots.isEmpty ? sentAway : slots
+    let lines = slots.isEmpty ? facts.fullPoolerLines : slots
     guard let first = lines.first, facts.kind == .saturation || lines.count >= 3 else { return nil }
-    let place = slots.isEmpty ? "the pooler" : first.member ?? "the server"
+    let place = first.kind == .poolerClientFailed ? "the pooler" : first.member ?? "the server"
     return facts.finding(.connectionsExhausted, .critical, member: first.member, by: lines.ends) {
       "Connection slots ran out on \(place): \(lines.refusedConnections)."
     }
@@ -95,5 +94,14 @@ extension FindingDetectors {
     return facts.finding(.dnsFailure, .warning, member: isOneMember ? first.member : nil, by: [first]) {
       "\(host) could not be resolved."
     }
+  }
+}
+
+extension IncidentFacts {
+  /// The lines in which a pooler gets no connection from a full server, or else is at its own limit.
+  public var fullPoolerLines: [Occurrence] {
+    let lines = of(.poolerLoginFailed, .poolerClientFailed).filter { $0.reason == "too_many" }
+    let logins = lines.filter { $0.kind == .poolerLoginFailed }
+    return logins.count >= 3 ? logins : lines.filter { $0.kind == .poolerClientFailed }
   }
 }

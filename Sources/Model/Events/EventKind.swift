@@ -410,7 +410,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   /// `pointer`, `peer`, `age_s`, `reason`: `crashed`, `connect_failed`, `connect_timeout`, `dns`, `login_failed`,
   /// `query_timeout`, `obsolete`, `lifetime`, `idle`, `other`; `error`.
   case poolerServerClosed = "pooler.server_closed"
-  /// The server rejected the pooler's login. `error`, `pointer`; `reason`: `recovery`.
+  /// The server rejected the pooler's login. `error`, `pointer`; `reason`: `recovery`, `too_many`.
   case poolerLoginFailed = "pooler.login_failed"
   /// The pooler rejected or disconnected a client.
   ///

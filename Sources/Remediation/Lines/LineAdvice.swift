@@ -66,7 +66,8 @@ public struct LineAdvice: Hashable, Sendable {
     .candidateRefused: ["waiting": info("Check what the other members logged at that time.")],
     .poolerServerClosed: ["lifetime": info(), "idle": info(), "obsolete": info(), "other": info()],
     .poolerLoginFailed: [
-      "recovery": urgent("Read PostgreSQL's own log before that time: it shows which process crashed.")
+      "recovery": urgent("Read PostgreSQL's own log before that time: it shows which process crashed."),
+      "too_many": warning("End idle sessions on the server, and keep the sum of all pool sizes below its limit."),
     ],
     .poolerClientFailed: [
       "too_many": warning("Raise max_client_conn, or find out why clients keep their connections."),

@@ -17,6 +17,17 @@ enum AddConnectionHeadroom: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     guard let finding = advice.finding(.connectionsExhausted) else { return nil }
+    if advice.incident.isPoolerFull {
+      return Remedy(
+        code: code,
+        urgency: advice.isOver ? .soon : .now,
+        summary: "Find out which clients hold the pooler's connections, or raise its limit, such as max_client_conn.",
+        commands: [advice.context.pooler.runningHere("psql -p 6432 -U pgbouncer pgbouncer -c 'show clients'")],
+        risk: "The pooler needs an open file for each client: its limit of open files must leave room for them.",
+        verify: ["the client connects"],
+        answers: [.connectionsExhausted]
+      )
+    }
     let member = (finding.member ?? advice.context.leader).map { advice.context.member($0) }
     let users =
       "SELECT usename, application_name, client_addr, state, count(*), max(now() - state_change) AS longest "
