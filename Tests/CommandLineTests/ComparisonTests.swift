@@ -29,6 +29,18 @@ struct ComparisonTests {
     #expect(try failscope(["diff", reports.switchover, reports.failover, "--fail-on-worse"]).status == 2)
   }
 
+  @Test("The texts name the store, and JSON keeps its codes")
+  func storeName() throws {
+    let scratch = try ScratchDirectory()
+    let json = try failscope("analyze samples/etcd-quorum-loss --format json").output
+    let report = try scratch.write(json, to: "report.json")
+    for arguments in [["stats", report], ["diff", report, report]] {
+      #expect(try !failscope(arguments).output.contains("DCS"))
+    }
+    #expect(try failscope(["stats", report]).output.contains("etcd quorum lost"))
+    #expect(try failscope(["stats", report, "--format", "json"]).output.contains("dcs_quorum_lost"))
+  }
+
   @Test("A file that is not a report gives a single error")
   func noReport() throws {
     let scratch = try ScratchDirectory()

@@ -168,6 +168,8 @@ struct PieceTests {
     #expect(try failscope(["explain", quiet]).output.contains("max_wal_size is small"))
     let compact = #"{"level":"info","ts":"2026-11-23T01:21:48.516Z","caller":"embed/etcd.go:552","msg":"cmux::serve"}"#
     #expect(try failscope(["explain", compact]).status == 0)
+    let failed = "2026-11-23 01:19:25,676 ERROR: Request to server http://etcd3:2379 failed: ReadTimeoutError()"
+    #expect(try failscope(["explain", failed]).output.contains("endpoints of etcd failed"))
     #expect(try failscope(["explain", "nothing that any program says"]).status != 0)
   }
 

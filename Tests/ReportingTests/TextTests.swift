@@ -61,7 +61,7 @@ struct TextTests {
   }
 
   @Test(arguments: [("etcd", "etcd"), ("consul", "Consul"), ("kubernetes", "Kubernetes API"), ("raft", "DCS")])
-  func labelsNameTheStore(_ code: String, _ name: String) {
+  func labelsNameTheStore(_ code: String, _ name: String) throws {
     var report = Report.failover
     report.cluster.dcs = code
     report.incidents[0].kind = .dcsOutage
@@ -70,6 +70,16 @@ struct TextTests {
       #expect(text.contains("\(name) quorum lost"))
       #expect(name == "DCS" || !text.contains("DCS outage"))
     }
+    report.incidents[0].phases[0].name = .dcsOutage
+    report.incidents[0].timeline[0].summary = "the DCS has lost its quorum"
+    for text in [try chromeTrace(report), try openTelemetryTrace(report), csv(report)] {
+      #expect(text.contains("\(name) has lost its quorum"))
+      #expect(name == "DCS" || !text.contains("DCS outage"))
+    }
+    var other = report
+    other.cluster.dcs = nil
+    #expect(StoreName(ofAll: [report, .failover]).words(of: "dcs_outage") == "\(name) outage")
+    #expect(StoreName(ofAll: [report, other]).words(of: "dcs_outage") == "DCS outage")
     #expect(explanation(of: "\(name) quorum lost")?.code == "dcs_quorum_lost")
     #expect(report.store.sentence("No initialize key in DCS") == "No initialize key in DCS")
   }

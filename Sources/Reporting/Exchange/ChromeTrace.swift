@@ -6,8 +6,8 @@ public import Model
 /// and the waits of the write outage have a process of their own. Times are microseconds since the epoch. Throws
 /// `EncodingError` for a number that JSON cannot hold.
 public func chromeTrace(_ report: Report) throws -> String {
-  var trace = ChromeTrace(logEnd: report.input.lastAt)
-  for incident in report.incidents { trace.add(incident) }
+  var trace = ChromeTrace(logEnd: report.input.lastAt, store: report.store)
+  for incident in report.withStoreName.incidents { trace.add(incident) }
   let value: JSONValue = ["displayTimeUnit": "ms", "traceEvents": .array(trace.events)]
   return value.text
 }
@@ -18,6 +18,7 @@ private struct ChromeTrace {
   var processes: [String: Int] = [:]
   var threads: [String: Int] = [:]
   let logEnd: Instant?
+  let store: StoreName
 
   private typealias Lane = (process: Int, thread: Int)
 
@@ -33,8 +34,8 @@ private struct ChromeTrace {
         "uncertainty_s": .number(phase.uncertainty),
         "slack_s": phase.slack.map { .number($0) } ?? .null,
       ]
-      let lane = lane(phase.member ?? "cluster", phase.name.label)
-      addSpan(phase.name.label, in: lane, from: phase.from, to: phase.to, details: details)
+      let name = store.label(phase.name.label)
+      addSpan(name, in: lane(phase.member ?? "cluster", name), from: phase.from, to: phase.to, details: details)
     }
     for entry in incident.timeline { addInstant(entry) }
   }

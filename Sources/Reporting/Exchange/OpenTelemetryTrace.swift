@@ -7,7 +7,9 @@ public import Model
 /// the same report gives the same trace. Throws `EncodingError` for a number that JSON cannot hold.
 public func openTelemetryTrace(_ report: Report) throws -> String {
   let end = report.input.lastAt ?? report.incidents.compactMap(\.endedAt).max()
-  let spans = report.incidents.flatMap { IncidentTrace(incident: $0, logEnd: end ?? $0.startedAt).spans }
+  let spans = report.withStoreName.incidents.flatMap {
+    IncidentTrace(incident: $0, logEnd: end ?? $0.startedAt, store: report.store).spans
+  }
   let resource: [JSONValue] = [
     attribute("service.name", report.cluster.name ?? "postgresql-cluster"),
     attribute("telemetry.sdk.name", report.generator.name),
@@ -32,6 +34,7 @@ private func nanoseconds(_ instant: Instant) -> JSONValue { .string("\(max(0, in
 private struct IncidentTrace {
   let incident: Incident
   let logEnd: Instant
+  let store: StoreName
 
   var spans: [JSONValue] {
     [root] + incident.phases.enumerated().map(phase) + incident.downtime.enumerated().map(segment)
@@ -62,7 +65,7 @@ private struct IncidentTrace {
       attribute("failscope.uncertainty_s", phase.uncertainty),
       attribute("failscope.explanation", phase.explanation),
     ]
-    return span("phase|\(index)", phase.label, from: phase.from, to: phase.to, attributes)
+    return span("phase|\(index)", store.label(phase.label), from: phase.from, to: phase.to, attributes)
   }
 
   private func segment(_ index: Int, _ segment: DowntimeSegment) -> JSONValue {

@@ -5,7 +5,7 @@ public import Model
 /// An apostrophe before a cell keeps a spreadsheet from reading it as a formula.
 public func csv(_ report: Report) -> String {
   let titles = ["incident", "at", "uncertainty_s", "source", "line", "component", "member", "kind", "summary", "text"]
-  let rows = report.incidents.flatMap { incident in
+  let rows = report.withStoreName.incidents.flatMap { incident in
     incident.timeline.map { entry in
       [
         incident.id, entry.at.rfc3339, CSVText.number(entry.uncertainty), entry.source, String(entry.evidence.line),

@@ -95,7 +95,7 @@ extension Section {
       return Entry(
         lead: finding.severity.rawValue,
         style: finding.severity.style,
-        title: store.label(words(of: finding.code.rawValue)) + place + doubt,
+        title: store.words(of: finding.code.rawValue) + place + doubt,
         text: finding.summary,
         evidence: finding.evidence
       )
@@ -106,7 +106,7 @@ extension Section {
   /// Steps with commands to copy.
   static func steps(_ remedies: [Remedy], title: String, importance: Importance, store: StoreName) -> Section {
     let entries = remedies.enumerated().map { index, remedy in
-      let findings = remedy.answers.map { store.label(words(of: $0.rawValue)) }
+      let findings = remedy.answers.map { store.words(of: $0.rawValue) }
       let reason = findings.isEmpty ? "" : "Because of: \(findings.list()). "
       return Entry(
         lead: "\(index + 1). \(remedy.urgency.rawValue)",

@@ -72,7 +72,7 @@ extension TerminalPage {
     blank()
     line(
       Run(report.incidents.count > 1 ? "INCIDENT \(index + 1)" : "INCIDENT", .strong),
-      Run("  \(report.store.label(words(of: incident.kind.rawValue))), "),
+      Run("  \(report.store.words(of: incident.kind.rawValue)), "),
       Run("\(incident.severity.rawValue), \(incident.status.rawValue)", incident.severity.style),
       Run("  \(incident.id)", .faint)
     )

@@ -97,7 +97,7 @@ func percentText(_ share: Double) -> String {
 }
 
 /// A count with its noun: `1 write`, `5 writes`, `12,345 writes`.
-func countText(_ count: Int, _ noun: String) -> String {
+public func countText(_ count: Int, _ noun: String) -> String {
   "\(groupedText(count)) \(noun)\(count == 1 ? "" : "s")"
 }
 

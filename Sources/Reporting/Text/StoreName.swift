@@ -14,6 +14,12 @@ public struct StoreName: Sendable {
     name = report?.cluster.dcs.flatMap { $0 == "raft" ? nil : Self.names[$0] ?? $0 }
   }
 
+  /// The store that all reports name whose incidents concern it.
+  public init(ofAll reports: [Report]) {
+    let concerned = reports.filter { $0.incidents.flatMap(\.codes).contains { $0.contains("dcs") } }
+    self.init(of: Set(concerned.map(\.cluster.dcs)).count == 1 ? concerned.first : nil)
+  }
+
   /// A sentence with the name; a bare "DCS" stays, since it may be part of a quoted log line.
   public func sentence(_ text: String) -> String {
     guard let name, text.contains("DCS") else { return text }
@@ -22,11 +28,20 @@ public struct StoreName: Sendable {
       .replacing("DCS outage", with: "\(name) outage")
   }
 
-  /// A text that quotes no log line, with the name: `DCS quorum lost` as `etcd quorum lost`.
+  /// A code in words, with the name: `dcs_quorum_lost` as `etcd quorum lost`.
+  public func words(of code: String) -> String { label(Reporting.words(of: code)) }
+
+  /// A text that quotes no log line, with the name.
   public func label(_ text: String) -> String {
     guard let name, text.contains("DCS") else { return text }
     let words = sentence(text).split(separator: " ", omittingEmptySubsequences: false)
     return words.map { $0 == "DCS" ? name[...] : $0 }.joined(separator: " ")
+  }
+}
+
+extension Incident {
+  fileprivate var codes: [String] {
+    [kind.rawValue, rootCause.code.rawValue] + phases.map(\.name.rawValue) + findings.map(\.code.rawValue)
   }
 }
 

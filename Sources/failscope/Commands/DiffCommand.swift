@@ -47,7 +47,7 @@ struct DiffCommand: ParsableCommand {
     try StandardOutput.whileRead {
       switch format {
       case .json: try StandardOutput.write(try json(difference))
-      case .text: try StandardOutput.write(visibleLines(DifferenceText.lines(of: difference)))
+      case .text: try StandardOutput.write(DifferenceText(store: StoreName(ofAll: reports)).text(of: difference))
       }
     }
     if failOnWorse, difference.isWorse { throw ExitStatus.thresholdMet }

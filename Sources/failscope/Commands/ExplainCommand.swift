@@ -74,9 +74,10 @@ enum LineMeaning {
     var folder = try ScratchFolder()
     try folder.write(Array(line.utf8), to: "line")
     let options = AnalysisOptions(parserDirectories: directories, keepsRoutine: true)
-    let events = BatchAnalysis(options: options).run(paths: [folder.path + "/line"]).events.map(\.event)
+    let result = BatchAnalysis(options: options).run(paths: [folder.path + "/line"])
     let catalogue = ParserDirectories.catalogue(directories)
-    guard events.isEmpty else { return events.map { text(of: $0, catalogue) }.joined(separator: "\n") }
+    let texts = result.events.map { text(of: $0.event, catalogue) }
+    guard texts.isEmpty else { return StoreName(of: result.report).sentence(texts.joined(separator: "\n")) }
     // Messages that matter to no incident give no event, but have a meaning, too.
     var explainer = LineExplainer(catalogue: catalogue)
     guard let message = explainer.explain(line).first?.message else { return nil }

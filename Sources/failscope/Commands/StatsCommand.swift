@@ -40,7 +40,8 @@ struct StatsCommand: ParsableCommand {
     try StandardOutput.whileRead {
       switch format {
       case .json: try StandardOutput.write(try json(statistics))
-      case .text: try StandardOutput.write(visibleLines(StatisticsText.lines(of: statistics)))
+      case .text:
+        try StandardOutput.write(visibleLines(StatisticsText.lines(of: statistics, store: StoreName(ofAll: read))))
       }
     }
     if read.count < reports.count { throw ExitStatus.notAnalyzed }

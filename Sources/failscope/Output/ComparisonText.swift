@@ -1,36 +1,38 @@
 import Model
 import Reporting
 
-enum DifferenceText {
-  static func lines(of difference: ReportDifference) -> [String] {
+struct DifferenceText {
+  let store: StoreName
+
+  func text(of difference: ReportDifference) -> String {
     var lines: [String] = []
     if difference.verdict.isChange { lines.append("state at the end: \(text(difference.verdict))") }
     lines += difference.new.map { "only in the later report: \($0)" }
     lines += difference.gone.map { "only in the earlier report: \($0)" }
-    for incident in difference.incidents { lines += Self.lines(of: incident) }
-    return lines.isEmpty ? ["Neither report has an incident."] : lines
+    for incident in difference.incidents { lines += self.lines(of: incident) }
+    return visibleLines(lines.isEmpty ? ["Neither report has an incident."] : lines)
   }
 
-  private static func lines(of incident: IncidentDifference) -> [String] {
+  private func lines(of incident: IncidentDifference) -> [String] {
     var lines = incident.before == incident.after ? [incident.after] : [incident.before, "→ \(incident.after)"]
     lines += [
       ("root cause", incident.rootCause), ("status", incident.status), ("lost writes", incident.lostWrites),
     ].filter { $0.1.isChange }.map { "  \($0.0): \(text($0.1))" }
     let phases = incident.phases.filter { abs($0.duration.delta ?? 1) >= 0.05 }
-    let rows = [outageRow(incident)] + phases.map { row(words(of: $0.name), $0.duration) }
+    let rows = [outageRow(incident)] + phases.map { row(store.words(of: $0.name), $0.duration) }
     lines += columns(rows).split(separator: "\n").map { "  \($0)" }
     lines += list("new findings", incident.newFindings) + list("former findings", incident.goneFindings)
     return lines + list("new remedies", incident.newRemedies) + list("former remedies", incident.goneRemedies)
   }
 
-  private static func outageRow(_ incident: IncidentDifference) -> [String] {
+  private func outageRow(_ incident: IncidentDifference) -> [String] {
     let (ended, open) = (incident.writeOutage, incident.openWriteOutage)
     guard open.before != nil || open.after != nil else { return row("write outage", ended) }
     let (before, after) = (text(ended.before, atLeast: open.before), text(ended.after, atLeast: open.after))
     return ["write outage", before, "→", after, incident.isOutageLonger ? "LONGER" : ""]
   }
 
-  private static func row(_ name: String, _ change: Change<Double>) -> [String] {
+  private func row(_ name: String, _ change: Change<Double>) -> [String] {
     let delta = change.delta.map { delta in
       abs(delta) < 0.05
         ? "the same" : (delta > 0 ? "+" : "−") + durationText(abs(delta)) + (delta > 0 ? " SLOWER" : " faster")
@@ -38,28 +40,27 @@ enum DifferenceText {
     return [name, text(change.before), "→", text(change.after), delta ?? ""]
   }
 
-  private static func text(_ seconds: Double?, atLeast minimum: Double? = nil) -> String {
+  private func text(_ seconds: Double?, atLeast minimum: Double? = nil) -> String {
     seconds.map { durationText($0) } ?? minimum.map { "> \(durationText($0)), not ended" } ?? "unknown"
   }
 
-  private static func text(_ change: Change<String>) -> String {
-    "\(words(of: change.before ?? "unknown")) → \(words(of: change.after ?? "unknown"))"
+  private func text(_ change: Change<String>) -> String {
+    "\(store.words(of: change.before ?? "unknown")) → \(store.words(of: change.after ?? "unknown"))"
   }
 
-  private static func list(_ name: String, _ codes: [String]) -> [String] {
-    codes.isEmpty ? [] : ["  \(name): \(codes.map(words).joined(separator: ", "))"]
+  private func list(_ name: String, _ codes: [String]) -> [String] {
+    codes.isEmpty ? [] : ["  \(name): \(codes.map(store.words).joined(separator: ", "))"]
   }
 }
 
 enum StatisticsText {
-  static func lines(of statistics: ReportStatistics) -> [String] {
-    let incidents = statistics.incidents == 1 ? "1 incident" : "\(statistics.incidents) incidents"
-    let head = "\(incidents) in \(statistics.reports == 1 ? "1 report" : "\(statistics.reports) reports")"
+  static func lines(of statistics: ReportStatistics, store: StoreName) -> [String] {
+    let head = "\(countText(statistics.incidents, "incident")) in \(countText(statistics.reports, "report"))"
     let outages = [
       row("write outage", statistics.writeOutage),
       row("write outage, not ended", statistics.openWriteOutage, prefix: "> "),
     ]
-    let durations = (outages + statistics.phases.map { row(words(of: $0.name), $0.duration) }).compactMap(\.self)
+    let durations = (outages + statistics.phases.map { row(store.words(of: $0.name), $0.duration) }).compactMap(\.self)
     let table = [["", "n", "min", "p50", "p90", "p99", "max"]] + durations
     let counts = [
       ("kinds", statistics.kinds), ("root causes", statistics.rootCauses), ("members", statistics.members),
@@ -67,7 +68,7 @@ enum StatisticsText {
     ]
     return [head, ""] + (durations.isEmpty ? [] : columns(table).split(separator: "\n").map(String.init) + [""])
       + counts.filter { !$0.1.isEmpty }.map { name, counts in
-        let entries = counts.map { "\(name == "members" ? $0.name : words(of: $0.name)) ×\($0.count)" }
+        let entries = counts.map { "\(name == "members" ? $0.name : store.words(of: $0.name)) ×\($0.count)" }
         return "\(name): \(entries.joined(separator: ", "))"
       }
   }

@@ -90,6 +90,7 @@ struct CompareTool: Tool {
   func answer(_ arguments: ToolArguments) throws -> String {
     let before = try loader.report(on: arguments.text(.before) ?? "", arguments)
     let after = try loader.report(on: arguments.text(.after) ?? "", arguments)
-    return visibleLines(DifferenceText.lines(of: ReportDifference(from: before, to: after)))
+    let difference = ReportDifference(from: before.withStoreName, to: after.withStoreName)
+    return DifferenceText(store: StoreName(ofAll: [before, after])).text(of: difference)
   }
 }
