@@ -492,7 +492,7 @@ messages:
 
   # Backends without servers.
   - id: no_server
-    meaning: 'HAProxy has no usable server left in this backend: every new connection to it fails.'
+    meaning: 'HAProxy has no usable server left in one of its backends: every new connection to it fails.'
     versions: '2.0-3.4'
     origin: backend.c
     pattern: '\S+ ''?(?<backend>[^''\s]+)''? has no server available!'
@@ -881,7 +881,7 @@ messages:
         fields: {backend: health, server: pg1, status: Layer7 check passed, code: '200', duration_ms: '1', active: '1', backup: '0', reason: check}
         real: true
   - id: raw_no_server
-    meaning: 'HAProxy has no usable server left in this backend: every new connection to it fails.'
+    meaning: 'HAProxy has no usable server left in one of its backends: every new connection to it fails.'
     versions: '2.0-3.4'
     origin: backend.c
     headless: true

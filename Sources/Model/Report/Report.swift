@@ -83,6 +83,8 @@ public struct Generator: Codable, Hashable, Sendable {
 public struct Verdict: Codable, Hashable, Sendable {
   /// The start of the headline for an unknown status with no specific reason.
   public static let unproven = "The log does not show whether writes work"
+  /// The start of the headline if only an urgent step keeps the cluster from being well.
+  public static let awaitsStep = "Writes work, but there is something to do"
   public var isWithoutReason: Bool { status == .unknown && headline.hasPrefix(Self.unproven) }
 
   public var status: VerdictStatus

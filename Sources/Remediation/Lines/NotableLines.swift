@@ -56,13 +56,13 @@ public struct NotableLines {
 
   private func notable(_ group: Group) -> Notable {
     // A headline shows the meaning without its line.
-    let backend = group.first[.backend].map { "the backend \($0.prefix(100))" } ?? "this backend"
+    let backend = group.first.kind == .proxyNoServer ? group.first[.backend] : nil
     return Notable(
       evidence: observations.evidence(group.first),
       count: group.count,
       severity: group.advice.severity,
       member: Unnamed.name(group.first.member),
-      meaning: meaning(group.first.event.message).replacing("this backend", with: backend),
+      meaning: meaning(group.first.event.message) + (backend.map { " The backend is \($0.prefix(100))." } ?? ""),
       advice: group.advice.text(for: group.first.event, in: observations.manager)
     )
   }
@@ -151,6 +151,6 @@ extension Verdict {
     guard let step = (incidents.flatMap(\.remediation) + remedies).first(where: { $0.urgency == .now }) else {
       return self
     }
-    return Verdict(status: .degraded, headline: "Writes work, but there is something to do: \(step.summary)")
+    return Verdict(status: .degraded, headline: "\(Self.awaitsStep): \(step.summary)")
   }
 }

@@ -115,9 +115,11 @@ enum Answers {
   /// How the cluster is at the end of the log.
   static func state(of incident: Incident, in report: Report) -> String {
     if incident.isOver(in: report) { return recovery(of: incident, isLast: incident.id == report.incidents.last?.id) }
-    var headline = String(report.verdict.headline.trimmingPrefix(incident.title + ". "))
+    let headline = String(report.verdict.headline.trimmingPrefix(incident.title + ". "))
     // The step itself follows under "Next".
-    if let step = incident.nextSteps.first { headline.replace(": " + step.summary, with: ".") }
+    if headline == "\(Verdict.awaitsStep): \(incident.nextSteps.first?.summary ?? "")" {
+      return Verdict.awaitsStep + "."
+    }
     let isTitled = headline.hasSuffix(": \(incident.title).")
     let words = isTitled ? String(headline.dropLast(incident.title.count + 3)) : headline
     guard incident.status == .degraded, isTitled else { return isTitled ? words + "." : words }
