@@ -144,7 +144,7 @@ struct TerminalTests {
     report.incidents[0].remediation.insert(long, at: 0)
     let small = terminal(report, options: TerminalOptions(isBrief: true))
     #expect(small.count { $0 == "\n" } < 24)
-    #expect(small.contains("1. Copy the data. First read the conditions, risk and commands with --full."))
+    #expect(small.contains("1. Copy the data. Read the cautions in --full first."))
     #expect(small.contains("  2. ") && !small.contains("cp part") && !small.contains("docker start pg1"))
     let tall = terminal(report, options: TerminalOptions(height: 60, isBrief: true))
     #expect(tall.count { $0 == "\n" } < 40)

@@ -37,7 +37,9 @@ struct Hypothesis {
   var evidence: [Occurrence] { support.sorted { $0.weight > $1.weight }.flatMap(\.by).distinct }
 
   var explanation: String {
-    support.sorted { $0.weight > $1.weight }.map { Unnamed.capitalised($0.text) }.joined(separator: " ")
+    support.sorted { $0.weight > $1.weight }.filter { !$0.text.isEmpty }.map { Unnamed.capitalised($0.text) }.joined(
+      separator: " "
+    )
   }
 
   var rejection: String { refutation.max { $0.weight < $1.weight }?.text ?? "Less evidence supports it." }

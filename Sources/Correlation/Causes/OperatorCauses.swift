@@ -47,7 +47,7 @@ extension RootCauseReader {
     let code: RootCauseCode = isFailover ? .operatorFailover : .operatorSwitchover
     var cause = Hypothesis(code, member: change.oldPrimary, component: facts.manager.component)
     cause.support(0.95, by: [request]) {
-      "Someone asked \(facts.agentName) for a \(isFailover ? "failover" : "switchover")."
+      "Someone asked \(facts.agentName) for a \(isFailover ? "manual failover" : "switchover")."
     }
     cause.support(0.5, by: [facts.of(.operatorProceeding).first]) {
       "\(change.oldPrimary) stepped down as requested."

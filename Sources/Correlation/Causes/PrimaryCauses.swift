@@ -104,13 +104,13 @@ extension LossSigns {
     cause.support(hasAgentLines ? 0.55 : 0.4, by: [unorderedShutdown]) {
       unorderedShutdown?[.mode] == "immediate"
         ? "PostgreSQL on \(member) was told to stop at once (immediate shutdown)."
-        : "PostgreSQL on \(member) was shut down, which happens when its container or service is stopped."
+        : "PostgreSQL on \(member) was shut down"
+          + (end == nil ? ", which happens when its container or service is stopped." : ".")
     }
-    cause.support(0.4, if: wentSilent && cameBackUnclean, by: restartLines) {
-      "All logs of \(member) stop at the same moment and start again after an unclean shutdown."
-    }
-    cause.support(0.3, if: wentSilent && !cameBackUnclean, by: [lastLine]) {
-      "All logs of \(member) stop at the same moment."
+    cause.support(cameBackUnclean ? 0.4 : 0.3, if: wentSilent, by: cameBackUnclean ? restartLines : [lastLine]) {
+      // That the logs of a stopped container stop goes without saying.
+      let rest = cameBackUnclean ? " and start again after an unclean shutdown" : ""
+      return end == nil ? "All logs of \(member) stop at the same moment\(rest)." : ""
     }
     cause.refute(0.5, if: memoryKiller != nil) { "The OOM killer ended it, and the container stopped because of that." }
     cause.refute(0.9, if: isAlive) { "\(agentOnMember) kept logging." }
@@ -176,7 +176,9 @@ extension LossSigns {
       "\(agentOnMember) found PostgreSQL stopped, but had not stopped it."
     }
     cause.support(0.5, by: isAgentThere ? [uncleanStart] : []) {
-      "PostgreSQL stopped without a clean shutdown while \(facts.agentName) kept running."
+      serverFoundDown == nil
+        ? "PostgreSQL stopped without a clean shutdown while \(facts.agentName) kept running."
+        : "The shutdown was not clean."
     }
     let isKilled = exit?.reason == "unit" && exit?[.signal] != nil
     cause.support(0.7, if: isKilled, by: [exit]) { "The main process of PostgreSQL was killed." }

@@ -92,7 +92,7 @@ struct VerdictReader {
     guard service == .works else {
       if isStandbyCluster { return Verdict(.unknown, "\(last.title). This standby cluster accepts no writes.") }
       let doubt = hindrance ?? "the log does not show whether writes worked after that"
-      return Verdict(.unknown, "\(last.title). It ended, but \(doubt).")
+      return Verdict(.unknown, "\(last.title). The incident ended, but \(doubt).")
     }
     if let doubt { return Verdict(.unknown, "Writes work after \(count), but \(doubt).") }
     if let weakness { return Verdict(.degraded, "Writes work after \(count), but \(weakness).") }

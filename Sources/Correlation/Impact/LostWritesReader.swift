@@ -74,7 +74,7 @@ struct LostWritesReader {
         "The newest writes may exist only on \(facts.oldPrimary ?? leader); promoting another member could lose them."
       }
     }
-    return found(.none, from: 0, to: 0) { "No other member took over, so no writes were discarded." }
+    return found(.none, from: 0, to: 0) { "The primary did not change, so no writes were discarded." }
   }
 
   /// Whether nobody wrote a line for a part of the incident.
@@ -175,12 +175,12 @@ struct LostWritesReader {
     if missing > 0 {
       let lines = counts.filter { $0.missing > 0 }.flatMap(\.lines)
       return found(.confirmed, from: missing, to: missing, by: lines) {
-        "The rows counted after the outage are \(missing) fewer than the confirmed writes."
+        "A row count after the outage is \(missing) too low."
       }
     }
     guard counts.count == outages.count, let last = counts.last else { return nil }
     return found(.none, from: 0, to: 0, by: last.lines) {
-      "The rows counted after the outage match all confirmed writes."
+      "A row count after the outage includes every confirmed write."
     }
   }
 

@@ -161,8 +161,12 @@ struct BriefReport {
       page.labelled("Also:", (hasTime ? "" : time) + finding.summary, style: finding.severity.style, most: 2)
     }
     for line in graveLines {
-      let text = (line.member.map { "\($0): " } ?? "") + line.meaning
-      page.labelled("Also:", report.input.timeText(line.evidence.at) + text, style: line.severity.style, most: 2)
+      page.labelled(
+        "Also:",
+        report.input.timeText(line.evidence.at) + line.sentence,
+        style: line.severity.style,
+        most: 2
+      )
     }
   }
 
@@ -180,23 +184,12 @@ struct BriefReport {
       if index < whole {
         entry.cautions = step.cautions
         entry.commands = step.commands.filter { !$0.explainsPlaceholder || explained.insert($0).inserted }
-      } else {
-        entry.text += step.referral
+      } else if !step.cautions.isEmpty || !step.commands.isEmpty {
+        entry.text += step.cautions.isEmpty ? " The commands are in --full." : " Read the cautions in --full first."
       }
       page.entry(entry, column: 5, indent: 5)
     }
     page.paragraph(restText(steps.count - listed.count, "more step"), indent: 2, style: .faint)
-  }
-}
-
-extension Remedy {
-  /// What a summary alone leaves out and where to read it, as a further sentence.
-  fileprivate var referral: String {
-    let parts = [
-      preconditions.isEmpty ? nil : "conditions", risk.map { _ in "risk" }, commands.isEmpty ? nil : "commands",
-    ].compactMap(\.self)
-    guard !parts.isEmpty else { return "" }
-    return " \(cautions.isEmpty ? "See" : "First read") the \(listText(parts)) with --full."
   }
 }
 

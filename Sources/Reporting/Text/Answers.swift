@@ -70,9 +70,9 @@ enum Answers {
     let impact = incident.impact
     guard let window = impact.writeOutage else {
       let proxy = impact.routingOutage == nil ? "" : "The proxy had no server to send clients to. "
-      return proxy
-        + (impact.failedWrites == nil
-          ? "Not known whether writes failed: no client's log was given." : withoutOutage(incident))
+      if impact.failedWrites != nil { return proxy + withoutOutage(incident) }
+      let doubt = incident.isFailing(in: report) ? "" : ", so it is not known whether writes failed"
+      return proxy + "No client's log was given\(doubt)."
     }
     let start = incident.timeText(window.from)
     let span = window.to.map(incident.timeText).map { end in
@@ -95,7 +95,7 @@ enum Answers {
     let soFar = window.minimum.flatMap { $0 >= 1 ? ", \(durationText($0)) so far" : nil } ?? ""
     guard let span = span ?? (incident.isFailing(in: report) ? "since \(start)\(soFar)" : nil) else {
       return
-        "Writes stopped at \(start) (\(window.observedBy.label))\(failed); no line shows when they worked again.\(more)"
+        "Writes stopped at \(start) (\(window.observedBy.label))\(failed); no line shows them working again.\(more)"
     }
     return "No writes \(span) (\(window.observedBy.label))\(failed).\(more)"
   }
@@ -150,7 +150,8 @@ enum Answers {
     let waits = incident.downtime.compactMap { segment in
       guard let duration = segment.duration else {
         let reason = segment.explanation == DowntimeSegment.withoutReason ? "" : " \(segment.explanation)"
-        return "waiting for \(segment.waitingFor).\(reason)"
+        // By itself, such a wait only repeats that writes fail.
+        return reason.isEmpty && total == 0 ? nil : "waiting for \(segment.waitingFor).\(reason)"
       }
       let isVague = incident.impact.writeOutage.map { $0.isStartVague && $0.from == segment.from } ?? false
       let length = (isVague ? "up to " : "") + durationText(duration)
@@ -165,11 +166,11 @@ enum Answers {
     let later = first.map { " \($0.urgency == .soon ? "Soon" : "Later"): \($0.summary)" }
     switch incident.status {
     case .ongoing: return "The log does not show what would help now." + (later ?? "")
-    case .degraded: return "Check that every member streams again." + (later ?? "")
+    case .degraded: return "Check that every standby replicates again." + (later ?? "")
     case .resolved: break
     }
     if incident.impact.lostWrites.verdict == .confirmed {
-      return "Tell those who own the data that writes are lost." + (later ?? "")
+      return "Tell the application's owners that writes were lost." + (later ?? "")
     }
     if let outage = incident.impact.writeOutage, outage.to == nil {
       return "Check whether clients can write: no line shows it." + (later ?? "")
@@ -180,7 +181,7 @@ enum Answers {
     }
     // The verdict names trouble that goes on.
     if let first, report.verdict.status == .degraded, !incident.isOver(in: report) { return first.summary }
-    return later.map { "Nothing urgent." + $0 } ?? "Nothing."
+    return later.map { "Nothing urgent." + $0 } ?? "Nothing to do."
   }
 
   /// Describes the recovery, in the present perfect only for the last incident.
@@ -212,7 +213,14 @@ enum Answers {
   static func loss(in incident: Incident, of report: Report) -> String {
     let impact = incident.impact
     let lost = impact.lostWrites
-    var parts = [lost.verdict == .none ? withoutLoss(in: incident, of: report) : verdict(of: lost), lost.explanation]
+    let verdict =
+      switch lost.verdict {
+      case .none: withoutLoss(in: incident, of: report)
+      case .unknown: lost.lower == 0 ? "Not so far." : "Not known."
+      case .possible: lost.upper.map { "Possibly, up to \(countText($0, "confirmed write"))." } ?? "Possibly."
+      case .confirmed: "YES, \(range(of: lost))."
+      }
+    var parts = [verdict, lost.explanation]
     // If a loss is possible but has no upper bound, its explanation already mentions this WAL.
     if let bytes = lost.walBytes, bytes > 0, lost.verdict != .possible || lost.upper != nil {
       parts.append("The old primary has \(bytesText(bytes)) of WAL that the new one does not have.")
@@ -236,15 +244,6 @@ enum Answers {
     let isOldPrimaryOut = incident.status == .degraded && isFailover || report.cluster.primaryAtEnd == nil
     let isDoubtful = [.proven, .possible].contains(incident.impact.dualPrimary)
     return isDoubtful || isSeenByClientOnly && isOldPrimaryOut ? "The log shows no loss." : "No."
-  }
-
-  private static func verdict(of lost: LostWrites) -> String {
-    switch lost.verdict {
-    case .none: "No."
-    case .unknown: lost.lower == 0 ? "Not so far." : "Not known."
-    case .possible: lost.upper.map { "Possibly, up to \(countText($0, "confirmed write"))." } ?? "Possibly."
-    case .confirmed: "YES, \(range(of: lost))."
-    }
   }
 
   private static func range(of lost: LostWrites) -> String {
