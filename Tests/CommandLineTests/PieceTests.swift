@@ -111,7 +111,7 @@ struct PieceTests {
     let line = "2025-08-10 21:57:43,740 INFO: promoted self to leader by acquiring session lock\n"
     let text = try failscope(["analyze", "--width", "200"], input: .text(line)).output
     #expect(text.contains("A server took the leader lock at 21:57:43; no line names it."), "\(text)")
-    #expect(text.contains("Fetch the logs of all members"), "\(text)")
+    #expect(text.contains("Fetch longer logs of all members"), "\(text)")
   }
 
   @Test("A promotion in syslog's format counts, and an unknown year is not shown")

@@ -7,7 +7,7 @@ extension DataReplacement {
     let state = advice.state(of: member)
     let timeline = advice.context.leaderTimeline.map { " on timeline \($0)" } ?? ""
     let leader = advice.context.leader ?? "one member"
-    var conditions = ["check with \(advice.commands.list) that \(leader) is a running leader\(timeline)"]
+    var conditions = ["check that \(leader) is a running leader\(timeline) (\(advice.commands.list))"]
     if state.isForeign {
       conditions.append("check that Patroni is running on \(member.name); it exits as long as the identifiers differ")
     }

@@ -34,16 +34,15 @@ enum CollectMoreLogs: SingleRemedy {
 
   private static func summary(for answered: [FindingCode], in advice: Advice) -> String {
     if answered.contains(.timelineSkipped) {
-      return "Fetch the logs of all members for a longer time: these lines do not show one of the promotions."
+      return "Fetch longer logs of all members: a promotion is missing from these."
     }
     if let missing = advice.finding(.missingSource)?.member {
-      return "Fetch the log of \(missing) for the same time: other logs mention it, and its own lines may change the "
-        + "conclusions."
+      return "Fetch the missing log of \(missing) for the same time: it may change the conclusions."
     }
     if answered.contains(.recoveryStuck) {
       return "Fetch PostgreSQL's log since the server was started: it shows which WAL recovery is waiting for."
     }
-    return "Fetch the logs of all members for a longer time: the given logs begin or end during the incident."
+    return "Fetch longer logs of all members: these begin or end during the incident."
   }
 
   /// Nobody types more commands.

@@ -23,7 +23,7 @@ enum FreeDiskSpace: SingleRemedy {
       commands: member.map { commands(for: $0, in: advice) } ?? [],
       risk: "Never delete files from pg_wal yourself: PostgreSQL may not start without them. If you drop a "
         + "replication slot, its replica has to be rebuilt.",
-      preconditions: ["check that no replica needs a replication slot any more before you drop it"],
+      preconditions: ["if you want to drop a replication slot, check that no replica needs it"],
       verify: ["the disk has more free space than the WAL of a busy day", "a CHECKPOINT succeeds"],
       answers: [.diskFull]
     )

@@ -29,12 +29,13 @@ enum InvestigateCrash: SingleRemedy {
         answers: answered
       )
     }
+    let container = name.flatMap { advice.incident.exitCodes[$0] == nil ? nil : "the container of \($0)" }
     return Remedy(
       code: code,
       urgency: .soon,
-      summary: name.flatMap { advice.incident.exitCodes[$0] } == nil
+      summary: container == nil && answered.contains(.crashRestart)
         ? "Find out what killed the server process\(place): lack of memory, a manual kill or a bug in an extension."
-        : "Find out what ended the container of \(name ?? "the member"): lack of memory, a manual kill or trouble on its host.",
+        : "Find out what stopped \(container ?? "PostgreSQL" + place): lack of memory, a manual kill or trouble on its host.",
       commands: commands(for: member),
       verify: ["the cause is known, and it is clear how to prevent it"],
       answers: answered

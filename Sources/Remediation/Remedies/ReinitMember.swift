@@ -56,7 +56,7 @@ enum ReinitMember: DataReplacement {
       risk: "Destroys the standby's data directory. The copy puts load on the primary.",
       preconditions: [
         "check that no archive has the missing WAL: with restore_command, the standby would fetch it itself",
-        "check with \(advice.commands.list) that this is a member, not a logical subscriber, and that it is no leader",
+        "check that this is a member, not the leader or a logical subscriber (\(advice.commands.list))",
       ],
       verify: ["\(advice.commands.list) shows the standby \(advice.commands.streaming)"],
       answers: advice.found(.walRemoved)
@@ -74,7 +74,7 @@ enum ReinitMember: DataReplacement {
       } else if state.hasDamagedData {
         "its data is damaged"
       } else if member.condition == .diverged || state.codes.contains(.timelineSplit) {
-        "its data has diverged from \(advice.leaderName)"
+        "its data has diverged"
       } else if state.codes.contains(.standbyAhead) {
         "it is ahead of \(advice.leaderName) on the same timeline"
       } else {

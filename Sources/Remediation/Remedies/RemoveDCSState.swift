@@ -35,7 +35,7 @@ enum RemoveDCSState: SingleRemedy {
       risk: "Deletes the leader key, the configuration and the history. The first Patroni that starts then defines the "
         + "cluster by its own data, or creates an empty one.",
       preconditions: [
-        "check with \(advice.commands.list) that there is no leader",
+        "check that there is no leader (\(advice.commands.list))",
         "save the configuration: \(advice.commands.showConfiguration)",
         "stop Patroni on all members; start it first on the member whose pg_controldata shows the right data, which "
           + "may not be the last leader",

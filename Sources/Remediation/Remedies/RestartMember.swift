@@ -121,19 +121,17 @@ enum RestartMember: MemberRepair {
     if state.isOldPrimary, advice.context.manager == .repmgr {
       conditions.append(
         member.runtime.kind == .host
-          ? "stop PostgreSQL on \(member.name) if it has started with its host: it is a second primary then"
+          ? "stop PostgreSQL on \(member.name) if it started at boot: it would be a second primary"
           : "check that the container runs repmgr node rejoin or standby clone before it starts PostgreSQL: otherwise "
             + "\(member.name) starts as a second primary"
       )
     }
     if state.isLeader, member.condition.isStopped, advice.context.members.count > 1 {
-      conditions.append(
-        "check with \(advice.commands.list) that no other member leads by now; if one does, copy \(member.name)'s data "
-          + "aside first"
-      )
+      let check = "check that no other member leads by now (\(advice.commands.list))"
+      conditions.append("\(check); if one does, copy \(member.name)'s data aside")
     }
     if state.codes.contains(.diskFull) { conditions.append("free space on its disk") }
-    if member.condition == .unreachable { conditions.append("check that its host is reachable") }
+    if member.condition == .unreachable { conditions.append("check that \(member.name)'s host is reachable") }
     return conditions
   }
 }

@@ -23,8 +23,8 @@ enum TuneHealthCheck: SingleRemedy {
       urgency: .later,
       summary: isOnlyFlapping
         ? "Let the proxy mark a server DOWN only after more failed checks, and give each check more time."
-        : "Let the proxy check more often and end sessions to a server that is DOWN: it then follows a new primary "
-          + "within two seconds.",
+        : "Make the proxy check more often and close sessions to servers that are DOWN, so that clients reach a new "
+          + "primary sooner.",
       commands: (isOnlyFlapping ? tolerant : quick) + advice.commands.reloadProxy,
       risk: (isOnlyFlapping
         ? "The proxy notices a lost server later."
