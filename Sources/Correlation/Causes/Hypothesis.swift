@@ -37,9 +37,8 @@ struct Hypothesis {
   var evidence: [Occurrence] { support.sorted { $0.weight > $1.weight }.flatMap(\.by).distinct }
 
   var explanation: String {
-    support.sorted { $0.weight > $1.weight }.filter { !$0.text.isEmpty }.map { Unnamed.capitalised($0.text) }.joined(
-      separator: " "
-    )
+    let reasons = support.sorted { $0.weight > $1.weight }.map(\.text).filter { !$0.isEmpty }
+    return reasons.map { Unnamed.capitalised($0) }.joined(separator: " ")
   }
 
   var rejection: String { refutation.max { $0.weight < $1.weight }?.text ?? "Less evidence supports it." }

@@ -161,12 +161,8 @@ struct BriefReport {
       page.labelled("Also:", (hasTime ? "" : time) + finding.summary, style: finding.severity.style, most: 2)
     }
     for line in graveLines {
-      page.labelled(
-        "Also:",
-        report.input.timeText(line.evidence.at) + line.sentence,
-        style: line.severity.style,
-        most: 2
-      )
+      let text = (line.member.map { "\($0): " } ?? "") + line.meaning
+      page.labelled("Also:", report.input.timeText(line.evidence.at) + text, style: line.severity.style, most: 2)
     }
   }
 

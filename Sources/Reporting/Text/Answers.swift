@@ -117,7 +117,7 @@ enum Answers {
     if incident.isOver(in: report) { return recovery(of: incident, isLast: incident.id == report.incidents.last?.id) }
     let headline = String(report.verdict.headline.trimmingPrefix(incident.title + ". "))
     // The step itself follows under "Next".
-    if headline == "\(Verdict.awaitsStep): \(incident.nextSteps.first?.summary ?? "")" {
+    if let step = incident.nextSteps.first?.summary, headline == "\(Verdict.awaitsStep): \(step)" {
       return Verdict.awaitsStep + "."
     }
     let isTitled = headline.hasSuffix(": \(incident.title).")

@@ -16,7 +16,7 @@ public struct StoreName: Sendable {
 
   /// The store that all reports name whose incidents concern it.
   public init(ofAll reports: [Report]) {
-    let concerned = reports.filter { $0.incidents.flatMap(\.codes).contains { $0.contains("dcs") } }
+    let concerned = reports.filter { $0.incidents.contains(where: \.concernsStore) }
     self.init(of: Set(concerned.map(\.cluster.dcs)).count == 1 ? concerned.first : nil)
   }
 
@@ -40,8 +40,9 @@ public struct StoreName: Sendable {
 }
 
 extension Incident {
-  fileprivate var codes: [String] {
-    [kind.rawValue, rootCause.code.rawValue] + phases.map(\.name.rawValue) + findings.map(\.code.rawValue)
+  fileprivate var concernsStore: Bool {
+    let codes = [kind.rawValue, rootCause.code.rawValue] + phases.map(\.name.rawValue) + findings.map(\.code.rawValue)
+    return codes.joined(separator: " ").contains("dcs")
   }
 }
 

@@ -111,12 +111,8 @@ extension WaitList {
       }
     }
     // connect_timeout would not help: Patroni does not pass it on to primary_conninfo.
-    return Wait(
-      .promotion,
-      after: [.election],
-      until: milestones.writableAt,
-      "the WAL receiver to give up on the old primary"
-    ) {
+    let awaited = "the WAL receiver to give up on the old primary"
+    return Wait(.promotion, after: [.election], until: milestones.writableAt, awaited) {
       "The promotion waited for the WAL receiver, which was still trying to "
         + (stall.isNameLookup ? "resolve the host name of" : "connect to") + " the lost primary."
     }.bounded(.receiver(inNameLookup: stall.isNameLookup), by: stall.isNameLookup ? [advice.resolver] : [])
