@@ -50,7 +50,7 @@ struct IncidentPanel {
     let incident = tracked.incident
     let end = incident.endedAt.map { " to \($0.timeOfDay.prefix(8))" } ?? ""
     var line = screen.line("INCIDENT\(number)  ", .strong)
-    line.add("\(store.label(words(of: incident.kind.rawValue))), \(incident.severity.rawValue), ")
+    line.add("\(store.words(of: incident.kind.rawValue)), \(incident.severity.rawValue), ")
     line.add(incident.status.rawValue, incident.status.style)
     line.add("  \(end.isEmpty ? "since" : "from") \(incident.startedAt.timeOfDay.prefix(8))\(end) ", .faint)
     line.add(String(repeating: "─", count: max(0, line.room)), .faint)

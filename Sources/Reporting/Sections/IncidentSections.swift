@@ -99,10 +99,10 @@ extension Incident {
       // If a finding has the same text, the name is enough.
       let isFound = findings.contains { $0.summary == other.explanation }
       let text = isFound ? "" : other.explanation
-      return Entry(lead: "made worse by", title: store.label(words(of: other.code.rawValue)), text: text)
+      return Entry(lead: "made worse by", title: store.words(of: other.code.rawValue), text: text)
     }
     let rejected = rootCause.alternatives.map { other in
-      let title = "\(store.label(words(of: other.code.rawValue))), \(percentText(other.confidence)) sure"
+      let title = "\(store.words(of: other.code.rawValue)), \(percentText(other.confidence)) sure"
       return Entry(lead: "less likely", title: title, text: other.rejectedBecause)
     }
     return Section(title: "Root cause", importance: .causes, blocks: [.entries([cause] + worse + rejected)])
