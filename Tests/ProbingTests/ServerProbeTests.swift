@@ -91,7 +91,7 @@ struct ServerProbeTests {
     let library = try Library()
     let target = try ConnectionString(server.connectionString, library: library)
       .settingSession([("default_transaction_read_only", "on"), ("statement_timeout", "300")])
-    let connection = try await Connection.open(target, timeout: .seconds(5), library: library)
+    let connection = try await Connection.open(target, timeout: .seconds(5))
     await #expect(throws: PostgresError.self) {
       try await connection.query("CREATE TABLE t (i int)", timeout: .seconds(5))
     }

@@ -3,49 +3,40 @@
 /// Each operation is a single statement in its own transaction, without prepared statements or session settings, so it
 /// works in every PgBouncer pool mode.
 public actor MonitorClient {
-  public struct Settings: Sendable {
-    public var target: ConnectionString
-    public var table: Identifier
-    /// The limit for each host.
-    public var connectTimeout: Duration
-    public var statementTimeout: Duration
-    /// Whether to create the table if it does not exist.
-    public var createsTable: Bool
-    /// Whether to open a new connection for each operation, as short-lived requests do.
-    public var reconnectsEachTime: Bool
-
-    public init(
-      target: ConnectionString,
-      table: Identifier,
-      connectTimeout: Duration,
-      statementTimeout: Duration,
-      createsTable: Bool,
-      reconnectsEachTime: Bool
-    ) {
-      self.target = target
-      self.table = table
-      self.connectTimeout = connectTimeout
-      self.statementTimeout = statementTimeout
-      self.createsTable = createsTable
-      self.reconnectsEachTime = reconnectsEachTime
-    }
-  }
-
   /// `read_only_sql_transaction`: the server is a standby.
   private static let readOnly = "25006"
   /// `duplicate_table` or `unique_violation`: another session has just created the table.
   private static let alreadyExists: Set = ["42P07", "23505"]
   private static let undefinedTable = "42P01"
 
-  private let settings: Settings
-  private let library: Library
+  private let target: ConnectionString
+  /// Quoted for SQL.
+  private let table: String
+  /// The limit for each host.
+  private let connectTimeout: Duration
+  private let statementTimeout: Duration
+  /// Whether to create the table if it does not exist.
+  private let createsTable: Bool
+  /// Whether to open a new connection for each operation, as short-lived requests do.
+  private let reconnectsEachTime: Bool
   private var connection: Connection?
   private var tableExists: Bool
 
-  public init(_ settings: Settings, library: Library) {
-    self.settings = settings
-    self.library = library
-    tableExists = !settings.createsTable
+  public init(
+    target: ConnectionString,
+    table: Identifier,
+    connectTimeout: Duration,
+    statementTimeout: Duration,
+    createsTable: Bool,
+    reconnectsEachTime: Bool
+  ) {
+    self.target = target
+    self.table = table.quoted
+    self.connectTimeout = connectTimeout
+    self.statementTimeout = statementTimeout
+    self.createsTable = createsTable
+    self.reconnectsEachTime = reconnectsEachTime
+    tableExists = !createsTable
   }
 
   // MARK: Operations
@@ -92,13 +83,13 @@ public actor MonitorClient {
     let open = try await openConnection()
     do throws(PostgresError) {
       if ensuringTable, !tableExists { try await ensureTable(open) }
-      let rows = try await open.query(statement, parameters, timeout: settings.statementTimeout)
-      if settings.reconnectsEachTime { await disconnect(open) }
+      let rows = try await open.query(statement, parameters, timeout: statementTimeout)
+      if reconnectsEachTime { await disconnect(open) }
       return rows
     } catch {
-      if error.report.sqlState == Self.undefinedTable { tableExists = !settings.createsTable }
+      if error.report.sqlState == Self.undefinedTable { tableExists = !createsTable }
       // The server may no longer be the primary, so the next operation connects again.
-      if settings.reconnectsEachTime || error.report.sqlState == Self.readOnly { await disconnect(open) }
+      if reconnectsEachTime || error.report.sqlState == Self.readOnly { await disconnect(open) }
       throw error
     }
   }
@@ -106,7 +97,7 @@ public actor MonitorClient {
   private func openConnection() async throws(PostgresError) -> Connection {
     if let connection, await connection.isOpen { return connection }
     connection = nil
-    let opened = try await Connection.open(settings.target, timeout: settings.connectTimeout, library: library)
+    let opened = try await Connection.open(target, timeout: connectTimeout)
     connection = opened
     return opened
   }
@@ -118,18 +109,15 @@ public actor MonitorClient {
 
   // MARK: Table
 
-  private var table: String { settings.table.quoted }
-
   private func ensureTable(_ connection: Connection) async throws(PostgresError) {
-    let timeout = settings.statementTimeout
     let creation = """
       CREATE TABLE IF NOT EXISTS \(table) (id bigserial PRIMARY KEY, run text NOT NULL, attempt bigint NOT NULL, \
       data text NOT NULL, created_at timestamptz NOT NULL DEFAULT now())
       """
     do throws(PostgresError) {
       // An existing table needs no right to create one.
-      let found = try await connection.query("SELECT to_regclass($1)", [table], timeout: timeout)
-      if found.value(0) == nil { _ = try await connection.query(creation, timeout: timeout) }
+      let found = try await connection.query("SELECT to_regclass($1)", [table], timeout: statementTimeout)
+      if found.value(0) == nil { _ = try await connection.query(creation, timeout: statementTimeout) }
     } catch {
       // Whatever went wrong with the table, the write was not sent.
       guard let state = error.report.sqlState, Self.alreadyExists.contains(state) else { throw .refused(error.report) }

@@ -14,13 +14,13 @@ final class Cancellation: Sendable {
 
   /// Nil if the connection is closed.
   init?(of connection: OpaquePointer, library: Library) {
-    guard let request = library.functions.pointee.PQgetCancel(connection) else { return nil }
+    guard let request = library.functions.PQgetCancel(connection) else { return nil }
     self.request = request
     self.library = library
   }
 
   deinit {
-    library.functions.pointee.PQfreeCancel(request)
+    library.functions.PQfreeCancel(request)
   }
 
   func send() {
@@ -32,7 +32,7 @@ final class Cancellation: Sendable {
     guard isAllowed else { return }
     DispatchQueue(label: "cancellation").async {
       var message = [CChar](repeating: 0, count: 256)
-      _ = self.library.functions.pointee.PQcancel(self.request, &message, Int32(message.count))
+      _ = self.library.functions.PQcancel(self.request, &message, Int32(message.count))
       self.library.pendingCancellations.withLock { $0 -= 1 }
     }
   }

@@ -6,28 +6,19 @@ public actor Connection {
   private nonisolated let executor = BlockingExecutor()
   public nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
-  private let library: Library
   private var session: Session?
-
-  private init(library: Library) {
-    self.library = library
-  }
 
   /// Connects to the first host that answers.
   ///
   /// `timeout` is the limit for each host, DNS lookup included. Throws `PostgresError.notConnected`.
-  public static func open(
-    _ target: ConnectionString,
-    timeout: Duration,
-    library: Library
-  ) async throws(PostgresError) -> Connection {
+  public static func open(_ target: ConnectionString, timeout: Duration) async throws(PostgresError) -> Connection {
     var failure = PostgresError.notConnected(.timeout)
     for settings in target.attempts {
-      let connection = Connection(library: library)
+      let connection = Connection()
       let deadline = ContinuousClock.now + timeout
       // The session has its own timeout, which does not cover a DNS lookup that hangs.
       let outcome = await result(by: deadline + .milliseconds(100)) {
-        await connection.establish(settings, until: deadline)
+        await connection.establish(settings, library: target.library, until: deadline)
       }
       switch outcome {
       case .success: return connection
@@ -69,6 +60,7 @@ public actor Connection {
 
   private func establish(
     _ settings: ConnectionString.Settings,
+    library: Library,
     until deadline: ContinuousClock.Instant
   ) -> Result<Void, PostgresError> {
     do throws(PostgresError) {

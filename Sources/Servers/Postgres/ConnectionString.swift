@@ -7,6 +7,8 @@ public struct ConnectionString: Sendable {
   /// The settings of one connection attempt, by libpq's keywords.
   public typealias Settings = [String: String]
 
+  /// The libpq that has read the string, and connects with it.
+  let library: Library
   private var given: Settings
   /// Includes the settings from the environment and the service file.
   private var effective: Settings
@@ -15,13 +17,14 @@ public struct ConnectionString: Sendable {
   ///
   /// Throws `PostgresError.invalidConnectionString`.
   public init(_ text: String, library: Library) throws(PostgresError) {
-    let functions = library.functions.pointee
+    let functions = library.functions
     var words: UnsafeMutablePointer<CChar>?
     guard let options = functions.PQconninfoParse(text, &words) else {
       defer { functions.PQfreemem(words) }
       throw .invalidConnectionString(reason: Self.withoutQuotes(words.map { String(cString: $0) }))
     }
     defer { functions.PQconninfoFree(options) }
+    self.library = library
     given = Self.settings(options)
     let defaults = functions.PQconndefaults()
     defer { functions.PQconninfoFree(defaults) }

@@ -8,7 +8,7 @@ public final class Library: Sendable {
   private static let file = "libpq.so.5"
 
   /// libpq's functions; they are set once, when the library is loaded.
-  nonisolated(unsafe) let functions: UnsafePointer<libpq>
+  nonisolated(unsafe) let functions: libpq
   /// Cancel requests that are still running.
   let pendingCancellations = Mutex(0)
 
@@ -21,10 +21,7 @@ public final class Library: Sendable {
       let message = reason.prefix { $0 != 0 }.map(UInt8.init(bitPattern:))
       throw .libraryMissing(reason: String(decoding: message, as: UTF8.self))
     }
-    self.functions = functions
-  }
-
-  deinit {
+    self.functions = functions.pointee
     libpq_free(functions)
   }
 }

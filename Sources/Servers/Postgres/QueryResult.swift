@@ -11,10 +11,10 @@ struct QueryResult: ~Copyable {
   }
 
   deinit {
-    library.functions.pointee.PQclear(pointer)
+    library.functions.PQclear(pointer)
   }
 
-  private var functions: libpq { library.functions.pointee }
+  private var functions: libpq { library.functions }
 
   var isSuccess: Bool {
     [PGRES_COMMAND_OK, PGRES_TUPLES_OK, PGRES_EMPTY_QUERY].contains(functions.PQresultStatus(pointer))

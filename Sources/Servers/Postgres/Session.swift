@@ -18,7 +18,7 @@ final class Session {
   init(_ settings: ConnectionString.Settings, library: Library) throws(PostgresError) {
     let keywords = CStrings(Array(settings.keys) + [nil])
     let values = CStrings(Array(settings.values) + [nil])
-    guard let connection = library.functions.pointee.PQconnectStartParams(keywords.start, values.start, 0) else {
+    guard let connection = library.functions.PQconnectStartParams(keywords.start, values.start, 0) else {
       throw .notConnected(PostgresError.Report(message: "out of memory"))
     }
     self.connection = connection
@@ -31,7 +31,7 @@ final class Session {
     functions.PQfinish(connection)
   }
 
-  private var functions: libpq { library.functions.pointee }
+  private var functions: libpq { library.functions }
 
   /// Whether the connection is open.
   ///

@@ -4,13 +4,9 @@ public import Remediation
 extension Prober {
   func ask(_ server: Server) async -> ServerAnswers {
     var answers = ServerAnswers(place: server.connection.place, givenName: server.name)
-    guard let library else {
-      answers.unanswered = Unanswered(.silent, "libpq was not loaded")
-      return answers
-    }
     do throws(PostgresError) {
       let target = server.connection.settingSession(ServerQuestions.session(milliseconds: timeout * 1000))
-      let connection = try await Connection.open(target, timeout: .seconds(timeout), library: library)
+      let connection = try await Connection.open(target, timeout: .seconds(timeout))
       try await queryFacts(connection, into: &answers)
       await connection.close()
     } catch {

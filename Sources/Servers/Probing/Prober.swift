@@ -5,26 +5,15 @@ public import Model
 ///
 /// Queries run concurrently, each with its own timeout; a source that does not respond is recorded in the result.
 public struct Prober: Sendable {
-  public struct Server: Sendable {
-    /// The member's name, if the user gave it.
-    public var name: String?
-    public var connection: ConnectionString
+  /// `name` is the member's, if the user gave it.
+  public typealias Server = (name: String?, connection: ConnectionString)
 
-    public init(name: String? = nil, connection: ConnectionString) {
-      self.name = name
-      self.connection = connection
-    }
-  }
-
-  let library: Library?
   let tls: TLSOptions
   /// The timeout of each query, in seconds.
   let timeout: Int
   let now: @Sendable () -> Instant
 
-  /// `library` may be nil if there is no server to query.
-  public init(library: Library?, tls: TLSOptions, timeout: Int, now: @escaping @Sendable () -> Instant) {
-    self.library = library
+  public init(tls: TLSOptions, timeout: Int, now: @escaping @Sendable () -> Instant) {
     self.tls = tls
     self.timeout = timeout
     self.now = now

@@ -65,7 +65,6 @@ struct CheckSources: ParsableArguments {
     let library = try dsn.isEmpty ? nil : ServerAccess.library()
     let servers = try library.map { library in try dsn.map { try server($0, library: library) } } ?? []
     let prober = Prober(
-      library: library,
       tls: TLSOptions(caFile: cacert, certificate: cert, key: key, isInsecure: insecure),
       timeout: timeout,
       now: { System.now }
@@ -81,7 +80,7 @@ struct CheckSources: ParsableArguments {
     guard !connection.hasSeveralHosts else {
       throw Failure("--dsn: give one host, and repeat the option for the others.", status: .usage)
     }
-    return Prober.Server(name: name, connection: connection)
+    return (name, connection)
   }
 
   /// Splits `pg1=host=…` into the member's name and the connection string, since libpq knows no names.

@@ -112,7 +112,7 @@ struct MonitorCommand: ParsableCommand {
       throw Failure("name a database: --dsn 'host=haproxy user=app dbname=shop', or set PGHOST.", status: .usage)
     }
     let connectTimeout = connectTimeout ?? target["connect_timeout"].flatMap(Double.init).flatMap { $0 > 0 ? $0 : nil }
-    let settings = MonitorClient.Settings(
+    let client = MonitorClient(
       target: target,
       table: table,
       connectTimeout: .seconds(min(connectTimeout ?? 3, MonitorValues.longestTimeout)),
@@ -120,7 +120,7 @@ struct MonitorCommand: ParsableCommand {
       createsTable: !noCreate,
       reconnectsEachTime: newConnections
     )
-    var run = try MonitorRun(client: MonitorClient(settings, library: library), options: self)
+    var run = try MonitorRun(client: client, options: self)
     try run.run()
     if verify { try run.verify(within: verifyTimeout) }
   }
