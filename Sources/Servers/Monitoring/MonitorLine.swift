@@ -87,7 +87,7 @@ extension MonitorLine {
 extension PostgresError {
   fileprivate var outcome: String {
     switch self {
-    case .notConnected, .libraryMissing, .invalidConnectionString: "not_sent"
+    case .notConnected: "not_sent"
     case .refused: "refused"
     case .interrupted: "unknown"
     }

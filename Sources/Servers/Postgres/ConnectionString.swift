@@ -15,13 +15,14 @@ public struct ConnectionString: Sendable {
 
   /// Parses `text`; if it is empty, all settings come from the environment.
   ///
-  /// Throws `PostgresError.invalidConnectionString`.
+  /// Throws `PostgresError.notConnected`, which quotes nothing of the text, since it may contain a password.
   public init(_ text: String, library: Library) throws(PostgresError) {
     let functions = library.functions
     var words: UnsafeMutablePointer<CChar>?
     guard let options = functions.PQconninfoParse(text, &words) else {
       defer { functions.PQfreemem(words) }
-      throw .invalidConnectionString(reason: Self.withoutQuotes(words.map { String(cString: $0) }))
+      let reason = Self.withoutQuotes(words.map { String(cString: $0) })
+      throw .notConnected(.init(message: "the connection string is invalid: \(reason)"))
     }
     defer { functions.PQconninfoFree(options) }
     self.library = library

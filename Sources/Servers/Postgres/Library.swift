@@ -14,12 +14,12 @@ public final class Library: Sendable {
 
   /// Loads libpq.
   ///
-  /// Throws `PostgresError.libraryMissing`.
+  /// Throws `PostgresError.notConnected` if it is not installed.
   public init() throws(PostgresError) {
     var reason = [CChar](repeating: 0, count: 512)
     guard let functions = libpq_load(Self.file, &reason, reason.count) else {
-      let message = reason.prefix { $0 != 0 }.map(UInt8.init(bitPattern:))
-      throw .libraryMissing(reason: String(decoding: message, as: UTF8.self))
+      let cause = String(decoding: reason.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)), as: UTF8.self)
+      throw .notConnected(.init(message: "libpq cannot be loaded (\(cause)); install libpq5 (Fedora: libpq)"))
     }
     self.functions = functions.pointee
     libpq_free(functions)

@@ -1,9 +1,5 @@
 /// What went wrong, and whether the statement may have taken effect.
 public enum PostgresError: Error, Hashable, Sendable {
-  /// libpq is not installed; `reason` is the loader's message.
-  case libraryMissing(reason: String)
-  /// The connection string is wrong; `reason` quotes nothing of it, since it may contain a password.
-  case invalidConnectionString(reason: String)
   /// There was no connection, so the statement was not sent.
   case notConnected(Report)
   /// The server refused the statement, so it had no effect.
@@ -25,17 +21,10 @@ public enum PostgresError: Error, Hashable, Sendable {
   /// The server's or libpq's message.
   public var report: Report {
     switch self {
-    case .libraryMissing, .invalidConnectionString: Report(message: reason)
     case .notConnected(let report), .refused(let report), .interrupted(let report): report
     }
   }
 
   /// The reason as part of a sentence, without passwords.
-  public var reason: String {
-    switch self {
-    case .libraryMissing(let reason): "libpq cannot be loaded (\(reason)); install libpq5 (Fedora: libpq)"
-    case .invalidConnectionString(let reason): "the connection string is invalid: \(reason)"
-    case .notConnected(let report), .refused(let report), .interrupted(let report): report.message
-    }
-  }
+  public var reason: String { report.message }
 }
