@@ -10,6 +10,13 @@ public enum Curl {
     "header = \"Accept: application/json\"",
   ]
 
+  /// Settings for TLS: files with CA certificates, a client certificate and its key, and whether any server is accepted.
+  public static func tls(caFile: String?, certificate: String?, key: String?, isInsecure: Bool) -> [String] {
+    let files = [("cacert", caFile), ("cert", certificate), ("key", key)]
+    return files.compactMap { option, path in path.map { "\(option) = \(quoted($0))" } }
+      + (isInsecure ? ["insecure"] : [])
+  }
+
   public static func isAvailable() async -> Bool {
     (try? await Executable.name("curl").resolveExecutablePath(in: .inherit)) != nil
   }

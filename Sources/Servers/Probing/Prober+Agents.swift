@@ -32,24 +32,6 @@ public struct AgentAddress: Hashable, Sendable {
   }
 }
 
-/// TLS settings for Patroni's REST API, as in the section `ctl` of its configuration.
-public struct TLSOptions: Hashable, Sendable {
-  /// A file of CA certificates; nil for those of the system.
-  public var caFile: String?
-  /// The client certificate and its key.
-  public var certificate: String?
-  public var key: String?
-  /// Whether to accept any server certificate.
-  public var isInsecure: Bool
-
-  public init(caFile: String? = nil, certificate: String? = nil, key: String? = nil, isInsecure: Bool = false) {
-    self.caFile = caFile
-    self.certificate = certificate
-    self.key = key
-    self.isInsecure = isInsecure
-  }
-}
-
 extension Prober {
   /// No real cluster sends a larger response.
   private static let maxResponseBytes = 1 << 20
@@ -97,10 +79,7 @@ extension Prober {
 
   /// Redirects and proxies are off, so that no other host is contacted.
   private func configuration(_ url: String) -> String {
-    var lines = Curl.question + ["url = \(Curl.quoted(url))", "noproxy = \"*\"", "max-time = \(timeout)"]
-    let files = [("cacert", tls.caFile), ("cert", tls.certificate), ("key", tls.key)]
-    lines += files.compactMap { option, path in path.map { "\(option) = \(Curl.quoted($0))" } }
-    if tls.isInsecure { lines.append("insecure") }
+    let lines = Curl.question + ["url = \(Curl.quoted(url))", "noproxy = \"*\"", "max-time = \(timeout)"] + tls
     return lines.joined(separator: "\n") + "\n"
   }
 

@@ -8,12 +8,13 @@ public struct Prober: Sendable {
   /// `name` is the member's, if the user gave it.
   public typealias Server = (name: String?, connection: ConnectionString)
 
-  let tls: TLSOptions
+  /// The result of `Curl.tls`, for Patroni's REST API.
+  let tls: [String]
   /// The timeout of each query, in seconds.
   let timeout: Int
   let now: @Sendable () -> Instant
 
-  public init(tls: TLSOptions, timeout: Int, now: @escaping @Sendable () -> Instant) {
+  public init(tls: [String], timeout: Int, now: @escaping @Sendable () -> Instant) {
     self.tls = tls
     self.timeout = timeout
     self.now = now

@@ -43,7 +43,12 @@ struct StoreAccess: Sendable {
     extractLoginFromURL()
     let name = value("USERNAME").map { "\($0):\(value("PASSWORD") ?? "")" }
     if let login = address.login ?? name { add(login: login) }
-    addCertificates(value)
+    configuration += Curl.tls(
+      caFile: value("CA_CERT_PATH"),
+      certificate: value("CLIENT_CERT_PATH"),
+      key: value("CLIENT_KEY_PATH"),
+      isInsecure: value("TLS_SKIP_VERIFY") == "true"
+    )
     guard address.login == nil else { return }
     if let token = try Self.token(value) { add(header: "Authorization: Bearer \(token)", secret: token) }
     if let key = value("API_KEY") { add(header: "Authorization: ApiKey \(key)", secret: key) }
@@ -118,12 +123,5 @@ struct StoreAccess: Sendable {
     guard let file = try? FileDescriptor.open(path, .readOnly) else { return nil }
     defer { try? file.close() }
     return try? String(decoding: file.read(upTo: 1 << 16), as: UTF8.self)
-  }
-
-  private mutating func addCertificates(_ value: (String) -> String?) {
-    for (name, option) in [("CA_CERT_PATH", "cacert"), ("CLIENT_CERT_PATH", "cert"), ("CLIENT_KEY_PATH", "key")] {
-      if let path = value(name) { configuration.append("\(option) = \(Curl.quoted(path))") }
-    }
-    if value("TLS_SKIP_VERIFY") == "true" { configuration.append("insecure") }
   }
 }

@@ -64,11 +64,8 @@ struct CheckSources: ParsableArguments {
     }
     let library = try dsn.isEmpty ? nil : ServerAccess.library()
     let servers = try library.map { library in try dsn.map { try server($0, library: library) } } ?? []
-    let prober = Prober(
-      tls: TLSOptions(caFile: cacert, certificate: cert, key: key, isInsecure: insecure),
-      timeout: timeout,
-      now: { System.now }
-    )
+    let tls = Curl.tls(caFile: cacert, certificate: cert, key: key, isInsecure: insecure)
+    let prober = Prober(tls: tls, timeout: timeout) { System.now }
     var answers = waitFor { await prober.ask(servers: servers, agents: agents) }
     answers.files = files
     return answers
