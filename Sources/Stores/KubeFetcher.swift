@@ -34,8 +34,7 @@ public struct KubeFetcher: Sendable {
 
     func includes(_ object: String) -> Bool {
       if namesakes.contains(where: { object == $0 || object.hasPrefix($0 + "-") }) { return false }
-      return owner == nil || object == name || object.hasPrefix(name + "-")
-        || pods.contains { $0.metadata.name == object }
+      return owner == nil || object == name || object.hasPrefix(name + "-") || pods.contains { $0.name == object }
     }
 
     /// Whether an operator's line is about this cluster; another namespace may have one of the same name.
@@ -60,11 +59,11 @@ public struct KubeFetcher: Sendable {
     let namespace = if let namespace { namespace } else { try await kubectl.defaultNamespace() }
     let members = try self.members(of: try await kubectl.pods(in: namespace), in: namespace)
     var tasks = members.pods.flatMap { pod in
-      pod.containers.flatMap { container in
-        let task = ContainerLog(pod: pod.metadata.name, namespace: namespace, container: container.name)
+      (pod.containers + pod.initContainers).flatMap { container in
+        let task = ContainerLog(pod: pod.name, namespace: namespace, container: container)
         var previous = task
         previous.isPrevious = true
-        return container.hasRestarted ? [previous, task] : [task]
+        return pod.restarted.contains(container) ? [previous, task] : [task]
       }
     }
     tasks += await operatorTasks(members)
@@ -94,7 +93,7 @@ public struct KubeFetcher: Sendable {
     var owners: [String: ClusterOperator] = [:]
     var members: [String: [Kubectl.Pod]] = [:]
     for pod in pods {
-      guard let owner = ClusterOperator.owner(of: pod.metadata.labels ?? [:]) else { continue }
+      guard let owner = ClusterOperator.owner(of: pod.labels) else { continue }
       // Helm charts put the instance label on every pod; only an operator's label identifies a database.
       owners[owner.cluster] = owners[owner.cluster].flatMap { $0.selectors.isEmpty ? nil : $0 } ?? owner.operator
       members[owner.cluster, default: []].append(pod)
@@ -111,7 +110,7 @@ public struct KubeFetcher: Sendable {
       let known = names.isEmpty ? "" : "; there are \(names.joined(separator: ", "))"
       throw .failed("there is no cluster \(name) in the namespace \(namespace)\(known)")
     }
-    let namesakes = Set(names.filter { $0.hasPrefix(name + "-") }).subtracting(found.map(\.metadata.name))
+    let namesakes = Set(names.filter { $0.hasPrefix(name + "-") }).subtracting(found.map(\.name))
     return Members(name: name, namespace: namespace, pods: found, owner: owners[name], namesakes: namesakes)
   }
 
@@ -121,9 +120,9 @@ public struct KubeFetcher: Sendable {
       let pods = (try? await kubectl.pods(in: nil, selector: selector)) ?? []
       guard !pods.isEmpty else { continue }
       return pods.flatMap { pod in
-        let namespace = pod.metadata.namespace ?? "default"
-        return pod.spec.containers.map {
-          ContainerLog(pod: pod.metadata.name, namespace: namespace, container: $0.name, filter: members.name)
+        let namespace = pod.namespace ?? "default"
+        return pod.containers.map {
+          ContainerLog(pod: pod.name, namespace: namespace, container: $0, filter: members.name)
         }
       }
     }
@@ -207,9 +206,7 @@ public struct KubeFetcher: Sendable {
     let start = since?.milliseconds ?? 0
     var count = 0
     for event in events {
-      guard let time = event.time, time / 1_000_000 >= start, members.includes(event.involvedObject?.name ?? "") else {
-        continue
-      }
+      guard let time = event.time, time / 1_000_000 >= start, members.includes(event.object) else { continue }
       try sorter.add(StoredLine(time: time, stream: stream, text: event.text))
       count += 1
     }

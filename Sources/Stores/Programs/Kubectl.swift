@@ -6,65 +6,48 @@ import WebClient
 struct Kubectl: Sendable {
   var context: String?
 
-  struct Pod: Decodable, Sendable {
-    struct Metadata: Decodable, Sendable {
-      var name: String
-      var namespace: String?
-      var labels: [String: String]?
-    }
-    struct Container: Decodable, Sendable { var name: String }
-    struct Specification: Decodable, Sendable {
-      var containers: [Container]
-      var initContainers: [Container]?
-    }
-    struct Status: Decodable, Sendable {
-      struct State: Decodable, Sendable {
-        var name: String
-        var restartCount: Int?
-      }
-      var containerStatuses: [State]?
-      var initContainerStatuses: [State]?
-    }
-    var metadata: Metadata
-    var spec: Specification
-    var status: Status?
+  struct Pod: Sendable {
+    let name: String
+    let namespace: String?
+    let labels: [String: String]
+    let containers: [String]
+    let initContainers: [String]
+    /// The containers that have run before.
+    let restarted: [String]
 
-    /// Every container, and whether it has run before.
-    var containers: [(name: String, hasRestarted: Bool)] {
-      let states = (status?.containerStatuses ?? []) + (status?.initContainerStatuses ?? [])
-      let restarted = Set(states.filter { ($0.restartCount ?? 0) > 0 }.map(\.name))
-      return (spec.containers + (spec.initContainers ?? [])).map { ($0.name, restarted.contains($0.name)) }
+    init?(_ json: JSONValue) {
+      guard let metadata = json["metadata"], let name = metadata["name"]?.string,
+        let containers = json["spec"]?["containers"]?.elements
+      else { return nil }
+      let states = ["containerStatuses", "initContainerStatuses"].flatMap { json["status"]?[$0]?.elements ?? [] }
+      self.name = name
+      namespace = metadata["namespace"]?.string
+      labels = metadata["labels"]?.fields ?? [:]
+      self.containers = Self.names(containers)
+      initContainers = Self.names(json["spec"]?["initContainers"]?.elements ?? [])
+      restarted = Self.names(states.filter { ($0["restartCount"]?.integer ?? 0) > 0 })
     }
+
+    private static func names(_ items: [JSONValue]) -> [String] { items.compactMap { $0["name"]?.string } }
   }
 
-  struct Event: Decodable, Sendable {
-    struct Object: Decodable, Sendable {
-      var kind: String?
-      var name: String?
-    }
-    struct Series: Decodable, Sendable { var lastObservedTime: String? }
-    var type: String?
-    var reason: String?
-    var message: String?
-    var involvedObject: Object?
-    var firstTimestamp: String?
-    var lastTimestamp: String?
-    var eventTime: String?
-    var series: Series?
-
-    var time: Int64? {
-      (series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? firstTimestamp).flatMap(Instant.nanoseconds)
-    }
-
+  struct Event: Sendable {
+    let time: Int64?
+    /// The name of the object that it is about.
+    let object: String
     /// The event as `kubectl get events` prints it.
-    var text: String {
-      let object = "\((involvedObject?.kind ?? "").lowercased())/\(involvedObject?.name ?? "")"
-      let words = (message ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
-      return "0s   \(type ?? "Normal")   \(reason ?? "Unknown")   \(object)   \(words)"
+    let text: String
+
+    init(_ json: JSONValue) {
+      let fields = json.fields
+      let times = ["series.lastObservedTime", "lastTimestamp", "eventTime", "firstTimestamp"].compactMap { fields[$0] }
+      let kind = (fields["involvedObject.kind"] ?? "").lowercased()
+      let words = (fields["message"] ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      time = times.first.flatMap(Instant.nanoseconds)
+      object = fields["involvedObject.name"] ?? ""
+      text = "0s   \(fields["type"] ?? "Normal")   \(fields["reason"] ?? "Unknown")   \(kind)/\(object)   \(words)"
     }
   }
-
-  private struct List<Item: Decodable>: Decodable { var items: [Item] }
 
   /// The namespace of the context, or `default`.
   func defaultNamespace() async throws(StoreError) -> String {
@@ -78,11 +61,11 @@ struct Kubectl: Sendable {
 
   /// Pods in a namespace, or in all if it is nil.
   func pods(in namespace: String?, selector: String? = nil) async throws(StoreError) -> [Pod] {
-    try await list("pods", in: namespace, selector.map { ["--selector=\($0)"] } ?? [])
+    try await list("pods", in: namespace, selector.map { ["--selector=\($0)"] } ?? [], Pod.init)
   }
 
   func events(in namespace: String) async throws(StoreError) -> [Event] {
-    try await list("events", in: namespace, [])
+    try await list("events", in: namespace, [], Event.init)
   }
 
   /// Writes a container's log to a file, each line with its time.
@@ -96,16 +79,18 @@ struct Kubectl: Sendable {
 
   private var access: [String] { context.map { ["--context=\($0)"] } ?? [] }
 
-  private func list<Item: Decodable>(_ kind: String, in namespace: String?, _ more: [String]) async throws(StoreError)
-    -> [Item]
+  private func list<Item>(_ kind: String, in namespace: String?, _ more: [String], _ read: (JSONValue) -> Item?)
+    async throws(StoreError) -> [Item]
   {
     let place = namespace.map { "--namespace=\($0)" } ?? "--all-namespaces"
     let end = try await ExternalProgram.run("kubectl", ["get", kind, place, "--output=json"] + more + access)
     guard end.status == 0 else { throw .failed(end.errorSummary) }
-    guard let list = try? List<Item>(json: end.output.utf8) else {
+    guard let items = JSONValue(parsing: end.output.utf8)?["items"]?.elements?.map(read),
+      items.allSatisfy({ $0 != nil })
+    else {
       throw .failed("the answer of 'kubectl get \(kind)' is not the expected JSON")
     }
-    return list.items
+    return items.compactMap { $0 }
   }
 }
 
