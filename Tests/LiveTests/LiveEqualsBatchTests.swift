@@ -270,6 +270,6 @@ extension LiveRun {
 
   /// Ends the inputs without a final pass.
   mutating func finishInputs() {
-    analysis.finishInputs()
+    for input in analysis.inputs { input.finish() }
   }
 }

@@ -83,3 +83,18 @@ struct LiveRun: ~Copyable {
   var notices: [IncidentNotice] { messages.compactMap { if case .incident(let notice) = $0 { notice } else { nil } } }
   var phases: [PhaseNotice] { messages.compactMap { if case .phase(let notice) = $0 { notice } else { nil } } }
 }
+
+extension LiveAnalysis {
+  var material: ReportMaterial { MergedInputs(inputs).material }
+
+  /// Buffer sizes, to check that memory is bounded.
+  var retained: (events: Int, reportedTimes: Int, readings: Int, samples: Int, incidents: Int) {
+    (
+      inputs.reduce(0) { $0 + $1.events.count },
+      inputs.reduce(0) { $0 + $1.reportedTimes.count },
+      inputs.reduce(0) { $0 + $1.readings.count },
+      inputs.reduce(0) { $0 + $1.tallies.reduce(0) { $0 + $1.samples.count } },
+      tracker.incidents.count
+    )
+  }
+}

@@ -96,3 +96,16 @@ struct MetricsServerTests {
     #expect(client.answer().hasPrefix("HTTP/1.1 405 "))
   }
 }
+
+extension MetricsServer {
+  /// The port on which the server listens: the system chooses one if the address has port 0.
+  fileprivate var port: UInt16 {
+    // IPv4 addresses have the port at the same place.
+    var address = sockaddr_in6()
+    var length = socklen_t(MemoryLayout<sockaddr_in6>.size)
+    _ = withUnsafeMutableBytes(of: &address) { bytes in
+      getsockname(listener, bytes.baseAddress?.assumingMemoryBound(to: sockaddr.self), &length)
+    }
+    return UInt16(bigEndian: address.sin6_port)
+  }
+}

@@ -23,12 +23,12 @@ public struct LiveAnalysis: ~Copyable {
   private let catalogue: ParserCatalogue
   private let maker: ReportMaker
   private let redactor: Redactor
-  private var inputs: [LiveInput] = []
+  private(set) var inputs: [LiveInput] = []
   private var clock = LineClock()
   private var shift = ClockShift()
   /// The incidents whose events were evicted.
   private var history: History
-  private var tracker = IncidentTracker()
+  private(set) var tracker = IncidentTracker()
   private var schedule: PassSchedule
   private var members: [String: String] = [:]
   /// Problems with the input, for the report.
@@ -99,13 +99,9 @@ public struct LiveAnalysis: ~Copyable {
   /// `isComplete` is false if there may be lines that were not read.
   public mutating func finish(uptime: Double, isComplete: Bool = true) -> [LiveMessage] {
     if isComplete { replay = nil }
-    finishInputs()
+    for live in inputs { live.finish() }
     let messages = inputs.indices.flatMap { newEvents($0, uptime) }
     return messages + endPass(beginPass(uptime: uptime).run(), uptime: uptime)
-  }
-
-  mutating func finishInputs() {
-    for live in inputs { live.finish() }
   }
 
   private mutating func newEvents(_ input: Int, _ uptime: Double) -> [LiveMessage] {
@@ -134,19 +130,6 @@ public struct LiveAnalysis: ~Copyable {
   private func liveEvent(_ event: Event, at: Instant, revision: Int = 0, source: String) -> LiveEvent {
     let event = event.changingTexts(redactor.redacted)
     return LiveEvent(event: event, at: at, revision: revision, source: source, member: members[source])
-  }
-
-  var material: ReportMaterial { MergedInputs(inputs).material }
-
-  /// Buffer sizes, for tests that check that memory is bounded.
-  var retained: (events: Int, reportedTimes: Int, readings: Int, samples: Int, incidents: Int) {
-    (
-      inputs.reduce(0) { $0 + $1.events.count },
-      inputs.reduce(0) { $0 + $1.reportedTimes.count },
-      inputs.reduce(0) { $0 + $1.readings.count },
-      inputs.reduce(0) { $0 + $1.tallies.reduce(0) { $0 + $1.samples.count } },
-      tracker.incidents.count
-    )
   }
 
   // MARK: - Earlier runs

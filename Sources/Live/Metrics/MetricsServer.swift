@@ -28,7 +28,7 @@ public struct MetricsServer: Sendable {
   /// Further clients wait in the listen backlog.
   private static let maximumClients = 100
 
-  private let listener: Int32
+  let listener: Int32
 
   /// Starts listening; the host must be an IP address.
   public init(address: Address, metrics: MetricsStore) throws(Unavailable) {
@@ -78,16 +78,5 @@ public struct MetricsServer: Sendable {
       throw Unavailable(reason: reason)
     }
     return listener
-  }
-
-  /// The port on which the server listens: the system chooses one if the address has port 0.
-  public var port: UInt16 {
-    // IPv4 addresses have the port at the same place.
-    var address = sockaddr_in6()
-    var length = socklen_t(MemoryLayout<sockaddr_in6>.size)
-    _ = withUnsafeMutableBytes(of: &address) { bytes in
-      getsockname(listener, bytes.baseAddress?.assumingMemoryBound(to: sockaddr.self), &length)
-    }
-    return UInt16(bigEndian: address.sin6_port)
   }
 }
