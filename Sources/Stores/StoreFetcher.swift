@@ -162,7 +162,4 @@ public struct StoredLog: Sendable {
   public var summary = ""
   /// What could not be fetched, and why.
   public var losses: [String]
-
-  /// A path under which this process can reopen the file.
-  public var path: String? { file.map(UnlinkedFile.path) }
 }

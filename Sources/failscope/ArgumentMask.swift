@@ -27,8 +27,7 @@ enum ArgumentMask {
   /// Written by hand because the standard library's search is slow to set up.
   private static func end(of word: String, in text: [UInt8]) -> Int? {
     let word = Array(word.utf8)
-    guard text.count >= word.count else { return nil }
-    let start = (0...text.count - word.count).first { text[$0...].starts(with: word) }
+    let start = text.indices.first { text[$0...].starts(with: word) }
     return start.map { $0 + word.count }
   }
 }

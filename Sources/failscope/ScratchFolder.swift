@@ -19,13 +19,6 @@ struct ScratchFolder: ~Copyable {
     rmdir(path)
   }
 
-  /// Writes a file and creates the folders in its name, which must not contain `..`.
-  mutating func write(_ bytes: [UInt8], to name: String) throws(System.CallError) {
-    let descriptor = try create(name)
-    defer { close(descriptor) }
-    try System.write(bytes, to: descriptor)
-  }
-
   /// Adds bytes to a file, which is created if it does not exist.
   mutating func append(_ bytes: [UInt8], to name: String) throws(System.CallError) {
     let path = "\(path)/\(name)"
@@ -55,7 +48,7 @@ struct ScratchFolder: ~Copyable {
     }
   }
 
-  /// Creates a file; the caller closes the descriptor.
+  /// Creates a file and the folders in its name, which must not contain `..`; the caller closes the descriptor.
   private mutating func create(_ name: String) throws(System.CallError) -> Int32 {
     var folder = path
     for part in name.split(separator: "/").dropLast() {

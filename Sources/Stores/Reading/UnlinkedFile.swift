@@ -10,9 +10,6 @@ enum UnlinkedFile {
       throw .failed("cannot write to \(folder): \(error); set TMPDIR to another folder")
     }
   }
-
-  /// The path under which this process can open the file again.
-  static func path(of file: FileDescriptor) -> String { "/dev/fd/\(file.rawValue)" }
 }
 
 extension FileDescriptor {

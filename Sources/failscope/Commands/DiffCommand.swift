@@ -44,12 +44,9 @@ struct DiffCommand: ParsableCommand {
   func run() throws {
     let reports = try [before, after].map(ReportInput.report).map { format == .text ? $0.withStoreName : $0 }
     let difference = ReportDifference(from: reports[0], to: reports[1])
-    try StandardOutput.whileRead {
-      switch format {
-      case .json: try StandardOutput.write(try json(difference))
-      case .text: try StandardOutput.write(DifferenceText(store: StoreName(ofAll: reports)).text(of: difference))
-      }
-    }
+    let store = StoreName(ofAll: reports)
+    let text = try format == .json ? json(difference) : DifferenceText(store: store).text(of: difference)
+    try StandardOutput.whileRead { try StandardOutput.write(text) }
     if failOnWorse, difference.isWorse { throw ExitStatus.thresholdMet }
   }
 }

@@ -72,7 +72,7 @@ enum LineMeaning {
   /// Returns nil if no parser knows it.
   static func text(of line: String, parsers directories: [String]) throws -> String? {
     var folder = try ScratchFolder()
-    try folder.write(Array(line.utf8), to: "line")
+    try folder.append(Array(line.utf8), to: "line")
     let options = AnalysisOptions(parserDirectories: directories, keepsRoutine: true)
     let result = BatchAnalysis(options: options).run(paths: [folder.path + "/line"])
     let catalogue = ParserDirectories.catalogue(directories)

@@ -37,13 +37,9 @@ struct StatsCommand: ParsableCommand {
     }
     guard !read.isEmpty else { throw ExitStatus.notAnalyzed }
     let statistics = ReportStatistics(of: read)
-    try StandardOutput.whileRead {
-      switch format {
-      case .json: try StandardOutput.write(try json(statistics))
-      case .text:
-        try StandardOutput.write(visibleLines(StatisticsText.lines(of: statistics, store: StoreName(ofAll: read))))
-      }
-    }
+    let store = StoreName(ofAll: read)
+    let text = try format == .json ? json(statistics) : visibleLines(StatisticsText.lines(of: statistics, store: store))
+    try StandardOutput.whileRead { try StandardOutput.write(text) }
     if read.count < reports.count { throw ExitStatus.notAnalyzed }
   }
 }

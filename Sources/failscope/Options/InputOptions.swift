@@ -54,9 +54,7 @@ struct InputOptions: ParsableArguments {
       throw ValidationError("--until \(until.rfc3339) is before --since \(since.rfc3339).")
     }
   }
-}
 
-extension InputOptions {
   /// The paths, or `-` if there are none and standard input is not a terminal.
   ///
   /// Throws `Failure` if there is nothing to read.
@@ -76,9 +74,7 @@ extension InputOptions {
     options.correlation.namespace = namespace
     return options
   }
-}
 
-extension InputOptions {
   /// Throws if writing the output would destroy one of the logs.
   func refuseOverwriting(_ output: String?) throws {
     guard let output, !System.isPipe(output), let real = System.realPath(of: output),

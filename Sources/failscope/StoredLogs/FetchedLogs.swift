@@ -9,12 +9,13 @@ import SystemPackage
 struct FetchedLogs: ~Copyable {
   /// The input options, with each store's URL replaced by its file.
   private(set) var input: InputOptions
-  /// Whether some lines could not be fetched.
-  private(set) var isIncomplete = false
   private var logs: [(path: String, name: String, file: FileDescriptor)] = []
   private var notes: [String] = []
   /// What could not be fetched from which store.
   private var losses: [(store: String, text: String)] = []
+
+  /// Whether some lines could not be fetched.
+  var isIncomplete: Bool { !losses.isEmpty }
 
   private static let defaultRange = 86_400.0
 
@@ -66,8 +67,9 @@ struct FetchedLogs: ~Copyable {
     for loss in log.losses { Complaint.write("\(name): \(loss).") }
     notes += log.losses.map { "\($0.capitalised) (\(name))." }
     losses += log.losses.map { (name, $0) }
-    isIncomplete = isIncomplete || !log.losses.isEmpty
-    if let file = log.file, let path = log.path {
+    if let file = log.file {
+      // The file has no name, but this process can open it again.
+      let path = "/dev/fd/\(file.rawValue)"
       logs.append((path, name, file))
       input.paths.append(path)
       notes.append(log.summary)
@@ -75,7 +77,6 @@ struct FetchedLogs: ~Copyable {
       Complaint.write("\(name): there are no lines. Check the selection and --since.")
       notes.append("There are no lines in \(name).")
       losses.append((name, "a store has no lines"))
-      isIncomplete = true
     }
   }
 

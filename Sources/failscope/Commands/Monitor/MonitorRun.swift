@@ -46,11 +46,9 @@ struct MonitorRun: ~Copyable {
   private func write(_ line: MonitorLine) throws {
     try StandardOutput.write((options.format == .text ? line.text : line.json) + "\n")
   }
-}
 
-// MARK: - Verification
+  // MARK: - Verification
 
-extension MonitorRun {
   /// Compares the table with what the server confirmed.
   ///
   /// Throws `Failure` if the table cannot be read, `ExitStatus.thresholdMet` if they differ.
@@ -75,11 +73,9 @@ extension MonitorRun {
     } while System.uptime < end && !isStopped
     throw Failure("--verify could not read the table back: \(reason).")
   }
-}
 
-// MARK: - Waiting
+  // MARK: - Waiting
 
-extension MonitorRun {
   /// Waits for asynchronous work, and measures how long it takes.
   ///
   /// The first Ctrl-C lets the operation finish or time out; the second one exits at once.

@@ -39,10 +39,7 @@ enum SignalQueue {
   /// Returns and clears the pending signals; `isReady` says whether the descriptor is readable.
   static func take(isReady: Bool) -> [Request] {
     if isReady { collect() }
-    return waiting.withLock { requests in
-      defer { requests = [] }
-      return requests
-    }
+    return waiting.withLock { exchange(&$0, with: []) }
   }
 
   static var isEndWanted: Bool {

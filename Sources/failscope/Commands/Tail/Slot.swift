@@ -17,10 +17,5 @@ final class Slot<Value: Sendable>: Sendable {
   func fill(_ value: Value) { content.withLock { $0 = value } }
 
   /// Returns the value and empties the slot.
-  func take() -> Value? {
-    content.withLock { value in
-      defer { value = nil }
-      return value
-    }
-  }
+  func take() -> Value? { content.withLock { $0.take() } }
 }

@@ -141,8 +141,7 @@ final class IncidentStore: Sendable {
       body(&content.records[id])
       content.evicted[id] = nil
       content.changed[id, default: 0] += 1
-      defer { content.isScheduled = true }
-      return !content.isScheduled
+      return !exchange(&content.isScheduled, with: true)
     }
     if mustSchedule { queue.asyncAfter(deadline: .now() + .milliseconds(20)) { [self] in write() } }
   }
