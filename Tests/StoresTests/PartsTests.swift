@@ -37,7 +37,7 @@ struct PartsTests {
     #expect(order.lineCount == 16)
     let file = try order.finish()
     defer { try? file.close() }
-    let text = String(decoding: try Data(contentsOf: URL(fileURLWithPath: UnlinkedFile.path(of: file))), as: UTF8.self)
+    let text = String(decoding: try Data(contentsOf: URL(fileURLWithPath: "/dev/fd/\(file.rawValue)")), as: UTF8.self)
     let lines = text.split(separator: "\n")
     #expect(lines.map { $0.suffix(6) } == [1, 2, 3, 3, 5, 7, 8, 9].flatMap { ["line \($0)", ".  \tmore".suffix(6)] })
     #expect(lines.first == "pg1 | 1970-01-01T00:00:00.001000000Z line 1")
@@ -57,7 +57,7 @@ struct PartsTests {
     }
     let file = try sorter.finish()
     defer { try? file.close() }
-    let text = try String(contentsOfFile: UnlinkedFile.path(of: file), encoding: .utf8)
+    let text = try String(contentsOfFile: "/dev/fd/\(file.rawValue)", encoding: .utf8)
     let names = text.split(separator: "\n").map { $0.prefix { $0 != " " } }
     #expect(names == ["patroni-pg1", "patroni-pg2", "haproxy", "db-aaaaaaaaaaaa", "db-bbbbbbbbbbbb", "pg3", "pg3"])
   }

@@ -7,8 +7,7 @@ import Synchronization
 public final class Library: Sendable {
   private static let file = "libpq.so.5"
 
-  /// libpq's functions; they are set once, when the library is loaded.
-  nonisolated(unsafe) let functions: libpq
+  let functions: libpq
   /// Cancel requests that are still running.
   let pendingCancellations = Mutex(0)
 
