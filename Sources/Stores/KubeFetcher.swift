@@ -72,7 +72,10 @@ public struct KubeFetcher: Sendable {
     while !tasks.isEmpty, !Interruption.isRequested {
       let batch = Array(tasks.prefix(Self.concurrency))
       tasks.removeFirst(batch.count)
-      for (task, result) in await logs(batch) { try add(result, of: task, members, to: &sorter, &losses) }
+      let running = batch.map { task in Task { await log(task) } }
+      var results: [LogResult] = []
+      for fetch in running { results.append(await fetch.value) }
+      for (task, result) in zip(batch, results) { try add(result, of: task, members, to: &sorter, &losses) }
       progress(sorter.byteCount, sorter.lineCount)
     }
     if !tasks.isEmpty { losses.append("\(tasks.count) more logs are missing: \(StoreError.stopped.reason)") }
@@ -132,14 +135,6 @@ public struct KubeFetcher: Sendable {
   // MARK: - Logs
 
   private typealias LogResult = Result<FileDescriptor, StoreError>
-
-  private func logs(_ tasks: [ContainerLog]) async -> [(ContainerLog, LogResult)] {
-    await withTaskGroup(of: (Int, LogResult).self) { group in
-      for (index, task) in tasks.enumerated() { group.addTask { (index, await log(task)) } }
-      let results = await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
-      return tasks.indices.compactMap { index in results[index].map { (tasks[index], $0) } }
-    }
-  }
 
   private func log(_ task: ContainerLog) async -> LogResult {
     do throws(StoreError) {

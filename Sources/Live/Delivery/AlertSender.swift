@@ -22,8 +22,6 @@ public final class AlertSender: Sendable {
   }
 
   public struct Policy: Sendable {
-    /// The most incidents with queued alerts.
-    public var limit = 1000
     /// Seconds to delay the alert that resolves an incident, because a problem that recurs is the same incident.
     public var resolveDelay = 0.0
     /// The minimum of that delay after a restart, which leaves time to replay the journal.
@@ -81,7 +79,7 @@ public final class AlertSender: Sendable {
     self.attempt = attempt
     self.warn = warn
     self.persist = persist
-    state = Mutex(State(queue: DeliveryQueue(limit: policy.limit, backoff: policy.backoff)))
+    state = Mutex(State(queue: DeliveryQueue(backoff: policy.backoff)))
   }
 
   public var tally: Tally {

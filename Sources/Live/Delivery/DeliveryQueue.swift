@@ -24,13 +24,14 @@ struct DeliveryQueue: Sendable {
     var first: Alert { items[0].alert }
   }
 
+  /// The most incidents with queued alerts.
   private let limit: Int
   private let backoff: Backoff
   private var entries: [String: Entry] = [:]
   /// The number of alerts dropped because the queue was full.
   private(set) var dropped = 0
 
-  init(limit: Int, backoff: Backoff = Backoff()) {
+  init(limit: Int = 1000, backoff: Backoff = Backoff()) {
     self.limit = limit
     self.backoff = backoff
   }

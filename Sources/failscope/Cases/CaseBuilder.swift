@@ -185,9 +185,12 @@ struct CaseBuilder {
     var services = [Set<String>](repeating: [], count: inputs.files.count)
     for (index, file) in inputs.files.enumerated() where !redaction.plan.hidden.isEmpty {
       var lines = try file.lines(keeping: selection.ranges)
-      try lines.forEach { line in
-        names.take(line)
-        if let name = Redactor.composeName(line) { services[index].insert(name) }
+      while let part = try lines.next() {
+        for bytes in part.split(separator: 0x0A) {
+          let line = String(decoding: bytes, as: UTF8.self)
+          names.take(line)
+          if let name = Redactor.composeName(line) { services[index].insert(name) }
+        }
       }
     }
     let redactor = Redactor(plan: redaction.plan, for: report, names: names)

@@ -52,15 +52,6 @@ extension CaseBundle {
   /// The largest archive to unpack: a small file may expand to a huge one.
   private static let maxBytes = 4 << 30
 
-  private func replayed(with options: AnalysisOptions) throws -> AnalysisResult {
-    try CaseReplay(names: logs.map(\.name), standardInput: manifest.standardInput, options: options).run { folder in
-      for log in logs {
-        var parts = log.parts[...]
-        try folder.write(to: log.name) { try parts.popFirst().map(log.read)?[...] }
-      }
-    }
-  }
-
   /// Analyses the lines in the bundle with the options stored in it.
   ///
   /// The figures on the whole log (size, coverage, sources) are taken from the stored report. Warns if the new report
@@ -70,7 +61,13 @@ extension CaseBundle {
       Complaint.write("--since and --until have no effect on a bundle: its span was chosen when it was packed.")
     }
     let analysis = try manifest.options.applied(to: input.analysisOptions(hypotheses: hypotheses))
-    var result = try replayed(with: analysis)
+    let replay = CaseReplay(names: logs.map(\.name), standardInput: manifest.standardInput, options: analysis)
+    var result = try replay.run { folder in
+      for log in logs {
+        var parts = log.parts[...]
+        try folder.write(to: log.name) { try parts.popFirst().map(log.read)?[...] }
+      }
+    }
     result.report = result.report.withTotals(of: report)
     for (index, stored) in zip(result.sources.indices, report.input.sources) {
       result.sources[index].path = stored.path

@@ -33,13 +33,6 @@ struct KeptLines: ~Copyable {
     return filter.release(isLast: isAtEnd)
   }
 
-  /// Calls `body` with each line that is not empty, without its end.
-  mutating func forEach(_ body: (String) -> Void) throws {
-    while let lines = try next() {
-      for line in lines.split(separator: 0x0A) { body(String(decoding: line, as: UTF8.self)) }
-    }
-  }
-
   private static func failure(_ path: String, _ error: FileError) -> Failure {
     Failure("\(path): \(error). A bundle needs the complete log.")
   }

@@ -28,9 +28,4 @@ enum ProtocolVersion {
     }
     self = .perRequest
   }
-
-  /// The version for a session: the requested one, or the newest if that is not known.
-  static func negotiated(for requested: String) -> String {
-    sessionVersions.contains(requested) ? requested : sessionVersions[0]
-  }
 }

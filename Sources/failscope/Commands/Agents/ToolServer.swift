@@ -75,8 +75,10 @@ struct ToolServer {
     guard case .string(let requested)? = request.params["protocolVersion"] else {
       throw .invalidParams("protocolVersion is missing.")
     }
+    // A version that is not known is answered with the newest.
+    let known = ProtocolVersion.sessionVersions
     return [
-      JSONMember("protocolVersion", .string(ProtocolVersion.negotiated(for: requested))),
+      JSONMember("protocolVersion", .string(known.contains(requested) ? requested : known[0])),
       JSONMember("capabilities", Self.capabilities),
       JSONMember("serverInfo", Self.identity),
       JSONMember("instructions", .string(instructions)),

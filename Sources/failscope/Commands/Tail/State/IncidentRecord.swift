@@ -30,8 +30,4 @@ struct IncidentRecord: Codable, Sendable {
     }
     return record
   }
-
-  var bytes: [UInt8] {
-    get throws { Array((try JSONValue(encoding: self).line + "\n").utf8) }
-  }
 }

@@ -175,7 +175,7 @@ final class IncidentStore: Sendable {
       return nil
     }
     do {
-      try System.keepFile(path, with: try record.bytes)
+      try System.keepFile(path, with: Array((try JSONValue(encoding: record).line + "\n").utf8))
       return nil
     } catch {
       return "\(error)"
