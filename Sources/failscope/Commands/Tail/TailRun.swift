@@ -1,5 +1,4 @@
 import Analyzer
-import Model
 import Live
 import Reporting
 
