@@ -60,24 +60,18 @@ extension CatalogueComponent {
 
 extension HeadDefinition {
   fileprivate var row: [[String]] {
-    let names = [id, isNamedOnly ? "named" : ""]
-    switch shape {
-    case .layout(let layout): return [names + [layout.text], set.texts]
-    case .record(let record):
-      let parts = [record.also, record.columns, record.time, record.level, record.message, record.pid]
-      return [names + [record.timeLayout?.text ?? ""], set.texts] + parts + [record.requires, record.inside]
-    }
+    let texts = [id, isNamedOnly ? "named" : "", layout ?? "", record?.isTable == true ? "table" : ""]
+    guard let record else { return [texts, set.texts] }
+    return [texts, set.texts, record.names, record.parts.map(\.rawValue), record.requires, record.inside]
   }
 
   fileprivate init(_ row: [[String]], function: Int) {
-    let (layout, isNamedOnly) = (Layout(text: row[0][2]), !row[0][1].isEmpty)
-    self.init(location: .bundled, id: row[0][0], shape: .layout(layout), set: .init(row[1]), isNamedOnly: isNamedOnly)
-    self.function = function
+    let texts = row[0]
+    self.init(location: .bundled, id: texts[0], set: .init(row[1]), isNamedOnly: !texts[1].isEmpty, function: function)
+    layout = texts[2].isEmpty ? nil : texts[2]
     guard row.count > 2 else { return }
-    var record = RecordShape(timeLayout: layout.text.isEmpty ? nil : layout, also: row[2], columns: row[3])
-    (record.time, record.level, record.message, record.pid) = (row[4], row[5], row[6], row[7])
-    (record.requires, record.inside) = (row[8], row[9])
-    shape = .record(record)
+    let parts = row[3].compactMap(RecordShape.Part.init)
+    record = RecordShape(isTable: !texts[3].isEmpty, names: row[2], parts: parts, requires: row[4], inside: row[5])
   }
 }
 

@@ -53,9 +53,8 @@ extension CatalogueComponent {
     levels += newLevels
     var (old, new) = (Array(heads), file)
     // An edited copy of a bundled file repeats its heads, which would exceed the limit.
-    old.removeAll { old in
-      new.heads.contains { ($0.id, $0.shape, $0.isNamedOnly) == (old.id, old.shape, old.isNamedOnly) }
-    }
+    let identity = { (head: HeadDefinition) in (head.id, head.layout, head.record, head.isNamedOnly) }
+    old.removeAll { old in new.heads.contains { identity($0) == identity(old) } }
     // Compiled heads know only the bundled level words.
     for index in old.indices where !newLevels.isEmpty { old[index].function = nil }
     for index in new.heads.indices { new.heads[index].rank = rank }

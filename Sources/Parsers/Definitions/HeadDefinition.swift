@@ -2,14 +2,12 @@ import Model
 
 /// The part of a record before its message.
 public struct HeadDefinition: Sendable {
-  public enum Shape: Equatable, Sendable {
-    case layout(Layout)
-    case record(RecordShape)
-  }
-
   public var location: ParserLocation
   public var id: String
-  public var shape: Shape
+  /// Such as `{time hh:mm:ss} {level}: {message}`; for a record that of its time, or nil for RFC 3339 or Unix time.
+  public var layout: String?
+  /// Nil unless the line is JSON or CSV.
+  public var record: RecordShape?
   /// Fields that every event under this head gets.
   public var set: [FieldValue]
   /// Whether the head is tried only where the framing names the component.
@@ -19,21 +17,21 @@ public struct HeadDefinition: Sendable {
   var rank = 0
   /// The index of its compiled function.
   var function: Int?
+
+  /// Empty for a record.
+  var steps: [LayoutStep] { record == nil ? LayoutReader.steps(of: layout ?? "") : [] }
 }
 
 /// The parts of a record in JSON or CSV.
 public struct RecordShape: Equatable, Sendable {
-  /// Nil for RFC 3339 or seconds since the epoch.
-  public var timeLayout: Layout?
-  /// The keys or columns that hold further messages.
-  public var also: [String]
-  /// Empty for JSON; else `time`, `level`, `pid`, `message`, a field, a name in `also`, or `-`.
-  public var columns: [String] = []
-  /// The JSON keys of each part; of several, the first one present counts.
-  public var time: [String] = []
-  public var level: [String] = []
-  public var message: [String] = []
-  public var pid: [String] = []
+  /// `also` is a further message; `other` is an ignored column, or a key that only has to be present.
+  public enum Part: String, Sendable { case time, level, message, pid, also, field, other }
+
+  public var isTable: Bool
+  /// The columns or JSON keys; of several keys for one part, the first one present counts.
+  public var names: [String] = []
+  /// What each of `names` holds.
+  public var parts: [Part] = []
   /// JSON keys that must be there, or with `!` must not.
   public var requires: [String] = []
   /// The path to the record if another program has nested it in its own object.

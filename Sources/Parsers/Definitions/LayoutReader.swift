@@ -17,6 +17,9 @@ struct LayoutReader {
     ("ss", LAYOUT_SECOND), ("S", LAYOUT_FRACTION),
   ]
 
+  /// Empty for a faulty layout.
+  static func steps(of text: String) -> [LayoutStep] { (try? LayoutReader(text).steps) ?? [] }
+
   init(line text: String) throws(Mistake) {
     try self.init(text)
     guard steps.last?.is(LAYOUT_MESSAGE) == true else {
@@ -66,7 +69,7 @@ struct LayoutReader {
   }
 
   private mutating func add(literal: ArraySlice<UInt8>) {
-    steps.append(LayoutStep(LAYOUT_LITERAL, literal.count, text: literal.reversed().reduce(0) { $0 << 8 | UInt64($1) }))
+    steps.append(LayoutStep(LAYOUT_LITERAL, literal.count, text: Array(literal).word(from: 0)))
   }
 
   /// `{skip}` needs a step of its own to find its end.

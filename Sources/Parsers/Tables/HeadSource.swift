@@ -6,7 +6,7 @@ extension ParserCatalogue {
   public var headFunctions: String {
     let functions = components.enumerated().flatMap { number, component in
       component.heads.enumerated().map { index, head in
-        guard let condition = Self.condition(for: head.shape.steps, component.levels) else { return "nil" }
+        guard let condition = Self.condition(for: head.steps, component.levels) else { return "nil" }
         // Swift does not inline into a function with the C calling convention, so that one calls another.
         return """
           {

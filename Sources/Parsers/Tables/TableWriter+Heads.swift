@@ -14,13 +14,14 @@ extension TableWriter {
 
   mutating func addHeads(of components: [CatalogueComponent], to lists: inout parser_tables) {
     let heads = Self.inOrder(components)
-    let standardTimes = add(Self.standardTimes.map { add(Layout(text: $0).steps) })
+    let standardTimes = add(Self.standardTimes.map { add(LayoutReader.steps(of: $0)) })
     let entries = heads.enumerated().map { number, placed in
       let fitsAnything =
         !placed.steps.isEmpty && !placed.steps.contains { $0.isTime || $0.is(LAYOUT_EPOCH, LAYOUT_LEVEL) }
+      let time = placed.head.record == nil ? nil : placed.head.layout.map(LayoutReader.steps)
       return table_head(
         steps: add(placed.steps),
-        times: placed.head.shape.record?.timeLayout.map { add([add($0.steps)]) } ?? standardTimes,
+        times: time.map { add([add($0)]) } ?? standardTimes,
         more_specific: add(Self.moreSpecific(than: placed, among: heads[..<number])),
         component: Int32(placed.component),
         index: Int32(placed.index),
@@ -44,7 +45,7 @@ extension TableWriter {
     for (component, content) in components.enumerated() {
       var waits = false
       for (index, head) in content.heads.enumerated() {
-        let steps = head.shape.steps
+        let steps = head.steps
         waits = waits || !steps.isEmpty && !steps.contains { $0.is(LAYOUT_LEVEL) }
         ranked.append((2 * head.rank + (waits && !steps.isEmpty ? 1 : 0), (component, index, head, steps)))
       }
@@ -54,17 +55,15 @@ extension TableWriter {
 
   /// A test of a line's first byte, which for indented JSON is its brace; true in doubt.
   private static func mayBegin(_ placed: PlacedHead, _ levels: [LevelWord]) -> (UInt8) -> Bool {
-    switch placed.head.shape {
-    case .record(let shape) where shape.columns.isEmpty: return { $0 == UInt8(ascii: "{") }
-    case .record(let shape): return { shape.columns.first != "time" || $0.isDigit || $0 == .quote }
-    case .layout:
-      let first = placed.steps[0]
-      if let byte = first.bytes.first { return { $0 == byte } }
-      if first.is(LAYOUT_LEVEL) { return levels.compactMap(\.word.utf8.first).contains }
-      if first.is(LAYOUT_MONTH_NAME) { return { $0.isLetterByte } }
-      if first.is(LAYOUT_LOOSE_DAY) { return { $0.isDigit || $0.isBlank } }
-      return first.isTime || first.is(LAYOUT_EPOCH, LAYOUT_PID) ? { $0.isDigit } : { _ in true }
+    if let record = placed.head.record {
+      return record.isTable ? { record.parts[0] != .time || $0.isDigit || $0 == .quote } : { $0 == UInt8(ascii: "{") }
     }
+    let first = placed.steps[0]
+    if let byte = first.bytes.first { return { $0 == byte } }
+    if first.is(LAYOUT_LEVEL) { return levels.compactMap(\.word.utf8.first).contains }
+    if first.is(LAYOUT_MONTH_NAME) { return { $0.isLetterByte } }
+    if first.is(LAYOUT_LOOSE_DAY) { return { $0.isDigit || $0.isBlank } }
+    return first.isTime || first.is(LAYOUT_EPOCH, LAYOUT_PID) ? { $0.isDigit } : { _ in true }
   }
 
   private static func moreSpecific(than own: PlacedHead, among earlier: ArraySlice<PlacedHead>) -> [table_specific_head]
@@ -83,11 +82,4 @@ extension TableWriter {
       return table_specific_head(head: Int32(number), length: isLiteral ? other.number : 0, text: other.text)
     }
   }
-}
-
-extension HeadDefinition.Shape {
-  /// Empty for records in JSON or columns.
-  var steps: [LayoutStep] { if case .layout(let layout) = self { layout.steps } else { [] } }
-
-  public var record: RecordShape? { if case .record(let shape) = self { shape } else { nil } }
 }

@@ -3,16 +3,8 @@ import Model
 
 /// Finds a line's head and message; the results are valid until the next line.
 struct Recognizer: ~Copyable {
-  /// A head's definition, decoded on first use.
-  private final class Head {
-    let definition: HeadDefinition
-    /// Nil for a head with a layout.
-    let record: RecordHead?
-
-    init(_ definition: HeadDefinition, _ levels: [LevelWord]) {
-      (self.definition, record) = (definition, definition.shape.record.map { RecordHead($0, levels) })
-    }
-  }
+  /// What matching needs of a head's definition, decoded on first use.
+  typealias Head = (id: String, set: [FieldValue], record: RecordHead?, hasLayout: Bool)
 
   let catalogue: ParserCatalogue
   let dispatcher: Dispatcher
@@ -126,14 +118,13 @@ struct Recognizer: ~Copyable {
     return dispatcher.first(of: record.component, claiming: record.text, level: level, head: head)
   }
 
-  mutating func definition(ofHead number: Int) -> HeadDefinition { head(number).definition }
-
-  private mutating func head(_ number: Int) -> Head {
+  mutating func head(_ number: Int) -> Head {
     if let known = heads[number] { return known }
     let component = catalogue.components[Int(tables.head(number).component)]
-    let head = Head(component.heads[Int(tables.head(number).index)], component.levels)
-    heads[number] = head
-    return head
+    let head = component.heads[Int(tables.head(number).index)]
+    let decoded = (head.id, head.set, head.record.map { RecordHead($0, component.levels) }, head.layout != nil)
+    heads[number] = decoded
+    return decoded
   }
 
   // MARK: - Records in JSON or columns
@@ -152,7 +143,7 @@ struct Recognizer: ~Copyable {
     {
       result.stamp = Stamp(fit.time)
     }
-    if result.stamp == nil, shape.isTable || head.definition.shape.record?.timeLayout != nil { return false }
+    if result.stamp == nil, shape.isTable || head.hasLayout { return false }
     if let level = shape.first(.level, in: cells) {
       let word = tables.lend { head_level($0, entry.component, line.part(level.text))?.pointee }
       if let word, word.text.count == level.text.count { result.level = word.owner }
@@ -167,10 +158,10 @@ struct Recognizer: ~Copyable {
     result.text = plain(message, line)
     result.slot = slot(of: result)
     for (place, cell) in zip(shape.places, cells) {
-      guard case .also(let level) = place.part, let cell, !cell.text.isEmpty, shape.isTable || cell.encoding == .json
+      guard place.part == .also, let cell, !cell.text.isEmpty, shape.isTable || cell.encoding == .json
       else { continue }
       var extra = result
-      (extra.level, extra.text) = (level, plain(cell, line))
+      (extra.level, extra.text) = (Int32(place.level ?? -1), plain(cell, line))
       extra.slot = slot(of: extra)
       extras.append(extra)
     }
@@ -179,7 +170,9 @@ struct Recognizer: ~Copyable {
 
   /// A cell's text, decoded and trimmed.
   private mutating func plain(_ cell: Cell, _ line: LineText) -> LineText {
-    guard cell.encoding.changes(cell.text, in: line.bytes.span) else { return line.part(cell.text).trimmed }
+    let (printed, mark) = (line.part(cell.text), cell.encoding == .json ? UInt8.backslash : .quote)
+    let isPlain = cell.encoding == .verbatim || byte_find(printed.start, printed.count, mark, mark) == printed.count
+    if isPlain { return printed.trimmed }
     var text: [UInt8] = []
     cell.encoding.append(cell.text, to: &text, from: line.bytes.span)
     texts.append(PaddedText(text))
@@ -220,7 +213,7 @@ struct Recognizer: ~Copyable {
     var fields = Fields(room: 4)
     if found.head >= 0 {
       let head = head(found.head)
-      for value in head.definition.set { fields[value.field] = value.value }
+      for value in head.set { fields[value.field] = value.value }
       for field in printed.prefix(head.record == nil ? Int(fit.field_count) : 0) {
         fields[Field.inOrder[Int(field.field)]] = line.part(Int(field.start)..<Int(field.end)).string()
       }

@@ -57,18 +57,6 @@ struct Cell {
 }
 
 extension Cell.Encoding {
-  /// Whether the text needs decoding.
-  func changes(_ text: Range<Int>, in bytes: Span<UInt8>) -> Bool {
-    switch self {
-    case .verbatim: false
-    case .json: bytes.firstIndex(of: .backslash, from: text.lowerBound, to: text.upperBound) < text.upperBound
-    case .quoted:
-      bytes.firstIndex(of: Self.quote(behind: text, bytes), from: text.lowerBound, to: text.upperBound)
-        < text.upperBound
-    case .byteList, .octal: true
-    }
-  }
-
   /// Appends the decoded text.
   func append(_ text: Range<Int>, to target: inout [UInt8], from bytes: Span<UInt8>) {
     var cursor = LineCursor(text)
@@ -85,7 +73,7 @@ extension Cell.Encoding {
         cursor.at = backslash + 1 + (length ?? 0)
       }
     case .quoted:
-      let quote = Self.quote(behind: text, bytes)
+      let quote = text.upperBound < bytes.count ? bytes[text.upperBound] : .quote
       while !cursor.isAtEnd {
         target.append(bytes[cursor.at])
         cursor.at += bytes[cursor.at] == quote ? 2 : 1
@@ -102,9 +90,5 @@ extension Cell.Encoding {
         if !isTab { cursor.at += 1 }
       }
     }
-  }
-
-  private static func quote(behind text: Range<Int>, _ bytes: Span<UInt8>) -> UInt8 {
-    text.upperBound < bytes.count ? bytes[text.upperBound] : .quote
   }
 }

@@ -2,22 +2,13 @@ import Model
 
 /// Splits JSON or CSV records into the parts that a head names.
 final class RecordHead: Sendable {
-  enum Part: Hashable {
-    case time
-    case level
-    case pid
-    case message
-    /// A further message, with the index of the level word that is its name in capitals.
-    case also(Int32)
-    case field(Field)
-    /// An ignored column, or a key that only has to be present.
-    case other
-  }
-
   /// A key or a column.
   struct Place {
-    var name: [UInt8] = []
-    var part: Part
+    var name: [UInt8]
+    var part: RecordShape.Part
+    var field: Field?
+    /// For a further message, the index of the level word that is its name in capitals.
+    var level: Int?
     var isRequired = false
     /// Whether the key marks another head's objects.
     var isForbidden = false
@@ -34,29 +25,15 @@ final class RecordHead: Sendable {
   private let mayStop: Bool
 
   init(_ shape: RecordShape, _ levels: [LevelWord]) {
-    isTable = !shape.columns.isEmpty
-    places = isTable ? Self.columns(of: shape, levels) : Self.keys(of: shape, levels)
-    inside = shape.inside.map { Array($0.utf8) }
-    lengths = places.reduce(0) { $0 | 1 << UInt64($1.name.count & 63) }
-    mayStop = !places.contains { place in
-      if case .also = place.part { true } else { place.isForbidden }
+    var places = zip(shape.names, shape.parts).map { name, part in
+      let level = part == .also ? levels.firstIndex { $0.word == name.uppercased() } : nil
+      return Place(
+        name: Array(name.utf8),
+        part: part,
+        field: part == .field ? Field(rawValue: name) : nil,
+        level: level
+      )
     }
-  }
-
-  private static func columns(of shape: RecordShape, _ levels: [LevelWord]) -> [Place] {
-    let parts: [String: Part] = ["time": .time, "level": .level, "pid": .pid, "message": .message]
-    return shape.columns.map { name in
-      let other = shape.also.contains(name) ? .also(level(name, levels)) : Field(rawValue: name).map(Part.field)
-      return Place(part: parts[name] ?? other ?? .other)
-    }
-  }
-
-  private static func keys(of shape: RecordShape, _ levels: [LevelWord]) -> [Place] {
-    let parts: [([String], (String) -> Part)] = [
-      (shape.time, { _ in .time }), (shape.level, { _ in .level }), (shape.message, { _ in .message }),
-      (shape.pid, { _ in .pid }), (shape.also, { .also(Self.level($0, levels)) }),
-    ]
-    var places = parts.flatMap { names, part in names.map { Place(name: Array($0.utf8), part: part($0)) } }
     for name in shape.requires {
       let isForbidden = name.hasPrefix("!")
       let key = Array(name.utf8.dropFirst(isForbidden ? 1 : 0))
@@ -64,11 +41,11 @@ final class RecordHead: Sendable {
       if index == places.count { places.append(Place(name: key, part: .other)) }
       if isForbidden { places[index].isForbidden = true } else { places[index].isRequired = true }
     }
-    return places
-  }
-
-  private static func level(_ name: String, _ levels: [LevelWord]) -> Int32 {
-    Int32(levels.firstIndex { $0.word == name.uppercased() } ?? -1)
+    self.places = places
+    isTable = shape.isTable
+    inside = shape.inside.map { Array($0.utf8) }
+    lengths = places.reduce(0) { $0 | 1 << UInt64($1.name.count & 63) }
+    mayStop = !places.contains { $0.part == .also || $0.isForbidden }
   }
 
   /// The cells in the order of `places`, or nil if the line is no such record; `isOpen` if it continues.
@@ -82,7 +59,7 @@ final class RecordHead: Sendable {
 
   func fields(of line: Span<UInt8>) -> [(field: Field, text: Range<Int>)] {
     zip(places, (isTable ? values(of: line)?.cells : nil) ?? []).compactMap { place, cell in
-      if case .field(let field) = place.part, let cell, !cell.text.isEmpty { (field, cell.text) } else { nil }
+      if let field = place.field, let cell, !cell.text.isEmpty { (field, cell.text) } else { nil }
     }
   }
 
@@ -117,7 +94,7 @@ final class RecordHead: Sendable {
     return JSONWalker(line, start..<line.count)
   }
 
-  func first(_ part: Part, in cells: [Cell?]) -> Cell? {
+  func first(_ part: RecordShape.Part, in cells: [Cell?]) -> Cell? {
     cells.indices.prefix(places.count).first { cells[$0] != nil && places[$0].part == part }.flatMap { cells[$0] }
   }
 }

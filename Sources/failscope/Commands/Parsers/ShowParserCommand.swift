@@ -58,11 +58,8 @@ enum ParserPage {
   }
 
   private static func shape(of head: HeadDefinition) -> String {
-    switch head.shape {
-    case .layout(let layout): visible(layout.text)
-    case .record(let shape) where shape.columns.isEmpty: "one JSON object per line"
-    case .record(let shape): visible("comma-separated: " + shape.columns.joined(separator: ", "))
-    }
+    guard let record = head.record else { return visible(head.layout ?? "") }
+    return record.isTable ? visible("comma-separated: " + record.names.list()) : "one JSON object per line"
   }
 
   static func text(of message: MessageDefinition) -> String {

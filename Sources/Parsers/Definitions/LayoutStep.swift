@@ -1,12 +1,4 @@
 import CByteScan
-import Model
-
-/// Literal text with parts in braces: `{time YYYY-MM-DD hh:mm:ss,S} {level}: {message}`.
-public struct Layout: Equatable, Sendable {
-  public var text: String
-
-  var steps: [LayoutStep] { (try? LayoutReader(text).steps) ?? [] }
-}
 
 typealias LayoutStep = layout_step
 
