@@ -44,7 +44,6 @@ struct PatternSetTests {
     let index = patterns.add("(?:a+)+(?:a+)+b and more")
     let line = [UInt8](repeating: UInt8(ascii: "a"), count: 60_000) + Array("b und more".utf8)
     #expect(patterns.match(index, line) == .exhausted)
-    #expect(patterns.capture(0) == nil)
   }
 
   @Test func refusesDeepNesting() {

@@ -13,12 +13,10 @@ struct MarkerTests {
   private static func messages() throws -> [(id: String, event: String, line: String)] {
     let files = ParserFile.all(in: Repository.root.appendingPathComponent("parsers").path).files
     // A server that prints other languages has an agent beside it that prints English.
-    return files.filter { !$0.name.contains("translations") }.flatMap { file in
-      (ParserFileReader.read(file.text, file: file.name).0?.messages ?? []).compactMap { message in
-        message.examples.first.map {
-          ("\(message.location.file):\(message.id)", message.event?.rawValue ?? "", $0.line)
-        }
-      }
+    var catalogue = ParserCatalogue()
+    _ = catalogue.load(files.filter { !$0.name.contains("translations") }, findsLiterals: false)
+    return catalogue.messages.compactMap { message in
+      message.examples.first.map { ("\(message.location.file):\(message.id)", message.event?.rawValue ?? "", $0.line) }
     }
   }
 

@@ -1,3 +1,5 @@
+import CByteScan
+
 extension ParserCatalogue {
   /// Finds the literal prefixes of the newest messages.
   ///
@@ -7,33 +9,25 @@ extension ParserCatalogue {
     var lists = components.map { Array($0.messages) }
     var patterns = PatternSet()
     for group in components.messageGroups {
-      var withoutPrefix: [(message: MessageDefinition, pattern: Int)] = []
+      var withoutPrefix: [(slot: table_message, pattern: Int)] = []
       for place in group {
         var message = lists[place.component][place.index]
+        let slot = TableWriter.slot(of: message, at: place, components[place.component])
         if message.rank == rank, let pattern = message.pattern {
           let index = patterns.add(pattern)
           // A user's files are compiled at each start, which leaves no time for long prefixes.
           let longest = rank == 0 ? 64 : 12
           message.literals = patterns.literals(of: index, longest: longest)
-          if !message.inside.isEmpty { withoutPrefix.append((message, index)) }
+          if !message.inside.isEmpty { withoutPrefix.append((slot, index)) }
         }
         for prefix in message.literals.prefixes where !message.yieldsToEarlier {
           message.yieldsToEarlier = withoutPrefix.contains { earlier in
-            earlier.message.mayMeet(message) && patterns.mayMatch(earlier.pattern, textBeginningWith: prefix)
+            earlier.slot.mayMeet(slot) && patterns.mayMatch(earlier.pattern, textBeginningWith: prefix)
           }
         }
         lists[place.component][place.index] = message
       }
     }
     for index in components.indices { components[index].messages = DefinitionList(lists[index]) }
-  }
-}
-
-extension MessageDefinition {
-  fileprivate func mayMeet(_ other: MessageDefinition) -> Bool {
-    func intersect(_ left: [String], _ right: [String]) -> Bool {
-      left.isEmpty || right.isEmpty || left.contains(where: right.contains)
-    }
-    return intersect(levels, other.levels) && intersect(heads, other.heads)
   }
 }

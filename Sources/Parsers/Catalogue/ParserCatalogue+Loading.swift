@@ -8,31 +8,41 @@ extension ParserCatalogue {
     components = components.map(\.unpacked)
     let ranks = components.lazy.flatMap { $0.heads.map(\.rank) + $0.messages.map(\.rank) }
     let rank = (ranks.min() ?? 1) - 1
-    let read = files.map { ParserFileReader.read($0.text, file: $0.name) }
-    let definitions = read.compactMap(\.0)
-    var diagnostics = read.flatMap(\.1)
-    for file in definitions {
-      let role = definitions.lazy.filter { $0.component == file.component }.compactMap(\.role).first
-      if let role, component(named: file.component) == nil {
-        let component = Component(name: file.component, role: role)
-        components.append(CatalogueComponent(component: component, title: file.component))
-      }
-      if let index = components.firstIndex(where: { $0.component.name == file.component }) {
-        components[index].merge(file, rank: rank)
-      } else {
-        let reason = "no file says which 'role' the component '\(file.component)' has"
-        diagnostics.append(ParserDiagnostic(file.location, reason, help: "One of: \(ComponentRole.names)."))
-      }
-    }
+    var diagnostics = merge(files, rank: rank)
     for index in components.indices { diagnostics += components[index].check(rank: rank) }
     if findsLiterals { findLiterals(rank: rank) }
     tables = TableWriter.tables(of: components)
     return diagnostics
   }
-}
 
-extension ComponentRole {
-  static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
+  /// Leaves out a new component if none of its files gives its role.
+  private mutating func merge(_ files: [ParserFile], rank: Int) -> [ParserDiagnostic] {
+    let roles = ComponentRole.allCases.map(\.rawValue).list()
+    var withRole = Set(components.map(\.component.name))
+    var merged: [(name: String, location: ParserLocation)] = []
+    let diagnostics = files.flatMap { file in
+      var reader = YAMLReader(rank: rank)
+      if let (root, name) = reader.open(file) {
+        let index = components.firstIndex { $0.component.name == name } ?? components.count
+        let new = CatalogueComponent(component: Component(name: name, role: .client), title: name)
+        if index == components.count { components.append(new) }
+        if let role: ComponentRole = reader.word(root, "role", help: "The roles are: \(roles).") {
+          components[index].component.role = role
+          withRole.insert(name)
+        }
+        reader.merge(root, into: &components[index])
+        merged.append((name, root.location))
+      }
+      return reader.diagnostics.sorted {
+        ($0.location.line, $0.location.column) < ($1.location.line, $1.location.column)
+      }
+    }
+    components.removeAll { !withRole.contains($0.component.name) }
+    let roleless = merged.filter { !withRole.contains($0.name) }.map { name, location in
+      ParserDiagnostic(location, "no file says which 'role' the component '\(name)' has", help: "One of: \(roles).")
+    }
+    return diagnostics + roleless
+  }
 }
 
 extension CatalogueComponent {
@@ -42,25 +52,6 @@ extension CatalogueComponent {
     (copy.heads, copy.messages) = (DefinitionList(Array(heads)), DefinitionList(Array(messages)))
     copy.messageName = nil
     return copy
-  }
-
-  fileprivate mutating func merge(_ file: ParserDefinition, rank: Int) {
-    title = file.title ?? title
-    component.role = file.role ?? component.role
-    if versions.isEmpty { versions = file.versions ?? "" }
-    programs += file.programs.filter { [programs] in !programs.contains($0) }
-    let newLevels = file.levels.filter { word in !levels.contains { $0.word == word.word } }
-    levels += newLevels
-    var (old, new) = (Array(heads), file)
-    // An edited copy of a bundled file repeats its heads, which would exceed the limit.
-    let identity = { (head: HeadDefinition) in (head.id, head.layout, head.record, head.isNamedOnly) }
-    old.removeAll { old in new.heads.contains { identity($0) == identity(old) } }
-    // Compiled heads know only the bundled level words.
-    for index in old.indices where !newLevels.isEmpty { old[index].function = nil }
-    for index in new.heads.indices { new.heads[index].rank = rank }
-    for index in new.messages.indices { new.messages[index].rank = rank }
-    heads = DefinitionList((old + new.heads).sorted { $0.rank < $1.rank })
-    messages = DefinitionList((messages + new.messages).sorted { $0.rank < $1.rank })
   }
 
   /// Reports unknown levels and heads, and drops heads beyond the limit.

@@ -71,6 +71,11 @@ public struct CatalogueComponent: Sendable {
   var messageName: (@Sendable (Int) -> String)?
 }
 
+public struct LevelWord: Hashable, Sendable {
+  public var word: String
+  public var level: Level
+}
+
 /// Heads or messages; bundled ones are decoded on access, to keep the start short.
 public struct DefinitionList<Element: Sendable>: RandomAccessCollection, Sendable {
   public var startIndex: Int { 0 }

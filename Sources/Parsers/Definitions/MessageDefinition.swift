@@ -44,3 +44,8 @@ public struct ExampleDefinition: Sendable {
   public var line: String
   public var fields: [FieldValue] = []
 }
+
+public struct FieldValue: Hashable, Sendable {
+  public var field: Field
+  public var value: String
+}

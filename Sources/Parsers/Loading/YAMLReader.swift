@@ -2,7 +2,9 @@ import Model
 
 /// Reads typed values from YAML mappings; it reports and skips wrong ones, so that one error does not hide the next.
 struct YAMLReader {
-  private(set) var diagnostics: [ParserDiagnostic] = []
+  /// That of the heads and messages that it reads.
+  let rank: Int
+  var diagnostics: [ParserDiagnostic] = []
 
   mutating func report(_ node: YAMLNode, _ reason: String, help: String? = nil) {
     diagnostics.append(ParserDiagnostic(node.location, reason, help: help))

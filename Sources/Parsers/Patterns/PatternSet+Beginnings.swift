@@ -20,7 +20,7 @@ extension PatternSet {
       var longer: [[UInt8]] = []
       for (number, text) in open.enumerated() {
         if suffices(text) {
-          result.add(text)
+          result.prefixes.append(text)
           continue
         }
         let room = Self.maximumTexts - result.prefixes.count - longer.count - (open.count - number - 1)
@@ -31,11 +31,18 @@ extension PatternSet {
         if !mayEnd, let bytes = bytes(after: text, in: code, limit: limit) {
           longer += bytes.map { text + [$0] }
         } else {
-          result.add(text)
+          result.prefixes.append(text)
           result.prefixSuffices = false
         }
       }
       open = longer
+    }
+    // A prefix must not end inside a character.
+    for index in result.prefixes.indices {
+      while String(validating: result.prefixes[index], as: UTF8.self) == nil {
+        result.prefixes[index].removeLast()
+        result.prefixSuffices = false
+      }
     }
     let shortest = result.prefixes.map(\.count).min() ?? 0
     return shortest < PatternLiterals.minimumLength ? PatternLiterals() : result
@@ -63,17 +70,5 @@ extension PatternSet {
       bytes.append(byte)
     }
     return bytes
-  }
-}
-
-extension PatternLiterals {
-  /// Drops an incomplete character at the end.
-  fileprivate mutating func add(_ text: [UInt8]) {
-    var text = text
-    while String(validating: text, as: UTF8.self) == nil {
-      text.removeLast()
-      prefixSuffices = false
-    }
-    prefixes.append(text)
   }
 }

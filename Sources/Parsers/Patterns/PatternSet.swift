@@ -13,7 +13,6 @@ public struct PatternSet: ~Copyable {
   private let matchData: OpaquePointer?
   private let stack: OpaquePointer?
   private let isNative: Bool
-  private var isMatched = false
 
   private static let maximumCaptures = 32
   private static let options =
@@ -51,11 +50,9 @@ public struct PatternSet: ~Copyable {
 
   /// A pattern that does not compile matches nothing.
   public mutating func match(_ index: Int, in text: Span<UInt8>) -> MatchOutcome {
-    isMatched = false
     guard let code = codes[index] ?? (try? code(index)) else { return .unmatched }
     let status = status(of: code, text)
-    isMatched = status >= 0
-    return isMatched ? .matched : status == PCRE2_ERROR_NOMATCH ? .unmatched : .exhausted
+    return status >= 0 ? .matched : status == PCRE2_ERROR_NOMATCH ? .unmatched : .exhausted
   }
 
   /// PCRE2's result code, which is negative without a match.
@@ -69,11 +66,9 @@ public struct PatternSet: ~Copyable {
     }
   }
 
-  /// Refers to the last successful match; nil if the group took no part in it.
+  /// Valid only after a successful match; nil if the group took no part in it.
   public func capture(_ group: Int) -> Range<Int>? {
-    guard isMatched, 0...Self.maximumCaptures ~= group, let offsets = pcre2_get_ovector_pointer_8(matchData) else {
-      return nil
-    }
+    guard 0...Self.maximumCaptures ~= group, let offsets = pcre2_get_ovector_pointer_8(matchData) else { return nil }
     let (start, end) = (offsets[group * 2], offsets[group * 2 + 1])
     return start != Int.max && start >= 0 && start <= end ? start..<end : nil
   }

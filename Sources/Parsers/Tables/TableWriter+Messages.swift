@@ -33,7 +33,7 @@ extension TableWriter {
     (lists.groups, lists.messages) = (add(groups), add(slots))
   }
 
-  private static func slot(of message: MessageDefinition, at place: MessagePlace, _ component: CatalogueComponent)
+  static func slot(of message: MessageDefinition, at place: MessagePlace, _ component: CatalogueComponent)
     -> table_message
   {
     /// A bit for each wanted name, or all bits if none is wanted.

@@ -1,23 +1,24 @@
 import Model
 
-extension ParserFileReader {
-  private static let keys = [
+extension YAMLReader {
+  private static let headKeys = [
     "id", "layout", "json", "csv", "time", "also", "requires", "inside", "set", "named_only", "example",
   ]
   /// The parts that a parser file calls by their names.
   private static let namedParts: [RecordShape.Part] = [.time, .level, .message, .pid]
 
   mutating func head(_ node: YAMLNode) -> HeadDefinition? {
-    yaml.check(node, "a head", has: Self.keys)
-    guard let id = yaml.id(node, of: "a head"), let (layout, record) = shape(node) else { return nil }
+    check(node, "a head", has: Self.headKeys)
+    guard let id = self.id(node, of: "a head"), let (layout, record) = shape(node) else { return nil }
     return HeadDefinition(
       location: node.location,
       id: id,
       layout: layout,
       record: record,
-      set: yaml.values(node, "set"),
-      isNamedOnly: yaml.flag(node, "named_only"),
-      example: yaml.text(node, "example")
+      set: values(node, "set"),
+      isNamedOnly: flag(node, "named_only"),
+      example: text(node, "example"),
+      rank: rank
     )
   }
 
@@ -25,34 +26,34 @@ extension ParserFileReader {
     switch (node["layout"], node["json"], node["csv"]) {
     case (_?, nil, nil):
       for key in ["time", "also", "requires", "inside"] {
-        if let misplaced = node[key] { yaml.report(misplaced, "'\(key)' does not go with 'layout'") }
+        if let misplaced = node[key] { report(misplaced, "'\(key)' does not go with 'layout'") }
       }
       return layout(node, "layout").map { ($0, nil) }
     case (nil, let json?, nil): return (layout(node, "time"), jsonShape(json, of: node))
     case (nil, nil, let columns?):
       let time = layout(node, "time")
       return csvShape(columns, of: node).map { (time, $0) }
-    default: return yaml.reject(node, "a head has one of 'layout', 'json' and 'csv'")
+    default: return reject(node, "a head has one of 'layout', 'json' and 'csv'")
     }
   }
 
   /// The layout of a line, or that of a time value if the key is `time`.
   private mutating func layout(_ node: YAMLNode, _ key: String) -> String? {
-    guard let text = yaml.text(node, key) else { return nil }
+    guard let text = self.text(node, key) else { return nil }
     do throws(Mistake) {
       _ = key == "time" ? try LayoutReader(time: text) : try LayoutReader(line: text)
       return text
     } catch {
-      return yaml.reject(node[key] ?? node, error.reason)
+      return reject(node[key] ?? node, error.reason)
     }
   }
 
   private mutating func jsonShape(_ json: YAMLNode, of node: YAMLNode) -> RecordShape {
-    yaml.check(json, "json", has: Self.namedParts.map(\.rawValue))
-    if json["message"] == nil { yaml.report(json, "json does not say which key holds the 'message'") }
-    var shape = RecordShape(isTable: false, requires: yaml.texts(node, "requires"), inside: yaml.texts(node, "inside"))
+    check(json, "json", has: Self.namedParts.map(\.rawValue))
+    if json["message"] == nil { report(json, "json does not say which key holds the 'message'") }
+    var shape = RecordShape(isTable: false, requires: texts(node, "requires"), inside: texts(node, "inside"))
     for part in Self.namedParts + [.also] {
-      let names = yaml.texts(part == .also ? node : json, part.rawValue)
+      let names = texts(part == .also ? node : json, part.rawValue)
       shape.names += names
       shape.parts += repeatElement(part, count: names.count)
     }
@@ -60,16 +61,16 @@ extension ParserFileReader {
   }
 
   private mutating func csvShape(_ columns: YAMLNode, of node: YAMLNode) -> RecordShape? {
-    let (also, names) = (yaml.texts(node, "also"), yaml.texts(node, "csv"))
+    let (also, names) = (texts(node, "also"), texts(node, "csv"))
     let parts: [RecordShape.Part] = names.map { name in
       if let part = Self.namedParts.first(where: { $0.rawValue == name }) { return part }
       if also.contains(name) { return .also }
       if Field(rawValue: name) != nil { return .field }
       let help = "A column is time, level, pid, message, a field, a name that 'also' lists, or '-'."
-      if name != "-" { yaml.report(columns, "there is no field '\(name)'", help: help) }
+      if name != "-" { report(columns, "there is no field '\(name)'", help: help) }
       return .other
     }
     if parts.contains(.message), parts.contains(.time) { return RecordShape(isTable: true, names: names, parts: parts) }
-    return yaml.reject(columns, "csv has no column 'message' or no column 'time'")
+    return reject(columns, "csv has no column 'message' or no column 'time'")
   }
 }
