@@ -173,7 +173,7 @@ let package = Package(
     ),
     .testTarget(
       name: "ParsingTests",
-      dependencies: ["Parsers", "Reading", "Model"],
+      dependencies: ["CByteScan", "Parsers", "Reading", "Model"],
       swiftSettings: settings
     ),
     .testTarget(name: "PatternsTests", dependencies: ["Parsers"], swiftSettings: settings),

@@ -40,7 +40,7 @@ struct ScratchFolder: ~Copyable {
   /// Replaces standard input by a copy in a file, so that it can be read more than once.
   mutating func keepStandardInput() throws {
     do {
-      var blocks = try FileBlocks("-")
+      let blocks = try ByteStream("-")
       try write(to: "stdin") { try blocks.next() }
       try System.readStandardInput(from: standardInput)
     } catch let error as FileError {

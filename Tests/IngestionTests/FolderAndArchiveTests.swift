@@ -136,7 +136,7 @@ struct FolderAndArchiveTests {
     let opener = FileOpener()
     let faults = ["a", "b", "c", "d"].map { name -> String? in
       do throws(FileError) {
-        var blocks = FileBlocks(ByteStream(try opener.open("\(folder.path)/a.zip/\(name)")))
+        let blocks = ByteStream(try opener.open("\(folder.path)/a.zip/\(name)"))
         while try blocks.next() != nil {}
         return nil
       } catch {

@@ -26,10 +26,9 @@ struct BundledParserTests {
     #expect(read.messages.map(\.literals) == catalogue.messages.map(\.literals))
     #expect(read.messages.map(\.yieldsToEarlier) == catalogue.messages.map(\.yieldsToEarlier))
     #expect(read.messages.map(\.pattern) == catalogue.messages.map(\.pattern))
-    #expect(
-      read.components.map { $0.heads.map(\.shape) }
-        == catalogue.components.map { $0.heads.map(\.shape) }
-    )
+    let (readHeads, heads) = (read.components.flatMap(\.heads), catalogue.components.flatMap(\.heads))
+    #expect(readHeads.map(\.layout) == heads.map(\.layout))
+    #expect(readHeads.map(\.record) == heads.map(\.record))
   }
 
   /// Container runtimes cut long lines, and CloudNativePG's records are long.

@@ -8,11 +8,6 @@ extension LineText {
   var isEmpty: Bool { end == start }
   var bytes: UnsafeBufferPointer<UInt8> { UnsafeBufferPointer(start: start, count: count) }
 
-  subscript(index: Int) -> UInt8 {
-    precondition(index >= 0 && index < count)
-    return start[index]
-  }
-
   func part(_ range: Range<Int>) -> LineText {
     precondition(range.lowerBound >= 0 && range.upperBound <= count)
     return LineText(start: start + range.lowerBound, end: start + range.upperBound)

@@ -5,6 +5,10 @@ extension Span<UInt8> {
     hasShape(text, at: position, end: end) { $0 == $1 }
   }
 
+  func range(_ range: Range<Int>, beginsWith texts: StaticString...) -> Bool {
+    texts.contains { has($0, at: range.lowerBound, end: range.upperBound) }
+  }
+
   /// `0` in `shape` stands for any digit.
   func looksLike(_ shape: StaticString, at position: Int, end: Int) -> Bool {
     hasShape(shape, at: position, end: end) { $1 == 0x30 ? $0.isDigit : $0 == $1 }

@@ -226,13 +226,9 @@ extension PrintedTime {
     guard cursor.peek(bytes).isOne(of: ".,"), cursor.peek(bytes, 1).isDigit else { return }
     cursor.at += 1
     let digits = cursor.take(bytes) { $0.isDigit }
-    var weight: Int64 = 100
-    for digit in digits.prefix(3) {
-      stamp.milliseconds += Int64(bytes[digit] - 0x30) * weight
-      weight /= 10
-    }
     fractionDigits = digits.count
     stamp.resolution = fractionDigits == 1 ? 100 : fractionDigits == 2 ? 10 : 1
+    stamp.milliseconds += digits.prefix(3).reduce(0) { $0 * 10 + Int64(bytes[$1] - 0x30) } * Int64(stamp.resolution)
     self.end = cursor.at
   }
 }

@@ -19,46 +19,26 @@ public struct LineExplanation: Hashable, Sendable {
 
 /// Shows how single lines are recognised, for authors of parser files and for tests.
 public struct LineExplainer: ~Copyable {
-  private var recognizer: Recognizer
-  private var source = line_source_new()
+  var recognizer: Recognizer
+  var source = line_source_new()
 
   /// `isExhaustive` tries every head and pattern in turn: the slow oracle with which the fast search must agree.
   public init(catalogue: ParserCatalogue, isExhaustive: Bool = false) {
     recognizer = Recognizer(catalogue, isExhaustive: isExhaustive)
   }
 
-  public mutating func reset() { source = line_source_new() }
-
   /// The line's message, then further messages of its record; recent heads are tried first, as for a source.
   ///
-  /// `program` is the syslog identifier or file name that the framing would give.
-  public mutating func explain(_ line: String, program: String? = nil) -> [LineExplanation] {
-    explain(Array(line.utf8), program: program)
-  }
-
-  public mutating func explain(_ line: [UInt8], program: String? = nil) -> [LineExplanation] {
-    if recognizer.isExhaustive { source.minute = time_cache() }
+  /// `program` is the syslog identifier or file name that the framing would give; `isFirst` forgets earlier lines.
+  public mutating func explain(_ line: String, program: String? = nil, isFirst: Bool = false) -> [LineExplanation] {
+    if isFirst { source = line_source_new() }
     let named = program.map { recognizer.catalogue.component(ofProgram: $0) } ?? -1
-    return Self.withText(of: line) { line in
-      let found = underLatestHead(line, named: named) ?? recognizer.recognize(line, &source, named: named)
-      let whole = found.isOpen ? recognizer.fitted(found.head, line, &source, isComplete: true) : nil
-      return explanations(whole ?? found, line)
-    }
-  }
-
-  /// Uses the search of `line_run`, so that the oracle checks it, too.
-  private mutating func underLatestHead(_ line: LineText, named: Int) -> Recognition? {
-    var fit = head_fit()
-    guard !recognizer.isExhaustive,
-      recognizer.catalogue.tables.lend(to: { line_latest_head($0, nil, Int32(named), line, &source, &fit) })
-        != HEAD_MISMATCH
-    else { return nil }
-    return recognizer.fitted(Int(source.heads.0), line, &source)
+    return Self.withText(of: line.utf8.span) { explanations(recognizer.recognize($0, &source, named: named), $0) }
   }
 
   /// The result under every head that matches, not only the first.
-  mutating func explainUnderEachHead(_ line: [UInt8]) -> [LineExplanation] {
-    Self.withText(of: line) { line in
+  mutating func explainUnderEachHead(_ line: String) -> [LineExplanation] {
+    Self.withText(of: line.utf8.span) { line in
       (0..<Int(recognizer.catalogue.tables.lists.heads.count)).flatMap { index -> [LineExplanation] in
         var source = line_source_new()
         guard recognizer.catalogue.tables.head(index).use == HEAD_ALWAYS,
@@ -69,14 +49,15 @@ public struct LineExplainer: ~Copyable {
     }
   }
 
-  private static func withText(of line: [UInt8], _ body: (LineText) -> [LineExplanation]) -> [LineExplanation] {
+  static func withText(of line: Span<UInt8>, _ body: (LineText) -> [LineExplanation]) -> [LineExplanation] {
     var end = min(line.count, Recognizer.maximumLength)
     while end > 0, line[end - 1].isBlank { end -= 1 }
-    return end > 0 ? line.span.withLine(0, end, body) : []
+    return end > 0 ? line.withLine(0, end, body) : []
   }
 
-  private mutating func explanations(_ found: Recognition, _ line: LineText) -> [LineExplanation] {
-    ([found] + recognizer.extras).map { found in
+  mutating func explanations(_ found: Recognition, _ line: LineText) -> [LineExplanation] {
+    let whole = found.isOpen ? recognizer.fitted(found.head, line, &source, isComplete: true) : nil
+    return ([whole ?? found] + recognizer.extras).map { found in
       var result = LineExplanation(fields: Fields(), text: found.text.string())
       if found.component >= 0 { result.component = recognizer.catalogue.components[found.component].component.name }
       if found.head >= 0 { result.head = recognizer.head(found.head).id }

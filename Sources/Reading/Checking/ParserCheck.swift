@@ -32,8 +32,7 @@ public struct ParserCheck: ~Copyable {
       report(head.location, "head '\(head.id)' is for named lines only, but the component has no 'programs'")
     }
     let program = head.isNamedOnly ? component.programs.first ?? component.component.name : nil
-    explainer.reset()
-    let found = explainer.explain(example, program: program).first
+    let found = explainer.explain(example, program: program, isFirst: true).first
     guard found?.component != component.component.name || found?.head != head.id else { return }
     var reason = found?.message.map { "the headless message '\($0)' claims it" } ?? "it does not fit"
     if let head = found?.head { reason = "head '\(found?.component ?? "").\(head)' fits it first" }
@@ -56,13 +55,11 @@ public struct ParserCheck: ~Copyable {
 
   /// Tries the line without a program's name first, then with it.
   private mutating func claims(of line: String, _ component: CatalogueComponent) -> [LineExplanation] {
-    explainer.reset()
-    let unnamed = explainer.explain(line)
+    let unnamed = explainer.explain(line, isFirst: true)
     guard !unnamed.contains(where: { $0.message != nil }), component.heads.contains(where: \.isNamedOnly),
       let program = component.programs.first
     else { return unnamed }
-    explainer.reset()
-    return explainer.explain(line, program: program)
+    return explainer.explain(line, program: program, isFirst: true)
   }
 
   private mutating func check(_ example: ExampleDefinition, _ message: MessageDefinition, _ found: [LineExplanation]) {
@@ -75,7 +72,7 @@ public struct ParserCheck: ~Copyable {
     }
     check(own.fields, example, message)
     guard !message.isHeadless || found[0].head != nil else { return }
-    for other in explainer.explainUnderEachHead(Array(example.line.utf8)) where other.component != own.component {
+    for other in explainer.explainUnderEachHead(example.line) where other.component != own.component {
       guard let claim = other.message else { continue }
       report(example.location, "'\(claim)' claims this example of '\(message.id)', too")
     }

@@ -1,3 +1,4 @@
+import CByteScan
 public import Model
 
 /// The classifier's output; the caller may remove `events` and `readings` after each batch, but not `tallies`.
@@ -34,6 +35,21 @@ public struct SourceTally: Sendable {
   public static let maximumSamples = 200
 
   public var components: [Int] { (0..<64).filter { componentBits >> UInt64($0) & 1 != 0 } }
+
+  /// Copies what C code has counted.
+  mutating func update(from source: borrowing line_source) {
+    (lines, recognizedLines, events) = (Int(source.lines), Int(source.recognized_lines), Int(source.events))
+    componentBits = source.components
+    guard source.clock.latest.number > 0 else { return }
+    first = ClockReading(source.clock.first)
+    last = ClockReading(source.clock.latest)
+  }
+
+  mutating func keepUnrecognized(_ line: LineContext) {
+    unrecognizedErrors += 1
+    guard samples.count < Self.maximumSamples else { return }
+    samples.append(UnrecognizedLine(line: Int(line.reading.number), text: line.text.string(limit: 1024)))
+  }
 }
 
 /// An error line that no message matched.

@@ -5,7 +5,9 @@ public import Model
 public struct Classifier: ~Copyable {
   private var recognizer: Recognizer
   private var events: EventBuffer
-  private var states: [SourceState] = []
+  private var tallies: [SourceTally] = []
+  /// Each source's record whose quotes are still open.
+  private var pending: [PendingRecord?] = []
   /// The component of each program, or -1.
   private var namedComponents: [Int32] = []
 
@@ -40,7 +42,7 @@ public struct Classifier: ~Copyable {
       index += 1
     }
     // With thousands of files, a batch has fewer lines than there are sources.
-    finishBatch(lines.count < states.count ? batch.lines.map { Int($0.source) } : Array(states.indices))
+    finishBatch(lines.count < tallies.count ? batch.lines.map { Int($0.source) } : Array(tallies.indices))
   }
 
   /// Lets `line_run` handle noise and routine lines, and returns the first other line.
@@ -63,12 +65,12 @@ public struct Classifier: ~Copyable {
   public mutating func finish(into output: inout Classified) {
     swap(&events.output, &output)
     defer { swap(&events.output, &output) }
-    for source in states.indices {
+    for source in tallies.indices {
       endRecord(of: source, isComplete: true)
       clock_sampler_finish(&events.sources[source].clock, &events.retention)
     }
     flushBuffered()
-    finishBatch(Array(states.indices))
+    finishBatch(Array(tallies.indices))
   }
 
   /// Resets the sampling steps and message counts after a compaction.
@@ -76,21 +78,23 @@ public struct Classifier: ~Copyable {
 
   private mutating func finishBatch(_ sources: [Int]) {
     events.moveReadings()
-    while events.output.tallies.count < states.count { events.output.tallies.append(SourceTally()) }
-    for source in sources where states.indices.contains(source) {
-      states[source].update(&events.output.tallies[source], events.sources[source])
+    while events.output.tallies.count < tallies.count { events.output.tallies.append(SourceTally()) }
+    for source in sources where tallies.indices.contains(source) {
+      tallies[source].update(from: events.sources[source])
+      events.output.tallies[source] = tallies[source]
     }
   }
 
   /// `known` has the head and the message if `line_run` has found them.
   private mutating func consume(_ line: LineContext, program: Int, _ known: line_found) {
     let source = line.source
-    while source >= states.count {
+    while source >= tallies.count {
       events.sources.append(line_source_new())
-      states.append(SourceState())
+      tallies.append(SourceTally())
+      pending.append(nil)
     }
     events.sources[source].lines += 1
-    if states[source].pending != nil, extend(line) { return }
+    if pending[source] != nil, extend(line) { return }
     guard !line.text.isEmpty else {
       events.sources[source].recognized_lines += 1
       return
@@ -103,35 +107,33 @@ public struct Classifier: ~Copyable {
     let named = namedComponents.indices.contains(program) ? Int(namedComponents[program]) : -1
     let found = recognizer.recognize(line.text, &events.sources[source], named: named)
     guard found.isOpen else { return finishLine(found, line) }
-    states[source].pending = PendingRecord(bytes: Array(line.text.bytes), head: found.head, line: line)
+    pending[source] = PendingRecord(bytes: Array(line.text.bytes), head: found.head, reading: line.reading)
     (events.sources[source].has_open_record, events.sources[source].function) = (true, nil)
   }
 
   /// Appends a line to the source's open record; false if it begins a new one.
   private mutating func extend(_ line: LineContext) -> Bool {
     let source = line.source
-    guard let head = states[source].pending?.head else { return false }
+    guard let head = pending[source]?.head else { return false }
     if !line.text.isEmpty, recognizer.fitted(head, line.text, &events.sources[source]) != nil {
       // The open record was cut off.
       endRecord(of: source, isComplete: true)
       return false
     }
-    let isTooLong = states[source].pending?.append(line.text) ?? false
+    let isTooLong = pending[source]?.append(line.text) ?? false
     endRecord(of: source, isComplete: isTooLong)
     return true
   }
 
   /// Classifies the source's open record if its quotes are closed now, or if `isComplete`.
   private mutating func endRecord(of source: Int, isComplete: Bool) {
-    guard let pending = states[source].pending else { return }
-    pending.bytes.span.withLine(0, min(pending.bytes.count, Recognizer.maximumLength)) { text in
-      let found = recognizer.fitted(pending.head, text, &events.sources[source], isComplete: isComplete)
+    guard let record = pending[source] else { return }
+    record.bytes.span.withLine(0, min(record.bytes.count, Recognizer.maximumLength)) { text in
+      let found = recognizer.fitted(record.head, text, &events.sources[source], isComplete: isComplete)
       guard isComplete || found?.isOpen == false else { return }
-      states[source].pending = nil
+      pending[source] = nil
       events.sources[source].has_open_record = false
-      var line = pending.line
-      line.text = text
-      if let found { finishLine(found, line, lines: pending.lines) }
+      if let found { finishLine(found, LineContext(text: text, reading: record.reading), lines: record.lines) }
     }
   }
 
@@ -153,9 +155,9 @@ public struct Classifier: ~Copyable {
     if isClaimed {
       emit(found, line)
     } else if found.head >= 0, let level = recognizer.level(of: found), level >= .error {
-      states[source].keepUnrecognized(line)
-    } else if !isRecognized, found.head < 0, ErrorWords.occur(in: line.text) {
-      states[source].keepUnrecognized(line)
+      tallies[source].keepUnrecognized(line)
+    } else if !isRecognized, found.head < 0, ErrorWords.occur(in: line.text.bytes.span) {
+      tallies[source].keepUnrecognized(line)
     }
   }
 

@@ -25,3 +25,20 @@ struct LineContext {
 
   var source: Int { Int(reading.source) }
 }
+
+/// The lines of an open record, joined by line feeds.
+struct PendingRecord {
+  var bytes: [UInt8]
+  var head: Int
+  /// That of the record's first line.
+  var reading: clock_reading
+  var lines = 1
+
+  /// True if the record has reached its size limit.
+  mutating func append(_ line: LineText) -> Bool {
+    bytes.append(0x0A)
+    bytes += line.bytes
+    lines += 1
+    return lines >= 1000 || bytes.count > Recognizer.maximumLength
+  }
+}

@@ -94,7 +94,7 @@ struct Recognizer: ~Copyable {
       }
       if let found = fitted(head, line, &source, yields: true) { return found }
     }
-    let first = line.bytes.first { !$0.isBlank } == UInt8(ascii: "{") ? UInt8(ascii: "{") : line[0]
+    let first = line.bytes.first { !$0.isBlank } == UInt8(ascii: "{") ? UInt8(ascii: "{") : line.bytes[0]
     let candidates: table_list = tables.item(Int(first), of: tables.lists.candidates)
     for position in isExhaustive ? heads.indices : 0..<Int(candidates.count) {
       let number = isExhaustive ? position : Int(tables.item(position, of: candidates) as Int32)

@@ -65,8 +65,7 @@ final class BatchReader {
   private func readWhole(_ file: OpenedFile, _ wrapping: Wrapping) -> LineBatch? {
     var text = Array(scanner.buffer.unfinishedHead)
     scanner.buffer = LineBuffer()
-    var blocks = FileBlocks(file.stream)
-    while text.count <= Wrapping.largest, let block = try? blocks.next() {
+    while text.count <= Wrapping.largest, let block = try? file.stream.next() {
       text += block
       bytesRead += block.count
     }

@@ -1,7 +1,7 @@
 /// A file's bytes, decompressed and converted from UTF-16.
 ///
 /// The format is detected by content, so that `cat app.log.gz | failscope` works.
-final class ByteStream {
+public final class ByteStream {
   /// No real log is compressed more often.
   private static let mostLayers = 3
   /// The magic numbers of xz, bzip2 and lz4, which libarchive decompresses.
@@ -20,6 +20,23 @@ final class ByteStream {
     } catch {
       fault = error
     }
+  }
+
+  /// `-` is standard input.
+  public convenience init(_ path: String) throws(FileError) { self.init(try FileOpener().open(path)) }
+
+  /// The next block; nil at the end.
+  public func next() throws(FileError) -> ArraySlice<UInt8>? {
+    let block = [UInt8](unsafeUninitializedCapacity: 64 * 1024) { $1 = fill(UnsafeMutableRawBufferPointer($0)) }
+    if block.isEmpty, let fault { throw fault }
+    return block.isEmpty ? nil : block[...]
+  }
+
+  /// Stops at a fault without an error.
+  func bytes(upTo limit: Int) -> [UInt8] {
+    var bytes: [UInt8] = []
+    while bytes.count < limit, let block = try? next() { bytes += block.prefix(limit - bytes.count) }
+    return bytes
   }
 
   /// Reads until the buffer is full, so that the result does not depend on how a pipe delivers the bytes.

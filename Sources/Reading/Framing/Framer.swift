@@ -94,9 +94,7 @@ struct Framer: Sendable {
         || current == .dockerTimestamps && found.outer?.zoneOffset == nil
     case .dockerTimestamps:
       // `docker events` prints nine digits, too, but is no collector.
-      return !["container ", "network ", "volume ", "image "].contains { (text: StaticString) in
-        bytes.has(text, at: payload.at, end: payload.end)
-      }
+      return !bytes.range(found.payload, beginsWith: "container ", "network ", "volume ", "image ")
     case .journaldISO where found.fractionDigits > 6: return false
     case .journaldShort: return found.outer != nil || found.hasProcessID
     case .journaldISO, .svlogd:

@@ -147,9 +147,7 @@ extension FramedLine {
     case "F":
       name = cursor.name(with: UInt8(ascii: "/"), bytes)
       // grep puts a dash after the name in the lines around a match.
-      let ending = name.dropFirst().last { place in
-        [".log", ".csv", ".txt"].contains { (text: StaticString) in bytes.has(text, at: place, end: cursor.at) }
-      }
+      let ending = name.dropFirst().last { bytes.range($0..<cursor.at, beginsWith: ".log", ".csv", ".txt") }
       (name, nameKind, cursor.at) = (first..<(ending ?? first) + 4, .path, (ending ?? first) + 4)
       return ending != nil && !bytes.looksLike("-00000000", at: cursor.at, end: cursor.end)
     case "X":

@@ -126,8 +126,7 @@ struct LineJoiner: Sendable {
     if bytes[first].isOne(of: "\"{}[]") { return true }
     // A number in a list, but not the date of a record.
     if bytes[first].isDigit || bytes[first] == UInt8(ascii: "-") { return !LineShape.beginsWithDate(bytes, text) }
-    return ["true", "false", "null"].contains { (word: StaticString) in bytes.has(word, at: first, end: text.upperBound)
-    }
+    return bytes.range(text, beginsWith: "true", "false", "null")
   }
 
   /// The change in nesting depth.

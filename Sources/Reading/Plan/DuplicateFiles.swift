@@ -30,7 +30,7 @@ struct DuplicateFiles {
     var (left, right) = (one.firstBytes.prefix(PlannedFile.leastSize), other.firstBytes.prefix(PlannedFile.leastSize))
     if left == right, left.count == PlannedFile.leastSize {
       do throws(FileError) {
-        var (blocks, others) = (try FileBlocks(one.path), try FileBlocks(other.path))
+        let (blocks, others) = (try ByteStream(one.path), try ByteStream(other.path))
         repeat {
           (left, right) = (try blocks.next() ?? [], try others.next() ?? [])
         } while left == right && !left.isEmpty

@@ -46,9 +46,7 @@ struct PlannedFile {
   /// Returns why the file is no text, if it is none.
   mutating func readHead(from file: any ByteSource, kept: Int = Self.leastSize) -> FileError? {
     let stream = ByteStream(file)
-    let bytes = [UInt8](unsafeUninitializedCapacity: Self.headSize) { buffer, count in
-      count = stream.fill(UnsafeMutableRawBufferPointer(buffer))
-    }
+    let bytes = stream.bytes(upTo: Self.headSize)
     if let obstacle = FileError.obstacle(in: bytes[...]) { return obstacle }
     isRead = true
     // `Array(_:)` would keep the whole block of a short file.

@@ -45,6 +45,15 @@ struct Cell {
     return (cells, isOpen)
   }
 
+  /// Visits the rows of a table, except empty ones and rules.
+  static func rows(of text: Span<UInt8>, separator: UInt8, _ visit: ([Cell]) -> Void) {
+    var position = 0
+    while position < text.count {
+      let cells = row(of: text, &position, separator: separator).cells
+      if cells.contains(where: { $0.holdsWords(text) }) { visit(cells) }
+    }
+  }
+
   /// Skips doubled quotes; returns the end of the text if the value is not closed.
   static func closingQuote(_ text: Span<UInt8>, _ start: Int) -> Int {
     var position = start + 1

@@ -2,11 +2,8 @@
 public enum ExportRows {
   /// The cells of each row of a table, without empty rows and rules.
   public static func cells(in text: [UInt8], separator: UInt8) -> [[String]] {
-    var (rows, position) = ([[String]](), 0)
-    while position < text.count {
-      let cells = Cell.row(of: text.span, &position, separator: separator).cells
-      if cells.contains(where: { $0.holdsWords(text.span) }) { rows.append(cells.map { text.span.text($0.text) }) }
-    }
+    var rows: [[String]] = []
+    Cell.rows(of: text.span, separator: separator) { cells in rows.append(cells.map { text.span.text($0.text) }) }
     return rows
   }
 

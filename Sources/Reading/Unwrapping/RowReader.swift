@@ -44,15 +44,13 @@ struct RowReader {
   }
 
   private func readTable(_ bytes: Span<UInt8>, _ separator: UInt8, _ width: Int, _ visit: Visitor) {
-    var position = 0
-    while position < bytes.count {
-      let row = Cell.row(of: bytes, &position, separator: separator).cells
+    Cell.rows(of: bytes, separator: separator) { row in
       var cells = Array(row.prefix(width))
       if let last = row.last, row.count > width {
         // Surplus cells are a last column with unquoted separators.
         cells[width - 1] = Cell(column: UInt64(width - 1), text: row[width - 1].text.lowerBound..<last.text.upperBound)
       }
-      if cells.contains(where: { $0.holdsWords(bytes) }) { visit(cells) }
+      visit(cells)
     }
   }
 

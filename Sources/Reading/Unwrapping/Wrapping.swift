@@ -150,11 +150,7 @@ struct Wrapping: Sendable {
   /// Nil unless most rows have the same number of cells.
   private static func table(_ text: [UInt8], separator: UInt8) -> Form? {
     var widths: [Int: Int] = [:]
-    var position = 0
-    while position < text.count {
-      let cells = Cell.row(of: text.span, &position, separator: separator).cells
-      if cells.contains(where: { $0.holdsWords(text.span) }) { widths[cells.count, default: 0] += 1 }
-    }
+    Cell.rows(of: text.span, separator: separator) { widths[$0.count, default: 0] += 1 }
     let rows = widths.values.reduce(0, +)
     guard rows > 1, let width = widths.filter({ $0.key > 1 }).max(by: { ($0.value, $0.key) < ($1.value, $1.key) }),
       width.value * 4 >= rows * 3

@@ -7,14 +7,14 @@ struct KeptLines: ~Copyable {
   private(set) var bytesRead = 0
 
   private let path: String
-  private var blocks: FileBlocks
+  private let blocks: ByteStream
   private var isAtEnd = false
 
   /// `ranges` are sorted line numbers; the first line of the log has the number `first`.
   init(of path: String, keeping ranges: [ClosedRange<Int>], first: Int = 1) throws {
     self.path = path
     filter = LineFilter(keeping: ranges, first: first)
-    do { blocks = try FileBlocks(path) } catch { throw Self.failure(path, error) }
+    do { blocks = try ByteStream(path) } catch { throw Self.failure(path, error) }
   }
 
   /// The next whole lines; nil at the end.

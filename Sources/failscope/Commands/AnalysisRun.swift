@@ -135,7 +135,7 @@ struct AnalysisRun {
     // The path may point into an archive, so the system's check alone is not enough.
     guard path != "-", System.obstacle(toReading: path) != nil else { return true }
     do throws(FileError) {
-      _ = try FileBlocks(path)
+      _ = try ByteStream(path)
       return true
     } catch {
       let command = Failscope.command(like: path).map { "Did you mean 'failscope \($0)'?" }

@@ -55,7 +55,8 @@ enum ReportInput {
   /// Reads the report at `path`, or from standard input for `-`.
   static func report(_ path: String) throws -> Report {
     do {
-      var (blocks, bytes) = (try FileBlocks(path), [UInt8]())
+      let blocks = try ByteStream(path)
+      var bytes: [UInt8] = []
       while let block = try blocks.next() {
         // A log may be too large for the memory.
         if bytes.isEmpty, isLog(block) { throw ReportFileError.noReport }

@@ -5,13 +5,13 @@ final class CompressedFile {
   let path: String
   /// How many decompressed bytes were read.
   private(set) var offset = 0
-  private var blocks: FileBlocks?
+  private var blocks: ByteStream?
 
   /// Skips the first `offset` bytes, which were read before.
   init(path: String, offset: Int = 0) {
     self.path = path
     self.offset = offset
-    blocks = try? FileBlocks(path)
+    blocks = try? ByteStream(path)
     var left = offset
     while left > 0, let block = next() {
       if block.count > left { rest = Array(block.dropFirst(left)) }
