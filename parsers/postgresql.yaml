@@ -722,7 +722,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not start WAL streaming: ERROR:  replication slot "pg1" is active for PID 4711', fields: {slot: 'pg1', pid: '4711', reason: active}}
   - id: start_slot_lost
-    meaning: The standby cannot stream because its replication slot was invalidated.
+    meaning: This standby or subscriber cannot replicate because its replication slot was invalidated.
     versions: '>=17'
     origin: libpqwalreceiver.c
     pattern: 'could not start WAL streaming: ERROR: +(?<error>can no longer (?:access|get changes from) replication slot "(?<slot>[^"]+)")'
