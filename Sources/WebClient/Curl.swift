@@ -10,7 +10,7 @@ public enum Curl {
     "header = \"Accept: application/json\"",
   ]
 
-  /// Settings for TLS: files with CA certificates, a client certificate and its key, and whether any server is accepted.
+  /// Settings for TLS; all texts are paths, and `isInsecure` accepts any server certificate.
   public static func tls(caFile: String?, certificate: String?, key: String?, isInsecure: Bool) -> [String] {
     let files = [("cacert", caFile), ("cert", certificate), ("key", key)]
     return files.compactMap { option, path in path.map { "\(option) = \(quoted($0))" } }
