@@ -3,8 +3,16 @@ import Model
 
 /// Finds a line's head and message; the results are valid until the next line.
 struct Recognizer: ~Copyable {
-  /// What matching needs of a head's definition, decoded on first use.
-  typealias Head = (id: String, set: [FieldValue], record: RecordHead?, hasLayout: Bool)
+  /// A head's definition, decoded on first use.
+  final class Head {
+    let definition: HeadDefinition
+    /// Nil unless the line is JSON or CSV.
+    let record: RecordHead?
+
+    init(_ definition: HeadDefinition, _ levels: [LevelWord]) {
+      (self.definition, record) = (definition, definition.record.map { RecordHead($0, levels) })
+    }
+  }
 
   let catalogue: ParserCatalogue
   let dispatcher: Dispatcher
@@ -121,10 +129,9 @@ struct Recognizer: ~Copyable {
   mutating func head(_ number: Int) -> Head {
     if let known = heads[number] { return known }
     let component = catalogue.components[Int(tables.head(number).component)]
-    let head = component.heads[Int(tables.head(number).index)]
-    let decoded = (head.id, head.set, head.record.map { RecordHead($0, component.levels) }, head.layout != nil)
-    heads[number] = decoded
-    return decoded
+    let head = Head(component.heads[Int(tables.head(number).index)], component.levels)
+    heads[number] = head
+    return head
   }
 
   // MARK: - Records in JSON or columns
@@ -143,7 +150,7 @@ struct Recognizer: ~Copyable {
     {
       result.stamp = Stamp(fit.time)
     }
-    if result.stamp == nil, shape.isTable || head.hasLayout { return false }
+    if result.stamp == nil, shape.isTable || head.definition.layout != nil { return false }
     if let level = shape.first(.level, in: cells) {
       let word = tables.lend { head_level($0, entry.component, line.part(level.text))?.pointee }
       if let word, word.text.count == level.text.count { result.level = word.owner }
@@ -213,7 +220,7 @@ struct Recognizer: ~Copyable {
     var fields = Fields(room: 4)
     if found.head >= 0 {
       let head = head(found.head)
-      for value in head.set { fields[value.field] = value.value }
+      for value in head.definition.set { fields[value.field] = value.value }
       for field in printed.prefix(head.record == nil ? Int(fit.field_count) : 0) {
         fields[Field.inOrder[Int(field.field)]] = line.part(Int(field.start)..<Int(field.end)).string()
       }

@@ -2,9 +2,8 @@ import Model
 
 /// Splits JSON or CSV records into the parts that a head names.
 final class RecordHead: Sendable {
-  /// A key or a column.
+  /// A key or a column, without its name, whose reference count would cost time on each line.
   struct Place {
-    var name: [UInt8]
     var part: RecordShape.Part
     var field: Field?
     /// For a further message, the index of the level word that is its name in capitals.
@@ -15,6 +14,7 @@ final class RecordHead: Sendable {
   }
 
   let places: [Place]
+  private let names: [[UInt8]]
   /// Columns have no names, so a valid time and level must confirm the head.
   let isTable: Bool
   /// The path to a nested record.
@@ -25,26 +25,25 @@ final class RecordHead: Sendable {
   private let mayStop: Bool
 
   init(_ shape: RecordShape, _ levels: [LevelWord]) {
+    var names = shape.names.map { Array($0.utf8) }
     var places = zip(shape.names, shape.parts).map { name, part in
       let level = part == .also ? levels.firstIndex { $0.word == name.uppercased() } : nil
-      return Place(
-        name: Array(name.utf8),
-        part: part,
-        field: part == .field ? Field(rawValue: name) : nil,
-        level: level
-      )
+      return Place(part: part, field: part == .field ? Field(rawValue: name) : nil, level: level)
     }
     for name in shape.requires {
       let isForbidden = name.hasPrefix("!")
       let key = Array(name.utf8.dropFirst(isForbidden ? 1 : 0))
-      let index = places.firstIndex { $0.name == key } ?? places.count
-      if index == places.count { places.append(Place(name: key, part: .other)) }
+      let index = names.firstIndex(of: key) ?? names.count
+      if index == names.count {
+        names.append(key)
+        places.append(Place(part: .other))
+      }
       if isForbidden { places[index].isForbidden = true } else { places[index].isRequired = true }
     }
-    self.places = places
+    (self.places, self.names) = (places, names)
     isTable = shape.isTable
     inside = shape.inside.map { Array($0.utf8) }
-    lengths = places.reduce(0) { $0 | 1 << UInt64($1.name.count & 63) }
+    lengths = names.reduce(0) { $0 | 1 << UInt64($1.count & 63) }
     mayStop = !places.contains { $0.part == .also || $0.isForbidden }
   }
 
@@ -70,7 +69,7 @@ final class RecordHead: Sendable {
     var missing = places.count
     while missing > 0 || !mayStop, walker.next(line) {
       guard lengths >> UInt64(walker.key.count & 63) & 1 != 0 else { continue }
-      for index in places.indices where cells[index] == nil && walker.isKey(places[index].name, line) {
+      for index in places.indices where cells[index] == nil && walker.isKey(names[index], line) {
         if places[index].isForbidden { return nil }
         cells[index] = walker.value
         missing -= 1
