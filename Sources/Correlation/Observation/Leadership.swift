@@ -34,6 +34,7 @@ public struct Leadership: Sendable {
   private let logged: [String: ClosedRange<Instant>]
   /// When each member last reported itself as leader.
   private var lastOwnBeats: [String: Instant] = [:]
+  private let heartbeats: [Occurrence]
   /// The last upstream that a standby failed to reach.
   private var lastUpstream: String?
   /// Members whose server stopped as a primary, by its own lines.
@@ -75,6 +76,7 @@ public struct Leadership: Sendable {
   init(_ occurrences: Occurrences, directory: MemberDirectory, from start: Instant) {
     firstAt = start
     self.directory = directory
+    heartbeats = occurrences.of(.agentHeartbeat)
     formerPrimaries = Set(occurrences.of(.serverWasInterrupted).filter { $0[.role] == nil }.compactMap(\.member))
     listed = Set(occurrences.of(.clusterMemberListed).compactMap(\.member))
     isOneGroup =
@@ -413,7 +415,7 @@ public struct Leadership: Sendable {
   /// Without lines of an agent, a promoted server is the leader.
   private mutating func applyPromotedServer(_ occurrence: Occurrence, of member: String, isFirst: Bool = false) {
     guard promoting.remove(member) != nil, isFirst || !isLogging(member, at: occurrence.at),
-      terms.last?.member != member
+      terms.last?.member != member, !leaderGoesOn(after: occurrence.at)
     else { return }
     if terms.isEmpty {
       if restores.contains(member) { return begin(member, .bootstrap, by: occurrence) }
@@ -422,6 +424,15 @@ public struct Leadership: Sendable {
       find(formerLeader(besides: member))
     }
     begin(member, .implied, by: occurrence)
+  }
+
+  /// Whether the leader keeps its lock without a pause, so that a promoted server is a second primary beside it.
+  private func leaderGoesOn(after instant: Instant) -> Bool {
+    guard let leader = terms.last?.member, let before = lastOwnBeats[leader] else { return false }
+    let later = heartbeats.within(Window(from: instant, to: instant + 2 * Self.lockLifetime))
+    let beats = [before] + later.filter { $0.member == leader && $0[.role] == "leader" }.map(\.at)
+    let unbroken = zip(beats, beats.dropFirst()).prefix { $1.seconds(since: $0) <= 20 }
+    return unbroken.contains { $1 > instant + Self.lockLifetime }
   }
 
   /// A server that dies at the end of its recovery has chosen a timeline, but never took over.
