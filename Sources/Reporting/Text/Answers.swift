@@ -150,8 +150,7 @@ enum Answers {
     let waits = incident.downtime.compactMap { segment in
       guard let duration = segment.duration else {
         let reason = segment.explanation == DowntimeSegment.withoutReason ? "" : " \(segment.explanation)"
-        // By itself, such a wait only repeats that writes fail.
-        return reason.isEmpty && total == 0 ? nil : "waiting for \(segment.waitingFor).\(reason)"
+        return "waiting for \(segment.waitingFor).\(reason)"
       }
       let isVague = incident.impact.writeOutage.map { $0.isStartVague && $0.from == segment.from } ?? false
       let length = (isVague ? "up to " : "") + durationText(duration)
