@@ -58,8 +58,8 @@ enum SalvageDivergedWrites: MemberRepair {
     return Remedy(
       code: code,
       urgency: advice.plan(for: member).isDisjoint(with: overwriting) ? .soon : .now,
-      summary: "Copy \(member.name)'s data directory aside before you start, rewind or rebuild it: confirmed writes "
-        + "that never reached \(advice.leaderName) may exist only there.",
+      summary: "Copy \(member.name)'s data directory aside before you start, rewind or rebuild it: it may be the "
+        + "only place with writes that never reached \(advice.leaderName).",
       commands: stop(member, advice) + [copy(member, as: "diverged")] + readBack(member) + start(member, advice),
       risk:
         "None for the data. The copy needs as much space as the data directory\(isPod ? "." : ", and") \(meanwhile)",
