@@ -221,7 +221,7 @@ struct TerminalTests {
     #expect(Answers.clients(of: report.incidents[0], in: report).contains("for less than a second at 21:57:23"))
     report.incidents[0].impact.writeOutage = nil
     report.incidents[0].impact.failedWrites = nil
-    #expect(Answers.clients(of: report.incidents[0], in: report).contains("Not known"))
+    #expect(Answers.clients(of: report.incidents[0], in: report).contains("not known whether writes failed"))
   }
 
   @Test("Lost writes matter more than a longer outage, and the table has the incident that is described")
