@@ -30,6 +30,9 @@ struct ScenarioExpectation {
     case "notable", "no_notable":
       let meanings = report.notable.map(\.meaning)
       return meanings.contains { $0.contains(value) } == (key == "notable") ? [] : ["\(key) \(value): \(meanings)"]
+    case "top_says":
+      let summaries = report.findings.map(\.summary)
+      return summaries.contains { $0.contains(value) } ? [] : ["\(key) \(value): \(summaries)"]
     case "line_advice":
       let advice = report.notable.compactMap(\.advice)
       return advice.contains { $0.contains(value) } ? [] : ["\(key) \(value): \(advice)"]

@@ -158,6 +158,10 @@ struct LogFindings {
       !isInsideIncident(span.window) && (span.window.seconds ?? .infinity) > 0.5
     }
     let lost = store.memberLosses.first { !isInsideIncident($0) }
+    func keepsQuorum(_ loss: Occurrence) -> Bool {
+      store.storeSources.count > 1
+        && !store.withoutQuorum.contains { $0.window.widened(bySeconds: 60).contains(loss.at) }
+    }
     let slow = observations.occurrences.of(.dcsSlow, .dcsTimedOut).filter { !isInsideIncident($0) }
     let cut = store.unreachable.filter { !isInsideIncident($0.window) }
     let findings = [
@@ -168,8 +172,7 @@ struct LogFindings {
       },
       lost.map { loss in
         observations.finding(.dcsMemberLost, .warning, by: [loss]) {
-          "A member of the DCS stopped or became unreachable"
-            + (store.storeSources.count > 1 ? "; the DCS kept its quorum." : ".")
+          "A member of the DCS stopped or became unreachable" + (keepsQuorum(loss) ? "; the DCS kept its quorum." : ".")
         }
       },
       slow.count < 5
