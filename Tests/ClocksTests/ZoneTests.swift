@@ -8,18 +8,18 @@ import Testing
     ("UTC", 0), ("+02:00", 7200), ("-0330", -12_600), ("+5", 18_000), ("+05:45", 20_700), ("-14:00", -50_400),
   ])
   func readsFixedOffsets(name: String, seconds: Int64) {
-    #expect(ClockZone(named: name)?.offset(at: 0) == seconds * 1000)
+    #expect(ZoneRules(named: name)?.offset(at: 0) == seconds * 1000)
   }
 
   @Test(arguments: ["", "+", "+2x", "+99:00", "../../etc/passwd", "/etc/passwd", "No/Such_Zone", "+123"])
   func refusesOthers(name: String) {
-    #expect(ClockZone(named: name) == nil)
+    #expect(ZoneRules(named: name) == nil)
   }
 
   @Test func printsOffsets() {
-    #expect(ClockZone.text(offset: 0) == "UTC")
-    #expect(ClockZone.text(offset: 7_200_000) == "+02:00")
-    #expect(ClockZone.text(offset: -12_600_000) == "-03:30")
+    #expect(ZoneRules.text(offset: 0) == "UTC")
+    #expect(ZoneRules.text(offset: 7_200_000) == "+02:00")
+    #expect(ZoneRules.text(offset: -12_600_000) == "-03:30")
   }
 }
 

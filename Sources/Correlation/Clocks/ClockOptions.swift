@@ -13,5 +13,5 @@ public struct ClockOptions: Hashable, Sendable {
   }
 
   /// Whether `name` is an offset (`+02:00`, `UTC`) or a name in this machine's time zone database.
-  public static func isZone(_ name: String) -> Bool { ClockZone(named: name) != nil }
+  public static func isZone(_ name: String) -> Bool { ZoneRules(named: name) != nil }
 }

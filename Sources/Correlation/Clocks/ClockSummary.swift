@@ -37,7 +37,7 @@ struct ClockSummary {
       let origin = main.origin
     else { return ("UTC", .assumed) }
     if origin == .option, let name = options.zones[source.name] ?? options.zones["*"] { return (name, origin) }
-    return (ClockZone.text(offset: offset), origin)
+    return (ZoneRules.text(offset: offset), origin)
   }
 
   private static func seconds(_ bound: Int64) -> Double? {

@@ -13,7 +13,7 @@ struct StampGroup {
   /// How the time zone was found; nil until it is known.
   var origin: ZoneOrigin?
   /// The time zone that the user gave or that a change of summer time shows, if the format has none.
-  var option: ClockZone?
+  var option: ZoneRules?
   var isOptionInferred = false
   /// How many lines have which zone offset, in milliseconds east of Greenwich.
   var offsets: [Int64: Int] = [:]

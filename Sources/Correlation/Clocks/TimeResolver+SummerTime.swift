@@ -13,7 +13,7 @@ extension TimeResolver {
       // The lines of a common log have neighbours that show the change.
       for index in groups.indices where groups[index].isOpen && !table.sources[groups[index].source].isNamedByPrefix {
         guard let rules = change(in: groups[index], between: last, next) else { continue }
-        groups[index].option = .rules(rules)
+        groups[index].option = rules
         groups[index].isOptionInferred = true
       }
     }
@@ -39,7 +39,7 @@ extension TimeResolver {
   ///
   /// A log that runs through the end of summer time shows it by itself; one that begins after it does not.
   func chooseRepeatedHour(for readings: inout [StampReading], of group: StampGroup) {
-    guard case .rules(let rules) = group.option else { return }
+    guard let rules = group.option else { return }
     func isFirstPass(_ line: StampReading) -> Bool {
       rules.offset(at: line.time + Self.hour) == line.offset - Self.hour
     }

@@ -92,9 +92,9 @@ struct TimeResolver {
   }
 
   private mutating func readOptions() {
-    var zones: [String: ClockZone] = [:]
+    var zones: [String: ZoneRules] = [:]
     for (source, name) in options.zones.sorted(by: { $0.key < $1.key }) {
-      if let zone = ClockZone(named: name) {
+      if let zone = ZoneRules(named: name) {
         zones[source] = zone
       } else {
         warnings.append("The time zone '\(name)' for \(source) is unknown and ignored.")

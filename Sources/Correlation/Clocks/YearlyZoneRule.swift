@@ -9,9 +9,7 @@ struct YearlyZoneRule {
   }
 
   private var standard: Int64
-  private var summer: Int64?
-  private var begin: Change?
-  private var end: Change?
+  private var summer: (offset: Int64, begin: Change, end: Change)?
 
   /// Nil for other text.
   init?(_ text: String) {
@@ -19,17 +17,15 @@ struct YearlyZoneRule {
     guard Self.skipName(&rest), let west = Self.time(&rest) else { return nil }
     standard = -west
     guard Self.skipName(&rest) else { return }
-    summer = Self.time(&rest).map { -$0 } ?? standard + 3600
+    let offset = Self.time(&rest).map { -$0 } ?? standard + 3600
     let parts = rest.split(separator: ",", omittingEmptySubsequences: true)
-    guard parts.count == 2 else { return nil }
-    begin = Self.change(parts[0])
-    end = Self.change(parts[1])
-    if begin == nil || end == nil { return nil }
+    guard parts.count == 2, let begin = Self.change(parts[0]), let end = Self.change(parts[1]) else { return nil }
+    summer = (offset, begin, end)
   }
 
   /// Seconds east of Greenwich; `second` is a Unix time.
   func offset(atSecond second: Int64) -> Int64 {
-    guard let summer, let begin, let end else { return standard }
+    guard let (summer, begin, end) = summer else { return standard }
     let year = CivilTime(milliseconds: (second + standard) * 1000).year
     let from = Self.second(of: begin, year: year) - standard
     let to = Self.second(of: end, year: year) - summer
@@ -51,7 +47,7 @@ struct YearlyZoneRule {
       return Int64(date) * 86_400 + second
     case .dayOfYear(let day, let countsLeapDay, let second):
       let first = CivilTime.dayNumber(year: year, month: 1, day: 1)
-      let isLeap = CivilTime.dayNumber(year: year, month: 3, day: 1) - first == 60
+      let isLeap = CivilTime.isLeap(year: year)
       let date = countsLeapDay ? first + day : first + day - 1 + (isLeap && day >= 60 ? 1 : 0)
       return Int64(date) * 86_400 + second
     }

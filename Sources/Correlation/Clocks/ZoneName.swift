@@ -1,35 +1,13 @@
 import Model
 
-/// A time zone: a fixed offset, or rules with summer time.
-enum ClockZone {
-  /// Seconds east of Greenwich.
-  case fixed(seconds: Int64)
-  case rules(ZoneRules)
-
+extension ZoneRules {
   /// Parses `UTC`, `+02:00`, `-0330`, `+2` or a name in this machine's time zone database; nil for other text.
   init?(named name: String) {
     if let seconds = Self.fixedOffset(name) {
-      self = .fixed(seconds: seconds)
-    } else if let rules = ZoneRules(named: name) {
-      self = .rules(rules)
+      self.init(transitions: [], offsets: [], firstOffset: seconds)
     } else {
-      return nil
-    }
-  }
-
-  /// The zone offset at a local time; `previous` decides in the hour that repeats when summer time ends.
-  func offset(atWall wall: Int64, previous: Int64?) -> Int64 {
-    switch self {
-    case .fixed(let seconds): seconds * 1000
-    case .rules(let rules): rules.offset(atWall: wall, previous: previous)
-    }
-  }
-
-  /// Milliseconds east of Greenwich.
-  func offset(at instant: Int64) -> Int64 {
-    switch self {
-    case .fixed(let seconds): seconds * 1000
-    case .rules(let rules): rules.offset(at: instant)
+      guard let bytes = Self.contents(ofZone: name) else { return nil }
+      self.init(bytes: bytes)
     }
   }
 

@@ -1,23 +1,19 @@
 import Glibc
 import Model
 
-/// The changes of a zone's offset, from this machine's time zone database (TZif, RFC 8536).
+/// A time zone: a fixed offset, or the changes of one from this machine's time zone database (TZif, RFC 8536).
 struct ZoneRules {
   /// Unix times at which the offsets with the same index begin.
-  private(set) var transitions: [Int64] = []
+  private(set) var transitions: [Int64]
   /// Seconds east of Greenwich.
-  private(set) var offsets: [Int64] = []
+  private(set) var offsets: [Int64]
   /// Before the first transition.
-  private(set) var firstOffset: Int64 = 0
+  private(set) var firstOffset: Int64
   /// After the last transition.
   private(set) var yearly: YearlyZoneRule?
+}
 
-  /// Nil if the database has no such zone.
-  init?(named name: String) {
-    guard Self.isPlain(name), let bytes = Self.contents(ofZone: name) else { return nil }
-    self.init(bytes: bytes)
-  }
-
+extension ZoneRules {
   /// Parses a TZif file; nil for other bytes.
   init?(bytes: [UInt8]) {
     var reader = ZoneFileReader(bytes: bytes)
@@ -27,12 +23,6 @@ struct ZoneRules {
     guard let (_, wideRules) = reader.block(wide: true) else { return nil }
     self = wideRules
     yearly = YearlyZoneRule(reader.footer())
-  }
-
-  init(transitions: [Int64], offsets: [Int64], firstOffset: Int64) {
-    self.transitions = transitions
-    self.offsets = offsets
-    self.firstOffset = firstOffset
   }
 
   /// Milliseconds east of Greenwich.
@@ -47,7 +37,8 @@ struct ZoneRules {
   ///
   /// When summer time ends, an hour repeats: `previous`, the time of the line before, decides which one it is.
   func offset(atWall wall: Int64, previous: Int64?) -> Int64 {
-    let day: Int64 = 86_400_000
+    if transitions.isEmpty, yearly == nil { return firstOffset * 1000 }
+    let day = CivilTime.millisecondsPerDay
     let candidates = [offset(at: wall - day), offset(at: wall), offset(at: wall + day)]
     let fitting = candidates.filter { offset(at: wall - $0) == $0 }.sorted(by: >)
     guard let first = fitting.first else { return candidates[0] }
@@ -60,8 +51,9 @@ struct ZoneRules {
       && name.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "+-/_".contains($0)) }
   }
 
-  private static func contents(ofZone name: String) -> [UInt8]? {
-    guard let file = fopen("/usr/share/zoneinfo/" + name, "rb") else { return nil }
+  /// The file of a zone; nil if the database has none.
+  static func contents(ofZone name: String) -> [UInt8]? {
+    guard isPlain(name), let file = fopen("/usr/share/zoneinfo/" + name, "rb") else { return nil }
     defer { fclose(file) }
     var bytes = [UInt8](repeating: 0, count: 65_536)
     let count = bytes.withUnsafeMutableBytes { fread($0.baseAddress, 1, $0.count, file) }
