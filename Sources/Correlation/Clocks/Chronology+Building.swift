@@ -20,15 +20,8 @@ public func chronology(
   let strays = StrayTimes(in: raw)
   raw.forgetTimes(of: strays.marks)
   let sameInstants = CausalPairs(events: events, table: raw).sameInstants()
-  let partners = raw.partners(by: sameInstants)
 
-  var resolver = TimeResolver(
-    table: consume raw,
-    events: events,
-    partners: partners,
-    sameInstants: sameInstants,
-    options: options
-  )
+  var resolver = TimeResolver(table: consume raw, events: events, sameInstants: sameInstants, options: options)
   resolver.resolve()
   func look(at table: ClockTable) -> OffsetEvidence {
     OffsetEvidence(table: table, causes: sameInstants + CausalPairs(events: events, table: table).orderings())
@@ -42,7 +35,12 @@ public func chronology(
   let table = resolver.table
   let corrected = CorrectedTimes(table: table, evidence: evidence, offsets: offsets)
 
-  var placement = Placement(table: table, corrected: corrected, isOrdered: evidence.isOrdered, partners: partners)
+  var placement = Placement(
+    table: table,
+    corrected: corrected,
+    isOrdered: evidence.isOrdered,
+    partners: resolver.partners
+  )
   let sightings = placement.sightings()
   let spoken = placement.spoken()
   placement.placeUntimed(events: events)

@@ -32,7 +32,7 @@ extension Stamp {
       let midnight = previous.floorDivided(by: day) * day
       let same = midnight + milliseconds
       if same < previous - day / 2 { return same + day }
-      if skipsDays, !isStraggler(same, after: previous), !(3_000_000...4_200_000).contains(previous - same) {
+      if skipsDays, !isStraggler(same, after: previous), !StampReading.repeatedHour.contains(previous - same) {
         return same + day
       }
       return same > previous + day / 2 && isStraggler(same - day, after: previous) ? same - day : same

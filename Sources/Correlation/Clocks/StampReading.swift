@@ -1,5 +1,8 @@
 /// The interpretation of a time stamp.
 struct StampReading {
+  /// Milliseconds by which times step back when summer time ends.
+  static let repeatedHour: ClosedRange<Int64> = 3_000_000...4_200_000
+
   var mark: Int
   /// Milliseconds since 1970 in UTC, not corrected by the clock's offset.
   var time: Int64
@@ -14,7 +17,7 @@ extension [StampReading] {
   /// summer time.
   mutating func bringBeforeTheRepeatedHour() {
     for index in indices.dropLast().reversed() where self[index].isFree {
-      guard (3_000_000...4_200_000).contains(self[index].time - self[index + 1].time) else { continue }
+      guard StampReading.repeatedHour.contains(self[index].time - self[index + 1].time) else { continue }
       self[index].time -= 3_600_000
       self[index].offset += 3_600_000
     }

@@ -10,7 +10,7 @@ extension TimeResolver {
     }
     guard let index = first else { return }
     isAnchorAssumed = true
-    settle(index, offsets: [0], origin: .assumed, brackets: [], startingPoint: anchor(of: groups[index]))
+    settle(index, offsets: [0], origin: .assumed, startingPoint: anchor(of: groups[index]))
   }
 
   /// A time near the first line, if nothing in the log shows the date.

@@ -28,7 +28,7 @@ extension TimeResolver {
     let open = groups.indices.filter { groups[$0].origin == nil }
     switch witness {
     case .line: return groups.contains(where: \.isOuter) ? open : []
-    case .partner: return hasPartners ? open : []
+    case .partner: return sameInstants.isEmpty ? [] : open
     case .source:
       let settled = Set(groups.lazy.filter { $0.origin != nil }.map(\.source))
       return open.filter { settled.contains(groups[$0].source) }
@@ -42,16 +42,17 @@ extension TimeResolver {
     _ witness: Witness,
     preferred: [Int64]
   ) -> [Int64]? {
-    var votes = ZoneVotes()
+    var allowed: [TimeBracket] = []
     for (mark, bracket) in zip(group.marks, brackets) {
       guard let bracket, let stamp = stamp(mark, group) else { continue }
-      votes.add(wall: stamp.wallTime(near: bracket.middle), bracket: bracket)
+      let wall = stamp.wallTime(near: bracket.middle)
+      allowed.append(TimeBracket(wall - bracket.upper, wall - bracket.lower))
     }
-    guard votes.count > 0 else { return nil }
+    guard !allowed.isEmpty else { return nil }
     // Where sources are listed one after the other, neighbouring lines say little.
-    if witness == .input, votes.sharpCount * 2 < votes.count { return nil }
+    if witness == .input, allowed.count(where: \.isSharp) * 2 < allowed.count { return nil }
     if !group.isOpen { return [0] }
-    let winners = votes.winners(preferred: preferred)
+    let winners = ZoneVotes(allowed: allowed).winners(preferred: preferred)
     return winners.isEmpty ? nil : winners
   }
 
@@ -107,10 +108,6 @@ extension TimeResolver {
   /// The nearest marks with a known time; nil for witnesses that need none.
   private func neighbours(_ witness: Witness) -> Neighbours? {
     guard witness == .source || witness == .input else { return nil }
-    return Neighbours(
-      of: table,
-      bySource: { _ in witness == .source },
-      isKnown: { table.marks[$0].time != nil }
-    )
+    return Neighbours(of: table, bySource: { _ in witness == .source }, isKnown: { table.marks[$0].time != nil })
   }
 }

@@ -111,7 +111,7 @@ extension TimeResolver {
     if group.missing == .date, group.skipsDays || best.fit == 0 || span.upper - span.lower > 36 * 3_600_000 {
       groups[index].isDateGuessed = true
     }
-    settle(index, offsets: [best.offset], origin: origin, brackets: [], startingPoint: best.start)
+    settle(index, offsets: [best.offset], origin: origin, startingPoint: best.start)
   }
 
   /// The date at which the group covers the span best; of several, the last or that on which the others say most.

@@ -10,7 +10,6 @@ struct TimeResolver {
   var warnings: [String] = []
   /// For each mark, the one of another source that reports the same event.
   let partners: [Int?]
-  let hasPartners: Bool
   let sameInstants: [CausalPair]
   let options: ClockOptions
   /// For each group, the member whose agent printed its times.
@@ -20,10 +19,9 @@ struct TimeResolver {
   /// Whether everything so far rests on an assumed time zone.
   var isAnchorAssumed = false
 
-  init(table: ClockTable, events: [Event], partners: [Int?], sameInstants: [CausalPair], options: ClockOptions) {
+  init(table: ClockTable, events: [Event], sameInstants: [CausalPair], options: ClockOptions) {
     self.table = table
-    self.partners = partners
-    hasPartners = partners.contains { $0 != nil }
+    partners = table.partners(by: sameInstants)
     self.sameInstants = sameInstants
     corrections = Array(repeating: 0, count: table.sources.count + table.inputs.count)
     self.options = options
@@ -38,9 +36,9 @@ struct TimeResolver {
   mutating func resolve() {
     readOptions()
     let dated = groups.indices.filter { groups[$0].missing == .nothing }
-    for group in dated where groups[group].printsZone { settle(group, offsets: [], origin: .explicit, brackets: []) }
+    for group in dated where groups[group].printsZone { settle(group, origin: .explicit) }
     followPrintedChange()
-    for group in dated where groups[group].option != nil { settle(group, offsets: [], origin: .option, brackets: []) }
+    for group in dated where groups[group].option != nil { settle(group, origin: .option) }
     if groups.contains(where: { $0.origin == nil }), groups.contains(where: { $0.origin != nil }) {
       compareFullTimes()
     }
@@ -80,9 +78,8 @@ struct TimeResolver {
     let main = printed.max { $0.marks.count < $1.marks.count }?.mainOffset
     guard let main, offsets.contains(where: { abs($0.main?.correction ?? 0) > Self.harmless }) else { return nil }
     var trial = self
-    for group in groups.indices
-    where groups[group].origin == nil && groups[group].missing == .nothing {
-      trial.settle(group, offsets: [main], origin: .assumed, brackets: [])
+    for group in groups.indices where groups[group].origin == nil && groups[group].missing == .nothing {
+      trial.settle(group, offsets: [main], origin: .assumed)
     }
     let speaking = Set(trial.groups.filter { $0.origin != nil }.map(\.source))
     let found = OffsetSolver(evidence: OffsetEvidence(table: trial.table, causes: sameInstants)).solve()
@@ -113,9 +110,9 @@ struct TimeResolver {
   /// time near the first mark.
   mutating func settle(
     _ index: Int,
-    offsets: [Int64],
+    offsets: [Int64] = [],
     origin: ZoneOrigin,
-    brackets: [TimeBracket?],
+    brackets: [TimeBracket?] = [],
     startingPoint: Int64? = nil
   ) {
     var group = groups[index]
@@ -147,8 +144,8 @@ struct TimeResolver {
     brackets: [TimeBracket?],
     startingPoint: Int64
   ) -> [StampReading] {
-    let hasDate = group.missing == .nothing
     let isOpen = group.isOpen
+    let isFree = isOpen && group.missing == .nothing
     var current = offsets.first ?? 0
     var readings: [StampReading] = []
     readings.reserveCapacity(group.marks.count)
@@ -162,16 +159,17 @@ struct TimeResolver {
         continue
       }
       let previous = readings.last?.time
-      if isOpen, let previous, Self.fallsBackAnHour(stamp, current, previous) { current -= 3_600_000 }
-      let (time, offset) = Self.time(
-        of: stamp,
-        group: group,
-        inferred: current,
-        near: bracket?.middle,
-        previous,
-        startingPoint
-      )
-      readings.append(StampReading(mark: mark, time: time, offset: offset, isFree: isOpen && hasDate))
+      if isFree, let previous, StampReading.repeatedHour.contains(previous - (stamp.milliseconds - current)) {
+        // The clock was set from summer to winter time before this line.
+        current -= 3_600_000
+      }
+      let fixed = stamp.zoneOffset.map { Int64($0) * 1000 } ?? current
+      let near = bracket?.middle ?? previous ?? startingPoint
+      let local = near + (group.option?.offset(at: near) ?? fixed)
+      let follows = bracket == nil && previous != nil
+      let wall = follows ? stamp.wallTime(following: local, skipsDays: group.skipsDays) : stamp.wallTime(near: local)
+      let offset = group.option?.offset(atWall: wall, previous: previous) ?? fixed
+      readings.append(StampReading(mark: mark, time: wall - offset, offset: offset, isFree: isFree))
     }
     return readings
   }
@@ -193,36 +191,5 @@ struct TimeResolver {
     let summerAndWinter = [current - 3_600_000, current + 3_600_000]
     current = (offsets + summerAndWinter).first { fits(time($0)) } ?? current
     return time(current)
-  }
-
-  /// Whether the clock was set from summer to winter time before this line.
-  private static func fallsBackAnHour(_ stamp: Stamp, _ offset: Int64, _ previous: Int64) -> Bool {
-    guard stamp.missing == .nothing, stamp.zoneOffset == nil else { return false }
-    return (3_000_000...4_200_000).contains(previous - (stamp.milliseconds - offset))
-  }
-
-  private static func time(
-    of stamp: Stamp,
-    group: StampGroup,
-    inferred: Int64,
-    near target: Int64?,
-    _ previous: Int64?,
-    _ start: Int64
-  ) -> (time: Int64, offset: Int64) {
-    func wall(_ offset: (Int64) -> Int64) -> Int64 {
-      if let target { return stamp.wallTime(near: target + offset(target)) }
-      if let previous { return stamp.wallTime(following: previous + offset(previous), skipsDays: group.skipsDays) }
-      return stamp.wallTime(near: start + offset(start))
-    }
-    if let printed = stamp.zoneOffset {
-      let offset = Int64(printed) * 1000
-      return (wall { _ in offset } - offset, offset)
-    }
-    if let zone = group.option {
-      let wall = wall { zone.offset(at: $0) }
-      let offset = zone.offset(atWall: wall, previous: previous)
-      return (wall - offset, offset)
-    }
-    return (wall { _ in inferred } - inferred, inferred)
   }
 }

@@ -26,17 +26,7 @@ struct ZoneVotes {
   private static let hour: Int64 = 3_600_000
 
   /// For each line, the zone offsets that fit it, in milliseconds.
-  private var allowed: [TimeBracket] = []
-  /// How many lines have a sharp bracket.
-  private(set) var sharpCount = 0
-
-  var count: Int { allowed.count }
-
-  /// Adds a line with its local time.
-  mutating func add(wall: Int64, bracket: TimeBracket) {
-    allowed.append(TimeBracket(wall - bracket.upper, wall - bracket.lower))
-    if bracket.isSharp { sharpCount += 1 }
-  }
+  let allowed: [TimeBracket]
 
   /// The offsets that fit, best first.
   ///
