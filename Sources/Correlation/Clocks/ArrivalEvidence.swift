@@ -17,11 +17,11 @@ struct ArrivalEvidence {
   private(set) var modes: [OffsetEvidence.Pair: OffsetMode] = [:]
   private(set) var isOrdered: [Bool] = []
 
-  init(table: ClockTable) {
+  init(table: ClockTable, hasCollector: [Bool]) {
     self.table = table
     var marksOfSource = [[Int]](repeating: [], count: table.sources.count)
     for (input, range) in table.inputs.enumerated() {
-      if OffsetEvidence.isOneClock(input: input, table: table), runsBack(range, by: \.outerTime) {
+      if hasCollector[input], runsBack(range, by: \.outerTime) {
         // The collector's clock runs backwards, so the lines were reordered later.
         isOrdered.append(false)
         continue
@@ -63,23 +63,19 @@ struct ArrivalEvidence {
       let line = lines[position]
       while next < others.count, others[next] < line { next += 1 }
       guard next > 0, next < others.count else { continue }
-      if let interval = Self.interval(
-        of: table.marks[line],
-        between: table.marks[others[next - 1]],
-        and: table.marks[others[next]],
-        index: line
-      ) {
-        result.append(interval)
-      }
+      let interval = Self.interval(of: line, between: others[next - 1], and: others[next], in: table.marks)
+      if let interval { result.append(interval) }
     }
     return result
   }
 
   /// The possible offsets of a line's clock from that of its two neighbours.
-  static func interval(of line: Mark, between before: Mark, and after: Mark, index: Int) -> OffsetInterval? {
-    guard let time = line.ownTime, let earlier = before.ownTime, let later = after.ownTime else { return nil }
-    let lower = time - later - after.ownWidth - delay
-    let upper = time + line.ownWidth - earlier + delay
+  static func interval(of index: Int, between first: Int, and last: Int, in marks: [Mark]) -> OffsetInterval? {
+    guard let time = marks[index].ownTime, let earlier = marks[first].ownTime, let later = marks[last].ownTime else {
+      return nil
+    }
+    let lower = time - later - marks[last].ownWidth - delay
+    let upper = time + marks[index].ownWidth - earlier + delay
     return OffsetInterval(lower: min(lower, upper), upper: max(lower, upper), mark: index)
   }
 

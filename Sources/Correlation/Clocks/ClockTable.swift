@@ -147,6 +147,11 @@ struct ClockTable {
     }
   }
 
+  /// Clocks are numbered: first the sources, then the collector of each input, such as the Docker daemon.
+  var clockCount: Int { sources.count + inputs.count }
+
+  func collector(ofInput input: Int) -> Int { sources.count + input }
+
   /// Ignores the components' own times in some lines.
   mutating func forgetTimes(of lines: [Int]) {
     for line in lines { marks[line].own = nil }

@@ -42,7 +42,7 @@ struct CorrectedTimes {
   func outer(at index: Int) -> Time? {
     guard let time = table.marks[index].outerTime else { return nil }
     let input = table.marks[index].input
-    let clock = evidence.hasCollector[input] ? evidence.collector(ofInput: input) : table.marks[index].source
+    let clock = evidence.hasCollector[input] ? table.collector(ofInput: input) : table.marks[index].source
     return self.time(time, width: table.marks[index].outerWidth, by: clock, at: index)
   }
 

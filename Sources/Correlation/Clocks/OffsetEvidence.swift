@@ -1,9 +1,6 @@
 import Model
 
 /// Collects what lines show about the difference between two clocks.
-///
-/// Clocks are numbered: first the sources, then one collector for each input, whose clock all its lines share (such as
-/// that of the Docker daemon).
 struct OffsetEvidence {
   /// The clock with the lower number comes first.
   struct Pair: Hashable, Comparable {
@@ -15,31 +12,27 @@ struct OffsetEvidence {
     }
   }
 
+  /// How far another clock is ahead of one, and the share of the observations that agree.
+  typealias Link = (other: Int, mode: OffsetMode, share: Double)
+
   let table: ClockTable
   /// For each input, whether its collector has a single clock.
   let hasCollector: [Bool]
   /// For each input, whether its lines are in order of arrival.
   let isOrdered: [Bool]
+  /// For each clock, those that it can be compared with.
+  private(set) var links: [[Link]]
   /// The possible differences: the second clock's offset minus the first one's.
-  private(set) var intervals: [Pair: [OffsetInterval]] = [:]
-  /// Cached results of `mode(of:)`.
+  private var intervals: [Pair: [OffsetInterval]] = [:]
+  /// The modes that were found with the order of arrival, as long as nothing is added to their pairs.
   private var modes: [Pair: OffsetMode]
-  private var pairsOfClock: [Int: [Pair]] = [:]
-
-  func pairs(of clock: Int) -> [Pair] { pairsOfClock[clock] ?? [] }
-
-  /// The difference on which most observations agree.
-  func mode(of pair: Pair) -> OffsetMode? { modes[pair] ?? intervals[pair].flatMap { OffsetMode($0) } }
-
-  var clockCount: Int { table.sources.count + table.inputs.count }
-
-  func collector(ofInput input: Int) -> Int { table.sources.count + input }
 
   init(table: ClockTable, causes: [CausalPair]) {
     self.table = table
-    let arrivals = ArrivalEvidence(table: table)
-    isOrdered = arrivals.isOrdered
     hasCollector = table.inputs.indices.map { Self.isOneClock(input: $0, table: table) }
+    let arrivals = ArrivalEvidence(table: table, hasCollector: hasCollector)
+    isOrdered = arrivals.isOrdered
+    links = Array(repeating: [], count: table.clockCount)
     modes = arrivals.modes
     intervals = arrivals.intervals.filter { [isOrdered] in isOrdered[table.inputOfSource[$0.key.first]] }
     for cause in causes where mayBeTogether(cause) {
@@ -52,12 +45,20 @@ struct OffsetEvidence {
         guard let interval = Self.collected(table.marks[index], index) else { continue }
         found[table.marks[index].source, default: []].append(interval)
       }
-      for (source, own) in found { add(own, of: source, lessThatOf: collector(ofInput: input)) }
+      for (source, own) in found { add(own, of: source, lessThatOf: table.collector(ofInput: input)) }
     }
-    for pair in intervals.keys.sorted() {
-      pairsOfClock[pair.first, default: []].append(pair)
-      pairsOfClock[pair.second, default: []].append(pair)
+    for (pair, found) in intervals.sorted(by: { $0.key < $1.key }) {
+      guard let mode = modes[pair] ?? OffsetMode(found) else { continue }
+      let share = Double(mode.depth) / Double(found.reduce(0) { $0 + $1.weight })
+      links[pair.first].append((pair.second, mode, share))
+      links[pair.second].append((pair.first, mode.reversed, share))
     }
+  }
+
+  /// The observations of how far a clock is ahead of another.
+  func intervals(of clock: Int, against other: Int) -> [OffsetInterval] {
+    let found = intervals[Pair(first: min(clock, other), second: max(clock, other))] ?? []
+    return other < clock ? found : found.map(\.reversed)
   }
 
   /// Whether two lines can be of one incident, if the log has several.
@@ -77,17 +78,14 @@ struct OffsetEvidence {
   }
 
   /// Collectors add their time stamp right after the line was written, and hardly ever two seconds later.
-  static func collected(_ mark: Mark, _ index: Int) -> OffsetInterval? {
+  private static func collected(_ mark: Mark, _ index: Int) -> OffsetInterval? {
     guard let own = mark.ownTime, let outer = mark.outerTime else { return nil }
-    return OffsetInterval(
-      lower: own - outer - mark.outerWidth - 5,
-      upper: own + mark.ownWidth - outer + 150,
-      mark: index
-    )
+    let ahead = own - outer
+    return OffsetInterval(lower: ahead - mark.outerWidth - 5, upper: ahead + mark.ownWidth + 150, mark: index)
   }
 
   /// Docker's collector has a single clock; others do if it never runs backwards.
-  static func isOneClock(input: Int, table: ClockTable) -> Bool {
+  private static func isOneClock(input: Int, table: ClockTable) -> Bool {
     var last: Int64?
     var count = 0
     var backwards = 0

@@ -3,27 +3,16 @@ import Model
 /// Calculates how far each clock is ahead of the reference, which is the clock that most others agree with.
 struct OffsetSolver {
   let evidence: OffsetEvidence
-  /// For each clock, its difference from other clocks.
-  private let links: [[(other: Int, mode: OffsetMode, share: Double)]]
   private let markCounts: [Int]
 
   init(evidence: OffsetEvidence) {
     self.evidence = evidence
-    var links = [[(other: Int, mode: OffsetMode, share: Double)]](repeating: [], count: evidence.clockCount)
-    for (pair, intervals) in evidence.intervals.sorted(by: { $0.key < $1.key }) {
-      guard let mode = evidence.mode(of: pair) else { continue }
-      let weight = intervals.reduce(0) { $0 + $1.weight }
-      let share = Double(mode.depth) / Double(max(1, weight))
-      links[pair.first].append((pair.second, mode, share))
-      links[pair.second].append((pair.first, mode.reversed, share))
-    }
-    self.links = links
-    var counts = [Int](repeating: 0, count: evidence.clockCount)
+    var counts = [Int](repeating: 0, count: evidence.table.clockCount)
     let marks = evidence.table.marks
     for index in marks.indices {
       if marks[index].ownTime != nil { counts[marks[index].source] += 1 }
       if marks[index].outerTime != nil, evidence.hasCollector[marks[index].input] {
-        counts[evidence.collector(ofInput: marks[index].input)] += 1
+        counts[evidence.table.collector(ofInput: marks[index].input)] += 1
       }
     }
     markCounts = counts
@@ -31,7 +20,7 @@ struct OffsetSolver {
 
   /// Sources first, then collectors.
   func solve() -> [ClockOffset] {
-    var offsets = [ClockOffset](repeating: ClockOffset(), count: evidence.clockCount)
+    var offsets = [ClockOffset](repeating: ClockOffset(), count: evidence.table.clockCount)
     let timed = markCounts.indices.filter { markCounts[$0] > 0 }
     let groups = connectedGroups(of: timed)
     guard let largest = groups.max(by: { rank($0) < rank($1) }) else { return offsets }
@@ -54,9 +43,7 @@ struct OffsetSolver {
     return offsets
   }
 
-  private func printedTime(of mark: Int) -> Int64? {
-    evidence.table.marks[mark].ownTime ?? evidence.table.marks[mark].outerTime
-  }
+  private func printedTime(of mark: Int) -> Int64? { evidence.table.marks[mark].time }
 
   /// Calculates the offsets of clocks that can only be compared with other wrong clocks.
   private func follow(_ group: [Int], _ offsets: inout [ClockOffset]) {
@@ -64,12 +51,10 @@ struct OffsetSolver {
     while isGrowing {
       isGrowing = false
       for clock in group where !offsets[clock].isReference && offsets[clock].segments.isEmpty {
-        let intervals = evidence.pairs(of: clock).flatMap { pair -> [OffsetInterval] in
-          let other = pair.first == clock ? pair.second : pair.first
-          guard offsets[other].segments.count == 1, let known = offsets[other].segments.first, known.drift == nil,
-            let found = evidence.intervals[pair]
-          else { return [] }
-          return found.map { (pair.second == clock ? $0 : $0.reversed).shifted(from: known.lower, to: known.upper) }
+        let intervals = evidence.links[clock].flatMap { link -> [OffsetInterval] in
+          guard let known = offsets[link.other].segments.only, known.drift == nil else { return [] }
+          let found = evidence.intervals(of: clock, against: link.other)
+          return found.map { $0.shifted(from: known.lower, to: known.upper) }
         }
         guard !intervals.isEmpty else { continue }
         offsets[clock].segments = ClockOffset.segments(of: intervals, time: printedTime(of:))
@@ -92,7 +77,7 @@ struct OffsetSolver {
       var group = [start]
       var next = 0
       while next < group.count {
-        for link in links[group[next]] where seen.insert(link.other).inserted { group.append(link.other) }
+        for link in evidence.links[group[next]] where seen.insert(link.other).inserted { group.append(link.other) }
         next += 1
       }
       return group.sorted()
@@ -103,7 +88,7 @@ struct OffsetSolver {
   ///
   /// Precise comparisons have more weight, since a clock with few lines never contradicts.
   private func standing(of clock: Int) -> Double {
-    links[clock].reduce(0) { sum, link in
+    evidence.links[clock].reduce(0) { sum, link in
       let width = Double(min(link.mode.upper - link.mode.lower, 1_000_000_000))
       let weight = link.share * 500 / (500 + width)
       return sum + (agrees(link.mode) ? weight : -weight)
@@ -133,7 +118,7 @@ struct OffsetSolver {
     while isGrowing {
       isGrowing = false
       for clock in ranked where !trusted.contains(clock) {
-        let known = links[clock].filter { trusted.contains($0.other) }
+        let known = evidence.links[clock].filter { trusted.contains($0.other) }
         if known.contains(where: { agrees($0.mode) && $0.share > 0.7 }), known.allSatisfy({ agrees($0.mode) }) {
           trusted.insert(clock)
           isGrowing = true
@@ -204,16 +189,15 @@ extension OffsetSolver {
       result.changes += segments.changes
     }
     // A step of the reference shows in no offset if the other trusted clocks outvote it.
-    let unexplained = links[reference].count {
+    result.changes += evidence.links[reference].count {
       result.isSteady($0.other) && changes($0.mode, from: reference, to: $0.other)
     }
-    result.changes += unexplained
     return result
   }
 
   /// Whether the difference of two clocks, which is `usual` most of the time, changes within the log.
   private func changes(_ usual: OffsetMode, from clock: Int, to other: Int) -> Bool {
-    let intervals = evidence.intervals[.init(first: min(clock, other), second: max(clock, other))] ?? []
+    let intervals = evidence.intervals(of: max(clock, other), against: min(clock, other))
     let estimate = clock < other ? usual.estimate : -usual.estimate
     // Counting spares nearly all logs the search.
     return intervals.count { !$0.contains(estimate, slack: OffsetMode.slack) } >= ClockOffset.smallestSegment

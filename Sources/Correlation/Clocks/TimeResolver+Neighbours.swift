@@ -58,7 +58,7 @@ extension TimeResolver {
 
   /// For each mark, the range in which its time must be.
   private func brackets(of group: StampGroup, _ witness: Witness, _ neighbours: Neighbours?) -> [TimeBracket?] {
-    let collector = table.sources.count + table.inputOfSource[group.source]
+    let collector = table.collector(ofInput: table.inputOfSource[group.source])
     let ahead = corrections[group.isOuter ? collector : group.source]
     switch witness {
     case .line:
@@ -102,7 +102,7 @@ extension TimeResolver {
   /// The time corrected by the clock's offset, if that is known already.
   private func trueTime(_ mark: Int) -> Int64? {
     if let own = table.marks[mark].ownTime { return own - corrections[table.marks[mark].source] }
-    return table.marks[mark].outerTime.map { $0 - corrections[table.sources.count + table.marks[mark].input] }
+    return table.marks[mark].outerTime.map { $0 - corrections[table.collector(ofInput: table.marks[mark].input)] }
   }
 
   /// The nearest marks with a known time; nil for witnesses that need none.

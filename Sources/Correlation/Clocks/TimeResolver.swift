@@ -14,7 +14,7 @@ struct TimeResolver {
   let options: ClockOptions
   /// For each group, the member whose agent printed its times.
   let writers: [String?]
-  /// Known clock offsets, numbered as in `OffsetEvidence`.
+  /// Known clock offsets, numbered as in `ClockTable`.
   var corrections: [Int64]
   /// Whether everything so far rests on an assumed time zone.
   var isAnchorAssumed = false
@@ -23,7 +23,7 @@ struct TimeResolver {
     self.table = table
     partners = table.partners(by: sameInstants)
     self.sameInstants = sameInstants
-    corrections = Array(repeating: 0, count: table.sources.count + table.inputs.count)
+    corrections = Array(repeating: 0, count: table.clockCount)
     self.options = options
     groups = table.groups()
     writers = groups.map { group in

@@ -12,18 +12,14 @@ struct TrustedObservations {
     self.evidence = evidence
     self.trusted = trusted
     let marks = evidence.table.marks
-    let isTrusted = (0..<evidence.clockCount).map(trusted.contains)
+    let isTrusted = (0..<evidence.table.clockCount).map(trusted.contains)
     let before = Self.nearest(marks, isTrusted, in: marks.indices)
     let after = Self.nearest(marks, isTrusted, in: marks.indices.reversed())
-    var arrivals = [[OffsetInterval]](repeating: [], count: evidence.clockCount)
+    var arrivals = [[OffsetInterval]](repeating: [], count: evidence.table.clockCount)
     for index in marks.indices where marks[index].source != reference && evidence.isOrdered[marks[index].input] {
-      guard before[index] >= 0, after[index] >= 0,
-        let interval = ArrivalEvidence.interval(
-          of: marks[index],
-          between: marks[Int(before[index])],
-          and: marks[Int(after[index])],
-          index: index
-        )
+      let (earlier, later) = (Int(before[index]), Int(after[index]))
+      guard earlier >= 0, later >= 0,
+        let interval = ArrivalEvidence.interval(of: index, between: earlier, and: later, in: marks)
       else { continue }
       arrivals[marks[index].source].append(interval)
     }
@@ -45,20 +41,14 @@ struct TrustedObservations {
 
   /// The possible offsets of a clock, by all kinds of evidence.
   func intervals(of clock: Int) -> [OffsetInterval] {
-    let isSource = clock < evidence.table.sources.count
-    let isOrdered = isSource && evidence.isOrdered[evidence.table.inputOfSource[clock]]
+    let inputs = evidence.table.inputOfSource
     var result = arrivals[clock]
-    for pair in evidence.pairs(of: clock) {
-      let other = pair.first == clock ? pair.second : pair.first
-      guard trusted.contains(other), let found = evidence.intervals[pair] else { continue }
-      let isNeighbour =
-        isOrdered && isSource && other < evidence.table.sources.count
-        && evidence.table.inputOfSource[other] == evidence.table.inputOfSource[clock]
-      for interval in found {
-        // Order of arrival is included already, from nearer lines.
-        if isNeighbour, interval.weight == 1, interval.isTwoSided { continue }
-        result.append(pair.second == clock ? interval : interval.reversed)
-      }
+    for (other, _, _) in evidence.links[clock] where trusted.contains(other) {
+      let found = evidence.intervals(of: clock, against: other)
+      let areSources = max(clock, other) < inputs.count
+      let areNeighbours = areSources && inputs[clock] == inputs[other] && evidence.isOrdered[inputs[clock]]
+      // Order of arrival is included already, from nearer lines.
+      result += areNeighbours ? found.filter { $0.weight != 1 || !$0.isTwoSided } : found
     }
     return result
   }
