@@ -32,22 +32,16 @@ public func chronology(
     evidence = look(at: resolver.table)
     offsets = OffsetSolver(evidence: evidence).solve()
   }
-  let table = resolver.table
-  let corrected = CorrectedTimes(table: table, evidence: evidence, offsets: offsets)
+  let corrected = CorrectedTimes(evidence: evidence, offsets: offsets)
 
-  var placement = Placement(
-    table: table,
-    corrected: corrected,
-    isOrdered: evidence.isOrdered,
-    partners: resolver.partners
-  )
+  var placement = Placement(corrected, events: events, partners: resolver.partners)
   let sightings = placement.sightings()
   let spoken = placement.spoken()
-  placement.placeUntimed(events: events)
+  placement.placeUntimed()
 
-  let summary = ClockSummary(table: table, groups: resolver.groups, offsets: offsets, options: options)
+  let summary = ClockSummary(table: resolver.table, groups: resolver.groups, offsets: offsets, options: options)
   return Chronology(
-    events: placement.timedEvents(events),
+    events: placement.timedEvents(),
     clocks: summary.clocks(),
     sightings: sightings,
     spoken: spoken,
@@ -89,23 +83,17 @@ extension Placement {
   }
 
   /// Sorted by time; simultaneous events keep their order of arrival.
-  fileprivate func timedEvents(_ events: [Event]) -> [TimedEvent] {
+  fileprivate func timedEvents() -> [TimedEvent] {
     let order = table.marks.indices.filter { table.marks[$0].event != nil }.sorted(by: isEarlier)
-    var timed: [TimedEvent] = []
-    timed.reserveCapacity(order.count)
-    for index in order {
-      guard let event = table.marks[index].event else { continue }
+    return order.map { index in
       let time = times[index] ?? Time(at: 0, earliest: 0, latest: 0)
-      timed.append(
-        TimedEvent(
-          event: events[event],
-          at: Instant(milliseconds: time.at),
-          earliest: Instant(milliseconds: time.earliest),
-          latest: Instant(milliseconds: time.latest)
-        )
+      return TimedEvent(
+        event: events[table.marks[index].event ?? 0],
+        at: Instant(milliseconds: time.at),
+        earliest: Instant(milliseconds: time.earliest),
+        latest: Instant(milliseconds: time.latest)
       )
     }
-    return timed
   }
 
   private func isEarlier(_ left: Int, _ right: Int) -> Bool {

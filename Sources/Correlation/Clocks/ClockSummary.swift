@@ -9,11 +9,10 @@ struct ClockSummary {
 
   func clocks() -> [SourceClock] {
     let groupsOfSource = Dictionary(grouping: groups, by: \.source)
-    let isTimed = table.sources.indices.map { groupsOfSource[$0] != nil }
     return table.sources.indices.map { source in
       let (zone, origin) = zone(of: groupsOfSource[source] ?? [], source: table.sources[source])
       var clock = SourceClock(zone: zone, zoneFrom: origin, offsetFrom: .assumed)
-      guard isTimed[source] else { return clock }
+      guard groupsOfSource[source] != nil else { return clock }
       if offsets[source].isReference {
         (clock.offset, clock.lower, clock.upper, clock.offsetFrom) = (0, 0, 0, .reference)
       } else if let main = offsets[source].main {
@@ -89,11 +88,8 @@ struct ClockSummary {
       let segments = offsets[source].segments
       let name = table.sources[source].name
       var warnings: [ClockWarning] = []
-      if segments.count == 1, let only = segments.first, let drift = only.drift, only.isSignificant {
-        warnings.append(ClockWarning(Self.text(drift, of: name), topic: "clock of " + name))
-      } else if segments.count == 1, let only = segments.first, only.isSignificant {
-        let side = only.estimate > 0 ? "ahead of" : "behind"
-        let text = "The clock of \(name) is \(Self.text(only.estimate)) s \(side) the others; its times are corrected."
+      if let only = segments.only, only.isSignificant {
+        let text = "The clock of \(name) \(Self.fault(of: only)); its times are corrected."
         warnings.append(ClockWarning(text, topic: "clock of " + name))
       }
       for index in segments.indices.dropFirst() {
@@ -112,15 +108,16 @@ struct ClockSummary {
     }
   }
 
-  private static func text(_ drift: ClockDrift, of name: String) -> String {
-    let pace = drift.rate > 0 ? "fast" : "slow"
-    return "The clock of \(name) runs too \(pace) (by \(text(drift.largestGain * 2)) s in this log); its times are "
-      + "corrected."
+  private static func fault(of clock: ClockOffset.Segment) -> String {
+    if let drift = clock.drift {
+      return "runs too \(drift.rate > 0 ? "fast" : "slow") (by \(text(drift.largestGain * 2)) s in this log)"
+    }
+    return "is \(text(clock.estimate)) s \(clock.estimate > 0 ? "ahead of" : "behind") the others"
   }
 
   private func disorder(_ isOrdered: [Bool]) -> [String] {
     isOrdered.indices.filter { !isOrdered[$0] }.compactMap { input in
-      guard let source = table.sources.indices.first(where: { table.inputOfSource[$0] == input }) else { return nil }
+      guard let source = table.inputOfSource.firstIndex(of: input) else { return nil }
       return "The lines in \(table.sources[source].path) are grouped by source instead of sorted by time, so only "
         + "their own time stamps are used."
     }

@@ -15,13 +15,13 @@ struct CorrectedTimes {
   /// By the component's own time stamp.
   private(set) var own: [Time?] = []
   private let table: ClockTable
-  private let evidence: OffsetEvidence
+  let evidence: OffsetEvidence
   private let offsets: [ClockOffset]
   /// For each clock, whether it needs a correction.
   private let isCorrected: [Bool]
 
-  init(table: ClockTable, evidence: OffsetEvidence, offsets: [ClockOffset]) {
-    self.table = table
+  init(evidence: OffsetEvidence, offsets: [ClockOffset]) {
+    table = evidence.table
     self.evidence = evidence
     self.offsets = offsets
     isCorrected = offsets.map { $0.segments.contains(where: \.isSignificant) }

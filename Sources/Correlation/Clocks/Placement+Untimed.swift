@@ -1,31 +1,17 @@
 import Model
 
 extension Placement {
-  /// The nearest marks with a time.
-  private struct Found {
-    var beforeInSource: Int?
-    var afterInSource: Int?
-    var before: Int?
-    var after: Int?
-  }
-
   /// The first and last time of an input.
   private typealias Ends = (input: Int, first: Int64, last: Int64)
 
   /// Gives lines without a time one between their neighbours.
-  mutating func placeUntimed(events: [Event]) {
+  mutating func placeUntimed() {
     let untimed = times.indices.filter { times[$0] == nil }
     guard !untimed.isEmpty else { return }
     let ofInput = Neighbours(of: table, bySource: { _ in false }, isKnown: { times[$0] != nil })
     let ofSource = Neighbours(of: table, bySource: { _ in true }, isKnown: { times[$0] != nil })
-    for index in untimed {
-      let found = Found(
-        beforeInSource: ofSource.before(index),
-        afterInSource: ofSource.after(index),
-        before: ofInput.before(index),
-        after: ofInput.after(index)
-      )
-      if found.before != nil || found.after != nil { times[index] = time(of: index, among: found, events: events) }
+    for index in untimed where ofInput.before(index) != nil || ofInput.after(index) != nil {
+      times[index] = time(of: index, ofSource, ofInput)
     }
     let open = table.inputs.indices.filter { input in table.inputs[input].contains { times[$0] == nil } }
     guard !open.isEmpty else { return }
@@ -45,26 +31,24 @@ extension Placement {
     }
     let leader = leaders[0] == leaders[1] ? nil : leaders[1]
     for input in open {
-      let isLast = leader.map { isListing(table.inputs[input], under: $0, events: events) } ?? false
+      let isLast = leader.map { isListing(table.inputs[input], under: $0) } ?? false
       let next = ends.partition { $0.input > input }
       let previous = ends[..<ends.partition { $0.input >= input }].last
       placeWholeInput(input, after: isLast ? latest : previous, before: isLast ? nil : ends[next...].first)
     }
   }
 
-  private func time(of index: Int, among found: Found, events: [Event]) -> Time {
+  private func time(of index: Int, _ ofSource: Neighbours, _ ofInput: Neighbours) -> Time {
     let mark = table.marks[index]
-    let hasOwnNeighbours = found.beforeInSource != nil || found.afterInSource != nil
+    let hasOwnNeighbours = ofSource.before(index) != nil || ofSource.after(index) != nil
     let countsAll = isOrdered[mark.input] || !hasOwnNeighbours
-    let before = time(of: found.beforeInSource, countsAll ? found.before : nil, by: max)
-    let after = time(of: found.afterInSource, countsAll ? found.after : nil, by: min)
-    var (lower, upper) = (before?.at, after?.at)
-    if let from = lower, let to = upper, from > to { (lower, upper) = (to, from) }
-    let first = lower ?? upper ?? 0
-    let last = upper ?? lower ?? 0
+    let before = time(of: ofSource.before(index), countsAll ? ofInput.before(index) : nil, by: max)
+    let after = time(of: ofSource.after(index), countsAll ? ofInput.after(index) : nil, by: min)
+    let bounds = [before?.at, after?.at].compactMap { $0 }
+    let (first, last) = (bounds.min() ?? 0, bounds.max() ?? 0)
     var at = first
     if mark.event.map({ events[$0].component.role }) != .runtime {
-      at = besideItsLine(index, found, events: events) ?? (lower == nil ? first : first + (last - first) / 2)
+      at = besideItsLine(index, ofSource, ofInput) ?? first + (last - first) / 2
     }
     at = min(max(at, first), last)
     return Time(at: at, earliest: min(at, before?.earliest ?? at), latest: max(at, after?.latest ?? at))
@@ -85,11 +69,11 @@ extension Placement {
   ///
   /// A tool's output follows the line that announces it, and HAProxy prints some messages both to its console and to
   /// syslog.
-  private func besideItsLine(_ index: Int, _ found: Found, events: [Event]) -> Int64? {
-    let candidates = [found.beforeInSource, found.afterInSource].compactMap { $0 }
-    if let twin = candidates.first(where: { saysTheSame($0, index, events: events) }) { return times[twin]?.at }
+  private func besideItsLine(_ index: Int, _ ofSource: Neighbours, _ ofInput: Neighbours) -> Int64? {
+    let candidates = [ofSource.before(index), ofSource.after(index)].compactMap { $0 }
+    if let twin = candidates.first(where: { saysTheSame($0, index) }) { return times[twin]?.at }
     let near = candidates.filter { distance($0, index) <= 4 }
-    let adjacent = near.filter { $0 == found.before || $0 == found.after }
+    let adjacent = near.filter { $0 == ofInput.before(index) || $0 == ofInput.after(index) }
     let nearest = (adjacent.isEmpty ? near : adjacent).min { distance($0, index) < distance($1, index) }
     return nearest.flatMap { times[$0]?.at }
   }
@@ -98,7 +82,7 @@ extension Placement {
     abs(table.marks[one].arrival - table.marks[other].arrival)
   }
 
-  private func saysTheSame(_ one: Int, _ other: Int, events: [Event]) -> Bool {
+  private func saysTheSame(_ one: Int, _ other: Int) -> Bool {
     guard let first = table.marks[one].event, let second = table.marks[other].event, distance(one, other) <= 20 else {
       return false
     }
@@ -109,7 +93,7 @@ extension Placement {
   }
 
   /// Whether an input holds what a tool lists of the cluster while this member led.
-  private func isListing(_ input: Range<Int>, under leader: String, events: [Event]) -> Bool {
+  private func isListing(_ input: Range<Int>, under leader: String) -> Bool {
     let lines = input.compactMap { table.marks[$0].event.map { events[$0] } }
     return lines.allSatisfy { $0.role == .operation }
       && lines.contains { $0.kind == .clusterMemberListed && $0[.role] == "leader" && $0[.member] == leader }

@@ -8,25 +8,25 @@ struct Placement {
   private static let slack: Int64 = 300
 
   let table: ClockTable
+  let events: [Event]
   let isOrdered: [Bool]
-  let partners: [Int?]
   var times: [Time?]
 
-  init(table: ClockTable, corrected: CorrectedTimes, isOrdered: [Bool], partners: [Int?]) {
-    self.table = table
-    self.isOrdered = isOrdered
-    self.partners = partners
+  init(_ corrected: CorrectedTimes, events: [Event], partners: [Int?]) {
+    table = corrected.evidence.table
+    self.events = events
+    isOrdered = corrected.evidence.isOrdered
     times = corrected.own.indices.map { index in
       corrected.own[index]
         ?? corrected.outer(at: index).map { Time(at: $0.at, earliest: $0.earliest - Self.slack, latest: $0.latest) }
     }
-    refineCoarseTimes(corrected)
+    refineCoarseTimes(corrected, partners: partners)
   }
 
   // MARK: Whole seconds
 
   /// Improves times without milliseconds by those of their neighbours.
-  private mutating func refineCoarseTimes(_ corrected: CorrectedTimes) {
+  private mutating func refineCoarseTimes(_ corrected: CorrectedTimes, partners: [Int?]) {
     let marks = table.marks
     let fine = marks.indices.map { index -> Int64? in
       if let own = corrected.own[index], own.isFine { return own.at }
@@ -40,11 +40,7 @@ struct Placement {
     }
     guard !coarse.isEmpty else { return }
     // Their neighbours are from the same input if its lines are in order, else from the same source.
-    let neighbours = Neighbours(
-      of: table,
-      bySource: { !isOrdered[$0] },
-      isKnown: { fine[$0] != nil }
-    )
+    let neighbours = Neighbours(of: table, bySource: { !isOrdered[$0] }, isKnown: { fine[$0] != nil })
     for index in coarse {
       guard let time = corrected.own[index] ?? corrected.outer(at: index) else { continue }
       if let outer = corrected.outer(at: index), outer.isFine {
