@@ -53,9 +53,22 @@ extension CausalPairs {
 
   // MARK: Interruptions
 
+  /// An outage as one source shows it, by marks.
+  private struct Interruption {
+    /// The last success before it; nil if the source has none.
+    var lastGood: Int?
+    var firstBad: Int?
+    var lastBad: Int?
+    /// The first success after it.
+    var firstGood: Int
+  }
+
   private func clientInterruptions() -> [Int: [Interruption]] {
-    interruptions(good: .clientWriteSucceeded, bad: marks(of: .clientWriteFailed, .clientConnectFailed))
-      .merging(pauses()) { logged, silent in logged.isEmpty ? silent : logged }
+    var found = interruptions(good: .clientWriteSucceeded, bad: marks(of: .clientWriteFailed, .clientConnectFailed))
+    for (client, writes) in bySource(marks(of: .clientWriteSucceeded)) where found[client, default: []].isEmpty {
+      found[client] = pauses(between: writes)
+    }
+    return found
   }
 
   private func poolerInterruptions() -> [Int: [Interruption]] {
@@ -73,28 +86,46 @@ extension CausalPairs {
   }
 
   /// The silences of a client that otherwise writes regularly: its connection hung.
-  private func pauses() -> [Int: [Interruption]] {
-    bySource(marks(of: .clientWriteSucceeded)).mapValues { writes in
-      let steps = zip(writes, writes.dropFirst()).compactMap { earlier, later -> (Interruption, Int64)? in
-        guard event(later).folded == nil, let from = time(earlier), let to = time(later) else { return nil }
-        return (Interruption(lastGood: earlier, firstGood: later), to - from)
-      }
-      let lengths = steps.map(\.1).sorted()
-      guard !lengths.isEmpty else { return [] }
-      let median = lengths[lengths.count / 2]
-      return steps.filter { $0.1 > max(3000, median * 3) }.map(\.0)
+  private func pauses(between writes: [Int]) -> [Interruption] {
+    let steps = zip(writes, writes.dropFirst()).compactMap { earlier, later -> (Interruption, Int64)? in
+      guard event(later).folded == nil, let from = time(earlier), let to = time(later) else { return nil }
+      return (Interruption(lastGood: earlier, firstGood: later), to - from)
     }
+    let lengths = steps.map(\.1).sorted()
+    guard !lengths.isEmpty else { return [] }
+    let median = lengths[lengths.count / 2]
+    return steps.filter { $0.1 > max(3000, median * 3) }.map(\.0)
   }
 
   /// The outages of each source, from its successes and failures.
   private func interruptions(good: EventKind, bad: [Int]) -> [Int: [Interruption]] {
     bySource((marks(of: good) + bad).sorted()).mapValues { lines in
-      Interruption.all(in: lines, isGood: { event($0).kind == good }) { earlier, later in
-        // A failure within five seconds after a success continues the outage.
-        guard let from = table.marks[earlier].own, let to = table.marks[later].own else { return false }
-        return (0...5000).contains(to.milliseconds - from.milliseconds)
+      var result: [Interruption] = []
+      var lastGood: Int?
+      var bad: (first: Int, last: Int)?
+      for line in lines {
+        if event(line).kind == good {
+          if let bad {
+            result.append(Interruption(lastGood: lastGood, firstBad: bad.first, lastBad: bad.last, firstGood: line))
+          }
+          bad = nil
+          lastGood = line
+        } else if bad == nil, let last = result.last, continues(last, with: line) {
+          result.removeLast()
+          lastGood = last.lastGood
+          bad = (last.firstBad ?? line, line)
+        } else {
+          bad = (bad?.first ?? line, line)
+        }
       }
+      return result
     }
+  }
+
+  /// A failure within five seconds after a success continues the outage.
+  private func continues(_ outage: Interruption, with failure: Int) -> Bool {
+    guard let from = table.marks[outage.firstGood].own, let to = table.marks[failure].own else { return false }
+    return (0...5000).contains(to.milliseconds - from.milliseconds)
   }
 
   // MARK: Pairs

@@ -5,35 +5,39 @@ extension CausalPairs {
   ///
   /// Needs times with their dates and zones, to leave out lines that are far apart.
   func orderings() -> [CausalPair] {
-    let members = membersOfSources()
-    let near = (operatorRequests() + elections() + shutdowns() + routes(members)).filter { pair in
+    let takers = takers()
+    let near = (operatorRequests() + elections() + shutdowns() + routes(takers)).filter { pair in
       guard let earlier = time(pair.earlier), let later = time(pair.later) else { return false }
       return abs(later - earlier) <= 15_000
     }
     // A timeline's number tells its promotion from any other.
-    return withoutUnrelated(leaderships(members), areSeenByAll: true) + timelines()
+    return withoutUnrelated(leaderships(takers), areSeenByAll: true) + timelines()
       + withoutUnrelated(interruptions() + endsOfStream(), areSeenByAll: false) + near
-  }
-
-  /// The member that each source belongs to, as its Patroni says most often.
-  private func membersOfSources() -> [Int: String] {
-    bySource(marks(of: .agentHeartbeat, .agentLockOwner)).compactMapValues { marks in
-      let names = marks.compactMap { event($0)[.name] }
-      let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
-      return counts.max { ($0.value, $1.key) < ($1.value, $0.key) }?.key
-    }
   }
 
   // MARK: The leader lock
 
+  /// A member's source, its name, and the marks at which it takes the lock.
+  private typealias Taker = (source: Int, name: String, takings: [Int])
+
+  /// The members that take the lock, by the names that their Patroni says most often.
+  private func takers() -> [Taker] {
+    let beats = bySource(marks(of: .agentHeartbeat, .agentLockOwner))
+    let takings = marks(of: .leaderAcquired).filter { [nil, "lock"].contains(event($0)[.reason]) }
+    return bySource(takings).sorted { $0.key < $1.key }.compactMap { source, takings in
+      let names = beats[source, default: []].compactMap { event($0)[.name] }
+      let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
+      return counts.max { ($0.value, $1.key) < ($1.value, $0.key) }.map { (source, $0.key, takings) }
+    }
+  }
+
   /// No member names the new leader before it has taken the lock.
   ///
   /// The tolerances allow for a leader that reports the lock late, and for others that report an old state.
-  private func leaderships(_ members: [Int: String]) -> [CausalPair] {
+  private func leaderships(_ takers: [Taker]) -> [CausalPair] {
     let changes = changesOfLeader()
     var pairs: [CausalPair] = []
-    for (leader, takings) in bySource(marks(of: .leaderAcquired).filter(isTaking)).sorted(by: { $0.key < $1.key }) {
-      guard let name = members[leader] else { continue }
+    for (leader, name, takings) in takers {
       for (witness, seen) in changes.enumerated() where witness != leader {
         let changes = seen.filter { $0.leader == name }
         guard changes.count == takings.count else { continue }
@@ -44,11 +48,6 @@ extension CausalPairs {
       }
     }
     return pairs
-  }
-
-  private func isTaking(_ mark: Int) -> Bool {
-    let reason = event(mark)[.reason]
-    return reason == nil || reason == "lock"
   }
 
   /// Where each source begins to name another leader, in order.
@@ -136,10 +135,9 @@ extension CausalPairs {
   }
 
   /// A proxy sends writes to a member only after it has taken the lock.
-  private func routes(_ members: [Int: String]) -> [CausalPair] {
-    let acquired = bySource(marks(of: .leaderAcquired).filter(isTaking)).sorted { $0.key < $1.key }
-    return acquired.flatMap { source, takings -> [CausalPair] in
-      let ups = members[source].map(onlyOpenings) ?? []
+  private func routes(_ takers: [Taker]) -> [CausalPair] {
+    takers.flatMap { _, name, takings -> [CausalPair] in
+      let ups = onlyOpenings(to: name)
       return takings.flatMap { taking in ups.map { .order(taking, $0, minimumDelay: -1000) } }
     }
   }
