@@ -73,7 +73,7 @@ public struct Leadership: Sendable {
   /// When each member last failed to take the lock, as long as nobody is known to have it.
   private var lostRaces: [String: Instant] = [:]
 
-  init(_ occurrences: Occurrences, directory: MemberDirectory, from start: Instant) {
+  init(_ occurrences: Occurrences, directory: MemberDirectory, readBackends: Set<String>, from start: Instant) {
     firstAt = start
     self.directory = directory
     heartbeats = occurrences.of(.agentHeartbeat)
@@ -82,12 +82,12 @@ public struct Leadership: Sendable {
     isOneGroup =
       occurrences.of(.clusterMemberListed).count { $0[.role] == "leader" }
       <= max(1, occurrences.of(.clusterListed).count) && occurrences.listsOneCluster
-    readBackends = ProxyHistory.readBackends(in: occurrences)
+    self.readBackends = readBackends
     isProxyAlone =
       directory.members.allSatisfy { directory.source(of: $0) == nil }
       && occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0[.status]?.holds("wrong status") == true }
     logged = occurrences.members.reduce(into: [:]) { logged, member in
-      let signs = occurrences.list(ofMember: member).filter { $0.role == .agent }
+      let signs = occurrences.list(ofMember: member).lazy.filter { $0.role == .agent }
       guard signs.contains(where: Self.isVerbose), let first = signs.first, let last = signs.last else { return }
       logged[member] = first.at...max(first.at, last.at)
     }

@@ -241,10 +241,11 @@ extension MemberDirectory {
   /// Servers in a proxy's write backends are members if the proxy uses the cluster's names, or if there are no other
   /// lines.
   private mutating func nameProxied(in events: [TimedEvent]) {
-    let servers = events.of([.proxyServerUp, .proxyServerDown]).compactMap { line in
-      line[.backend].flatMap { backend in
-        ProxyHistory.isForReads(backend) ? nil : line[.server].map { (backend: backend, name: $0) }
-      }
+    let lines = events.of([.proxyServerUp, .proxyServerDown])
+    let writeBackends = Set(lines.compactMap { $0[.backend] }).filter { !ProxyHistory.isForReads($0) }
+    let servers = lines.compactMap { line -> (backend: String, name: String)? in
+      guard let backend = line[.backend], writeBackends.contains(backend) else { return nil }
+      return line[.server].map { (backend, $0) }
     }
     // The proxy may serve other programs as well.
     let own = Set(servers.filter { members.contains($0.name) }.map(\.backend))

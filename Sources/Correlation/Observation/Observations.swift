@@ -41,7 +41,8 @@ public final class Observations: Sendable {
     let viewers = zip(sources, contents).filter { $1.isServers || $1.isAgents }.compactMap(\.0.viewer)
     self.namespace = namespace ?? Observations.namespace(in: occurrences, viewers)
     firstAt = first
-    leadership = Leadership(occurrences, directory: directory, from: first)
+    proxies = ProxyHistory(occurrences, directory: directory)
+    leadership = Leadership(occurrences, directory: directory, readBackends: proxies.readBackends, from: first)
     servers = Observations.each(directory) { ServerHistory(of: $0, in: occurrences, from: first) }
     agents = Observations.each(directory) { AgentHistory(of: $0, in: occurrences) }
     let managers = Set(contents.flatMap(\.managers))
@@ -52,7 +53,6 @@ public final class Observations: Sendable {
     replication = Observations.each(directory) { ReplicationHistory(of: $0, in: occurrences) }
     holes = LogHoles(chronology, contents)
     clients = ClientHistory(occurrences, logEnd: lastAt, holes: holes)
-    proxies = ProxyHistory(occurrences, directory: directory)
     poolers = PoolerHistory(occurrences, sightings: chronology.sightings, contents: contents)
     store = StoreHistory(occurrences, contents: contents, sources: sources)
   }

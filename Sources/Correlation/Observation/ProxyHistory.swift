@@ -163,7 +163,7 @@ public struct ProxyHistory: Sendable {
   ///
   /// Only one server passes the check for the primary, so a backend that keeps several while another one with the same
   /// servers is down to one is for replicas.
-  static func readBackends(in occurrences: Occurrences) -> Set<String> {
+  private static func readBackends(in occurrences: Occurrences) -> Set<String> {
     let lines = Dictionary(grouping: occurrences.of(.proxyServerUp, .proxyServerDown)) { $0[.backend] ?? "" }
     let named = Set(lines.keys.filter(isForReads))
     let others = lines.filter { !named.contains($0.key) }
