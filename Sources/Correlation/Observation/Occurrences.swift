@@ -54,12 +54,6 @@ public struct Occurrences: Sendable {
     ofMember[member]?.all.last(where: condition)
   }
 
-  /// The occurrences of some kinds, of one member if one is named, in time order.
-  public func list(of kinds: EventKind..., member: String? = nil) -> [Occurrence] { of(kinds, member: member) }
-
-  /// The occurrences of some kinds, in time order.
-  public func list(of kinds: [EventKind]) -> [Occurrence] { of(kinds) }
-
   /// The occurrences of some kinds, of one member if one is named, in a window if one is given, in time order.
   public func of(_ kinds: EventKind..., member: String? = nil, in window: Window? = nil) -> [Occurrence] {
     of(kinds, member: member, in: window)

@@ -86,8 +86,8 @@ extension AdviceContext {
 
   /// Whether the cluster is paused at the end of the log, by the last line that shows it.
   private static func isPaused(_ occurrences: Occurrences) -> Bool {
-    let relevant = occurrences.list(
-      of: [.agentHeartbeat, .agentPauseChanged, .clusterMaintenanceListed, .operatorCommand, .operatorAnswered]
+    let relevant = occurrences.of(
+      [.agentHeartbeat, .agentPauseChanged, .clusterMaintenanceListed, .operatorCommand, .operatorAnswered]
     )
     return relevant.reversed().lazy.compactMap(pause).first ?? false
   }

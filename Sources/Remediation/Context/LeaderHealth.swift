@@ -42,7 +42,7 @@ private struct LeaderEvidence {
   private var occurrences: Occurrences { observations.occurrences }
 
   private var lastSign: Occurrence? {
-    let beats = occurrences.list(of: .agentHeartbeat, .leaderAcquired, .leaderRenewed, member: member).last {
+    let beats = occurrences.of(.agentHeartbeat, .leaderAcquired, .leaderRenewed, member: member).last {
       $0.kind != .agentHeartbeat || ["leader", "standby_leader"].contains($0[.role] ?? "")
     }
     return [beats, listed].compactMap { $0 }.max { $0.index < $1.index }

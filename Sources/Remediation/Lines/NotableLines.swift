@@ -31,7 +31,7 @@ public struct NotableLines {
     let isPaste = observations.occurrences.all.count <= Self.paste
     let lasting = [observations.lostEntrance, observations.openPause].compactMap { $0?.index }
     let kinds = EventKind.allCases.filter { $0.routine.isRelevant || $0.routine(reason: "").isRelevant }
-    for line in observations.occurrences.list(of: kinds) where line.kind.routine(reason: line.reason).isRelevant {
+    for line in observations.occurrences.of(kinds) where line.kind.routine(reason: line.reason).isRelevant {
       guard let advice = LineAdvice(for: line.event, isLasting: lasting.contains(line.index)),
         !observations.isOfNewData(line), !observations.isOvercome(line), !observations.proxies.isForeign(line)
       else { continue }
