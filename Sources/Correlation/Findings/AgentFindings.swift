@@ -26,8 +26,6 @@ extension FindingDetectors {
       See enable_watchdog, dual_primary
     """
 
-  var agentFindings: [Finding] { [patroniStartFailed, patroniKilled, watchdogUnavailable].compactMap(\.self) }
-
   var patroniStartFailed: Finding? {
     guard let line = facts.of(.agentStartFailed).last else { return nil }
     return facts.finding(.patroniStartFailed, .critical, member: line.member, by: [line]) {

@@ -79,13 +79,6 @@ extension FindingDetectors {
       See salvage_diverged_writes, writes_lost
     """
 
-  var clientFindings: [Finding] {
-    [
-      readOnlyWrites, slowProxyDetection, noServerAvailable, proxyMissedPrimary, poolerStuck, writesLost, sequenceGap,
-      rowCountChanged,
-    ].compactMap(\.self) + flappingServers
-  }
-
   var readOnlyWrites: Finding? {
     let refusals = facts.refusedWrites
     guard let first = refusals.first else { return nil }
@@ -176,16 +169,15 @@ extension FindingDetectors {
   }
 
   var writesLost: Finding? {
-    let lost = LostWritesReader(facts: facts).lostWrites()
-    let isSure = lost.verdict == .confirmed
-    guard isSure || lost.verdict == .possible else { return nil }
+    let isSure = lostWrites.verdict == .confirmed
+    guard isSure || lostWrites.verdict == .possible else { return nil }
     return Finding(
       code: isSure ? .writesLost : .writesAtRisk,
       severity: isSure ? .critical : .warning,
       member: facts.newPrimary,
-      summary: Unnamed.capitalised(lost.explanation),
+      summary: lostWrites.explanation,
       confidence: isSure ? 0.9 : 0.6,
-      evidence: lost.evidence
+      evidence: lostWrites.evidence
     )
   }
 

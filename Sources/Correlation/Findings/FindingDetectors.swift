@@ -8,21 +8,30 @@ struct FindingDetectors {
   ]
 
   let facts: IncidentFacts
+  let lostWrites: LostWrites
 
   private static let places = Dictionary(uniqueKeysWithValues: zip(FindingCode.allCases, 0...))
 
   /// Findings of the same severity are in the order of their codes.
-  static func findings(in facts: IncidentFacts) -> [Finding] {
-    FindingDetectors(facts: facts).all.sorted {
-      ($0.severity.rank, places[$0.code] ?? 0) < ($1.severity.rank, places[$1.code] ?? 0)
+  func findings() -> [Finding] {
+    let single = [
+      leaderLost, dualPrimary, noPromotableMember, clusterPaused,
+      promotionStalled, promotionFailed, timelineSwitch, timelineSkipped,
+      replicaCreationFailed, bootstrapFailed, waitingForLeader,
+      patroniStartFailed, patroniKilled, watchdogUnavailable,
+      postgresStalled, uncleanStop, crashRestart, standbyAhead, commitsWaiting,
+      diskFull, connectionsExhausted, transactionWraparound, poolExhausted, nameResolutionFailed,
+      demotedWithoutStore, failsafeActive, storeQuorumLost, storeUnreachable, storeSlow, storeMemberLost,
+      readOnlyWrites, slowProxyDetection, noServerAvailable, proxyMissedPrimary, poolerStuck,
+      writesLost, sequenceGap, rowCountChanged,
+    ]
+    let several = [
+      timelineSplits, rewinds, rebuiltMembers, stuckRecoveries, failedStarts, damagedData,
+      removedWAL, foreignData, laggingReplicas, brokenReplication, flappingServers,
+    ]
+    return (single.compactMap(\.self) + several.joined()).sorted {
+      ($0.severity.rank, Self.places[$0.code] ?? 0) < ($1.severity.rank, Self.places[$1.code] ?? 0)
     }
-  }
-
-  private var all: [Finding] {
-    [
-      leadershipFindings, promotionFindings, recoveryFindings, agentFindings, serverFindings, replicationFindings,
-      resourceFindings, storeFindings, clientFindings,
-    ].flatMap(\.self)
   }
 }
 

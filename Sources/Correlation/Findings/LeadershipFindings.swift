@@ -34,8 +34,6 @@ extension FindingDetectors {
       See resume_cluster, primary_outage
     """
 
-  var leadershipFindings: [Finding] { [leaderLost, dualPrimary, noPromotableMember, clusterPaused].compactMap(\.self) }
-
   var leaderLost: Finding? {
     guard [.failover, .splitBrain, .primaryOutage].contains(facts.kind) else { return nil }
     guard let old = facts.oldPrimary else { return unnamedLeaderLost }

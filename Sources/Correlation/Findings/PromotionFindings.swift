@@ -43,10 +43,6 @@ extension FindingDetectors {
       See salvage_diverged_writes, rewind_member, reinit_member
     """
 
-  var promotionFindings: [Finding] {
-    [promotionStalled, promotionFailed, timelineSwitch, timelineSkipped].compactMap(\.self) + timelineSplits
-  }
-
   var promotionStalled: Finding? {
     let stall = PromotionStall(facts: facts)
     guard stall.isShown, let elected = facts.milestones.leaderElectedAt, let writable = facts.milestones.writableAt

@@ -61,11 +61,6 @@ extension FindingDetectors {
       See remove_dcs_state, restore_from_backup
     """
 
-  var recoveryFindings: [Finding] {
-    [replicaCreationFailed, bootstrapFailed, waitingForLeader].compactMap(\.self) + rewinds + rebuiltMembers
-      + stuckRecoveries
-  }
-
   var rewinds: [Finding] {
     if let done = facts.of(.rewindSucceeded).last {
       return [

@@ -49,10 +49,6 @@ extension FindingDetectors {
       See restart_member, disable_strict_mode, enable_synchronous_mode
     """
 
-  var replicationFindings: [Finding] {
-    [standbyAhead, commitsWaiting].compactMap(\.self) + removedWAL + foreignData + laggingReplicas + brokenReplication
-  }
-
   var removedWAL: [Finding] {
     let lines = facts.of(.replicationWALMissing, .replicationSlotLost)
       .filter { !facts.observations.isOvercome($0) }

@@ -44,10 +44,6 @@ extension FindingDetectors {
       See fix_dns, promotion_stalled
     """
 
-  var resourceFindings: [Finding] {
-    [diskFull, connectionsExhausted, transactionWraparound, poolExhausted, nameResolutionFailed].compactMap(\.self)
-  }
-
   var diskFull: Finding? {
     let lines = facts.of(.faultDiskFull)
     guard let first = lines.first else { return nil }

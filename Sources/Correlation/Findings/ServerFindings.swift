@@ -69,10 +69,6 @@ extension FindingDetectors {
       See investigate_crash, backend_crash
     """
 
-  var serverFindings: [Finding] {
-    [postgresStalled, uncleanStop, crashRestart].compactMap(\.self) + failedStarts + damagedData
-  }
-
   var failedStarts: [Finding] {
     guard !facts.of(.clusterMemberListed, .serverStartFailed).isEmpty else { return [] }
     return facts.directory.members.compactMap { member in

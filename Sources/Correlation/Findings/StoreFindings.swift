@@ -49,11 +49,6 @@ extension FindingDetectors {
       See restore_dcs_member
     """
 
-  var storeFindings: [Finding] {
-    [demotedWithoutStore, failsafeActive, storeQuorumLost, storeUnreachable, storeSlow, storeMemberLost]
-      .compactMap(\.self)
-  }
-
   var demotedWithoutStore: Finding? {
     let lines = facts.demotionsWithoutStore()
     guard let first = lines.first, let member = first.member else { return nil }

@@ -10,7 +10,7 @@ struct IncidentAnalyst {
   /// The incident for the report; `remediation` is left empty.
   func incident() -> Incident {
     let impact = ImpactReader(facts: facts).impact()
-    let findings = FindingDetectors.findings(in: facts)
+    let findings = FindingDetectors(facts: facts, lostWrites: impact.lostWrites).findings()
     let rootCause = RootCauseReader(facts: facts, findings: findings).rootCause()
     let words = IncidentWords(
       facts: facts,
