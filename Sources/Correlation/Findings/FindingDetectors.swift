@@ -37,7 +37,7 @@ struct FindingDetectors {
 
 /// What `failscope explain` says about the words that describe an incident.
 public let incidentMeanings: [CodeMeaning] = [
-  [IncidentClassifier.meanings, IncidentOutcome.meanings], PhaseReader.meanings, RootCauseReader.meanings,
+  [IncidentClassifier.meanings], PhaseReader.meanings, RootCauseReader.meanings,
   FindingDetectors.meanings, [LogFindings.meanings],
 ].joined().flatMap(\.meanings)
 

@@ -65,7 +65,7 @@ extension FindingDetectors {
 
   var dualPrimary: Finding? {
     guard let change = facts.change else { return strayPrimary }
-    guard let overlap = DualPrimaryReader(observations: facts.observations).overlap(in: change) else { return nil }
+    guard let overlap = facts.overlap else { return nil }
     let (old, new) = (change.oldPrimary, change.newPrimary)
     let confidence = overlap.isProven ? 0.95 : 0.6
     return facts.finding(.dualPrimary, .critical, member: old, confidence: confidence, by: overlap.evidence) {

@@ -218,7 +218,7 @@ struct ImpactReader {
       $0.kind != .agentLockOwner || facts.observations.writableLeader(at: $0.at) != nil
     }
     if isShown { return .proven }
-    let verdict = DualPrimaryReader(observations: facts.observations).verdict(on: facts.change)
+    let verdict = DualPrimaryReader(observations: facts.observations).verdict(on: facts.change, overlap: facts.overlap)
     return strays.isEmpty || verdict == .proven ? verdict : .possible
   }
 }

@@ -50,21 +50,11 @@ public struct Disturbance: Hashable, Sendable {
   var change: LeadershipChange? { if case .leadershipChange(let change) = kind { change } else { nil } }
 
   /// Whether no server accepts writes while it lasts.
-  var stopsWrites: Bool {
-    switch kind {
-    case .leadershipChange, .primaryInterruption: true
-    default: false
-    }
-  }
+  var stopsWrites: Bool { kind == .primaryInterruption || change != nil }
 
   /// Whether it affects only a replica.
   var isReplicas: Bool { kind == .replicaTrouble || kind == .replicaLag }
 
   /// Whether it can start a new incident right after another one; symptoms cannot.
-  var isTrigger: Bool {
-    switch kind {
-    case .routing, .client, .poolerFailing: false
-    default: true
-    }
-  }
+  var isTrigger: Bool { kind != .routing && kind != .client && kind != .poolerFailing }
 }

@@ -47,9 +47,9 @@ struct DualPrimaryReader {
 
   /// Whether two members accepted writes at once; `excluded` needs the logs of both, with the end of the one before the
   /// beginning of the other.
-  func verdict(on change: LeadershipChange?) -> DualPrimaryVerdict {
+  func verdict(on change: LeadershipChange?, overlap: PrimaryOverlap?) -> DualPrimaryVerdict {
     guard let change else { return isAlone ? .excluded : .unknown }
-    if let overlap = overlap(in: change) { return overlap.isProven ? .proven : .possible }
+    if let overlap { return overlap.isProven ? .proven : .possible }
     guard let old = observations.servers[change.oldPrimary], let new = observations.servers[change.newPrimary],
       old.hasServerLog, new.hasServerLog
     else { return .unknown }

@@ -97,11 +97,6 @@ extension IncidentClassifier {
       What to do next: Free the resource first, then find out what used it up. Patroni does not fail over in this case:
       it keeps the lock as long as it reaches PostgreSQL.
       See connections_exhausted, disk_full, transaction_wraparound, free_disk_space
-    """
-}
-
-extension IncidentOutcome {
-  static let meanings: Glossary = """
     resolved: Writes work and all members are back
       Writes work again, and every member that had failed follows the primary.
       Why it happens: Patroni or a person finished the repair before the log ended.

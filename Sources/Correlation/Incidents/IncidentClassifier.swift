@@ -1,12 +1,14 @@
 import Model
 
-/// Determines the kind of an incident from its problems, the most serious first.
+/// Determines the kind of an incident from its problems, the most serious first, and whether it is over.
 struct IncidentClassifier {
   let draft: IncidentDraft
   let observations: Observations
+  let overlap: PrimaryOverlap?
 
   var kind: IncidentKind {
-    if let change = draft.changes.last { return kind(of: change) }
+    if overlap?.isProven == true { return .splitBrain }
+    if !draft.changes.isEmpty { return draft.changes.allSatisfy(\.isPlanned) ? .switchover : .failover }
     if draft.has(.strayPrimary) { return .splitBrain }
     if draft.has(.leaderWithoutStore) { return .dcsOutage }
     if draft.has(.bootstrapFailure) { return .bootstrapFailure }
@@ -43,12 +45,6 @@ struct IncidentClassifier {
   private var isReplicaDisk: Bool {
     !draft.has(.primaryInterruption)
       && draft.all(.diskFull).allSatisfy { full in draft.all(.replicaTrouble).contains { $0.member == full.member } }
-  }
-
-  private func kind(of change: LeadershipChange) -> IncidentKind {
-    let overlap = DualPrimaryReader(observations: observations).overlap(in: change)
-    if overlap?.isProven == true { return .splitBrain }
-    return draft.changes.allSatisfy(\.isPlanned) ? .switchover : .failover
   }
 
   /// A shortage of file descriptors counts as an outage of the component that reports it.
@@ -100,32 +96,19 @@ struct IncidentClassifier {
   }
 
   private var isPoolerComplaining: Bool { !observations.poolers.clientsFailed.within(draft.trouble).isEmpty }
-}
 
-/// Whether an incident is over at the end of the log, and since when.
-struct IncidentOutcome {
-  let status: IncidentStatus
-  let end: Instant?
-
-  init(draft: IncidentDraft, milestones: Milestones, observations: Observations) {
+  /// Whether the incident is over at the end of the log, and since when.
+  func outcome(redundancyRestoredAt restored: Instant?) -> (status: IncidentStatus, end: Instant?) {
     guard let service = draft.serviceEnd else {
-      status = draft.isReplicaOnly ? .degraded : .ongoing
-      end = draft.isReplicaOnly ? observations.lastAt : nil
-      return
+      return draft.isReplicaOnly ? (.degraded, observations.lastAt) : (.ongoing, nil)
     }
     // If the former primary has no name, its return cannot be recognised.
     let isNamed = draft.changes.allSatisfy { $0.isPlanned || $0.isStandby || Unnamed.name($0.oldPrimary) != nil }
     guard !draft.lostMembers.isEmpty || !isNamed else {
       // Clients may write again through a failover that the log does not show.
-      let isDown = draft.openInterruptions.compactMap(\.member).contains {
-        observations.memberState(of: $0) == .stopped
-      }
-      status = isDown ? .degraded : .resolved
-      end = service
-      return
+      let states = draft.openInterruptions.compactMap(\.member).map(observations.memberState)
+      return (states.contains(.stopped) ? .degraded : .resolved, service)
     }
-    let restored = milestones.redundancyRestoredAt
-    status = restored == nil ? .degraded : .resolved
-    end = max(service, restored ?? service)
+    return restored.map { (.resolved, max(service, $0)) } ?? (.degraded, service)
   }
 }

@@ -21,6 +21,8 @@ public struct IncidentFacts: Sendable {
   public let window: Window
   /// The error with which writes were answered, if that is all that went wrong.
   public let refusal: Refusal?
+  /// When the old and the new primary both accepted writes, if that is proven or possible.
+  let overlap: PrimaryOverlap?
   let writeOutages: [ClientOutage]
   let readOutages: [ClientOutage]
 
@@ -39,16 +41,14 @@ public struct IncidentFacts: Sendable {
     readOutages = reader.outages(of: .read)
     milestones = reader.milestones(writes: writeOutages, reads: readOutages)
     refusal = Refusal(draft, observations)
-    kind = refusal?.kind ?? IncidentClassifier(draft: draft, observations: observations).kind
-    let outcome = IncidentOutcome(draft: draft, milestones: milestones, observations: observations)
-    status = outcome.status
-    end = outcome.end
+    overlap = change.flatMap(DualPrimaryReader(observations: observations).overlap)
+    let classifier = IncidentClassifier(draft: draft, observations: observations, overlap: overlap)
+    kind = refusal?.kind ?? classifier.kind
+    (status, end) = classifier.outcome(redundancyRestoredAt: milestones.redundancyRestoredAt)
     // Any later line may explain an incident that is not over, up to the next one.
-    let last = outcome.status == .resolved ? outcome.end?.advanced(bySeconds: 2) : nil
-    window = Window(
-      from: draft.start - 1,
-      to: min(last ?? observations.lastAt, max(next ?? observations.lastAt, outcome.end ?? draft.start))
-    )
+    let last = status == .resolved ? end?.advanced(bySeconds: 2) : nil
+    let limit = max(next ?? observations.lastAt, end ?? start)
+    window = Window(from: start - 1, to: min(last ?? observations.lastAt, limit))
   }
 
   public subscript<Value>(dynamicMember fact: KeyPath<Observations, Value>) -> Value { observations[keyPath: fact] }

@@ -98,7 +98,7 @@ extension PhaseReader {
   }
 
   private func dualPrimary(_ change: LeadershipChange) -> Phase? {
-    guard let overlap = DualPrimaryReader(observations: facts.observations).overlap(in: change) else { return nil }
+    guard let overlap = facts.overlap else { return nil }
     let to = overlap.window.to.map { Edge($0, by: overlap.evidence.last) }
     let from = Edge(overlap.window.from, by: overlap.evidence.first)
     return phase(.dualPrimary, member: change.oldPrimary, from: from, to: to) {
