@@ -26,7 +26,7 @@ extension RootCauseReader {
     case .dcsQuorumLost: return facts.kind == .primaryOutage ? .cause(.dcsQuorumLost) : nil
     case .diskFull: return facts.kind == .saturation ? nil : .cause(.diskFull)
     case .connectionsExhausted: return facts.kind == .saturation ? nil : .cause(.connectionsExhausted)
-    case .dnsFailure: return PromotionStall(facts: facts).isShown ? .condition(.dnsFailure) : nil
+    case .dnsFailure: return PromotionStall(facts: facts) != nil ? .condition(.dnsFailure) : nil
     default: return nil
     }
   }

@@ -27,7 +27,7 @@ struct PoolOutcome: Sendable {
     return WaitOutcome(
       length: Estimate(lower: 0, likely: max(0, likely - start.likely), upper: longest + 1),
       reason: isAsked ? reason(retry: retry, hang: hang) : nil,
-      doubts: attempts.isHanging || !values.isAsked(.serverConnectTimeout) || attempts.longestHang > 1
+      doubts: !values.isAsked(.serverConnectTimeout) || attempts.longestHang > 1
         ? [] : ["No connection attempt of the pooler hung, so server_connect_timeout had no effect."]
     )
   }

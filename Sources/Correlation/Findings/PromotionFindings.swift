@@ -44,10 +44,8 @@ extension FindingDetectors {
     """
 
   var promotionStalled: Finding? {
-    let stall = PromotionStall(facts: facts)
-    guard stall.isShown, let elected = facts.milestones.leaderElectedAt, let writable = facts.milestones.writableAt
-    else { return nil }
-    let seconds = Int(writable.seconds(since: elected).rounded())
+    guard let stall = PromotionStall(facts: facts) else { return nil }
+    let seconds = Int(stall.seconds.rounded())
     return facts.finding(.promotionStalled, .warning, member: facts.newPrimary, by: stall.evidence) {
       "The promotion took \(seconds) s because the WAL receiver was still trying to connect to the lost primary."
     }

@@ -8,6 +8,8 @@ struct ImpactReader {
     let seen = windows(facts.writeOutages)
     let writes = seen.isEmpty ? unobservedWriteOutages : seen
     let reads = windows(facts.readOutages)
+    let (failedWrites, failedReads) = (failures(facts.writeOutages), failures(facts.readOutages))
+    let errors = failedWrites.merging(failedReads, uniquingKeysWith: +).map { ErrorCount(text: $0, count: $1) }
     return Impact(
       writeOutage: longest(writes),
       otherWriteOutages: allButLongest(writes),
@@ -15,9 +17,9 @@ struct ImpactReader {
       otherReadOutages: allButLongest(reads),
       readOnlyWindow: readOnlyWindow,
       routingOutage: routingOutage,
-      failedWrites: facts.hasClients ? failures(facts.writeOutages).values.reduce(0, +) : nil,
-      failedReads: facts.hasClients ? failures(facts.readOutages).values.reduce(0, +) : nil,
-      errors: errors,
+      failedWrites: facts.hasClients ? failedWrites.values.reduce(0, +) : nil,
+      failedReads: facts.hasClients ? failedReads.values.reduce(0, +) : nil,
+      errors: errors.sorted { ($1.count, $0.text) < ($0.count, $1.text) },
       lostWrites: LostWritesReader(facts: facts).lostWrites(),
       dualPrimary: dualPrimary
     )
@@ -101,11 +103,8 @@ struct ImpactReader {
 
   /// How much longer the primary may have worked if its loss is dated by its last heartbeat, in seconds.
   private func lossDoubt(at loss: Instant) -> Double? {
-    guard let agent = facts.oldPrimary.flatMap({ facts.agents[$0] }), agent.heartbeats.last(upTo: loss)?.at == loss
-    else {
-      return nil
-    }
-    return agent.rhythm ?? 10
+    guard let agent = facts.oldPrimary.flatMap({ facts.agents[$0] }) else { return nil }
+    return agent.heartbeats.last(upTo: loss)?.at == loss ? agent.rhythm ?? 10 : nil
   }
 
   /// The span without the times in which all was back for some seconds before something failed again.
@@ -204,11 +203,6 @@ struct ImpactReader {
       counts[before == error ? error : "unknown", default: 0] += run.count
     }
     return counts
-  }
-
-  private var errors: [ErrorCount] {
-    let counts = failures(facts.writeOutages).merging(failures(facts.readOutages), uniquingKeysWith: +)
-    return counts.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map { ErrorCount(text: $0.key, count: $0.value) }
   }
 
   private var dualPrimary: DualPrimaryVerdict {

@@ -10,40 +10,38 @@ struct TimelineFork {
   /// The bytes of the member's WAL that are not part of the new timeline; nil if the log does not show them.
   private(set) var discardedBytes: Int?
   /// The lines that show the fork and the end of the member's own WAL.
-  let evidence: [Occurrence]
-  /// Whether the server itself says that its WAL is not part of the new history.
-  private let isStated: Bool
-  /// Whether the member's position lies beyond the fork, even if the number of bytes is not known.
-  private var isBeyond = false
+  private(set) var evidence: [Occurrence] = []
+  /// Whether the member has WAL beyond the fork, by its position or by its own word.
+  private var isSplit = false
+  private let occurrences: Occurrences
+  private let window: Window
 
   /// The forks beyond which members have WAL: of all that the incident lost, the old primary first.
   static func splits(in facts: IncidentFacts) -> [TimelineFork] {
     let old = [facts.change?.oldPrimary].compactMap { $0 }
     let members = old + facts.draft.lostMembers.filter { !old.contains($0) }
-    return members.map { TimelineFork(of: $0, facts: facts) }.filter { $0.isStated || $0.isBeyond }
+    return members.map { TimelineFork(of: $0, facts: facts) }.filter(\.isSplit)
   }
 
   /// The fork between a member and the leader that it should follow.
   init(of member: String, facts: IncidentFacts) {
     self.member = member
     let change = facts.change.flatMap { $0.oldPrimary == member ? $0 : nil }
-    let after = Window(from: change?.faultAt ?? facts.draft.start - 1, to: facts.window.to)
-    let occurrences = facts.occurrences
+    window = Window(from: change?.faultAt ?? facts.draft.start - 1, to: facts.window.to)
+    occurrences = facts.occurrences
     // A tool's output that was pasted after the log names no member, and must be about the lost one.
-    let stated = occurrences.of(.timelineDiverged, in: after).filter {
+    let stated = occurrences.of(.timelineDiverged, in: window).filter {
       $0.member == member || $0.member == nil && change != nil
     }
-    let fork = Self.fork(of: member, since: change?.acquiredAt ?? after.from, in: after, occurrences: occurrences)
-    let own = Self.ownEnd(of: member, in: after, occurrences: occurrences)
-    let newer = Self.newerTimeline(of: member, in: after, occurrences: occurrences)
-    isStated =
-      newer != nil
-      || stated.contains {
-        ["forked_before", "min_recovery", "not_child", "not_in_history", "sequence"].contains($0.reason ?? "")
-      }
+    let fork = fork(since: change?.acquiredAt ?? window.from)
+    let own = ownEnd
+    let newer = newerTimeline
+    let reasons = ["forked_before", "min_recovery", "not_child", "not_in_history", "sequence"]
+    isSplit = newer != nil || stated.contains { reasons.contains($0.reason ?? "") }
     evidence = Set([stated.first, own?.by, fork.by, newer].compactMap { $0 }).sorted { $0.index < $1.index }
     guard let own, let forkedAt = fork.lsn else { return }
-    isBeyond = own.lsn > forkedAt
+    let isBeyond = own.lsn > forkedAt
+    if isBeyond { isSplit = true }
     // Padding fills at most one segment.
     let isFar = own.lsn.bytes / Self.segment > forkedAt.bytes / Self.segment + 2
     guard isFar || !Self.isPadded(own.lsn, by: own.by) else { return }
@@ -57,28 +55,21 @@ struct TimelineFork {
     line.kind == .timelineLocal && lsn.bytes % segment == 0x28
   }
 
-  private static func fork(
-    of member: String,
-    since elected: Instant,
-    in window: Window,
-    occurrences: Occurrences
-  ) -> (lsn: LSN?, by: Occurrence?) {
+  private func fork(since elected: Instant) -> (lsn: LSN?, by: Occurrence?) {
     let ended = occurrences.of(.timelineEnded, .rewindDiverged, member: member, in: window)
-    if let line = ended.first(where: { $0.at >= elected && $0.lsn(.lsn) != nil }) {
-      return (line.lsn(.lsn), line)
-    }
+    if let line = ended.first(where: { $0.at >= elected && $0.lsn(.lsn) != nil }) { return (line.lsn(.lsn), line) }
     let rows = occurrences.of(.timelineHistory, member: member, in: window)
     let local = occurrences.first(.timelineLocal, member: member, in: window)?.integer(.timeline)
     // A row of a history file begins with the number of the timeline whose end it describes.
     let row =
       local.map { local in rows.first { Int(($0[.text] ?? "").prefix(while: \.isNumber)) == local } } ?? rows.first
-    if let row, let lsn = lastLSN(in: row[.text] ?? row.text) { return (lsn, row) }
+    if let row, let lsn = Self.lastLSN(in: row[.text] ?? row.text) { return (lsn, row) }
     let refused = occurrences.of(.timelineDiverged, member: member, in: window).first { $0.lsn(.endLSN) != nil }
     return (refused?.lsn(.endLSN), refused)
   }
 
   /// The line that shows that the leader is on an older timeline than the member, whose history it cannot contain.
-  private static func newerTimeline(of member: String, in window: Window, occurrences: Occurrences) -> Occurrence? {
+  private var newerTimeline: Occurrence? {
     guard let local = occurrences.last(.timelineLocal, member: member, in: window), let own = local.integer(.timeline)
     else { return nil }
     return occurrences.of(.timelineOfLeader, member: member, in: window).first {
@@ -92,9 +83,7 @@ struct TimelineFork {
       .flatMap { LSN($0) }
   }
 
-  private static func ownEnd(of member: String, in window: Window, occurrences: Occurrences) -> (
-    lsn: LSN, by: Occurrence
-  )? {
+  private var ownEnd: (lsn: LSN, by: Occurrence)? {
     let reported = occurrences.of(.timelineDiverged, .timelineLocal, member: member, in: window)
     return reported.lazy.compactMap { line in line.lsn(.lsn).map { ($0, line) } }.first { $0.0.bytes > 0 }
   }

@@ -42,7 +42,7 @@ struct IncidentAnalyst {
       timelineTo: timelines?.to,
       impact: impact,
       phases: PhaseReader(facts: facts, path: path).phases(),
-      downtime: DowntimeReader(path: path).segments(),
+      downtime: path.segments(),
       whatIf: CounterfactualReader(path: path, values: values, hypotheses: options.hypotheses).whatIf(),
       timeline: StoryTeller(facts: facts).timeline(),
       findings: findings

@@ -104,8 +104,7 @@ extension WaitList {
   }
 
   private var promotion: Wait {
-    let stall = PromotionStall(facts: facts)
-    guard stall.isShown else {
+    guard let stall = PromotionStall(facts: facts) else {
       return Wait(.promotion, after: [.election], until: milestones.writableAt, "the promotion") {
         "The new primary replayed the rest of its WAL and left recovery."
       }

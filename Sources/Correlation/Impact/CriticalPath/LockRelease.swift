@@ -45,7 +45,11 @@ extension IncidentFacts {
   }
 
   private func expiry(of change: LeadershipChange, freeAt free: Instant) -> LockExpiry? {
-    guard let renewed = lastRenewal(of: change), free.seconds(since: renewed) >= Self.shortestExpiry else { return nil }
+    // Patroni renews the lock at the beginning of each loop.
+    let beats = observations.agents[change.oldPrimary]?.heartbeats.upTo(min(change.acquiredAt, change.faultAt + 0.5))
+    guard let renewed = beats?.last(where: { $0[.role] == "leader" })?.at,
+      free.seconds(since: renewed) >= Self.shortestExpiry
+    else { return nil }
     let loop = observations.agents[change.oldPrimary]?.rhythm ?? 10
     // The last renewal is not known if the last heartbeat is older than a loop, as `deduplicate_heartbeat_logs` omits
     // equal ones, or if etcd elected a new leader, which restarts all leases.
@@ -62,11 +66,5 @@ extension IncidentFacts {
       freeAt: free,
       noticing: Estimate(lower: 0, likely: 0.5 + asked, upper: loop + 3)
     )
-  }
-
-  /// The old leader's last successful loop; Patroni renews the lock at its beginning.
-  private func lastRenewal(of change: LeadershipChange) -> Instant? {
-    let end = min(change.acquiredAt, change.faultAt + 0.5)
-    return observations.agents[change.oldPrimary]?.heartbeats.upTo(end).last { $0[.role] == "leader" }?.at
   }
 }

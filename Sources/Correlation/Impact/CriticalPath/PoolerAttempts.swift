@@ -42,31 +42,22 @@ struct PoolerAttempts: Hashable, Sendable {
         continue
       }
       let own = connected.removeValue(forKey: pointer)
-      guard isFailure(line) else { continue }
-      failures.append(Attempt(began: beginning(of: line, connected: own), by: line))
+      guard ["crashed", "connect_failed", "connect_timeout", "dns", "login_failed"].contains(line.reason ?? "")
+      else { continue }
+      // The attempt's own line is more precise than the printed age, which is in whole seconds.
+      let age = line.seconds(.ageSeconds) ?? 0
+      let opened = own.flatMap { abs(line.at.seconds(since: $0) - age) < 1.5 ? $0 : nil }
+      failures.append(Attempt(began: opened ?? line.at - age, by: line))
     }
     return failures
   }
 
-  private static func isFailure(_ closed: Occurrence) -> Bool {
-    ["crashed", "connect_failed", "connect_timeout", "dns", "login_failed"].contains(closed.reason ?? "")
-  }
-
-  /// When the attempt began, by its own line if that fits the printed age, which is in whole seconds.
-  private static func beginning(of closed: Occurrence, connected: Instant?) -> Instant {
-    let age = closed.seconds(.ageSeconds) ?? 0
-    if let connected, abs(closed.at.seconds(since: connected) - age) < 1.5 { return connected }
-    return closed.at - age
-  }
-
   /// Whether the log shows a failed attempt.
-  var isShown: Bool { last != nil }
-
-  var last: Attempt? { failed.last }
+  var isShown: Bool { !failed.isEmpty }
 
   /// Whether the connection was opened as soon as a hanging attempt had ended, not after a pause.
   var isHanging: Bool {
-    guard let last else { return false }
+    guard let last = failed.last else { return false }
     return last.seconds > 1 && succeeded.seconds(since: last.at) < 1
   }
 
@@ -74,10 +65,10 @@ struct PoolerAttempts: Hashable, Sendable {
   var longestHang: Double { failed.map(\.seconds).max() ?? 0 }
 
   /// The time from the beginning of the last failed attempt to the successful one, in seconds.
-  var pause: Double? { last.map { succeeded.seconds(since: $0.began) } }
+  var pause: Double? { failed.last.map { succeeded.seconds(since: $0.began) } }
 
   var explanation: String {
-    guard let last else { return "The pooler opened its next connection when it needed one." }
+    guard let last = failed.last else { return "The pooler opened its next connection when it needed one." }
     if isHanging { return "The pooler's connection attempt hung until it timed out; the next one reached the primary." }
     return last.seconds > 1
       ? "The pooler waited for a hanging connection attempt and then for its pause after a failed login."

@@ -1,18 +1,17 @@
 import Model
 
-/// Whether the WAL receiver delayed a promotion.
+/// A promotion that the WAL receiver delayed.
 struct PromotionStall {
   /// Whether the receiver waited for a host name to resolve, which no timeout of PostgreSQL limits.
-  private(set) var isNameLookup = false
-  private(set) var evidence: [Occurrence] = []
+  let isNameLookup: Bool
+  let seconds: Double
+  let evidence: [Occurrence?]
 
-  var isShown: Bool { !evidence.isEmpty }
-
-  init(facts: IncidentFacts) {
+  init?(facts: IncidentFacts) {
     let normal = 5.0
     guard let elected = facts.milestones.leaderElectedAt, let writable = facts.milestones.writableAt,
       let member = facts.change?.newPrimary ?? facts.newPrimary, writable.seconds(since: elected) > normal
-    else { return }
+    else { return nil }
     let span = Window(from: elected, to: writable)
     let occurrences = facts.occurrences
     let failures: [EventKind] = [.replicationConnectFailed, .replicationBroken, .faultNameUnresolved]
@@ -20,9 +19,10 @@ struct PromotionStall {
     guard let failure = occurrences.last(failures, member: member, in: span),
       let redo = occurrences.first(.recoveryRedoDone, member: member, in: span),
       abs(redo.at.seconds(since: failure.at)) < 1, redo.at.seconds(since: elected) > normal
-    else { return }
+    else { return nil }
     let requested = occurrences.first(.promotionRequested, member: member, in: span.widened(bySeconds: 2))
     isNameLookup = failure.kind == .faultNameUnresolved || failure.reason == "dns"
-    evidence = [requested, failure, redo].compactMap { $0 }
+    seconds = writable.seconds(since: elected)
+    evidence = [requested, failure, redo]
   }
 }

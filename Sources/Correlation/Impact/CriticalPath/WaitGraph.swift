@@ -97,16 +97,12 @@ struct WaitGraph: Sendable {
   ///
   /// The waits that follow it would still have taken their time.
   func slack(of name: Wait.Name) -> Double? {
-    guard let wait = wait(name), let end = wait.end, let latest = latestEnd(of: name) else { return nil }
-    return max(0, latest.seconds(since: end)).roundedToMilliseconds
+    wait(name)?.end.map { max(0, latestEnd(of: name).seconds(since: $0)).roundedToMilliseconds }
   }
 
   /// The latest instant at which a wait could have ended without prolonging the outage.
-  private func latestEnd(of name: Wait.Name) -> Instant? {
+  private func latestEnd(of name: Wait.Name) -> Instant {
     let followers = waits.indices.filter { waits[$0].after.contains(name) }
-    guard !followers.isEmpty else { return to }
-    return followers.compactMap { follower in
-      latestEnd(of: waits[follower].name)?.advanced(bySeconds: -seconds(of: waits[follower]))
-    }.min()
+    return followers.map { latestEnd(of: waits[$0].name) - seconds(of: waits[$0]) }.min() ?? to
   }
 }
