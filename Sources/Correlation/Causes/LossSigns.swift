@@ -34,8 +34,8 @@ struct LossSigns {
   let agentOutlivedServer: Bool
   /// Whether the agent kept logging, without a restart, after another member had taken over.
   let outlivedChange: Bool
-  /// Whether the log comes from a container (true) or a host's journal (false); nil if its format does not tell.
-  let isContainer: Bool?
+  /// How the member's log was collected, which tells whether it runs in a container.
+  let framing: Framing?
   /// A line that shows the kernel's OOM killer on this node.
   let memoryKiller: Occurrence?
   /// A line that shows a reboot of the node.
@@ -50,6 +50,12 @@ struct LossSigns {
 
   var wentSilent: Bool { lastLine != nil }
   var cameBackUnclean: Bool { uncleanStart != nil }
+  var isPod: Bool { [.kubectl, .stern, .cri].contains(framing) }
+
+  /// Whether the log comes from a host's journal, and so not from a container.
+  var isHost: Bool {
+    [.journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424].contains(framing)
+  }
 
   init(of member: String, facts: IncidentFacts) {
     self.member = member
@@ -106,7 +112,7 @@ struct LossSigns {
     let reported = states(in: wider).filter { $0[.state] == "oom" }
     memoryKiller = (killers + reported).min { $0.index < $1.index }
     boot = states(in: later).first { $0[.name] == "host" }
-    isContainer = facts.observations.isContainer(member)
+    framing = facts.directory.source(of: member).flatMap { facts.sources[$0]?.framing }
     restartLines = occurrences.of(.agentStarted, .serverStarting, .serverWasInterrupted, member: member, in: later)
     // A member that is back within a few heartbeats seems never to have stopped, unless its container's end says
     // otherwise.
@@ -125,24 +131,6 @@ extension IncidentFacts {
     guard isLast, observations.silence(after: line) < 1 else { return true }
     let soon = Window(from: line.at - 5, to: line.at + 120)
     return draft.disturbances.flatMap(\.evidence).contains { $0.source != line.source && soon.contains($0.at) }
-  }
-}
-
-extension Observations {
-  /// Whether a member's log was taken from a container; nil if its format does not tell.
-  func isContainer(_ member: String) -> Bool? {
-    switch framing(of: member) {
-    case .compose, .composeTimestamps, .dockerTimestamps, .dockerJSON, .kubectl, .stern, .cri: return true
-    case .journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424: return false
-    case .plain, .svlogd, nil: return nil
-    }
-  }
-
-  /// Whether a member runs in a pod.
-  func isPod(_ member: String) -> Bool { framing(of: member).map { [.kubectl, .stern, .cri].contains($0) } ?? false }
-
-  private func framing(of member: String) -> Framing? {
-    directory.source(of: member).flatMap { sources[$0]?.framing }
   }
 }
 

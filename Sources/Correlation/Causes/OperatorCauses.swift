@@ -65,14 +65,8 @@ extension RootCauseReader {
     let isFailover = request?[.action] == "failover"
     let code: RootCauseCode = isFailover ? .operatorFailover : .operatorSwitchover
     var cause = Hypothesis(code, member: old, component: facts.manager.component)
-    let last = facts.occurrences.last(
-      .leaderRenewed,
-      .leaderReleased,
-      .leaderAcquired,
-      .agentHeartbeat,
-      .agentLockOwner,
-      member: old
-    )
+    let signs: [EventKind] = [.leaderRenewed, .leaderReleased, .leaderAcquired, .agentHeartbeat, .agentLockOwner]
+    let last = facts.occurrences.last(signs, member: old)
     let stuck = last.flatMap { $0[.action]?.hasSuffix(": demote") == true && $0.at > step.at + 30 ? $0 : nil }
     cause.support(0.9, by: [request, step, stuck]) {
       stuck != nil

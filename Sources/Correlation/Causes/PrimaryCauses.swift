@@ -91,8 +91,7 @@ extension LossSigns {
   ]
 
   private var containerStopped: Hypothesis {
-    let component = facts.observations.isPod(member) ? "kubernetes" : "docker"
-    var cause = Hypothesis(.containerStopped, member: member, component: component)
+    var cause = Hypothesis(.containerStopped, member: member, component: isPod ? "kubernetes" : "docker")
     let end = exit?.reason == "unit" ? nil : exit
     let isSignalled = end?[.code] == "137" || end?[.code] == "143"
     cause.support(isSignalled ? 0.88 : 0.8, by: [end]) { "\(member)'s container \(end?.ending ?? "stopped")." }
@@ -123,7 +122,7 @@ extension LossSigns {
     cause.refute(0.7, if: agentExit == nil && exit == nil && agentStopping != nil) {
       "The service of \(facts.agentName) was stopped, and no line shows a stopped container."
     }
-    cause.refute(0.5, if: isContainer == false && exit == nil) {
+    cause.refute(0.5, if: isHost && exit == nil) {
       "The log comes from a host, and no line shows a stopped container."
     }
     return cause
@@ -132,7 +131,6 @@ extension LossSigns {
   private var hostLost: Hypothesis {
     var cause = Hypothesis(.hostLost, member: member, component: "host")
     cause.support(0.35, by: [unreachable]) { "Other members could no longer reach the host of \(member)." }
-    let isHost = isContainer == false
     cause.support(isHost ? 0.45 : 0.3, by: [lastLine]) { "All logs of \(member) stop at the same moment." }
     cause.support(0.3, if: isHost && wentSilent && cameBackUnclean, by: restartLines) {
       "The logs of \(member) start again after an unclean shutdown."
