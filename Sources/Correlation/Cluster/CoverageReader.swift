@@ -18,9 +18,11 @@ struct CoverageReader {
   func present(_ summary: SourceSummary) -> [Coverage] {
     summary.components.map { component in
       let sightings = observations.sightings(of: summary.source)
-      let gaps = hasRhythm(component) ? gaps(in: sightings, of: summary.source) : []
+      // Only the silence of a component that logs regularly means something; a proxy or a server may be idle.
+      let gaps = [.agent, .client].contains(component.role) ? gaps(in: sightings, of: summary.source) : []
+      let isOfMember = [.agent, .server].contains(component.role)
       return Coverage(
-        member: member(of: summary.source, component),
+        member: isOfMember ? observations.directory.member(ofSource: summary.source) : nil,
         component: component.name,
         source: observations.sources[summary.source]?.name,
         firstAt: sightings.first,
@@ -28,14 +30,13 @@ struct CoverageReader {
         lines: summary.lines,
         unrecognisedLines: summary.unrecognisedLines,
         gaps: gaps,
-        wouldChange: shortcomings(of: summary.source, component, gaps: gaps)
+        wouldChange: isOfMember ? shortcomings(of: summary.source, component, gaps: gaps) : nil
       )
     }
   }
 
   /// The questions that a silent, cut or mixed log leaves open.
   private func shortcomings(of source: SourceID, _ component: Component, gaps: [Gap]) -> String? {
-    guard component.role == .agent || component.role == .server else { return nil }
     let mixed = observations.directory.members(sharing: source)
     if let first = mixed.first {
       return
@@ -43,7 +44,7 @@ struct CoverageReader {
         + "PostgreSQL cannot be assigned to a member. One log per member would show more: "
         + access.command(for: first, component: component.name)
     }
-    guard let member = member(of: source, component) else { return nil }
+    guard let member = observations.directory.member(ofSource: source) else { return nil }
     let cut = cuts.cut(of: source, hasBegun: heardEarlier.contains(member))
     let open = cut.map { [$0.question(about: member)] } ?? gaps.compactMap { question($0, about: member) }
     guard !open.isEmpty else { return nil }
@@ -56,16 +57,6 @@ struct CoverageReader {
     let window = Window(from: gap.from, to: gap.to)
     guard facts.contains(where: { Window(from: $0.start, to: $0.end).overlaps(window) }) else { return nil }
     return "what \(observations.agentName) on \(member) did between \(gap.from.timeOfDay) and \(gap.to.timeOfDay)"
-  }
-
-  private func member(of source: SourceID, _ component: Component) -> String? {
-    guard component.role == .agent || component.role == .server else { return nil }
-    return observations.directory.member(ofSource: source)
-  }
-
-  /// Whether the component logs regularly, so that a silence means something; a proxy or a server may be idle.
-  private func hasRhythm(_ component: Component) -> Bool {
-    component.role == .agent || component.role == .client
   }
 
   /// Silences of more than 15 s that are also five times longer than usual.
@@ -112,7 +103,8 @@ struct CoverageReader {
     var result: [Coverage] = []
     let store = Array(questions.store().prefix(3)).list(separator: "; ")
     if !hasStoreLog, !store.isEmpty {
-      let name = storeName
+      // Only these have a log of their own.
+      let name: String? = ["etcd", "consul", "zookeeper", "kubernetes"].first { $0 == observations.store.nameByAgents }
       let command = name.map { ": " + access.command(for: nil, component: $0) } ?? "."
       result.append(Coverage(component: name ?? "dcs", wouldChange: "The log of the DCS would show \(store)\(command)"))
     }
@@ -128,11 +120,6 @@ struct CoverageReader {
     let asked = open.isEmpty ? "more" : open.prefix(4).joined(separator: "; ")
     let command = access.command(for: member, component: component)
     return Coverage(member: member, component: component, wouldChange: "\(log) would show \(asked): \(command)")
-  }
-
-  /// The name of the DCS, if it has a log of its own.
-  private var storeName: String? {
-    ["etcd", "consul", "zookeeper", "kubernetes"].first { $0 == observations.store.nameByAgents }
   }
 }
 

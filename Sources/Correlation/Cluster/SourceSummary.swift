@@ -39,17 +39,15 @@ public struct LogSummary: Sendable {
   /// `unread` is the number of inputs that could not be read completely.
   public init(_ sources: [SourceSummary] = [], unread: Int = 0) {
     store = sources.lazy.flatMap(\.components).first { $0.role == .dcs }?.name
-    doubt = sources.doubt(unread: unread)
+    doubt = Self.doubt(about: sources, unread: unread)
   }
-}
 
-extension [SourceSummary] {
   /// Why the log does not prove that all is well; nil if there is no reason to doubt it.
-  fileprivate func doubt(unread: Int) -> String? {
+  private static func doubt(about sources: [SourceSummary], unread: Int) -> String? {
     if unread > 0 { return "not all of the input could be read" }
-    let errors = reduce(0) { $0 + $1.unrecognisedErrors }
+    let errors = sources.reduce(0) { $0 + $1.unrecognisedErrors }
     if errors > 0 { return "\(errors) \(errors == 1 ? "error was" : "errors were") not recognised" }
-    let (lines, unrecognised) = reduce((0, 0)) { ($0.0 + $1.lines, $0.1 + $1.unrecognisedLines) }
+    let (lines, unrecognised) = sources.reduce((0, 0)) { ($0.0 + $1.lines, $0.1 + $1.unrecognisedLines) }
     return unrecognised > 3 && unrecognised * 3 > lines ? "\(unrecognised) of \(lines) lines were not recognised" : nil
   }
 }

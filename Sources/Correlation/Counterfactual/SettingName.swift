@@ -53,13 +53,8 @@ public enum SettingName: String, CaseIterable, Hashable, Sendable {
     }
   }
 
-  private static let bySpelling = Dictionary(uniqueKeysWithValues: allCases.map { ([$0.component, $0.setting], $0) })
-
-  /// Finds a setting by the name in its component's documentation.
-  init?(component: String, setting: String) {
-    guard let found = Self.bySpelling[[component, setting]] else { return nil }
-    self = found
-  }
+  /// The settings by their component and the name in its documentation.
+  static let bySpelling = Dictionary(uniqueKeysWithValues: allCases.map { ([$0.component, $0.setting], $0) })
 
   /// Finds a setting by its name, an older name or another spelling.
   public init?(spelled text: String) {

@@ -10,7 +10,7 @@ struct SettingValues: Sendable {
   init(observed settings: [ObservedSetting], hypotheses: [HypotheticalSetting] = []) {
     for setting in settings where setting.problem == nil {
       // PostgreSQL prints its settings in various units, and none of them but connect_timeout limits a wait.
-      guard let name = SettingName(component: setting.component, setting: setting.setting),
+      guard let name = SettingName.bySpelling[[setting.component, setting.setting]],
         setting.component != "postgresql" || name == .connectTimeout, observed[name] == nil
       else { continue }
       observed[name] = Self.estimate(of: setting)

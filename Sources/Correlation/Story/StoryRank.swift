@@ -1,7 +1,7 @@
 import Model
 
 /// How much an event matters to the timeline of an incident.
-enum StoryRank: Int, Comparable {
+enum StoryRank: Comparable {
   /// Routine, never shown.
   case omitted
   /// Shown if there is room.
@@ -9,8 +9,6 @@ enum StoryRank: Int, Comparable {
   case step
   /// Without it the timeline cannot be understood.
   case keyEvent
-
-  static func < (left: StoryRank, right: StoryRank) -> Bool { left.rawValue < right.rawValue }
 
   init(of occurrence: Occurrence) {
     // An etcd member that starts prints its list of members once for each entry that it replays.
@@ -21,9 +19,7 @@ enum StoryRank: Int, Comparable {
   }
 
   /// Ranks by `EventKind.number`.
-  private static let ranks = EventKind.allCases.map { rank(of: $0) }
-
-  private static func rank(of kind: EventKind) -> StoryRank {
+  private static let ranks = EventKind.allCases.map { kind -> StoryRank in
     if StoryWords.templates[kind] == nil { return .omitted }
     if keyEvents.contains(kind) { return .keyEvent }
     return details.contains(kind) ? .detail : .step

@@ -90,7 +90,7 @@ struct StoryFolding {
     )
     if let index = latest[key] {
       let distance = occurrence.at.seconds(since: folds[index].last.at)
-      if isTwin(occurrence, distance) { return }
+      if occurrence.role == .proxy, key.backend != nil, distance <= Self.twinDistance { return }
       if distance <= Self.reach, !Self.neverFolded.contains(occurrence.kind) {
         folds[index].count += 1
         folds[index].last = occurrence
@@ -99,9 +99,5 @@ struct StoryFolding {
     }
     latest[key] = folds.count
     folds.append(StoryFold(first: occurrence, last: occurrence, count: 1, rank: rank))
-  }
-
-  private func isTwin(_ occurrence: Occurrence, _ distance: Double) -> Bool {
-    occurrence.role == .proxy && occurrence[.backend] != nil && distance <= Self.twinDistance
   }
 }

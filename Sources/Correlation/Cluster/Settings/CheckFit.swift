@@ -28,11 +28,8 @@ struct CheckFit {
   init(downs: [Change], ups: [Change], shortestInter: Double, fastinter: Double? = nil) {
     hasDowns = !downs.isEmpty
     hasUps = !ups.isEmpty
-    guard hasDowns || hasUps else {
-      candidates = []
-      return
-    }
-    candidates = Self.pauses.filter { $0 >= shortestInter }.compactMap { inter in
+    let pauses = hasDowns || hasUps ? Self.pauses : []
+    candidates = pauses.filter { $0 >= shortestInter }.compactMap { inter in
       let falls = Self.counts(of: downs, inter: inter, fast: fastinter ?? inter)
       let rises = Self.counts(of: ups, inter: inter, fast: fastinter ?? inter)
       return falls.isEmpty || rises.isEmpty ? nil : Candidate(inter: inter, falls: falls, rises: rises)

@@ -91,22 +91,17 @@ extension SettingsReader {
   /// which Patroni 3.2 and later print (`patroni/config.py`).
   private func adjusted(_ name: SettingName) -> ObservedSetting? {
     for line in observations.occurrences.of(.faultConfiguration) where line.text.contains("Violated the rule") {
-      let found = number(after: "\(name.setting)=", in: line.text) ?? number(afterChangeOf: name.setting, in: line.text)
+      let change = rest(of: line.text[...], after: "\(name.setting) from ")
+      let values = [rest(of: line.text[...], after: "\(name.setting)="), rest(of: change, after: " to ")]
+      let found = values.compactMap { Int($0.prefix(while: \.isNumber)) }.first
       if let found, (1...1_000_000).contains(found) { return observations.logged(name, exactly: found, by: line) }
     }
     return nil
   }
 
-  private func number(after mark: String, in text: String) -> Int? {
-    guard let range = text.ranges(of: mark).first else { return nil }
-    return Int(text[range.upperBound...].prefix { $0.isNumber })
-  }
-
-  private func number(afterChangeOf name: String, in text: String) -> Int? {
-    guard let range = text.ranges(of: "\(name) from ").first,
-      let to = text[range.upperBound...].ranges(of: " to ").first
-    else { return nil }
-    return Int(text[to.upperBound...].prefix { $0.isNumber })
+  /// Empty if the text does not have the mark.
+  private func rest(of text: Substring, after mark: String) -> Substring {
+    text.firstRange(of: mark).map { text[$0.upperBound...] } ?? ""
   }
 
   // MARK: - What is switched on

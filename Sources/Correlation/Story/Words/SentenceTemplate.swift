@@ -31,21 +31,19 @@ struct SentenceTemplate: Sendable {
 
   /// The sentence for one occurrence.
   func filled(from occurrence: Occurrence) -> String {
-    clauses.map { Self.text(of: $0.parts, isOptional: $0.isOptional, from: occurrence) }.joined()
-  }
-
-  private static func text(of parts: [Part], isOptional: Bool, from occurrence: Occurrence) -> String {
-    var text = ""
-    for part in parts {
-      switch part {
-      case .words(let words): text += words
-      case .gap(let names):
-        let value = value(names, from: occurrence)
-        if value == nil, isOptional { return "" }
-        text += value ?? (names.last == "who" ? "a member" : "?")
+    clauses.map { clause in
+      var text = ""
+      for part in clause.parts {
+        switch part {
+        case .words(let words): text += words
+        case .gap(let names):
+          let value = Self.value(names, from: occurrence)
+          if value == nil, clause.isOptional { return "" }
+          text += value ?? (names.last == "who" ? "a member" : "?")
+        }
       }
-    }
-    return text
+      return text
+    }.joined()
   }
 
   private static func value(_ names: [String], from occurrence: Occurrence) -> String? {
