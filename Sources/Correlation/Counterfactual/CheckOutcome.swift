@@ -8,12 +8,6 @@ import Model
 struct CheckOutcome: Sendable {
   let values: SettingValues
 
-  private struct Checks {
-    var fast: Double
-    var down: Double
-    var rise: Double
-  }
-
   /// The old and the new `fastinter`: it follows `inter` unless it was set to something else.
   private func fast(beside inter: Double, now newInter: Double) -> (was: Double, now: Double) {
     let was = values.was(.fastinter)?.likely ?? inter
@@ -24,42 +18,27 @@ struct CheckOutcome: Sendable {
   func up(recorded: Double, isShifted: Bool) -> WaitOutcome {
     let rise = values.was(.rise)?.likely.rounded() ?? 2
     let inter = values.was(.inter)?.likely ?? recorded / max(0.5, rise - 0.5)
-    let doubts = values.was(.rise) == nil ? ["The log does not show rise; HAProxy's default of 2 is assumed."] : []
-    let fast = fast(beside: inter, now: values.asked(.inter) ?? inter)
-    let was = Checks(fast: fast.was, down: inter, rise: rise)
-    let now = Checks(
-      fast: fast.now,
-      down: values.asked(.downinter) ?? values.asked(.inter) ?? inter,
-      rise: values.asked(.rise) ?? rise
-    )
+    let newInter = values.asked(.inter) ?? inter
+    let fast = fast(beside: inter, now: newInter)
+    let fixed = (rise - 1) * fast.was
     guard values.isAsked(.inter, .fastinter, .downinter, .rise) else {
-      guard isShifted else { return WaitOutcome(length: Estimate(recorded)) }
-      let bounds = span(of: was)
-      return WaitOutcome(length: Estimate(lower: bounds.lower, likely: recorded, upper: bounds.upper))
+      let shifted = Estimate(lower: fixed, likely: recorded, upper: fixed + inter + 0.1 * rise)
+      return WaitOutcome(length: isShifted ? shifted : Estimate(recorded))
     }
+    let newRise = values.asked(.rise) ?? rise
+    let first = values.asked(.downinter) ?? newInter
+    let others = (newRise - 1) * fast.now
     // The server is assumed to become available at the same point between two checks as it did.
-    let share = was.down > 0 ? min(1, max(0, (recorded - (was.rise - 1) * was.fast) / was.down)) : 0.5
-    let bounds = span(of: now)
+    let share = inter > 0 ? min(1, max(0, (recorded - fixed) / inter)) : 0.5
+    let when = newRise < 2 ? "at once" : "\(secondsText(others)) later, after \(Int(newRise)) successful checks"
     return WaitOutcome(
-      length: Estimate(lower: bounds.lower, likely: (now.rise - 1) * now.fast + share * now.down, upper: bounds.upper),
-      reason: reason(now),
-      doubts: doubts
-        + (values.was(.inter) == nil && values.asked(.inter) == nil
-          ? ["The log does not show inter; \(tenthsText(inter)) is assumed."] : [])
+      length: Estimate(lower: others, likely: others + share * first, upper: others + first + 0.1 * newRise),
+      reason: "The proxy would have noticed the new primary within \(secondsText(first)) and marked it UP \(when).",
+      doubts: [
+        values.was(.rise) == nil ? "The log does not show rise; HAProxy's default of 2 is assumed." : nil,
+        values.now(.inter) == nil ? "The log does not show inter; \(tenthsText(inter)) is assumed." : nil,
+      ].compactMap(\.self)
     )
-  }
-
-  private func span(of checks: Checks) -> Estimate {
-    let others = (checks.rise - 1) * checks.fast
-    return Estimate(between: others, and: others + checks.down + 0.1 * checks.rise)
-  }
-
-  private func reason(_ checks: Checks) -> String {
-    let first = "The proxy would have noticed the new primary within \(secondsText(checks.down))"
-    return checks.rise < 2
-      ? "\(first) and marked it UP at once."
-      : "\(first) and marked it UP \(secondsText((checks.rise - 1) * checks.fast)) later, after \(Int(checks.rise)) "
-        + "successful checks."
   }
 
   /// The time until a server is DOWN, from the moment at which checks fail; `line` tells of the last failing check.

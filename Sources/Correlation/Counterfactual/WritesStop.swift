@@ -18,7 +18,7 @@ struct WritesStop: Sendable {
     if let demoting, abs(demoting.at.seconds(since: graph.from)) < 4,
       let loss = facts.store.unreachable(for: old, in: facts.window).first
     {
-      judgeDemotion(at: demoting.at, storeLostAt: loss.window.from, backAt: graph.wait(.store)?.end, values: values)
+      judgeDemotion(at: demoting.at, in: Window(from: loss.window.from, to: graph.wait(.store)?.end), values: values)
     } else if let fault = facts.milestones.faultAt,
       let down = facts.proxies.firstDown(of: old, in: Window(from: fault, to: graph.to)),
       abs(down.at.seconds(since: graph.from)) < 3, down.at.seconds(since: fault) > 1,
@@ -37,12 +37,7 @@ struct WritesStop: Sendable {
   }
 
   /// Judges a leader that stepped down because it could not reach the DCS.
-  private mutating func judgeDemotion(
-    at demotion: Instant,
-    storeLostAt loss: Instant,
-    backAt back: Instant?,
-    values: SettingValues
-  ) {
+  private mutating func judgeDemotion(at demotion: Instant, in outage: Window, values: SettingValues) {
     settings = [.retryTimeout, .failsafeMode]
     if values.asked(.failsafeMode) == 1 {
       isAvoided = true
@@ -52,17 +47,17 @@ struct WritesStop: Sendable {
       return
     }
     guard let limit = values.asked(.retryTimeout) else { return }
-    let elapsed = demotion.seconds(since: loss)
+    let elapsed = demotion.seconds(since: outage.from)
     let was = values.was(.retryTimeout) ?? Estimate(lower: elapsed / 2, likely: elapsed, upper: elapsed + 3)
     shift = Estimate(limit) - was
-    guard let back, loss + limit > back else {
+    guard let back = outage.to, outage.from + limit > back else {
       reason = "The leader would have stepped down after \(secondsText(limit)) without the DCS."
       return
     }
     (isAvoided, isSure) = (true, true)
-    let outage = tenthsText(back.seconds(since: loss))
+    let length = tenthsText(back.seconds(since: outage.from))
     reason =
-      "The DCS was back after \(outage), before the \(secondsText(limit)) had passed, so the leader would not have "
+      "The DCS was back after \(length), before the \(secondsText(limit)) had passed, so the leader would not have "
       + "stepped down."
   }
 }
