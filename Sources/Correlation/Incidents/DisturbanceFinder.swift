@@ -8,7 +8,7 @@ struct DisturbanceFinder {
   var leadership: Leadership { observations.leadership }
 
   func disturbances() -> [Disturbance] {
-    let changes = LeadershipChangeFinder(observations: observations).changes()
+    let changes = leadershipChanges()
     let exhausted = exhaustedPools()
     let found =
       changes.map(disturbance)
@@ -21,7 +21,7 @@ struct DisturbanceFinder {
       + groups(.transactionIDsExhausted, of: observations.wraparounds)
       + groups(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
-      + (BootstrapFailureFinder(observations: observations).failure.map { [$0] } ?? []) + clientOutages()
+      + (bootstrapFailure.map { [$0] } ?? []) + clientOutages()
     return (leaderless(besides: found) + found).sorted {
       ($0.start, $0.isTrigger ? 0 : 1) < ($1.start, $1.isTrigger ? 0 : 1)
     }

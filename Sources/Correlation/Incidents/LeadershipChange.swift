@@ -24,11 +24,9 @@ extension LeadershipChange: Timed {
 }
 
 /// Finds the changes of the leader between two terms.
-struct LeadershipChangeFinder {
-  let observations: Observations
-
-  func changes() -> [LeadershipChange] {
-    let terms = observations.leadership.terms
+extension DisturbanceFinder {
+  func leadershipChanges() -> [LeadershipChange] {
+    let terms = leadership.terms
     return zip(terms, terms.dropFirst()).compactMap { old, new in
       guard old.member != new.member, new.beginning != .bootstrap else { return nil }
       return change(from: old, to: new)
@@ -99,7 +97,6 @@ struct LeadershipChangeFinder {
   private func plannedRequest(from old: LeaderTerm, to new: LeaderTerm) -> Occurrence? {
     let start = max(old.from, new.from - 90)
     let window = Window(from: start, to: new.from + 3)
-    let occurrences = observations.occurrences
     let requests = occurrences.of(.operatorRequested, .operatorCommand, in: window).filter {
       ["switchover", "failover"].contains($0[.action] ?? "")
     }

@@ -3,10 +3,8 @@ import Model
 // A replica whose server, container or host stops.
 
 extension ReplicaTrouble {
-  var stops: [Disturbance] { downs + silences }
-
   /// From the stop of a replica's server or container until it replicates again.
-  private var downs: [Disturbance] {
+  var downs: [Disturbance] {
     guard let history = observations.servers[member] else { return [] }
     let earlier = [nil] + history.spans.map(Optional.init)
     return zip(history.spans, earlier).compactMap { span, before in
@@ -51,7 +49,7 @@ extension ReplicaTrouble {
   }
 
   /// A replica that stopped logging for good, and that its leader or a proxy misses.
-  private var silences: [Disturbance] {
+  var silences: [Disturbance] {
     guard observations.isSilent(member), let last = observations.agents[member]?.signs.last,
       !isLeader(at: last.at), observations.serverState(of: member, at: last.at) == .recovery
     else { return [] }

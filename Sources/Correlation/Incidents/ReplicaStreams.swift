@@ -3,10 +3,8 @@ import Model
 // A replica that runs, or tries to, but does not follow its upstream or is far behind.
 
 extension ReplicaTrouble {
-  var streams: [Disturbance] { failures + breaks + standstills }
-
   /// Lines that show that a member cannot follow until somebody repairs it.
-  private var failures: [Disturbance] {
+  var failures: [Disturbance] {
     guard !isInitialising else { return [] }
     let kinds: [EventKind] = [
       .replicationWALMissing, .replicationSlotLost, .timelineDiverged, .replicationAhead, .serverStartFailed,
@@ -49,7 +47,7 @@ extension ReplicaTrouble {
   /// A standby that keeps trying to get past one position in the WAL, up to the end of the log.
   ///
   /// One that is fed from the archive waits, too, but at one position after the other.
-  private var standstills: [Disturbance] {
+  var standstills: [Disturbance] {
     let stream = observations.replication[member]?.streams.last
     guard stream.map({ $0.to != nil }) ?? true else { return [] }
     let since = Window(from: stream?.to ?? observations.firstAt, to: nil)
@@ -69,7 +67,7 @@ extension ReplicaTrouble {
   }
 
   /// A replica whose stream stays broken although its leader keeps working.
-  private var breaks: [Disturbance] {
+  var breaks: [Disturbance] {
     let signs =
       occurrences.of(
         [.replicationBroken, .replicationConnectFailed, .replicationReceiverStopped, .replicationSlotChanged],

@@ -10,7 +10,8 @@ struct ReplicaTrouble {
   /// All of it; what overlaps is one trouble.
   var all: [Disturbance] {
     var merged: [Disturbance] = []
-    for next in (stops + starts + streams).sorted(by: { $0.start < $1.start }) {
+    let found = [downs, silences, longStarts, deadEnds, failures, breaks, standstills].joined()
+    for next in found.sorted(by: { $0.start < $1.start }) {
       if let last = merged.indices.last, merged[last].window.overlaps(next.window) {
         merged[last].evidence += next.evidence
         merged[last].window = merged[last].window.around([next.window])
@@ -36,7 +37,7 @@ struct ReplicaTrouble {
   var isInitialising: Bool {
     observations.leadership.terms.isEmpty
       && (occurrences.contains(.bootstrapStarted, .bootstrapFailed, .bootstrapWaiting)
-        || BootstrapFailureFinder(observations: observations).failure != nil)
+        || DisturbanceFinder(observations: observations).bootstrapFailure != nil)
   }
 
   /// When the member replicates again, or leads; nil if it never does.

@@ -14,7 +14,8 @@ struct PhaseReader {
       demotion, detection, election, promotion, routingSwitch, poolReconnect, readOnlyWindow, clientRecovery, failsafe,
       redundancyLost,
     ]
-    let phases = single.compactMap { $0 } + routingOutages + storeOutages + unmanagedPhases + timelineSplits + rejoins
+    let splits = TimelineFork.splits(in: facts).map(timelineSplit)
+    let phases = single.compactMap { $0 } + routingOutages + storeOutages + unmanagedPhases + splits + rejoins
     return phases.sorted { ($0.from, order(of: $0.name)) < ($1.from, order(of: $1.name)) }
   }
 
@@ -34,10 +35,7 @@ extension PhaseReader {
       self.by = by
     }
 
-    init(_ occurrence: Occurrence) {
-      at = occurrence.at
-      by = occurrence
-    }
+    init(_ occurrence: Occurrence) { self.init(occurrence.at, by: occurrence) }
   }
 
   /// A phase with the lines that show its edges; `wait` is the part of the outage whose slack it has.

@@ -49,10 +49,8 @@ extension PhaseReader {
     }
   }
 
-  var timelineSplits: [Phase] { TimelineFork.splits(in: facts).map { phase(of: $0) } }
-
   /// From the fork, or the first line that shows it, until the member has the primary's history.
-  private func phase(of split: TimelineFork) -> Phase {
+  func timelineSplit(_ split: TimelineFork) -> Phase {
     let change = facts.change
     let begun = change.flatMap { facts.of(.timelineSelected, member: $0.newPrimary).first }
     let reported = split.evidence.first

@@ -1,14 +1,10 @@
 import Model
 
 /// Finds a new cluster that cannot be initialised, cloned or restored.
-struct BootstrapFailureFinder {
-  let observations: Observations
-
-  private var occurrences: Occurrences { observations.occurrences }
-
+extension DisturbanceFinder {
   /// Nil if there already was a leader when the log began, or if nothing failed before the first one.
-  var failure: Disturbance? {
-    let terms = observations.leadership.terms
+  var bootstrapFailure: Disturbance? {
+    let terms = leadership.terms
     let firstLeader = terms.first { !isEmpty($0) }
     guard firstLeader == nil || firstLeader?.beginning == .bootstrap else { return nil }
     let span = Window(from: Window.always.from, to: firstLeader?.from)
