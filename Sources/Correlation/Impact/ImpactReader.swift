@@ -134,7 +134,7 @@ struct ImpactReader {
     let loss = (facts.change?.faultEvidence ?? facts.draft.disturbances.first { $0.stopsWrites }?.evidence)?.first
     // What breaks or exits had been working.
     if let loss, [.replicationBroken, .replicationTerminated, .runtimeExited].contains(loss.kind) { return false }
-    let before = loss.flatMap { Proof(of: $0)?.before }
+    let before = loss?.factsBefore
     return !(before?.writes ?? (before?.leads == true || before?.runs == true))
   }
 

@@ -173,7 +173,7 @@ public struct Leadership: Sendable {
     case .cloneSucceeded: copies.insert(member)
     case .recoveryStarted: if occurrence.reason == "backup" { restores.insert(member) }
     case .leaderReleased, .leaderDemoting, .leaderDemoted, .leaderLost:
-      if Proof(of: occurrence)?.before.leads == true { recall(member) }
+      if occurrence.factsBefore?.leads == true { recall(member) }
       if occurrence.kind != .leaderLost { endTerm(of: member, by: occurrence) }
     case .candidateRefused, .candidatePeerAnswered, .candidatePeerUnreachable: applyRace(occurrence, of: member)
     case .agentStarted, .serverLaunched, .serverStarting, .bootstrapStarted, .agentTaskRunning:
@@ -214,7 +214,7 @@ public struct Leadership: Sendable {
     }
     if terms.count == 1, terms[0].member == member, terms[0].beginning == .found, let read = terms[0].began,
       read.kind == .agentLockOwner, read.member != member, occurrence.at.seconds(since: read.at) < 2,
-      Proof(of: occurrence)?.before == MemberFacts(leads: false, writes: false)
+      occurrence.factsBefore == MemberFacts(leads: false, writes: false)
     {
       // Another member read the winner's name in the DCS before the winner logged it.
       terms = []
@@ -236,7 +236,7 @@ public struct Leadership: Sendable {
     }
     // An agent that finds its own server already writable goes on with it, as after its restart in a paused cluster.
     let isContinued = occurrence.role == .agent && occurrence.reason == "already_primary"
-    if terms.isEmpty, !isStandby, !isContinued, Proof(of: occurrence)?.before.leads == false,
+    if terms.isEmpty, !isStandby, !isContinued, occurrence.factsBefore?.leads == false,
       standbys.contains(member) || !starters.contains(member)
     {
       // A member that takes the lock takes over from another one, even if the log does not name it.

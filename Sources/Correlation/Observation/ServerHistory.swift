@@ -100,7 +100,7 @@ public struct ServerHistory: Sendable {
 
   /// The state before the member's first line, as far as that line proves it.
   private static func stateFound(by line: Occurrence, among all: [Occurrence]) -> ServerState? {
-    guard let before = Proof(of: line)?.before else { return nil }
+    guard let before = line.factsBefore else { return nil }
     let isLeading = before.leads == true && before.writes == nil
     if before.writes == true || isLeading && line.kind != .leaderAcquired { return .primary }
     // A server that crashes and recovers in place has the same role as before.

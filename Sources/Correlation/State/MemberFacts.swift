@@ -10,29 +10,22 @@ struct MemberFacts: Hashable {
   var runs: Bool?
 }
 
-/// What one line proves about its member just before it.
-///
-/// This does not depend on earlier lines: `promoted self to leader by acquiring session lock` proves that the member
-/// was not the leader before, even if the log begins there.
-struct Proof {
-  let before: MemberFacts
-
-  /// Nil for lines that prove none of these facts.
-  init?(of line: Occurrence) {
-    guard !line.isSaidByUpstream, let facts = Self.facts(before: line) else { return nil }
-    before = facts
-  }
-
-  private static func facts(before line: Occurrence) -> MemberFacts? {
-    let detail = line[.role] ?? line.reason
-    return switch line.kind {
+extension Occurrence {
+  /// What this line proves about its member just before it; nil if it proves none of these facts.
+  ///
+  /// This does not depend on earlier lines: `promoted self to leader by acquiring session lock` proves that the member
+  /// was not the leader before, even if the log begins there.
+  var factsBefore: MemberFacts? {
+    guard !isSaidByUpstream else { return nil }
+    let detail = self[.role] ?? reason
+    return switch kind {
     // The leader lock
     case .agentHeartbeat where detail == "leader": MemberFacts(leads: true, writes: true, runs: true)
     case .agentHeartbeat where detail == "standby_leader": MemberFacts(leads: true, writes: false, runs: true)
     case .agentHeartbeat where detail == "none": nil
     case .agentHeartbeat, .replicationStreaming: MemberFacts(leads: false, writes: false, runs: true)
-    case .leaderAcquired where line.reason == "held": MemberFacts(leads: true, writes: false)
-    case .leaderAcquired where line.reason == "already_primary": MemberFacts(leads: false, writes: true, runs: true)
+    case .leaderAcquired where reason == "held": MemberFacts(leads: true, writes: false)
+    case .leaderAcquired where reason == "already_primary": MemberFacts(leads: false, writes: true, runs: true)
     case .leaderAcquired: MemberFacts(leads: false, writes: false)
     case .leaderReleased where detail == "no_data" || detail == "system_id": nil
     case .leaderRenewed, .leaderRenewFailed, .leaderLost, .leaderReleased, .leaderDemoting, .leaderDemoted:
