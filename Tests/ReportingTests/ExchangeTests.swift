@@ -160,6 +160,14 @@ struct ExchangeTests {
     }
   }
 
+  @Test("Quick actions are written only for the incidents that the comment describes")
+  func gitLabManyIncidents() {
+    var report = Report.failover
+    let actionsOfOne = gitLabTimeline(report).ranges(of: "\n/timeline ").count
+    report.incidents = Array(repeating: report.incidents[0], count: 40)
+    #expect(gitLabTimeline(report).ranges(of: "\n/timeline ").count == 12 * actionsOfOne)
+  }
+
   @Test("Without a date, GitLab gets no quick actions")
   func gitLabWithoutDates() {
     var report = Report.failover

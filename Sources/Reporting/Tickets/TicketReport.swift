@@ -8,10 +8,10 @@ public func markdown(_ report: Report) -> String { Ticket<MarkdownText>(report.w
 /// The ticket in Jira's wiki markup, within Jira's limit of 32,767 characters per field.
 public func jira(_ report: Report) -> String { Ticket<JiraText>(report.withStoreName).text }
 
-extension Ticket {
-  /// More incidents would make a ticket unreadable.
-  private static var maxIncidents: Int { 12 }
+/// More incidents would make a ticket unreadable.
+let maxTicketIncidents = 12
 
+extension Ticket {
   /// The most important incident comes first, and each of the others is folded whole.
   ///
   /// A comment has only the answers and the advice.
@@ -21,7 +21,7 @@ extension Ticket {
     let level = report.incidents.count == 1 ? 1 : 2
     if level > 1 { head(of: report) }
     var advice: Set<[String]> = []
-    for (rank, (number, incident)) in report.incidentsByImportance.prefix(Self.maxIncidents).enumerated() {
+    for (rank, (number, incident)) in report.incidentsByImportance.prefix(maxTicketIncidents).enumerated() {
       let all = incident.withoutRepeated(&advice).sections(in: report) + [.evidence(incident.allEvidence)]
       let sections = all.filter(isWanted)
       if rank == 0 {
@@ -54,8 +54,8 @@ extension Ticket {
   private mutating func overview(of report: Report) {
     // A table of hundreds of incidents must not take the room of the commands.
     add(Section(title: report.overview.title, importance: .causes, blocks: report.overview.blocks), level: 2)
-    let isCut = report.incidents.count > Self.maxIncidents
-    let cut = isCut ? "This ticket describes \(Self.maxIncidents) of them; the JSON report has all. " : ""
+    let isCut = report.incidents.count > maxTicketIncidents
+    let cut = isCut ? "This ticket describes \(maxTicketIncidents) of them; the JSON report has all. " : ""
     add(Markup.emphasised(cut + "Later steps that several incidents have in common are listed once."))
   }
 

@@ -7,7 +7,9 @@ public func gitLabTimeline(_ report: Report) -> String {
   let report = report.withStoreName
   let hasAnswers = report.sections.contains { $0.importance == .answers && !$0.isEmpty }
   guard hasAnswers || !report.incidents.isEmpty else { return "" }
-  let timelines = report.incidentsByImportance.map { GitLabTimeline(incident: $0.incident).lines }
+  let timelines = report.incidentsByImportance.prefix(maxTicketIncidents).map {
+    GitLabTimeline(incident: $0.incident).lines
+  }
   let actions = timelines.joined().map { $0 + "\n" }.joined()
   let comment = Ticket<MarkdownText>(report, isComment: true).text
   let parts = [comment, timelines.contains([]) ? missingDates : "", actions]
