@@ -71,7 +71,7 @@ struct OutcomeTests {
   @Test("a standby that streams without its Patroni forbids the all-clear")
   func standbyWithoutAgent() {
     var streaming = server("pg3", isInRecovery: true)
-    streaming.facts?.receiver = ServerFacts.Receiver(status: "streaming")
+    streaming.facts?.isStreaming = true
     var agent = PatroniAnswers(place: Place(host: "pg3", port: 8008), givenName: nil)
     agent.unanswered = Unanswered(.refused, "connection refused")
     let whole = list([leader, standby, standby])

@@ -143,9 +143,9 @@ struct ReadingTests {
     #expect(name("10.0.0.1") == "pg1")
     #expect(name("10.0.0.9") == nil)
     #expect(name("10.0.0.9", given: "pg2") == "pg2")
-    #expect(name("10.0.0.9", receiver: .init(status: "streaming", applicationName: "pg3")) == "pg3")
-    #expect(name("10.0.0.9", receiver: .init(status: "streaming", slot: "pg3")) == "pg3")
-    #expect(name("10.0.0.9", receiver: .init(status: "streaming", applicationName: "walreceiver")) == nil)
+    #expect(name("10.0.0.9", receiver: .init(applicationName: "pg3")) == "pg3")
+    #expect(name("10.0.0.9", receiver: .init(slot: "pg3")) == "pg3")
+    #expect(name("10.0.0.9", receiver: .init(applicationName: "walreceiver")) == nil)
   }
 
   @Test("a remedy is about the first member that its text names as a whole word")

@@ -65,10 +65,7 @@ struct Scenario: CustomStringConvertible, Sendable {
       facts.isInRecovery = inRecovery
       facts.timeline = timeline
       facts.position = LSN(bytes: position)
-      if let streams {
-        facts.hasReceiver = streams
-        facts.receiver = streams ? ServerFacts.Receiver(status: "streaming") : nil
-      }
+      facts.isStreaming = streams
       member.learn(facts)
     }
     switch target {
@@ -98,8 +95,7 @@ struct Scenario: CustomStringConvertible, Sendable {
       var facts = ServerFacts()
       // If pg1 leads, pg2 is its standby.
       facts.isInRecovery = target == .leads
-      facts.hasReceiver = target == .leads
-      facts.receiver = target == .leads ? ServerFacts.Receiver(status: "streaming") : nil
+      facts.isStreaming = target == .leads ? true : nil
       facts.timeline = 5
       facts.position = LSN(bytes: 0x700_0000)
       member.learn(facts)

@@ -2,21 +2,16 @@ import Model
 
 struct IdentityComparison: Hashable, Sendable {
   let identity: ClusterIdentity
-  /// The reason, as a sentence.
+  /// What to tell the user unless the identity is `same`, as a sentence.
   let reason: String
 
   init(reported: Cluster, cluster: ObservedCluster, leader: ObservedLeader) {
     if let then = reported.systemIdentifier, let now = cluster.systemIdentifier(leader: leader) {
       identity = then == now ? .same : .other
-      reason =
-        then == now
-        ? "The system identifier is the same as in the report."
-        : "The system identifier is \(now), but \(then) in the report."
+      reason = "The system identifier is \(now), but \(then) in the report."
     } else if let then = reported.name, let now = cluster.scope {
       identity = then == now ? .same : .other
-      reason =
-        then == now
-        ? "The cluster's name is the same as in the report." : "This is \(now), but the report is on \(then)."
+      reason = "This is \(now), but the report is on \(then)."
     } else {
       (identity, reason) = Self.byNames(reported, cluster)
     }

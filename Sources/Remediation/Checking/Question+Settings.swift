@@ -3,13 +3,6 @@ import Model
 // Settings in Patroni's configuration, and their values.
 
 extension Question {
-  /// The answer for a remedy that switches a setting on.
-  func decision(bySetting key: String) -> Decision {
-    guard let configuration = cluster.configuration else { return withoutConfiguration }
-    return Self.isOn(configuration[key])
-      ? .done("\(key) is on.") : .needed("\(key) is \(configuration[key] ?? "not set").")
-  }
-
   /// The value that the remedy's command sets.
   func wantedSetting(_ name: String) -> String? {
     let word = remedy.commands.flatMap { $0.split(separator: " ") }.first { $0.hasPrefix("\(name)=") }

@@ -31,5 +31,9 @@ enum EnableFailsafe: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision { question.decision(bySetting: "failsafe_mode") }
+  static func check(_ question: Question) -> Decision {
+    guard let configuration = question.cluster.configuration else { return question.withoutConfiguration }
+    let value = configuration["failsafe_mode"]
+    return Question.isOn(value) ? .done("failsafe_mode is on.") : .needed("failsafe_mode is \(value ?? "not set").")
+  }
 }

@@ -57,6 +57,6 @@ enum FixClock: RemedyDefinition {
 
   private static func short(_ seconds: Double) -> String {
     let hundredths = Int((min(seconds, 1e9) * 100).rounded(.up))
-    return "\(hundredths / 100).\(hundredths % 100 < 10 ? "0" : "")\(hundredths % 100)"
+    return "\(hundredths / 100).\((hundredths % 100).digits(2))"
   }
 }

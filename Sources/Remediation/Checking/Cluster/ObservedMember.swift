@@ -92,15 +92,6 @@ struct ObservedMember: Hashable, Sendable {
   }
 }
 
-extension ServerFacts {
-  /// Whether the standby receives WAL; nil if the role may not see it.
-  var isStreaming: Bool? {
-    guard isInRecovery == true else { return nil }
-    if let receiver { return receiver.status == "streaming" }
-    return hasReceiver == false ? false : nil
-  }
-}
-
 extension AgentFacts {
   /// Patroni's role follows `pg_is_in_recovery()`; nil for other roles.
   var isInRecovery: Bool? {

@@ -9,7 +9,8 @@ public struct ServerFacts: Hashable, Sendable {
   public var isReplayPaused: Bool?
   /// `pg_stat_wal_receiver`; nil if there is no receiver, or the role may not see it.
   public var receiver: Receiver?
-  public var hasReceiver: Bool?
+  /// Whether the standby receives WAL; nil on a primary, or if the role may not see it.
+  public var isStreaming: Bool?
   public var standbys: [Standby] = []
   public var slots: [Slot] = []
   public var systemIdentifier: String?
@@ -25,7 +26,6 @@ public struct ServerFacts: Hashable, Sendable {
   public var answeredIn: Double?
 
   public struct Receiver: Hashable, Sendable {
-    public var status: String
     public var sender: Place?
     public var slot: String?
     public var applicationName: String?

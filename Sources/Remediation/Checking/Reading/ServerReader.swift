@@ -37,13 +37,12 @@ public enum ServerReader {
     guard facts.isInRecovery == true, let json else { return }
     // Without `pg_monitor`, all columns but the process id are null.
     guard let status = json["status"]?.shortText else {
-      if json == .null { facts.hasReceiver = false }
+      if json == .null { facts.isStreaming = false }
       return
     }
     let connection = json["conninfo"]?.shortText ?? ""
-    facts.hasReceiver = true
+    facts.isStreaming = status == "streaming"
     facts.receiver = ServerFacts.Receiver(
-      status: status,
       sender: json["sender_host"]?.shortText.map { Place(host: $0, port: json["sender_port"]?.integer ?? 5432) },
       slot: json["slot_name"]?.shortText,
       applicationName: value(of: "application_name", in: connection)
