@@ -256,13 +256,9 @@ public struct ReportMaker: Sendable {
   private func incidents(of log: CorrelatedLog, _ context: AdviceContext) -> [Incident] {
     var incidents = log.incidents
     for (index, facts) in log.facts.enumerated() {
-      incidents[index].remediation = Remediation.remedies(
-        for: facts,
-        findings: incidents[index].findings + log.findings.filter(Self.concernsEachIncident),
-        impact: incidents[index].impact,
-        status: incidents[index].status,
-        context: context
-      )
+      var incident = incidents[index]
+      incident.findings += log.findings.filter(Self.concernsEachIncident)
+      incidents[index].remediation = Remediation.remedies(for: incident, facts: facts, context: context)
     }
     return incidents
   }

@@ -45,20 +45,20 @@ struct IncidentOutlook: Hashable, Sendable {
 }
 
 extension IncidentOutlook {
-  init(facts: IncidentFacts, findings: [Finding], impact: Impact, status: IncidentStatus) {
-    let split = findings.first { $0.code == .timelineSplit }
+  init(_ incident: Incident, facts: IncidentFacts) {
+    let findings = incident.findings
     let slots = facts.of(.faultConnectionsExhausted)
     let refused = slots.isEmpty ? facts.fullPoolerLines : slots
     self.init(
       kind: facts.kind,
-      status: status,
+      status: incident.status,
       findings: findings,
-      lostWrites: impact.lostWrites.verdict,
+      lostWrites: incident.impact.lostWrites.verdict,
       oldPrimary: facts.oldPrimary,
       newPrimary: facts.newPrimary,
       lostMembers: Self.lostMembers(facts),
-      healedMembers: Self.healedMembers(facts, findings: findings, status: status),
-      isSplitHarmless: split?.severity == .info,
+      healedMembers: Self.healedMembers(facts, incident),
+      isSplitHarmless: findings.first { $0.code == .timelineSplit }?.severity == .info,
       exitCodes: Self.exitCodes(facts),
       standbysWithoutWAL: Self.standbysWithoutWAL(facts, findings),
       startErrors: Self.startErrors(facts),
@@ -124,14 +124,10 @@ extension IncidentOutlook {
   }
 
   /// In a resolved incident all members recovered; else a line has to show that a member did.
-  private static func healedMembers(
-    _ facts: IncidentFacts,
-    findings: [Finding],
-    status: IncidentStatus
-  ) -> Set<String> {
-    let named = facts.draft.lostMembers + findings.compactMap(\.member) + [facts.oldPrimary].compactMap { $0 }
+  private static func healedMembers(_ facts: IncidentFacts, _ incident: Incident) -> Set<String> {
+    let named = facts.draft.lostMembers + incident.findings.compactMap(\.member) + [facts.oldPrimary].compactMap { $0 }
     return Set(named).filter { member in
-      if status == .resolved { return true }
+      if incident.status == .resolved { return true }
       let change = facts.draft.changes.first { $0.oldPrimary == member }
       return facts.observations.restoration(of: member, after: change?.acquiredAt ?? facts.start) != nil
     }

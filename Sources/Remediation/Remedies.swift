@@ -5,15 +5,8 @@ public import Correlation
 ///
 /// Destructive remedies are left out if they could delete the only copy of committed data, if the log shows no healthy
 /// leader, or if it shows that they were already carried out.
-public func remedies(
-  for facts: IncidentFacts,
-  findings: [Finding],
-  impact: Impact,
-  status: IncidentStatus,
-  context: AdviceContext
-) -> [Remedy] {
-  let outlook = IncidentOutlook(facts: facts, findings: findings, impact: impact, status: status)
-  return remedies(in: outlook, context: context)
+public func remedies(for incident: Incident, facts: IncidentFacts, context: AdviceContext) -> [Remedy] {
+  remedies(in: IncidentOutlook(incident, facts: facts), context: context)
 }
 
 /// The remedies of one incident; a pure function of its arguments.

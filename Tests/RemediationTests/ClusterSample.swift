@@ -14,7 +14,7 @@ struct ClusterSample {
   var startFailure = StartFailure.none
   var isRepairOrdered = false
   var exitCode: Int?
-  var usesSlots: Bool?
+  var usesSlots = false
   var store = StoreOutlook()
   var proxiedMembers: Set<String> = []
   var name = "pg1"

@@ -22,8 +22,7 @@ extension AdviceContext {
     isPaused = Self.isPaused(occurrences)
     hasFailsafe = occurrences.contains(.dcsFailsafe) || occurrences.of(.leaderKept).contains { $0.reason == "failsafe" }
     isSynchronous = Self.isSynchronous(occurrences)
-    // A log without lines about slots does not prove that there are none.
-    usesSlots = occurrences.contains(.replicationSlotChanged, .replicationSlotLost) ? true : nil
+    usesSlots = occurrences.contains(.replicationSlotChanged, .replicationSlotLost)
     isRewindEnabled = Self.isRewindEnabled(occurrences)
     hasLostSlot = occurrences.contains(.replicationSlotLost)
     hasArchivingFailures = occurrences.contains(.faultArchiving)

@@ -24,8 +24,8 @@ public struct AdviceContext: Hashable, Sendable {
   var hasFailsafe: Bool = false
   /// Whether the log shows a synchronous standby.
   var isSynchronous: Bool = false
-  /// Whether members use replication slots; nil if the log does not show it.
-  var usesSlots: Bool?
+  /// Whether the log shows that members use replication slots.
+  var usesSlots = false
   /// Whether pg_rewind ran, so that it need not be enabled.
   var isRewindEnabled: Bool = false
   /// Whether a slot was invalidated because it kept too much WAL.

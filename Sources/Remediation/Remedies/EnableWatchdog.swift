@@ -22,16 +22,15 @@ enum EnableWatchdog: SingleRemedy {
     // The last leader has all writes.
     let blocked = unfit.first { $0 == advice.context.leader } ?? unfit.first
     let member = blocked ?? advice.finding(.watchdogUnavailable)?.member ?? advice.incident.oldPrimary
-    let check = member.map { advice.context.member($0).runtime.runningScript("ls -l /dev/watchdog || echo no device") }
+    let script = "ls -l /dev/watchdog || echo no device"
+    let check = member.map { [advice.context.member($0).runtime.runningScript(script)] } ?? []
     if let blocked {
       return Remedy(
         code: code,
         urgency: .now,
         summary:
           "Let Patroni on \(blocked) use its watchdog: without it, \(blocked) is not promoted, not even by hand.",
-        commands: [check, "# on its host: sudo modprobe softdog && sudo chown postgres /dev/watchdog"].compactMap {
-          $0
-        },
+        commands: check + ["# on its host: sudo modprobe softdog && sudo chown postgres /dev/watchdog"],
         risk: blocked == advice.context.leader
           ? nil : "Patroni may then promote \(blocked) at once, and writes that it has not received are lost.",
         verify: ["\(advice.commands.list) shows a leader"],
@@ -43,8 +42,7 @@ enum EnableWatchdog: SingleRemedy {
       urgency: .later,
       summary: "Enable a watchdog for Patroni: it resets a node on which Patroni hangs or died, before another member "
         + "becomes primary.",
-      commands: [check].compactMap { $0 }
-        + ["# patroni.yml:", "watchdog: {mode: automatic, device: /dev/watchdog, safety_margin: 5}"],
+      commands: check + ["# patroni.yml:", "watchdog: {mode: automatic, device: /dev/watchdog, safety_margin: 5}"],
       risk: "The watchdog resets the whole node with everything that runs on it. With mode required, a member without "
         + "a working watchdog is never promoted.",
       preconditions: ["check that the device exists (softdog is enough) and that Patroni's user may write to it"],

@@ -36,7 +36,6 @@ enum FixConfiguration: RemedyDefinition {
           + "and the last archived commit. Then restore again."
         : "Check that recovery.signal or standby.signal exists, and that restore_command delivers the WAL segment "
           + "that backup_label names. Then start the server again.",
-      commands: [],
       risk: "Do not use pg_resetwal, and do not delete backup_label: that damages the data.",
       verify: ["the server logs that it is ready to accept connections"],
       answers: advice.found(.bootstrapFailed, .memberStartFailed)

@@ -50,8 +50,7 @@ enum InspectCluster: SingleRemedy {
     let isLeaderless = advice.incident.kind == nil && advice.has(.leaderLost)
     guard isLeaderless || advice.incident.kind != nil && !advice.isOver, isHelpless else { return nil }
     if let (summary, command) = advice.incident.refusal.flatMap({ answer(to: $0, in: advice) }) {
-      let verify = ["a write succeeds"]
-      return Remedy(code: code, urgency: .now, summary: summary, commands: [command], verify: verify, answers: [])
+      return Remedy(code: code, urgency: .now, summary: summary, commands: [command], verify: ["a write succeeds"])
     }
     let running = advice.context.members.filter { $0.name == advice.context.leader || !$0.condition.isStopped }
     let state = "SELECT pg_is_in_recovery(), pg_last_wal_replay_lsn(), now() - pg_postmaster_start_time() AS up"

@@ -15,7 +15,7 @@ enum MemberSlotsTtl: SingleRemedy {
     """
 
   static func remedy(in advice: Advice) -> Remedy? {
-    guard advice.has(.walRemoved), advice.context.usesSlots == true else { return nil }
+    guard advice.has(.walRemoved), advice.context.usesSlots else { return nil }
     return Remedy(
       code: code,
       urgency: .later,

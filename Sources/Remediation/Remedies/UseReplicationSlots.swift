@@ -17,7 +17,7 @@ enum UseReplicationSlots: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     // If slots were already in use, they were dropped or invalidated while the member was down.
-    guard advice.has(.walRemoved), advice.context.usesSlots != true else { return nil }
+    guard advice.has(.walRemoved), !advice.context.usesSlots else { return nil }
     return Remedy(
       code: code,
       urgency: .later,

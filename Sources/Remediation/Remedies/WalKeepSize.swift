@@ -26,6 +26,6 @@ enum WalKeepSize: RemedyDefinition {
   static func check(_ question: Question) -> Decision { KeepMoreWAL.check(question) }
 
   static func isAdvised(in advice: Advice) -> Bool {
-    advice.has(.walRemoved) && advice.has(.timelineSwitch) && advice.context.usesSlots == true
+    advice.has(.walRemoved) && advice.has(.timelineSwitch) && advice.context.usesSlots
   }
 }
