@@ -4,10 +4,10 @@ public import Model
 public struct AnalysisResult: Sendable {
   public var report: Report
   /// In time order.
-  public var events: [TimedEvent]
-  public var sources: [Source]
+  public var events: [TimedEvent] = []
+  public var sources: [Source] = []
   /// Errors in the input or in parser files, one line each.
-  public var complaints: [String]
+  public var complaints: [String] = []
   public var isPartlyUnread = false
   /// Set if nothing was recognised, and the first input is a table or JSON.
   public internal(set) var export: ExportOutline?
@@ -28,6 +28,12 @@ public struct AnalysisResult: Sendable {
   }
 
   public var isRecognised: Bool { report.input.isRecognised }
+
+  /// Merges in what a later part shows about sources and returns; a member's first return counts.
+  mutating func add(_ part: AnalysisResult) {
+    returns.merge(part.returns) { first, _ in first }
+    sourceReports.add(part.sourceReports)
+  }
 }
 
 public struct AnalysisProgress: Hashable, Sendable {

@@ -18,7 +18,7 @@ final class BackgroundValue<Value: Sendable>: Sendable {
   var value: Value {
     isReady.wait()
     isReady.signal()
-    guard let value = result.withLock({ $0 }) else { preconditionFailure("a value that is ready was result") }
+    guard let value = result.withLock({ $0 }) else { preconditionFailure("the value is stored before the signal") }
     return value
   }
 

@@ -38,6 +38,8 @@ public struct ReportMaker: Sendable {
     var result = part(of: material, after: history)
     result.report = history.completed(by: result)
     result.report.verdict = Self.verdict(result.report.verdict, given: result.report.cluster.members)
+    result.sources = material.sources
+    result.complaints = material.complaints
     result.discarded = history.sightings
     result.isPartlyUnread = material.unread > 0
     return result
@@ -83,14 +85,13 @@ public struct ReportMaker: Sendable {
       let isOfOtherTime = parts.map { isOutsideWindow($0.result) && !heard.isDisjoint(with: $0.members) }
       let others = zip(parts, isOfOtherTime).filter(\.1).map(\.0.result)
       parts = zip(parts, isOfOtherTime).filter { !$1 }.map(\.0)
-      var result = parts.count > 1 ? joined(parts.map(\.result), of: material) : parts[0].result
+      var result = parts.count > 1 ? joined(parts.map(\.result)) : parts[0].result
       for other in others {
         result.report.input.add(other.report.input)
         for (id, entry) in other.sourceReports.entries {
           result.sourceReports.entries[id] = SourceReports.Entry(source: entry.source, coverage: [])
         }
       }
-      result.sources = material.sources
       result.report.list(result.sourceReports)
       return result
     }
@@ -108,26 +109,17 @@ public struct ReportMaker: Sendable {
       )
     )
     let whole = LogSummary(summaries(of: heard.classified.tallies), unread: material.unread)
-    var sourceReports = SourceReports()
     let parts = chronology.stretches(silence: Self.longSilence).map { stretch in
       // A member may have been repaired during a silence.
       defer { correlation.earlier?.doubted = [:] }
-      let (result, sources) = report(on: stretch, heard.counts(of: stretch.sources), whole, correlation)
-      sourceReports.add(sources)
-      return result
+      return report(on: stretch, heard.counts(of: stretch.sources), whole, correlation)
     }
-    var merged = Self.continued(parts)
-    merged.list(sourceReports)
-    return AnalysisResult(
-      report: merged,
-      events: chronology.events,
-      sources: material.sources,
-      complaints: material.complaints,
-      returns: parts.reduce(into: [:]) { $0.merge($1.returns) { first, _ in first } },
-      doubted: parts.last?.doubted ?? [:],
-      sourceReports: sourceReports,
-      clockWarnings: chronology.clockWarnings
-    )
+    var result = AnalysisResult(report: Self.continued(parts), events: chronology.events)
+    for part in parts { result.add(part) }
+    result.report.list(result.sourceReports)
+    result.doubted = parts.last?.doubted ?? [:]
+    result.clockWarnings = chronology.clockWarnings
+    return result
   }
 
   /// After so many seconds without any line, the state of the cluster is unknown.
@@ -139,9 +131,7 @@ public struct ReportMaker: Sendable {
     _ material: ReportMaterial,
     _ whole: LogSummary,
     _ correlation: CorrelationOptions
-  )
-    -> (AnalysisResult, SourceReports)
-  {
+  ) -> AnalysisResult {
     let chronology = stretch.chronology
     let log = CorrelatedLog(
       observations: Observations(chronology: chronology, sources: material.sources, namespace: correlation.namespace),
@@ -174,17 +164,8 @@ public struct ReportMaker: Sendable {
       verdict: log.verdict.besides(unexplained, incidents, steps)
     )
     let entries = zip(description.sources, log.coverage).map(SourceReports.Entry.init)
-    return (
-      AnalysisResult(
-        report: report,
-        events: [],
-        sources: [],
-        complaints: [],
-        returns: log.returns,
-        doubted: log.doubted
-      ),
-      SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
-    )
+    let sources = SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
+    return AnalysisResult(report: report, returns: log.returns, doubted: log.doubted, sourceReports: sources)
   }
 
   /// Merges the reports on periods of one log that are separated by long silences.
@@ -218,7 +199,7 @@ public struct ReportMaker: Sendable {
   }
 
   /// Merges the reports on logs of different clusters or days.
-  private func joined(_ parts: [AnalysisResult], of material: ReportMaterial) -> AnalysisResult {
+  private func joined(_ parts: [AnalysisResult]) -> AnalysisResult {
     var whole = parts[0].report
     for part in parts.dropFirst() {
       let before = whole
@@ -242,15 +223,10 @@ public struct ReportMaker: Sendable {
       let headline = "\(parts.count) separate logs. The worst: \(worst.headline)"
       whole.verdict = Verdict(status: worst.status, headline: headline)
     }
-    return AnalysisResult(
-      report: whole,
-      events: parts.flatMap(\.events).sorted { $0.at < $1.at },
-      sources: material.sources,
-      complaints: material.complaints,
-      returns: parts.reduce(into: [:]) { $0.merge($1.returns) { first, _ in first } },
-      sourceReports: parts.reduce(into: SourceReports()) { $0.add($1.sourceReports) },
-      clockWarnings: parts.flatMap(\.clockWarnings)
-    )
+    var result = AnalysisResult(report: whole, events: parts.flatMap(\.events).sorted { $0.at < $1.at })
+    for part in parts { result.add(part) }
+    result.clockWarnings = parts.flatMap(\.clockWarnings)
+    return result
   }
 
   private func incidents(of log: CorrelatedLog, _ context: AdviceContext) -> [Incident] {
