@@ -101,7 +101,7 @@ struct RedactedReportTests {
     return [
       terminal(redacted), try json(redacted), markdown(redacted), html(redacted), jira(redacted),
       gitLabTimeline(redacted),
-      try pagerDuty(redacted), try openTelemetryTrace(redacted), try chromeTrace(redacted), csv(redacted),
+      try pagerDuty(redacted), openTelemetryTrace(redacted), chromeTrace(redacted), csv(redacted),
       try cloudEvents(redacted),
     ]
   }

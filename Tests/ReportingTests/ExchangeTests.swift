@@ -16,8 +16,8 @@ struct ExchangeTests {
     Form(testDescription: "jira", render: { jira($0) }),
     Form(testDescription: "gitlab", render: { gitLabTimeline($0) }),
     Form(testDescription: "pagerduty", render: { try pagerDuty($0) }),
-    Form(testDescription: "otlp", render: { try openTelemetryTrace($0) }),
-    Form(testDescription: "chrome-trace", render: { try chromeTrace($0) }),
+    Form(testDescription: "otlp", render: { openTelemetryTrace($0) }),
+    Form(testDescription: "chrome-trace", render: { chromeTrace($0) }),
     Form(testDescription: "csv", render: { csv($0) }),
     Form(testDescription: "cloudevents", render: { try cloudEvents($0) }),
   ]
@@ -191,7 +191,7 @@ struct ExchangeTests {
 
   @Test("Spans lie below the incident's and end after they begin")
   func spans() throws {
-    let trace = try JSONSerialization.jsonObject(with: Data(try openTelemetryTrace(.failover).utf8)) as? [String: Any]
+    let trace = try JSONSerialization.jsonObject(with: Data(openTelemetryTrace(.failover).utf8)) as? [String: Any]
     let resources = trace?["resourceSpans"] as? [[String: Any]]
     let scopes = resources?.first?["scopeSpans"] as? [[String: Any]]
     let spans = try #require(scopes?.first?["spans"] as? [[String: Any]])

@@ -72,7 +72,7 @@ struct TextTests {
     }
     report.incidents[0].phases[0].name = .dcsOutage
     report.incidents[0].timeline[0].summary = "the DCS has lost its quorum"
-    for text in [try chromeTrace(report), try openTelemetryTrace(report), csv(report)] {
+    for text in [chromeTrace(report), openTelemetryTrace(report), csv(report)] {
       #expect(text.contains("\(name) has lost its quorum"))
       #expect(name == "DCS" || !text.contains("DCS outage"))
     }

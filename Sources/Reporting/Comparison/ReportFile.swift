@@ -10,10 +10,8 @@ public enum ReportFile {
     guard schema == ReportSchema.identifier else { throw .unknownSchema(schema) }
     do {
       return try Report(json: bytes)
-    } catch let error as DecodingError {
-      throw .incomplete(Self.place(of: error))
     } catch {
-      throw .incomplete("")
+      throw .incomplete((error as? DecodingError).map(place) ?? "")
     }
   }
 

@@ -3,9 +3,8 @@ public import Model
 /// The incidents in the trace event format of Chrome and Perfetto.
 ///
 /// Each member is a process and each component a thread. Phases are complete events, events of the timeline are instants,
-/// and the waits of the write outage have a process of their own. Times are microseconds since the epoch. Throws
-/// `EncodingError` for a number that JSON cannot hold.
-public func chromeTrace(_ report: Report) throws -> String {
+/// and the waits of the write outage have a process of their own. Times are microseconds since the epoch.
+public func chromeTrace(_ report: Report) -> String {
   var trace = ChromeTrace(logEnd: report.input.lastAt, store: report.store)
   for incident in report.withStoreName.incidents { trace.add(incident) }
   let value: JSONValue = ["displayTimeUnit": "ms", "traceEvents": .array(trace.events)]

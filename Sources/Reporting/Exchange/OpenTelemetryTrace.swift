@@ -4,8 +4,8 @@ public import Model
 ///
 /// Each incident is a trace. Its phases and the waits of the write outage are spans below the incident's own span, which has
 /// the timeline as its events. Spans that are ongoing end with the log. Ids are derived from the incident's id, so that
-/// the same report gives the same trace. Throws `EncodingError` for a number that JSON cannot hold.
-public func openTelemetryTrace(_ report: Report) throws -> String {
+/// the same report gives the same trace.
+public func openTelemetryTrace(_ report: Report) -> String {
   let end = report.input.lastAt ?? report.incidents.compactMap(\.endedAt).max()
   let spans = report.withStoreName.incidents.flatMap {
     IncidentTrace(incident: $0, logEnd: end ?? $0.startedAt, store: report.store).spans

@@ -23,10 +23,8 @@ struct Pseudonyms {
     addForms(&given)
     for (name, pseudonym) in given where addresses[name] == nil { add(name, pseudonym) }
     if plan.hidden.contains(.names) {
-      sort()
       for path in collector.paths { add(path, self.pseudonym(ofPath: path)) }
     }
-    sort()
   }
 
   // MARK: - Replacing
@@ -160,11 +158,9 @@ struct Pseudonyms {
     let text = ByteText(name)
     guard text.count > 0 else { return }
     names[text.bytes[...]] = pseudonym
-    lengths[text.firstWord(from: 0), default: []].append(text.count)
-  }
-
-  private mutating func sort() {
-    for (word, found) in lengths { lengths[word] = Set(found).sorted(by: >) }
+    let word = text.firstWord(from: 0)
+    let known = lengths[word] ?? []
+    if !known.contains(text.count) { lengths[word] = (known + [text.count]).sorted(by: >) }
   }
 }
 

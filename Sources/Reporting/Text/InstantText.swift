@@ -6,7 +6,8 @@ let coarseUncertainty = 0.5
 /// The time of day in UTC: `21:57:23.629`, or `21:57:23 ±0.5 s` if it is uncertain.
 public func clockText(_ instant: Instant, uncertainty: Double = 0) -> String {
   guard uncertainty >= coarseUncertainty else { return instant.timeOfDay }
-  return "\(coarseClockText(instant)) \(uncertaintyText(uncertainty))"
+  let margin = uncertainty < 60 ? "\(shortNumber(uncertainty)) s" : durationText(uncertainty)
+  return "\(coarseClockText(instant)) ±\(margin)"
 }
 
 /// The time of day in whole seconds, such as `21:57:23`.
@@ -19,12 +20,6 @@ func dateText(_ instant: Instant) -> String { String(instant.displayText.prefix 
 func startText(_ instant: Instant) -> String {
   guard instant.isDated else { return "?" }
   return (instant.hasDay ? dateText(instant) + " " : "") + coarseClockText(instant)
-}
-
-/// `±0.5 s`: one digit after the point below ten seconds, none above.
-func uncertaintyText(_ seconds: Double) -> String {
-  guard seconds.isFinite else { return "±?" }
-  return "±" + (seconds < 60 ? "\(shortNumber(seconds)) s" : durationText(seconds))
 }
 
 /// A number with one digit after the point, or none from 10 on or where the digit is zero.

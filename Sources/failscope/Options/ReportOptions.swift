@@ -57,8 +57,8 @@ extension Report {
     case .jira: jira(self)
     case .gitlab: gitLabTimeline(self)
     case .pagerduty: try pagerDuty(self)
-    case .otlp: try openTelemetryTrace(self)
-    case .chromeTrace: try chromeTrace(self)
+    case .otlp: openTelemetryTrace(self)
+    case .chromeTrace: chromeTrace(self)
     case .csv: csv(self)
     case .cloudevents: try cloudEvents(self)
     }
