@@ -66,11 +66,10 @@ struct HistoryTests {
       compactsInBackground: compactsInBackground
     )
     var held = 0
-    func note(_ count: Int) { held = max(held, count) }
     for text in texts.flatMap({ portions(of: Array($0.utf8), portion) }) {
       if let batch = scanner.feed(text, into: &table) {
         analysis.consume(batch, sources: table.sources)
-        note(analysis.heldEvents)
+        held = max(held, analysis.heldEvents)
       }
     }
     if let batch = scanner.finish(into: &table) { analysis.consume(batch, sources: table.sources) }

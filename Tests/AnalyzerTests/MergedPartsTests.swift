@@ -32,14 +32,7 @@ struct MergedPartsTests {
   private static func report(_ texts: [String], window: Int? = nil) -> Report {
     var scanner = InputScanner(input: .standardInput)
     var table = SourceTable()
-    var analysis = Analysis(
-      catalogue: .bundled,
-      options: AnalysisOptions(),
-      folding: .none,
-      window: window,
-      wholeIncidents: 100,
-      compactsInBackground: false
-    )
+    var analysis = Analysis(catalogue: .bundled, options: AnalysisOptions(), window: window, wholeIncidents: 100)
     for text in texts {
       if let batch = scanner.feed(Array(text.utf8), into: &table) { analysis.consume(batch, sources: table.sources) }
     }
@@ -50,14 +43,7 @@ struct MergedPartsTests {
 
   private static func report(files: [(path: String, text: String)]) -> Report {
     var table = SourceTable()
-    var analysis = Analysis(
-      catalogue: .bundled,
-      options: AnalysisOptions(),
-      folding: .none,
-      window: nil,
-      wholeIncidents: 100,
-      compactsInBackground: false
-    )
+    var analysis = Analysis(catalogue: .bundled, options: AnalysisOptions())
     for (index, file) in files.enumerated() {
       var scanner = InputScanner(input: InputIdentity(path: file.path, index: index, name: String(file.path.prefix(3))))
       if let batch = scanner.feed(Array(file.text.utf8), into: &table) {
