@@ -1,4 +1,5 @@
 import Correlation
+import Model
 
 /// Turns names from a log into words of a shell command.
 ///
@@ -28,10 +29,7 @@ enum ShellWord {
   }
 
   private static func isVisible(_ scalar: Unicode.Scalar) -> Bool {
-    switch scalar.properties.generalCategory {
-    case .control, .format, .surrogate, .privateUse, .unassigned, .lineSeparator, .paragraphSeparator: false
-    case .spaceSeparator: scalar == " "
-    default: true
-    }
+    let category = scalar.properties.generalCategory
+    return !scalar.isUnsafe && category != .privateUse && (category != .spaceSeparator || scalar == " ")
   }
 }

@@ -153,11 +153,6 @@ extension StoreOutlook {
 }
 
 extension Observations {
-  /// The name of a source; empty for an unknown one.
-  func name(of source: SourceID) -> String {
-    sources.indices.contains(source.index) ? sources[source.index].name : ""
-  }
-
   func pod(of source: SourceID) -> String? { sources.indices.contains(source.index) ? sources[source.index].pod : nil }
 
   func framing(of source: SourceID) -> Framing {
