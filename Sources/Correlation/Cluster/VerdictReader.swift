@@ -12,7 +12,7 @@ struct VerdictReader {
   init(observations: Observations, incidents: [Incident], doubt: String?) {
     self.observations = observations
     self.incidents = incidents
-    self.doubt = doubt ?? Self.failingPod(in: observations) ?? Self.unknownPrimary(in: observations)
+    self.doubt = doubt ?? Self.failingPod(in: observations)
     service = observations.service
     listing = ClusterListing(observations.occurrences)
   }
@@ -356,14 +356,6 @@ struct VerdictReader {
       let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.heartbeats.last
       return beat.map { observations.lastAt.seconds(since: $0.at) > 60 } ?? true
     }.map { "the pod \($0) kept failing, and no line of \(observations.agentName) shows that it is back" }
-  }
-
-  /// A server that accepted writes beside the leader, although nothing shows that it is of the same cluster.
-  private static func unknownPrimary(in observations: Observations) -> String? {
-    let finder = DisturbanceFinder(observations: observations)
-    return finder.strayPrimaries().first { !finder.isOfCluster($0) }?.member.map {
-      "\($0) accepted writes beside the leader: it is a second primary, or a server of another cluster"
-    }
   }
 
   /// Why a standby could not take over.

@@ -245,18 +245,6 @@ extension DisturbanceFinder {
     }
   }
 
-  /// Whether anything ties a second primary to the cluster: an agent, a past as a standby or leader, or its name.
-  func isOfCluster(_ stray: Disturbance) -> Bool {
-    guard let member = stray.member, observations.agents[member]?.signs.isEmpty != false else { return true }
-    let past: [EventKind] = [.replicationStreaming, .recoveryStandbyEntered, .serverReadyReadOnly, .promotionRequested]
-    let naming: [EventKind] = [.candidatePeerAnswered, .candidatePeerUnreachable, .clusterMemberListed]
-    let stem = member.filter { !$0.isNumber }
-    return occurrences.contains(past, member: member, in: nil) || leadership.terms.contains { $0.member == member }
-      || occurrences.of(naming).contains { $0[.member] == member }
-      || observations.proxies.transitions.contains { $0.member == member }
-      || observations.directory.members.contains { $0 != member && $0.filter { !$0.isNumber } == stem }
-  }
-
   /// A primary in a paused cluster that reads another member's name in the lock for longer than a dead leader keeps it.
   private func pausedStray(_ member: String, in span: ServerSpan) -> Disturbance? {
     let kept = occurrences.of(.leaderKept, member: member, in: span.window).filter { $0.reason == "paused" }

@@ -13,7 +13,7 @@ struct DisturbanceFinder {
     let found =
       changes.map(disturbance)
       + primaryInterruptions(besides: changes) + unseenInterruptions() + silentLeader() + stalledServers()
-      + leadersWithoutStore() + strayPrimaries().filter(isOfCluster) + recreations()
+      + leadersWithoutStore() + strayPrimaries() + recreations()
       + replicaTroubles() + upstreamComplaints()
       + routing() + proxyRestarts() + poolerDowns() + lostEntrances()
       + groups(.connectionsExhausted, of: occurrences.of(.faultConnectionsExhausted))
