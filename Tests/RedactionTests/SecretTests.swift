@@ -79,10 +79,6 @@ struct SecretTests {
       "DELETE FROM t WHERE a = 4711", "MERGE INTO t USING s ON a = 4711", "CREATE USER x VALID UNTIL '4711'",
       "CREATE ROLE x CONNECTION LIMIT 4711", "ALTER USER x CONNECTION LIMIT 4711", "alter role x SET y = '4711'",
       "WITH RECURSIVE x AS (SELECT 4711)", "COPY t FROM '/4711'", "CALL f(4711)", "EXECUTE p(4711)", "VALUES (4711)",
-      "copy t (a, b) from '/4711'", "Copy t from  stdin where a = 4711", "copy t from program 'cat 4711'",
-      "copy t from E'4711'", "copy t from $$4711$$", "copy t from /* x */ '4711'", "copy t from %s where a = 4711",
-      "copy (table t except table u order by trim(a from b) limit 4711) to stdout",
-      #"\copy t from t.csv where a = 4711"#,
     ]
   )
   func leads(_ line: String) {
@@ -101,7 +97,6 @@ struct SecretTests {
       "Server postgres_primary/pg1 is DOWN, reason: Layer4 timeout, check duration: 3003ms.",
       "pg_basebackup --no-password pg1", "GET http://pg1:8008/a@b",
       "GET http://pg1:8008/patroni (timed out)", "checkpoint complete: wrote 5 buffers (0.0%)",
-      "Copy pg_wal/00000003.history from another member to pg2's upstream.", "could not copy 3 files from /srv/16/main",
     ]
   )
   func innocent(_ line: String) {

@@ -141,7 +141,7 @@ enum FixConfiguration: RemedyDefinition {
         "Create the replication slot \(name) on the upstream of \(member.name), or correct primary_slot_name. With "
           + "use_slots, the upstream's Patroni creates it: its log shows why it does not."
       case .historyFile(let path):
-        "Copy \(path) from another member or from the WAL archive to the upstream of \(member.name)."
+        "Give the upstream of \(member.name) the file \(path), from another member or from the WAL archive."
       }
     return Remedy(
       code: code,

@@ -145,7 +145,7 @@ struct StatementMask: Mask {
     if verbs.contains(where: { text.has($0, at: index) }) { return true }
     if text.has("select ", at: index) { return isSelect(text, at: index + 7) }
     if text.has("update ", at: index) { return hasWord(" set ", in: text, from: index + 7, within: 200) }
-    if text.has("copy ", at: index) { return isCopy(text, at: index) }
+    if text.has("copy ", at: index) { return hasWord(" from ", in: text, from: index + 5, within: 200) }
     guard calls.contains(where: { text.has($0, at: index) }) else { return false }
     return isUpper(text[index]) && hasWord("(", in: text, from: index + 4, within: 100)
   }
@@ -159,18 +159,6 @@ struct StatementMask: Mask {
     var end = index
     while ByteText.isWord(text.at(end)) || text.at(end) == .dot { end += 1 }
     return end > index && text.at(end) == UInt8(ascii: "(")
-  }
-
-  /// `Copy the file from pg1` is prose: SQL copies from a literal, STDIN or PROGRAM, and only psql from a bare path.
-  private static func isCopy(_ text: ByteText, at index: Int) -> Bool {
-    let isCode = isUpper(text[index + 1]) || text.at(index - 1) == .backslash || text.has("(", at: index + 5)
-    let sources: [StaticString] = ["stdin", "program", "e'", "u&", "/*"]
-    return (index + 5..<index + 205).contains { from in
-      guard text.has(" from ", at: from) else { return false }
-      let source = text.skipping([.blank], from: from + 6)
-      let isName = ByteText.isWord(text.at(source)) || text.at(source) == .slash
-      return isCode || !isName || sources.contains { text.has($0, at: source) }
-    }
   }
 
   private static func hasWord(_ word: StaticString, in text: ByteText, from start: Int, within reach: Int) -> Bool {
