@@ -57,7 +57,9 @@ struct TimelineFork {
 
   private func fork(since elected: Instant) -> (lsn: LSN?, by: Occurrence?) {
     let ended = occurrences.of(.timelineEnded, .rewindDiverged, member: member, in: window)
-    if let line = ended.first(where: { $0.at >= elected && $0.lsn(.lsn) != nil }) { return (line.lsn(.lsn), line) }
+    if let line = ended.first(where: { $0.at >= elected && $0.lsn(.lsn) != nil }) {
+      return (line.lsn(.lsn), line)
+    }
     let rows = occurrences.of(.timelineHistory, member: member, in: window)
     let local = occurrences.first(.timelineLocal, member: member, in: window)?.integer(.timeline)
     // A row of a history file begins with the number of the timeline whose end it describes.
