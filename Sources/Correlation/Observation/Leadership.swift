@@ -52,6 +52,8 @@ public struct Leadership: Sendable {
   private let readBackends: Set<String>
   /// Members whose server has replicated from another one.
   private var standbys: Set<String> = []
+  /// Whether each standby's stream was intact, up to its promotion if there was one.
+  private var isStreaming: [String: Bool] = [:]
   /// Members whose server has said that it accepts writes.
   private var writable: Set<String> = []
   /// Members that received a promote request and do not accept writes yet.
@@ -180,7 +182,10 @@ public struct Leadership: Sendable {
       let isStart = occurrence.kind != .agentTaskRunning || occurrence[.action] == "bootstrap"
       if isStart, terms.isEmpty { starters.insert(member) }
     case .replicationConnectFailed, .replicationBroken, .replicationStreaming:
-      if !occurrence.isSaidByUpstream { standbys.insert(member) }
+      guard !occurrence.isSaidByUpstream else { break }
+      standbys.insert(member)
+      // A promotion ends the stream, too.
+      if !promoting.contains(member) { isStreaming[member] = occurrence.kind == .replicationStreaming }
     case .promotionRequested, .timelineSelected:
       promoting.insert(member)
       if let only = terms.only, only.member == member, only.beginning == .found, !starters.contains(member) {
@@ -415,8 +420,10 @@ public struct Leadership: Sendable {
   /// Without lines of an agent, a promoted server is the leader.
   private mutating func applyPromotedServer(_ occurrence: Occurrence, of member: String, isFirst: Bool = false) {
     guard promoting.remove(member) != nil, isFirst || !isLogging(member, at: occurrence.at),
-      terms.last?.member != member, !leaderGoesOn(after: occurrence.at)
+      terms.last?.member != member
     else { return }
+    // After a broken stream, a leader that seems to go on more likely has a clock that is ahead.
+    if isStreaming.removeValue(forKey: member) == true, leaderGoesOn(after: occurrence.at) { return }
     if terms.isEmpty {
       if restores.contains(member) { return begin(member, .bootstrap, by: occurrence) }
       // If standbys had followed it, and it never followed another, it had been the primary before.
