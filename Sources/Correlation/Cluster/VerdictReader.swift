@@ -128,7 +128,7 @@ struct VerdictReader {
     }
     let isStandbyCluster = observations.isStandbyClusterAtWork
     guard service == .works || isStandbyCluster else { return unprovenVerdict }
-    if let doubt { return unproven(doubt) }
+    if let doubt = doubt ?? observations.disagreement { return unproven(doubt) }
     if let weakness {
       let claim = isStandbyCluster ? "The standby cluster is replicating" : "Writes work"
       return Verdict(.degraded, "\(claim), but \(weakness).")
@@ -142,7 +142,6 @@ struct VerdictReader {
       return Verdict(.unknown, "Writes work, but \(doubt).")
     }
     if let silent = silence(of: observations.directory.members) { return unproven(silent) }
-    if let disagreement = observations.disagreement { return unproven(disagreement) }
     if let stall = refusedReplication ?? pastStall ?? givenUpWaits {
       return Verdict(.unknown, "Writes work, but \(stall).")
     }
@@ -329,7 +328,7 @@ struct VerdictReader {
     // Successes are not logged, but the archiver tries again a minute after it gave up.
     let pause = zip(tries, tries.dropFirst()).suffix(3).reduce(60) { max($0, $1.1.at.seconds(since: $1.0.at)) }
     guard let first = tries.first, last.at.seconds(since: first.at) >= 60,
-      observations.lastAt.seconds(since: last.at) <= pause + 15
+      observations.lastAt.seconds(since: last.at) <= min(pause, 300) + 15
     else { return nil }
     let name = Unnamed.name(last.member) ?? "the server"
     return "WAL archiving on \(name) has failed since \(first.at.timeOfDay): pg_wal grows, and backups lack that WAL"
