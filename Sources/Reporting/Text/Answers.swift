@@ -179,7 +179,9 @@ enum Answers {
       return "Check whether the application is missing writes from that time." + (later ?? "")
     }
     // The verdict names trouble that goes on.
-    if let first, report.verdict.status == .degraded, !incident.isOver(in: report) { return first.summary }
+    if report.verdict.status == .degraded, !incident.isOver(in: report) {
+      return first?.summary ?? "Look into what is still wrong now."
+    }
     return later.map { "Nothing urgent." + $0 } ?? "Nothing to do."
   }
 
