@@ -207,7 +207,7 @@ messages:
   - id: connect_failed_library
     meaning: An application could not connect to the database.
     versions: JDBC, pgx, Npgsql, node-postgres
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>Connection to [\w.:\[\]-]{1,255}:\d+ refused(?=\. Check that the hostname)|Connection to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432) refused|The connection attempt failed|failed to connect to `[^`\n]{1,300}`: [^\n"]{1,200}|(?<=0x80004005\): |NpgsqlException: )Failed to connect to [\w.:\[\]-]{1,255}:\d+|Failed to connect to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432)(?!\d)|connect (?:ECONNREFUSED|ETIMEDOUT|EHOSTUNREACH) [\w.:]{1,45}:(?:5[04]\d\d|6432)(?!\d)|dial tcp [\w.:\[\]-]{1,255}:(?:5432|5433|5000|6432): [^\n"]{1,120})'
+    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>Connection to [\w.:\[\]-]{1,255}:\d+ refused(?=\. Check that the hostname)|(?<=PSQLException: )Connection to [\w.:\[\]-]{1,255}:\d+ refused|Connection to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432) refused|The connection attempt failed|failed to connect to `[^`\n]{1,300}`: [^\n"]{1,200}|(?<=0x80004005\): |NpgsqlException: )Failed to connect to [\w.:\[\]-]{1,255}:\d+|Failed to connect to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432)(?!\d)|connect (?:ECONNREFUSED|ETIMEDOUT|EHOSTUNREACH) [\w.:]{1,45}:(?!567[12]|5601)(?:5\d\d\d|6432)(?!\d)|dial tcp [\w.:\[\]-]{1,255}:(?:5432|5433|5000|6432): [^\n"]{1,120})'
     contains:
       - 'Connection to '
       - 'The connection attempt failed'
@@ -224,6 +224,8 @@ messages:
       - {line: '{"time":"2025-08-10T21:57:31.204Z","level":"ERROR","msg":"order not saved","error":"dial tcp 192.168.100.7:5432: connect: connection refused"}', fields: {error: 'dial tcp 192.168.100.7:5432: connect: connection refused'}}
       - {line: '2025-08-10T21:57:31.204Z error Connection to db:26000 refused. Check that the hostname and port are correct', fields: {error: 'Connection to db:26000 refused'}}
       - {line: '2025-08-10T21:57:31.204Z error connect ECONNREFUSED 192.168.100.7:5432', fields: {error: 'connect ECONNREFUSED 192.168.100.7:5432'}}
+      - {line: '2025-08-10T21:57:31.204Z error connect ECONNREFUSED 192.168.100.7:5532', fields: {error: 'connect ECONNREFUSED 192.168.100.7:5532'}}
+      - {line: '2025-08-10T21:57:31.204Z error PSQLException: Connection to db:15432 refused.', fields: {error: 'Connection to db:15432 refused'}}
     near_misses:
       - '2025-08-10T21:57:31.204Z error connect ECONNREFUSED 192.168.100.7:6379'
       - '2025-08-10T21:57:31.204Z error Failed to connect to cache:6379'
