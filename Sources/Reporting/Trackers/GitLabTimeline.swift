@@ -17,8 +17,8 @@ public func gitLabTimeline(_ report: Report) -> String {
 }
 
 private let missingDates = """
-  There are no entries for GitLab's timeline, because the log does not print full dates. If only the year is missing, \
-  add it with `--year`.
+  Incidents whose lines have no full date get no entries in GitLab's timeline. If only the year is missing, add it with \
+  `--year`.
 
   """
 
