@@ -51,6 +51,21 @@ struct TerminalTests {
     #expect(text.hasPrefix("No writes from 21:57:23 to 2025-08-11 21:58:23"), "\(text)")
   }
 
+  @Test("Trouble that outlasts a resolved incident comes before the incident's own advice")
+  func troubleAfterIncident() {
+    var report = Report.failover
+    report.incidents[0].status = .resolved
+    report.incidents[0].impact.lostWrites.verdict = .none
+    report.incidents[0].remediation = []
+    func next() -> String? { Answers.all(to: report.incidents[0], in: report).last?.text }
+    report.verdict.status = .recovered
+    #expect(next() == "Nothing to do.")
+    report.verdict.status = .degraded
+    #expect(next() == "Fix the problem under \"Now\".")
+    report.incidents[0].remediation = [Remedy(code: .collectMoreLogs, urgency: .later, summary: "Fetch logs.")]
+    #expect(next() == "Fix the problem under \"Now\". Later: Fetch logs.")
+  }
+
   @Test("An outage that lasts has its length so far, and no other answer repeats that it lasts")
   func lastingOutage() {
     var report = Report.failover

@@ -178,9 +178,8 @@ enum Answers {
     if lost == .possible || lost == .unknown && incident.impact.dualPrimary == .proven {
       return "Check whether the application is missing writes from that time." + (later ?? "")
     }
-    // The verdict names trouble that goes on.
     if report.verdict.status == .degraded, !incident.isOver(in: report) {
-      return first?.summary ?? "Look into what is still wrong now."
+      return "Fix the problem under \"Now\"." + (later ?? "")
     }
     return later.map { "Nothing urgent." + $0 } ?? "Nothing to do."
   }
