@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 struct line_source line_source_new(void) {
-  struct line_source source = {.heads = {-1, -1, -1, -1}, .message.head = -1};
+  struct line_source source = {.heads = {-1, -1, -1, -1}, .relay = -1, .relayed = -1, .message.head = -1};
   clock_sampler_init(&source.clock);
   return source;
 }
@@ -48,7 +48,7 @@ int32_t line_latest_head(
     const int32_t number = source->heads[turn % LATEST_HEADS];
     if (number < 0) continue;
     const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + number;
-    if (named >= 0 && named != head->component) continue;
+    if (named >= 0 && !line_source_expects(source, head->component, named)) continue;
     const head_function function = functions && head->function >= 0 ? functions[head->function] : NULL;
     int32_t compiled = function && turn < LATEST_HEADS ? function(line.start, &source->minute, fit) : HEAD_MISMATCH;
     if (compiled == HEAD_MISMATCH) {

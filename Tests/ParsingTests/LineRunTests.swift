@@ -56,7 +56,7 @@ struct LineRunTests {
         examples: [{line: '2025-08-10 21:57:43.740 UTC [31] LOG:  it entered state 42 by itself', fields: {}}]
     """
 
-  private func events(_ lines: [String]) -> [Event] {
+  private func events(_ lines: [String], program: String? = nil) -> [Event] {
     var catalogue = ParserCatalogue()
     let mistakes = catalogue.load([
       ParserFile(name: "database.yaml", text: Self.parsers), ParserFile(name: "agent.yaml", text: Fixture.agent),
@@ -64,7 +64,7 @@ struct LineRunTests {
     #expect(mistakes.isEmpty)
     var classifier = Classifier(catalogue: catalogue)
     var output = Classified()
-    classifier.consume(Fixture.batch(lines.map { (0, $0) }), into: &output)
+    classifier.consume(Fixture.batch(lines.map { (0, $0) }, program: program), into: &output)
     return output.events
   }
 
@@ -111,13 +111,13 @@ struct LineRunTests {
     #expect(found.map(\.processID) == [31, 32, 33, 34, 35, nil])
   }
 
-  @Test func knowsTheHeadsOfTwoProgramsInOneStream() {
+  @Test(arguments: [nil, "agent"]) func knowsTheHeadsOfTwoProgramsInOneStream(named: String?) {
     let lines = (0..<20).map { number in
       number.isMultiple(of: 2)
         ? "2025-08-10 21:57:\(10 + number).740 UTC [\(number)] LOG:  ready"
         : "2025-08-10 21:57:\(10 + number),740 INFO: Leader key released"
     }
-    let found = events(lines)
+    let found = events(lines, program: named)
     #expect(found.map(\.component.name) == (0..<20).map { $0.isMultiple(of: 2) ? "database" : "agent" })
     #expect(found.map { $0.stamp?.zoneOffset } == (0..<20).map { $0.isMultiple(of: 2) ? 0 : nil })
   }

@@ -130,6 +130,22 @@ struct OracleTests {
     #expect(comparison.differences == [])
   }
 
+  @Test func readsPatronisLinesAlikeAfterItHasPassedOnTheServers() {
+    let relayed = Self.catalogue.components.filter { $0.component.name == "postgresql" }.flatMap(\.heads).compactMap(
+      \.example
+    )
+    let own = Self.catalogue.components.filter { $0.component.name == "patroni" }.flatMap(\.heads).compactMap(\.example)
+    #expect(relayed.count > 10 && own.count > 10)
+    var (mixed, alone) = (LineExplainer(catalogue: Self.catalogue), LineExplainer(catalogue: Self.catalogue))
+    for before in relayed {
+      for line in own.map({ Array($0.utf8) }) {
+        _ = mixed.explain(Array(before.utf8), program: "patroni")
+        let (found, expected) = (mixed.explain(line, program: "patroni"), alone.explain(line, program: "patroni"))
+        #expect(found.map(\.message) == expected.map(\.message), "\(before)")
+      }
+    }
+  }
+
   private static func logs(below path: String) -> [URL] {
     let folder = root.appending(path: path)
     let files = FileManager.default.enumerator(at: folder, includingPropertiesForKeys: nil)

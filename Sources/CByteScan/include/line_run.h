@@ -22,6 +22,8 @@ struct line_source {
   int32_t program;
   /* The first slot of that head's group. */
   int32_t first_slot;
+  /* The component whose name the server's lines had, as Patroni passes them on, and the server's component; or -1. */
+  int32_t relay, relayed;
   struct time_cache minute;
   struct message_cache message;
   struct clock_sampler clock;
@@ -36,6 +38,11 @@ struct line_source {
   bool is_record_recognized;
   bool has_open_record;
 };
+
+/* Whether a recent head of this component is tried first for a line whose framing names `named`. */
+static inline bool line_source_expects(const struct line_source *source, int32_t component, int32_t named) {
+  return component == named || (component == source->relayed && named == source->relay);
+}
 
 struct line_counts {
   size_t bytes, lines, sources, programs, functions;

@@ -45,7 +45,12 @@ struct Recognizer: ~Copyable {
   mutating func recognize(_ line: LineText, _ source: inout line_source, named: Int) -> Recognition {
     weak = -1
     if named >= 0, let found = search(own: true, line, &source, named) { return found }
-    if let found = search(own: false, line, &source, named) { return found }
+    if let found = search(own: false, line, &source, named) {
+      if named >= 0, catalogue.components[found.component].component.role == .server {
+        (source.relay, source.relayed) = (Int32(named), Int32(found.component))
+      }
+      return found
+    }
     if weak >= 0, let found = fitted(weak, line, &source) { return found }
     let result = headless(line)
     guard !result.isClaimed, named >= 0 else { return result }
@@ -96,7 +101,8 @@ struct Recognizer: ~Copyable {
   /// Tries the heads of the named component, or of all others; recent ones first.
   private mutating func search(own: Bool, _ line: LineText, _ source: inout line_source, _ named: Int) -> Recognition? {
     let latest = [Int(source.heads.0), Int(source.heads.1), Int(source.heads.2), Int(source.heads.3)]
-    for head in latest where head >= 0 && (tables.head(head).component == named) == own {
+    for head in latest where head >= 0 && line_source_expects(&source, tables.head(head).component, Int32(named)) == own
+    {
       for specific: table_specific_head in tables.items(of: tables.head(head).more_specific) {
         if let found = fitted(Int(specific.head), line, &source, yields: true) { return found }
       }
