@@ -66,4 +66,20 @@ import Testing
     }
     #expect(cached == Array(0..<64))
   }
+
+  @Test func keepsWritersWhosePrefixesDifferInWidth() throws {
+    let lines = ["pgbouncer | ", "pg1 | ", "etcd1 | "].map {
+      Array("\($0)2025-08-10 21:57:21,333 INFO: no action.".utf8)
+    }
+    var (cache, framer, writer) = (FramingCache(), Framer(), RecordWriter())
+    for (index, bytes) in lines.enumerated() {
+      let found = framer.recognise(bytes.span, bytes.indices)
+      cache.remember(try #require(found), LineOrigin(source: SourceID(index), program: -1), bytes.span, bytes.indices)
+    }
+    for line in lines {
+      var bytes = line + repeatElement(0x0A, count: 64)
+      let found = cache.find(&bytes, [LineRange(start: 0, end: UInt32(line.count))], number: 1, &writer)
+      #expect(found == 1)
+    }
+  }
 }

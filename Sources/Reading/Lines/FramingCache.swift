@@ -11,9 +11,12 @@ struct FramingCache: Sendable {
   private var rows: [framing_row] = []
   private var writers: [(framing: Framing, origin: LineOrigin)] = []
   private var known: Set<[UInt8]> = []
-  private var composeWidth: Int?
+  /// The widest of Compose's prefixes so far.
+  private let composeWidth: Int
   /// Lines that found the cache full; emptying it at once would make each line of many writers a miss.
   private var refused = 0
+
+  init(composeWidth: Int = 0) { self.composeWidth = composeWidth }
 
   /// The framing and origin of the last line found.
   var latest: (framing: Framing, origin: LineOrigin) { writers[Int(cache.latest)] }
@@ -36,10 +39,8 @@ struct FramingCache: Sendable {
     guard prefix.count + suffix.count <= 1024 else { return }
     // Compose moves the bar when a longer name appears, and old entries could then match table rows.
     let isCompose = found.framing == .compose || found.framing == .composeTimestamps
-    let width =
-      isCompose ? (found.time.isEmpty ? found.payload : found.time).lowerBound - line.lowerBound : composeWidth
-    if width != composeWidth || refused == Self.most * 64 { self = FramingCache() }
-    composeWidth = width
+    let width = isCompose ? (found.time.isEmpty ? found.payload : found.time).lowerBound - line.lowerBound : 0
+    if width > composeWidth || refused == Self.most * 64 { self = FramingCache(composeWidth: max(width, composeWidth)) }
     guard entries.count < Self.most else { return refused += 1 }
     var pattern: [UInt8] = []
     for part in [prefix, suffix] {
