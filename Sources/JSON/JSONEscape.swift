@@ -10,13 +10,15 @@ extension Span<UInt8> {
     case "r": text.append(0x0D)
     case "t": text.append(0x09)
     default:
-      guard var units = codeUnit(at: 0).map({ [$0] }) else { return nil }
+      guard let unit = codeUnit(at: 0) else { return nil }
       // Characters beyond 16 bits are written as surrogate pairs.
-      if count > 5, self[5] == UInt8(ascii: "\\"), let next = codeUnit(at: 6), UTF16.isTrailSurrogate(next) {
-        units.append(next)
+      let next = count > 5 && self[5] == UInt8(ascii: "\\") ? codeUnit(at: 6) : nil
+      if let next, UTF16.isTrailSurrogate(next) {
+        text += String(decoding: [unit, next], as: UTF16.self).utf8
+        return 11
       }
-      text += String(decoding: units, as: UTF16.self).utf8
-      return units.count * 6 - 1
+      UTF8.encode(Unicode.Scalar(unit) ?? "\u{FFFD}") { text.append($0) }
+      return 5
     }
     return 1
   }
@@ -24,7 +26,12 @@ extension Span<UInt8> {
   /// Reads `u` and four hexadecimal digits.
   private func codeUnit(at start: Int) -> UInt16? {
     guard start + 5 <= count, self[start] == UInt8(ascii: "u") else { return nil }
-    let digits = (start + 1..<start + 5).compactMap { Character(Unicode.Scalar(self[$0])).hexDigitValue }
-    return digits.count == 4 ? UInt16(digits.reduce(0) { $0 << 4 | $1 }) : nil
+    var unit: UInt16 = 0
+    for position in start + 1..<start + 5 {
+      let (digit, letter) = (self[position] &- UInt8(ascii: "0"), (self[position] | 0x20) &- UInt8(ascii: "a"))
+      guard digit < 10 || letter < 6 else { return nil }
+      unit = unit << 4 | UInt16(digit < 10 ? digit : letter + 10)
+    }
+    return unit
   }
 }
