@@ -36,6 +36,15 @@ extension Span<UInt8> {
     }
   }
 
+  /// Visits the positions of one or two rare bytes.
+  func forEach(of first: UInt8, or other: UInt8? = nil, in range: Range<Int>, _ visit: (Int) -> Void) {
+    var position = firstIndex(of: first, or: other, from: range.lowerBound, to: range.upperBound)
+    while position < range.upperBound {
+      visit(position)
+      position = firstIndex(of: first, or: other, from: position + 1, to: range.upperBound)
+    }
+  }
+
   func skippingBlanks(in range: Range<Int>) -> Range<Int> {
     (range.first { !self[$0].isBlank } ?? range.upperBound)..<range.upperBound
   }
@@ -73,5 +82,17 @@ extension [UInt8] {
       start = feed + 1
     }
     return lines
+  }
+
+  /// Rewrites the text from `start` on as its `lines`, each followed by a line feed, and visits them.
+  mutating func endLines(from start: Int, _ visit: (Range<Int>) -> Void) {
+    if count > start, last != 0x0A { append(0x0A) }
+    if span.firstIndex(of: 0x0A, or: 0x0D, from: start, to: count) == count - 1 { return visit(start..<count - 1) }
+    let text = Array(self[start...])
+    removeLast(text.count)
+    for line in text.lines {
+      visit(count..<count + line.count)
+      self += text[line] + [0x0A]
+    }
   }
 }

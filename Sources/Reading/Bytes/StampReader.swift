@@ -86,13 +86,13 @@ struct StampReader: Sendable {
     return printed
   }
 
-  private static let epochDivisors = [10: 1, 13: 1000, 16: 1_000_000, 19: 1_000_000_000]
+  private static let epochUnits = [(10, 1), (13, 1000), (16, 1_000_000), (19, 1_000_000_000)]
 
   /// Unix time in seconds, milliseconds, microseconds or nanoseconds, by the number of digits.
   private func epoch(_ bytes: Span<UInt8>, _ start: LineCursor) -> PrintedTime? {
     var cursor = start
     guard let number = cursor.number(upTo: 19, bytes), !cursor.peek(bytes).isDigit,
-      let divisor = Self.epochDivisors[cursor.at - start.at]
+      let (_, divisor) = Self.epochUnits.first(where: { digits, _ in digits == cursor.at - start.at })
     else { return nil }
     let milliseconds = divisor == 1 ? number * 1000 : number / (divisor / 1000)
     let stamp = Stamp(milliseconds: Int64(milliseconds), zoneOffset: 0, resolution: divisor == 1 ? 1000 : 1)

@@ -33,8 +33,13 @@ enum ObjectPattern {
     var (reader, row) = (RowReader(), RowReader.Row())
     row.cells.reserveCapacity(24)
     reader.gather(bytes, Cell(column: Cell.top, text: line), into: &row)
+    // A bit for each key rules out most of the known ones without a search.
+    let (cells, present) = (row.cells, row.cells.reduce(0) { $0 | 1 &<< $1.column } as UInt64)
     func first(of columns: [UInt64]) -> Range<Int>? {
-      columns.lazy.compactMap { column in row.cells.first { $0.column == column } }.first?.text
+      for column in columns where present &>> column & 1 != 0 {
+        for cell in cells where cell.column == column { return cell.text }
+      }
+      return nil
     }
     var found = FramedLine(framing: .dockerJSON, payload: line)
     if bytes.has("{\"level\"", at: line.lowerBound, end: line.upperBound) {
@@ -44,7 +49,7 @@ enum ObjectPattern {
     }
     for pattern in known {
       let isLine = { (cell: Cell) in cell.column == pattern.line }
-      guard let text = row.cells.first(where: isLine) ?? row.lists.first(where: isLine),
+      guard let text = cells.first(where: isLine) ?? row.lists.first(where: isLine),
         text.encoding == .json || text.encoding == .byteList && pattern.line == journalMessage,
         first(of: pattern.others) != nil
       else { continue }

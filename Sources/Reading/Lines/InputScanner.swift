@@ -74,7 +74,7 @@ public struct InputScanner: Sendable {
     router.writer.reset(arenaStart: text.bytes.count, capacity: text.lines.count)
     router.cutWidth = HardWraps.cutWidth(text.bytes.span, at: text.lines.prefix(LineBuffer.sampleLines).map(\.text))
     router.route(text, &table)
-    return batch(of: text.bytes + router.writer.arena, &table)
+    return batch(of: router.writer.arena.isEmpty ? text.bytes : text.bytes + router.writer.arena, &table)
   }
 
   private func batch(of bytes: [UInt8], _ table: inout SourceTable) -> LineBatch? {

@@ -66,13 +66,18 @@ struct RecordWriter: Sendable {
       found.stream > 0 && $0.origin.source == origin.source && $0.stream == found.stream
     }
     if earlier == nil, found.goesOn == false, !line.isCopy, found.encoding == .verbatim {
-      return append(found.payload, origin, line.number, found.outer)
+      return lines.append(Self.record(found.payload, origin, line.number, found.outer))
     }
+    let start = arena.count
+    found.encoding.append(found.payload, to: &arena, from: bytes)
+    let goesOn = found.goesOn ?? (arena.count == start || arena.last != 0x0A)
+    if earlier == nil, !goesOn { return write(from: start, origin, line.number, found.outer) }
     var part =
       earlier.map { parts.remove(at: $0) }
       ?? Part(origin: origin, stream: found.stream, number: line.number, outer: found.outer)
-    if part.text.count < LineBuffer.longestLine { found.encoding.append(found.payload, to: &part.text, from: bytes) }
-    guard found.goesOn ?? (part.text.last != 0x0A) else { return write(part) }
+    if part.text.count < LineBuffer.longestLine { part.text += arena[start...] }
+    arena.removeLast(arena.count - start)
+    guard goesOn else { return write(part) }
     parts.append(part)
     if parts.count > Self.mostParts { write(parts.removeFirst()) }
   }
@@ -82,23 +87,26 @@ struct RecordWriter: Sendable {
     parts = []
   }
 
-  /// A record with line feeds in it becomes several lines.
-  private mutating func write(_ part: consuming Part) {
-    var text = exchange(&part.text, with: [])
-    text.removeLast(text.count - EscapeSequences.strip(&text, 0, text.count))
-    while text.last == 0x0A || text.last == 0x0D { text.removeLast() }
-    let lines = text.lines
-    for line in lines.isEmpty ? [0..<0] : lines {
-      let start = arenaStart + arena.count
-      append(start..<start + line.count, part.origin, part.number, part.outer)
-      text.span.append(line, to: &arena)
-      arena.append(0x0A)
+  private mutating func write(_ part: Part) {
+    arena += part.text
+    write(from: arena.count - part.text.count, part.origin, part.number, part.outer)
+  }
+
+  /// Makes records of the end of the arena; a text with line feeds in it becomes several.
+  private mutating func write(from start: Int, _ origin: LineOrigin, _ number: Int, _ outer: Stamp?) {
+    var end = EscapeSequences.strip(&arena, start, arena.count)
+    while end > start, arena[end - 1] == 0x0A || arena[end - 1] == 0x0D { end -= 1 }
+    arena.removeLast(arena.count - end)
+    arena.append(0x0A)
+    arena.endLines(from: start) { line in
+      lines.append(Self.record(arenaStart + line.lowerBound..<arenaStart + line.upperBound, origin, number, outer))
     }
   }
 
-  private mutating func append(_ payload: Range<Int>, _ origin: LineOrigin, _ number: Int, _ outer: Stamp?) {
+  private static func record(_ payload: Range<Int>, _ origin: LineOrigin, _ number: Int, _ outer: Stamp?) -> LineRecord
+  {
     var record = LineRecord(start: payload.lowerBound, length: payload.count, source: origin.source, number: number)
     (record.outer, record.program) = (line_time(outer), origin.program)
-    lines.append(record)
+    return record
   }
 }

@@ -23,6 +23,7 @@ struct Cell {
   static func row(of text: Span<UInt8>, _ position: inout Int, separator: UInt8) -> (cells: [Cell], isOpen: Bool) {
     let end = text.count
     var cells: [Cell] = []
+    cells.reserveCapacity(30)
     var isOpen = false
     repeat {
       if !cells.isEmpty { position += 1 }
@@ -84,8 +85,9 @@ extension Cell.Encoding {
     case .quoted:
       let quote = text.upperBound < bytes.count ? bytes[text.upperBound] : .quote
       while !cursor.isAtEnd {
-        target.append(bytes[cursor.at])
-        cursor.at += bytes[cursor.at] == quote ? 2 : 1
+        let next = min(bytes.firstIndex(of: quote, from: cursor.at, to: cursor.end) + 1, cursor.end)
+        bytes.append(cursor.at..<next, to: &target)
+        cursor.at = next + 1
       }
     case .byteList:
       while !cursor.isAtEnd {

@@ -66,7 +66,7 @@ struct JSONWalker {
   private static func isQuote(_ byte: UInt8) -> Bool { byte == .quote || byte == UInt8(ascii: "'") }
 
   /// Nil if the string is not closed.
-  private mutating func string(_ text: Span<UInt8>) -> Cell? {
+  @inline(__always) private mutating func string(_ text: Span<UInt8>) -> Cell? {
     let (start, quote) = (position + 1, text[position])
     var index = start
     while true {

@@ -45,35 +45,38 @@ struct RowReader {
 
   private func readTable(_ bytes: Span<UInt8>, _ separator: UInt8, _ width: Int, _ visit: Visitor) {
     Cell.rows(of: bytes, separator: separator) { row in
-      var cells = Array(row.prefix(width))
-      if let last = row.last, row.count > width {
-        // Surplus cells are a last column with unquoted separators.
-        cells[width - 1] = Cell(column: UInt64(width - 1), text: row[width - 1].text.lowerBound..<last.text.upperBound)
-      }
-      visit(cells)
+      guard let last = row.last, row.count > width else { return visit(row) }
+      // Surplus cells are a last column with unquoted separators.
+      let rest = Cell(column: UInt64(width - 1), text: row[width - 1].text.lowerBound..<last.text.upperBound)
+      visit(row.prefix(width - 1) + [rest])
     }
   }
 
   /// Column 0 has the line, and the others the fields of its prefix.
   private func readLines(_ text: [UInt8], _ patterns: [LinePattern], _ visit: Visitor) {
-    var stamps = StampReader()
+    var (stamps, cells) = (StampReader(), [Cell]())
     for line in text.lines where !line.isEmpty {
       // A line without a pattern is a continuation, or prose.
-      var cells = [Cell(column: 0, text: line)]
+      cells.removeAll(keepingCapacity: true)
+      cells.append(Cell(column: 0, text: line))
       for pattern in patterns {
         guard let found = pattern.match(text.span, LineCursor(line), &stamps),
           found.payload.lowerBound > cells[0].text.lowerBound
         else { continue }
-        cells = ([found.payload] + found.fields + [0..<0]).enumerated().map { Cell(column: UInt64($0), text: $1) }
+        cells.removeAll(keepingCapacity: true)
+        cells.append(Cell(column: 0, text: found.payload))
+        for field in found.fields { cells.append(Cell(column: UInt64(cells.count), text: field)) }
+        cells.append(Cell(column: UInt64(cells.count)))
         // A whole log may stand in one line, with `\n` for its line feeds.
-        let isJoined = found.payload.contains { place in
-          text.span.has("\\n", at: place, end: line.upperBound)
-            && LineShape.isRecord(text.span, (place + 2..<line.upperBound).prefix(100))
+        text.span.forEach(of: .backslash, in: found.payload) { place in
+          guard cells[0].encoding != .json, text.span.has("\\n", at: place, end: line.upperBound) else { return }
+          if LineShape.isRecord(text.span, (place + 2..<line.upperBound).prefix(100)) { cells[0].encoding = .json }
         }
-        if isJoined { cells[0].encoding = .json }
         // A line in `msg="…"` ends at the closing quote.
-        let quotes = (line.lowerBound..<found.payload.lowerBound).filter { text[$0].isOne(of: "\"'") }
-        guard quotes.count % 2 == 1, let quote = quotes.last else { continue }
+        var open: Int?
+        let prefix = line.lowerBound..<found.payload.lowerBound
+        text.span.forEach(of: .quote, or: UInt8(ascii: "'"), in: prefix) { open = open == nil ? $0 : nil }
+        guard let quote = open else { continue }
         var value = JSONWalker(valuesFrom: quote, to: line.upperBound)
         guard value.next(text.span), value.value.text.upperBound >= found.payload.lowerBound else { continue }
         let end = value.value.text.upperBound

@@ -47,8 +47,10 @@ struct UnwrappedText: Sendable {
 
   init(rows text: [UInt8], _ wrapping: Wrapping) {
     var (reader, stamps) = (RowReader(), wrapping.stamps)
-    var index: [ArraySlice<UInt8>: Int] = [:]
+    var index: [UInt64: Int] = [:]
     var (latest, name, number) = (-1, -1, 1)
+    // Growing step by step would hold the old and the new copy at once.
+    bytes.reserveCapacity(text.count)
     isWhole = reader.read(text, as: wrapping.form) { row in
       // Writers may use different keys for their lines.
       let own = row.last { $0.column == wrapping.line }
@@ -57,31 +59,34 @@ struct UnwrappedText: Sendable {
       else { return }
       let printed = row.last { $0.column == wrapping.time }?.text
       let time = printed.flatMap { stamps.read(text.span, $0) }
-      let writer = row.last { $0.column == wrapping.name }.map { text[$0.text] }
-      if let writer, index[writer] == nil { index[writer] = index.count }
-      // Continuation lines have no prefix.
-      let isFurther = row.count == 1 && wrapping.line == 0
-      name = writer.flatMap { index[$0] } ?? (isFurther ? name : -1)
+      if let writer = row.last(where: { $0.column == wrapping.name })?.text {
+        let key = text.span.key(writer)
+        name = index[key] ?? names.count
+        if name == names.count {
+          index[key] = name
+          names.append(wrapping.short(text.span.text(writer)))
+        }
+      } else if row.count > 1 || wrapping.line != 0 {
+        // Only continuation lines, which have no prefix, keep the name.
+        name = -1
+      }
       // An inherited cell can lie before the previous one.
       if cell.text.lowerBound < latest { (latest, number) = (0, 1) }
-      number += text[max(0, latest)..<cell.text.lowerBound].count { $0 == 0x0A }
+      text.span.forEach(of: 0x0A, in: max(0, latest)..<cell.text.lowerBound) { _ in number += 1 }
       latest = cell.text.lowerBound
-      var plain: [UInt8] = []
+      let start = bytes.count
       if case .fields = wrapping.form {
         let value = Self.unfolded(Array(text[cell.text]))
         let closed = value + text[cell.text.upperBound...].prefix(1)
-        cell.encoding.append(value.indices, to: &plain, from: closed.span)
+        cell.encoding.append(value.indices, to: &bytes, from: closed.span)
       } else {
-        cell.encoding.append(cell.text, to: &plain, from: text.span)
+        cell.encoding.append(cell.text, to: &bytes, from: text.span)
       }
-      plain.removeLast(plain.count - EscapeSequences.strip(&plain, 0, plain.count))
-      for line in plain.lines {
-        let place = bytes.count..<bytes.count + line.count
-        lines.append(Line(text: place, name: name, time: time, number: number, cells: (latest, printed ?? 0..<0)))
-        bytes += plain[line] + [0x0A]
+      bytes.removeLast(bytes.count - EscapeSequences.strip(&bytes, start, bytes.count))
+      bytes.endLines(from: start) {
+        lines.append(Line(text: $0, name: name, time: time, number: number, cells: (latest, printed ?? 0..<0)))
       }
     }
-    names = index.sorted { $0.value < $1.value }.map { wrapping.short(String(decoding: $0.key, as: UTF8.self)) }
   }
 
   /// YAML continues a long value in an indented line; the break stands for a blank unless a backslash precedes it.
@@ -116,19 +121,22 @@ struct UnwrappedText: Sendable {
     let times = lines.compactMap { $0.time?.time }
     guard times.count == lines.count else { return }
     let isNewestFirst = zip(times, times.dropFirst()).reduce(0) { $0 + ($1.0 - $1.1).signum() } > 0
-    lines = lines.indices.sorted { left, right in
+    let order = lines.indices.sorted { left, right in
       if times[left] != times[right] { return times[left] < times[right] }
       // Digits behind the milliseconds decide, and lines of one row keep their order.
       let (one, other) = (lines[left].cells, lines[right].cells)
       if file[one.time] != file[other.time] { return file[one.time].lexicographicallyPrecedes(file[other.time]) }
       return isNewestFirst && one.line != other.line ? left > right : left < right
-    }.map { lines[$0] }
+    }
+    if !order.elementsEqual(lines.indices) { lines = order.map { lines[$0] } }
   }
 
   /// Whether the times are those of the export, which span much less than the lines' own.
   private var hasExportTimes: Bool {
     var (stamps, own, outer) = (StampReader(), [Int64](), [Int64]())
-    for line in lines {
+    // An even sample shows both spans.
+    for index in stride(from: 0, to: lines.count, by: lines.count / 4096 + 1) {
+      let line = lines[index]
       var cursor = LineCursor(line.text)
       if !LineShape.isRecord(bytes.span, line.text) {
         cursor.at = LineShape.record(in: bytes.span, line.text, upTo: 100) ?? cursor.at
