@@ -107,6 +107,8 @@ STATEMENTS = {
     ),
     "csvlog": Statement.csv,
     "jsonlog": Statement.json,
+    "%m [%p] in Patroni's journal": lambda s: f"{s.at:%b %d %H:%M:%S} db1 patroni[812]: {s.precise} [{s.pid}] LOG:  {s.message}",
+    "%m [%p] in a CSV export": lambda s: f'{iso(s.at)}Z,pg{s.number % 2 + 1},"{s.precise} [{s.pid}] LOG:  {s.message}"',
 }
 
 
