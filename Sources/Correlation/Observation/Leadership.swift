@@ -330,7 +330,7 @@ public struct Leadership: Sendable {
     let isStale = lastOwnBeats[last.member].map { occurrence.at.seconds(since: $0) > 20 } ?? true
     let isGone = last.ended != nil || !isLogging(last.member, at: occurrence.at) || isStale
     // One that never paused has not lost the lock in its own DCS, and leads beside the other.
-    if isOwn, isGone || hasPaused && isRestored(leader, after: last) {
+    if isOwn, hasPaused ? isGone || isRestored(leader, after: last) : isGone && !isFresh(last, at: occurrence.at) {
       begin(leader, .implied, by: occurrence)
     } else if !isOwn, !isLogging(leader, at: occurrence.at) || hasEnded(last, before: occurrence) {
       begin(leader, .implied, by: passedCheck(of: leader, replacing: last) ?? occurrence)
@@ -339,6 +339,13 @@ public struct Leadership: Sendable {
       let isSettled = isGone && occurrence.at.seconds(since: last.from) > Self.lockLifetime
       if occurrence.member == last.member || isSettled { begin(leader, .implied, by: occurrence) }
     }
+  }
+
+  /// Whether a member has told of its takeover, and has neither stopped nor had a heartbeat in the minutes since.
+  private func isFresh(_ term: LeaderTerm, at instant: Instant) -> Bool {
+    term.began?.member == term.member && term.ended == nil && !stopped.contains(term.member)
+      && instant <= term.from + Self.absence
+      && !heartbeats.within(Window(from: term.from, to: instant)).contains { $0.member == term.member }
   }
 
   /// The line in which a proxy saw a member become primary, which may be long before an agent names it.
@@ -478,6 +485,7 @@ public struct Leadership: Sendable {
     by line: Occurrence,
     isStandby: Bool = false
   ) {
+    stopped.remove(member)
     terms.append(
       LeaderTerm(member: member, from: line.at, beginning: beginning, began: line, isStandbyLeader: isStandby)
     )
