@@ -55,13 +55,14 @@ extension DisturbanceFinder {
       wasLost(old.member, loss, before: request) || wasSilent(old.member, before: request, until: new.from)
         ? nil : request
     }
+    let first = request ?? new.lostStream.flatMap { $0.at < loss.at && $0.at > new.from - 180 ? $0 : nil }
     return LeadershipChange(
       oldPrimary: old.member,
       newPrimary: new.member,
       acquiredAt: new.from,
       acquired: new.began,
-      faultAt: request?.at ?? loss.at,
-      faultEvidence: request.map { [$0] + loss.evidence } ?? loss.evidence,
+      faultAt: first?.at ?? loss.at,
+      faultEvidence: first.map { [$0] + loss.evidence } ?? loss.evidence,
       request: request,
       isStandby: new.isStandbyLeader
     )

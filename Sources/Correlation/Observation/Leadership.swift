@@ -18,6 +18,10 @@ public struct LeaderTerm: Hashable, Sendable {
   public var ended: Occurrence?
   /// Whether the member leads a standby cluster and stays in recovery by design.
   public var isStandbyLeader = false
+  /// The last heartbeat of the former leader, if it seems to come after this term began because a clock is wrong.
+  public var lateBeat: Instant?
+  /// With such a heartbeat, the line in which the member lost its stream, which dates the former leader's loss.
+  var lostStream: Occurrence?
 }
 
 extension LeaderTerm: Timed {
@@ -52,8 +56,9 @@ public struct Leadership: Sendable {
   private let readBackends: Set<String>
   /// Members whose server has replicated from another one.
   private var standbys: Set<String> = []
-  /// Whether each standby's stream was intact, up to its promotion if there was one.
-  private var isStreaming: [String: Bool] = [:]
+  /// The line with which each standby's stream last began or broke, up to its promotion if there was one.
+  private var streams: [String: Occurrence] = [:]
+  private let clocks: [SourceClock]
   /// Members whose server has said that it accepts writes.
   private var writable: Set<String> = []
   /// Members that received a promote request and do not accept writes yet.
@@ -75,7 +80,14 @@ public struct Leadership: Sendable {
   /// When each member last failed to take the lock, as long as nobody is known to have it.
   private var lostRaces: [String: Instant] = [:]
 
-  init(_ occurrences: Occurrences, directory: MemberDirectory, readBackends: Set<String>, from start: Instant) {
+  init(
+    _ occurrences: Occurrences,
+    directory: MemberDirectory,
+    readBackends: Set<String>,
+    clocks: [SourceClock],
+    from start: Instant
+  ) {
+    self.clocks = clocks
     firstAt = start
     self.directory = directory
     heartbeats = occurrences.of(.agentHeartbeat)
@@ -184,8 +196,9 @@ public struct Leadership: Sendable {
     case .replicationConnectFailed, .replicationBroken, .replicationStreaming:
       guard !occurrence.isSaidByUpstream else { break }
       standbys.insert(member)
+      let isChange = occurrence.kind == .replicationStreaming || streams[member]?.isStreaming != false
       // A promotion ends the stream, too.
-      if !promoting.contains(member) { isStreaming[member] = occurrence.kind == .replicationStreaming }
+      if isChange, !promoting.contains(member) { streams[member] = occurrence }
     case .promotionRequested, .timelineSelected:
       promoting.insert(member)
       if let only = terms.only, only.member == member, only.beginning == .found, !starters.contains(member) {
@@ -429,8 +442,12 @@ public struct Leadership: Sendable {
     guard promoting.remove(member) != nil, isFirst || !isLogging(member, at: occurrence.at),
       terms.last?.member != member
     else { return }
-    // After a broken stream, a leader that seems to go on more likely has a clock that is ahead.
-    if isStreaming.removeValue(forKey: member) == true, leaderGoesOn(after: occurrence.at) { return }
+    let (stream, beat) = (streams.removeValue(forKey: member), lastUnbrokenBeat(after: occurrence.at))
+    if let beat {
+      // A leader that goes on makes this server a second primary, unless a wrong clock explains it better.
+      let isSure = stream?.isStreaming == true || isCompared(beat.source) && isCompared(occurrence.source)
+      if beat.at > occurrence.at + (isSure ? Self.lockLifetime : Self.absence) { return }
+    }
     if terms.isEmpty {
       if restores.contains(member) { return begin(member, .bootstrap, by: occurrence) }
       // If standbys had followed it, and it never followed another, it had been the primary before.
@@ -438,15 +455,22 @@ public struct Leadership: Sendable {
       find(formerLeader(besides: member))
     }
     begin(member, .implied, by: occurrence)
+    terms[terms.count - 1].lateBeat = beat?.at
+    if beat != nil, stream?.isStreaming == false { terms[terms.count - 1].lostStream = stream }
   }
 
-  /// Whether the leader keeps its lock without a pause, so that a promoted server is a second primary beside it.
-  private func leaderGoesOn(after instant: Instant) -> Bool {
-    guard let leader = terms.last?.member, let before = lastOwnBeats[leader] else { return false }
-    let later = heartbeats.within(Window(from: instant, to: instant + 2 * Self.lockLifetime))
-    let beats = [before] + later.filter { $0.member == leader && $0[.role] == "leader" }.map(\.at)
-    let unbroken = zip(beats, beats.dropFirst()).prefix { $1.seconds(since: $0) <= 20 }
-    return unbroken.contains { $1 > instant + Self.lockLifetime }
+  /// The last heartbeat with which the leader keeps its lock without a pause in the minutes after an instant.
+  private func lastUnbrokenBeat(after instant: Instant) -> Occurrence? {
+    guard let leader = terms.last?.member, let before = lastOwnBeats[leader] else { return nil }
+    let later = heartbeats.within(Window(from: instant, to: instant + Self.absence + Self.lockLifetime))
+    let beats = later.filter { $0.member == leader && $0[.role] == "leader" }
+    return zip([before] + beats.map(\.at), beats).prefix { $1.at.seconds(since: $0) <= 20 }.last?.1
+  }
+
+  /// Whether lines that depend on each other show how far a source's clock is off.
+  private func isCompared(_ source: SourceID) -> Bool {
+    guard let lower = clocks[source]?.lower, let upper = clocks[source]?.upper else { return false }
+    return upper - lower <= Self.lockLifetime
   }
 
   /// A server that dies at the end of its recovery has chosen a timeline, but never took over.
@@ -490,4 +514,8 @@ public struct Leadership: Sendable {
       LeaderTerm(member: member, from: line.at, beginning: beginning, began: line, isStandbyLeader: isStandby)
     )
   }
+}
+
+extension Occurrence {
+  fileprivate var isStreaming: Bool { kind == .replicationStreaming }
 }

@@ -42,7 +42,13 @@ public final class Observations: Sendable {
     self.namespace = namespace ?? Observations.namespace(in: occurrences, viewers)
     firstAt = first
     proxies = ProxyHistory(occurrences, directory: directory)
-    leadership = Leadership(occurrences, directory: directory, readBackends: proxies.readBackends, from: first)
+    leadership = Leadership(
+      occurrences,
+      directory: directory,
+      readBackends: proxies.readBackends,
+      clocks: chronology.clocks,
+      from: first
+    )
     servers = Observations.each(directory) { ServerHistory(of: $0, in: occurrences, from: first) }
     agents = Observations.each(directory) { AgentHistory(of: $0, in: occurrences) }
     let managers = Set(contents.flatMap(\.managers))

@@ -109,6 +109,9 @@ extension MemberReader {
   private var hasLoggedSinceLeaderTookOver: Bool {
     let last = occurrences.last(of: member) { $0.role == .agent || $0.role == .server }
     guard let last, let term = observations.leadership.terms.last else { return false }
-    return last.at.seconds(since: term.from) > 2 && !isSilent
+    let isFormer = observations.leadership.terms.dropLast().last?.member == member
+    // Its server may log until the next heartbeat is due.
+    let late = isFormer ? term.lateBeat.map { $0 + 10 } : nil
+    return last.at.seconds(since: late ?? term.from) > 2 && !isSilent
   }
 }
