@@ -235,7 +235,7 @@ extension DisturbanceFinder {
   /// A server that accepts writes while another member is the leader: promoted manually, or started without Patroni.
   func strayPrimaries() -> [Disturbance] {
     observations.directory.members.flatMap { member -> [Disturbance] in
-      guard let history = observations.servers[member] else { return [] }
+      guard let history = observations.servers[member], !leadership.outsiders.contains(member) else { return [] }
       return history.writableSpans.compactMap { span in
         guard let began = span.began, began.kind == .serverReady,
           let beat = leaderBeat(besides: member, in: span, from: began)

@@ -30,7 +30,8 @@ struct DisturbanceFinder {
   // MARK: - Replicas
 
   private func replicaTroubles() -> [Disturbance] {
-    observations.directory.members.flatMap { ReplicaTrouble(member: $0, observations: observations).all }
+    observations.directory.members.filter { !leadership.outsiders.contains($0) }
+      .flatMap { ReplicaTrouble(member: $0, observations: observations).all }
   }
 
   /// An unnamed standby keeps asking for WAL that is gone, as only its upstream reports.

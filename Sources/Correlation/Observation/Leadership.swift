@@ -34,6 +34,8 @@ public struct Leadership: Sendable {
   public static let lockLifetime = 30.0
 
   public private(set) var terms: [LeaderTerm] = []
+  /// Servers that were restored from a backup beside the working cluster, and that nothing ties to it.
+  private(set) var outsiders: Set<String> = []
   /// From the first to the last line of each member's agent, unless it logs only warnings, which do not show who leads.
   private let logged: [String: ClosedRange<Instant>]
   /// When each member last reported itself as leader.
@@ -106,6 +108,7 @@ public struct Leadership: Sendable {
       logged[member] = first.at...max(first.at, last.at)
     }
     for occurrence in occurrences.of(Self.relevant) { apply(occurrence) }
+    outsiders.subtract(standbys.union(terms.map(\.member)))
     if terms.allSatisfy({ Unnamed.name($0.member) == nil }), terms.last?.began?.reason == "lost_race" {
       // A member that did not get the lock proves neither who had it nor who has it.
       terms = []
@@ -442,6 +445,10 @@ public struct Leadership: Sendable {
     guard promoting.remove(member) != nil, isFirst || !isLogging(member, at: occurrence.at),
       terms.last?.member != member
     else { return }
+    if isRestoredAside(member, at: occurrence.at) {
+      outsiders.insert(member)
+      return
+    }
     let (stream, beat) = (streams.removeValue(forKey: member), lastUnbrokenBeat(after: occurrence.at))
     if let beat {
       // A leader that goes on makes this server a second primary, unless a wrong clock explains it better.
@@ -457,6 +464,15 @@ public struct Leadership: Sendable {
     begin(member, .implied, by: occurrence)
     terms[terms.count - 1].lateBeat = beat?.at
     if beat != nil, stream?.isStreaming == false { terms[terms.count - 1].lostStream = stream }
+  }
+
+  /// Whether a server without an agent ends a restore while heartbeats show another leader, or before they begin.
+  private func isRestoredAside(_ member: String, at instant: Instant) -> Bool {
+    guard restores.contains(member), !standbys.contains(member), !listed.contains(member), logged[member] == nil,
+      !terms.contains(where: { $0.member == member }), lastChecks.values.allSatisfy({ $0[member] == nil })
+    else { return false }
+    let near = Window(from: instant - Self.lockLifetime, to: terms.isEmpty ? nil : instant + Self.lockLifetime)
+    return heartbeats.within(near).contains { $0[.leader] != nil || $0[.role] == "leader" }
   }
 
   /// The last heartbeat with which the leader keeps its lock without a pause in the minutes after an instant.

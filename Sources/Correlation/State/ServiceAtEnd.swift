@@ -100,7 +100,7 @@ extension Observations {
 
   /// Whether the member's own lines show a primary near the end of the log, without an open problem with the DCS.
   private func isPrimaryAtWork(_ member: String) -> Bool {
-    isAtWork(member, as: .primary) && !commitsWait(on: member)
+    isAtWork(member, as: .primary) && !commitsWait(on: member) && !leadership.outsiders.contains(member)
       && agents[member]?.heartbeats.last?[.role] != "replica" && doubt(about: member) == nil && !isMissed(member)
   }
 
@@ -170,8 +170,11 @@ extension Observations {
     {
       return "\(one) and \(other) both say that they lead: there are two standby leaders, or two clusters in this log"
     }
-    guard lastBeat(of: leader)?[.role] == "leader" else { return nil }
-    return directory.members.lazy.filter { $0 != leader }.compactMap { member -> String? in
+    let restored = leadership.outsiders.filter { servers[$0]?.finalState == .primary }.min()
+      .map { "the server \($0) was restored from a backup and accepts writes beside the leader \(leader)" }
+    guard lastBeat(of: leader)?[.role] == "leader" else { return restored }
+    let others = directory.members.filter { $0 != leader && !leadership.outsiders.contains($0) }
+    return others.lazy.compactMap { member -> String? in
       let role = self.occurrences.last(.timelineSelected, .replicationStreaming, .serverStarting, member: member)
       if self.servers[member]?.spans.last.map({ $0.state == .primary && $0.began?.kind == .serverReady }) ?? false
         || role?.kind == .timelineSelected
@@ -186,7 +189,7 @@ extension Observations {
         lastBeat(of: named)?[.role] != "standby_leader"
       else { return nil }
       return "\(member) follows \(named), although \(leader) is the leader"
-    }.first
+    }.first ?? restored
   }
 
   /// Whether the primary has too few synchronous standbys, so that its commits wait.
