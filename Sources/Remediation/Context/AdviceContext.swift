@@ -18,6 +18,8 @@ public struct AdviceContext: Hashable, Sendable {
   var isLeaderHealthy: Bool = false
   /// Whether others name the leader or got an answer from it at the end of the log.
   var isLeaderReported: Bool = false
+  /// Whether no line near the end of the log shows the leader at work with the lock.
+  var mayLeaderBeGone = false
   var leaderTimeline: Int?
   var isPaused: Bool = false
   /// Whether the log shows that failsafe mode is enabled.

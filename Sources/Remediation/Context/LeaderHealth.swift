@@ -11,12 +11,15 @@ struct LeaderHealth {
   ///
   /// That is enough to replace the data of a member that can never follow it, if the leader is checked first.
   let isReported: Bool
+  /// Whether it still holds the lock at the end of the log, even if another member is a primary, too.
+  let holdsLock: Bool
 
   init(observations: Observations, members: [MemberOutlook]) {
     let evidence = observations.leadership.terms.last.map { LeaderEvidence(term: $0, observations: observations) }
     let isDoubted =
       members.contains { $0.condition == .primary } || evidence.map { $0.hasGivenUp || $0.isDamaged } ?? false
-    isShown = !isDoubted && evidence.map { $0.isSeenWell || $0.isFollowed } ?? false
+    holdsLock = evidence.map { !$0.hasGivenUp && ($0.isSeenWell || $0.isFollowed) } ?? false
+    isShown = !isDoubted && holdsLock
     isReported = isShown || !isDoubted && (evidence?.isNamed == true || Self.hasAnswered(observations))
   }
 

@@ -49,14 +49,19 @@ enum FenceOldPrimary: MemberRepair {
       isPod
       ? "The pod starts again, and a rewind may then overwrite the writes that exist only there."
       : "Its data stays unchanged."
+    let (leader, isUnsure) = (advice.leaderName, advice.context.mayLeaderBeGone)
+    let runs = advice.has(.dualPrimary) ? "still runs" : "may still run"
     return Remedy(
       code: code,
       urgency: .now,
-      summary: "Stop \(member.name): it \(advice.has(.dualPrimary) ? "still runs" : "may still run") as primary beside "
-        + "\(advice.leaderName), and writes to it are lost to the cluster.",
+      summary: isUnsure
+        ? "Stop \(member.name) only if \(leader) still accepts writes: the end of the log does not show that, so "
+          + "\(member.name) may be the only primary left."
+        : "Stop \(member.name): it \(runs) as primary beside \(leader), and writes to it are lost to the cluster.",
       commands: commands,
       risk: "Ends all sessions on \(member.name). \(data)",
-      preconditions: ["compare the writes on both: \(advice.leaderName) has to be the one that stays primary"]
+      preconditions: (isUnsure ? ["check that \(leader) is a primary: SELECT pg_is_in_recovery() returns f there"] : [])
+        + ["compare the writes on both: \(leader) has to be the one that stays primary"]
         + (isPod ? ["copy \(member.name)'s data directory aside"] : []),
       verify: [
         "\(advice.commands.list) shows one leader",
