@@ -28,4 +28,12 @@ struct WrongZoneTests {
     #expect(incidents.map(\.kind.rawValue) == ["failover"])
     #expect(incidents.map { Int($0.startedAt.seconds(since: ScenarioLog.start)) } == [2])
   }
+
+  @Test(arguments: ["Europe/Berlin", "America/New_York", "UTC"])
+  func aWrongZoneIsNamed(_ zone: String) throws {
+    let own = lines.split(separator: "\n").map(String.init).filter { $0.contains(" pg2 ") }
+    let options = AnalysisOptions(clocks: ClockOptions(zones: ["*": zone]))
+    let warnings = try Scenario(file: "", title: "", lines: own).report(options).input.warnings
+    #expect(warnings.contains { $0.contains("try without --timezone") } == (zone != "UTC"))
+  }
 }

@@ -46,8 +46,35 @@ struct ClockSummary {
   // MARK: Warnings
 
   func warnings(isOrdered: [Bool]) -> [ClockWarning] {
-    [assumedZones(), skippedHours(), guessedDates()].compactMap(\.self) + skews()
+    [contradictedZones(), assumedZones(), skippedHours(), guessedDates()].compactMap(\.self) + skews()
       + disorder(isOrdered).map { ClockWarning($0) }
+  }
+
+  /// The given zone stays in force, as the other logs that it applies to may really be in it.
+  private func contradictedZones() -> ClockWarning? {
+    let zoned = Dictionary(grouping: groups.filter(\.printsZone), by: \.source)
+    let wrong = groups.filter { given in
+      given.origin == .option && !given.isOuter
+        && zoned[given.source, default: []].contains { isApart($0, from: given) }
+    }
+    let doubt =
+      " do not fit the lines there that print a zone, so durations may be off by hours; try without --timezone."
+    return ClockWarning("The times in ", names(of: wrong), doubt)
+  }
+
+  /// Whether the lines of two formats take turns in a log, but their times are never near each other.
+  private func isApart(_ zoned: StampGroup, from given: StampGroup) -> Bool {
+    var places: Set<Int> = []
+    for mark in zoned.marks {
+      let next = given.marks.partition { $0 > mark }
+      guard next > 0, next < given.marks.count,
+        let time = zoned.isOuter ? table.marks[mark].outerTime : table.marks[mark].ownTime,
+        let before = table.marks[given.marks[next - 1]].ownTime, let after = table.marks[given.marks[next]].ownTime
+      else { continue }
+      if time > min(before, after) - ZoneVotes.slack, time < max(before, after) + ZoneVotes.slack { return false }
+      places.insert(next)
+    }
+    return places.count >= 2
   }
 
   private func assumedZones() -> ClockWarning? {
