@@ -70,6 +70,7 @@ public struct CorrelatedLog: Sendable {
     verdict = VerdictReader(
       observations: observations,
       incidents: incidents,
+      cluster: cluster,
       doubt: whole.doubt
     ).verdict()
   }

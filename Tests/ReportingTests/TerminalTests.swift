@@ -87,11 +87,11 @@ struct TerminalTests {
 
   @Test func theStateIsPrintedOnceAndNamesTheMissingMember() {
     var report = Report.failover
-    report.verdict.headline = "Writes work, but not every member is back: \(report.incidents[0].title)."
+    report.verdict.headline = "Writes work, but \(report.cluster.lack): \(report.incidents[0].title)."
     report.incidents.insert(.switchover, at: 0)
     let text = terminal(report, options: TerminalOptions(width: 200, isBrief: true))
     #expect(text.ranges(of: "Writes work, but").count == 1)
-    #expect(text.contains("Writes work, but pg1 ") && !text.contains("not every member"))
+    #expect(text.contains("Writes work, but pg1 ") && !text.contains("every member"))
   }
 
   @Test func theStateDoesNotRepeatTheNextStep() throws {
@@ -222,7 +222,7 @@ struct TerminalTests {
 
   @Test func whatIsNotKnownIsNotClaimed() throws {
     var report = Report.failover
-    report.verdict.headline = "Writes work, but not every member is back: \(report.incidents[0].title)."
+    report.verdict.headline = "Writes work, but \(report.cluster.lack): \(report.incidents[0].title)."
     #expect(Answers.state(of: report.incidents[0], in: report).contains("so there is no standby"))
     var lone = report
     lone.cluster.members.removeAll { $0.roleAtEnd == .leader }

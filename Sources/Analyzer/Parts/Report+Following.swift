@@ -35,7 +35,7 @@ extension Report {
       return verdict
     }
     if let open = incidents.last(where: { leavesMemberOut($0, doubted) }) {
-      return Verdict(status: .degraded, headline: "Writes work, but not every member is back: \(open.title).")
+      return Verdict(status: .degraded, headline: "Writes work, but \(cluster.lack): \(open.title).")
     }
     let number = earlier + incidents.count
     let count = number == 1 ? "one incident" : "\(number) incidents"

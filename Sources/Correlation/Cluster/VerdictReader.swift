@@ -4,14 +4,16 @@ import Model
 struct VerdictReader {
   private let observations: Observations
   private let incidents: [Incident]
+  private let cluster: Cluster
   /// Why the log does not prove that all is well; nil if there is no reason to doubt it.
   private let doubt: String?
   private let service: ServiceAtEnd
   private let listing: ClusterListing?
 
-  init(observations: Observations, incidents: [Incident], doubt: String?) {
+  init(observations: Observations, incidents: [Incident], cluster: Cluster, doubt: String?) {
     self.observations = observations
     self.incidents = incidents
+    self.cluster = cluster
     self.doubt = doubt ?? Self.failingPod(in: observations)
     service = observations.service
     listing = ClusterListing(observations.occurrences)
@@ -72,18 +74,20 @@ struct VerdictReader {
       !isOneDown && !observations.isHeard(name) && observations.memberState(of: name) == .unknown ? name : nil
     }
     let unproven = old.flatMap { areAllRunning && observations.followsWithoutProof($0) ? $0 : nil }
-    let lack =
+    let named =
       areAllRunning && idle.count == 1
       ? "\(idle[0]) does not replicate"
       : unseen.map { "the log does not show whether \($0) is back" }
-        ?? unproven.map { "the log does not show whether \($0) replicates again" } ?? "not every member is back"
+        ?? unproven.map { "the log does not show whether \($0) replicates again" }
+    let out = cluster.outOfService.map { "; \($0)" } ?? ""
+    let lack = named.map { $0 + out } ?? cluster.lack
     return switch service {
     case .works: "Writes work, but \(lack)"
     case .fails: "Writes fail at the end of the log, and \(lack)"
     case .unknown:
       hindrance.map { "Writes may not work: \($0); \(lack)" }
-        ?? unseen.map { "The log shows neither whether writes work nor whether \($0) is back" }
-        ?? "The log does not show whether writes work; not every member is back"
+        ?? unseen.map { "The log shows neither whether writes work nor whether \($0) is back\(out)" }
+        ?? "The log does not show whether writes work; \(lack)"
     }
   }
 

@@ -169,3 +169,30 @@ public struct ObservedSetting: Codable, Hashable, Sendable {
     self.problem = problem
   }
 }
+
+extension MemberState {
+  /// Whether a member in this state does its work.
+  public var isFine: Bool { self == .running || self == .streaming }
+}
+
+extension Cluster {
+  /// The members that are out of service at the end, as a clause: `pg1 is stopped and pg2 has diverged`.
+  public var outOfService: String? {
+    let clauses = members.compactMap { member -> String? in
+      switch member.stateAtEnd {
+      case .startFailed: "\(member.name) does not start"
+      case .diverged: "\(member.name) has diverged"
+      case .stopped, .unreachable: "\(member.name) is \(member.stateAtEnd.rawValue)"
+      case .running, .streaming, .unknown: nil
+      }
+    }
+    return clauses.isEmpty ? nil : listText(clauses)
+  }
+
+  /// What is missing after an incident that is not over, as a clause.
+  public var lack: String {
+    let idle = members.filter { $0.roleAtEnd == .replica && $0.stateAtEnd == .running }.map(\.name)
+    let unseen = idle.isEmpty ? "that every member is back" : "\(listText(idle)) streaming again"
+    return outOfService ?? "the log does not show \(unseen)"
+  }
+}

@@ -122,26 +122,15 @@ enum Answers {
     }
     let isTitled = headline.hasSuffix(": \(incident.title).")
     let words = isTitled ? String(headline.dropLast(incident.title.count + 3)) : headline
-    guard incident.status == .degraded, isTitled else { return isTitled ? words + "." : words }
+    guard isTitled else { return words }
     let members = report.cluster.members
-    let out = members.filter { !$0.stateAtEnd.isFine && $0.stateAtEnd != .unknown }
-      .map { "\($0.name) \($0.stateAtEnd.predicate)" }
     let isLeader = { (member: Member) in [.leader, .standbyLeader].contains(member.roleAtEnd) }
     // A member in an unknown state may be a standby, and the log of one server names no others.
     let hasNoStandby =
-      members.contains { $0.stateAtEnd.isFine && isLeader($0) }
+      incident.status == .degraded && report.cluster.outOfService != nil
+      && members.contains { $0.stateAtEnd.isFine && isLeader($0) }
       && members.allSatisfy { $0.stateAtEnd != .unknown && (!$0.stateAtEnd.isFine || isLeader($0)) }
-    let idle = members.filter { $0.roleAtEnd == .replica && $0.stateAtEnd == .running }.map(\.name)
-    // A headline that is about replication has named the idle member.
-    if out.isEmpty, idle.isEmpty || words.hasSuffix("replicate") || words.hasSuffix("replicates again") {
-      return words + "."
-    }
-    let detail =
-      out.isEmpty
-      ? "the log does not show \(listText(idle)) streaming again"
-      : listText(out) + (hasNoStandby ? ", so there is no standby" : "")
-    let vague = "not every member is back"
-    return (words.hasSuffix(vague) ? String(words.dropLast(vague.count)) : words + "; ") + detail + "."
+    return words + (hasNoStandby ? ", so there is no standby." : ".")
   }
 
   /// Lists the waits that took at least a fifth of the outage, and explains an unfinished one.

@@ -75,21 +75,6 @@ extension ZoneOrigin {
   }
 }
 
-extension MemberState {
-  /// Whether a member in this state does its work.
-  var isFine: Bool { self == .running || self == .streaming }
-
-  /// The state as the end of a sentence about a member.
-  var predicate: String {
-    switch self {
-    case .startFailed: "does not start"
-    case .diverged: "has diverged"
-    case .unknown: "is in an unknown state"
-    case .running, .streaming, .stopped, .unreachable: "is \(rawValue)"
-    }
-  }
-}
-
 /// A share as whole percent: `95 %`.
 func percentText(_ share: Double) -> String {
   guard share.isFinite, abs(share) < 1000 else { return "? %" }
