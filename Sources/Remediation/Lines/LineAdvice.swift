@@ -7,6 +7,8 @@ public import Model
 public struct LineAdvice: Hashable, Sendable {
   public let severity: Severity
   private let text: String?
+  /// Whether `text` is a question that the manager's list of members answers.
+  private var asksListing = false
 
   /// Nil for routine lines; `isLasting` is whether what the line stopped is still stopped at the end of the log.
   public init?(for event: Event, isLasting: Bool = false) {
@@ -18,7 +20,7 @@ public struct LineAdvice: Hashable, Sendable {
   /// The advice with the command of the manager that logged the event, or else of `manager`.
   public func text(for event: Event, in manager: ClusterManager = .patroni) -> String? {
     let manager = ClusterManager(component: event.component.name) ?? manager
-    return text?.replacing("patronictl list", with: manager.listing)
+    return text.map { asksListing ? "Check with `\(manager.listing)` \($0)" : $0 }
   }
 
   private init(_ severity: Severity, _ text: String?) {
@@ -47,6 +49,7 @@ public struct LineAdvice: Hashable, Sendable {
   }
 
   private static func byKind(_ kind: EventKind) -> LineAdvice? {
+    if let advice = listings[kind] { return advice }
     if let text = critical[kind] { return urgent(text) }
     if let text = warnings[kind] { return warning(text) }
     return infos[kind].map { info($0) } ?? (plain.contains(kind) ? info() : nil)
@@ -55,6 +58,17 @@ public struct LineAdvice: Hashable, Sendable {
   private static func urgent(_ text: String) -> LineAdvice { LineAdvice(.critical, text) }
   private static func warning(_ text: String) -> LineAdvice { LineAdvice(.warning, text) }
   private static func info(_ text: String? = nil) -> LineAdvice { LineAdvice(.info, text) }
+
+  private static func listing(_ severity: Severity, _ question: String) -> LineAdvice {
+    var advice = LineAdvice(severity, question)
+    advice.asksListing = true
+    return advice
+  }
+
+  private static let askingLeader =
+    "which member is the leader, and send the proxy's health check to its Patroni yourself."
+
+  private static let askingSuccessor = "which member is the leader now, and in this member's log what happened before."
 
   private static let freeingTransactions =
     "End old transactions, drop replication slots and prepared transactions that nobody needs, then run VACUUM in the "
@@ -127,24 +141,20 @@ public struct LineAdvice: Hashable, Sendable {
       ),
     ],
     .replicationSyncChanged: [
-      "conflict": urgent(
-        "Check with `patronictl list` which member is the leader: only the leader writes this record."
-      ),
+      "conflict": listing(.critical, "which member is the leader: only the leader writes this record."),
       "disabled": warning("Commits no longer wait for a standby: check whether that is intended."),
     ],
     .operatorRefused: [
-      "no_candidate": warning(
-        "Compare the members in `patronictl list`. If the candidate streams without lag, check that each member's "
-          + "restapi connect_address leads to that member and to no other."
+      "no_candidate": listing(
+        .warning,
+        "whether the candidate streams without lag. If it does, check that each member's restapi connect_address "
+          + "leads to that member and to no other."
       ),
       "paused": info("Resume the cluster first, or name the candidate of a manual failover."),
     ],
     .serverEndedSession: ["conflict": info("Raise max_standby_streaming_delay, or run long queries elsewhere.")],
     .proxySessionEnded: [
-      "no_server": warning(
-        "Check with `patronictl list` which member is the leader, and send the proxy's health check to its Patroni "
-          + "yourself."
-      ),
+      "no_server": listing(.warning, askingLeader),
       "connect_failed": warning("Check that PostgreSQL listens at the address and port in the proxy's server line."),
       "queue": warning("Raise the server's maxconn in the proxy, or find out why clients keep their connections."),
     ],
@@ -160,10 +170,22 @@ public struct LineAdvice: Hashable, Sendable {
     .runtimeExited: "Start it again: without it, clients reach no server.",
   ]
 
+  private static let listings: [EventKind: LineAdvice] = [
+    .promotionFailed: listing(.critical, "whether there is a leader, and correct the error in this line."),
+    .proxyNoServer: listing(.critical, askingLeader),
+    .leaderReleased: listing(.warning, "which member is the leader now."),
+    .leaderDemoting: listing(.warning, askingSuccessor),
+    .leaderDemoted: listing(.warning, askingSuccessor),
+    .candidateRefused: listing(
+      .warning,
+      "which member is the leader; if there is none, compare the members' WAL positions."
+    ),
+    .operatorRefused: listing(.warning, "what prevents it."),
+  ]
+
   /// Trouble that needs an answer at once.
   private static let critical: [EventKind: String] = [
     .agentStartFailed: "Correct the error in this line, then start Patroni again.",
-    .promotionFailed: "Check with `patronictl list` whether there is a leader, and correct the error in this line.",
     .dcsQuorumLost: "Start enough members of the DCS for a majority.",
     .dcsSpaceExceeded: "Compact and defragment the database of the DCS, then clear its alarm.",
     .dcsCorrupt: "Replace the damaged member of the DCS, but keep its data until you know that the others are healthy.",
@@ -187,8 +209,6 @@ public struct LineAdvice: Hashable, Sendable {
     .faultDataLost: "Check that the data directory is mounted before you initialise anything.",
     .faultDataCorrupt: "Keep a copy of the data and check the disk. Rebuild this member only from one whose data is "
       + "known to be sound; if it leads, switch over to that one first.",
-    .proxyNoServer: "Check with `patronictl list` which member is the leader, and send the proxy's health check to "
-      + "its Patroni yourself.",
   ]
 
   private static let warnings: [EventKind: String] = [
@@ -198,17 +218,9 @@ public struct LineAdvice: Hashable, Sendable {
     .agentServerDown: "Read PostgreSQL's own log before that time: it shows why the server stopped.",
     .leaderRenewFailed: "Check the DCS and the network to it at that time.",
     .leaderLost: "Check the other members' logs at that time: one of them may be the leader.",
-    .leaderReleased: "Check with `patronictl list` which member is the leader now.",
-    .leaderDemoting:
-      "Check with `patronictl list` which member is the leader now, and in this member's log what happened before.",
-    .leaderDemoted:
-      "Check with `patronictl list` which member is the leader now, and in this member's log what happened before.",
     .leaderKept: "Find out why the leader lock cannot be renewed: until then, no standby can take over.",
-    .candidateRefused:
-      "Check with `patronictl list` which member is the leader; if there is none, compare the members' WAL positions.",
     .candidatePeerRefused: "Repair that member before it is needed: it would not be promoted.",
     .candidatePeerUnreachable: "Check that member's host, and the network to it.",
-    .operatorRefused: "Check with `patronictl list` what prevents it.",
     .dcsUnreachable: "Check the DCS and the network to it.",
     .dcsLeaseLost: "Check whether this member or the DCS was stalled just before.",
     .dcsFailsafe: "Restore the DCS: without it, no standby can take over.",
