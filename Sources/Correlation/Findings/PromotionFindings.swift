@@ -92,7 +92,7 @@ extension FindingDetectors {
   var timelineSplits: [Finding] {
     TimelineFork.splits(in: facts).map { split in
       let isHarmless = split.discardedBytes.map { $0 <= TimelineFork.shutdownCheckpointBytes } ?? false
-      let size = split.discardedBytes.map { " (\($0) bytes after the fork)" } ?? ""
+      let size = split.discardedBytes.map { " (\(bytesText($0)) after the fork)" } ?? ""
       return facts.finding(.timelineSplit, isHarmless ? .info : .critical, member: split.member, by: split.evidence) {
         "\(split.member) has WAL that is not part of the primary's history\(size)."
       }

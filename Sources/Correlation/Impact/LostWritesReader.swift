@@ -25,7 +25,7 @@ struct LostWritesReader {
   private func doubted(_ judged: LostWrites, _ change: LeadershipChange) -> LostWrites {
     guard let bytes = walBytes, bytes > TimelineFork.shutdownCheckpointBytes else { return judged }
     var doubted = found(.possible, from: 0, by: fork?.evidence ?? []) {
-      "\(judged.explanation) But \(bytes) bytes of \(change.oldPrimary)'s WAL are not part of the new timeline, and "
+      "\(judged.explanation) But \(bytesText(bytes)) of \(change.oldPrimary)'s WAL are not part of the new timeline, and "
         + "they may contain writes of other clients."
     }
     doubted.evidence = judged.evidence + doubted.evidence
@@ -263,7 +263,7 @@ struct LostWritesReader {
   private var unknown: LostWrites {
     if let bytes = walBytes, bytes > TimelineFork.shutdownCheckpointBytes {
       return found(.possible, by: fork?.evidence ?? []) {
-        "\(bytes) bytes of the old primary's WAL are not part of the new timeline; the log does not show what they "
+        "\(bytesText(bytes)) of the old primary's WAL are not part of the new timeline; the log does not show what they "
           + "contain."
       }
     }

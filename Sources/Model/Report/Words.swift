@@ -94,6 +94,16 @@ public func listText(_ items: [String]) -> String {
   return items.dropLast().joined(separator: ", ") + " and " + last
 }
 
+/// Bytes in the unit that fits: `152 bytes`, `1.3 kB`, `18 MB`.
+public func bytesText(_ bytes: Int) -> String {
+  guard bytes >= 1000 else { return bytes == 1 ? "1 byte" : "\(bytes) bytes" }
+  var (value, units) = (Double(bytes) / 1000, ["kB", "MB", "GB", "TB"][...])
+  while value >= 999.5, units.count > 1 { (value, units) = (value / 1000, units.dropFirst()) }
+  let tenths = Int((value * 10).rounded())
+  let number = value >= 10 || tenths % 10 == 0 ? "\(Int(value.rounded()))" : "\(tenths / 10).\(tenths % 10)"
+  return "\(number) \(units[units.startIndex])"
+}
+
 extension Sequence where Element: Hashable {
   /// Each element once, in the order in which they first occur.
   public var distinct: [Element] {

@@ -47,7 +47,7 @@ extension CheckedMember {
   {
     let timeline = member.onTimeline
     let problem = (member.serverProblem ?? member.agentProblem).map { ": \($0.words)" } ?? ""
-    let lag = member.lag.map { $0.value > 0 ? ", \($0.value) bytes behind" : ", without lag" } ?? ""
+    let lag = member.lag.map { $0.value > 0 ? ", \(bytesText(Int(clamping: $0.value))) behind" : ", without lag" } ?? ""
     let absence = ": it is stopped or cut off, or was removed"
     switch condition {
     case .busy(let state): return "is \(state)"

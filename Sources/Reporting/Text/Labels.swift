@@ -99,14 +99,3 @@ public func groupedText(_ number: Int) -> String {
   }
   return number < 0 ? "-" + text : text
 }
-
-/// Bytes in the unit that fits: `152 bytes`, `18.4 kB`, `1.2 GB`.
-func bytesText(_ bytes: Int) -> String {
-  guard bytes >= 1000 else { return countText(bytes, "byte") }
-  var value = Double(bytes)
-  for unit in ["kB", "MB", "GB", "TB"] {
-    value /= 1000
-    if value < 999.95 || unit == "TB" { return "\(shortNumber(value)) \(unit)" }
-  }
-  return groupedText(bytes)
-}
