@@ -82,6 +82,9 @@ struct TextTests {
     #expect(StoreName(ofAll: [report, other]).words(of: "dcs_outage") == "DCS outage")
     #expect(explanation(of: "\(name) quorum lost")?.code == "dcs_quorum_lost")
     #expect(report.store.sentence("No initialize key in DCS") == "No initialize key in DCS")
+    #expect(report.store.label("no \"/srv/the DCS\" in DCS") == "no \"/srv/the DCS\" in \(name)")
+    report.cluster.members[0].name = "DCS"
+    #expect(report.store.label("demotion DCS") == "demotion DCS")
   }
 
   @Test func codesAsWords() {

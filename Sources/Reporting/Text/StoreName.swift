@@ -10,8 +10,9 @@ public struct StoreName: Sendable {
   fileprivate let name: String?
 
   public init(of report: Report?) {
-    // Raft runs within Patroni, so its name would not help.
-    name = report?.cluster.dcs.flatMap { $0 == "raft" ? nil : Self.names[$0] ?? $0 }
+    let names = (report?.cluster.members.map(\.name) ?? []) + (report?.input.sources.map(\.name) ?? [])
+    // Raft runs within Patroni, so its name would not help; a member that is called DCS must keep its name.
+    name = report?.cluster.dcs.flatMap { $0 == "raft" || names.contains("DCS") ? nil : Self.names[$0] ?? $0 }
   }
 
   /// The store that all reports name whose incidents concern it.
@@ -24,8 +25,10 @@ public struct StoreName: Sendable {
   public func sentence(_ text: String) -> String {
     guard let name, text.contains("DCS") else { return text }
     let (opening, inner) = name.hasSuffix("API") ? ("The \(name)", "the \(name)") : (name, name)
-    return text.replacing("The DCS", with: opening).replacing("the DCS", with: inner)
-      .replacing("DCS outage", with: "\(name) outage")
+    return Self.changingUnquoted(text) {
+      $0.replacing("The DCS", with: opening).replacing("the DCS", with: inner)
+        .replacing("DCS outage", with: "\(name) outage")
+    }
   }
 
   /// A code in words, with the name: `dcs_quorum_lost` as `etcd quorum lost`.
@@ -34,8 +37,16 @@ public struct StoreName: Sendable {
   /// A text that quotes no log line, with the name.
   public func label(_ text: String) -> String {
     guard let name, text.contains("DCS") else { return text }
-    let words = sentence(text).split(separator: " ", omittingEmptySubsequences: false)
-    return words.map { $0 == "DCS" ? name[...] : $0 }.joined(separator: " ")
+    return Self.changingUnquoted(sentence(text)) { part in
+      part.split(separator: " ", omittingEmptySubsequences: false).map { $0 == "DCS" ? name[...] : $0 }
+        .joined(separator: " ")
+    }
+  }
+
+  /// What stands in double quotes comes from the log, such as a path in an error.
+  private static func changingUnquoted(_ text: String, _ change: (String) -> String) -> String {
+    text.split(separator: "\"", omittingEmptySubsequences: false).enumerated()
+      .map { $0.offset.isMultiple(of: 2) ? change(String($0.element)) : String($0.element) }.joined(separator: "\"")
   }
 }
 
