@@ -60,6 +60,11 @@ struct TerminalTests {
     func next() -> String? { Answers.all(to: report.incidents[0], in: report).last?.text }
     report.verdict.status = .recovered
     #expect(next() == "Nothing to do.")
+    report.incidents[0].impact.dualPrimary = .proven
+    #expect(next() == "Check whether the application is missing writes from that time.")
+    report.incidents[0].impact.dualPrimary = .excluded
+    report.verdict.status = .unknown
+    #expect(next() == "Check what the log leaves open under \"Now\".")
     report.verdict.status = .degraded
     #expect(next() == "Fix the problem under \"Now\".")
     report.incidents[0].remediation = [Remedy(code: .collectMoreLogs, urgency: .later, summary: "Fetch logs.")]

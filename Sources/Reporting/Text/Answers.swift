@@ -150,27 +150,25 @@ enum Answers {
 
   /// What to print instead of a next step.
   private static func withoutStep(in incident: Incident, of report: Report) -> String {
-    let first = incident.remediation.first
-    let later = first.map { " \($0.urgency == .soon ? "Soon" : "Later"): \($0.summary)" }
-    switch incident.status {
-    case .ongoing: return "The log does not show what would help now." + (later ?? "")
-    case .degraded: return "Check that every standby replicates again." + (later ?? "")
-    case .resolved: break
+    let later = incident.remediation.first.map { " \($0.urgency == .soon ? "Soon" : "Later"): \($0.summary)" } ?? ""
+    guard incident.status != .ongoing else { return "The log does not show what would help now." + later }
+    let impact = incident.impact
+    var steps: [String] = []
+    if incident.status == .degraded {
+      steps.append("Check that there is a leader and that every other member follows it.")
+    } else if let outage = impact.writeOutage, outage.to == nil {
+      steps.append("Check whether clients can write: no line shows it.")
+    } else if !incident.isOver(in: report) {
+      let isUnknown = report.verdict.status == .unknown
+      steps.append(isUnknown ? "Check what the log leaves open under \"Now\"." : "Fix the problem under \"Now\".")
     }
-    if incident.impact.lostWrites.verdict == .confirmed {
-      return "Tell the application's owners that writes were lost." + (later ?? "")
+    if impact.lostWrites.verdict == .confirmed {
+      steps.append("Tell the application's owners that writes were lost.")
+    } else if impact.lostWrites.verdict == .possible || impact.dualPrimary == .proven {
+      steps.append("Check whether the application is missing writes from that time.")
     }
-    if let outage = incident.impact.writeOutage, outage.to == nil {
-      return "Check whether clients can write: no line shows it." + (later ?? "")
-    }
-    let lost = incident.impact.lostWrites.verdict
-    if lost == .possible || lost == .unknown && incident.impact.dualPrimary == .proven {
-      return "Check whether the application is missing writes from that time." + (later ?? "")
-    }
-    if report.verdict.status == .degraded, !incident.isOver(in: report) {
-      return "Fix the problem under \"Now\"." + (later ?? "")
-    }
-    return later.map { "Nothing urgent." + $0 } ?? "Nothing to do."
+    guard steps.isEmpty else { return steps.joined(separator: " ") + later }
+    return later.isEmpty ? "Nothing to do." : "Nothing urgent." + later
   }
 
   /// Describes the recovery, in the present perfect only for the last incident.
