@@ -338,7 +338,7 @@ struct TerminalTests {
     #expect(text.contains("3 incidents"))
     #expect(text.contains("INCIDENT 3"))
     #expect(text.contains("Possibly, up to 3 confirmed writes."))
-    #expect(text.contains("The old primary has 18 kB of WAL that the new one does not have."))
+    #expect(text.contains("The old primary wrote 18 kB of WAL that the new one does not have."))
     #expect(text.contains("Two members may have been writable at the same time."))
     #expect(text.contains("> 4 min 02 s"))
     #expect(text.contains("between 1.0 s and 3.0 s"))

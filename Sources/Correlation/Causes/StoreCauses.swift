@@ -151,7 +151,7 @@ private struct StoreSigns {
       "\(losses.count) members of the DCS stopped or became unreachable."
     }
     cause.support(0.55, if: isEverybody, by: [own]) {
-      "All Patroni members in the log lost contact with the DCS at the same time."
+      "Every member whose log was given lost contact with the DCS."
     }
     cause.refute(0.6, if: isStoreWell) { "The log of the DCS shows that it kept its leader." }
     cause.refute(0.8, if: affected.isEmpty && !others.isEmpty) {

@@ -42,7 +42,7 @@ struct VerdictReader {
     let doubt =
       isLockFree
       ? "Nobody holds the leader lock at the end of the log, and no line shows that writes work."
-      : "The log does not show whether writes work again."
+      : "The log does not show whether writes work now."
     // A new primary at work shows more than the silence of clients.
     let isReplaced = ongoing.newPrimary != nil && ongoing.newPrimary != ongoing.oldPrimary
     let isOpen = !isReplaced && ongoing.impact.writeOutage.map { $0.to == nil } ?? false

@@ -77,7 +77,7 @@ extension FindingDetectors {
     case "no_position": return "\(member) does not report its WAL position"
     case "quorum": return "\(member) does not get enough answers for a failover in quorum mode"
     case "pre_promote": return "\(member)'s pre_promote script failed"
-    case "paused": return "\(member) may not be promoted while the cluster is paused"
+    case "paused": return "\(member) is not promoted while the cluster is paused"
     case "primary_alive": return "\(member) sees that \(other) still runs as primary"
     case "peer_ahead": return "\(member) has less WAL than \(other)"
     case "priority": return "\(member) has a lower failover_priority than \(other)"

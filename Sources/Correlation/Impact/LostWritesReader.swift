@@ -175,12 +175,12 @@ struct LostWritesReader {
     if missing > 0 {
       let lines = counts.filter { $0.missing > 0 }.flatMap(\.lines)
       return found(.confirmed, from: missing, to: missing, by: lines) {
-        "A row count after the outage is \(missing) too low."
+        "After the outage, a client counted \(missing) \(missing == 1 ? "row" : "rows") too few."
       }
     }
     guard counts.count == outages.count, let last = counts.last else { return nil }
     return found(.none, from: 0, to: 0, by: last.lines) {
-      "A row count after the outage includes every confirmed write."
+      "A client's row count after the outage includes its confirmed writes."
     }
   }
 

@@ -42,7 +42,7 @@ enum CollectMoreLogs: SingleRemedy {
     if answered.contains(.recoveryStuck) {
       return "Fetch PostgreSQL's log since the server was started: it shows which WAL recovery is waiting for."
     }
-    return "Fetch longer logs of all members: these begin or end during the incident."
+    return "Fetch longer logs of all members: the given ones begin or end during the incident."
   }
 
   /// Nobody types more commands.

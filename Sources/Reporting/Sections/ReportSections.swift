@@ -4,7 +4,8 @@ extension Report {
   var incidentTable: Table {
     let rows = incidents.enumerated().map { index, incident in
       let impact = incident.impact
-      let outage = impact.writeOutage?.lengthText ?? (impact.failedWrites == nil ? "not known" : "none seen")
+      let length = impact.writeOutage.map { $0.duration == nil && $0.minimum == 0 ? "not known" : $0.lengthText }
+      let outage = length ?? (impact.failedWrites == nil ? "not known" : "none seen")
       let name = incident.titleWithoutLength + (impact.lostWrites.verdict == .confirmed ? ", writes lost" : "")
       return [String(index + 1), startText(incident.startedAt), incident.status.rawValue, outage, name]
     }

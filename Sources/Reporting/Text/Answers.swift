@@ -90,8 +90,9 @@ enum Answers {
       return start == end ? "for less than a second \(span)" : span
     }
     let failed = impact.failedWrites.map { $0 > 0 ? "; \(countText($0, "write")) failed" : "" } ?? ""
-    let others = impact.otherWriteOutages.count
-    let more = others > 0 ? " The log also shows \(countText(others, "shorter outage"))." : ""
+    let others = impact.otherWriteOutages.map(\.from)
+    let which = others.count == 1 ? "a shorter outage" : "\(others.count) shorter outages, the first"
+    let more = others.min().map { " The log also shows \(which) at \(incident.timeText($0))." } ?? ""
     let soFar = window.minimum.flatMap { $0 >= 1 ? ", \(durationText($0)) so far" : nil } ?? ""
     guard let span = span ?? (incident.isFailing(in: report) ? "since \(start)\(soFar)" : nil) else {
       return
@@ -108,13 +109,13 @@ enum Answers {
       return "No client in the log shows a write outage."
     }
     let isInCause = harm.evidence.contains { incident.rootCause.evidence.contains($0) }
-    return "No client in the log shows a write outage, but others may have failed"
+    return "No client in the log shows a write outage, but other clients may have had errors"
       + (isInCause ? "." : ": \(harm.summary)")
   }
 
   /// How the cluster is at the end of the log.
   static func state(of incident: Incident, in report: Report) -> String {
-    if incident.isOver(in: report) { return recovery(of: incident, isLast: incident.id == report.incidents.last?.id) }
+    if incident.isOver(in: report) { return recovery(of: incident, in: report) }
     let headline = String(report.verdict.headline.trimmingPrefix(incident.title + ". "))
     // The step itself follows under "Next".
     if let step = incident.nextSteps.first?.summary, headline == "\(Verdict.awaitsStep): \(step)" {
@@ -172,7 +173,8 @@ enum Answers {
   }
 
   /// Describes the recovery, in the present perfect only for the last incident.
-  private static func recovery(of incident: Incident, isLast: Bool) -> String {
+  private static func recovery(of incident: Incident, in report: Report) -> String {
+    let isLast = incident.id == report.incidents.last?.id
     let marks = incident.milestones
     var parts: [String] = []
     let ends = ([incident.impact.writeOutage?.to] + incident.impact.otherWriteOutages.map(\.to)).compactMap(\.self)
@@ -187,6 +189,8 @@ enum Answers {
         incident.endedAt.map { "The symptoms ended at \(incident.timeText($0))." } ?? "The symptoms have ended."
       )
     }
+    let isServing = report.cluster.members.contains { $0.roleAtEnd == .leader && $0.stateAtEnd.isFine }
+    if isLast, isServing, incident.impact.writeOutage == nil { parts.insert("Writes work.", at: 0) }
     // Small writes fit on a disk that is still almost full.
     if let full = incident.findings.first(where: { $0.code == .diskFull }) {
       parts.append("The log does not show whether \(full.member ?? "the server") has enough disk space again.")
@@ -210,7 +214,7 @@ enum Answers {
     var parts = [verdict, lost.explanation]
     // If a loss is possible but has no upper bound, its explanation already mentions this WAL.
     if let bytes = lost.walBytes, bytes > 0, lost.verdict != .possible || lost.upper != nil {
-      parts.append("The old primary has \(bytesText(bytes)) of WAL that the new one does not have.")
+      parts.append("The old primary wrote \(bytesText(bytes)) of WAL that the new one does not have.")
     }
     switch impact.dualPrimary {
     case .proven: parts.append("TWO MEMBERS WERE WRITABLE AT THE SAME TIME.")

@@ -46,7 +46,7 @@ extension Ticket {
   }
 
   private mutating func head(of report: Report) {
-    add(Markup.heading(report.incidents.isEmpty ? "No incident in this log" : "Incidents", level: 1))
+    add(Markup.heading(report.incidents.isEmpty ? "State of the cluster" : "Incidents", level: 1))
     let verdict = Markup.strong(report.verdict.status.rawValue.uppercased())
     add("\(verdict): \(Markup.prose(report.verdict.headline))")
   }

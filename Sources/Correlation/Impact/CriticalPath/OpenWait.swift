@@ -72,6 +72,6 @@ struct OpenWait {
       "no_position": "its WAL position is unknown", "not_healthiest": "it is not the healthiest member",
       "paused": "the cluster is paused",
     ]
-    return words[last.reason ?? ""].map { "\(member) may not be promoted: \($0)." }
+    return words[last.reason ?? ""].map { "\(member) is not promoted: \($0)." }
   }
 }
