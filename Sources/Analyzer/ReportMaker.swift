@@ -239,11 +239,12 @@ public struct ReportMaker: Sendable {
     return incidents
   }
 
-  /// Advice for findings outside incidents, unless an incident's advice or the coverage already has it.
+  /// Advice for findings outside incidents and for stuck archiving, unless an incident or the coverage already has it.
   private func remedies(of findings: [Finding], besides incidents: [Incident], _ context: AdviceContext) -> [Remedy] {
     let said = Set(incidents.flatMap(\.remediation).map(\.code))
     return Remediation.remedies(forTopLevel: findings, context: context).filter { remedy in
-      remedy.code != .collectMoreLogs && !remedy.answers.isEmpty && !said.contains(remedy.code)
+      let isAnswer = remedy.code != .collectMoreLogs && !remedy.answers.isEmpty
+      return (isAnswer || remedy.code == .fixArchiving) && !said.contains(remedy.code)
     }
   }
 

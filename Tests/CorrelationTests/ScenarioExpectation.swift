@@ -40,6 +40,7 @@ struct ScenarioExpectation {
     case "top": return present(in: report.findings.map(\.code.rawValue))
     case "no_top": return absent(from: report.findings.map(\.code.rawValue))
     case "all_top": return all(of: report.findings.map(\.code.rawValue))
+    case "top_remedy": return one(of: report.remediation.first?.code.rawValue ?? "none")
     case "members": return present(in: report.cluster.members.map { "\($0.name)=\($0.stateAtEnd.rawValue)" })
     default:
       guard report.incidents.indices.contains(index) else { return ["there is no incident \(index + 1)"] }

@@ -324,17 +324,9 @@ struct VerdictReader {
     return "PostgreSQL\(place) keeps crashing: \(crashes.count) times, last at \(last.at.timeOfDay)"
   }
 
-  /// One WAL file that cannot be archived for a minute or more, up to the end of the log.
   private var stuckArchiving: String? {
-    let failures = observations.occurrences.of(.faultArchiving)
-    guard let last = failures.last(where: { $0[.segment] != nil }) else { return nil }
-    let tries = failures.filter { $0[.segment] == last[.segment] && $0.member == last.member }
-    // Successes are not logged, but the archiver tries again a minute after it gave up.
-    let pause = zip(tries, tries.dropFirst()).suffix(3).reduce(60) { max($0, $1.1.at.seconds(since: $1.0.at)) }
-    guard let first = tries.first, last.at.seconds(since: first.at) >= 60,
-      observations.lastAt.seconds(since: last.at) <= min(pause, 300) + 15
-    else { return nil }
-    let name = Unnamed.name(last.member) ?? "the server"
+    guard let first = observations.stuckArchiving else { return nil }
+    let name = Unnamed.name(first.member) ?? "the server"
     return "WAL archiving on \(name) has failed since \(first.at.timeOfDay): pg_wal grows, and backups lack that WAL"
   }
 

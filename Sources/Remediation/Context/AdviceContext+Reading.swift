@@ -27,6 +27,7 @@ extension AdviceContext {
     isRewindEnabled = Self.isRewindEnabled(occurrences)
     hasLostSlot = occurrences.contains(.replicationSlotLost)
     hasArchivingFailures = occurrences.contains(.faultArchiving)
+    stuckArchiver = observations.stuckArchiving?.member
     withoutWatchdog = observations.directory.members.filter { member in
       // The reason is followed by a line that the member is not the healthiest.
       occurrences.of(.candidateRefused, member: member).suffix(2).contains { $0.reason == "watchdog" }

@@ -33,6 +33,8 @@ public struct AdviceContext: Hashable, Sendable {
   /// Whether a slot was invalidated because it kept too much WAL.
   var hasLostSlot: Bool = false
   var hasArchivingFailures: Bool = false
+  /// The member that still cannot archive WAL at the end of the log.
+  var stuckArchiver: String?
   /// Members whose last leader race ended at the watchdog that they must have.
   var withoutWatchdog: [String] = []
   var store: StoreOutlook = StoreOutlook()

@@ -6,7 +6,8 @@ enum FixArchiving: SingleRemedy {
     fix_archiving: Repair WAL archiving
       What it does: Finds out why archive_command fails, and lets archiving catch up.
       Why it helps: PostgreSQL keeps WAL until it is archived: the disk fills up, and point-in-time recovery has a gap.
-      When to do it: The disk was full, and the log also shows `archive command failed`.
+      When to do it: One WAL file still cannot be archived at the end of the log, or the disk was full and the
+      log also shows `archive command failed`.
       Before and after: pg_stat_archiver shows the last failure. An archive_command that reports success without copying
       the file loses WAL.
       In failscope check: Done if WAL was archived after the last failure, needed if the last attempt failed. Undecided
@@ -15,20 +16,23 @@ enum FixArchiving: SingleRemedy {
     """
 
   static func remedy(in advice: Advice) -> Remedy? {
-    guard advice.context.hasArchivingFailures, let finding = advice.finding(.diskFull) else { return nil }
-    let member = finding.member.map { advice.context.member($0) }
+    let full = advice.context.hasArchivingFailures ? advice.finding(.diskFull) : nil
+    let stuck = advice.context.stuckArchiver.map(advice.context.member).flatMap { $0.condition.isStopped ? nil : $0 }
+    // Unless it has filled a disk, it belongs to no incident.
+    guard full != nil || stuck != nil && advice.incident.kind == nil else { return nil }
+    let member = stuck ?? full?.member.map(advice.context.member)
     let query =
       "SELECT archived_count, last_archived_wal, failed_count, last_failed_wal, last_failed_time FROM pg_stat_archiver"
     return Remedy(
       code: code,
-      urgency: .soon,
+      urgency: stuck == nil ? .soon : .now,
       summary: "Repair archive_command: WAL that cannot be archived stays on the disk.",
       commands: member.map {
         [advice.commands.psql(query, on: $0), advice.commands.psql("SHOW archive_command", on: $0)]
       } ?? [],
       risk: "An archive_command that only pretends to work (/bin/true) frees the disk but breaks every later restore.",
       verify: ["last_archived_wal advances and failed_count does not"],
-      answers: [.diskFull]
+      answers: advice.found(.diskFull)
     )
   }
 

@@ -43,7 +43,7 @@ enum InspectCluster: SingleRemedy {
     }
     let isReplaced = advice.incident.newPrimary.map { $0 != advice.incident.oldPrimary } ?? false
     let isHelpless = advice.remedies.allSatisfy { remedy in
-      remedy.urgency == .later || remedy.code.definition.kind.effect == .findsOut
+      remedy.urgency == .later || remedy.code.definition.kind.effect == .findsOut || remedy.code == .fixArchiving
         // What restores redundancy does not help clients, who need the new primary.
         || isReplaced && remedy.code == .restartMember
     }

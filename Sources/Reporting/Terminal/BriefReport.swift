@@ -73,7 +73,11 @@ struct BriefReport {
     let findings: [Finding]
     if let main {
       let incident = report.incidents[main]
-      let answers = Answers.all(to: incident, in: report).filter { saving < .background || !$0.isBackground }
+      // The steps below say what is next.
+      let hasSteps = incident.status == .resolved && !steps.isEmpty
+      let answers = Answers.all(to: incident, in: report).filter {
+        (saving < .background || !$0.isBackground) && !(hasSteps && $0.label == "Next:")
+      }
       page.summary(answers, of: incident, titled: report.title(at: main))
       findings = others(besides: Array(listed) + incident.remediation.prefix(incident.nextSteps.isEmpty ? 1 : 0))
       also(findings, on: &page)
