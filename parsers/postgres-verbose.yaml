@@ -75,7 +75,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:20.011 UTC [34] LOG:  00000: replication terminated by primary server'}
   - id: verbose_stream_wal_removed
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: '08P01: could not receive data from WAL stream: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -182,7 +182,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:44:04.025 UTC [28] FATAL:  08P01: could not start WAL streaming: ERROR:  replication slot "pg1" does not exist', fields: {slot: 'pg1', reason: 'missing'}}
   - id: verbose_start_wal_removed
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: '08P01: could not start WAL streaming: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -235,7 +235,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  00000: standby "pg2" is now a synchronous standby with priority 1', fields: {members: 'pg2', reason: 'joined'}}
   - id: verbose_wal_segment_removed
-    meaning: A standby asked for WAL that this server has already removed.
+    meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: xlogreader.c, walsender.c
     pattern: '58P01: requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'

@@ -10,7 +10,7 @@ versions: "13 to 18"
 messages:
   # German
   - id: stream_wal_removed_de
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: src/backend/po/de.po
     pattern: 'konnte keine Daten vom WAL-Stream empfangen: FEHLER:  das angeforderte WAL-Segment (?<segment>[0-9A-F]{24}) wurde schon entfernt$'
@@ -369,7 +369,7 @@ messages:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  hole Zeitleisten-History-Datei für Zeitleiste 2 vom Primärserver', fields: {timeline: '2'}}
   # Russian
   - id: stream_wal_removed_ru
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: src/backend/po/ru.po
     pattern: 'не удалось получить данные из потока WAL: ОШИБКА:  запрошенный сегмент WAL (?<segment>[0-9A-F]{24}) уже удалён$'
@@ -746,7 +746,7 @@ messages:
       - {line: '2025-08-10 21:57:58.763 UTC [33] СООБЩЕНИЕ:  загрузка файла истории для линии времени 2 с главного сервера', fields: {timeline: '2'}}
   # French
   - id: stream_wal_removed_fr
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: src/backend/po/fr.po
     pattern: 'n''a pas pu recevoir des données du flux de WAL : ERREUR:  le segment demandé du journal de transaction, (?<segment>[0-9A-F]{24}), a déjà été supprimé$'
@@ -1102,7 +1102,7 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  récupération du fichier historique pour la timeline 2 à partir du serveur principal', fields: {timeline: '2'}}
   # Spanish
   - id: stream_wal_removed_es
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: src/backend/po/es.po
     pattern: 'no se pudo recibir datos desde el flujo de WAL: ERROR:  el segmento de WAL solicitado (?<segment>[0-9A-F]{24}) ya ha sido eliminado$'
@@ -1461,7 +1461,7 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  trayendo el archivo de historia del timeline para el timeline 2 desde el servidor primario', fields: {timeline: '2'}}
   # Italian
   - id: stream_wal_removed_it
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: src/backend/po/it.po
     pattern: 'ricezione dati dallo stream WAL fallita: ERRORE:  il segmento WAL richiesto (?<segment>[0-9A-F]{24}) è stato già rimosso$'
@@ -1820,7 +1820,7 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  recupero del file di storia della timeline 2 dal server primario', fields: {timeline: '2'}}
   # Japanese
   - id: stream_wal_removed_ja
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: src/backend/po/ja.po
     pattern: 'WAL ストリームからデータを受信できませんでした: ERROR:  要求された WAL セグメント (?<segment>[0-9A-F]{24}) はすでに削除されています$'
@@ -2180,7 +2180,7 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  プライマリサーバーからライムライン2用のタイムライン履歴ファイルを取り込みしています', fields: {timeline: '2'}}
   # Chinese; the releases of 2026 have new translations
   - id: stream_wal_removed_zh_cn
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: src/backend/po/zh_CN.po
     pattern: '(?:无法从 WAL 流接收数据: 错误:  请求的 WAL 段 |无法从WAL流中获得数据: 错误:  所要求的WAL段)(?<segment>[0-9A-F]{24})(?: 已删除|已经被删除)$'

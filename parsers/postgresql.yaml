@@ -127,6 +127,17 @@ heads:
 
 messages:
   # Records that carry other people's words: an SQL statement must not pass for a message of the server
+  - id: statement_logical
+    meaning: The process that logged an error or another message serves a consumer of logical replication.
+    versions: '13-18'
+    origin: elog.c
+    levels: [STATEMENT, ANWEISUNG, ОПЕРАТОР, INSTRUCTION, SENTENCIA, 语句]
+    pattern: 'START_REPLICATION SLOT \S+ LOGICAL '
+    event: replication.decoding
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] STATEMENT:  START_REPLICATION SLOT "cdc" LOGICAL 0/5000028'}
+    near_misses:
+      - '2025-08-10 21:57:58.721 UTC [33] STATEMENT:  START_REPLICATION SLOT "pg1" 0/3000000 TIMELINE 1'
   - id: statement
     meaning: PostgreSQL logged the SQL statement that caused an error or another message.
     versions: '13-18'
@@ -559,7 +570,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:43:20.011 UTC [34] FATAL:  could not send end-of-streaming message to primary: server closed the connection unexpectedly', real: true}
   - id: stream_wal_removed
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not receive data from WAL stream: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -747,7 +758,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not start WAL streaming: ERROR:  requested starting point 0/5000000 on timeline 1 is not in this server''s history', fields: {lsn: '0/5000000', old_timeline: '1', reason: not_in_history}}
   - id: start_wal_removed
-    meaning: The upstream has already removed WAL that this standby needs.
+    meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not start WAL streaming: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -867,7 +878,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] WARNING:  canceling the wait for synchronous replication and terminating connection due to administrator command', fields: {reason: terminated}}
   - id: wal_segment_removed
-    meaning: A standby asked for WAL that this server has already removed.
+    meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: xlogreader.c, walsender.c
     pattern: 'requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
@@ -877,7 +888,7 @@ messages:
       - {line: '2026-11-23 01:37:30.404 UTC [82] ERROR:  requested WAL segment 000000010000000000000003 has already been removed', fields: {segment: '000000010000000000000003', role: upstream}, real: true}
       - {line: '2020-12-28 11:01:35 CET [1077-1] 10.10.11.5(29310) replicator@[unknown] ERROR:  requested WAL segment 00000004000000000000000B has already been removed', fields: {segment: 00000004000000000000000B, role: upstream, peer: 10.10.11.5}, real: true}
   - id: wal_segment_removed_de
-    meaning: A standby asked for WAL that this server has already removed.
+    meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/de.po
     pattern: 'das angeforderte WAL-Segment (?<segment>[0-9A-F]{24}) wurde schon entfernt$'
@@ -886,7 +897,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FEHLER:  das angeforderte WAL-Segment 000000010000000000000003 wurde schon entfernt', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_ru
-    meaning: A standby asked for WAL that this server has already removed.
+    meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/ru.po
     pattern: 'запрошенный сегмент WAL (?<segment>[0-9A-F]{24}) уже удалён$'
@@ -895,7 +906,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ОШИБКА:  запрошенный сегмент WAL 000000010000000000000003 уже удалён', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_fr
-    meaning: A standby asked for WAL that this server has already removed.
+    meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/fr.po
     pattern: 'le segment demandé du journal de transaction, (?<segment>[0-9A-F]{24}), a déjà été supprimé$'
@@ -904,7 +915,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERREUR:  le segment demandé du journal de transaction, 000000010000000000000003, a déjà été supprimé', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_es
-    meaning: A standby asked for WAL that this server has already removed.
+    meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/es.po
     pattern: 'el segmento de WAL solicitado (?<segment>[0-9A-F]{24}) ya ha sido eliminado$'
@@ -913,7 +924,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERROR:  el segmento de WAL solicitado 000000010000000000000003 ya ha sido eliminado', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_it
-    meaning: A standby asked for WAL that this server has already removed.
+    meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/it.po
     pattern: 'il segmento WAL richiesto (?<segment>[0-9A-F]{24}) è stato già rimosso$'
@@ -922,7 +933,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERRORE:  il segmento WAL richiesto 000000010000000000000003 è stato già rimosso', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_ja
-    meaning: A standby asked for WAL that this server has already removed.
+    meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/ja.po
     pattern: '要求された WAL セグメント (?<segment>[0-9A-F]{24}) はすでに削除されています$'
@@ -931,7 +942,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERROR:  要求された WAL セグメント 000000010000000000000003 はすでに削除されています', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_zh_cn
-    meaning: A standby asked for WAL that this server has already removed.
+    meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/zh_CN.po
     pattern: '请求的 WAL 段 (?<segment>[0-9A-F]{24}) 已删除$'
@@ -2925,13 +2936,21 @@ messages:
     pattern: 'using stale statistics instead of current ones'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  using stale statistics instead of current ones because stats collector is not responding'}
+  - id: logical_decoding_started
+    meaning: A consumer of logical replication began to read from its slot.
+    versions: '13-18'
+    origin: logical.c
+    pattern: 'starting logical decoding for '
+    event: replication.decoding
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  starting logical decoding for slot "cdc"'}
   - id: logical_decoding
     meaning: This is a message about logical replication or logical decoding.
     versions: '13-18'
     origin: various
-    pattern: '(?:starting logical decoding for|logical decoding (?:found|will begin)|logical replication) '
+    pattern: '(?:logical decoding (?:found|will begin)|logical replication) '
     examples:
-      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  starting logical decoding for slot "cdc"'}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  logical decoding found consistent point at 0/5000028'}
   - id: skipping
     meaning: PostgreSQL skipped a file, or skipped vacuuming or analyzing a table.
     versions: '13-18'

@@ -11,7 +11,7 @@ struct StoryWordsTests {
     .clientWriteSucceeded, .clusterListed, .dcsPeerRestored, .dcsReconnected, .poolerResumed, .proxyCheckSucceeded,
     .proxyConnected, .proxySessionEnded, .recoveryEndOfWAL, .recoveryProgress, .replicationSlotChanged,
     .runtimeAttached, .serverCheckpoint, .serverLaunched, .serverParameterChanged, .serverProbed, .timelineFetching,
-    .timelineHistory, .recoveryRestored, .runtimeAddress, .runtimeFailedEarlier,
+    .timelineHistory, .recoveryRestored, .runtimeAddress, .runtimeFailedEarlier, .replicationDecoding,
   ]
 
   @Test("Every kind of event has words or is left out on purpose", arguments: EventKind.allCases)

@@ -8,7 +8,7 @@ public struct Occurrences: Sendable {
   init(_ events: [TimedEvent], directory: MemberDirectory) {
     let others = NeighbourServer(in: events, directory: directory).lines
     let own = others.isEmpty ? events : events.indices.filter { !others.contains($0) }.map { events[$0] }
-    let events = Self.withoutBlindHeartbeats(own)
+    let events = Self.withConsumersToldApart(Self.withoutBlindHeartbeats(own))
     let members = events.indices.map { events[$0].event.role.isOnNode ? directory.member(on: events[$0].event) : nil }
     let log = OccurrenceLog(events, members: members)
     var every = OccurrenceIndex()
@@ -39,6 +39,24 @@ public struct Occurrences: Sendable {
       }
       return true
     }
+  }
+
+  /// A consumer of logical replication misses WAL in the same words as a standby, but it is no member.
+  private static func withConsumersToldApart(_ events: [TimedEvent]) -> [TimedEvent] {
+    let missing = events.indices.filter { events[$0].event.kind == .replicationWALMissing }
+    guard !missing.isEmpty else { return events }
+    func process(_ line: TimedEvent) -> [Int]? { line.event.processID.map { [line.event.source.index, $0] } }
+    let decoding = Dictionary(grouping: events.filter { $0.event.kind == .replicationDecoding }, by: process)
+    var events = events
+    for index in missing where events[index].event.role == .server {
+      let line = events[index]
+      let signs = process(line).flatMap { decoding[$0] } ?? []
+      let isDecoding = signs.dropFirst(signs.partition { $0.at >= line.at - 60 }).first.map { $0.at <= line.at + 1 }
+      // A standby's WAL receiver ends with FATAL, a subscription's worker with ERROR.
+      let isLogical = line.event[.role] == "upstream" ? isDecoding == true : line.event.level == .error
+      if isLogical { events[index].event.kind = .replicationConsumerLost }
+    }
+    return events
   }
 
   public var all: [Occurrence] { every.all }

@@ -3,7 +3,7 @@
 /// Most properties are in a shared box so that copies are cheap. Those that passes over all events read are stored
 /// inline or inlinable, because a call would retain the box and wait for its cache miss.
 public struct Event: Hashable, Sendable {
-  public let kind: EventKind
+  public var kind: EventKind
   public let role: ComponentRole
   public private(set) var source: SourceID
   /// Position among all lines of all inputs, in reading order.

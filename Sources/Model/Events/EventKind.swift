@@ -265,6 +265,10 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   ///
   /// `segment`, `role` (`upstream` if the upstream logged it, not the standby).
   case replicationWALMissing = "replication.wal_missing"
+  /// A process serves a consumer of logical replication.
+  case replicationDecoding = "replication.decoding"
+  /// The WAL that a consumer of logical replication needs is gone. `segment`, `role` as above.
+  case replicationConsumerLost = "replication.consumer_lost"
   /// A standby asked for WAL beyond what the upstream has. `lsn`, `end_lsn`, `role` as above.
   case replicationAhead = "replication.ahead"
   /// A standby is behind. `member`, `lag`, `duration_s`.

@@ -19,7 +19,7 @@ extension EventKind {
     case .clientWriteSucceeded, .clientReadSucceeded: .rhythmic
     case .agentHeartbeat, .agentLockOwner: .repeating
     case .proxyConnected, .proxySessionEnded, .proxyCheckSucceeded, .poolerServerConnected, .serverCheckpoint,
-      .recoveryRestored, .runtimeAddress:
+      .recoveryRestored, .replicationDecoding, .runtimeAddress:
       .passing
     case .dcsSlow: .sporadic
     default: .never

@@ -196,6 +196,8 @@ public struct LineAdvice: Hashable, Sendable {
     .serverReinitializing: "Find out which process crashed just before: PostgreSQL ended all sessions because of it.",
     .timelineDiverged: "Rewind or rebuild this member: it cannot follow the primary by itself.",
     .replicationWALMissing: "Rebuild the standby, and keep more WAL or use replication slots.",
+    .replicationConsumerLost:
+      "This is logical replication, not a standby: give its consumer a new slot and a new copy of the tables.",
     .replicationAhead: "Rewind or rebuild the standby: it has WAL that its upstream does not have.",
     .replicationSlotLost: "Rebuild the standby or the subscriber that used the slot: it cannot go on from there.",
     .rewindFailed: "Read pg_rewind's own output; if it cannot work, rebuild the member.",

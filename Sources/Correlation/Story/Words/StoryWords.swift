@@ -94,6 +94,7 @@ enum StoryWords {
     .replicationTerminated: "the upstream of {who} ends the replication stream",
     .replicationReceiverStopped: "the WAL receiver on {who} stops",
     .replicationSenderStopped: "{who} stops streaming to a standby[: {because}]",
+    .replicationConsumerLost: "{who} reports that WAL needed for logical replication is gone",
     .replicationWALMissing: "{who} reports that WAL needed for replication is gone",
     .replicationAhead: "{who} reports a request for WAL that the upstream does not have yet",
     .replicationLagging: "{member|who} lags behind[ by {lag}]",
