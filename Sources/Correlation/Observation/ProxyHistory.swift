@@ -48,8 +48,10 @@ public struct ProxyHistory: Sendable {
     }
     starts = occurrences.of(.proxyStarting)
     let emptied = losses.filter { $0.emptiesBackend && $0[.backend].map(writeBackends.contains) == true }
+    let traffic = emptied.isEmpty ? [] : occurrences.of(.proxySessionEnded, .proxyNoServer)
+    let ofBackend = Dictionary(grouping: traffic) { $0[.backend] }
     withoutServer = Self.spansWithoutServer(emptied, transitions, starts: starts).filter {
-      !Self.isBypassed($0.window, by: $0.by, occurrences)
+      !Self.isBypassed($0.window, by: $0.by, among: ofBackend[$0.backend] ?? [], occurrences)
     }
     stranded = withoutServer.contains { $0.window.to == nil } ? nil : Self.stranded(emptied, occurrences)
     stops = occurrences.of(.proxyStopping, .proxyWorkerDied)
@@ -184,9 +186,11 @@ public struct ProxyHistory: Sendable {
     starts: [Occurrence]
   ) -> [(window: Window, backend: String, by: Occurrence)] {
     var spans: [(window: Window, backend: String, by: Occurrence)] = []
+    var latest: [String: Int] = [:]
+    let ups = Dictionary(grouping: transitions.filter(\.isUp), by: \.backend)
     for occurrence in losses {
       guard let backend = occurrence[.backend] else { continue }
-      if let last = spans.lastIndex(where: { $0.backend == backend }),
+      if let last = latest[backend],
         spans[last].window.widened(bySeconds: 2).contains(occurrence.at),
         starts.after(index: spans[last].by.index).before(index: occurrence.index).isEmpty
       {
@@ -196,18 +200,22 @@ public struct ProxyHistory: Sendable {
         }
         continue
       }
-      let up = transitions.within(Window(from: occurrence.at, to: nil)).first { $0.isUp && $0.backend == backend }
+      let up = ups[backend]?.within(Window(from: occurrence.at, to: nil)).first
       let start = starts.after(index: occurrence.index).first { $0.source == occurrence.source }
+      latest[backend] = spans.count
       spans.append((Window(from: occurrence.at, to: [up?.at, start?.at].compactMap { $0 }.min()), backend, occurrence))
     }
     return spans
   }
 
   /// Whether another proxy kept its server and served clients while one had none, and no client is seen to fail.
-  private static func isBypassed(_ span: Window, by loss: Occurrence, _ occurrences: Occurrences) -> Bool {
-    let others = occurrences.of(.proxySessionEnded, .proxyNoServer, in: span).filter {
-      $0.source != loss.source && $0[.backend] == loss[.backend]
-    }
+  private static func isBypassed(
+    _ span: Window,
+    by loss: Occurrence,
+    among lines: [Occurrence],
+    _ occurrences: Occurrences
+  ) -> Bool {
+    let others = lines.within(span).filter { $0.source != loss.source }
     // Sessions at the edges may have met a server that this proxy had, too.
     let inside = span.widened(bySeconds: -2)
     return others.contains { $0.isServed && inside.contains($0.sessionStart) }

@@ -56,14 +56,14 @@ extension Observations {
     let sessions = occurrences.of(.proxySessionEnded, in: recently)
     let failed = Dictionary(grouping: sessions.filter { $0.reason != nil && !proxies.isForeign($0) }) { $0[.backend] }
     let leader = leadership.terms.last?.member
-    let served = sessions.filter(\.isServed)
+    let served = failed.isEmpty ? [] : sessions.filter(\.isServed)
+    // Sessions are logged at their end, so one that was served may have begun before the trouble.
+    let lastServed = Dictionary(served.map { ($0[.backend], $0.sessionStart) }, uniquingKeysWith: max)
+    let byLeader = served.filter { leader != nil && $0[.server].flatMap(directory.canonical) == leader }
+    let lastByLeader = byLeader.map(\.sessionStart).max()
     let unserved = failed.flatMap { backend, failures -> [Occurrence] in
       guard let backend, !ProxyHistory.isForReads(backend), !proxies.readBackends.contains(backend) else { return [] }
-      // Sessions are logged at their end, so one that was served may have begun before the trouble.
-      let proofs = served.filter {
-        $0[.backend] == backend || leader != nil && $0[.server].flatMap(directory.canonical) == leader
-      }
-      let latest = proofs.map(\.sessionStart).max()
+      let latest = [lastServed[backend], lastByLeader].compactMap(\.self).max()
       return failures.filter { failure in latest.map { failure.sessionStart >= $0 } ?? true }
     }.sorted { $0.index < $1.index }
     guard let last = lastOfSeveral(unserved), goesOn(unserved) || !isHeard(after: last) && silence(after: last) < 5,
