@@ -42,7 +42,7 @@ public struct ProxyHistory: Sendable {
     let others = foreignBackends.union(named.keys).subtracting(own)
     transitions = all.filter { !others.contains($0.backend) }
     lastUps = Dictionary(transitions.filter(\.isUp).map { ($0.backend, $0.by) }) { _, later in later }
-    readBackends = Self.readBackends(in: occurrences)
+    readBackends = BackendRoles(occurrences: occurrences, transitions: transitions).forReads
     let writeBackends = Set(losses.compactMap { $0[.backend] }).subtracting(others.union(readBackends)).filter {
       !Self.isForReads($0)
     }
@@ -155,28 +155,10 @@ public struct ProxyHistory: Sendable {
   ]
   private static let wordsForWrites: Set<String> = ["primary", "master", "write", "writes", "rw"]
 
-  private static func lastRole(in backend: String) -> String? {
+  static func lastRole(in backend: String) -> String? {
     let spaced = zip(" " + backend, backend).map { $0.isLowercase && $1.isUppercase ? " \($1)" : "\($1)" }.joined()
     let words = spaced.lowercased().split { !$0.isLetter }.map(String.init)
     return words.last { wordsForReads.contains($0) || wordsForWrites.contains($0) }
-  }
-
-  /// The backends that serve only reads, by their names or by their checks.
-  ///
-  /// Only one server passes the check for the primary, so a backend that keeps several while another one with the same
-  /// servers is down to one is for replicas.
-  private static func readBackends(in occurrences: Occurrences) -> Set<String> {
-    let lines = Dictionary(grouping: occurrences.of(.proxyServerUp, .proxyServerDown)) { $0[.backend] ?? "" }
-    let named = Set(lines.keys.filter(isForReads))
-    let others = lines.filter { !named.contains($0.key) }
-    func leavesOne(_ line: Occurrence) -> Bool { line[.code] == "503" && line.integer(.active) ?? 2 < 2 }
-    let wide = others.filter { backend, changes in
-      lastRole(in: backend) == nil && !changes.contains(where: leavesOne)
-        && zip(changes, changes.dropFirst()).contains { $0.integer(.active) ?? 0 > 1 && $1.at > $0.at + 60 }
-    }
-    let narrow = others.filter { wide[$0.key] == nil }.values.joined().filter(leavesOne)
-    let servers = Set(narrow.map { $0[.server] })
-    return named.union(wide.filter { $0.value.contains { servers.contains($0[.server]) } }.keys)
   }
 
   /// Each span ends when a server is UP; a started proxy takes all its servers for UP until it has checked them.
@@ -245,7 +227,7 @@ public struct ProxyHistory: Sendable {
 
 extension Occurrence {
   /// Whether a proxy has no server left in the line's backend.
-  fileprivate var emptiesBackend: Bool {
+  var emptiesBackend: Bool {
     kind == .proxyNoServer || kind == .proxyServerDown && integer(.active) == 0 && (integer(.backup) ?? 0) == 0
   }
 
