@@ -35,7 +35,12 @@ public struct NotableLines {
       guard let advice = LineAdvice(for: line.event, isLasting: lasting.contains(line.index)),
         !observations.isOfNewData(line), !observations.isOvercome(line), !observations.proxies.isForeign(line)
       else { continue }
-      let key = Key(message: line.event.message, member: line.member, reason: line.reason, severity: advice.severity)
+      let key = Key(
+        message: line.event.message,
+        member: line.member,
+        reason: line.emptiedBackend ?? line.reason,
+        severity: advice.severity
+      )
       // Lesser trouble during an incident is explained by the incident. There may be thousands of both.
       windows = windows.drop { $0.to.map { $0 < line.at } ?? false }
       let isOfIncident =
@@ -55,16 +60,26 @@ public struct NotableLines {
   }
 
   private func notable(_ group: Group) -> Notable {
-    // A headline shows the meaning without its line.
-    let backend = group.first.kind == .proxyNoServer ? group.first[.backend] : nil
-    return Notable(
+    Notable(
       evidence: observations.evidence(group.first),
       count: group.count,
       severity: group.advice.severity,
       member: Unnamed.name(group.first.member),
-      meaning: meaning(group.first.event.message) + (backend.map { " The backend is \($0.prefix(100))." } ?? ""),
+      meaning: meaning(group.first.event.message) + emptyBackend(in: group),
       advice: group.advice.text(for: group.first.event, in: observations.manager)
     )
+  }
+
+  /// Which backend had no server and for how long, as a headline shows the meaning without its line.
+  private func emptyBackend(in group: Group) -> String {
+    let loss = group.first
+    guard let backend = loss.emptiedBackend else { return "" }
+    let up = observations.occurrences.of(.proxyServerUp, in: Window(from: loss.at, to: nil)).first {
+      $0.index > loss.index && $0[.backend] == backend && $0.source == loss.source
+    }
+    let name = " The backend is \(backend.prefix(100))."
+    guard let up, up.index > group.lastIndex, loss.at.isDated else { return name }
+    return name + " It had no server from \(loss.at.timeOfDay) to \(up.at.timeOfDay)."
   }
 
   /// Whether the lines tell of a recovery that the server has left for good.
@@ -105,11 +120,13 @@ public struct NotableLines {
     var first: Occurrence
     var advice: LineAdvice
     var count = 0
+    var lastIndex = 0
     var isCited = false
     /// Whether at least one of the lines is not explained by anything else.
     var isOpen = false
 
     mutating func add(_ line: Occurrence, isOpen: Bool, isCited: Bool) {
+      lastIndex = line.index
       count += 1 + (line.folded?.count ?? 0)
       (self.isOpen, self.isCited) = (self.isOpen || isOpen, self.isCited || isCited)
     }
@@ -132,6 +149,10 @@ public struct NotableLines {
     }
     return places
   }
+}
+
+extension Occurrence {
+  fileprivate var emptiedBackend: String? { kind == .proxyNoServer ? self[.backend] : nil }
 }
 
 extension Verdict {
