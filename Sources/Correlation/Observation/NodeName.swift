@@ -16,9 +16,14 @@ extension Source {
     if let own = pieces.filter(known.contains).max(by: { $0.count < $1.count }) { return own }
     let isRelevant = parts.map { !$0.isEmpty && !$0.allSatisfy(\.isNumber) && !Self.common.contains($0.lowercased()) }
     guard let first = isRelevant.firstIndex(of: true), let last = isRelevant.lastIndex(of: true) else { return nil }
-    let found = name[parts[first].startIndex..<parts[last].endIndex]
+    // A single letter only tells hosts of one kind apart, as in `db-a`.
+    let isSuffix =
+      first == last && parts[first].count == 1 && first > 0 && Self.hosts.contains(parts[first - 1].lowercased())
+    let found = name[parts[isSuffix ? first - 1 : first].startIndex..<parts[last].endIndex]
     return isAlone && !found.contains(where: \.isNumber) ? nil : String(found)
   }
+
+  private static let hosts: Set<String> = ["db", "database", "pg", "node", "server"]
 
   /// Words for programs, logs and roles, which do not name a node.
   private static let common: Set<String> = [
