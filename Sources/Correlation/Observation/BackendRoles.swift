@@ -27,10 +27,11 @@ struct BackendRoles {
     return wide.filter { $0.value.contains { servers.contains($0[.server]) } }.keys
   }
 
-  /// Whether a backend's last server was a standby, and no line shows that the leader was in it.
+  /// Whether a backend's last server was always a standby, and no line shows that the leader was in it.
   private func heldOnlyStandbys(_ changes: [ProxyTransition]) -> Bool {
-    let hasLostStandby = changes.contains { change in
-      guard change.by.emptiesBackend, isStandby(change.member, before: change.at) else { return false }
+    let losses = changes.filter(\.by.emptiesBackend)
+    let areOfStandbys = losses.allSatisfy { change in
+      guard isStandby(change.member, before: change.at) else { return false }
       // A proxy that starts has all servers UP, and drops them in any order if its check cannot work.
       let before = changes.within(Window(from: change.at - 30, to: change.at))
       return before.allSatisfy {
@@ -38,7 +39,7 @@ struct BackendRoles {
       }
         && (!leads(change.member, at: change.at) || isHandedOver(change))
     }
-    return hasLostStandby
+    return !losses.isEmpty && areOfStandbys
       && !changes.contains { change in
         // A leader fails the check for replicas with 503; one that has just stepped down may pass it before it says so.
         change.by[.code] != "503" && leads(change.member, at: change.at) && leads(change.member, at: change.at + 20)
