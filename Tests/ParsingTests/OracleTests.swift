@@ -136,7 +136,8 @@ struct OracleTests {
     )
     let own = Self.catalogue.components.filter { $0.component.name == "patroni" }.flatMap(\.heads).compactMap(\.example)
     #expect(relayed.count > 10 && own.count > 10)
-    var (mixed, alone) = (LineExplainer(catalogue: Self.catalogue), LineExplainer(catalogue: Self.catalogue))
+    var mixed = LineExplainer(catalogue: Self.catalogue)
+    var alone = LineExplainer(catalogue: Self.catalogue)
     for before in relayed {
       for line in own.map({ Array($0.utf8) }) {
         _ = mixed.explain(Array(before.utf8), program: "patroni")
