@@ -48,7 +48,8 @@ int32_t line_latest_head(
     const int32_t number = source->heads[turn % LATEST_HEADS];
     if (number < 0) continue;
     const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + number;
-    if (named >= 0 && !line_source_expects(source, head->component, named)) continue;
+    const bool is_foreign = named >= 0 && named != head->component;
+    if (is_foreign && !line_source_relays(source, head->component, named)) continue;
     const head_function function = functions && head->function >= 0 ? functions[head->function] : NULL;
     int32_t compiled = function && turn < LATEST_HEADS ? function(line.start, &source->minute, fit) : HEAD_MISMATCH;
     if (compiled == HEAD_MISMATCH) {
@@ -59,11 +60,11 @@ int32_t line_latest_head(
       if (fit->is_weak) break;
       compiled = MESSAGE_UNDECIDED;
     }
-    if (has_more_specific(tables, head, line, &source->minute, fit->message)) break;
+    if ((is_foreign && !is_relayed(line, fit->message)) || has_more_specific(tables, head, line, &source->minute, fit->message)) break;
     line_source_remember(source, number);
     const struct table_group *group = (const struct table_group *)table_items(tables, tables->groups) + head->component;
     source->first_slot = group->first_slot;
-    if (group->is_bundled && head->more_specific.count == 0) source->function = function;
+    if (group->is_bundled && head->more_specific.count == 0 && !is_foreign) source->function = function;
     return group->is_bundled ? compiled : MESSAGE_UNDECIDED;
   }
   return HEAD_MISMATCH;

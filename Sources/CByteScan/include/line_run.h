@@ -39,9 +39,14 @@ struct line_source {
   bool has_open_record;
 };
 
-/* Whether a recent head of this component is tried first for a line whose framing names `named`. */
-static inline bool line_source_expects(const struct line_source *source, int32_t component, int32_t named) {
-  return component == named || (component == source->relayed && named == source->relay);
+/* Whether a recent head of another component is tried with those of the named one. */
+static inline bool line_source_relays(const struct line_source *source, int32_t component, int32_t named) {
+  return component == source->relayed && named == source->relay;
+}
+
+/* Patroni's heads may fit a line that it passes on, but only PostgreSQL prints two blanks before its message. */
+static inline bool is_relayed(struct line_text line, const uint8_t *message) {
+  return message >= line.start + 2 && message <= line.end && message[-2] == ' ';
 }
 
 struct line_counts {

@@ -101,12 +101,11 @@ struct Recognizer: ~Copyable {
   /// Tries the heads of the named component, or of all others; recent ones first.
   private mutating func search(own: Bool, _ line: LineText, _ source: inout line_source, _ named: Int) -> Recognition? {
     let latest = [Int(source.heads.0), Int(source.heads.1), Int(source.heads.2), Int(source.heads.3)]
-    for head in latest where head >= 0 && line_source_expects(&source, tables.head(head).component, Int32(named)) == own
-    {
-      for specific: table_specific_head in tables.items(of: tables.head(head).more_specific) {
-        if let found = fitted(Int(specific.head), line, &source, yields: true) { return found }
-      }
-      if let found = fitted(head, line, &source, yields: true) { return found }
+    for head in latest where head >= 0 {
+      let component = tables.head(head).component
+      let isRelayed = own && line_source_relays(&source, component, Int32(named))
+      guard (component == named) == own || isRelayed, let found = recent(head, line, &source) else { continue }
+      if !isRelayed || is_relayed(line, found.text.start) { return found }
     }
     let first = line.bytes.first { !$0.isBlank } == UInt8(ascii: "{") ? UInt8(ascii: "{") : line.bytes[0]
     let candidates: table_list = tables.item(Int(first), of: tables.lists.candidates)
@@ -119,6 +118,14 @@ struct Recognizer: ~Copyable {
       if let found = fitted(number, line, &source, yields: true) { return found }
     }
     return nil
+  }
+
+  /// Matches a recent head, or a more specific one whose lines it would fit, too.
+  private mutating func recent(_ head: Int, _ line: LineText, _ source: inout line_source) -> Recognition? {
+    for specific: table_specific_head in tables.items(of: tables.head(head).more_specific) {
+      if let found = fitted(Int(specific.head), line, &source, yields: true) { return found }
+    }
+    return fitted(head, line, &source, yields: true)
   }
 
   private mutating func match(_ steps: table_list, _ head: table_head, _ text: LineText, _ minute: inout time_cache)
