@@ -101,7 +101,8 @@ struct TerminalTests {
     process.standardError = terminal.handle
     try process.run()
     let log = try Data(contentsOf: Repository.root.appendingPathComponent(failover))
-    try pipe.fileHandleForWriting.write(contentsOf: log)
+    // More than a pipe holds, so that the program has started before the pause begins.
+    for _ in 0..<6 { try pipe.fileHandleForWriting.write(contentsOf: log) }
     Thread.sleep(forTimeInterval: 0.8)
     for _ in 0..<40 { try pipe.fileHandleForWriting.write(contentsOf: log) }
     try pipe.fileHandleForWriting.close()
