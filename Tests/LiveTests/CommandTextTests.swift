@@ -21,6 +21,13 @@ struct CommandTextTests {
     }
   }
 
+  @Test("a long query is broken within its quotation marks, and a comment after it is not broken")
+  func query() {
+    let command = "psql -c 'SELECT pg_is_in_recovery(), pg_last_wal_replay_lsn() AS at'  # on pg1"
+    let lines = CommandText.lines(of: command, width: 39)
+    #expect(lines == ["psql -c \\", "'SELECT pg_is_in_recovery(),", "pg_last_wal_replay_lsn() AS at' \\", " # on pg1"])
+  }
+
   @Test("each line of a long comment is a comment")
   func comment() {
     let lines = CommandText.lines(of: "# PATRONI_YML: the file that Patroni was started with", width: 30)

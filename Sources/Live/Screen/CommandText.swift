@@ -16,8 +16,17 @@ enum CommandText {
         lines.append(line + " \\")
         line = word
       }
+      if isQuery(line), DisplayWidth.of(visible(line)) > width - 2 {
+        lines += visible(line, wrappedTo: width - 2)
+        line = lines.removeLast()
+      }
     }
     return lines + [line]
+  }
+
+  /// Whether it is one quoted query without quoted text of its own, in which a line break means the same as a blank.
+  private static func isQuery(_ word: String) -> Bool {
+    word.hasPrefix("'SELECT ") && word.hasSuffix("'") && word.count(where: "'\"".contains) == 2
   }
 
   /// The parts between single blanks at which the shell separates words; a comment is one part.
@@ -27,7 +36,8 @@ enum CommandText {
     var previous: Character?
     for character in command {
       let isEscaped = previous == "\\" && quote != "'"
-      if character == " ", quote == nil, !isEscaped, previous != " ", !words[words.count - 1].hasPrefix("#") {
+      let isComment = words[words.count - 1].drop { $0 == " " }.hasPrefix("#")
+      if character == " ", quote == nil, !isEscaped, previous != " ", !isComment {
         words.append("")
       } else {
         words[words.count - 1].append(character)
