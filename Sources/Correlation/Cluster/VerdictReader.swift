@@ -42,7 +42,7 @@ struct VerdictReader {
     let doubt =
       isLockFree
       ? "Nobody holds the leader lock at the end of the log, and no line shows that writes work."
-      : "The log does not show whether writes work now."
+      : "The log does not show whether writes work at its end."
     // A new primary at work shows more than the silence of clients.
     let isReplaced = ongoing.newPrimary != nil && ongoing.newPrimary != ongoing.oldPrimary
     let isOpen = !isReplaced && ongoing.impact.writeOutage.map { $0.to == nil } ?? false
@@ -87,7 +87,7 @@ struct VerdictReader {
     case .unknown:
       hindrance.map { "Writes may not work: \($0); \(lack)" }
         ?? unseen.map { "The log shows neither whether writes work nor whether \($0) is back\(out)" }
-        ?? "The log does not show whether writes work; \(lack)"
+        ?? "It is not known whether writes work; \(lack)"
     }
   }
 
