@@ -242,9 +242,11 @@ public struct ReportMaker: Sendable {
   /// Advice for findings outside incidents and for stuck archiving, unless an incident or the coverage already has it.
   private func remedies(of findings: [Finding], besides incidents: [Incident], _ context: AdviceContext) -> [Remedy] {
     let said = Set(incidents.flatMap(\.remediation).map(\.code))
+    // Archiving must not take the room of the commands that end an outage.
+    let isCalm = !incidents.contains { $0.status == .ongoing }
     return Remediation.remedies(forTopLevel: findings, context: context).filter { remedy in
       let isAnswer = remedy.code != .collectMoreLogs && !remedy.answers.isEmpty
-      return (isAnswer || remedy.code == .fixArchiving) && !said.contains(remedy.code)
+      return (isAnswer || isCalm && remedy.code == .fixArchiving) && !said.contains(remedy.code)
     }
   }
 

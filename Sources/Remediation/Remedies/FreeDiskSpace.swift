@@ -17,7 +17,8 @@ enum FreeDiskSpace: SingleRemedy {
     let member = finding.member.map { advice.context.member($0) }
     return Remedy(
       code: code,
-      urgency: advice.isOver ? .soon : .now,
+      // While archiving is stuck, the disk fills up again.
+      urgency: advice.isOver && advice.context.stuckArchiver == nil ? .soon : .now,
       summary: "Free space on \(finding.member ?? "the full disk"): delete files that do not belong to PostgreSQL, or "
         + "enlarge the volume.",
       commands: member.map { commands(for: $0, in: advice) } ?? [],
