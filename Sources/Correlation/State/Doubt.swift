@@ -61,8 +61,7 @@ extension Observations {
     .dcsReconnected,
     // The agent is busy with the server, or starts again.
     .runtimeExited, .runtimeStateChanged, .agentStarted, .agentTaskRunning, .agentServerDown, .agentServerUnresponsive,
-    .agentRestart,
-    .bootstrapStarted,
+    .agentRestart, .agentException, .bootstrapStarted,
     .cloneDataRemoved, .cloneStarted, .cloneFailed, .rewindStarted, .rewindFailed, .rewindImpossible, .rewindDiverged,
     .promotionWaiting, .promotionFailed, .serverStopSlow,
     // It follows another server.
