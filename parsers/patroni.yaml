@@ -2817,8 +2817,10 @@ messages:
     versions: "all (>=1.6)"
     origin: patroni/postgresql/slots.py
     pattern: '(?:Exception when changing replication slots|Failed to advance (?:logical )?replication slots?|Error while advancing replication slot|Failed to check (?:\S+ physical slot|the hot_standby_feedback)|Failed to copy logical slots|Will not copy the logical slot|Failed to read \S+pg_replslot)'
+    event: replication.slot_changed
+    set: {reason: failed}
     examples:
-      - {line: '2025-08-10 21:57:43,740 ERROR: Exception when changing replication slots'}
+      - {line: '2025-08-10 21:57:43,740 ERROR: Exception when changing replication slots', fields: {reason: failed}}
 
   # Watchdog
   - id: watchdog_absent
@@ -3051,6 +3053,34 @@ messages:
       - {line: 'OSError: [Errno 28] No space left on device: ''/data/pg/recovery.conf''', fields: {error: No space left on device, path: /data/pg/recovery.conf}}
     near_misses:
       - 'OSError: [Errno 13] Permission denied'
+  - id: io_error
+    meaning: Patroni could not read or write a file because the disk or its file system failed.
+    versions: "all (>=1.6)"
+    origin: Python
+    headless: true
+    # Without a path, or with that of a device, it may be a closed terminal.
+    pattern: 'OSError: \[Errno \d+\] (?<error>Input/output error|Stale file handle|Structure needs cleaning): ''(?!/dev/)(?<path>[^''\n]+)'''
+    event: fault.other
+    set: {reason: storage}
+    examples:
+      - {line: 'OSError: [Errno 5] Input/output error: ''/data/pg''', fields: {error: Input/output error, path: /data/pg, reason: storage}}
+    near_misses:
+      - 'OSError: [Errno 5] Input/output error'
+      - 'OSError: [Errno 5] Input/output error: ''/dev/tty'''
+  - id: starved
+    meaning: A Python program such as Patroni could not get memory, a thread or another open file.
+    versions: "all (>=1.6)"
+    origin: Python
+    headless: true
+    pattern: '(?:MemoryError:? ?$|OSError: \[Errno (?:12|23|24)\] |RuntimeError: can''t start new thread)'
+    event: fault.other
+    set: {reason: agent_limit}
+    examples:
+      - {line: 'MemoryError', fields: {reason: agent_limit}}
+      - {line: 'OSError: [Errno 24] Too many open files', fields: {reason: agent_limit}}
+      - {line: 'RuntimeError: can''t start new thread', fields: {reason: agent_limit}}
+    near_misses:
+      - 'OSError: [Errno 113] No route to host'
   - id: upgrade_paused
     meaning: A major version upgrade turned automatic failover off; it turns it on again when it is done.
     versions: "Spilo"

@@ -1410,6 +1410,18 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not map anonymous shared memory: Cannot allocate memory', fields: {error: 'Cannot allocate memory', reason: memory}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not create semaphores: No space left on device', fields: {error: 'No space left on device', reason: memory}}
+  - id: shared_memory_gone
+    meaning: A new session failed because PostgreSQL's file in /dev/shm was removed or cannot be opened.
+    versions: '13-18'
+    origin: dsm_impl.c
+    pattern: '(?<error>could not open shared memory segment "[^"]+": (?:No such file or directory|Permission denied))'
+    levels: [FATAL]
+    event: fault.other
+    set: {reason: shared_memory}
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not open shared memory segment "/PostgreSQL.42": No such file or directory', fields: {error: 'could not open shared memory segment "/PostgreSQL.42": No such file or directory', reason: shared_memory}}
+    near_misses:
+      - '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not open shared memory segment "/PostgreSQL.42": No such file or directory'
   - id: shared_memory_full
     meaning: PostgreSQL could not get more shared memory because /dev/shm is too small, as it often is in containers.
     versions: '13-18'

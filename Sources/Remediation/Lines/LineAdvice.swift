@@ -134,6 +134,13 @@ public struct LineAdvice: Hashable, Sendable {
         "Check this disk before anything else. Until it is known to be sound, copy no data from this server over that of "
           + "another one."
       ),
+      "agent_limit": urgent(
+        "Check that Patroni's REST API still answers, then the memory of its host and the limits of its service."
+      ),
+      "shared_memory": urgent(
+        "Find out what changed /dev/shm: systemd empties it at a logout unless logind.conf has RemoveIPC=no. If "
+          + "sessions still fail, restart PostgreSQL."
+      ),
       "wraparound": urgent(freeingTransactions), "wraparound_near": urgent(freeingTransactions),
       "certificate": warning(
         "Check that neither certificate has expired, and that each side knows the authority that signed the other's: "
