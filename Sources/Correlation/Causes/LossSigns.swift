@@ -26,7 +26,7 @@ struct LossSigns {
   let releaseReason: String?
   /// Whether the agent kept logging during the loss.
   let isAlive: Bool
-  /// The last line before all logs of the member's node stopped; nil if they did not.
+  /// The last line before all logs of the member's node stopped; nil if they did not, or only after its trouble began.
   let lastLine: Occurrence?
   /// Whether the agent looked after its server before the loss, and did not start in between.
   let wasAgentAtWork: Bool
@@ -118,7 +118,10 @@ struct LossSigns {
     // otherwise.
     isAlive = activity?.goesOn == true && !isRestarted && (exit == nil || exit?.reason == "unit")
     let last = activity?.endsAt.flatMap { occurrences.list(ofMember: member).last(upTo: $0) }
-    lastLine = last.flatMap { facts.isEnd(of: member, after: $0) ? $0 : nil }
+    // A silence that follows the member's own report of its trouble is not the cause of that trouble.
+    let onset = facts.draft.disturbances.first?.evidence.first
+    let isReported = onset.map { $0.member == member && [.cloneFailed, .agentServerDown].contains($0.kind) } ?? false
+    lastLine = last.flatMap { !isReported && facts.isEnd(of: member, after: $0) ? $0 : nil }
   }
 }
 
