@@ -34,8 +34,8 @@ struct IncidentOutlook: Hashable, Sendable {
   var hasOwnLimit: Bool = false
   /// Whether connections were refused only for the pooler's own limit.
   var isPoolerFull: Bool = false
-  /// Whether a server got errors from its disk or file system.
-  var hasDiskErrors: Bool = false
+  /// The member whose server or agent got errors from its disk or file system.
+  var failingDisk: String?
   /// The first host name that did not resolve.
   var unresolvedHost: String?
   /// Whether etcd's database was full.
@@ -68,9 +68,9 @@ extension IncidentOutlook {
       vetoed: facts.of(.promotionFailed, .serverReady).last.flatMap { $0.reason == "pre_promote" ? $0.member : nil },
       hasOwnLimit: !refused.isEmpty && refused.allSatisfy { $0.text.contains("too many connections for ") },
       isPoolerFull: refused.first?.kind == .poolerClientFailed,
-      hasDiskErrors: facts.of(.faultOther, member: facts.subject).contains {
-        $0.reason == "storage" && $0.role == .server
-      },
+      failingDisk: facts.of(.faultOther, member: facts.subject).first {
+        $0.reason == "storage" && [.server, .agent].contains($0.role)
+      }?.member,
       unresolvedHost: Self.unresolvedHost(facts),
       wasStoreFull: facts.of(.dcsUnreachable, .dcsSpaceExceeded).contains { StoreRefusal($0) == .full },
       restoreFailure: facts.failedRestore?.reason

@@ -6,7 +6,8 @@ enum InvestigateCrash: SingleRemedy {
     investigate_crash: Find out why PostgreSQL crashed
       What it does: Examines the signal, the statement, the kernel's log and a core dump of the crash.
       Why it helps: As long as the cause is not known, the crash may happen again.
-      When to do it: A signal ended a process, or PostgreSQL had stopped without a clean shutdown.
+      When to do it: A signal ended a process, PostgreSQL had stopped without a clean shutdown, or its disk returned
+      errors.
       Before and after: Signal 9: check for the OOM killer. Signals 6, 7 and 11: keep the core dump and note the
       versions of all extensions.
       See crash_restart, out_of_memory, unclean_stop
@@ -14,16 +15,18 @@ enum InvestigateCrash: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let answered = advice.found(.crashRestart, .uncleanStop)
-    guard !answered.isEmpty else { return nil }
-    let name = advice.finding(.crashRestart)?.member ?? advice.finding(.uncleanStop)?.member
+    let disk = advice.incident.failingDisk
+    // Refused writes have their own advice about the disk.
+    guard !answered.isEmpty || disk != nil && advice.incident.refusal == nil else { return nil }
+    let name = disk ?? advice.finding(.crashRestart)?.member ?? advice.finding(.uncleanStop)?.member
     let member = name.map { advice.context.member($0) }
     let place = name.map { " on \($0)" } ?? ""
-    if advice.incident.hasDiskErrors {
+    if disk != nil {
       let kernel = "sudo dmesg -T | grep -iE 'I/O error|xfs|ext4|nfs|nvme|scsi'"
       return Remedy(
         code: code,
         urgency: .now,
-        summary: "Check the disk and its file system\(place): PostgreSQL got errors from them and may crash again.",
+        summary: "Check the disk and its file system\(place): they returned errors, which can stop PostgreSQL.",
         commands: [member?.runtime.runningOnHost(kernel) ?? kernel],
         verify: ["the kernel logs no more errors, and pg_amcheck --all finds nothing"],
         answers: answered
