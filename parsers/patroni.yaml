@@ -47,6 +47,9 @@ heads:
   - id: process_colon_level
     layout: '{time YYYY-MM-DD hh:mm:ss,S} [{pid}]: {level}: {message}'
     example: '2025-08-10 21:57:43,740 [812]: INFO: Leader key released'
+  - id: process_name_level
+    layout: '{time YYYY-MM-DD hh:mm:ss,S} MainProcess {level}: {message}'
+    example: '2025-08-10 21:57:43,740 MainProcess INFO: Leader key released'
   - id: logger_level
     layout: '{time YYYY-MM-DD hh:mm:ss,S} patroni{skip} {level}: {message}'
     example: '2025-08-10 21:57:43,740 patroni.ha INFO: Leader key released'
