@@ -120,7 +120,8 @@ struct LossSigns {
     let last = activity?.endsAt.flatMap { occurrences.list(ofMember: member).last(upTo: $0) }
     // A silence that follows the member's own report of its trouble is not the cause of that trouble.
     let onset = facts.draft.disturbances.first?.evidence.first
-    let isReported = onset.map { $0.member == member && [.cloneFailed, .agentServerDown].contains($0.kind) } ?? false
+    let reports: [EventKind] = [.cloneFailed, .agentServerDown, .agentServerUnresponsive]
+    let isReported = onset.map { $0.member == member && reports.contains($0.kind) } ?? false
     lastLine = last.flatMap { !isReported && facts.isEnd(of: member, after: $0) ? $0 : nil }
   }
 }
