@@ -3434,10 +3434,18 @@ messages:
     meaning: A request from Patroni to create, read or delete an entry in the DCS failed.
     versions: "all (>=1.6)"
     origin: patroni/dcs/zookeeper.py
-    pattern: '(?<error>Failed to remove \S+: .+|Unable to delete initialize key|create_config_service failed|Failed to get "kubernetes" endpoint from \S+: .+)$'
+    pattern: '(?<error>Failed to remove \S+: .+|Unable to delete initialize key|Failed to get "kubernetes" endpoint from \S+: .+)$'
     event: dcs.unreachable
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Unable to delete initialize key', fields: {error: 'Unable to delete initialize key'}}
+  - id: config_service_failed
+    meaning: Patroni could not create the Service that keeps Kubernetes from deleting its config endpoint, and goes on without it. Create that Service, or let Patroni create services.
+    versions: "all (>=1.6)"
+    origin: patroni/dcs/kubernetes.py
+    pattern: '(?<error>create_config_service failed)$'
+    event: fault.other
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: create_config_service failed', fields: {error: create_config_service failed}}
   - id: consul_service
     meaning: Patroni logged a detail or an error about this member's entry in Consul's service catalogue.
     versions: "all (>=1.6)"
