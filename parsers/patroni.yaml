@@ -3062,13 +3062,15 @@ messages:
     versions: "all (>=1.6)"
     origin: Python
     headless: true
-    # Without a path, or with that of a device, it may be a closed terminal.
-    pattern: 'OSError: \[Errno \d+\] (?<error>Input/output error|Stale file handle|Structure needs cleaning): ''(?!/dev/)(?<path>[^''\n]+)'''
+    # Without a path or with a device's, it may be a closed terminal; other files may be read-only on purpose.
+    pattern: 'OSError: \[Errno \d+\] (?<error>Input/output error|Stale file handle|Structure needs cleaning|Read-only file system(?=.*/patroni\.dynamic\.json)): ''(?!/dev/)(?<path>[^''\n]+)'''
     event: fault.other
     set: {reason: storage}
     examples:
       - {line: 'OSError: [Errno 5] Input/output error: ''/data/pg''', fields: {error: Input/output error, path: /data/pg, reason: storage}}
+      - {line: 'OSError: [Errno 30] Read-only file system: ''/data/pg/patroni.dynamic.jsonab12''', fields: {error: Read-only file system, path: /data/pg/patroni.dynamic.jsonab12, reason: storage}}
     near_misses:
+      - 'OSError: [Errno 30] Read-only file system: ''/etc/patroni/pgpass'''
       - 'OSError: [Errno 5] Input/output error'
       - 'OSError: [Errno 5] Input/output error: ''/dev/tty'''
   - id: starved
@@ -3744,11 +3746,19 @@ messages:
       - 'Failed to parse restapi.thread_'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Removing invalid parameter `foo` from postgresql.parameters'}
+  - id: cache_not_saved
+    meaning: Patroni could not write its copy of the cluster's configuration into the data directory; the last line of the traceback says why.
+    versions: "all (>=1.6)"
+    origin: patroni/config.py
+    pattern: '(?<error>Exception when saving file: .*)$'
+    event: fault.other
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Exception when saving file: /data/pg/patroni.dynamic.json', fields: {error: 'Exception when saving file: /data/pg/patroni.dynamic.json'}}
   - id: config_exceptions
     meaning: Patroni could not read or write a configuration file or setting.
     versions: "all (>=1.6)"
     origin: patroni/config.py
-    pattern: '(?<error>Exception when (?:loading file: |saving file: |parsing (?:dict|list) |reloading local configuration from |setting dynamic_configuration).*|config path .+ is neither directory nor file|.+ does not contain a dict|unable to (?:create backup copies of|restore) configuration files(?: from backup)?)$'
+    pattern: '(?<error>Exception when (?:loading file: |parsing (?:dict|list) |reloading local configuration from |setting dynamic_configuration).*|config path .+ is neither directory nor file|.+ does not contain a dict|unable to (?:create backup copies of|restore) configuration files(?: from backup)?)$'
     contains:
       - 'Exception when '
       - ' is neither directory nor file'
