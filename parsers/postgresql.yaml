@@ -3376,6 +3376,19 @@ messages:
       - {line: 'initdb: could not create directory "/pgdata/main": Permission denied', fields: {error: 'could not create directory "/pgdata/main": Permission denied'}}
     near_misses:
       - 'initdb: removing data directory "/pgdata/main"'
+  - id: initdb_bus_error
+    meaning: initdb's server died of a bus error. In a container, that usually means that the host has huge pages which the container may not use.
+    versions: '13-18'
+    origin: sh
+    pattern: '(?:sh: line \d+: +\d+ Bus error .{0,200}/postgres" --(?:boot|check) |running bootstrap script \.\.\. Bus error)'
+    event: bootstrap.failed
+    set: {error: 'initdb died of a bus error, as it does in a container that may not use the huge pages of its host'}
+    headless: true
+    examples:
+      - {line: 'sh: line 1:    71 Bus error               (core dumped) "/usr/pgsql-16/bin/postgres" --check -F -c max_connections=100', fields: {error: 'initdb died of a bus error, as it does in a container that may not use the huge pages of its host'}}
+      - {line: 'running bootstrap script ... Bus error (core dumped)', fields: {error: 'initdb died of a bus error, as it does in a container that may not use the huge pages of its host'}}
+    near_misses:
+      - 'sh: line 1:    71 Bus error               (core dumped) /usr/bin/report'
   - id: initdb
     meaning: This is a message from initdb.
     versions: '13-18'
