@@ -1932,9 +1932,9 @@ messages:
     origin: miscinit.c
     pattern: 'data directory "(?<path>[^"]+)" has (?:wrong ownership|invalid permissions|group or world access)'
     event: server.start_failed
-    set: {reason: configuration}
+    set: {reason: rights}
     examples:
-      - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  data directory "/var/lib/postgresql/16/main" has invalid permissions', fields: {path: '/var/lib/postgresql/16/main', reason: configuration}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  data directory "/var/lib/postgresql/16/main" has invalid permissions', fields: {path: '/var/lib/postgresql/16/main', reason: rights}}
   - id: incompatible_files
     meaning: The data directory was written by another major version or build.
     versions: '13-18'
@@ -1965,6 +1965,19 @@ messages:
     set: {reason: lock_file}
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not create lock file "/var/run/postgresql/.s.PGSQL.5432.lock": No such file or directory', fields: {path: '/var/run/postgresql/.s.PGSQL.5432.lock', error: 'No such file or directory', reason: lock_file}}
+  - id: key_rights
+    meaning: PostgreSQL cannot start because its TLS key has the wrong owner or permissions.
+    versions: '13-18'
+    origin: be-secure-common.c
+    pattern: '(?:could not (?:load|access) )?private key file "(?<path>[^"]+)"(?: has group or world access| must be owned by |: Permission denied)'
+    event: server.start_failed
+    set: {reason: rights}
+    levels: [FATAL]
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  private key file "/etc/postgresql/server.key" has group or world access', fields: {path: '/etc/postgresql/server.key', reason: rights}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not access private key file "server.key": Permission denied', fields: {path: server.key, reason: rights}}
+    near_misses:
+      - '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not load private key file "server.key": key values mismatch'
   - id: certificate_unusable
     meaning: PostgreSQL cannot start because it cannot use its TLS certificate or key.
     versions: '13-18'
@@ -1974,7 +1987,7 @@ messages:
     set: {reason: configuration}
     levels: [FATAL]
     examples:
-      - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  private key file "/etc/postgresql/server.key" has group or world access', fields: {path: '/etc/postgresql/server.key', reason: configuration}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not load private key file "/etc/postgresql/server.key": key values mismatch', fields: {path: '/etc/postgresql/server.key', reason: configuration}}
   - id: recovery_conf
     meaning: PostgreSQL cannot start because the data directory contains recovery.conf, which version 12 and later do not support.
     versions: '13-18'

@@ -69,6 +69,7 @@ extension RootCauseReader {
     if let setting = line[.setting] {
       return "PostgreSQL cannot work with \(setting)\(line[.value].map { " = \($0)" } ?? " as it is")."
     }
+    if line.reason == "rights", let path = line[.path] { return "The owner or the permissions of \(path) are wrong." }
     return line[.reason] == "version"
       ? "The data directory belongs to another major version or build of PostgreSQL."
       : "PostgreSQL cannot work with its settings or its data directory as they are."
@@ -76,7 +77,7 @@ extension RootCauseReader {
 
   /// A start that failed because of a setting, or replay that waits for another one.
   private var serverSettings: Occurrence? {
-    let reasons: Set<String> = ["configuration", "version", "bind", "memory"]
+    let reasons: Set<String> = ["configuration", "version", "bind", "memory", "rights"]
     let refused = lines(.serverStartFailed).first { reasons.contains($0.reason ?? "") }
     // Another line may name the setting.
     if let refused, refused.reason != "configuration" || lines(.faultConfiguration).isEmpty { return refused }

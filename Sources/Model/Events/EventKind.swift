@@ -159,7 +159,8 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   /// The server did not start or its startup process died.
   ///
   /// `reason`: `startup_process`, `timeout`, `lock_file`, `checkpoint`, `configuration`, `version`, `memory`,
-  /// `bind`, `backup` (the WAL that backup_label names is missing), `target` (of the recovery), `other`; `error`.
+  /// `bind`, `backup` (the WAL that backup_label names is missing), `target` (of the recovery), `rights` (of `path`),
+  /// `other`; `error`.
   case serverStartFailed = "server.start_failed"
   /// The server accepts reads and writes.
   case serverReady = "server.ready"

@@ -10,6 +10,8 @@ struct MemberOutlook: Hashable, Sendable {
   var isLockedOut = false
   /// Whether its server's last failed start found data of another major version.
   var hasOtherVersion = false
+  /// The data directory or key whose owner or permissions its server refused at the last failed start.
+  var pathWithWrongRights: String?
   /// Whether Patroni was running there at the end of the log.
   var isAgentAlive = true
   /// Whether the upstream refuses its replication login.

@@ -28,6 +28,7 @@ struct MemberReader {
       startFailure: startFailure(in: condition),
       isLockedOut: failure?.reason == "lock_file",
       hasOtherVersion: failure?.reason == "version",
+      pathWithWrongRights: failure?.reason == "rights" ? failure?[.path] : nil,
       isAgentAlive: isAgentAlive,
       isLoginRefused: isLoginRefused,
       cannotConnect: attempt?.kind == .replicationConnectFailed,
@@ -69,7 +70,7 @@ struct MemberReader {
     let reasons = Set(occurrences.of(.serverStartFailed, member: member, in: since).compactMap(\.reason))
     if !reasons.isDisjoint(with: ["checkpoint", "backup"]) { return .data }
     let isSetting = occurrences.of(.faultConfiguration, member: member, in: since).contains { $0.role == .server }
-    return reasons.isDisjoint(with: ["configuration", "version", "lock_file", "bind", "memory"]) && !isSetting
+    return reasons.isDisjoint(with: ["configuration", "version", "lock_file", "bind", "memory", "rights"]) && !isSetting
       ? .unclear : .environment
   }
 

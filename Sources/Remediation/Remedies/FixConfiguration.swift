@@ -84,6 +84,9 @@ enum FixConfiguration: RemedyDefinition {
   private static func settings(of member: MemberOutlook, in advice: Advice) -> Remedy {
     if member.isLockedOut, member.condition == .startFailed { return lockFile(of: member, in: advice) }
     if member.hasOtherVersion, member.condition == .startFailed { return version(of: member, in: advice) }
+    if let path = member.pathWithWrongRights, member.condition == .startFailed {
+      return rights(of: path, on: member, in: advice)
+    }
     let commands = advice.commands
     // A server that does not start has no pending restart.
     let options = member.condition == .startFailed ? "--force" : "--pending --force"
@@ -110,6 +113,21 @@ enum FixConfiguration: RemedyDefinition {
       summary: "Run \(member.name) with the PostgreSQL version that wrote its data: correct bin_dir or the image. "
         + "A new major version needs pg_upgrade on the leader, and then a new copy on each standby.",
       commands: [member.readingData("cat", "\(member.dataDirectoryWord)/PG_VERSION")],
+      verify: ["\(advice.commands.list) shows \(member.name) running"],
+      answers: advice.found(.memberStartFailed)
+    )
+  }
+
+  /// The data directory or the TLS key is open to others, or is not the server's.
+  private static func rights(of path: String, on member: MemberOutlook, in advice: Advice) -> Remedy {
+    let place = (path.hasPrefix("/") ? "" : "\(member.dataDirectoryWord)/") + ShellWord.word(path, or: "FILE")
+    return Remedy(
+      code: code,
+      urgency: .now,
+      summary: "Correct the owner and the permissions of \(path.prefix(200)) on \(member.name): PostgreSQL's user must "
+        + "own the data directory with mode 0700, and a key with 0600."
+        + (member.runtime.kind == .pod ? " Kubernetes sets them at each mount: check fsGroup and defaultMode." : ""),
+      commands: [member.readingData("ls", "-ldL \(place)")],
       verify: ["\(advice.commands.list) shows \(member.name) running"],
       answers: advice.found(.memberStartFailed)
     )
