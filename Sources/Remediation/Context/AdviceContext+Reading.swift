@@ -18,7 +18,7 @@ extension AdviceContext {
     let health = LeaderHealth(observations: observations, members: members)
     isLeaderHealthy = health.isShown
     isLeaderReported = health.isReported
-    mayLeaderBeGone = !health.holdsLock
+    mayLeaderBeGone = leader != nil && !health.holdsLock
     leaderTimeline = leader.flatMap { Self.timeline(of: $0, in: observations) }
     isPaused = Self.isPaused(occurrences)
     hasFailsafe = occurrences.contains(.dcsFailsafe) || occurrences.of(.leaderKept).contains { $0.reason == "failsafe" }

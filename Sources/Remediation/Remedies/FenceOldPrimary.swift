@@ -49,7 +49,7 @@ enum FenceOldPrimary: MemberRepair {
       isPod
       ? "The pod starts again, and a rewind may then overwrite the writes that exist only there."
       : "Its data stays unchanged."
-    let (leader, isUnsure) = (advice.leaderName, advice.context.mayLeaderBeGone)
+    let (leader, isUnsure) = (advice.leaderName, advice.context.leader == nil || advice.context.mayLeaderBeGone)
     let runs = advice.has(.dualPrimary) ? "still runs" : "may still run"
     return Remedy(
       code: code,
