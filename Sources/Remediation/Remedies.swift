@@ -21,10 +21,12 @@ func remedies(in incident: IncidentOutlook, context: AdviceContext) -> [Remedy] 
     advice.remedies = copies + advice.remedies.filter { $0.code != .salvageDivergedWrites }
   }
   for index in advice.remedies.indices { Placeholder.explain(in: &advice.remedies[index], by: context.manager) }
-  // Remedies of the same urgency keep their order, but redundancy comes after a look at why writes fail.
+  // Remedies of the same urgency keep their order, but repairs wait for a look at failing writes or two primaries.
   return Urgency.allCases.flatMap { urgency in
     let same = advice.remedies.filter { $0.urgency == urgency }
-    let isLookFirst = same.allSatisfy { [.inspectCluster, .restartMember].contains($0.code) }
+    let isLookFirst =
+      same.allSatisfy { [.inspectCluster, .restartMember].contains($0.code) }
+      || same.contains { $0.code == .inspectCluster && $0.answers == [.dualPrimary] }
     return isLookFirst ? same.filter { $0.code == .inspectCluster } + same.filter { $0.code != .inspectCluster } : same
   }
 }

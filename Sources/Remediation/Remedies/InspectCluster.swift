@@ -10,13 +10,14 @@ enum InspectCluster: SingleRemedy {
       Why it helps: Writes still fail at the end of the log, and the log does not show what would help. That depends on
       the current state of the cluster.
       When to do it: Writes still fail, and no other remedy brings them back: a server is recovering, Patroni is acting,
-      or the log ends in the middle of that. Also if a member has replaced the cluster by a new one.
+      or the log ends in the middle of that. Also if a member has replaced the cluster by a new one, or
+      if no line shows the end of a second primary.
       Before and after: It changes nothing. A server in crash recovery refuses the query. Let it continue: a restart
       would begin the recovery again.
       See collect_more_logs, promote_manually
     """
 
-  /// Only if writes fail, or go to a new cluster, and no remedy before this one restores service.
+  /// Only if writes fail, or may go to the wrong server, and no remedy before this one mends that.
   static func remedy(in advice: Advice) -> Remedy? {
     if let member = advice.incident.recreator.map(advice.context.member) {
       return Remedy(
@@ -39,6 +40,20 @@ enum InspectCluster: SingleRemedy {
         commands: [advice.commands.list],
         verify: ["the list shows a running Leader"],
         answers: [.promotionFailed]
+      )
+    }
+    if let other = advice.finding(.dualPrimary)?.member.map(advice.context.member), other.condition == .unreachable,
+      other.name != advice.context.leader, advice.incident.status != .resolved
+    {
+      let both = [other] + [advice.context.leader].compactMap { $0.map(advice.context.member) }
+      return Remedy(
+        code: code,
+        urgency: .now,
+        summary: "Check whether \(other.name) still accepts writes beside \(advice.leaderName): no line shows that it "
+          + "stopped. If both answer f, there are two primaries.",
+        commands: both.map { advice.commands.psql("SELECT pg_is_in_recovery()", on: $0) } + [advice.commands.list],
+        verify: ["only the leader answers f"],
+        answers: [.dualPrimary]
       )
     }
     let isReplaced = advice.incident.newPrimary.map { $0 != advice.incident.oldPrimary } ?? false
