@@ -103,7 +103,9 @@ extension FindingDetectors {
   }
 
   var storeSlow: Finding? {
-    let lines = facts.occurrences.of(.dcsSlow, in: Window(from: facts.start - 60, to: facts.window.to))
+    // Once the members of its quorum are gone, every request is slow.
+    let quorumEnd = storeQuorumLost == nil ? nil : facts.store.losses(around: facts.window).first?.at
+    let lines = facts.occurrences.of(.dcsSlow, in: Window(from: facts.start - 60, to: quorumEnd ?? facts.window.to))
     guard lines.count >= 5, [.dcsOutage, .failover].contains(facts.kind), facts.draft.has(.leaderWithoutStore) else {
       return nil
     }

@@ -14,7 +14,10 @@ enum FixDNS: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     guard let finding = advice.finding(.dnsFailure) else { return nil }
-    let name = advice.commands.name(advice.incident.unresolvedHost, or: "HOST_NAME")
+    let host = advice.incident.unresolvedHost
+    // An address would not have made a stopped member of the DCS answer.
+    if advice.has(.dcsMemberLost), let store = advice.context.store.name, host?.contains(store) == true { return nil }
+    let name = advice.commands.name(host, or: "HOST_NAME")
     let asking = finding.member.map { advice.context.member($0) }
     let lookUp = "date; getent hosts \(name); date"
     return Remedy(
