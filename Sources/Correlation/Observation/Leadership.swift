@@ -452,7 +452,9 @@ public struct Leadership: Sendable {
     let (stream, beat) = (streams.removeValue(forKey: member), lastUnbrokenBeat(after: occurrence.at))
     if let beat {
       // A leader that goes on makes this server a second primary, unless a wrong clock explains it better.
-      let isSure = stream?.isStreaming == true || isCompared(beat.source) && isCompared(occurrence.source)
+      let isSure =
+        stream?.isStreaming != false || isFollowedToEnd(beat)
+        || isCompared(beat.source) && isCompared(occurrence.source)
       if beat.at > occurrence.at + (isSure ? Self.lockLifetime : Self.absence) { return }
     }
     if terms.isEmpty {
@@ -481,6 +483,13 @@ public struct Leadership: Sendable {
     let later = heartbeats.within(Window(from: instant, to: instant + Self.absence + Self.lockLifetime))
     let beats = later.filter { $0.member == leader && $0[.role] == "leader" }
     return zip([before] + beats.map(\.at), beats).prefix { $1.at.seconds(since: $0) <= 20 }.last?.1
+  }
+
+  /// Whether the other agents' logs end with a leader's heartbeat and still name it; they would outlast a dead one.
+  private func isFollowedToEnd(_ beat: Occurrence) -> Bool {
+    guard let last = heartbeats.last(where: { $0.member != beat.member }) else { return false }
+    return last[.leader].flatMap { directory.canonical($0) } == beat.member
+      && abs(last.at.seconds(since: beat.at)) <= 10
   }
 
   /// Whether lines that depend on each other show how far a source's clock is off.
