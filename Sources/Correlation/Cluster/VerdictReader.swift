@@ -100,7 +100,9 @@ struct VerdictReader {
     }
     if let doubt { return Verdict(.unknown, "Writes work after \(count), but \(doubt).") }
     if let weakness { return Verdict(.degraded, "Writes work after \(count), but \(weakness).") }
-    if let refusedReplication { return Verdict(.unknown, "Writes work after \(count), but \(refusedReplication).") }
+    if let open = refusedReplication ?? observations.restoredPrimary {
+      return Verdict(.unknown, "Writes work after \(count), but \(open).")
+    }
     if let full = incidents.flatMap(\.findings).last(where: { $0.code == .diskFull }) {
       let doubt = "the log does not show whether \(full.member ?? "the server") has enough disk space again"
       return Verdict(.recovered, "Writes work after \(count), but \(doubt).")

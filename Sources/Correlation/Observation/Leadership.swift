@@ -108,7 +108,7 @@ public struct Leadership: Sendable {
       logged[member] = first.at...max(first.at, last.at)
     }
     for occurrence in occurrences.of(Self.relevant) { apply(occurrence) }
-    outsiders.subtract(standbys.union(terms.map(\.member)))
+    outsiders.subtract(standbys.union(terms.map(\.member)).union(lastChecks.values.flatMap(\.keys)))
     if terms.allSatisfy({ Unnamed.name($0.member) == nil }), terms.last?.began?.reason == "lost_race" {
       // A member that did not get the lock proves neither who had it nor who has it.
       terms = []
@@ -468,12 +468,12 @@ public struct Leadership: Sendable {
     if beat != nil, stream?.isStreaming == false { terms[terms.count - 1].lostStream = stream }
   }
 
-  /// Whether a server without an agent ends a restore while heartbeats show another leader, or before they begin.
+  /// Whether a server without an agent ends a restore, and heartbeats after that show another leader.
   private func isRestoredAside(_ member: String, at instant: Instant) -> Bool {
     guard restores.contains(member), !standbys.contains(member), !listed.contains(member), logged[member] == nil,
       !terms.contains(where: { $0.member == member }), lastChecks.values.allSatisfy({ $0[member] == nil })
     else { return false }
-    let near = Window(from: instant - Self.lockLifetime, to: terms.isEmpty ? nil : instant + Self.lockLifetime)
+    let near = Window(from: instant, to: terms.isEmpty ? nil : instant + Self.lockLifetime)
     return heartbeats.within(near).contains { $0[.leader] != nil || $0[.role] == "leader" }
   }
 

@@ -170,9 +170,7 @@ extension Observations {
     {
       return "\(one) and \(other) both say that they lead: there are two standby leaders, or two clusters in this log"
     }
-    let restored = leadership.outsiders.filter { servers[$0]?.finalState == .primary }.min()
-      .map { "the server \($0) was restored from a backup and accepts writes beside the leader \(leader)" }
-    guard lastBeat(of: leader)?[.role] == "leader" else { return restored }
+    guard lastBeat(of: leader)?[.role] == "leader" else { return restoredPrimary }
     let others = directory.members.filter { $0 != leader && !leadership.outsiders.contains($0) }
     return others.lazy.compactMap { member -> String? in
       let role = self.occurrences.last(.timelineSelected, .replicationStreaming, .serverStarting, member: member)
@@ -189,7 +187,14 @@ extension Observations {
         lastBeat(of: named)?[.role] != "standby_leader"
       else { return nil }
       return "\(member) follows \(named), although \(leader) is the leader"
-    }.first ?? restored
+    }.first ?? restoredPrimary
+  }
+
+  /// A server outside the cluster that accepts writes at the end of the log, as a clause.
+  var restoredPrimary: String? {
+    guard let leader = Unnamed.name(leadership.terms.last?.member) else { return nil }
+    return leadership.outsiders.filter { servers[$0]?.finalState == .primary }.min()
+      .map { "the server \($0) was restored from a backup and accepts writes beside the leader \(leader)" }
   }
 
   /// Whether the primary has too few synchronous standbys, so that its commits wait.
