@@ -31,7 +31,7 @@ struct BackendRoles {
   private func heldOnlyStandbys(_ changes: [ProxyTransition]) -> Bool {
     let losses = changes.filter(\.by.emptiesBackend)
     let areOfStandbys = losses.allSatisfy { change in
-      guard isStandby(change.member, before: change.at) else { return false }
+      guard isStandby(change.member, before: change.at), !endsWrites(change) else { return false }
       // A proxy that starts has all servers UP, and drops them in any order if its check cannot work.
       let before = changes.within(Window(from: change.at - 30, to: change.at))
       return before.allSatisfy {
@@ -46,6 +46,13 @@ struct BackendRoles {
       }
   }
 
+  /// Whether clients fail to write after a change, and never succeed again.
+  private func endsWrites(_ change: ProxyTransition) -> Bool {
+    let after = Window(from: change.at + 2, to: nil)
+    return occurrences.contains(.clientWriteFailed, in: after)
+      && !occurrences.contains(.clientWriteSucceeded, in: after)
+  }
+
   /// Whether another backend takes in the promoted member that this one drops.
   private func isHandedOver(_ change: ProxyTransition) -> Bool {
     let around = transitions.within(Window(from: change.at - 30, to: change.at + 30))
@@ -57,6 +64,8 @@ struct BackendRoles {
   private func isStandby(_ member: String?, before instant: Instant) -> Bool {
     guard let member else { return false }
     let beats = occurrences.of(.agentHeartbeat, member: member, in: Window(from: instant - 90, to: instant))
+    // A member whose log has ended may have been promoted since.
+    guard let last = beats.last, last.at > instant - 30 else { return false }
     let settled = beats.reversed().drop { $0[.role] == "leader" && $0.at > instant - 20 }
     return settled.last.map { $0.at < instant - 30 } == true && settled.allSatisfy { $0[.role] == "replica" }
   }
