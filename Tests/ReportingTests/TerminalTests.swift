@@ -113,6 +113,16 @@ struct TerminalTests {
     #expect(Answers.all(to: incident, in: .failover).last?.text.contains("missing writes") == true)
   }
 
+  @Test func aStepOutsideTheIncidentDoesNotHideTheOneForLostWrites() {
+    var report = Report.failover
+    report.incidents[0].status = .resolved
+    report.incidents[0].remediation = []
+    report.incidents[0].impact.lostWrites.verdict = .confirmed
+    report.remediation = [Remedy(code: .fixArchiving, urgency: .now, summary: "Repair archive_command.")]
+    let text = terminal(report, options: TerminalOptions(width: 200, isBrief: true))
+    #expect(text.contains("Tell the application's owners") && text.contains("Repair archive_command."))
+  }
+
   @Test func aWrongClockIsToldOnce() {
     var report = Report.quiet
     let summary = "The clock of pg3 is 0.7 s behind the others; the times in this report are corrected."

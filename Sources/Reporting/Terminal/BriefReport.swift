@@ -73,8 +73,8 @@ struct BriefReport {
     let findings: [Finding]
     if let main {
       let incident = report.incidents[main]
-      // The steps below say what is next.
-      let hasSteps = incident.status == .resolved && !steps.isEmpty
+      // The steps below say what is next, but nothing about lost writes.
+      let hasSteps = incident.status == .resolved && !steps.isEmpty && Answers.stepAfterLoss(in: incident) == nil
       let answers = Answers.all(to: incident, in: report).filter {
         (saving < .background || !$0.isBackground) && !(hasSteps && $0.label == "Next:")
       }

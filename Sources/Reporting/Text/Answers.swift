@@ -163,13 +163,17 @@ enum Answers {
       let isUnknown = report.verdict.status == .unknown
       steps.append(isUnknown ? "Check what the log leaves open under \"Now\"." : "Fix the problem under \"Now\".")
     }
-    if impact.lostWrites.verdict == .confirmed {
-      steps.append("Tell the application's owners that writes were lost.")
-    } else if impact.lostWrites.verdict == .possible || impact.dualPrimary == .proven {
-      steps.append("Check whether the application is missing writes from that time.")
-    }
+    if let step = stepAfterLoss(in: incident) { steps.append(step) }
     guard steps.isEmpty else { return steps.joined(separator: " ") + later }
     return later.isEmpty ? "Nothing to do." : "Nothing urgent." + later
+  }
+
+  /// What to do about writes that are or may be lost.
+  static func stepAfterLoss(in incident: Incident) -> String? {
+    let lost = incident.impact.lostWrites.verdict
+    if lost == .confirmed { return "Tell the application's owners that writes were lost." }
+    let isPossible = lost == .possible || incident.impact.dualPrimary == .proven
+    return isPossible ? "Check whether the application is missing writes from that time." : nil
   }
 
   /// Describes the recovery, in the present perfect only for the last incident.
