@@ -2411,8 +2411,9 @@ messages:
     # Not clone.failed: Patroni logs "failed to bootstrap" when no method is left.
     pattern: 'Error creating replica using (?<error>method [^\s:]+)(?:: .* exited with code=(?<code>-?\d+))?$'
     event: fault.other
+    set: {reason: copy_method}
     examples:
-      - {line: '2025-08-10 21:57:43,740 ERROR: Error creating replica using method pgbackrest: /etc/patroni/script.sh exited with code=1', fields: {error: method pgbackrest, code: "1"}}
+      - {line: '2025-08-10 21:57:43,740 ERROR: Error creating replica using method pgbackrest: /etc/patroni/script.sh exited with code=1', fields: {reason: copy_method, error: method pgbackrest, code: "1"}}
   - id: leaving_uncleaned
     meaning: Patroni keeps the existing contents of the data directory while it creates the replica.
     versions: "all (>=1.6)"

@@ -100,7 +100,7 @@ struct VerdictReader {
     }
     if let doubt { return Verdict(.unknown, "Writes work after \(count), but \(doubt).") }
     if let weakness { return Verdict(.degraded, "Writes work after \(count), but \(weakness).") }
-    if let open = refusedReplication ?? observations.restoredPrimary {
+    if let open = refusedReplication ?? observations.restoredPrimary ?? unfinishedCopy {
       return Verdict(.unknown, "Writes work after \(count), but \(open).")
     }
     if let full = incidents.flatMap(\.findings).last(where: { $0.code == .diskFull }) {
@@ -147,7 +147,7 @@ struct VerdictReader {
       let doubt = "\(name) had to be promoted again at \(lock.at.timeOfDay), and the log does not show why"
       return Verdict(.unknown, "Writes work, but \(doubt).")
     }
-    if let silent = silence(of: observations.directory.members) { return unproven(silent) }
+    if let open = unfinishedCopy ?? silence(of: observations.directory.members) { return unproven(open) }
     if let stall = refusedReplication ?? pastStall ?? givenUpWaits {
       return Verdict(.unknown, "Writes work, but \(stall).")
     }
@@ -246,6 +246,16 @@ struct VerdictReader {
 
   private func unproven(_ doubt: String) -> Verdict {
     Verdict(.unknown, "The log shows no incident, but \(doubt).")
+  }
+
+  /// A member that is not seen with data after one method of copying it failed.
+  private var unfinishedCopy: String? {
+    let signs: [EventKind] = [.cloneSucceeded, .agentHeartbeat, .replicationStreaming, .serverReadyReadOnly]
+    let open = observations.occurrences.of(.faultOther).last { line in
+      line.reason == "copy_method"
+        && !observations.occurrences.contains(signs, member: line.member, in: Window(from: line.at, to: nil))
+    }
+    return open.map { "no line shows that \(Unnamed.name($0.member) ?? "a member") got its data after a copy failed" }
   }
 
   /// The first of the members whose agent has missed a round.

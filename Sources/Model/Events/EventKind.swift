@@ -347,8 +347,8 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   /// A fault that fits no other kind; the line is shown to the reader. `error`.
   ///
   /// `reason`, for the faults that have advice: `storage`, `wraparound`, `wraparound_near`, `certificate`,
-  /// `no_database`, `no_listener`, `agent_limit`, `shared_memory`. `no_address`: a virtual IP address could not be
-  /// moved. `address_fault`: a node cannot hold it; `value` is keepalived's instance.
+  /// `no_database`, `no_listener`, `agent_limit`, `shared_memory`, `copy_method`. `no_address`: a virtual IP address
+  /// could not be moved. `address_fault`: a node cannot hold it; `value` is keepalived's instance.
   case faultOther = "fault.other"
 
   // MARK: Clients

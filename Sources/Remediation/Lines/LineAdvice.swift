@@ -134,6 +134,7 @@ public struct LineAdvice: Hashable, Sendable {
         "Check this disk before anything else. Until it is known to be sound, copy no data from this server over that of "
           + "another one."
       ),
+      "copy_method": warning("Check the backup or the member that the data is copied from."),
       "agent_limit": urgent(
         "Check that Patroni's REST API still answers, then the memory of its host and the limits of its service."
       ),
