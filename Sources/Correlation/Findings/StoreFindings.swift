@@ -104,7 +104,7 @@ extension FindingDetectors {
 
   var storeSlow: Finding? {
     // Once the members of its quorum are gone, every request is slow.
-    let quorumEnd = storeQuorumLost == nil ? nil : facts.store.losses(around: facts.window).first?.at
+    let quorumEnd = storeQuorumLost == nil ? nil : facts.store.losses(around: facts.window).last?.at
     let lines = facts.occurrences.of(.dcsSlow, in: Window(from: facts.start - 60, to: quorumEnd ?? facts.window.to))
     guard lines.count >= 5, [.dcsOutage, .failover].contains(facts.kind), facts.draft.has(.leaderWithoutStore) else {
       return nil
