@@ -147,6 +147,15 @@ struct OracleTests {
     }
   }
 
+  @Test(arguments: ["", "2025-08-10 21:57:43 UTC ", "2025-08-10 21:57:43 UTC [14]: "])
+  func findsTheServersErrorsAmongPatronisLines(prefix: String) {
+    var explainer = LineExplainer(catalogue: Self.catalogue)
+    let line = Array("\(prefix)ERROR:  cannot execute INSERT in a read-only transaction".utf8)
+    let named = explainer.explain(line, program: "patroni").compactMap(\.message)
+    let unnamed = explainer.explain(line).compactMap(\.message)
+    #expect(named == unnamed && !named.isEmpty)
+  }
+
   private static func logs(below path: String) -> [URL] {
     let folder = root.appending(path: path)
     let files = FileManager.default.enumerator(at: folder, includingPropertiesForKeys: nil)

@@ -44,7 +44,14 @@ struct Recognizer: ~Copyable {
   /// The order is: that component's heads, all other heads, headless messages, that component's catch-all heads.
   mutating func recognize(_ line: LineText, _ source: inout line_source, named: Int) -> Recognition {
     weak = -1
-    if named >= 0, let found = search(own: true, line, &source, named) { return found }
+    if named >= 0, let found = search(own: true, line, &source, named) {
+      // A loose head such as `{level}: {message}` also fits the server's lines that Patroni passes on.
+      guard !found.isClaimed, tables.head(found.head).use == HEAD_IF_NAMED, is_relayed(line, found.text.start) else {
+        return found
+      }
+      if let other = search(own: false, line, &source, named), other.isClaimed { return other }
+      return fitted(found.head, line, &source) ?? found
+    }
     if let found = search(own: false, line, &source, named) {
       if named >= 0, catalogue.components[found.component].component.role == .server {
         (source.relay, source.relayed) = (Int32(named), Int32(found.component))
