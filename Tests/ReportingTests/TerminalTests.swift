@@ -121,6 +121,7 @@ struct TerminalTests {
     report.remediation = [Remedy(code: .fixArchiving, urgency: .now, summary: "Repair archive_command.")]
     let text = terminal(report, options: TerminalOptions(width: 200, isBrief: true))
     #expect(text.contains("Tell the application's owners") && text.contains("Repair archive_command."))
+    #expect(text.split(separator: "\n").count { $0.hasPrefix("Next") } == 1)
   }
 
   @Test func aWrongClockIsToldOnce() {

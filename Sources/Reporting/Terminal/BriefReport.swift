@@ -73,10 +73,9 @@ struct BriefReport {
     let findings: [Finding]
     if let main {
       let incident = report.incidents[main]
-      // The steps below say what is next, but nothing about lost writes.
-      let hasSteps = incident.status == .resolved && !steps.isEmpty && Answers.stepAfterLoss(in: incident) == nil
-      let answers = Answers.all(to: incident, in: report).filter {
-        (saving < .background || !$0.isBackground) && !(hasSteps && $0.label == "Next:")
+      let hasSteps = incident.status == .resolved && !steps.isEmpty
+      let answers = Answers.all(to: incident, in: report, beforeSteps: hasSteps).filter {
+        saving < .background || !$0.isBackground
       }
       page.summary(answers, of: incident, titled: report.title(at: main))
       findings = others(besides: Array(listed) + incident.remediation.prefix(incident.nextSteps.isEmpty ? 1 : 0))

@@ -11,8 +11,10 @@ struct Answer {
 
 /// The summary of an incident, in short sentences that do not repeat each other.
 enum Answers {
-  static func all(to incident: Incident, in report: Report) -> [Answer] {
+  /// `beforeSteps` says that other steps follow under "Next"; the one about lost writes then stands with the loss.
+  static func all(to incident: Incident, in report: Report, beforeSteps: Bool = false) -> [Answer] {
     let style = incident.status.style
+    let (hasStep, lossStep) = (!incident.nextSteps.isEmpty, beforeSteps ? stepAfterLoss(in: incident) : nil)
     // "No writes since …" is already the state at the end of the log.
     let lasts = incident.isFailing(in: report) && incident.impact.writeOutage.map { $0.to == nil } ?? false
     let answers = [
@@ -21,11 +23,11 @@ enum Answers {
       Answer(label: "Now:", text: lasts ? "" : state(of: incident, in: report), style: style),
       Answer(
         label: "Data lost?",
-        text: loss(in: incident, of: report),
+        text: loss(in: incident, of: report) + (lossStep.map { hasStep ? "" : " " + $0 } ?? ""),
         style: incident.impact.lostWrites.verdict.style
       ),
       Answer(label: "Why so long:", text: waits(of: incident), isBackground: true),
-      Answer(label: "Next:", text: incident.nextSteps.isEmpty ? withoutStep(in: incident, of: report) : ""),
+      Answer(label: "Next:", text: hasStep || beforeSteps ? "" : withoutStep(in: incident, of: report)),
     ]
     return answers.filter { !$0.text.isEmpty }
   }
@@ -169,7 +171,7 @@ enum Answers {
   }
 
   /// What to do about writes that are or may be lost.
-  static func stepAfterLoss(in incident: Incident) -> String? {
+  private static func stepAfterLoss(in incident: Incident) -> String? {
     let lost = incident.impact.lostWrites.verdict
     if lost == .confirmed { return "Tell the application's owners that writes were lost." }
     let isPossible = lost == .possible || incident.impact.dualPrimary == .proven
