@@ -76,23 +76,8 @@ extension IncidentOutlook {
       unresolvedHost: Self.unresolvedHost(facts),
       wasStoreFull: facts.of(.dcsUnreachable, .dcsSpaceExceeded).contains { StoreRefusal($0) == .full },
       restoreFailure: facts.failedRestore?.reason,
-      frozen: Self.frozen(facts, incident.rootCause)
+      frozen: incident.rootCause.code == .patroniStalled ? incident.rootCause.member : facts.frozenLeader
     )
-  }
-
-  private static func frozen(_ facts: IncidentFacts, _ cause: RootCause) -> String? {
-    if cause.code == .patroniStalled { return cause.member }
-    guard let change = facts.draft.changes.first else { return nil }
-    let (member, observations) = (change.oldPrimary, facts.observations)
-    if observations.hostFreeze(of: member, around: change.acquiredAt) != nil { return member }
-    // Its own log shows only a long silence and a late loop; an agent that waited for the DCS would have said so.
-    guard let failure = facts.of(.leaderRenewFailed, member: member).first,
-      let silence = observations.agents[member]?.silence(reaching: failure.at.advanced(bySeconds: -2)),
-      failure.at.seconds(since: silence.from) > 30
-    else { return nil }
-    let round = Window(from: silence.from, to: failure.at.advanced(bySeconds: 15))
-    let isLate = observations.occurrences.contains(.agentSlow, member: member, in: round)
-    return isLate && !observations.occurrences.contains(.dcsUnreachable, member: member, in: round) ? member : nil
   }
 
   /// A container often ends shortly before the first line that shows the loss.

@@ -219,7 +219,7 @@ extension LossSigns {
   private var patroniStalled: Hypothesis {
     var cause = Hypothesis(.patroniStalled, member: member, component: facts.manager.component)
     if facts.agentStall == nil, let lock = facts.lostLock, lock.member == member, let stall = lock.stall {
-      cause.support(0.6, by: [stall.beat, lock.failure, lock.answer]) {
+      cause.support(0.6, by: [stall.last, lock.failure, lock.answer]) {
         "\(agentOnMember) logged nothing\(stall.silence.lengthText), and its leader lock expired: it stood still, or "
           + "its whole host did."
       }

@@ -1,4 +1,4 @@
-public import Model
+import Model
 
 /// When the agent of one member logged, and how often it usually does.
 public struct AgentHistory: Sendable {
@@ -35,7 +35,7 @@ public struct AgentHistory: Sendable {
   public var patience: Double { (rhythm ?? 10) * 1.5 + 1 }
 
   /// The silence around an instant; nil if the pause was not much longer than usual.
-  public func silence(reaching instant: Instant) -> Window? {
+  func silence(reaching instant: Instant) -> Window? {
     guard let rhythm, let last = signs.last(upTo: instant) else { return nil }
     let next = signs.first(after: instant)
     // Heartbeats may have been folded into the next line.

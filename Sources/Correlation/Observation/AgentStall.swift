@@ -41,7 +41,7 @@ extension Observations {
   }
 
   /// The time in which a member's whole host stood still: its server was as silent as its agent, and woke up with it.
-  public func hostFreeze(of member: String, around instant: Instant) -> Window? {
+  func hostFreeze(of member: String, around instant: Instant) -> Window? {
     guard let agent = agents[member], let silence = agent.silence(reaching: instant), let end = silence.to,
       let source = directory.source(of: member), wokeBesideServer(member, after: silence),
       !occurrences.contains(.runtimeExited, member: member, in: silence)

@@ -1,0 +1,41 @@
+import Model
+
+/// A silence of a leader's agent that was long enough for its lock to expire, and after which it failed to renew it.
+struct Standstill {
+  /// The agent's last line before the silence.
+  let last: Occurrence
+  let silence: Window
+
+  /// A longer silence is more likely to be lines that were left out, in seconds.
+  private static let longest = 600.0
+
+  /// Nil if any line shows trouble with the DCS.
+  init?(before failure: Occurrence, in occurrences: Occurrences) {
+    guard let member = failure.member, !occurrences.hasStoreTrouble(around: failure.at),
+      let beat = occurrences.last(.agentHeartbeat, member: member, in: .upTo(failure.at))
+    else { return nil }
+    let round = occurrences.list(ofMember: member).after(index: beat.index).prefix { $0.index < failure.index }
+    // A line without a time of its own has that of the line before it.
+    let lines = [beat] + round.filter { $0.role == .agent && $0.hasOwnTime } + [failure]
+    let gap = zip(lines, lines.dropFirst()).first { last, next in
+      (Leadership.lockLifetime - 5...Self.longest).contains(next.at.seconds(since: last.at)) && next.folded == nil
+    }
+    guard let (last, next) = gap else { return nil }
+    (self.last, silence) = (last, Window(from: last.at, to: next.at))
+  }
+}
+
+extension IncidentFacts {
+  /// The leader that was replaced because its agent or its whole host stood still.
+  public var frozenLeader: String? {
+    guard let change = draft.changes.first else { return nil }
+    let (member, occurrences) = (change.oldPrimary, observations.occurrences)
+    if observations.hostFreeze(of: member, around: change.acquiredAt) != nil { return member }
+    guard let failure = of(.leaderRenewFailed, member: member).first,
+      let standstill = Standstill(before: failure, in: occurrences)
+    else { return nil }
+    // The late loop shows that the silence is not just lines that are missing.
+    let round = Window(from: standstill.silence.from, to: failure.at + 15)
+    return occurrences.contains(.agentSlow, member: member, in: round) ? member : nil
+  }
+}
