@@ -87,9 +87,9 @@ extension RootCauseReader {
     cause.support(0.9, by: [request]) { "A restart of \(member) was requested just before." }
     let renewal = facts.occurrences.of(.leaderRenewed, member: member, in: window).first { $0[.action] == "restart" }
     cause.support(0.5, by: request == nil ? [renewal] : []) { "\(facts.agentName) restarted \(member) on request." }
-    let step = facts.of(.leaderDemoting, .leaderDemoted, member: member).first { $0.reason == "standby_cluster" }
-    cause.support(0.9, by: [step]) {
-      "Someone made the cluster a standby cluster, so \(facts.agentName) restarted \(member) as a standby."
+    cause.support(0.9, by: [facts.stepToStandby]) {
+      let restarted = facts.draft.endsAsStandby ? "restarted" : "began to restart"
+      return "Someone made the cluster a standby cluster, so \(facts.agentName) \(restarted) \(member) as a standby."
     }
     let signs = LossSigns(of: member, facts: facts)
     let start = facts.of(.serverStarting, member: member).first

@@ -56,6 +56,13 @@ public struct IncidentFacts: Sendable {
   /// Whether there are client lines for this time.
   var hasClients: Bool { observations.clients.areThere(in: window) }
 
+  /// The line in which the primary steps down because its cluster is made a standby cluster.
+  var stepToStandby: Occurrence? {
+    of(.leaderDemoting, .leaderDemoted, .leaderRenewed, member: subject).first {
+      $0.reason == "standby_cluster" || $0[.action]?.holds("standby cluster") == true
+    }
+  }
+
   /// Whether it happened in a standby cluster, which has no writes to lose.
   var isInStandbyCluster: Bool { observations.isStandbyCluster(at: start) }
 

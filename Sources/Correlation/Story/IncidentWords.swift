@@ -64,6 +64,9 @@ struct IncidentWords {
   private func answered(isFailing: Bool) -> String? {
     if let refusal = facts.refusal { return refusal.title(primary: Unnamed.name(facts.subject), isFailing: isFailing) }
     if facts.change == nil, facts.draft.endsAsStandby { return "\(primary ?? "Primary") became a standby leader" }
+    if facts.kind == .primaryOutage, facts.status == .ongoing, facts.stepToStandby != nil {
+      return "\(primary ?? "Primary") began to step down on request"
+    }
     if facts.kind == .primaryOutage, let lock = facts.lostLock {
       return "\(primary ?? lock.member) lost its leader lock and stepped down"
     }
