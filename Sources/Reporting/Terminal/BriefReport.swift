@@ -79,7 +79,7 @@ struct BriefReport {
       }
       page.summary(answers, of: incident, titled: report.title(at: main))
       findings = others(besides: Array(listed) + incident.remediation.prefix(incident.nextSteps.isEmpty ? 1 : 0))
-      also(findings, on: &page)
+      also(findings.map { $0.withoutEnding(saidIn: answers) }, on: &page)
       next(listed, whole: wholeSteps, isOngoing: incident.status == .ongoing, on: &page)
       if hasWhatIf { page.section(incident.whatIfSection) }
     } else {
@@ -206,6 +206,16 @@ extension Finding {
   /// Whether a warning about the input says the same; both begin `The clock of pg1 is`.
   fileprivate func isRepeated(by warning: String) -> Bool {
     code == .clockSkew && warning.split(separator: " ").starts(with: summary.split(separator: " ").prefix(5))
+  }
+
+  /// The finding with only its first sentence, if an answer above it has the rest.
+  fileprivate func withoutEnding(saidIn answers: [Answer]) -> Finding {
+    guard let stop = summary.firstRange(of: ". "),
+      answers.contains(where: { $0.text.contains(summary[stop.upperBound...]) })
+    else { return self }
+    var short = self
+    short.summary = summary[..<stop.lowerBound] + "."
+    return short
   }
 
   /// Whether it is about the log itself, not about something that happened at a time.
