@@ -100,10 +100,57 @@ struct PieceTests {
     #expect(!text.contains("members of the Kubernetes API"), "\(text)")
   }
 
+  @Test("Without a client's log, the moment at which writes stopped is only a bound")
+  func stopWithoutClient() throws {
+    let log = """
+      2026-05-12 10:00:40,000 INFO: no action. I am (a), the leader with the lock
+      2026-05-12 10:00:50,000 ERROR: Error communicating with DCS
+      2026-05-12 10:00:54,200 INFO: demoted self because DCS is not accessible and I was a leader
+      2026-05-12 10:01:36,000 ERROR: Error communicating with DCS
+      2026-05-12 10:01:36,000 INFO: DCS is not accessible
+
+      """
+    let summary = try #require(try report([], input: log).incidents.first).summary
+    #expect(summary.contains("Writes had stopped by 10:00:54"), "\(summary)")
+  }
+
+  @Test("etcd's last error stands once on the first screen")
+  func errorOnce() throws {
+    let log = """
+      Mar 03 10:00:20 db1 patroni[800]: 2026-03-03 10:00:20,100 INFO: no action. I am (db1), the leader with the lock
+      Mar 03 10:00:21 db1 etcd[700]: raft save state and entries error: write /etcd/wal/0.tmp: no space left on device
+      Mar 03 10:00:21 db1 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE
+      Mar 03 10:00:33 db1 patroni[800]: 2026-03-03 10:00:33,100 ERROR: Error communicating with DCS
+      Mar 03 10:00:35 db1 patroni[800]: 2026-03-03 10:00:35,200 INFO: demoted self because DCS is not accessible and I was a leader
+
+      """
+    let text = try failscope(["analyze", "--width", "300"], input: .text(log)).output
+    #expect(
+      text.contains("A member of etcd stopped") && text.ranges(of: "The last error of etcd").count == 1,
+      "\(text)"
+    )
+  }
+
+  @Test(
+    "A file that is named after its program is no host in a command",
+    arguments: ["etcd": "DCS_HOST", "etcd-2": "etcd-2"]
+  )
+  func hostOfAFile(name: String, host: String) throws {
+    let scratch = try ScratchDirectory()
+    let end =
+      #"{"level":"fatal","ts":"2026-03-03T10:00:01.402Z","caller":"etcdserver/storage.go:95","msg":"failed to open WAL"}"#
+    let beat = "2026-03-03 10:00:00,100 INFO: no action. I am (db1), the leader with the lock"
+    let files = [try scratch.write(end + "\n", to: name + ".log"), try scratch.write(beat + "\n", to: "db1.log")]
+    let commands = try report(files).remediation.flatMap(\.commands)
+    #expect(commands.contains("sudo systemctl start etcd  # on \(host)"), "\(commands)")
+    #expect(commands.contains("etcdctl --endpoints=http://\(host):2379 endpoint health"), "\(commands)")
+  }
+
   @Test("Standard input is no host in a command")
   func hostOfAPipe() throws {
     let report = try report([], input: "2025-08-10 21:57:24.236 UTC [1] LOG got SIGTERM, fast exit\n")
-    #expect(report.incidents.first?.remediation.first?.commands == ["sudo systemctl start pgbouncer  # on pgbouncer"])
+    let commands = ["sudo systemctl start pgbouncer  # on POOLER_HOST", "# POOLER_HOST: the host that runs PgBouncer"]
+    #expect(report.incidents.first?.remediation.first?.commands == commands)
   }
 
   @Test("One line of a promotion says that a server took the lock, and which logs would tell more")

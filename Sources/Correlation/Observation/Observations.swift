@@ -108,6 +108,12 @@ public final class Observations: Sendable {
     sources.count == 1 ? sources[0].nodeName(isAlone: true) : name(of: source)
   }
 
+  /// Whether the name of a source may be a host's; `haproxy.log` names only a program.
+  public func namesHost(_ source: SourceID) -> Bool {
+    guard let node = node(of: source) else { return false }
+    return node.contains(where: \.isNumber) || sources[source]?.nodeName(isAlone: false) != nil
+  }
+
   /// The line of an occurrence as evidence.
   public func evidence(_ occurrence: Occurrence) -> Evidence {
     let event = occurrence.event

@@ -34,12 +34,12 @@ extension AdviceContext {
     }
     store = StoreOutlook(observations: observations)
     if let line = occurrences.last(.proxyServerUp, .proxyServerDown) {
-      proxy = Runtime(of: line.source, "haproxy", in: observations, typed: typed.place)
+      proxy = Runtime(of: line.source, "haproxy", unknown: "PROXY_HOST", in: observations, typed: typed.place)
     }
     stoppedProxy = Self.stoppedProxy(in: observations)
     proxiedMembers = Set(observations.proxies.transitions.compactMap(\.member))
     if let line = occurrences.last(.poolerLoginFailed, .poolerServerClosed, .poolerServerConnected, .poolerStopping) {
-      pooler = Runtime(of: line.source, "pgbouncer", in: observations, typed: typed.place)
+      pooler = Runtime(of: line.source, "pgbouncer", unknown: "POOLER_HOST", in: observations, typed: typed.place)
     }
     isPoolerPaused = observations.openPause != nil
     isPoolerDown = observations.poolers.downs.last.map { $0.window.to == nil } ?? false
@@ -47,11 +47,11 @@ extension AdviceContext {
 
   private static func stoppedProxy(in observations: Observations) -> Runtime? {
     guard let exit = observations.lostEntrance, exit.isOfProxy else { return nil }
-    let isUnit = exit.reason == "unit"
-    let name = (isUnit ? observations.node(of: exit.source) : exit[.name]) ?? observations.name(of: exit.source)
+    if exit.reason == "unit" { return Runtime(of: exit.source, "haproxy", unknown: "PROXY_HOST", in: observations) }
+    let name = exit[.name] ?? observations.name(of: exit.source)
     let framing = observations.framing(of: exit.source)
     // Compose itself reports the end of a container.
-    let isContainer = framing == .plain && exit.kind == .runtimeExited && !isUnit
+    let isContainer = framing == .plain && exit.kind == .runtimeExited
     return Runtime(source: name, framing: isContainer ? .compose : framing, member: name)
   }
 
@@ -130,7 +130,7 @@ extension StoreOutlook {
     // If only one member is in the log, no line shows a member that still reaches the DCS.
     let isOutForAll = !logging.isEmpty && logging.allSatisfy { cutOff.contains($0) }
     let members = observations.store.storeSources.sorted { $0.index < $1.index }.map {
-      Runtime(of: $0, "etcd", in: observations)
+      Runtime(of: $0, "etcd", unknown: "DCS_HOST", in: observations)
     }
     let byLosses = ["consul", "zookeeper"].first { program in
       observations.store.lostMembers.contains { ($0.by[.name] ?? $0.name).lowercased().contains(program) }
@@ -142,7 +142,7 @@ extension StoreOutlook {
       isSeenByOne: logging.count == 1 && !isWithoutQuorum && members.isEmpty,
       members: members,
       lostMembers: observations.store.lostMembers.map { lost in
-        lost.source.map { Runtime(of: $0, "etcd", in: observations) }
+        lost.source.map { Runtime(of: $0, "etcd", unknown: "DCS_HOST", in: observations) }
           ?? members.first { $0.name == lost.name }
           // All members of the DCS are assumed to run in the same kind of environment.
           ?? members.first.map { Runtime(kind: $0.kind, name: lost.name) }

@@ -66,8 +66,17 @@ extension Runtime {
     }
   }
 
-  /// The runtime of a component other than the members, whose own name stands for that of its node if the log has none.
-  init(of source: SourceID, _ component: String, in observations: Observations, typed: Runtime.Kind? = nil) {
+  /// The runtime of a component other than the members.
+  ///
+  /// If the log does not name its node, a container is assumed to be called like the component; for a host, `unknown`
+  /// is the placeholder.
+  init(
+    of source: SourceID,
+    _ component: String,
+    unknown: String,
+    in observations: Observations,
+    typed: Runtime.Kind? = nil
+  ) {
     let name = observations.node(of: source) ?? component
     // Compose numbers all containers of a project or none, so the members' names show whether this one has a number.
     let isNumbered = observations.directory.members.contains { member in
@@ -83,5 +92,6 @@ extension Runtime {
       pod: observations.pod(of: source)
     )
     namespaceOption = observations.namespaceOption
+    if kind == .host, !observations.namesHost(source) { self.name = unknown }
   }
 }
