@@ -23,8 +23,8 @@ build: setup     ## build the release binary, which can be copied to a server
 demo: build      ## analyze a recorded failover and print the report
 	@$(BINARY) analyze samples/seed-failover
 
-test: setup-test ## build and run all tests
-	swift test
+test: setup-test ## build and run all tests (TEST_OPTIONS are passed to `swift test`)
+	swift test $(TEST_OPTIONS)
 
 install: build   ## install the program, its manual pages and its completions under PREFIX
 	@scripts/setup install
