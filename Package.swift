@@ -50,10 +50,11 @@ let package = Package(
     .target(name: "CLoading", linkerSettings: [.linkedLibrary("dl", .when(platforms: [.linux]))]),
 
     // MARK: From bytes to report, in the direction that data flows
+    // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
+    .target(name: "Vocabulary", swiftSettings: optimized),
+    .target(name: "Parsers", dependencies: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: optimized),
     .target(name: "JSON", swiftSettings: optimized),
-    .target(name: "Model", dependencies: ["JSON", "CByteScan", "CZstd"], swiftSettings: optimized),
-    // SwiftPM compiles what a plugin's tool needs two more times, so this is apart from Reading.
-    .target(name: "Parsers", dependencies: ["Model", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: optimized),
+    .target(name: "Model", dependencies: ["Vocabulary", "JSON", "CByteScan", "CZstd"], swiftSettings: optimized),
     .target(
       name: "Reading",
       dependencies: ["Model", "Parsers", "CByteScan", "CLoading", "CZlib", "CZstd"],
@@ -104,7 +105,7 @@ let package = Package(
       ],
       swiftSettings: settings
     ),
-    .executableTarget(name: "ParserCompiler", dependencies: ["Parsers"], swiftSettings: settings),
+    .executableTarget(name: "ParserCompiler", dependencies: ["Parsers", "CZstd"], swiftSettings: settings),
     .plugin(
       name: "BundleParsersPlugin",
       capability: .buildTool(),

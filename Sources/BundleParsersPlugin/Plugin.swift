@@ -9,8 +9,8 @@ struct BundleParsersPlugin: BuildToolPlugin {
     let output = context.pluginWorkDirectoryURL.appending(path: "BundledParsers+Generated.swift")
     let names = try FileManager.default.contentsOfDirectory(atPath: directory.path)
     let files = names.filter { $0.hasSuffix(".yaml") }.sorted().map { directory.appending(path: $0) }
-    let model = context.package.directoryURL.appending(path: "Sources/Model/Events", directoryHint: .isDirectory)
-    let vocabulary = ["EventKind.swift", "Field.swift"].map { model.appending(path: $0) }
+    let module = context.package.directoryURL.appending(path: "Sources/Vocabulary", directoryHint: .isDirectory)
+    let vocabulary = ["EventKind.swift", "Field.swift"].map { module.appending(path: $0) }
     return [
       .buildCommand(
         displayName: "Compiling parsers",

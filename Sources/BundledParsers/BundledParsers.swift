@@ -2,5 +2,5 @@
 ///
 /// The build compiles `parsers/*.yaml` into an extension. `ParserCatalogue` reads `definitions`, `tables` and `heads`.
 /// `sources` are the files as they were written, for documentation and examples. `events` and `fields` explain the words
-/// that parser files may use, with the comments of the model.
+/// that parser files may use, with the comments of `Vocabulary`.
 public enum BundledParsers {}

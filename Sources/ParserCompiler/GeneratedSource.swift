@@ -1,3 +1,4 @@
+import CZstd
 import Parsers
 
 /// The Swift file that carries the bundled parsers into the binary.
@@ -28,8 +29,17 @@ func generatedSource(_ catalogue: ParserCatalogue, _ files: [ParserFile], events
       public static let fields = \(fields.debugDescription)
 
       /// The parser files as they were written, for documentation and examples. `ParserFile.unpacked` reads them.
-      public static let sources = \(ParserFile.packed(files).debugDescription)
+      public static let sources = \(packed(files).debugDescription)
     }
 
     """
+}
+
+/// The files' names and texts, compressed and in hexadecimal digits.
+private func packed(_ files: [ParserFile]) -> String {
+  let text = Array(files.map { "parsers/\($0.name.split(separator: "/").last ?? "")\0\($0.text)\0" }.joined().utf8)
+  var bytes = [UInt8](repeating: 0, count: ZSTD_compressBound(text.count))
+  let count = ZSTD_compress(&bytes, bytes.count, text, text.count, 19)
+  guard ZSTD_isError(count) == 0 else { exit(saying: ["error: the parser files cannot be compressed"]) }
+  return bytes[..<count].map { String($0 / 16, radix: 16) + String($0 % 16, radix: 16) }.joined()
 }

@@ -1,6 +1,6 @@
 import Parsers
 
-/// Compiles parser files, and the vocabulary from two files of the model.
+/// Compiles parser files, and the comments in two files of `Vocabulary`.
 ///
 /// A mistake in a file stops the build with its place and reason; the tests try the examples.
 let arguments = CommandLine.arguments

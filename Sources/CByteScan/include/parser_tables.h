@@ -99,7 +99,7 @@ struct table_group {
   uint64_t error_levels;
 };
 
-/* `Model.Routine`, and noise for a message without an event. */
+/* `Vocabulary.Routine`, and noise for a message without an event. */
 enum line_routine { ROUTINE_NEVER, ROUTINE_RHYTHMIC, ROUTINE_REPEATING, ROUTINE_PASSING, ROUTINE_SPORADIC, ROUTINE_NOISE };
 
 struct table_message {

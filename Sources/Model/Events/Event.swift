@@ -188,3 +188,15 @@ public struct Fields: Hashable, Sendable {
     entries.sorted { $0.field.number < $1.field.number }.map { ($0.field, $0.value) }
   }
 }
+
+/// Routine events of one kind and source that were counted but dropped.
+public struct FoldedRun: Hashable, Sendable {
+  public var count: Int
+  /// Time from the first dropped event to the kept one, by the source's own clock.
+  public var milliseconds: Int64
+
+  public init(count: Int, milliseconds: Int64) {
+    self.count = count
+    self.milliseconds = milliseconds
+  }
+}

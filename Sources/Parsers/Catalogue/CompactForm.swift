@@ -1,5 +1,5 @@
 public import CByteScan
-import Model
+import Vocabulary
 
 /// The parser files as the binary embeds them: without YAML, examples and most of the documentation.
 extension ParserCatalogue {

@@ -1,4 +1,4 @@
-import Model
+import Vocabulary
 
 extension ParserCatalogue {
   /// Loads files whose messages take precedence over the present ones, and returns their errors in file order.
@@ -17,7 +17,7 @@ extension ParserCatalogue {
 
   /// Leaves out a new component if none of its files gives its role.
   private mutating func merge(_ files: [ParserFile], rank: Int) -> [ParserDiagnostic] {
-    let roles = ComponentRole.allCases.map(\.rawValue).list()
+    let roles = ComponentRole.allCases.map(\.rawValue).joined(separator: ", ")
     var withRole = Set(components.map(\.component.name))
     var merged: [(name: String, location: ParserLocation)] = []
     let diagnostics = files.flatMap { file in

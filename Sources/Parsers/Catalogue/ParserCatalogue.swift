@@ -1,5 +1,5 @@
 public import CByteScan
-public import Model
+public import Vocabulary
 
 /// All components with their heads and messages, in the order in which they are tried.
 public struct ParserCatalogue: Sendable {

@@ -1,4 +1,4 @@
-import Model
+import Vocabulary
 
 /// The part of a record before its message.
 public struct HeadDefinition: Sendable {

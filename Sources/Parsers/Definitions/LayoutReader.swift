@@ -1,5 +1,5 @@
 import CByteScan
-public import Model
+public import Vocabulary
 
 /// Parses a layout into the steps of `head_match`.
 struct LayoutReader {

@@ -1,4 +1,4 @@
-public import Model
+public import Vocabulary
 
 public struct MessageDefinition: Sendable {
   public var location: ParserLocation

@@ -1,5 +1,3 @@
-import Model
-
 public struct ParserFile: Hashable, Sendable {
   public var name: String
   public var text: String
@@ -10,11 +8,5 @@ public struct ParserFile: Hashable, Sendable {
   public static func inOrder(_ names: some Sequence<String>) -> [String] {
     // Without their ending, `patroni.yaml` comes before `patroni-consul.yaml`.
     names.filter { $0.hasSuffix(".yaml") }.sorted { $0.dropLast(5).lexicographicallyPrecedes($1.dropLast(5)) }
-  }
-
-  /// Compresses the files for embedding in the binary.
-  public static func packed(_ files: [ParserFile]) -> String {
-    let text = files.map { "parsers/\($0.name.split(separator: "/").last ?? "")\0\($0.text)\0" }.joined()
-    return Base64.text(of: Zstandard.compressed(Array(text.utf8), level: 19))
   }
 }

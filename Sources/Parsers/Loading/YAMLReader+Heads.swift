@@ -1,4 +1,4 @@
-import Model
+import Vocabulary
 
 extension YAMLReader {
   private static let headKeys = [

@@ -1,4 +1,4 @@
-import Model
+import Vocabulary
 
 /// Reads one parser file into its component; `docs/parsers.md` explains each key.
 extension YAMLReader {

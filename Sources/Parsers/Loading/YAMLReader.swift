@@ -1,4 +1,4 @@
-import Model
+import Vocabulary
 
 /// Reads typed values from YAML mappings; it reports and skips wrong ones, so that one error does not hide the next.
 struct YAMLReader {

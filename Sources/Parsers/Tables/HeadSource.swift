@@ -1,5 +1,5 @@
 import CByteScan
-import Model
+import Vocabulary
 
 extension ParserCatalogue {
   /// Swift source of an array's elements: a function for each head, or `nil` if `head_steps.h` lacks a step for it.

@@ -1,5 +1,5 @@
 import CByteScan
-import Model
+import Vocabulary
 
 extension TableWriter {
   /// A record in JSON or columns has no steps.

@@ -1,5 +1,5 @@
 import CByteScan
-import Model
+import Vocabulary
 
 extension TableWriter {
   private typealias Literal = (text: [UInt8], entry: table_literal)

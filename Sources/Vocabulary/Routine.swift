@@ -35,15 +35,3 @@ extension EventKind {
     }
   }
 }
-
-/// Routine events of one kind and source that were counted but dropped.
-public struct FoldedRun: Hashable, Sendable {
-  public var count: Int
-  /// Time from the first dropped event to the kept one, by the source's own clock.
-  public var milliseconds: Int64
-
-  public init(count: Int, milliseconds: Int64) {
-    self.count = count
-    self.milliseconds = milliseconds
-  }
-}

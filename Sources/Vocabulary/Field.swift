@@ -90,5 +90,5 @@ extension Field {
   @inlinable public var number: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
 
   /// Its bit in a summary of fields; beyond 64 fields, two would share one.
-  @inlinable var bit: UInt64 { 1 &<< number }
+  @inlinable public var bit: UInt64 { 1 &<< number }
 }
