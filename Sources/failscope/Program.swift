@@ -34,9 +34,11 @@ enum Program {
   /// all are parsed, for the help text or the error message.
   private static func command(_ arguments: [String]) throws -> any ParsableCommand {
     // Asking for the commands' names builds all their help texts, so the usual cases come first.
+    if !arguments.contains(where: { $0.hasPrefix("-") }) {
+      if arguments.first == "analyze" { return AnalyzeCommand(paths: Array(arguments.dropFirst())) }
+      if arguments.allSatisfy({ $0.contains { $0 == "." || $0 == "/" } }) { return AnalyzeCommand(paths: arguments) }
+    }
     if arguments.first == "analyze", let command = parsed(AnalyzeCommand.self, arguments.dropFirst()) { return command }
-    let arePaths = arguments.allSatisfy { !$0.hasPrefix("-") && $0.contains { $0 == "." || $0 == "/" } }
-    if arePaths, let command = parsed(AnalyzeCommand.self, arguments[...]) { return command }
     let named = Failscope.configuration.subcommands.first { $0.configuration.commandName == arguments.first }
     return try named.flatMap { parsed($0, arguments.dropFirst()) } ?? Failscope.parseAsRoot(arguments)
   }

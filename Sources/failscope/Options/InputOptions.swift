@@ -43,7 +43,9 @@ struct InputOptions: ParsableArguments {
     help: "Number of threads (1 or 2). The second reads ahead while the first parses. (default: 2)",
     transform: OptionValues.threads
   )
-  var threads = 2
+  var threads = Self.defaultThreads
+
+  static let defaultThreads = 2
 
   /// Set by `kube`; no option.
   var namespace: String?
