@@ -81,6 +81,25 @@ struct line_run {
   struct line_found found;
 };
 
+/* Counts an indented line of a statement or traceback; false if a head or a message may fit it. */
+static bool absorb_continuation(const struct line_parsers *parsers, struct line_source *source, struct line_text line, int32_t named) {
+  const struct parser_tables *tables = parsers->tables;
+  const struct table_list candidates = ((const struct table_list *)table_items(tables, tables->candidates))[*line.start];
+  const uint8_t *text = line.start;
+  while (*text <= ' ') text++;
+  if (source->has_open_record || *text == '{') return false;
+  for (const int32_t *number = table_items(tables, candidates), *last = number + candidates.count; number < last; number++) {
+    const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + *number;
+    struct head_fit fit;
+    if (head->use != HEAD_ALWAYS && head->component != named) continue;
+    if (head->steps.count == 0 || head_match(tables, head->steps, head->component, line, &source->minute, &fit, NULL)) return false;
+  }
+  const struct table_group *headless = (const struct table_group *)table_items(tables, tables->groups) + tables->groups.count - 1;
+  if (message_find(parsers, headless, line, UINT64_MAX, UINT64_MAX) != NO_MESSAGE) return false;
+  source->recognized_lines += source->is_record_recognized;
+  return true;
+}
+
 /* Counts or buffers a line that is not known to be noise; false if Swift must handle it. `compiled`: its head function's result. */
 __attribute__((noinline)) static bool absorb(
   struct line_run *run, struct line_source *source, const struct line_record *record, int32_t compiled, struct head_fit *fit
@@ -89,6 +108,8 @@ __attribute__((noinline)) static bool absorb(
   const struct line_text line = {run->bytes + record->start, run->bytes + record->start + record->length};
   if (compiled == HEAD_MISMATCH) {
     const int32_t named = (uint32_t)record->program < run->program_count ? run->programs[record->program] : -1;
+    fit->time = (struct line_time){0};
+    if (is_blank(*line.start) && absorb_continuation(&run->parsers, source, line, named)) return true;
     if (!source->has_open_record) compiled = line_latest_head(tables, run->functions, named, line, source, fit);
     if (compiled == HEAD_MISMATCH) return false;
     source->program = record->program;
