@@ -88,6 +88,8 @@ final class CompiledHeadTests {
 
   @Test(arguments: [
     "2025-08-10 21:57:24.204 UTC [1] LOG C-0x562e437743f0: app/app@192.168.100.9:60898 login attempt: db=app",
+    "2025-08-10 21:57:24.204 UTC [1] LOG C-0x562e437743f0: production_orders_europe/orders_service_read_write@"
+      + "[2001:db8:85a3::8a2e:370:7334]:60898 login attempt: db=app",
     "2025-08-10 23:57:24.204 CEST [41235] LOG:  connection received: host=10.0.0.9 port=60898",
     "2025-08-10 23:57:24 +02 [41235]: [3-1] user=app,db=shop LOG:  connection received: host=10.0.0.9 port=60898",
     "2025-08-10 21:57:24,204 INFO: no action. I am (pg1), the leader with the lock",

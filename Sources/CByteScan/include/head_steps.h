@@ -134,6 +134,10 @@ HEAD_STEP size_t length_to(const uint8_t *p, uint8_t stop, uint8_t highest) {
 /* A bit for each of sixteen bytes that is ASCII and above a blank. */
 HEAD_STEP uint64_t text_mask(const uint8_t *p) { return vector_mask((byte_vector)((signed_vector)load_vector(p) > ' ')); }
 
+HEAD_STEP uint64_t blank_mask(const uint8_t *p) {
+  return ~(text_mask(p) | text_mask(p + 16) << 16 | text_mask(p + 32) << 32 | text_mask(p + 48) << 48);
+}
+
 /*
  * A field up to `stop`. The blanks after several fields are found at once; `passed` is the number of them since the last field, or -1
  * for a new search.
@@ -142,9 +146,7 @@ HEAD_STEP bool head_text(struct head_cursor *c, int passed, uint8_t stop) {
   const uint8_t *start = c->p;
   for (int i = 0; i < passed; i++) c->blanks &= c->blanks - 1;
   if (passed < 0 || !LIKELY(c->blanks != 0)) {
-    c->words = start;
-    c->blanks = ~(text_mask(start) | text_mask(start + 16) << 16 | text_mask(start + 32) << 32 | text_mask(start + 48) << 48);
-    if (!LIKELY(c->blanks != 0)) return false;
+    for (c->words = start; !LIKELY((c->blanks = blank_mask(c->words)) != 0);) c->words += 64;
   }
   const uint8_t *blank = c->words + __builtin_ctzll(c->blanks);
   const uint32_t found = vector_mask((byte_vector)(load_vector(start) == stop));
