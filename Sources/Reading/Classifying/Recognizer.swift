@@ -22,6 +22,7 @@ struct Recognizer: ~Copyable {
   private(set) var extras: [Recognition] = []
   private var fit = head_fit()
   private var printed = [head_field](repeating: head_field(), count: Int(HEAD_FIELDS))
+  private var cells: [Cell?] = []
   /// Keeps the decoded texts of the current record alive.
   private var texts: [PaddedText] = []
   /// The first head that matched only by skipping a level word, or -1.
@@ -164,7 +165,7 @@ struct Recognizer: ~Copyable {
     isComplete: Bool
   ) -> Bool {
     let (entry, head) = (tables.head(result.head), head(result.head))
-    guard let shape = head.record, let (cells, isOpen) = shape.values(of: line.bytes.span) else { return false }
+    guard let shape = head.record, let isOpen = shape.split(line.bytes.span, into: &cells) else { return false }
     if let time = shape.first(.time, in: cells),
       tables.items(of: entry.times).contains(where: { match($0, entry, line.part(time.text), &minute) })
     {
@@ -181,14 +182,13 @@ struct Recognizer: ~Copyable {
     if result.isOpen { return true }
     guard let message = shape.first(.message, in: cells) else { return false }
     result.processID = shape.first(.pid, in: cells).flatMap { line.part($0.text).number }
-    (extras, texts) = ([], [])
+    if !extras.isEmpty || !texts.isEmpty { (extras, texts) = ([], []) }
     result.text = plain(message, line)
     result.slot = slot(of: result)
-    for (place, cell) in zip(shape.places, cells) {
-      guard place.part == .also, let cell, !cell.text.isEmpty, shape.isTable || cell.encoding == .json
-      else { continue }
+    for index in shape.further {
+      guard let cell = cells[index], !cell.text.isEmpty, shape.isTable || cell.encoding == .json else { continue }
       var extra = result
-      (extra.level, extra.text) = (Int32(place.level ?? -1), plain(cell, line))
+      (extra.level, extra.text) = (Int32(shape.places[index].level ?? -1), plain(cell, line))
       extra.slot = slot(of: extra)
       extras.append(extra)
     }
@@ -244,7 +244,7 @@ struct Recognizer: ~Copyable {
       for field in printed.prefix(head.record == nil ? Int(fit.field_count) : 0) {
         fields[Field.inOrder[Int(field.field)]] = line.part(Int(field.start)..<Int(field.end)).string()
       }
-      for (field, text) in head.record?.fields(of: line.bytes.span) ?? [] { fields[field] = line.part(text).string() }
+      for (field, text) in head.record?.fields(in: cells) ?? [] { fields[field] = line.part(text).string() }
     }
     let rule = dispatcher.rule(of: found.slot)
     for value in rule.message.set { fields[value.field] = value.value }

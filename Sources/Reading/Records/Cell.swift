@@ -19,17 +19,17 @@ struct Cell {
   var text = 0..<0
   var encoding = Encoding.verbatim
 
-  /// Splits a row (RFC 4180) and moves `position` past its line feed; `isOpen` says that it ends inside quotes.
-  static func row(of text: Span<UInt8>, _ position: inout Int, separator: UInt8) -> (cells: [Cell], isOpen: Bool) {
+  /// Splits a row (RFC 4180) and moves `position` past its line feed; true if it ends inside quotes.
+  @discardableResult @inline(__always)
+  static func row(of text: Span<UInt8>, _ position: inout Int, separator: UInt8, _ visit: (Cell) -> Void) -> Bool {
     let end = text.count
-    var cells: [Cell] = []
-    cells.reserveCapacity(30)
-    var isOpen = false
+    var (column, isOpen) = (UInt64(0), false)
     repeat {
-      if !cells.isEmpty { position += 1 }
+      defer { column += 1 }
+      if column > 0 { position += 1 }
       if position < end, text[position] == .quote {
         let close = closingQuote(text, position)
-        cells.append(Cell(column: UInt64(cells.count), text: position + 1..<close, encoding: .quoted))
+        visit(Cell(column: column, text: position + 1..<close, encoding: .quoted))
         isOpen = close == end
         position = min(close + 1, end)
       } else {
@@ -39,18 +39,19 @@ struct Cell {
         let filler: UInt8 = separator == UInt8(ascii: "|") ? .blank : 0x0D
         let last = (start..<position).last { text[$0] != 0x0D && text[$0] != filler } ?? start - 1
         let first = (start..<last + 1).first { text[$0] != filler } ?? last + 1
-        cells.append(Cell(column: UInt64(cells.count), text: first..<last + 1))
+        visit(Cell(column: column, text: first..<last + 1))
       }
-    } while position < end && text[position] == separator && cells.count < 256
+    } while position < end && text[position] == separator && column < 256
     position = text.firstIndex(of: 0x0A, from: position, to: end) + 1
-    return (cells, isOpen)
+    return isOpen
   }
 
   /// Visits the rows of a table, except empty ones and rules.
   static func rows(of text: Span<UInt8>, separator: UInt8, _ visit: ([Cell]) -> Void) {
-    var position = 0
+    var (position, cells) = (0, [Cell]())
     while position < text.count {
-      let cells = row(of: text, &position, separator: separator).cells
+      cells.removeAll(keepingCapacity: true)
+      row(of: text, &position, separator: separator) { cells.append($0) }
       if cells.contains(where: { $0.holdsWords(text) }) { visit(cells) }
     }
   }

@@ -14,6 +14,8 @@ final class RecordHead: Sendable {
   }
 
   let places: [Place]
+  /// The places of further messages.
+  let further: [Int]
   private let names: [[UInt8]]
   /// Columns have no names, so a valid time and level must confirm the head.
   let isTable: Bool
@@ -40,47 +42,49 @@ final class RecordHead: Sendable {
       }
       if isForbidden { places[index].isForbidden = true } else { places[index].isRequired = true }
     }
+    while shape.isTable, places.last?.part == .other { places.removeLast() }
     (self.places, self.names) = (places, names)
+    further = places.indices.filter { places[$0].part == .also }
     isTable = shape.isTable
     inside = shape.inside.map { Array($0.utf8) }
     lengths = names.reduce(0) { $0 | 1 << UInt64($1.count & 63) }
     mayStop = !places.contains { $0.part == .also || $0.isForbidden }
   }
 
-  /// The cells in the order of `places`, or nil if the line is no such record; `isOpen` if it continues.
-  func values(of line: Span<UInt8>) -> (cells: [Cell?], isOpen: Bool)? {
-    guard isTable else { return members(of: line).map { ($0, false) } }
+  /// Writes the cells in the order of `places`, and returns whether the record continues; nil if the line is none.
+  func split(_ line: Span<UInt8>, into cells: inout [Cell?]) -> Bool? {
+    while cells.count < places.count { cells.append(nil) }
+    for index in places.indices { cells[index] = nil }
+    guard isTable else { return readMembers(of: line, into: &cells) ? false : nil }
     var position = 0
-    let row = Cell.row(of: line, &position, separator: UInt8(ascii: ","))
-    // An implicit conversion would cast each cell at run time.
-    return (row.cells.map(Optional.some), row.isOpen)
+    return Cell.row(of: line, &position, separator: UInt8(ascii: ",")) { cell in
+      if cell.column < places.count, places[Int(cell.column)].part != .other { cells[Int(cell.column)] = cell }
+    }
   }
 
-  func fields(of line: Span<UInt8>) -> [(field: Field, text: Range<Int>)] {
-    zip(places, (isTable ? values(of: line)?.cells : nil) ?? []).compactMap { place, cell in
+  func fields(in cells: [Cell?]) -> [(field: Field, text: Range<Int>)] {
+    zip(places, isTable ? cells : []).compactMap { place, cell in
       if let field = place.field, let cell, !cell.text.isEmpty { (field, cell.text) } else { nil }
     }
   }
 
   /// Requires a message, the required keys, and a level and a time if the head has keys for them.
-  private func members(of line: Span<UInt8>) -> [Cell?]? {
-    guard var walker = record(in: line) else { return nil }
-    var cells = [Cell?](repeating: nil, count: places.count)
+  private func readMembers(of line: Span<UInt8>, into cells: inout [Cell?]) -> Bool {
+    guard var walker = record(in: line) else { return false }
     var missing = places.count
     while missing > 0 || !mayStop, walker.next(line) {
       guard lengths >> UInt64(walker.key.count & 63) & 1 != 0 else { continue }
       for index in places.indices where cells[index] == nil && walker.isKey(names[index], line) {
-        if places[index].isForbidden { return nil }
+        if places[index].isForbidden { return false }
         cells[index] = walker.value
         missing -= 1
       }
     }
-    guard first(.message, in: cells)?.encoding == .json else { return nil }
     for (place, cell) in zip(places, cells) where cell == nil {
-      if place.isRequired { return nil }
-      if place.part == .time || place.part == .level, first(place.part, in: cells) == nil { return nil }
+      if place.isRequired { return false }
+      if place.part == .time || place.part == .level, first(place.part, in: cells) == nil { return false }
     }
-    return cells
+    return first(.message, in: cells)?.encoding == .json
   }
 
   private func record(in line: Span<UInt8>) -> JSONWalker? {
@@ -94,7 +98,7 @@ final class RecordHead: Sendable {
   }
 
   func first(_ part: RecordShape.Part, in cells: [Cell?]) -> Cell? {
-    cells.indices.prefix(places.count).first { cells[$0] != nil && places[$0].part == part }.flatMap { cells[$0] }
+    places.indices.first { places[$0].part == part && cells[$0] != nil }.flatMap { cells[$0] }
   }
 }
 
