@@ -16,7 +16,7 @@ struct StoryWordsTests {
 
   @Test("Every kind of event has words or is left out on purpose", arguments: EventKind.allCases)
   func everyKindHasWords(kind: EventKind) {
-    #expect((StoryWords.templates[kind] == nil) == Self.untold.contains(kind))
+    #expect((StoryWords.sentences[kind] == nil) == Self.untold.contains(kind))
   }
 
   @Test("Gaps name fields that exist", arguments: EventKind.allCases)

@@ -20,7 +20,7 @@ enum StoryRank: Comparable {
 
   /// Ranks by `EventKind.number`.
   private static let ranks = EventKind.allCases.map { kind -> StoryRank in
-    if StoryWords.templates[kind] == nil { return .omitted }
+    if StoryWords.sentences[kind] == nil { return .omitted }
     if keyEvents.contains(kind) { return .keyEvent }
     return details.contains(kind) ? .detail : .step
   }

@@ -4,46 +4,34 @@ import Model
 ///
 /// A gap lists fields in order of preference. If the event has none of them, the part in brackets around the gap is
 /// left out; outside of brackets the gap becomes `a member` if it ends with `who`, else `?`. Brackets are not nested.
-struct SentenceTemplate: Sendable {
-  private enum Part: Sendable {
-    case words(String)
-    case gap([String])
-  }
-
-  /// The text before, in, between and after brackets.
-  private let clauses: [(parts: [Part], isOptional: Bool)]
-
-  init(_ text: String) {
-    clauses = Self.pieces(of: text[...], between: "[", and: "]").map { clause, isOptional in
-      let parts: [Part] = Self.pieces(of: clause, between: "{", and: "}").map { piece, isGap in
-        isGap ? .gap(piece.split(separator: "|").map(String.init)) : .words(String(piece))
-      }
-      return (parts, isOptional)
-    }
-  }
-
-  private static func pieces(of text: Substring, between open: Unicode.Scalar, and close: Unicode.Scalar)
-    -> [(text: Substring, isInside: Bool)]
-  {
-    let pieces = text.unicodeScalars.split(omittingEmptySubsequences: false) { $0 == open || $0 == close }
-    return pieces.enumerated().map { place, piece in (Substring(piece), !place.isMultiple(of: 2)) }
-  }
+struct SentenceTemplate {
+  let text: String
 
   /// The sentence for one occurrence.
   func filled(from occurrence: Occurrence) -> String {
-    clauses.map { clause in
-      var text = ""
-      for part in clause.parts {
-        switch part {
-        case .words(let words): text += words
-        case .gap(let names):
-          let value = Self.value(names, from: occurrence)
-          if value == nil, clause.isOptional { return "" }
-          text += value ?? (names.last == "who" ? "a member" : "?")
-        }
+    var (rest, sentence) = (Array(text.utf8)[...], [UInt8]())
+    var bracket: (start: Int, isFilled: Bool)?
+    sentence.reserveCapacity(rest.count * 2)
+    while let mark = rest.firstIndex(where: Self.isMark) {
+      let (words, end) = (rest[..<mark], Unicode.Scalar(rest[mark]))
+      rest = rest[(mark + 1)...]
+      if end == "}" {
+        let names = words.split(separator: UInt8(ascii: "|")).map { String(decoding: $0, as: UTF8.self) }
+        let value = Self.value(names, from: occurrence)
+        if value == nil { bracket?.isFilled = false }
+        sentence += (value ?? (names.last == "who" ? "a member" : "?")).utf8
+      } else {
+        sentence += words
       }
-      return text
-    }.joined()
+      if end == "[" { bracket = (sentence.count, true) }
+      if end == "]", let closed = bracket.take(), !closed.isFilled { sentence.removeSubrange(closed.start...) }
+    }
+    sentence += rest
+    return String(decoding: sentence, as: UTF8.self)
+  }
+
+  private static func isMark(_ byte: UInt8) -> Bool {
+    byte == UInt8(ascii: "{") || byte == UInt8(ascii: "}") || byte == UInt8(ascii: "[") || byte == UInt8(ascii: "]")
   }
 
   private static func value(_ names: [String], from occurrence: Occurrence) -> String? {

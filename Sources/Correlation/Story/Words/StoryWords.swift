@@ -181,11 +181,9 @@ enum StoryWords {
     .proxyServerDown: ["drain": "proxy sends no new connections to {backend}/{server}"],
   ]
 
-  static let templates = sentences.mapValues { SentenceTemplate($0) }
-
   static func sentence(for occurrence: Occurrence) -> String {
     let exception = exceptions[occurrence.kind]?[occurrence.reason ?? occurrence[.action] ?? ""]
-    return (exception.map(SentenceTemplate.init) ?? templates[occurrence.kind])?.filled(from: occurrence)
+    return (exception ?? sentences[occurrence.kind]).map(SentenceTemplate.init)?.filled(from: occurrence)
       ?? occurrence.text
   }
 }
