@@ -133,9 +133,9 @@ struct PieceTests {
 
   @Test(
     "A file that is named after its program is no host in a command",
-    arguments: ["etcd": "DCS_HOST", "etcd-2": "etcd-2"]
+    arguments: [("etcd", "LOST_HOST", "DCS_HOSTS"), ("etcd-2", "etcd-2", "http://etcd-2:2379")]
   )
-  func hostOfAFile(name: String, host: String) throws {
+  func hostOfAFile(name: String, host: String, endpoints: String) throws {
     let scratch = try ScratchDirectory()
     let end =
       #"{"level":"fatal","ts":"2026-03-03T10:00:01.402Z","caller":"etcdserver/storage.go:95","msg":"failed to open WAL"}"#
@@ -143,7 +143,7 @@ struct PieceTests {
     let files = [try scratch.write(end + "\n", to: name + ".log"), try scratch.write(beat + "\n", to: "db1.log")]
     let commands = try report(files).remediation.flatMap(\.commands)
     #expect(commands.contains("sudo systemctl start etcd  # on \(host)"), "\(commands)")
-    #expect(commands.contains("etcdctl --endpoints=http://\(host):2379 endpoint health"), "\(commands)")
+    #expect(commands.contains("etcdctl --endpoints=\(endpoints) endpoint health"), "\(commands)")
   }
 
   @Test("Standard input is no host in a command")

@@ -24,6 +24,7 @@ enum Placeholder {
     ("OLD_TIMELINE", "the second timeline in the member's line `… forked off …`"),
     ("FORK_LSN", "where the timelines part; patronictl history lists it"),
     ("DCS_HOST", "a host of the DCS, as Patroni's configuration names it"),
+    ("LOST_HOST", "the host on which the DCS has stopped"),
     ("DCS_PORT", "often 2379 for etcd, 8500 for Consul, 2181 for ZooKeeper"),
     ("DCS_HOSTS", "all hosts of the DCS, as http://a:2379,http://b:2379"),
     ("DCS_REVISION", "`revision` in the endpoint status"),
@@ -61,6 +62,9 @@ enum Placeholder {
     "MEMBER": "the member's name",
   ]
 
+  private static let placesWithoutPatroni =
+    places.filter { otherPlaces[$0.word] == nil } + otherPlaces.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+
   /// Explains the placeholders of commands and conditions in comments after the commands, and others in their check.
   static func explain(in remedy: inout Remedy, by manager: ClusterManager) {
     var explained = explanations(for: remedy.commands + remedy.preconditions, by: manager)
@@ -74,13 +78,15 @@ enum Placeholder {
   }
 
   private static func explanations(for texts: [String], by manager: ClusterManager) -> [String] {
-    let runs = texts.flatMap { text in
-      Array(text.utf8).split { !(0x41...0x5A ~= $0 || 0x30...0x39 ~= $0 || $0 == UInt8(ascii: "_")) }
+    var words: [String] = []
+    for var text in texts {
+      text.withUTF8 { bytes in
+        let runs = bytes.split { !(0x41...0x5A ~= $0 || 0x30...0x39 ~= $0 || $0 == UInt8(ascii: "_")) }
+        for run in runs where run.count > 2 { words.append(String(decoding: run, as: UTF8.self)) }
+      }
     }
-    let words = runs.filter { $0.count > 2 }.map { String(decoding: $0, as: UTF8.self) }
     guard !words.isEmpty else { return [] }
-    let others = manager == .patroni ? [:] : otherPlaces
-    let known = places.filter { others[$0.word] == nil } + others.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+    let known = manager == .patroni ? places : placesWithoutPatroni
     return known.filter { words.contains($0.word) }.map { "\($0.word): \($0.place)" }
   }
 }

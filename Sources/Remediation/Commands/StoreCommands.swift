@@ -52,7 +52,8 @@ enum StoreCommands {
 
   private static func endpointHealth(of store: StoreOutlook) -> String {
     let names = store.members.map { ShellWord.word($0.name, or: "DCS_HOST") }
-    let endpoints = names.isEmpty ? "DCS_HOSTS" : names.map { "http://\($0):2379" }.joined(separator: ",")
+    let areNamed = !names.isEmpty && !names.contains("DCS_HOST")
+    let endpoints = areNamed ? names.map { "http://\($0):2379" }.joined(separator: ",") : "DCS_HOSTS"
     let asked = store.members.first { !store.lostMembers.contains($0) }
     let command = "etcdctl --endpoints=\(endpoints) endpoint health"
     return asked?.running(command) ?? command

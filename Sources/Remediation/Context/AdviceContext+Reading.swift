@@ -142,7 +142,7 @@ extension StoreOutlook {
       isSeenByOne: logging.count == 1 && !isWithoutQuorum && members.isEmpty,
       members: members,
       lostMembers: observations.store.lostMembers.map { lost in
-        lost.source.map { Runtime(of: $0, "etcd", unknown: "DCS_HOST", in: observations) }
+        lost.source.map { Runtime(of: $0, "etcd", unknown: "LOST_HOST", in: observations) }
           ?? members.first { $0.name == lost.name }
           // All members of the DCS are assumed to run in the same kind of environment.
           ?? members.first.map { Runtime(kind: $0.kind, name: lost.name) }
