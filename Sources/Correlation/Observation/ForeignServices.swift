@@ -18,8 +18,9 @@ enum ForeignServices {
         return source.isNamedByPrefix && !source.name.hasPrefix(stem) && members.contains { $0.input == source.input }
       }
     )
-    let suspects = events.indices.filter {
-      foreign.contains(events[$0].event.source.index) && mayBeForeign(events[$0].event)
+    let suspects = events.indices.filter { index in
+      let (role, source) = (events[index].event.role, events[index].event.source)
+      return (role == .server || role == .agent) && foreign.contains(source.index) && mayBeForeign(events[index].event)
     }
     foreign.formIntersection(suspects.map { events[$0].event.source.index })
     for index in events.indices where !foreign.isEmpty {
@@ -40,7 +41,7 @@ enum ForeignServices {
 
   /// A server's own record, or the last line of a traceback; a server's message without a time is a client's quote.
   private static func mayBeForeign(_ line: Event) -> Bool {
-    line.role == .server ? line.isRecord : line.role == .agent && line.kind.rawValue.hasPrefix("fault.")
+    line.role == .server ? line.isRecord : line.kind.rawValue.hasPrefix("fault.")
   }
 
   /// Whether only a node of a cluster, or a copy of one, logs this.

@@ -75,13 +75,11 @@ extension String {
   ///
   /// This is ten times as fast as `contains`, which compares whole characters.
   func holds(_ letters: StaticString) -> Bool {
-    letters.withUTF8Buffer { letters in
-      var rest = utf8[...]
-      while rest.count >= letters.count {
-        if rest.starts(with: letters) { return true }
-        rest.removeFirst()
+    var text = self
+    return text.withUTF8 { bytes in
+      letters.withUTF8Buffer { letters in
+        bytes.indices.contains { bytes[$0] == letters.first && bytes[$0...].starts(with: letters) }
       }
-      return false
     }
   }
 }

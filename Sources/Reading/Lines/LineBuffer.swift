@@ -96,12 +96,9 @@ struct LineBuffer: Sendable {
   private mutating func findLines() {
     let (bytes, filled) = (bytes, filled)
     while scan.scanned < filled, filled < Int(UInt32.max) {
-      let found = [LineRange](unsafeUninitializedCapacity: 4096) { found, count in
-        count = bytes.withUnsafeBufferPointer { bytes in
-          byte_scan_lines(bytes.baseAddress, filled, &scan, found.baseAddress, found.count)
-        }
+      lines.append(addingCapacity: (filled - scan.scanned) / 64 + 128) { room in
+        room.withUnsafeMutableBufferPointer { $1 = byte_scan_lines(bytes, filled, &scan, $0.baseAddress, $0.count) }
       }
-      if lines.isEmpty { lines = found } else { lines += found }
     }
   }
 
