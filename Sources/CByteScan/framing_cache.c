@@ -20,10 +20,9 @@ __attribute__((noinline)) static bool finish_record(
 ) {
   uint8_t *text = bytes + record->start, *end = text + record->length;
   if (entry->suffix == 0 && may_continue_prefix(text)) return false;
-  // Escapes in JSON need decoding, which Swift does.
-  if (entry->suffix > 0 && (!matches(rows + (entry->prefix + 15) / 16, end, entry->suffix) || memchr(text, '\\', record->length))) {
-    return false;
-  }
+  if (entry->suffix > 0 && !matches(rows + (entry->prefix + 15) / 16, end, entry->suffix)) return false;
+  // Escapes in JSON need decoding, which Swift does, and a quote means further members; the suffix begins with one of both.
+  if (entry->suffix > 0 && byte_find(text, record->length + 16, '\\', '"') < record->length) return false;
   const uint8_t *clock = bytes + (entry->clock < 0 ? line.end : line.start) + entry->clock;
   const uint64_t digits = load_word(clock) ^ 0x30303A30303A3030, pairs = digits * 10 + (digits >> 8);
   const uint32_t hour = pairs & 0xFF, minute = pairs >> 24 & 0xFF, second = pairs >> 48 & 0xFF;
@@ -44,9 +43,9 @@ __attribute__((always_inline)) static inline bool try_framing(
     return false;
   }
   *record = (struct line_record){start, end - start, entry->source, entry->program, number, entry->midnight};
-  // `--timestamps` puts a time after the name.
-  if (LIKELY(entry->midnight.kind == TIME_NONE)) return LIKELY(bytes[(size_t)start + 10] != 'T') || start + 10 >= end;
-  return finish_record(entry, rows + entry->row, bytes, line, record);
+  if (!LIKELY(entry->midnight.kind == TIME_NONE)) return finish_record(entry, rows + entry->row, bytes, line, record);
+  // Syslog's `#011` needs decoding, and `--timestamps` puts a time after the name.
+  return LIKELY(bytes[start] != '#') && (LIKELY(bytes[(size_t)start + 10] != 'T') || start + 10 >= end);
 }
 
 size_t strip_framing(

@@ -3,7 +3,7 @@ import Model
 @testable import Reading
 import Testing
 
-/// A line at the end of the bytes is never read from the cache, so bytes that come one by one are the oracle.
+/// A line at the end of its buffer is never read from the cache, so single bytes into new buffers are the oracle.
 @Suite struct FramingCacheTests {
   /// `D` is a day, `K` a time of day, `F` a fraction of up to nine digits, `N` a number, `H` a host, `X` the text.
   private static let framings = [
@@ -14,11 +14,13 @@ import Testing
     #"{"log":"X\n","stream":"stderr","time":"2025-08-DTKFZ"}"#,
     #"{"log":"X\n","stream":"stderr","time":"08/D/2025 K PM +01:00"}"#,
     #"{"time":"2025-08-DTKFZ","container_name":"H","log":"X\n"}"#,
+    #"{"time":"2025-08-DTKFZ","log":"X","kubernetes":{"pod_name":"H"}}"#,
+    #"{"message":"X","@timestamp":"2025-08-DTKFZ","host":{"name":"H"}}"#, "logs/H.log:X", "H.log:N:X",
   ]
   private static let texts = [
     "2025-08-10 21:57:21,333 INFO: no action.", "2025-08-10 21:57:22.185 UTC [1] LOG:  promoted", "[21:57:22] WRITE",
     "[3-1] LOG:  numbered", "#011continued", "\u{FEFF}marked", "container die 4f2a", "stdout F inside", "",
-    "2025-08-10T21:57:43.742913446Z timed", #"with \"quotes\""#,
+    "2025-08-10T21:57:43.742913446Z timed", #"with \"quotes\""#, #"one","other":"two"#,
   ]
 
   private static func line(_ framing: String, _ random: inout Generator) -> String {
@@ -42,10 +44,16 @@ import Testing
   func readsLinesAsWithoutIt(framing: Int) {
     var random = Generator(state: UInt64(framing))
     let bytes = Array((0..<1500).map { _ in Self.line(Self.framings[framing], &random) }.joined().utf8)
-    let (cached, uncached) = (ReadLine.read(bytes), ReadLine.read(bytes, portions: [1]))
-    #expect(cached.count { $0.framing != .plain } > 500)
+    let (cached, uncached) = (ReadLine.read(bytes), ReadLine.read(bytes, portions: [1], reusesBuffers: false))
+    #expect(cached.count { $0.payload.hasPrefix("2025-08-10 21:57:2") } > 400)
     #expect(cached.count == uncached.count)
     #expect(zip(cached, uncached).first { $0 != $1 }.map { "\($0) at \($0.outer as Any), \($1)" } == nil)
+  }
+
+  @Test func joinsSplitRecordsOnceALineFeedHasAppeared() {
+    let texts = Array(repeating: "whole", count: 400) + [#"fed\n"#, "first ", #"second\n"#, #"last\n"#]
+    let lines = texts.map { #"{"log":"\#($0)","stream":"stderr","time":"2025-08-10T21:57:21.123456789Z"}"# + "\n" }
+    #expect(ReadLine.read(lines.joined()).suffix(4).map(\.payload) == ["whole", "fed", "first second", "last"])
   }
 
   @Test func keepsItsWritersWhenMoreAppearThanItHolds() throws {

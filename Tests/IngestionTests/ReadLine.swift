@@ -34,7 +34,12 @@ struct ReadLine: Equatable, CustomStringConvertible {
   }
 
   /// Feeds `bytes` in portions of the given sizes, the last of which is repeated; 0 means everything at once.
-  static func read(_ bytes: [UInt8], portions: [Int] = [0], input: InputIdentity = .standardInput) -> [ReadLine] {
+  static func read(
+    _ bytes: [UInt8],
+    portions: [Int] = [0],
+    input: InputIdentity = .standardInput,
+    reusesBuffers: Bool = true
+  ) -> [ReadLine] {
     var table = SourceTable()
     var scanner = InputScanner(input: input)
     var batches: [LineBatch] = []
@@ -44,6 +49,7 @@ struct ReadLine: Equatable, CustomStringConvertible {
       let wanted = portions[min(turn, portions.count - 1)]
       let end = wanted <= 0 ? bytes.count : min(start + wanted, bytes.count)
       if let batch = scanner.feed(Array(bytes[start..<end]), into: &table) { batches.append(batch) }
+      if !reusesBuffers { scanner.buffer.spare = [] }
       start = end
       turn += 1
     }

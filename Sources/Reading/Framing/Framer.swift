@@ -13,7 +13,7 @@ struct Framer: Sendable {
   /// Hosts and pods whose prefix is proven (2) or possible (1).
   private var names: [UInt64: Int] = [:]
   /// Some collectors strip line feeds, so a missing one marks a split record only if others have one.
-  private var hasLineFeeds = false
+  private(set) var hasLineFeeds = false
   private var stamps = StampReader()
 
   mutating func dropUnprovenNames() { names = names.filter { $0.value > 1 } }

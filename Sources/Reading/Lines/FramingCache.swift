@@ -72,12 +72,14 @@ extension FramedLine {
   fileprivate func repeatingEnd(_ bytes: Span<UInt8>) -> Int? {
     switch framing {
     case .dockerJSON:
-      // Without its line feed, the text may continue in the next line.
-      let feed = payload.upperBound - 2
+      // Where records end with a line feed, one without it continues in the next line.
+      let hasFeed = bytes.has("\\n", at: payload.upperBound - 2, end: payload.upperBound)
+      let end = payload.upperBound - (hasFeed ? 2 : 0)
       let isPlain =
-        bytes.firstIndex(of: .quote, or: .backslash, from: payload.lowerBound, to: payload.upperBound) == feed
-      return encoding == .json && outer != nil && isPlain && bytes[feed + 1] == UInt8(ascii: "n") ? feed : nil
-    case .plain, .svlogd, .journaldJSON, .journaldExport: return nil
+        bytes.firstIndex(of: .quote, or: .backslash, from: payload.lowerBound, to: payload.upperBound) == end
+      return encoding == .json && outer != nil && isPlain && (hasFeed || goesOn == false) ? end : nil
+    case .plain: return outer == nil && bytes[payload.lowerBound - 1] == .colon ? payload.upperBound : nil
+    case .svlogd, .journaldJSON, .journaldExport: return nil
     default:
       // A time with fewer digits, and without a host or a stream after it, may be the component's.
       let isSure = outer == nil ? nameKind != .host : nameKind == .host || framing == .cri || fractionDigits > 6

@@ -93,7 +93,9 @@ struct LineRouter: Sendable {
   private mutating func route(_ bytes: Span<UInt8>, _ line: WholeLine, _ table: inout SourceTable) {
     // A known collector's object gives more details than a detected wrapping.
     let isObject = bytes.has("{", at: line.text.lowerBound, end: line.text.upperBound)
+    let hadLineFeeds = framer.hasLineFeeds
     let known = isObject ? framer.recognise(bytes, line.text) : nil
+    if framer.hasLineFeeds != hadLineFeeds { cache = FramingCache() }
     if let wrapping, known == nil {
       var text: [UInt8] = []
       bytes.append(line.text, to: &text)
