@@ -10,6 +10,11 @@ extension WaitList {
     func wait(_ waitingFor: String, _ explanation: () -> String) -> Wait {
       Wait(.lockFree, after: [.fault], until: milestones.lockFreeAt, waitingFor, explanation)
     }
+    if let earlier = facts.draft.changes.dropLast().within(Window(from: outage.from, to: outage.to)).last {
+      return wait("a new leader, and then for another one") {
+        "\(earlier.newPrimary) took over first, and was replaced in turn."
+      }
+    }
     guard manager.hasLock else {
       let isPlanned = facts.change?.isPlanned == true
       return wait(isPlanned ? "the old primary to stop" : "\(manager.judge) to give up on the old primary") {
