@@ -138,10 +138,11 @@ heads:
   - id: root_handler
     layout: '{level}:patroni.{skip}:{message}'
     example: 'INFO:patroni.ha:Lock owner: pg1; I am pg1'
-  # journald has the time already
+  # journald has the time already, and people leave it out when they paste a line
   - id: untimed
     layout: '{level}: {message}'
     named_only: true
+    named_by: [leader, Leader, Lock owner, no action, self, DCS, etcd, Postgresql, postmaster, Loop time, system ID, pg_rewind, bootstrap]
     example: 'INFO: Leader key released'
 
   # log.type: json, with the keys that log.format names; first with asctime as Python writes it, then in RFC 3339

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 struct line_source line_source_new(void) {
-  struct line_source source = {.heads = {-1, -1, -1, -1}, .relay = -1, .relayed = -1, .message.head = -1};
+  struct line_source source = {.heads = {-1, -1, -1, -1}, .relay = -1, .relayed = -1, .named_head = -1, .message.head = -1};
   clock_sampler_init(&source.clock);
   return source;
 }
@@ -60,11 +60,13 @@ int32_t line_latest_head(
       if (fit->is_weak) break;
       compiled = MESSAGE_UNDECIDED;
     }
-    if ((is_foreign && !is_relayed(line, fit->message)) || has_more_specific(tables, head, line, &source->minute, fit->message)) break;
+    // Without a time, `ERROR: ` may be another program's.
+    const bool is_doubtful = is_foreign || (named < 0 && fit->time.kind == TIME_NONE && is_letter(*line.start));
+    if ((is_doubtful && !is_relayed(line, fit->message)) || has_more_specific(tables, head, line, &source->minute, fit->message)) break;
     line_source_remember(source, number);
     const struct table_group *group = (const struct table_group *)table_items(tables, tables->groups) + head->component;
     source->first_slot = group->first_slot;
-    if (group->is_bundled && head->more_specific.count == 0 && !is_foreign) source->function = function;
+    if (group->is_bundled && head->more_specific.count == 0 && !is_doubtful) source->function = function;
     return group->is_bundled ? compiled : MESSAGE_UNDECIDED;
   }
   return HEAD_MISMATCH;

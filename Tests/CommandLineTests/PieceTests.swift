@@ -24,6 +24,28 @@ struct PieceTests {
     #expect(!crash.incidents.isEmpty || !crash.notable.isEmpty)
   }
 
+  @Test("Patroni's lines are known without their time")
+  func withoutTime() throws {
+    let promoted = try report([], input: "INFO: promoted self to leader by acquiring session lock\n")
+    #expect(promoted.notable.first?.meaning.contains("acquired the leader lock") == true)
+    let statement = "ERROR:  division by zero\n"
+    let mixed = statement + "ERROR: Error communicating with DCS\n" + String(repeating: statement, count: 5)
+    #expect(try failscope(["events"], input: .text(mixed)).output.contains("dcs.unreachable"))
+    let unknown = try report([], input: "INFO: Lock owner: pg1; I am pg1\nERROR: a new message\n")
+    #expect(unknown.input.warnings.contains { $0.contains("a new message") }, "\(unknown.input.warnings)")
+    let refusal = "INFO: Lock owner: pg1; I am pg1\nERROR: cannot execute INSERT in a read-only transaction\n"
+    #expect(try failscope(["events"], input: .text(refusal)).output.contains("server.refused_write"))
+  }
+
+  @Test(
+    "A level alone does not make a line Patroni's",
+    arguments: ["INFO: cache warmed", "ERROR: Permission denied", "ERROR:  Error communicating with DCS"]
+  )
+  func levelAlone(line: String) throws {
+    let answer = try failscope(["parsers", "match", line]).output
+    #expect(answer.contains("component") && !answer.contains("patroni"), "\(answer)")
+  }
+
   @Test("Another member's word for the new leader does not give the time of the promotion")
   func promotionAfterItsLog() throws {
     let log = """

@@ -24,6 +24,8 @@ struct line_source {
   int32_t first_slot;
   /* The component whose name the server's lines had, as Patroni passes them on, and the server's component; or -1. */
   int32_t relay, relayed;
+  /* The head whose program a message has identified, or -1. */
+  int32_t named_head;
   struct time_cache minute;
   struct message_cache message;
   struct clock_sampler clock;

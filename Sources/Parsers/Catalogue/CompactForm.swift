@@ -60,7 +60,7 @@ extension CatalogueComponent {
 
 extension HeadDefinition {
   fileprivate var row: [[String]] {
-    let texts = [id, isNamedOnly ? "named" : "", layout ?? "", record?.isTable == true ? "table" : ""]
+    let texts = [id, isNamedOnly ? "named" : "", layout ?? "", record?.isTable == true ? "table" : ""] + namedBy
     guard let record else { return [texts, set.texts] }
     return [texts, set.texts, record.names, record.parts.map(\.rawValue), record.requires, record.inside]
   }
@@ -68,7 +68,7 @@ extension HeadDefinition {
   fileprivate init(_ row: [[String]], function: Int) {
     let texts = row[0]
     self.init(location: .bundled, id: texts[0], set: .init(row[1]), isNamedOnly: !texts[1].isEmpty, function: function)
-    layout = texts[2].isEmpty ? nil : texts[2]
+    (layout, namedBy) = (texts[2].isEmpty ? nil : texts[2], Array(texts[4...]))
     guard row.count > 2 else { return }
     let parts = row[3].compactMap(RecordShape.Part.init)
     record = RecordShape(isTable: !texts[3].isEmpty, names: row[2], parts: parts, requires: row[4], inside: row[5])

@@ -10,9 +10,8 @@ enum Separator: UInt8 {
   func splitting(_ whole: Range<Int>, of text: String) -> [Range<Int>] {
     text.utf8.span.withUnsafeBufferPointer { bytes in
       var (start, parts) = (whole.lowerBound, [Range<Int>]())
-      while start < whole.upperBound {
-        let end =
-          start + byte_find(bytes.baseAddress?.advanced(by: start), whole.upperBound - start, rawValue, rawValue)
+      while start < whole.upperBound, let base = bytes.baseAddress {
+        let end = start + byte_find(base + start, whole.upperBound - start, rawValue, rawValue)
         parts.append(start..<end)
         start = end + 1
       }

@@ -12,6 +12,8 @@ public struct HeadDefinition: Sendable {
   public var set: [FieldValue]
   /// Whether the head is tried only where the framing names the component.
   public var isNamedOnly: Bool
+  /// Words that identify the component instead, in a message that is known.
+  public var namedBy: [String] = []
   public var example: String?
   /// 0 for bundled files, less for those loaded on top of them.
   var rank = 0

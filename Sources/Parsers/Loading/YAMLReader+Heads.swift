@@ -2,7 +2,7 @@ import Vocabulary
 
 extension YAMLReader {
   private static let headKeys = [
-    "id", "layout", "json", "csv", "time", "also", "requires", "inside", "set", "named_only", "example",
+    "id", "layout", "json", "csv", "time", "also", "requires", "inside", "set", "named_only", "named_by", "example",
   ]
   /// The parts that a parser file calls by their names.
   private static let namedParts: [RecordShape.Part] = [.time, .level, .message, .pid]
@@ -17,6 +17,7 @@ extension YAMLReader {
       record: record,
       set: values(node, "set"),
       isNamedOnly: flag(node, "named_only"),
+      namedBy: texts(node, "named_by"),
       example: text(node, "example"),
       rank: rank
     )

@@ -45,12 +45,13 @@ struct Recognizer: ~Copyable {
   /// The order is: that component's heads, all other heads, headless messages, that component's catch-all heads.
   mutating func recognize(_ line: LineText, _ source: inout line_source, named: Int) -> Recognition {
     weak = -1
-    if named >= 0, let found = search(own: true, line, &source, named) {
+    if let found = named >= 0 ? search(own: true, line, &source, named) : byMessage(line, &source) {
       // A loose head such as `{level}: {message}` also fits the server's lines that Patroni passes on.
-      guard !found.isClaimed, tables.head(found.head).use == HEAD_IF_NAMED, is_relayed(line, found.text.start) else {
-        return found
+      let isRelayed = is_relayed(line, found.text.start)
+      guard !found.isClaimed, tables.head(found.head).use == HEAD_IF_NAMED, isRelayed || named < 0 else { return found }
+      if let other = search(own: false, line, &source, named), other.isClaimed, isRelayed || hasEvent(other) {
+        return other
       }
-      if let other = search(own: false, line, &source, named), other.isClaimed { return other }
       return fitted(found.head, line, &source) ?? found
     }
     if let found = search(own: false, line, &source, named) {
@@ -66,6 +67,20 @@ struct Recognizer: ~Copyable {
       if let found = fitted(head, line, &source) { return found }
     }
     return result
+  }
+
+  /// Tries the heads that need a name, which this or an earlier message may give; two blanks are PostgreSQL's.
+  private mutating func byMessage(_ line: LineText, _ source: inout line_source) -> Recognition? {
+    guard line.bytes[0].isLetter else { return nil }
+    for number: Int32 in tables.items(of: tables.item(Int(line.bytes[0]), of: tables.lists.candidates)) {
+      guard tables.head(Int(number)).use == HEAD_IF_NAMED, case let words = head(Int(number)).definition.namedBy,
+        !words.isEmpty, let found = fitted(Int(number), line, &source), !is_relayed(line, found.text.start),
+        source.named_head == number || hasEvent(found) && words.contains(where: found.text.hasEarly)
+      else { continue }
+      source.named_head = number
+      return found
+    }
+    return nil
   }
 
   mutating func headless(_ line: LineText) -> Recognition {
