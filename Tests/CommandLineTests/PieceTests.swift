@@ -37,6 +37,18 @@ struct PieceTests {
     #expect(try failscope(["events"], input: .text(refusal)).output.contains("server.refused_write"))
   }
 
+  @Test("A log without times is not said to be from midnight")
+  func noInventedTime() throws {
+    let log = """
+      INFO: no action. I am (pg2), a secondary, and following a leader (pg1)
+      INFO: promoted self to leader by acquiring session lock
+      INFO: no action. I am (pg2), the leader with the lock
+
+      """
+    let text = try failscope(["analyze", "--full", "--width", "200"], input: .text(log)).output
+    #expect(text.contains("pg2 took over.") && !text.contains("00:00:00"), "\(text)")
+  }
+
   @Test(
     "A level alone does not make a line Patroni's",
     arguments: ["INFO: cache warmed", "ERROR: Permission denied", "ERROR:  Error communicating with DCS"]

@@ -307,7 +307,8 @@ struct VerdictReader {
       return Verdict(.unknown, "The history lists \(count); only the members' logs from those times show why.")
     }
     if let leader, observations.isHeard(leader), let doubt = observations.doubt(about: leader), service != .fails {
-      return Verdict(.unknown, "\(Verdict.unproven): see the line of \(leader) at \(doubt.at.timeOfDay).")
+      let line = doubt.at.isDated ? "the line of \(leader) at \(doubt.at.timeOfDay)" : "line \(doubt.event.line)"
+      return Verdict(.unknown, "\(Verdict.unproven): see \(line).")
     }
     if let leader, observations.endsEarly(leader), let end = observations.lastLine(of: leader) {
       return unproven("the log of \(leader), the leader, ends at \(end.timeOfDay)")

@@ -37,8 +37,8 @@ public struct Instant: Hashable, Comparable, Sendable {
   /// False for logs that print only times of day, which are placed on the first day of 1970.
   public var hasDay: Bool { !(-86_400_000..<172_800_000).contains(milliseconds) }
 
-  /// The time of day in UTC with milliseconds, such as `21:57:23.629`.
-  public var timeOfDay: String { String(rfc3339.suffix(13).dropLast()) }
+  /// The time of day in UTC with milliseconds, such as `21:57:23.629`; question marks if no line has a time.
+  public var timeOfDay: String { isDated ? String(rfc3339.suffix(13).dropLast()) : "??:??:??.???" }
 
   /// For a sentence: to the second, such as `2025-08-10 21:57:23 UTC`; the time alone if no line has a date.
   public var dateAndTime: String {

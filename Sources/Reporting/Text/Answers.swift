@@ -53,12 +53,13 @@ enum Answers {
       logs.isEmpty
       ? !report.coverage.contains { $0.member == new && $0.source == nil }
       : logs.contains { ($0.firstAt ?? taken) <= taken && taken <= ($0.lastAt ?? taken) }
-    let time = incident.timeText(taken)
+    let when = taken.isDated ? " \(isInOwnLog ? "at" : "by") \(incident.timeText(taken))" : ""
+    let isExact = isInOwnLog || when.isEmpty
     guard incident.milestones.writableAt != nil || incident.status != .ongoing else {
-      let begun = isInOwnLog ? "began to take over at" : "had begun to take over by"
-      return "\(start) \(new) \(begun) \(time), but no line shows that it accepted writes."
+      return
+        "\(start) \(new) \(isExact ? "began" : "had begun") to take over\(when), but no line shows that it accepted writes."
     }
-    return "\(start) \(new) " + (isInOwnLog ? "took over at \(time)\(writable ?? "")." : "had taken over by \(time).")
+    return "\(start) \(new) " + (isExact ? "took over\(when)\(writable ?? "")." : "had taken over\(when).")
   }
 
   /// The takeover by a server that the log does not name, as a further sentence; empty if there was none.
@@ -68,7 +69,8 @@ enum Answers {
       !report.cluster.members.contains(where: { $0.name == taken.member })
     else { return "" }
     let what = taken.component == "patroni" ? "the leader lock" : "over"
-    return " A server took \(what) at \(incident.timeText(taken.at)); no line names it."
+    let when = taken.at.isDated ? " at \(incident.timeText(taken.at))" : ""
+    return " A server took \(what)\(when); no line names it."
   }
 
   /// From when to when clients could not write.

@@ -11,7 +11,7 @@ public func clockText(_ instant: Instant, uncertainty: Double = 0) -> String {
 }
 
 /// The time of day in whole seconds, such as `21:57:23`.
-func coarseClockText(_ instant: Instant) -> String { CivilTime(milliseconds: instant.milliseconds).clockText }
+func coarseClockText(_ instant: Instant) -> String { String(instant.timeOfDay.prefix(8)) }
 
 /// The date, such as `2025-08-10`.
 func dateText(_ instant: Instant) -> String { String(instant.displayText.prefix { $0 != "T" }) }
