@@ -8,8 +8,6 @@ extension LineText {
   var isEmpty: Bool { end == start }
   var bytes: UnsafeBufferPointer<UInt8> { UnsafeBufferPointer(start: start, count: count) }
 
-  func hasEarly(_ word: String) -> Bool { (0..<min(count, 80)).contains { bytes[$0...].starts(with: word.utf8) } }
-
   func part(_ range: Range<Int>) -> LineText {
     precondition(range.lowerBound >= 0 && range.upperBound <= count)
     return LineText(start: start + range.lowerBound, end: start + range.upperBound)

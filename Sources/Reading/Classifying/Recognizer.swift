@@ -75,7 +75,8 @@ struct Recognizer: ~Copyable {
     for number: Int32 in tables.items(of: tables.item(Int(line.bytes[0]), of: tables.lists.candidates)) {
       guard tables.head(Int(number)).use == HEAD_IF_NAMED, case let words = head(Int(number)).definition.namedBy,
         !words.isEmpty, let found = fitted(Int(number), line, &source), !is_relayed(line, found.text.start),
-        source.named_head == number || hasEvent(found) && words.contains(where: found.text.hasEarly)
+        case let beginning = found.text.string(limit: 80),
+        source.named_head == number || hasEvent(found) && words.contains(where: { strstr(beginning, $0) != nil })
       else { continue }
       source.named_head = number
       return found
