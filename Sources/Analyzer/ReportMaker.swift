@@ -150,10 +150,12 @@ public struct ReportMaker: Sendable {
     let notable = NotableLines(observations: log.observations) { catalogue.meaning(ofMessage: $0) }
     let unexplained = notable.notable(besides: incidents, log.findings)
     let steps = remedies(of: log.findings, besides: incidents, context)
+    var input = description.input
+    input.warnings += [log.observations.gapWarning].compactMap(\.self)
     let report = Report(
       schema: "failscope.report/1",
       generator: Generator(name: "failscope", version: options.version),
-      input: description.input,
+      input: input,
       cluster: log.cluster,
       incidents: incidents,
       findings: log.findings,

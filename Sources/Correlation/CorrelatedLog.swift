@@ -60,9 +60,8 @@ public struct CorrelatedLog: Sendable {
       observations: observations,
       hasStoreLog: whole.store != nil,
       heardEarlier: earlier?.heardMembers ?? [],
-      facts: facts,
+      periods: facts.map(\.period),
       incidents: incidents,
-      cuts: LogCuts(observations: observations, incidents: facts),
       access: LogAccess(observations: observations, incidents: facts)
     )
     (coverage, missingLogs) = (summaries.map(reader.present), reader.missingLogs)

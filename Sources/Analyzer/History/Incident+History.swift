@@ -97,13 +97,15 @@ extension Incident {
       guard let first else { return }
       summary += " It was over when the log went on at \(first.dateAndTime)."
       guard var outage = impact.writeOutage, outage.to == nil else { return }
-      outage.to = first
-      outage.duration = first.seconds(since: outage.from)
-      outage.maximum = outage.duration
+      // The silence is part of no outage; it only bounds the length.
+      let heard = max(outage.from.advanced(bySeconds: outage.minimum ?? 0), downtime.last?.from ?? outage.from)
+      outage.to = heard
+      outage.duration = heard.seconds(since: outage.from)
+      outage.maximum = first.seconds(since: outage.from)
       impact.writeOutage = outage
       if let last = downtime.indices.last {
-        downtime[last].to = first
-        downtime[last].duration = first.seconds(since: downtime[last].from)
+        downtime[last].to = heard
+        downtime[last].duration = heard.seconds(since: downtime[last].from)
       }
       // Then the explanation warns of promoting another member, which may have happened in the silence.
       guard impact.lostWrites.verdict == .unknown, impact.lostWrites.lower != nil else { return }

@@ -132,7 +132,7 @@ extension IncidentFacts {
   /// The end of a file does not, as the next file may be missing, unless others soon miss the member.
   fileprivate func isEnd(of member: String, after line: Occurrence) -> Bool {
     let isLast = observations.agents[member]?.signs.first(after: line.at + 1) == nil
-    guard isLast, observations.silence(after: line) < 1 else { return true }
+    guard isLast, observations.coverage.silence(after: line) < 1 else { return true }
     let soon = Window(from: line.at - 5, to: line.at + 120)
     return draft.disturbances.flatMap(\.evidence).contains { $0.source != line.source && soon.contains($0.at) }
   }

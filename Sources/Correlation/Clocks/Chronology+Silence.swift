@@ -92,7 +92,7 @@ extension Chronology {
   private func hasLines(before next: Int) -> Bool {
     guard next > 0 else { return false }
     let last = events[next - 1].event
-    let after = events[next...].prefix(1000).first { $0.event.source == last.source }
-    return after.map { $0.event.line - last.line > 100 } ?? false
+    let after = events[next...].prefix(1000).map(\.event).filter { $0.arrival > last.arrival }
+    return after.min { $0.arrival < $1.arrival }.map { $0.line - last.line > 100 } ?? false
   }
 }

@@ -6,9 +6,9 @@ struct CoverageReader {
   let hasStoreLog: Bool
   /// Members whose logs began in an earlier part.
   let heardEarlier: Set<String>
-  let facts: [IncidentFacts]
+  /// Those of the incidents.
+  let periods: [Window]
   let incidents: [Incident]
-  let cuts: LogCuts
   let access: LogAccess
 
   var missingLogs: [Coverage] { missingMembers + missingHalves + missingStoreAndClients }
@@ -17,9 +17,10 @@ struct CoverageReader {
 
   func present(_ summary: SourceSummary) -> [Coverage] {
     summary.components.map { component in
-      let sightings = observations.sightings(of: summary.source)
+      let sightings = observations.coverage.times(of: summary.source)
       // Only the silence of a component that logs regularly means something; a proxy or a server may be idle.
-      let gaps = [.agent, .client].contains(component.role) ? gaps(in: sightings, of: summary.source) : []
+      let silences = [.agent, .client].contains(component.role) ? observations.coverage.silences(of: summary.source) : []
+      let gaps = silences.map { Gap(from: $0.lowerBound, to: $0.upperBound, duration: $0.seconds) }
       let isOfMember = [.agent, .server].contains(component.role)
       return Coverage(
         member: isOfMember ? observations.directory.member(ofSource: summary.source) : nil,
@@ -45,7 +46,7 @@ struct CoverageReader {
         + access.command(for: first, component: component.name)
     }
     guard let member = observations.directory.member(ofSource: source) else { return nil }
-    let cut = cuts.cut(of: source, hasBegun: heardEarlier.contains(member))
+    let cut = observations.coverage.cut(of: source, during: periods, hasBegun: heardEarlier.contains(member))
     let open = cut.map { [$0.question(about: member)] } ?? gaps.compactMap { question($0, about: member) }
     guard !open.isEmpty else { return nil }
     return "More of \(member)'s log would show \(open.prefix(3).joined(separator: "; ")): "
@@ -55,20 +56,8 @@ struct CoverageReader {
   /// A silence matters only during an incident.
   private func question(_ gap: Gap, about member: String) -> String? {
     let window = Window(from: gap.from, to: gap.to)
-    guard facts.contains(where: { Window(from: $0.start, to: $0.end).overlaps(window) }) else { return nil }
+    guard periods.contains(where: window.overlaps) else { return nil }
     return "what \(observations.agentName) on \(member) did between \(gap.from.timeOfDay) and \(gap.to.timeOfDay)"
-  }
-
-  /// Silences of more than 15 s that are also five times longer than usual.
-  private func gaps(in sightings: [Instant], of source: SourceID) -> [Gap] {
-    let steps = zip(sightings, sightings.dropFirst())
-    let long = steps.filter { $1.seconds(since: $0) > 15 && !observations.spoke(source, from: $0, to: $1) }
-    guard sightings.count > 5, !long.isEmpty else { return [] }
-    // The steps between thinned readings are no pauses, and would make a real one seem usual.
-    let pauses = steps.filter { $1.seconds(since: $0) <= 15 } + long
-    let lengths = pauses.map { $1.milliseconds - $0.milliseconds }.sorted(byNumber: \.self)
-    let usual = Double(lengths[(lengths.count - 1) / 2]) / 1000
-    return long.map { Gap(from: $0, to: $1, duration: $1.seconds(since: $0)) }.filter { $0.duration > usual * 5 }
   }
 
   // MARK: - What is missing
@@ -127,5 +116,15 @@ extension Observations {
   /// Whether any line here was written on the member's node.
   func isHeard(_ member: String) -> Bool {
     directory.source(of: member) != nil || directory.sharedSource(of: member) != nil
+  }
+}
+
+extension LogCoverage.Cut {
+  /// The question that the missing part would answer.
+  fileprivate func question(about member: String) -> String {
+    switch self {
+    case .beginning(let at): "what \(member) did before \(at.timeOfDay), when the incident had already begun"
+    case .end(let at): "what \(member) did after \(at.timeOfDay), when the incident was not over"
+    }
   }
 }

@@ -117,20 +117,20 @@ struct LogFindings {
 
   /// Logs that begin or end during an incident: all of them, or a single file.
   private var truncatedLogs: [Finding] {
-    let cuts = LogCuts(observations: observations, incidents: incidents)
+    let periods = incidents.map(\.period)
     let all = observations.occurrences.all
     var findings: [Finding] = []
     func add(_ member: String?, by line: Occurrence?, _ summary: () -> String) {
       findings.append(observations.finding(.truncatedLog, .info, member: member, confidence: 0.9, by: [line], summary))
     }
-    if options.earlier == nil, incidents.contains(where: LogCuts.beginsUnseen) {
+    if options.earlier == nil, incidents.contains(where: \.beginsUnseen) {
       add(nil, by: all.first) { "The log begins during an incident and does not show what led to it." }
     }
-    if !options.goesOn, cuts.isEndUnseen {
+    if !options.goesOn, incidents.contains(where: \.endsUnseen) {
       add(nil, by: all.last) { "The log ends during an incident and does not show how it ended." }
     }
     for member in observations.directory.members {
-      guard let source = observations.directory.source(of: member), let cut = cuts.cut(of: source) else { continue }
+      guard let source = observations.directory.source(of: member), let cut = observations.coverage.cut(of: source, during: periods) else { continue }
       switch cut {
       case .beginning(let at):
         add(member, by: all.first { $0.source == source }) {

@@ -160,8 +160,8 @@ struct VerdictReader {
     if let stall = refusedReplication ?? pastStall ?? givenUpWaits ?? freshLossOfSynchrony {
       return Verdict(.unknown, "Writes work, but \(stall).")
     }
-    if let hole = observations.holes.longest {
-      let span = "from \(hole.lowerBound.timeOfDay) to \(hole.upperBound.timeOfDay)"
+    if let gap = (observations.coverage.gaps + observations.clients.gaps).max(by: { $0.seconds < $1.seconds }) {
+      let span = "from \(gap.lowerBound.timeOfDay) to \(gap.upperBound.timeOfDay)"
       return Verdict(.healthy, "The log shows no incident, and the primary is working; there are no lines \(span).")
     }
     let isMoment = observations.lastAt.seconds(since: observations.firstAt) < 1
@@ -178,7 +178,7 @@ struct VerdictReader {
       observations.lastLine(of: member).map { "; the log of \(member) ends at \($0.timeOfDay)" }
     }
     let idle = observations.clients.writesSucceeded.last.flatMap { last in
-      let isSilent = observations.silence(after: last) > max(observations.clients.longestPause, 30)
+      let isSilent = observations.coverage.silence(after: last) > max(observations.clients.longestPause, 30)
       return isSilent ? "; no client has logged a write since \(last.at.timeOfDay)" : nil
     }
     return Verdict(.healthy, "No incident: \(proof)\(early ?? idle ?? "")\(pastBackOff ?? "").")

@@ -35,7 +35,7 @@ struct ImpactReader {
       let isOpen = outage.lastGood == nil
       let minimum =
         isOpen
-        ? outage.window.seconds : outage.firstGood.map { max(0, $0.earliest.seconds(since: latest) - outage.rhythm) }
+        ? outage.window.seconds : (outage.heardUntil ?? outage.firstGood?.earliest).map { max(0, $0.seconds(since: latest) - outage.rhythm) }
       let maximum = isOpen ? nil : outage.firstGood?.latest.seconds(since: earliest)
       return window(outage.window, minimum ?? facts.lastAt.seconds(since: latest), maximum, by: .client)
     }
@@ -133,7 +133,7 @@ struct ImpactReader {
   /// Whether the primary was already lost when the log began: neither the first sign of the loss nor a line before it
   /// shows a working primary.
   private var isLossUnseen: Bool {
-    guard facts.change?.isPlanned != true, LogCuts.beginsUnseen(facts) else { return false }
+    guard facts.change?.isPlanned != true, facts.beginsUnseen else { return false }
     // A primary that cannot reach the DCS works until it steps down.
     if facts.draft.all(.leaderWithoutStore).first?.start == facts.start { return false }
     let loss = (facts.change?.faultEvidence ?? facts.draft.disturbances.first { $0.stopsWrites }?.evidence)?.first

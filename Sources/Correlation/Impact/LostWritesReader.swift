@@ -79,7 +79,7 @@ struct LostWritesReader {
 
   /// Whether nobody wrote a line for a part of the incident.
   private var hasHole: Bool {
-    facts.holes.all.contains { facts.start <= $0.upperBound && $0.lowerBound <= facts.end ?? facts.lastAt }
+    facts.coverage.gaps.contains { facts.start <= $0.upperBound && $0.lowerBound <= facts.end ?? facts.lastAt }
   }
 
   /// Whether a member without a log did not answer when the leader came back to an expired lock: it may have led since.

@@ -35,7 +35,7 @@ extension Observations {
   private func endsBeforeLoss(_ change: LeadershipChange) -> Bool {
     guard let agent = agents[change.oldPrimary], agent.isRegular, let last = agent.signs.last(upTo: change.acquiredAt)
     else { return false }
-    let times = sightings(of: last.source)
+    let times = coverage.times(of: last.source)
     let end = max(last.at, times[..<times.partition { $0 > change.acquiredAt }].last ?? last.at)
     let loss = change.faultEvidence.first?.at ?? change.acquiredAt
     let renewed = lastRenewal(by: change.oldPrimary, upTo: change.acquiredAt) ?? loss

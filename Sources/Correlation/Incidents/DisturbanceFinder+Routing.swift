@@ -48,7 +48,7 @@ extension DisturbanceFinder {
   }
 
   private func lastLogTime(of source: SourceID, before instant: Instant) -> Instant? {
-    let sightings = observations.sightings(of: source)
+    let sightings = observations.coverage.times(of: source)
     return sightings[..<sightings.partition { $0 >= instant }].last
   }
 

@@ -23,7 +23,7 @@ struct IncidentAnalyst {
     let end = facts.end.flatMap { $0.isDated ? $0 : nil }
     let path = CriticalPath(facts: facts, outage: impact.writeOutage, values: values)
     var milestones = facts.milestones
-    if facts.staleReturn != nil { milestones.redundancyRestoredAt = nil }
+    if facts.staleReturn != nil || facts.isRestoredWithoutTime { milestones.redundancyRestoredAt = nil }
     return Incident(
       id: Incident.identifier(cluster: clusterName, kind: facts.kind, startedAt: facts.start),
       kind: facts.kind,

@@ -39,9 +39,8 @@ struct MilestoneReader {
     // If a server was down during a longer pause of a client, the client was waiting for it.
     let stops = draft.disturbances.filter(\.stopsWrites).map(\.window)
     guard let first = stops.first else { return [] }
-    return observations.clients.hesitations.of(operation, overlapping: first.around(stops)).filter { outage in
-      stops.contains(where: outage.mayBelong)
-    }
+    return observations.clients.hesitations.of(operation, overlapping: first.around(stops))
+      .filter { stops.contains(where: $0.mayBelong) }.map { $0.caused(by: stops) }.filter { $0.window.seconds != 0 }
   }
 
   // MARK: - The steps of a failover

@@ -52,7 +52,7 @@ extension Observations {
     // Until its next round was due, the agent may have been well.
     let due = silence.from + (agent.rhythm ?? 10)
     guard clients.writesSucceeded.within(Window(from: due, to: max(due, instant))).isEmpty else { return nil }
-    return sightings(of: source).first(after: due).map { $0 < end && end.seconds(since: $0) < 2 } == true
+    return coverage.times(of: source).first(after: due).map { $0 < end && end.seconds(since: $0) < 2 } == true
       ? silence : nil
   }
 

@@ -19,6 +19,12 @@ public struct ClientOutage: Hashable, Sendable {
   public var isCertain: Bool
   /// Whether no operation had worked before, as while a cluster is being set up.
   public var isBeforeFirstUse = false
+  /// The greater part of a pause without failures, if no other source was heard in it.
+  var unwitnessed: ClosedRange<Instant>?
+  /// Where the logs go on after a gap that hides the beginning.
+  var heardFrom: Instant?
+  /// Where the logs break off before a gap that hides the end.
+  var heardUntil: Instant?
 
   /// After this time without a line, a client has stopped working or its log has ended, in seconds.
   static func patience(_ rhythm: Double) -> Double { rhythm * 3 + 5 }
@@ -33,9 +39,22 @@ public struct ClientOutage: Hashable, Sendable {
     return stop.from.seconds(since: lastGood.at) < Self.patience(rhythm)
   }
 
+  /// The pause as the outage that some stops caused; a gap is part of it only where a stop lasts through the gap.
+  func caused(by stops: [Window]) -> ClientOutage {
+    guard let gap = unwitnessed, gap.seconds >= LogCoverage.shortestGap else { return self }
+    let patience = Self.patience(rhythm)
+    var outage = self
+    if !stops.contains(where: { $0.from <= gap.lowerBound + patience }) {
+      (outage.lastGood, outage.heardFrom) = (nil, gap.upperBound)
+    } else if !stops.contains(where: { $0.contains(gap.upperBound - patience) }) {
+      outage.heardUntil = gap.lowerBound
+    }
+    return outage
+  }
+
   public var window: Window {
-    let start = lastGood?.at ?? failures.first?.at ?? firstGood?.at ?? Instant(milliseconds: 0)
-    return Window(from: start, to: firstGood?.at)
+    let start = lastGood?.at ?? heardFrom ?? failures.first?.at ?? firstGood?.at ?? Instant(milliseconds: 0)
+    return Window(from: start, to: heardUntil ?? firstGood?.at)
   }
 }
 
@@ -46,14 +65,16 @@ public struct ClientHistory: Sendable {
   public let readsSucceeded: [Occurrence]
   /// Outages that the clients' own lines prove.
   public let outages: ClientOutages
-  /// Pauses a little longer than usual, which count as outages only if a server was down at that time.
+  /// Pauses that are short or that nobody witnessed, which count as outages only if a server was down at that time.
   public let hesitations: ClientOutages
+  /// Silences between writes in which no other source was heard either.
+  let gaps: [ClosedRange<Instant>]
   /// A client that logs nothing for longer has stopped, in seconds.
   private let patience: Double
   /// The longest usual time between two writes, in seconds.
   let longestPause: Double
 
-  init(_ occurrences: Occurrences, logEnd: Instant, holes: LogHoles) {
+  init(_ occurrences: Occurrences, logEnd: Instant, coverage: LogCoverage) {
     writesSucceeded = occurrences.of(.clientWriteSucceeded)
     writesFailed = occurrences.of(.clientWriteFailed)
     readsSucceeded = occurrences.of(.clientReadSucceeded)
@@ -63,7 +84,7 @@ public struct ClientHistory: Sendable {
     let finder = ClientOutageFinder(
       firstUse: Self.firstUse(writesSucceeded, readsSucceeded),
       logEnd: logEnd,
-      holes: holes
+      coverage: coverage
     )
     let failedWrites = occurrences.of(.clientWriteFailed, .clientConnectFailed)
     let failedReads = occurrences.of(.clientReadFailed, .clientConnectFailed)
@@ -72,6 +93,7 @@ public struct ClientHistory: Sendable {
       + finder.outages(of: .read, good: readsSucceeded, ClientRhythm(of: readsSucceeded), bad: failedReads)
     outages = ClientOutages(found.filter(\.isCertain))
     hesitations = ClientOutages(found.filter { !$0.isCertain })
+    gaps = found.filter { $0.operation == .write }.compactMap(\.unwitnessed)
   }
 
   /// Whether there are client lines.
@@ -96,7 +118,7 @@ private struct ClientOutageFinder {
   /// The position of the first successful write if nothing had worked before.
   let firstUse: Int?
   let logEnd: Instant
-  let holes: LogHoles
+  let coverage: LogCoverage
 
   /// Finds an outage wherever a failure, or a pause far longer than usual, lies between two successes.
   func outages(
@@ -133,25 +155,37 @@ private struct ClientOutageFinder {
       guard !failures.isEmpty || gap > restlessness else { continue }
       // A silence at the end may only mean that this log was collected earlier than the others.
       let isFolded = next.map { usual.isFolded(from: start, to: $0.at) } ?? false
-      let isSilent =
-        gap > usual.longest && !isFolded
-        && next.map { !holes.isOne(from: start, to: $0.at) && !holes.cover(start, $0.at) } ?? false
+      let silence = gap > usual.longest && !isFolded && failures.isEmpty ? next.map { start...$0.at } : nil
+      let unwitnessed = silence.flatMap(coverage.unwitnessed)
+      let isSilent = silence != nil && unwitnessed == nil
       // Times in whole seconds may be closer together than they seem.
       let isHesitant = gap - last.uncertainty > restlessness && !isFolded
       guard !failures.isEmpty || isSilent || isHesitant else { continue }
       result.append(
         ClientOutage(
           operation: operation,
-          // After a hole, only the first failure shows when the outage began.
-          lastGood: failures.first.map { holes.cover(start, $0.at) } == true ? nil : last,
+          // After a gap, only the first failure shows when the outage began.
+          lastGood: failures.first.flatMap { self.gap(from: last, to: $0) } == nil ? last : nil,
           firstGood: next,
           failures: failures,
           rhythm: rhythm,
-          isCertain: !failures.isEmpty || isSilent
+          isCertain: !failures.isEmpty || isSilent,
+          unwitnessed: unwitnessed,
+          heardUntil: breakOff(after: failures.last, before: next, rhythm: rhythm)
         )
       )
     }
     return result
+  }
+
+  private func gap(from earlier: Occurrence, to later: Occurrence) -> ClosedRange<Instant>? {
+    later.folded == nil ? coverage.gap(in: earlier.at...max(earlier.at, later.at)) : nil
+  }
+
+  /// The beginning of a gap after which the client works at once, so that nothing shows the outage lasting through it.
+  private func breakOff(after failure: Occurrence?, before success: Occurrence?, rhythm: Double) -> Instant? {
+    guard let failure, let success, let gap = gap(from: failure, to: success) else { return nil }
+    return success.at.seconds(since: gap.upperBound) < ClientOutage.patience(rhythm) ? gap.lowerBound : nil
   }
 }
 

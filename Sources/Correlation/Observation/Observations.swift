@@ -16,7 +16,7 @@ public final class Observations: Sendable {
   /// Whether the log has lines of the manager.
   public let isManagerShown: Bool
   public let replication: [String: ReplicationHistory]
-  let holes: LogHoles
+  let coverage: LogCoverage
   public let clients: ClientHistory
   public let proxies: ProxyHistory
   public let poolers: PoolerHistory
@@ -61,9 +61,9 @@ public final class Observations: Sendable {
     let hasStore = contents.contains { !$0.stores.isEmpty }
     isManagerShown = hasStore || managers.contains { ClusterManager.agents[$0] != nil || $0 == "cnpg" }
     replication = Observations.each(directory) { ReplicationHistory(of: $0, in: occurrences) }
-    holes = LogHoles(chronology, contents)
-    clients = ClientHistory(occurrences, logEnd: lastAt, holes: holes)
-    poolers = PoolerHistory(occurrences, sightings: chronology.sightings, contents: contents)
+    coverage = LogCoverage(chronology, contents, sources: sources, whole: first...max(first, lastAt))
+    clients = ClientHistory(occurrences, logEnd: lastAt, coverage: coverage)
+    poolers = PoolerHistory(occurrences, coverage: coverage, contents: contents)
     store = StoreHistory(occurrences, contents: contents, sources: sources)
   }
 
@@ -87,16 +87,12 @@ public final class Observations: Sendable {
     agents[member]?.signs.isEmpty == false || servers[member]?.hasServerLog == true
   }
 
-  /// Times at which a source logged something, about one per second.
-  public func sightings(of source: SourceID) -> [Instant] {
-    chronology.sightings[source] ?? []
-  }
-
-  /// Whether a source logged something between two of its `sightings`.
-  public func spoke(_ source: SourceID, from: Instant, to: Instant) -> Bool {
-    guard let stretches = chronology.spoken[source] else { return false }
-    let next = stretches.partition { $0.upperBound >= to }
-    return next < stretches.count && stretches[next].lowerBound <= from
+  /// A warning about the time for which neither a client nor another source has lines; nil if there is none.
+  public var gapWarning: String? {
+    guard let gap = clients.gaps.max(by: { $0.seconds < $1.seconds }) else { return nil }
+    let others = clients.gaps.count > 1 ? ", the longest of \(clients.gaps.count) gaps" : ""
+    return "No log has lines from \(gap.lowerBound.timeOfDay.prefix(8)) to \(gap.upperBound.timeOfDay.prefix(8))"
+      + "\(others); silence alone is not counted as an outage."
   }
 
   public var clocks: [SourceClock] { chronology.clocks }
@@ -117,7 +113,8 @@ public final class Observations: Sendable {
   /// The line of an occurrence as evidence.
   public func evidence(_ occurrence: Occurrence) -> Evidence {
     let event = occurrence.event
-    return Evidence(source: name(of: event.source), line: event.line, at: occurrence.at, text: event.text)
+    let at = coverage.hasTime(occurrence) ? occurrence.at : nil
+    return Evidence(source: name(of: event.source), line: event.line, at: at, text: event.text)
   }
 
   /// The lines of at most `limit` occurrences as evidence: the first ones and the last.

@@ -11,13 +11,13 @@ public struct PoolerHistory: Sendable {
   let failedAttempts: [PoolerAttempts.Attempt]
   private let loginsFailed: [Occurrence]
 
-  init(_ occurrences: Occurrences, sightings: [[Instant]], contents: [SourceContent]) {
+  init(_ occurrences: Occurrences, coverage: LogCoverage, contents: [SourceContent]) {
     serverConnected = occurrences.of(.poolerServerConnected)
     serverClosed = occurrences.of(.poolerServerClosed)
     clientsFailed = occurrences.of(.poolerClientFailed)
     failedAttempts = PoolerAttempts.failures(in: occurrences.of(.poolerServerConnected, .poolerServerClosed))
     loginsFailed = occurrences.of(.poolerLoginFailed)
-    downs = Self.downs(occurrences, sightings, contents)
+    downs = Self.downs(occurrences, coverage, contents)
   }
 
   /// Whether a client was rejected because its database does not exist, which says nothing about other databases.
@@ -34,7 +34,7 @@ public struct PoolerHistory: Sendable {
 
   private static func downs(
     _ occurrences: Occurrences,
-    _ sightings: [[Instant]],
+    _ coverage: LogCoverage,
     _ contents: [SourceContent]
   ) -> [(window: Window, by: Occurrence)] {
     var result: [(window: Window, by: Occurrence)] = []
@@ -45,7 +45,7 @@ public struct PoolerHistory: Sendable {
         result.append((Window(from: occurrence.at, to: nil), occurrence))
       } else if contents[occurrence.source]?.poolersFirstLine != occurrence.event.arrival {
         // A start without an earlier end means that the process died, unless its log begins here.
-        let seen = sightings[occurrence.source] ?? []
+        let seen = coverage.times(of: occurrence.source)
         let limit = occurrence.at - 0.5
         guard let earlier = seen[..<seen.partition(where: { $0 >= limit })].last else { continue }
         result.append((Window(from: earlier, to: occurrence.at), occurrence))

@@ -48,13 +48,15 @@ extension PhaseReader {
     _ explanation: () -> String
   ) -> Phase {
     let end = to.map { max($0.at, from.at) }
+    let isMeasured = [from.by, to?.by].allSatisfy { $0.map(facts.coverage.hasTime) ?? true }
+    let duration = isMeasured ? end?.seconds(since: from.at) : nil
     return Phase(
       name: name,
       member: Unnamed.name(member),
       from: from.at,
       to: end,
-      duration: end?.seconds(since: from.at),
-      minimum: end == nil ? max(0, facts.lastAt.seconds(since: from.at)) : nil,
+      duration: duration,
+      minimum: duration == nil ? max(0, (to?.by?.earliest ?? end ?? facts.lastAt).seconds(since: from.at)) : nil,
       uncertainty: max(from.by?.uncertainty ?? 0, to?.by?.uncertainty ?? 0),
       slack: wait.flatMap { path.graph?.slack(of: $0) },
       explanation: explanation(),

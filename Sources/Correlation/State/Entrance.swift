@@ -70,7 +70,7 @@ extension Observations {
   func isHeard(after line: Occurrence) -> Bool {
     let name = line[.name] ?? name(of: line.source)
     return sources.indices.contains { index in
-      sources[index].name == name && sightings(of: SourceID(index)).last.map { $0 > line.at + 1 } ?? false
+      sources[index].name == name && coverage.times(of: SourceID(index)).last.map { $0 > line.at + 1 } ?? false
     }
   }
 }

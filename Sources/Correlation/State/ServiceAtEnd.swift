@@ -29,12 +29,12 @@ extension Observations {
     let hasClients = clients.areThere(in: Window(from: lastAt, to: lastAt))
     let isAtWork = directory.members.contains(where: isPrimaryAtWork)
     // An application that logs only failures stops logging when writes work.
-    if let bad, good != nil || !isAtWork, isRecent(bad), silence(after: bad) > 0 || hasClients { return .fails }
+    if let bad, good != nil || !isAtWork, isRecent(bad), coverage.silence(after: bad) > 0 || hasClients { return .fails }
     let loss = lossOfLastPrimary
     // Writes on the old primary prove nothing about the new one.
     let moved = leadership.terms.last.flatMap { $0.beginning == .found ? nil : $0.from }
     // A client that usually writes every second and has been silent for a minute proves nothing any more.
-    if let good, isRecent(good), silence(after: good) <= clients.longestPause, hasClients,
+    if let good, isRecent(good), coverage.silence(after: good) <= clients.longestPause, hasClients,
       [loss, moved].allSatisfy({ $0.map { good.at > $0 } ?? true })
     {
       return closedEntrance == nil ? .works : .unknown
@@ -55,7 +55,7 @@ extension Observations {
   /// Whether a client that wrote until the primary was lost has not written since another one, or the same, is there.
   private var isClientWaiting: Bool {
     guard let last = clients.writesSucceeded.last, let term = leadership.terms.last,
-      silence(after: last) > Self.longestWait
+      coverage.silence(after: last) > Self.longestWait
     else { return false }
     let ready = servers[term.member]?.writableSpans.last { $0.began != nil }?.from
     let back = max(ready ?? term.from, term.from)

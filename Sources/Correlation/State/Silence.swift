@@ -8,8 +8,8 @@ extension Observations {
   func isOverdue(_ member: String) -> Bool {
     guard let agent = agents[member], let last = agent.signs.last else { return false }
     // Patroni reads who holds the lock at the beginning of a round, and tells the result within retry_timeout.
-    if last.kind == .agentLockOwner, silence(after: last) > Self.longestRound { return true }
-    return agent.isRegular && silence(after: last) > agent.patience
+    if last.kind == .agentLockOwner, coverage.silence(after: last) > Self.longestRound { return true }
+    return agent.isRegular && coverage.silence(after: last) > agent.patience
       && lastLine(of: member).map { lastAt.seconds(since: $0) > agent.patience } ?? false
   }
 
@@ -35,7 +35,7 @@ extension Observations {
 
   /// Whether the file of a member that nobody misses ends long before the others.
   func endsEarly(_ member: String) -> Bool {
-    guard let last = agents[member]?.signs.last, let end = lastLine(of: member), silence(after: last) < 1 else {
+    guard let last = agents[member]?.signs.last, let end = lastLine(of: member), coverage.silence(after: last) < 1 else {
       return false
     }
     return lastAt.seconds(since: end) > Leadership.lockLifetime && !isMissed(member)
@@ -43,7 +43,7 @@ extension Observations {
 
   /// When the log of a member's agent ends; lines without an event are signs of life, too.
   func lastLine(of member: String) -> Instant? {
-    agents[member]?.signs.last.map { sightings(of: $0.source).last ?? $0.at }
+    agents[member]?.signs.last.map { coverage.times(of: $0.source).last ?? $0.at }
   }
 
   /// Whether others have missed this member since it last logged anything: a standby that follows it, its primary, or a
@@ -66,14 +66,6 @@ extension Observations {
   /// Whether the client's file, which was copied earlier than the others, ends in the outage.
   func isCut(_ outage: ClientOutage) -> Bool {
     guard outage.firstGood == nil, let last = outage.failures.last else { return false }
-    return silence(after: last) < 1 && lastAt.seconds(since: last.at) > 10
-  }
-
-  /// For how long others in the same file went on after a line, in seconds.
-  func silence(after line: Occurrence) -> Double {
-    guard let input = sources[line.source]?.input else { return 0 }
-    let ends = sources.indices.lazy.filter { self.sources[$0].input == input }
-      .compactMap { self.chronology.sightings[SourceID($0)]?.last }
-    return ends.max().map { $0.seconds(since: line.at) } ?? 0
+    return coverage.silence(after: last) < 1 && lastAt.seconds(since: last.at) > 10
   }
 }

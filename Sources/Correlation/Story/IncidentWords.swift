@@ -254,6 +254,7 @@ struct IncidentWords {
     if let term = facts.staleReturn { return "\(term.member) took the lock back at \(term.from.timeOfDay)." }
     return switch facts.status {
     case .resolved where facts.draft.endsAsStandby: "A standby cluster accepts no writes."
+    case .resolved where facts.isRestoredWithoutTime: "Service and redundancy were restored; no line says when."
     case .resolved: "Service and redundancy were restored at \((facts.end ?? facts.start).timeOfDay)."
     case .degraded:
       facts.draft.isReplicaOnly
@@ -280,6 +281,6 @@ struct IncidentWords {
   /// The length of an outage that is over: `36.3 s`, `13 min 25 s`, or `at least 36.3 s` if clients may have met more.
   private static func length(of outage: ImpactWindow) -> String {
     let seconds = outage.statedDuration ?? 0
-    return (outage.maximum == nil ? "at least " : "") + (seconds < 59.95 ? tenthsText(seconds) : durationText(seconds))
+    return (outage.isLowerBound ? "at least " : "") + (seconds < 59.95 ? tenthsText(seconds) : durationText(seconds))
   }
 }

@@ -28,7 +28,8 @@ struct StoryTeller {
 
   private func entry(_ fold: StoryFold) -> TimelineEntry {
     let occurrence = fold.first
-    let repetition = fold.count > 1 ? " ×\(fold.count) until \(fold.last.at.timeOfDay)" : ""
+    let until = facts.coverage.hasTime(fold.last) ? " until \(fold.last.at.timeOfDay)" : ""
+    let repetition = fold.count > 1 ? " ×\(fold.count)\(until)" : ""
     return TimelineEntry(
       at: occurrence.at,
       uncertainty: occurrence.uncertainty,

@@ -98,6 +98,12 @@ public struct ImpactWindow: Codable, Hashable, Sendable {
     return observedBy == .client ? "stopped at" : "had stopped by"
   }
 
+  /// Whether a gap in all logs hides the end, so that `to` is only the last sign of the outage.
+  public var isEndVague: Bool { (maximum ?? 0) - (duration ?? .infinity) >= 60 }
+
+  /// Whether clients may have been without service for longer than `statedDuration`.
+  public var isLowerBound: Bool { maximum == nil || isEndVague }
+
   /// The length that reports print: the proven minimum if the start is uncertain.
   public var statedDuration: Double? { isStartVague ? minimum : duration }
 

@@ -31,7 +31,8 @@ public struct Notable: Codable, Hashable, Sendable {
   public func isGrave(besides incidents: [Incident]) -> Bool {
     severity == .critical
       && !incidents.contains { incident in
-        guard let at = evidence.at else { return true }
+        // A line without a time may be from after an incident that is over.
+        guard let at = evidence.at else { return incident.status != .resolved }
         return at.seconds(since: incident.startedAt) >= -30
           && incident.endedAt.map { at.seconds(since: $0) <= 1 } ?? true
       }

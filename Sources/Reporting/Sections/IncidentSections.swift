@@ -60,7 +60,7 @@ extension Incident {
     }
     let isOver = downtime.allSatisfy { $0.duration != nil }
     let total = durationText(impact.writeOutage?.statedDuration ?? downtime.reduce(0) { $0 + ($1.duration ?? 0) })
-    let least = impact.writeOutage?.maximum == nil ? "at least " : ""
+    let least = impact.writeOutage?.isLowerBound != false ? "at least " : ""
     let open = isFailing(in: report) ? "writes are still failing" : "no line shows writes working again"
     let note = isOver ? "\(least)\(total) without writes" : open
     return Section(title: "Where the time went", note: note, importance: .causes, blocks: [.entries(waits)])

@@ -28,7 +28,8 @@ struct FoldedEntry {
 
   /// The entry's text with its repeat count: `write fails ×5 until 21:57:58`.
   var summary: String {
-    count == 1 ? entry.summary : "\(entry.summary) ×\(count) until \(coarseClockText(lastAt))"
+    let until = entry.evidence.at == nil ? "" : " until \(coarseClockText(lastAt))"
+    return count == 1 ? entry.summary : "\(entry.summary) ×\(count)\(until)"
   }
 
   /// The timeline with repetitions folded into their first entry.
@@ -57,6 +58,7 @@ extension TimelineEntry {
 
   /// The time in at most 12 columns: `21:57:43.740` or `21:57:54±0.5`.
   var timeText: String {
+    guard evidence.at != nil else { return "no time" }
     guard uncertainty >= coarseUncertainty else { return at.timeOfDay }
     return "\(coarseClockText(at))±\(shortNumber(uncertainty))"
   }

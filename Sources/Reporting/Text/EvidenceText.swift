@@ -6,10 +6,10 @@ extension Evidence {
 }
 
 extension Incident {
-  /// All evidence of the incident, each line once, in order of time; lines without a time come first.
+  /// All evidence of the incident, each line once, in order of time; lines without a time come last.
   var allEvidence: [Evidence] {
     let all =
       rootCause.evidence + phases.flatMap(\.evidence) + findings.flatMap(\.evidence) + impact.lostWrites.evidence
-    return all.distinct.sorted { ($0.at?.milliseconds ?? .min) < ($1.at?.milliseconds ?? .min) }
+    return all.distinct.sorted { ($0.at?.milliseconds ?? .max) < ($1.at?.milliseconds ?? .max) }
   }
 }

@@ -25,7 +25,7 @@ extension ImpactWindow {
   }
 
   /// The length, or how long it lasted at least.
-  var lengthText: String { durationText(maximum == nil ? nil : duration, atLeast: statedDuration ?? minimum) }
+  var lengthText: String { durationText(isLowerBound ? nil : duration, atLeast: statedDuration ?? minimum) }
 
   /// Beginning and end, who saw it, and the bounds of its length.
   var spanCell: String {
