@@ -82,7 +82,10 @@ struct DualPrimaryReader {
     if isAgain { return .unknown }
     // In a planned change, the new leader takes the lock only after the old one has stopped.
     let isOrdered = change.isPlanned && end.at <= newSpan.from
-    return isOrdered || end.latest <= (newSpan.began?.earliest ?? newSpan.from) ? .excluded : .possible
+    if isOrdered || end.latest <= (newSpan.began?.earliest ?? newSpan.from) { return .excluded }
+    // An agent that finds the server down later does not show for how long it had run.
+    let hadGoneOn = end.role != .agent || [.leaderDemoting, .leaderDemoted].contains(end.kind)
+    return hadGoneOn ? .possible : .unknown
   }
 
   /// The last span in which the old primary accepted writes before the new one did, and the first one of the new
