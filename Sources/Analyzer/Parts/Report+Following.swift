@@ -31,15 +31,13 @@ extension Report {
   ///
   /// The `doubted` members are not back, even if they run.
   func verdictOnWhole(besides earlier: Int = 0, doubted: Set<String> = []) -> Verdict {
-    guard verdict.status == .healthy || verdict.status == .recovered, let latest = incidents.last else {
+    guard verdict.status == .healthy || verdict.status == .recovered, !incidents.isEmpty else {
       return verdict
     }
     if let open = incidents.last(where: { leavesMemberOut($0, doubted) }) {
       return Verdict(status: .degraded, headline: "Writes work, but \(cluster.lack): \(open.title).")
     }
-    let number = earlier + incidents.count
-    let count = number == 1 ? "one incident" : "\(number) incidents"
-    return Verdict(status: .recovered, headline: "All is well again after \(count), the last: \(latest.title).")
+    return .recovered(from: incidents, count: earlier + incidents.count)
   }
 
   /// Withdraws the advice of the first incidents to overwrite a member, if writes fail and no primary runs at the end.

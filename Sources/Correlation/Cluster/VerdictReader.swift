@@ -119,7 +119,7 @@ struct VerdictReader {
     guard observations.directory.members.contains(where: observations.isHeard) else {
       return Verdict(.recovered, "Writes work after \(count). Whether all members are back, only their own logs show.")
     }
-    return Verdict(.recovered, "All is well again after \(count), the last: \(last.title).")
+    return .recovered(from: incidents, count: incidents.count)
   }
 
   // MARK: - Without

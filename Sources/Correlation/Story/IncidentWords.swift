@@ -17,7 +17,16 @@ struct IncidentWords {
           ?? (isFailing && !head.hasPrefix("Writes fail") && !head.hasSuffix("refuses writes")
             ? ", writes still fail" : "")
       } ?? ""
-    return head + promotion + outage
+    return head + promotion + harm + outage
+  }
+
+  /// Lost writes and two primaries, which matter more than the length of the outage.
+  private var harm: String {
+    let dual = isDualProven && facts.kind != .splitBrain ? ", two primaries" : ""
+    let lost = impact.lostWrites
+    guard lost.verdict == .confirmed else { return dual }
+    guard let count = lost.lower, count > 0 else { return dual + ", writes lost" }
+    return dual + ", \(count == lost.upper ? "" : "at least ")\(count) \(count == 1 ? "write" : "writes") lost"
   }
 
   /// What became of a promotion, if the new primary's own lines do not show that it accepted writes.

@@ -10,6 +10,8 @@ public struct ReportedIncident: Codable, Hashable, Sendable {
   var cluster: String?
   /// All severities reported so far.
   var severities: [Severity]
+  /// Nil until lost writes or two primaries were reported, as in the state of older versions.
+  var isDataHarmed: Bool?
 
   private enum CodingKeys: String, CodingKey {
     case kind
@@ -18,6 +20,7 @@ public struct ReportedIncident: Codable, Hashable, Sendable {
     case isOver = "is_over"
     case cluster
     case severities
+    case isDataHarmed = "is_data_harmed"
   }
 
   /// Adds the labels under which receivers already know the incident.
@@ -57,7 +60,8 @@ public struct DeliveryFilter: Sendable {
       severity: alert.incident.severity,
       isOver: alert.isOver,
       cluster: alert.report.cluster.name,
-      severities: [alert.incident.severity]
+      severities: [alert.incident.severity],
+      isDataHarmed: alert.incident.impact.isDataHarmed ? true : nil
     )
     if let last = reported[alert.id] {
       now.cluster = last.cluster

@@ -40,6 +40,9 @@ public struct Impact: Codable, Hashable, Sendable {
     self.dualPrimary = dualPrimary
   }
 
+  /// Whether the log proves lost writes or two primaries.
+  public var isDataHarmed: Bool { lostWrites.verdict == .confirmed || dualPrimary == .proven }
+
   private enum CodingKeys: String, CodingKey {
     case writeOutage = "write_outage"
     case otherWriteOutages = "other_write_outages"

@@ -96,3 +96,13 @@ public struct Verdict: Codable, Hashable, Sendable {
     self.headline = headline
   }
 }
+
+extension Verdict {
+  /// The verdict after `count` incidents that are over; harm to the data outlasts them, so it is never "all is well".
+  public static func recovered(from incidents: [Incident], count: Int) -> Verdict {
+    let number = count == 1 ? "one incident" : "\(count) incidents"
+    let harmful = incidents.last(where: \.impact.isDataHarmed)
+    let opening = harmful == nil ? "All is well again after \(number), the last" : "Writes work again after \(number), the worst"
+    return Verdict(status: .recovered, headline: "\(opening): \((harmful ?? incidents.last)?.title ?? "").")
+  }
+}

@@ -6,7 +6,7 @@ extension Report {
       let impact = incident.impact
       let length = impact.writeOutage.map { $0.duration == nil && $0.minimum == 0 ? "not known" : $0.lengthText }
       let outage = length ?? (impact.failedWrites == nil ? "not known" : "none seen")
-      let name = incident.titleWithoutLength + (impact.lostWrites.verdict == .confirmed ? ", writes lost" : "")
+      let name = incident.titleWithoutLength
       return [String(index + 1), startText(incident.startedAt), incident.status.rawValue, outage, name]
     }
     let titles = ["#", "Began (UTC)", "Status", "Write outage", "Incident"]
@@ -100,9 +100,8 @@ extension Report {
 
 extension Incident {
   fileprivate var weight: (Int, Int, Double) {
-    let isHarmful = impact.lostWrites.verdict == .confirmed || impact.dualPrimary == .proven
     let openness = status == .ongoing ? 2 : status == .degraded ? 1 : 0
-    return (openness, isHarmful ? 1 : 0, impact.writeOutage.flatMap { $0.duration ?? $0.minimum } ?? 0)
+    return (openness, impact.isDataHarmed ? 1 : 0, impact.writeOutage.flatMap { $0.duration ?? $0.minimum } ?? 0)
   }
 
   /// The title for a table that has a column for the length of the outage.
