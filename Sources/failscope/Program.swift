@@ -16,36 +16,14 @@ enum Program {
     do {
       if arguments.isEmpty, System.isTerminal(System.standardInput) {
         try StandardOutput.write(Failscope.shortHelp)
-      } else if arguments == ["--version"] {
-        try StandardOutput.write(Version.current + "\n")
       } else {
-        var command = try command(arguments)
+        var command = try Failscope.parseAsRoot(arguments)
         try command.run()
       }
       return .done
     } catch {
       return status(of: error, arguments: arguments)
     }
-  }
-
-  /// The command that the arguments ask for.
-  ///
-  /// Parsing all commands takes longer than a small report, so the named command is parsed alone first. If that fails,
-  /// all are parsed, for the help text or the error message.
-  private static func command(_ arguments: [String]) throws -> any ParsableCommand {
-    // Asking for the commands' names builds all their help texts, so the usual cases come first.
-    if !arguments.contains(where: { $0.hasPrefix("-") }) {
-      if arguments.first == "analyze" { return AnalyzeCommand(paths: Array(arguments.dropFirst())) }
-      if arguments.allSatisfy({ $0.contains { $0 == "." || $0 == "/" } }) { return AnalyzeCommand(paths: arguments) }
-    }
-    if arguments.first == "analyze", let command = parsed(AnalyzeCommand.self, arguments.dropFirst()) { return command }
-    let named = Failscope.configuration.subcommands.first { $0.configuration.commandName == arguments.first }
-    return try named.flatMap { parsed($0, arguments.dropFirst()) } ?? Failscope.parseAsRoot(arguments)
-  }
-
-  private static func parsed(_ type: any ParsableCommand.Type, _ words: ArraySlice<String>) -> (any ParsableCommand)? {
-    let command = try? type.parseAsRoot(Array(words))
-    return command.flatMap { Swift.type(of: $0) == type ? $0 : nil }
   }
 
   private static func status(of error: any Error, arguments: [String]) -> ExitStatus {

@@ -1,4 +1,4 @@
-import Model
+public import Model
 
 extension ZoneRules {
   /// Parses `UTC`, `+02:00`, `-0330`, `+2` or a name in this machine's time zone database; nil for other text.
@@ -29,5 +29,13 @@ extension ZoneRules {
     let minutes = digits.count == 4 ? digits[2] * 10 + digits[3] : 0
     guard hours <= 18, minutes < 60 else { return nil }
     return (first == UInt8(ascii: "-") ? -1 : 1) * (hours * 3600 + minutes * 60)
+  }
+}
+
+extension DisplayZone {
+  /// An offset such as `+02:00`, or a name in this machine's time zone database; nil for other text.
+  public init?(named name: String) {
+    guard let rules = ZoneRules(named: name) else { return nil }
+    self.init(name: name) { rules.offset(at: $0.milliseconds) }
   }
 }

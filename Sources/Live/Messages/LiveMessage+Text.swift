@@ -54,5 +54,5 @@ extension IncidentNotice {
 
 extension Instant {
   /// Without a date if the log has none.
-  fileprivate var shown: String { hasDay ? rfc3339 : timeOfDay }
+  fileprivate var shown: String { hasDay ? zonedText : timeOfDay }
 }

@@ -73,7 +73,7 @@ struct EventsPanel {
   /// The whole line of the selected event, and the fields that the parser found in it.
   private func detail(_ chosen: LiveEvent, upTo limit: Int) -> [ScreenLine] {
     let event = chosen.event
-    let head = "\(chosen.source):\(event.line)  \(event.component.name)  \(event.message)  \(chosen.at.rfc3339)"
+    let head = "\(chosen.source):\(event.line)  \(event.component.name)  \(event.message)  \(chosen.at.zonedText)"
     let width = screen.size.columns - 4
     let fields = event.fields.all.map { "\($0.field.rawValue)=\($0.value)" }.joined(separator: "  ")
     let parts =

@@ -17,7 +17,7 @@ struct HelpPanel {
     ("", ""),
     ("clients", "▪ writes work   ! some fail   x all fail   · no lines"),
     ("▶", "holds the leader lock"),
-    ("times", "UTC"),
+    ("times", zoneName),
   ]
 
   var lines: [ScreenLine] {

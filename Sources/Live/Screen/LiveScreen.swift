@@ -74,7 +74,7 @@ public struct LiveScreen {
     guard let report = state.report else { return headline("failscope", .strong, "waiting for lines") }
     let status = report.verdict.status
     let (name, words) = (status.rawValue.uppercased(), verdictWords(report))
-    let clock = size.columns < 60 ? nil : (state.now ?? now).map { "\($0.timeOfDay.prefix(8)) UTC" }
+    let clock = size.columns < 60 ? nil : (state.now ?? now).map { "\($0.timeOfDay.prefix(8)) \(zoneName)" }
     guard let staleness = state.staleness else { return headline(name, status.style, words, clock: clock) }
     return headline("OLD", .warning, staleness, clock: clock) + headline("At that time:", .faint, "\(name)  \(words)")
   }

@@ -28,21 +28,30 @@ public struct Instant: Hashable, Comparable, Sendable {
   /// The instant as RFC 3339 in UTC with milliseconds, such as `2025-08-10T21:57:23.629Z`.
   public var rfc3339: String { CivilTime(milliseconds: milliseconds).rfc3339Text }
 
-  /// RFC 3339 for use in a sentence; the year is omitted if it is the placeholder 1970.
+  /// RFC 3339 with the offset of the display zone, such as `2025-08-10T23:57:23.629+02:00`.
+  public var zonedText: String {
+    let zone = DisplayZone.current
+    let minutes = Int(zone.offset(self) / 60_000)
+    guard minutes != 0 else { return rfc3339 }
+    return zone.wallTime(at: self).rfc3339.dropLast()
+      + "\(minutes < 0 ? "-" : "+")\((abs(minutes) / 60).digits(2)):\((abs(minutes) % 60).digits(2))"
+  }
+
+  /// The same for use in a sentence; the year is omitted if it is the placeholder 1970.
   public var displayText: String {
-    let text = rfc3339
+    let text = zonedText
     return text.hasPrefix("1970-") ? String(text.dropFirst(5)) : text
   }
 
   /// False for logs that print only times of day, which are placed on the first day of 1970.
   public var hasDay: Bool { !(-86_400_000..<172_800_000).contains(milliseconds) }
 
-  /// The time of day in UTC with milliseconds, such as `21:57:23.629`; question marks if no line has a time.
-  public var timeOfDay: String { isDated ? String(rfc3339.suffix(13).dropLast()) : "??:??:??.???" }
+  /// The time of day in the display zone with milliseconds, such as `21:57:23.629`; question marks if no line has a time.
+  public var timeOfDay: String { isDated ? String(DisplayZone.current.wallTime(at: self).rfc3339.suffix(13).dropLast()) : "??:??:??.???" }
 
   /// For a sentence: to the second, such as `2025-08-10 21:57:23 UTC`; the time alone if no line has a date.
   public var dateAndTime: String {
-    let time = "\(timeOfDay.prefix(8)) UTC"
+    let time = "\(timeOfDay.prefix(8)) \(DisplayZone.current.name)"
     return hasDay ? displayText.prefix { $0 != "T" } + " " + time : time
   }
 

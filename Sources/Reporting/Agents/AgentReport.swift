@@ -83,7 +83,7 @@ struct AgentPage {
   mutating func answers(at index: Int, in report: Report) {
     let incident = report.incidents[index]
     heading(report.title(at: index))
-    line("Began: \(startText(incident.startedAt)) UTC")
+    line("Began: \(startText(incident.startedAt)) \(zoneName)")
     line("Cause: \(report.store.label(incident.rootCause.headline))")
     for answer in Answers.all(to: incident, in: report) { line("\(answer.label) \(answer.text)") }
   }

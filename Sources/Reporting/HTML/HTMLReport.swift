@@ -109,7 +109,7 @@ struct HTMLReport {
   private var footer: String {
     let name = HTMLText.escaped("\(report.generator.name) \(report.generator.version)")
     return """
-      <footer><p class="soft">\(name): \(HTMLText.escaped(report.input.linesText)). Times are UTC.</p>\
+      <footer><p class="soft">\(name): \(HTMLText.escaped(report.input.linesText)). Times are \(zoneName).</p>\
       <p id="status" role="status" class="soft"></p></footer>
       """
   }

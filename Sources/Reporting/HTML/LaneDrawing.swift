@@ -26,7 +26,8 @@ struct LaneDrawing {
       """
     return """
       <div class="chart" data-from="\(chart.home.from.milliseconds)" data-to="\(chart.home.to.milliseconds)" \
-      data-first="\(chart.full.from.milliseconds)" data-last="\(chart.full.to.milliseconds)">
+      data-first="\(chart.full.from.milliseconds)" data-last="\(chart.full.to.milliseconds)" \
+      data-offset="\(DisplayZone.current.offset(chart.home.from))">
       \(tools)
       <div class="plot">\(svg)</div>
       <div class="evidence-panel requires-script" role="status" aria-live="polite">Select an event to see its log lines.</div>

@@ -50,8 +50,8 @@ extension Check {
     let silent = asked.filter { !$0.isAnswered }.map(\.place)
     let places = answered.isEmpty ? "No address answered" : "Asked \(listText(answered))"
     let rest = silent.isEmpty ? "" : "; no answer from \(listText(silent))"
-    let until = reportedUntil.map { " The report's log ends at \(startText($0)) UTC." } ?? ""
-    return "\(places)\(rest), at \(startText(checkedAt)) UTC.\(until) Nothing was changed."
+    let until = reportedUntil.map { " The report's log ends at \(startText($0)) \(zoneName)." } ?? ""
+    return "\(places)\(rest), at \(startText(checkedAt)) \(zoneName).\(until) Nothing was changed."
   }
 }
 

@@ -36,7 +36,7 @@ extension Incident {
     let text = "The answer above rests on these lines."
     let loss = Entry(lead: "data loss", style: lost.verdict.style, text: text, evidence: lost.evidence)
     let blocks: [Block] = [
-      .table(Table(titles: ["Clients saw", "Took", "When (UTC)"], rows: impact.windowRows, right: [1])),
+      .table(Table(titles: ["Clients saw", "Took", "When (\(zoneName))"], rows: impact.windowRows, right: [1])),
       .text(impact.countsText), .table(Table(titles: ["Times", "Error"], rows: errors, right: [0])),
       .text(restText(impact.errors.count - errors.count, "other error")), .entries(lost.evidence.isEmpty ? [] : [loss]),
     ]
@@ -82,7 +82,7 @@ extension Incident {
 
   private func timelineSection(in report: Report) -> Section {
     let entries = FoldedEntry.fold(timeline)
-    let date = entries.first.map { "\(dateText($0.entry.at)) UTC" } ?? ""
+    let date = entries.first.map { "\(dateText($0.entry.at)) \(zoneName)" } ?? ""
     let timeline = Timeline(entries: entries, members: report.cluster.members.map(\.name))
     return Section(title: "Timeline", note: date, importance: .story, blocks: [.timeline(timeline)])
   }

@@ -9,7 +9,7 @@ extension Report {
       let name = incident.titleWithoutLength
       return [String(index + 1), startText(incident.startedAt), incident.status.rawValue, outage, name]
     }
-    let titles = ["#", "Began (UTC)", "Status", "Write outage", "Incident"]
+    let titles = ["#", "Began (\(zoneName))", "Status", "Write outage", "Incident"]
     return Table(titles: titles, rows: rows, right: [0, 3])
   }
 

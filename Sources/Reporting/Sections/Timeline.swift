@@ -14,7 +14,7 @@ struct Timeline {
       let place = withPlaces ? " (\(entry.evidence.place))" : ""
       rows.append([entry.timeText, entry.writer, folded.summary + place])
     }
-    return Table(titles: ["UTC", "Who", "What"], rows: rows)
+    return Table(titles: ["Time", "Who", "What"], rows: rows)
   }
 }
 

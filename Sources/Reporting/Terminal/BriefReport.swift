@@ -98,7 +98,7 @@ struct BriefReport {
       let more = warnings.count > 1 ? " (\(restText(warnings.count - 1, "more note")))" : ""
       page.labelled("Note:", (saving < .restOfNote ? first : first.firstClause) + more, style: .faint, most: 8)
     }
-    page.paragraph("All phases, evidence and advice: \(options.rest). Times are UTC.", style: .faint)
+    page.paragraph("All phases, evidence and advice: \(options.rest). Times are \(zoneName).", style: .faint)
     if let command = options.restCommand { page.command(command, indent: 2) }
     return page
   }

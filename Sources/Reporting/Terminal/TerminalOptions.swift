@@ -1,6 +1,4 @@
 /// How the terminal report looks.
-///
-/// Times are always UTC, because people in several time zones work on one incident.
 public struct TerminalOptions: Hashable, Sendable {
   /// Columns, at least 40.
   public var width: Int

@@ -21,7 +21,7 @@ public func terminalBytes(_ report: Report, options: TerminalOptions = TerminalO
   page.incidents(of: report)
   for section in report.sections { page.section(section) }
   page.footer(
-    "\(report.generator.name) \(report.generator.version): \(report.input.linesText). Times are UTC. To have a word "
+    "\(report.generator.name) \(report.generator.version): \(report.input.linesText). Times are \(zoneName). To have a word "
       + "explained, run for example: failscope explain 'leader lost'"
   )
   return page.output
@@ -34,7 +34,7 @@ extension TerminalPage {
 
   /// Prints the title and the summary.
   mutating func summary(_ answers: [Answer], of incident: Incident, titled title: String) {
-    let at = incident.startedAt.isDated ? "\(startText(incident.startedAt)) UTC" : ""
+    let at = incident.startedAt.isDated ? "\(startText(incident.startedAt)) \(zoneName)" : ""
     let space = width - visible(title).width
     if space >= at.count + 2 {
       line(Run(title, .strong), Run(cell(at, space, right: true), .faint))

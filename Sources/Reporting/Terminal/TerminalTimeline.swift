@@ -10,7 +10,7 @@ extension TerminalPage {
     let members = timeline.members.filter { member in timeline.entries.contains { $0.entry.member == member } }
     let columnWidth = (width - timeColumn) / (members.count + 1) - 3
     guard !members.isEmpty, columnWidth >= minColumnWidth else { return table(timeline.table(withPlaces: false)) }
-    row(time: "UTC", (members + ["others"]).map { [$0] }, style: .strong, columnWidth: columnWidth)
+    row(time: "Time", (members + ["others"]).map { [$0] }, style: .strong, columnWidth: columnWidth)
     for folded in timeline.entries {
       let entry = folded.entry
       if let date = folded.newDate { line(Run(date, .strong)) }

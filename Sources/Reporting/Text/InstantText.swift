@@ -3,7 +3,10 @@ public import Model
 /// At or above this uncertainty in seconds, milliseconds are meaningless and not printed.
 let coarseUncertainty = 0.5
 
-/// The time of day in UTC: `21:57:23.629`, or `21:57:23 ±0.5 s` if it is uncertain.
+/// The zone of all times that people read.
+public var zoneName: String { DisplayZone.current.name }
+
+/// The time of day: `21:57:23.629`, or `21:57:23 ±0.5 s` if it is uncertain.
 public func clockText(_ instant: Instant, uncertainty: Double = 0) -> String {
   guard uncertainty >= coarseUncertainty else { return instant.timeOfDay }
   let margin = uncertainty < 60 ? "\(shortNumber(uncertainty)) s" : durationText(uncertainty)
@@ -34,10 +37,10 @@ func decimal(_ value: Double) -> String {
   return tenths % 10 == 0 ? String(tenths / 10) : "\(tenths < 0 ? "-" : "")\(abs(tenths) / 10).\(abs(tenths) % 10)"
 }
 
-/// Two instants in UTC, with one date if it is the same: `2025-08-10 21:57:23.201 to 21:57:59.526 UTC`.
+/// Two instants, with one date if it is the same: `2025-08-10 21:57:23.201 to 21:57:59.526 UTC`.
 func spanText(from: Instant, to: Instant) -> String {
   let day = dateText(from) == dateText(to) ? "" : dateText(to) + " "
-  return "\(dateText(from)) \(from.timeOfDay) to \(day)\(to.timeOfDay) UTC"
+  return "\(dateText(from)) \(from.timeOfDay) to \(day)\(to.timeOfDay) \(zoneName)"
 }
 
 extension Incident {

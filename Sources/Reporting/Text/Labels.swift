@@ -51,7 +51,7 @@ extension DualPrimaryVerdict {
 extension Incident {
   /// Kind and start: `failover, began 2025-08-10 21:57:23 UTC`.
   var labels: String {
-    words(of: kind.rawValue) + (startedAt.isDated ? ", began \(startText(startedAt)) UTC" : "")
+    words(of: kind.rawValue) + (startedAt.isDated ? ", began \(startText(startedAt)) \(zoneName)" : "")
   }
 }
 

@@ -14,7 +14,7 @@ extension Input {
     guard let first = firstAt, let last = lastAt, first.isDated, first.hasDay else {
       return "The time of the log is not known: none of the analyzed lines has a date."
     }
-    if first == last { return "The log is from \(dateText(first)) \(first.timeOfDay) UTC." }
+    if first == last { return "The log is from \(dateText(first)) \(first.timeOfDay) \(zoneName)." }
     return "The log covers \(spanText(from: first, to: last)), \(durationText(last.seconds(since: first)))."
   }
 

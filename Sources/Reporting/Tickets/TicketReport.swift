@@ -45,7 +45,7 @@ extension Ticket {
     guard !isComment else { return }
     if !report.incidents.isEmpty { addPrompts() }
     let name = Markup.prose("\(report.generator.name) \(report.generator.version)")
-    add(Markup.emphasised("\(name): \(report.input.linesText). Times are UTC."))
+    add(Markup.emphasised("\(name): \(report.input.linesText). Times are \(zoneName)."))
   }
 
   private mutating func head(of report: Report) {

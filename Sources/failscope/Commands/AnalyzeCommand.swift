@@ -6,8 +6,6 @@ import Model
 struct AnalyzeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "analyze",
-    // Without this, ArgumentParser checks for completion scripts each time the command is parsed alone.
-    _superCommandName: "failscope",
     abstract: "Explain what happened.",
     usage: "failscope analyze [<options>] [<path> ...]",
     discussion: """

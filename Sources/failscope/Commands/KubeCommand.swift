@@ -33,13 +33,15 @@ struct KubeCommand: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Leave out everything before TIME: 21:57, 1h, '10 min ago' or '2026-11-23 01:54'. Times are in UTC. (default: "
+      "Leave out everything before TIME: 21:57, yesterday, 1h, '10 min ago' or '2026-11-23 01:54'. (default: "
         + "read all that Kubernetes has kept)",
       valueName: "time"
     ),
-    transform: OptionValues.timeBeforeNow
+    transform: OptionValues.time
   )
-  var since: Instant?
+  var since: TimeBound?
+
+  @OptionGroup var zone: ZoneOption
 
   @Option(
     help: ArgumentHelp("Also save the logs and the report to FILE, for 'failscope analyze FILE'.", valueName: "file"),
@@ -58,6 +60,7 @@ struct KubeCommand: ParsableCommand {
     var input = try InputOptions.parse([])
     input.namespace = report.redaction.redact.contains(.names) ? nil : namespace
     let folder = System.temporaryFolder
+    let since = since?.instant(before: System.now)
     let fetcher = KubeFetcher(namespace: namespace, cluster: cluster, context: context, since: since, folder: folder)
     var log = FetchedLogs.fetching(fetcher.run)
     // The summary names the cluster and its namespace, which get no pseudonyms.

@@ -17,7 +17,7 @@ struct InputOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "Leave out everything before TIME: 21:57, 1h, '10 min ago' or '2026-11-23 01:54'. Times are in UTC; 1h counts back "
+      "Leave out everything before TIME: 21:57, yesterday, 1h, '10 min ago' or '2026-11-23 01:54'. 1h counts back "
         + "from the end of the log, and for a log store from now.",
       valueName: "time"
     ),
@@ -43,9 +43,7 @@ struct InputOptions: ParsableArguments {
     help: "Number of threads (1 or 2). The second reads ahead while the first parses. (default: 2)",
     transform: OptionValues.threads
   )
-  var threads = Self.defaultThreads
-
-  static let defaultThreads = 2
+  var threads = 2
 
   /// Set by `kube`; no option.
   var namespace: String?

@@ -13,14 +13,9 @@ struct SourceZone: Hashable {
 enum OptionValues {
   static func time(_ text: String) throws -> TimeBound {
     guard let time = TimeBound(text) else {
-      throw ValidationError("Write a time as 21:57, 1h, '10 min ago' or '2026-11-23 01:54'")
+      throw ValidationError("Write a time as 21:57, yesterday, 1h, '10 min ago' or '2026-11-23 01:54'")
     }
     return time
-  }
-
-  /// Counts `21:57` and `1h` back from now.
-  static func timeBeforeNow(_ text: String) throws -> Instant {
-    try time(text).instant(before: System.now)
   }
 
   static func zone(_ text: String) throws -> SourceZone {

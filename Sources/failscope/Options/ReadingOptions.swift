@@ -14,6 +14,8 @@ struct ReadingOptions: ParsableArguments {
   )
   var timezones: [SourceZone] = []
 
+  @OptionGroup var zone: ZoneOption
+
   @OptionGroup var parsers: ParserOptions
 
   @Option(

@@ -23,7 +23,7 @@ struct EventText {
   func line(_ timed: TimedEvent) -> String {
     let event = timed.event
     return [
-      timed.at.rfc3339,
+      timed.at.zonedText,
       Self.place(of: event, sources).padded(to: widths.place),
       visible(event.component.name).padded(to: widths.component),
       event.kind.rawValue.padded(to: widths.kind),

@@ -79,7 +79,7 @@
         const right = plot.left + plot.width;
         label.setAttribute("text-anchor", place(t) > right - 24 ? "end" : place(t) < plot.left + 24 ? "start" : "middle");
         label.setAttribute("class", "axis");
-        const text = new Date(t).toISOString();
+        const text = new Date(t + Number(chart.dataset.offset)).toISOString();
         label.textContent = step >= 1e3 ? text.slice(11, 19) : text.slice(11, 23);
         group.append(line, label);
       }

@@ -54,12 +54,12 @@ struct TailCommand: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Leave out everything before TIME: 21:57, 1h, '10 min ago' or '2026-11-23 01:54'. Times are in UTC.",
+      "Leave out everything before TIME: 21:57, yesterday, 1h, '10 min ago' or '2026-11-23 01:54'.",
       valueName: "time"
     ),
-    transform: OptionValues.timeBeforeNow
+    transform: OptionValues.time
   )
-  var since: Instant?
+  var since: TimeBound?
 
   @OptionGroup var reading: ReadingOptions
 
@@ -74,6 +74,7 @@ struct TailCommand: ParsableCommand {
 
   mutating func validate() throws {
     if compose, kubernetes { throw ValidationError("Give either --compose or --kubernetes.") }
+    since = since.map { .exact($0.instant(before: System.now)) }
   }
 
   func run() throws {
@@ -100,7 +101,7 @@ struct TailCommand: ParsableCommand {
       resolveDelay: reading.quietPeriod
     )
     var run = try TailRun(inputs: inputs, options: live, output: output, actions: actions, storage: storage)
-    try run.run(analyzeOptions: readingOptions + (since.map { ["--since", $0.rfc3339] } ?? []))
+    try run.run(analyzeOptions: readingOptions + timeOptions)
     if diagnostics.contains(where: \.isLoss) { throw ExitStatus.notAnalyzed }
   }
 
@@ -113,7 +114,7 @@ struct TailCommand: ParsableCommand {
   }
 
   private func followedInputs(_ words: [String], _ checkpoints: [InputCheckpoint]) -> FollowedInputs {
-    let time = since?.rfc3339
+    let time = since?.exactInstant?.rfc3339
     if kubernetes {
       return FollowedInputs(compose: .kubernetes(options: paths, since: time), checkpoints: checkpoints)
     }
@@ -130,9 +131,14 @@ struct TailCommand: ParsableCommand {
       + (output.showSecrets ? ["--show-secrets"] : [])
   }
 
+  private var timeOptions: [String] {
+    (since?.exactInstant.map { ["--since", $0.rfc3339] } ?? [])
+      + (reading.zone.displayTimezone.map { ["--display-timezone=\($0)"] } ?? [])
+  }
+
   private var liveOptions: LiveOptions {
     var analysis = reading.analysisOptions()
-    analysis.since = since
+    analysis.since = since?.exactInstant
     var options = LiveOptions(analysis: analysis)
     options.showsSecrets = output.showSecrets
     return options

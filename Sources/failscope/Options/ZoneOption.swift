@@ -1,0 +1,31 @@
+import ArgumentParser
+import Correlation
+import Model
+
+struct ZoneOption: ParsableArguments {
+  @Option(
+    help: ArgumentHelp(
+      "Show times, and read --since and --until, in this zone: Europe/Berlin, +02:00 or local. Instants in JSON stay "
+        + "in UTC. (default: UTC)",
+      valueName: "zone"
+    )
+  )
+  var displayTimezone: String?
+
+  /// Sets the zone for the whole process.
+  func validate() throws {
+    guard let displayTimezone else { return }
+    let name = displayTimezone == "local" ? Self.localName : displayTimezone
+    guard let zone = name.flatMap(DisplayZone.init(named:)) else {
+      throw ValidationError("The zone '\(displayTimezone)' is not known on this machine. Write Europe/Berlin or +02:00.")
+    }
+    DisplayZone.current = zone
+  }
+
+  private static var localName: String? {
+    let setting = String((System.environment("TZ") ?? "/etc/localtime").trimmingPrefix(":"))
+    guard setting.hasPrefix("/") else { return setting }
+    guard let file = System.realPath(of: setting) else { return "UTC" }
+    return file.firstRange(of: "/zoneinfo/").map { String(file[$0.upperBound...]) }
+  }
+}
