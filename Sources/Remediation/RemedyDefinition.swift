@@ -82,6 +82,9 @@ let remedyDefinitions: [any RemedyDefinition.Type] = [
 extension RemedyCode {
   /// A test makes sure that each code has its own.
   var definition: any RemedyDefinition.Type { remedyDefinitions.first { $0.code == self } ?? InspectCluster.self }
+
+  /// Whether it mends something, instead of finding out more or taking a precaution.
+  public var isCure: Bool { definition.kind.effect != .findsOut && self != .salvageDivergedWrites }
 }
 
 public let remedyMeanings: [CodeMeaning] = remedyDefinitions.flatMap { $0.meanings.meanings }

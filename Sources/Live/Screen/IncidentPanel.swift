@@ -99,9 +99,9 @@ struct IncidentPanel {
     result += remedy.preconditions.flatMap { wrapped("first", $0, .warning, limit: 3) }
     if let risk = remedy.risk { result += wrapped("risk", risk, .warning, limit: 2) }
     let commands = remedy.commands.filter { !$0.hasPrefix("#") }
-    if commands.count > 1 { result.append(text("run", "\(commands.count) commands: press i")) }
-    if commands.count == 1 { result.append(text("run", commands[0], .command)) }
-    return result
+    let block = remedy.block.filter { !$0.hasPrefix("#") }
+    if commands.count == 1, block.count == 1 { return result + [text("run", block[0], .command)] }
+    return commands.isEmpty ? result : result + [text("run", "\(countText(commands.count, "command")): press i")]
   }
 
   private func worst(_ incident: Incident) -> [ScreenLine] {
@@ -116,7 +116,7 @@ struct IncidentPanel {
     incident.remediation.flatMap { remedy in
       wrapped(remedy.urgency == .now ? "do now" : remedy.urgency.rawValue, remedy.summary, .strong, limit: .max)
         + remedy.cautions.flatMap { wrapped("", $0, .warning, limit: .max) }
-        + remedy.commands.flatMap { command in
+        + remedy.block.flatMap { command in
           CommandText.lines(of: command, width: textWidth).map { text("", $0, .command) }
         }
     }

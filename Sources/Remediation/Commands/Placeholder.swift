@@ -62,6 +62,8 @@ enum Placeholder {
     "MEMBER": "the member's name",
   ]
 
+  static let words = Set(places.map(\.word) + otherPlaces.keys)
+
   private static let placesWithoutPatroni =
     places.filter { otherPlaces[$0.word] == nil } + otherPlaces.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
 

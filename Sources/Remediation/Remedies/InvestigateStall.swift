@@ -30,7 +30,7 @@ enum InvestigateStall: SingleRemedy {
       commands: member.map { member in
         [
           member.runtime.runningOnHost("ps -eo pid,stat,wchan:32,etime,args --sort=stat | grep postgres"),
-          advice.commands.psql(sessions, on: member), member.runtime.runningOnHost("vmstat 1 5"),
+          member.runtime.runningOnHost("vmstat 1 5"), advice.commands.psql(sessions, on: member),
         ]
       } ?? [],
       risk: "Killing a single server process with SIGKILL ends all sessions.",
@@ -48,7 +48,7 @@ enum InvestigateStall: SingleRemedy {
       summary:
         "Find out why Patroni on \(member.name) stood still: swapping, a CPU limit, a hanging disk, or a virtual "
         + "machine that was paused for a snapshot or a move.",
-      commands: [kernelLog, "vmstat 1 5"].map(member.runtime.runningOnHost),
+      commands: ["vmstat 1 5", kernelLog].map(member.runtime.runningOnHost),
       verify: ["the cause is known, and Patroni no longer logs `Loop time exceeded`"]
     )
   }

@@ -60,7 +60,7 @@ enum SalvageDivergedWrites: MemberRepair {
       urgency: advice.plan(for: member).isDisjoint(with: overwriting) ? .soon : .now,
       summary: "Copy \(member.name)'s data directory aside before you start, rewind or rebuild it: it may be the "
         + "only place with writes that never reached \(advice.leaderName).",
-      commands: stop(member, advice) + [copy(member, as: "diverged")] + readBack(member) + start(member, advice),
+      commands: stop(member, advice) + [copy(member, as: "diverged")] + start(member, advice) + readBack(member),
       risk:
         "None for the data. The copy needs as much space as the data directory\(isPod ? "." : ", and") \(meanwhile)",
       preconditions: [
@@ -112,6 +112,7 @@ enum SalvageDivergedWrites: MemberRepair {
     let timeline = member.fork.map { String($0.timeline) } ?? "OLD_TIMELINE"
     let start = member.fork.map { $0.lsn.description } ?? "FORK_LSN"
     return [
+      "# to list the commits that only the copy has:",
       "mkdir \(folder) && tar --extract --file \(path) --directory \(folder) ./pg_wal",
       "PG_BIN/pg_waldump --path=\(folder)/pg_wal --timeline=\(timeline) --start=\(start)",
     ]

@@ -113,7 +113,7 @@ extension Section {
         style: remedy.urgency.style,
         text: remedy.summary,
         cautions: remedy.cautions,
-        commands: remedy.commands,
+        commands: remedy.block,
         checks: remedy.verify,
         note: "\(reason)More: failscope explain \(remedy.code.rawValue)"
       )

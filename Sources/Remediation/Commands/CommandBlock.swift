@@ -1,0 +1,94 @@
+import Model
+
+/// The commands of one step as lines that are safe to paste into a shell as a whole.
+///
+/// The block stops at the first command that fails, and runs nothing until every placeholder is set as a variable.
+/// What belongs on another host, in a file or after a decision is a comment.
+public struct CommandBlock: Hashable, Sendable {
+  public let lines: [String]
+
+  /// Takes the `commands` of a remedy, in which everything after the first comment needs a person.
+  public init(_ commands: [String]) {
+    let leading = commands.prefix { !$0.hasPrefix("#") }.map(Command.init)
+    let place = leading.lazy.compactMap(\.place).first
+    let chain = leading.prefix { $0.place == nil || $0.place == place }
+    let variables = chain.flatMap(\.placeholders).distinct
+    lines =
+      Self.chained(Array(chain), place: place, needing: variables)
+      + commands.dropFirst(chain.count).map { line in
+        if variables.contains(where: { line.hasPrefix("# \($0): ") }) { return "# export" + line.dropFirst() }
+        return line.hasPrefix("#") ? line : "#   \(line)"
+      }
+  }
+
+  private static func chained(_ commands: [Command], place: String?, needing variables: [String]) -> [String] {
+    guard let last = commands.last else { return [] }
+    // In a pipe or a subshell, a variable that is not set would stop only a part of the line.
+    if commands.count == 1, variables.isEmpty || last.operators.isEmpty {
+      return [last.text { "${\($0):?}" } + (place.map { "  \($0)" } ?? "")]
+    }
+    let check = variables.isEmpty ? [] : [": " + variables.map { "\"${\($0):?}\"" }.joined(separator: " ")]
+    let links =
+      check
+      + commands.map { command in
+        let text = command.text { "${\($0)}" }
+        return command.operators.contains(";") || command.operators.contains("||") ? "{ \(text); }" : text
+      }
+    // An interactive zsh knows no comments, so one between the links would break the chain.
+    return (place.map { [$0 + ":"] } ?? []) + links.dropLast().map { $0 + " &&" } + links.suffix(1)
+  }
+}
+
+/// One line of shell, cut at its placeholders.
+private struct Command {
+  private enum Piece {
+    case text(String)
+    case placeholder(String, quote: Unicode.Scalar?)
+  }
+
+  private var pieces: [Piece] = []
+  /// The characters that join commands or start a subshell.
+  private(set) var operators = ""
+  /// The closing comment, which says where to run it.
+  private(set) var place: String?
+
+  init(_ line: String) {
+    // A shell sees a quotation mark also if a combining character follows it.
+    var rest = line.unicodeScalars[...]
+    var quote: Unicode.Scalar?
+    while let first = rest.first {
+      if quote == nil, rest.starts(with: "  # ".unicodeScalars) {
+        place = String(rest.dropFirst(2))
+        return
+      }
+      let word = rest.prefix { $0.properties.isAlphabetic || "0123456789_-.".unicodeScalars.contains($0) }
+      // Files are named after a member.
+      let name = ["MEMBER-", "MEMBER."].contains(String(word.prefix(7))) ? "MEMBER" : String(word)
+      if Placeholder.words.contains(name) {
+        pieces.append(.placeholder(name, quote: quote))
+        rest.removeFirst(name.count)
+        continue
+      }
+      let length = first == "\\" && quote != "'" ? 2 : max(1, word.count)
+      if first == "'" || first == "\"" { quote = quote == nil ? first : quote == first ? nil : quote }
+      if quote != "'", "|&;(".unicodeScalars.contains(first) { operators.unicodeScalars.append(first) }
+      pieces.append(.text(String(rest.prefix(length))))
+      rest = rest.dropFirst(length)
+    }
+  }
+
+  var placeholders: [String] {
+    pieces.compactMap { if case .placeholder(let name, _) = $0 { name } else { nil } }
+  }
+
+  func text(expanding variable: (String) -> String) -> String {
+    pieces.map { piece in
+      switch piece {
+      case .text(let text): text
+      case .placeholder(let name, nil): "\"\(variable(name))\""
+      case .placeholder(let name, "'"): "'\"\(variable(name))\"'"
+      case .placeholder(let name, _): variable(name)
+      }
+    }.joined()
+  }
+}
