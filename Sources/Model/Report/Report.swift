@@ -19,6 +19,8 @@ public struct Report: Codable, Hashable, Sendable {
   public var coverage: [Coverage]
   public var settingsObserved: [ObservedSetting]
   public var verdict: Verdict
+  /// The index of the incident that reports for people describe, if the reader chose one; it is not stored.
+  public var chosenIncident: Int?
 
   public init(
     schema: String,

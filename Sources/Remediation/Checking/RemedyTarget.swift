@@ -1,12 +1,12 @@
-import Model
+public import Model
 
 /// Finds the member that a remedy changes.
 ///
 /// A report names it only in the remedy's sentence. It is the first member there, except for remedies that are applied
 /// on the leader for another member; the findings name that one.
-enum RemedyTarget {
+public enum RemedyTarget {
   /// The member, or nil if the remedy is for the whole cluster.
-  static func member(of remedy: Remedy, in incident: Incident, cluster: Cluster) -> String? {
+  public static func member(of remedy: Remedy, in incident: Incident, cluster: Cluster) -> String? {
     let primaries = [incident.oldPrimary, incident.newPrimary].compactMap { $0 }
     let names = Set(cluster.members.map(\.name) + incident.findings.compactMap(\.member) + primaries)
     let mentioned = mentions(of: names.subtracting([""]), in: remedy.summary)

@@ -82,10 +82,12 @@ struct AgentPage {
 
   mutating func answers(at index: Int, in report: Report) {
     let incident = report.incidents[index]
-    heading(report.title(at: index))
+    let summary = IncidentSummary(at: index, in: report)
+    heading(summary.title)
     line("Began: \(startText(incident.startedAt)) \(zoneName)")
-    line("Cause: \(report.store.label(incident.rootCause.headline))")
-    for answer in Answers.all(to: incident, in: report) { line("\(answer.label) \(answer.text)") }
+    line("Root cause: \(report.store.label(incident.rootCause.headline))")
+    for row in summary.timeline.rows { line(row.filter { !$0.isEmpty }.list(separator: " | ")) }
+    for answer in summary.answers { line("\(answer.label) \(answer.text)") }
   }
 
   /// Findings and steps that belong to no incident.

@@ -7,24 +7,29 @@ struct HTMLIncident {
   let events: [PageEvent]
 
   var markup: String {
+    let summary = IncidentSummary(at: number - 1, in: report)
     let sections = (incident.sections(in: report) + [.evidence(incident.allEvidence)]).filter { !$0.isEmpty }
     let first = sections.filter { $0.importance == .answers }.map { HTMLText.section($0, level: 3) }
     let others = sections.filter { $0.importance != .answers }.map { HTMLText.section($0, level: 3) }
     return "<article id=\"incident-\(number)\" aria-labelledby=\"title-\(number)\">\n"
-      + ([head, answers] + first + [lanes] + others).joined(separator: "\n") + "\n</article>"
+      + ([head(summary), moments(summary), answers(summary)] + first + [lanes] + others).joined(separator: "\n") + "\n</article>"
   }
 
-  private var head: String {
+  private func head(_ summary: IncidentSummary) -> String {
     """
-    <h1 id="title-\(number)">\(HTMLText.escaped(incident.title, limit: 400))</h1>
+    <h1 id="title-\(number)">\(HTMLText.escaped(summary.title, limit: 400))</h1>
     <p>\(HTMLText.badge(incident.severity.rawValue, incident.severity.style))\
     \(HTMLText.badge(incident.status.rawValue, incident.status.style))\
     \(HTMLText.escaped(report.store.label(incident.labels))) · \(HTMLText.code(incident.id))</p>
     """
   }
 
-  private var answers: String {
-    let rows = Answers.all(to: incident, in: report).map { answer in
+  private func moments(_ summary: IncidentSummary) -> String {
+    HTMLText.block(.table(summary.timeline), title: "The moments that mattered in incident \(number)")
+  }
+
+  private func answers(_ summary: IncidentSummary) -> String {
+    let rows = summary.answers.map { answer in
       "<dt>\(answer.label)</dt><dd>\(HTMLText.escaped(answer.text))</dd>"
     }
     return "<div class=\"answers \(incident.status.style.rawValue)\"><dl>\n\(rows.joined(separator: "\n"))\n</dl></div>"

@@ -49,7 +49,7 @@ struct HTMLReport {
   }
 
   private var title: String {
-    report.incidents.count == 1 ? report.incidents[0].title : "failscope: \(report.verdict.headline)"
+    report.incidents.count == 1 ? report.incidents[0].title : "failscope: \(Summary(report).title)"
   }
 
   private var listed: ArraySlice<PageEvent> { events.prefix(Self.maxEvents) }

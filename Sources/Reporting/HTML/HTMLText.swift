@@ -80,7 +80,7 @@ enum HTMLText {
     return "<h\(level)>\(escaped(section.title))</h\(level)>\n\(note)\(blocks.joined(separator: "\n"))"
   }
 
-  private static func block(_ block: Block, title: String) -> String {
+  static func block(_ block: Block, title: String) -> String {
     switch block {
     case _ where block.isEmpty: ""
     case .text(let text): "<p>\(escaped(text))</p>"

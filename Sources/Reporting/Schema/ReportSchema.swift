@@ -8,7 +8,12 @@ public enum ReportSchema {
   /// The version of the contract, which every report names.
   public static let identifier = "failscope.report/1"
 
-  public static let value = SchemaBuilder().schema
+  public static let summaryIdentifier = "failscope.summary/1"
+
+  public static let value = SchemaBuilder(identifier, contract: contract).schema
+
+  /// The schema of `--format summary`.
+  public static let summary = SchemaBuilder(summaryIdentifier, contract: summaryContract).schema
 
   /// The schema as text, with a line break at the end.
   public static var text: String { value.text }
@@ -25,7 +30,10 @@ private struct SchemaBuilder {
 
   private var parts: [Part] = []
 
-  init() {
+  private let identifier: String
+
+  init(_ identifier: String, contract: String) {
+    self.identifier = identifier
     for line in contract.split(separator: "\n") {
       let colon = line.firstRange(of: ": ")
       let head = line[..<(colon?.lowerBound ?? line.endIndex)]
@@ -43,8 +51,8 @@ private struct SchemaBuilder {
   var schema: JSONValue {
     let head: [JSONMember] = [
       JSONMember("$schema", "https://json-schema.org/draft/2020-12/schema"),
-      JSONMember("$id", .string("urn:failscope:" + ReportSchema.identifier.replacing("/", with: ":"))),
-      JSONMember("title", .string(ReportSchema.identifier)),
+      JSONMember("$id", .string("urn:failscope:" + identifier.replacing("/", with: ":"))),
+      JSONMember("title", .string(identifier)),
     ]
     let instant: JSONValue = [
       "description": "RFC 3339 in UTC with milliseconds, corrected by the offset of the source's clock",
@@ -86,6 +94,7 @@ private struct SchemaBuilder {
     if let words = Self.words[type] {
       return [JSONMember("type", "string"), JSONMember("enum", .array(words.map { .string($0) }))]
     }
+    if type == "schema" { return [JSONMember("const", .string(identifier))] }
     if let plain = Self.plain[type] { return plain }
     guard let part = parts.first(where: { $0.name == type && !$0.isShared }) else {
       return [JSONMember("$ref", .string("#/$defs/\(type)"))]
@@ -94,7 +103,7 @@ private struct SchemaBuilder {
   }
 
   private static let plain: [Substring: [JSONMember]] = [
-    "schema": [JSONMember("const", .string(ReportSchema.identifier))],
+    "flag": [JSONMember("type", "boolean")],
     "text": [JSONMember("type", "string")],
     "number": [JSONMember("type", "number")],
     "length": [JSONMember("type", "number"), JSONMember("minimum", 0)],

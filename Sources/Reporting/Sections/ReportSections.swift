@@ -13,13 +13,34 @@ extension Report {
     return Table(titles: titles, rows: rows, right: [0, 3])
   }
 
+  /// The table with only the latest incidents, and the one with a number.
+  func incidentTable(latest count: Int, and number: Int) -> Table {
+    let all = incidentTable
+    let earlier = number <= all.rows.count - count ? [all.rows[number - 1]] : []
+    return Table(titles: all.titles, rows: earlier + all.rows.suffix(count - earlier.count), right: all.right)
+  }
+
+  /// The time without writes in all incidents, as a sentence with a blank after it; empty if none is known.
+  var totalOutageText: String {
+    let outages = incidents.flatMap { [$0.impact.writeOutage].compactMap(\.self) + $0.impact.otherWriteOutages }
+    var (total, counted) = (0.0, Instant(milliseconds: .min))
+    // Two incidents may share an outage.
+    for outage in outages.sorted(by: { $0.from < $1.from }) {
+      let end = outage.from.advanced(bySeconds: outage.statedDuration ?? outage.minimum ?? 0)
+      total += max(0, end.seconds(since: max(counted, outage.from)))
+      counted = max(counted, end)
+    }
+    let isOpen = outages.contains(where: \.isLowerBound) || incidents.contains { $0.impact.failedWrites == nil }
+    return total > 0 ? "In all, \(isOpen ? "at least " : "")\(durationText(total)) without writes. " : ""
+  }
+
   /// The most important incident: unresolved ones rank first, then those that harmed data, then the longest.
-  var mainIncidentIndex: Int? { incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight } }
+  var mainIncidentIndex: Int? { chosenIncident ?? incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight } }
 
   /// The incidents with their numbers: the most important first, then the others, newest first.
   var incidentsByImportance: [(number: Int, incident: Incident)] {
     guard let main = mainIncidentIndex else { return [] }
-    return ([main] + incidents.indices.reversed().filter { $0 != main }).map { ($0 + 1, incidents[$0]) }
+    return ([main] + incidents.indices.reversed().filter { $0 != main && chosenIncident == nil }).map { ($0 + 1, incidents[$0]) }
   }
 
   /// The title of an incident, with its number if there are several.

@@ -55,7 +55,7 @@ struct Table {
 /// A finding, a cause, a step or the like.
 struct Entry {
   /// A short label in front: a severity, an urgency or a duration.
-  let lead: String
+  var lead: String
   var style = Style.plain
   var title = ""
   var text = ""

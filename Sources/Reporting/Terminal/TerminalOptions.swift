@@ -2,8 +2,6 @@
 public struct TerminalOptions: Hashable, Sendable {
   /// Columns, at least 40.
   public var width: Int
-  /// The rows of the screen that the short report has to fit: 24 if unknown, and at least 20.
-  public var height: Int
   /// Whether to use colours; no information depends on them.
   public var color: Bool
   /// Whether to use ASCII only, for terminals and tickets that cannot show other characters.
@@ -19,7 +17,6 @@ public struct TerminalOptions: Hashable, Sendable {
 
   public init(
     width: Int = 80,
-    height: Int? = nil,
     color: Bool = false,
     ascii: Bool = false,
     isBrief: Bool = false,
@@ -28,7 +25,6 @@ public struct TerminalOptions: Hashable, Sendable {
     threads: Int = 1
   ) {
     self.width = max(40, width)
-    self.height = max(20, height ?? 24)
     self.color = color
     self.ascii = ascii
     self.isBrief = isBrief

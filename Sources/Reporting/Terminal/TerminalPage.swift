@@ -4,15 +4,13 @@ import Model
 ///
 /// It escapes everything and cuts it to the width. Only commands may be wider, so that they can be copied whole.
 struct TerminalPage {
-  private static let labelColumn = 16
+  private static let labelColumn = 13
 
   let options: TerminalOptions
   /// The lines in UTF-8, each with its line break.
   private(set) var output: [UInt8] = []
   /// The number of lines, and of the extra rows taken by commands that the terminal wraps.
   private(set) var screenRows = 0
-  /// Whether `blank` adds empty lines.
-  var hasBlanks = true
   /// Whether no other page comes before this one.
   private let isFirst: Bool
 
@@ -64,7 +62,7 @@ struct TerminalPage {
   }
 
   /// Adds an empty line, unless the page begins here or already ends with one.
-  mutating func blank() { if hasBlanks, !endsEmpty { endLine() } }
+  mutating func blank() { if !endsEmpty { endLine() } }
 
   /// Whether the page ends with an empty line or needs none.
   private var endsEmpty: Bool {

@@ -12,8 +12,8 @@ public func terminal(_ report: Report, options: TerminalOptions = TerminalOption
 ///
 /// Converting it to a string would copy tens of megabytes for thousands of incidents.
 public func terminalBytes(_ report: Report, options: TerminalOptions = TerminalOptions()) -> [UInt8] {
+  if options.isBrief { return BriefReport(summary: Summary(report), options: options).page.output }
   let report = report.withStoreName
-  if options.isBrief { return BriefReport(report, options: options).page.output }
   var page = TerminalPage(options: options)
   // With a single incident, the verdict would repeat it.
   if report.incidents.count != 1 { page.verdict(report.verdict) }
@@ -33,17 +33,22 @@ extension TerminalPage {
   }
 
   /// Prints the title and the summary.
-  mutating func summary(_ answers: [Answer], of incident: Incident, titled title: String) {
-    let at = incident.startedAt.isDated ? "\(startText(incident.startedAt)) \(zoneName)" : ""
+  mutating func summary(_ summary: IncidentSummary) {
+    let (title, start) = (summary.title, summary.incident.startedAt)
+    let style = summary.incident.impact.isDataHarmed ? Style.critical : .strong
+    let when = summary.moments.isEmpty || !start.hasDay ? startText(start) : dateText(start)
+    let at = start.isDated ? "\(when) \(zoneName)" : ""
     let space = width - visible(title).width
     if space >= at.count + 2 {
-      line(Run(title, .strong), Run(cell(at, space, right: true), .faint))
+      line(Run(title, style), Run(cell(at, space, right: true), .faint))
     } else {
-      paragraph(title, style: .strong, most: 3)
+      paragraph(title, style: style, most: 3)
       paragraph(at, style: .faint)
     }
     blank()
-    for answer in answers { labelled(answer.label, answer.text, style: answer.style, most: options.isBrief ? 5 : 20) }
+    moments(of: summary)
+    blank()
+    for answer in summary.answers { labelled(answer.label, answer.text, style: answer.style, most: options.isBrief ? 5 : 20) }
   }
 
   mutating func footer(_ text: String) {
@@ -56,6 +61,7 @@ extension TerminalPage {
   private static let batchSize = 64
 
   fileprivate mutating func incidents(of report: Report) {
+    if let chosen = report.chosenIncident { return incident(at: chosen, in: report) }
     let count = report.incidents.count
     for first in stride(from: 0, to: count, by: Self.batchSize) {
       let pages = parallelMap(count: min(count - first, Self.batchSize), threads: options.threads) { [options] index in
@@ -77,7 +83,7 @@ extension TerminalPage {
       Run("  \(incident.id)", .faint)
     )
     rule(double: true)
-    summary(Answers.all(to: incident, in: report), of: incident, titled: incident.title)
+    summary(IncidentSummary(at: index, in: report))
     for section in incident.sections(in: report) { self.section(section) }
   }
 }

@@ -3,10 +3,10 @@ public import Model
 /// The report as a ticket for GitHub or GitLab: a short summary, everything else folded, and sections for people to fill in.
 ///
 /// It stays under 60,000 characters. A note names what is left out. Text from logs is escaped.
-public func markdown(_ report: Report) -> String { Ticket<MarkdownText>(report.withStoreName).text }
+public func markdown(_ report: Report, isShort: Bool = false) -> String { Ticket<MarkdownText>.text(of: report, isShort: isShort) }
 
 /// The ticket in Jira's wiki markup, within Jira's limit of 32,767 characters per field.
-public func jira(_ report: Report) -> String { Ticket<JiraText>(report.withStoreName).text }
+public func jira(_ report: Report, isShort: Bool = false) -> String { Ticket<JiraText>.text(of: report, isShort: isShort) }
 
 /// More incidents would make a ticket unreadable.
 let maxTicketIncidents = 12
@@ -26,14 +26,14 @@ extension Ticket {
       let own = incident.withoutRepeated(&advice).sections(in: report, others: rank == 0 ? urgent : [])
       let sections = (own + [.evidence(incident.allEvidence)]).filter(isWanted)
       if rank == 0 {
-        summary(of: incident, number: number, level: level, in: report, beforeSteps: !urgent.isEmpty)
+        add(IncidentSummary(at: number - 1, in: report, beforeSteps: !urgent.isEmpty), level: level)
         add(sections, level: level + 1, fold: isComment ? "More advice" : "All phases, evidence and advice")
         if level > 1 { overview(of: report) }
       } else {
         // Jira cannot show a fold inside another.
         let fold = Markup.fold("Incident \(number), \(incident.status.rawValue)")
         add(fold.begin)
-        summary(of: incident, number: number, level: level, in: report)
+        add(IncidentSummary(at: number - 1, in: report), level: level)
         for section in sections { add(section, level: level + 1) }
         add(fold.end)
       }
@@ -49,7 +49,8 @@ extension Ticket {
   }
 
   private mutating func head(of report: Report) {
-    add(Markup.heading(report.incidents.isEmpty ? "State of the cluster" : "Incidents", level: 1))
+    let worst = report.incidents.last(where: \.impact.isDataHarmed).map { ", among them: " + Markup.prose($0.title) } ?? ""
+    add(Markup.heading(report.incidents.isEmpty ? "State of the cluster" : "Incidents" + worst, level: 1))
     let verdict = Markup.strong(report.verdict.status.rawValue.uppercased())
     add("\(verdict): \(Markup.prose(report.verdict.headline))")
   }
@@ -62,23 +63,46 @@ extension Ticket {
     add(Markup.emphasised(cut + "Later steps that several incidents have in common are listed once."))
   }
 
-  /// Adds the title and the summary.
-  private mutating func summary(
-    of incident: Incident,
-    number: Int,
-    level: Int,
-    in report: Report,
-    beforeSteps: Bool = false
-  ) {
-    add(Markup.heading(Markup.prose(report.title(at: number - 1), limit: 400), level: level))
-    let levels = "\(incident.severity.rawValue), \(incident.status.rawValue)"
-    let labels = report.store.label(incident.labels)
-    add("\(Markup.strong(levels)), \(Markup.prose(labels)) \(Markup.code(incident.id, limit: 200))")
-    let items = Answers.all(to: incident, in: report, beforeSteps: beforeSteps && incident.status == .resolved).map {
-      answer in
-      Markup.item("\(Markup.strong(answer.label)) \(Markup.prose(answer.text, limit: 900))")
+  /// The first screen as a ticket.
+  init(_ summary: Summary) {
+    self.init()
+    let report = summary.report
+    if report.incidents.count != 1 { head(of: report) }
+    if let main = summary.main { add(main, level: report.incidents.count == 1 ? 1 : 2) }
+    add(summary.remarks)
+    add(.notable(summary.notable), level: 2)
+    let steps = summary.steps.enumerated().map { index, step in
+      var entry = step.entry
+      entry.lead = "Step \(index + 1)"
+      return entry
     }
-    add(items, name: "Answers", .answers) { $0.joined(separator: "\n") }
+    let rest = Block.text(restText(summary.omittedSteps, "more step"))
+    add(Section(title: summary.stepsTitle, importance: .answers, blocks: [.entries(steps), rest]), level: 2)
+    if let main = summary.main, report.incidents.count > 1 {
+      let table = report.incidentTable(latest: maxTicketIncidents, and: main.number)
+      add(Section(title: report.overview.title, importance: .causes, blocks: [.table(table)]), level: 2)
+    }
+    add(Markup.emphasised(Markup.prose((summary.note.map { $0 + " " } ?? "") + "Times are \(zoneName).")))
+  }
+
+  fileprivate static func text(of report: Report, isShort: Bool) -> String {
+    guard isShort else { return Ticket(report.withStoreName).text }
+    return Ticket(Summary(report).fitted { Ticket($0).text.utf8.count <= Summary.maxBytes }).text
+  }
+
+  private mutating func add(_ summary: IncidentSummary, level: Int) {
+    let incident = summary.incident
+    add(Markup.heading(Markup.prose(summary.title, limit: 400), level: level))
+    let levels = "\(incident.severity.rawValue), \(incident.status.rawValue)"
+    let labels = summary.store.label(incident.labels)
+    add("\(Markup.strong(levels)), \(Markup.prose(labels)) \(Markup.code(incident.id, limit: 200))")
+    if let (rows, markup) = Self.written(.table(summary.timeline)) { add(rows, name: "Moments", .answers, as: markup) }
+    add(summary.answers)
+  }
+
+  private mutating func add(_ answers: [Answer]) {
+    let items = answers.map { Markup.item("\(Markup.strong($0.label)) \(Markup.prose($0.text, limit: 900))") }
+    if !items.isEmpty { add(items, name: "Answers", .answers) { $0.joined(separator: "\n") } }
   }
 
   private mutating func addPrompts() {

@@ -14,10 +14,7 @@ extension Ticket {
     else { return add(section, level: level) }
     let lines = steps.map { Entry(lead: $0.lead, text: $0.text) }
     add(Section(title: section.title, importance: .answers, blocks: [.entries(lines)]), level: level)
-    let rest = steps.map {
-      Entry(lead: $0.lead, cautions: $0.cautions, commands: $0.commands, checks: $0.checks, note: $0.note)
-    }
-    let commands = Section(title: "Step by step", note: section.note, importance: .answers, blocks: [.entries(rest)])
+    let commands = Section(title: "Step by step", note: section.note, importance: .answers, blocks: [.entries(steps)])
     fold([commands], level: level + 1, title: "Conditions, commands and checks")
   }
 
@@ -40,7 +37,7 @@ extension Ticket {
   }
 
   /// A block's rows, which may be truncated, and the function that renders them; nil if the block is empty.
-  private static func written(_ block: Block) -> (rows: [String], markup: ([String]) -> String)? {
+  static func written(_ block: Block) -> (rows: [String], markup: ([String]) -> String)? {
     switch block {
     case _ where block.isEmpty: nil
     case .text(let text): ([Markup.prose(text)], { $0.joined() })
@@ -64,7 +61,7 @@ extension Ticket {
   private static func item(_ entry: Entry) -> String {
     let places = entry.places.isEmpty ? "" : " " + Markup.code(entry.places, limit: 300)
     let item = Markup.item(Markup.strong(entry.lead + ":") + " " + Markup.prose(entry.sentences, limit: 1_200) + places)
-    let cautions = entry.cautions.map { Markup.task(Markup.prose($0)) }
+    let cautions = entry.cautions.map { Markup.item(Markup.prose($0)) }
     let checks = entry.checks.map { Markup.task("Check: \(Markup.prose($0))") }
     return [([item] + cautions).joined(separator: "\n"), commands(entry.commands), checks.joined(separator: "\n")]
       .filter { !$0.isEmpty }.joined(separator: "\n\n")

@@ -23,13 +23,14 @@ struct AnalyzeCommand: ParsableCommand {
         failscope analyze incident.log --full
         failscope analyze incident.log --output ticket.md
         failscope analyze incident.log --redact names,addresses -o incident.html
-        failscope analyze incident.log --format json | jq -r '.incidents[0].summary'
+        failscope analyze incident.log --format summary | jq -r .title
         failscope analyze incident.log --what-if patroni.ttl=20,haproxy.inter=1s
         failscope analyze today.log --fail-on outage || page-someone
 
       FORMATS:
         terminal      text for people: one screen, or everything with --full
-        json          for scripts; 'failscope schema' prints the JSON Schema
+        summary       the first screen as JSON, for a ticket
+        json          everything, for scripts; 'failscope schema' describes it
         markdown      for an issue on GitHub or GitLab
         html          a single page with diagrams, evidence and search
         jira          wiki markup for Jira

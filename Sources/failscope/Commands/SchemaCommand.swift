@@ -1,4 +1,5 @@
 import ArgumentParser
+import Model
 import Reporting
 
 struct SchemaCommand: ParsableCommand {
@@ -14,7 +15,10 @@ struct SchemaCommand: ParsableCommand {
       """
   )
 
+  @Flag(help: "Print the schema of '--format summary' instead.")
+  var summary = false
+
   func run() throws {
-    try StandardOutput.write(ReportSchema.text)
+    try StandardOutput.write(summary ? ReportSchema.summary.text : ReportSchema.text)
   }
 }

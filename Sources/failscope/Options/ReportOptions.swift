@@ -5,6 +5,7 @@ import Reporting
 
 enum ReportFormat: String, OptionWord {
   case terminal
+  case summary
   case json
   case markdown
   case html
@@ -15,6 +16,9 @@ enum ReportFormat: String, OptionWord {
   case chromeTrace = "chrome-trace"
   case csv
   case cloudevents
+
+  /// Whether its sentences on one incident depend on those that follow.
+  var needsAllIncidents: Bool { [.terminal, .summary, .markdown, .html, .jira].contains(self) }
 
   /// The format implied by a file's extension.
   init?(fileName: String) {
@@ -47,14 +51,25 @@ enum FailureThreshold: String, OptionWord {
 }
 
 extension Report {
+  /// Throws `Failure` if no incident has the number.
+  mutating func choose(incident number: Int?) throws {
+    guard let number else { return }
+    guard number <= incidents.count else {
+      let reason = incidents.isEmpty ? "" : " \(number). The last one is \(incidents.count)"
+      throw Failure("there is no incident\(reason).", status: .usage)
+    }
+    chosenIncident = number - 1
+  }
+
   /// Renders the report with default options; `events` is used only for HTML.
-  func text(in format: ReportFormat, events: [PageEvent] = []) throws -> String {
+  func text(in format: ReportFormat, events: [PageEvent] = [], isShort: Bool = false) throws -> String {
     switch format {
     case .terminal: terminal(self)
+    case .summary: summaryJSON(self)
     case .json: try json(self)
-    case .markdown: markdown(self)
+    case .markdown: markdown(self, isShort: isShort)
     case .html: html(self, events: events)
-    case .jira: jira(self)
+    case .jira: jira(self, isShort: isShort)
     case .gitlab: gitLabTimeline(self)
     case .pagerduty: try pagerDuty(self)
     case .otlp: openTelemetryTrace(self)
@@ -82,6 +97,15 @@ struct ReportOptions: ParsableArguments {
 
   @Flag(help: "Show all phases, evidence, settings and advice. On a terminal, the report opens in $PAGER.")
   var full = false
+
+  @Flag(help: "Write only what the first screen says, with --format markdown or jira.")
+  var short = false
+
+  @Option(
+    help: ArgumentHelp("Describe only the incident with this number in the list.", valueName: "n"),
+    transform: OptionValues.number(in: 1...Int.max, "Write the number of an incident, from 1 on")
+  )
+  var incident: Int?
 
   @Option(help: "Whether to use colours in the terminal report. auto follows NO_COLOR and TERM=dumb.")
   var color = ColorChoice.auto
@@ -119,17 +143,26 @@ struct ReportOptions: ParsableArguments {
 
   var format: ReportFormat { chosenFormat ?? output.flatMap { ReportFormat(fileName: $0) } ?? .terminal }
 
+  func validate() throws {
+    if short, full || ![.terminal, .summary, .markdown, .jira].contains(format) {
+      throw ValidationError("--short is for --format markdown and jira, without --full. For JSON, use --format summary.")
+    }
+  }
+
   func write(_ result: AnalysisResult, threads: Int) throws {
     let file = output == "-" || output == "/dev/stdout" ? nil : output
-    let (report, events) = redaction.applied(to: result, listsEvents: format == .html)
+    var (report, events) = redaction.applied(to: result, listsEvents: format == .html)
+    try report.choose(incident: incident)
+    if let chosen = report.chosenIncident, !format.needsAllIncidents {
+      (report.incidents, report.chosenIncident) = ([report.incidents[chosen]], nil)
+    }
     if format == .json, file == nil { return try json(report) { try StandardOutput.write($0) } }
     guard format == .terminal else {
-      return try Self.write(Array(report.text(in: format, events: events).utf8), to: file)
+      return try Self.write(Array(report.text(in: format, events: events, isShort: short).utf8), to: file)
     }
     let display = file == nil ? Display.standardOutput : .file
     let options = TerminalOptions(
       width: display.width(width),
-      height: display.rows,
       color: display.isColored(color),
       ascii: ascii,
       isBrief: !full,

@@ -12,8 +12,6 @@ struct Display {
   var isTerminal: Bool
   /// The width of the terminal, or else `COLUMNS`.
   var columns: Int?
-  /// The height of the terminal.
-  var rows: Int?
 
   static let file = Display(isTerminal: false)
 
@@ -21,8 +19,7 @@ struct Display {
     let wanted = System.environment("COLUMNS").flatMap(Int.init).flatMap { $0 > 0 ? $0 : nil }
     return Display(
       isTerminal: System.isTerminal(System.standardOutput),
-      columns: System.columns(of: System.standardOutput) ?? wanted,
-      rows: System.size(of: System.standardOutput)?.rows
+      columns: System.columns(of: System.standardOutput) ?? wanted
     )
   }
 

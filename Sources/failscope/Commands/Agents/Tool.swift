@@ -42,17 +42,18 @@ struct AnalyzeTool: Tool {
     and why, what it did to clients, what is still broken, what to do next, and the log lines that show it.
     """
   let required: [ToolParameter] = [.paths]
-  let optional: [ToolParameter] = [.since, .until, .timezone, .whatIf, .incident]
+  let optional: [ToolParameter] = [.since, .until, .timezone, .whatIf, .incident, .format]
 
   func answer(_ arguments: ToolArguments) throws -> String {
     let hypotheses = try arguments.text(.whatIf).map(OptionValues.hypotheses) ?? []
     let result = try loader.analysis(of: arguments.texts(.paths), arguments, hypotheses: hypotheses)
-    let (report, _) = loader.redaction.applied(to: result, listsEvents: false)
-    let count = report.incidents.count
-    if let number = arguments.number(.incident), number > count {
-      throw Failure(count == 0 ? "there is no incident." : "there is no incident \(number). The last one is \(count).")
+    var (report, _) = loader.redaction.applied(to: result, listsEvents: false)
+    try report.choose(incident: arguments.number(.incident))
+    switch arguments.text(.format) {
+    case nil, "text": return agentText(report, incident: arguments.number(.incident))
+    case "summary": return summaryJSON(report, isOneLine: true)
+    default: throw Failure("'format' must be text or summary.")
     }
-    return agentText(report, incident: arguments.number(.incident))
   }
 }
 

@@ -34,6 +34,7 @@ struct ToolParameter {
     form: .number(1...1_000_000),
     help: "Number of an incident in the list. Adds its phases, timeline, findings and all advice."
   )
+  static let format = Self(name: "format", form: .text, help: "text (default), or summary for JSON of a ticket's size.")
   static let text = Self(name: "text", form: .text, help: "A code such as timeline_split, or a log line.")
   static let before = Self(name: "before", form: .text, help: "Earlier log file, folder, or report in JSON.")
   static let after = Self(name: "after", form: .text, help: "Later log file, folder, or report in JSON.")

@@ -5,6 +5,7 @@ enum TailFormat: String, OptionWord {
   case screen
   case text
   case ndjson
+  case summary
 }
 
 enum EventChoice: String, OptionWord {
@@ -38,6 +39,7 @@ struct TailOutputOptions: ParsableArguments {
   @Option(
     help: """
       screen: a full-screen view. text: one line per event, phase and incident. ndjson: one JSON object for each. \
+      summary: the short report as one line of JSON, whenever an incident changes and at the end. \
       (default: screen on a terminal, else text)
       """
   )

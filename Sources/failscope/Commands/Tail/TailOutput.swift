@@ -7,20 +7,29 @@ struct TailOutput {
   /// Nil if messages are printed as lines.
   let screen: TerminalScreen?
   private let isJSON: Bool
+  private let isSummary: Bool
+  private let isColored: Bool
   private let events: EventChoice
   private var suppressor = RepeatSuppressor()
 
   init(_ options: TailOutputOptions) {
     isJSON = options.format == .ndjson
+    isSummary = options.format == .summary
+    isColored = Display.standardOutput.isColored(options.color)
     events = options.events ?? (isJSON ? .all : .notable)
     screen =
       System.canRedraw(System.standardOutput) && (options.format ?? .screen) == .screen
-      ? TerminalScreen(isColored: Display.standardOutput.isColored(options.color), reportPath: options.report) : nil
+      ? TerminalScreen(isColored: isColored, reportPath: options.report) : nil
   }
 
   /// Prints messages as lines; the screen shows them at its next refresh.
-  mutating func write(_ messages: [LiveMessage], store: StoreName) throws {
+  mutating func write(_ messages: [LiveMessage], report: Report?) throws {
     guard screen == nil else { return }
+    if isSummary {
+      guard let report, messages.contains(where: { if case .incident = $0 { true } else { false } }) else { return }
+      return try StandardOutput.writeUntilStopped(summaryJSON(report, isOneLine: true))
+    }
+    let store = StoreName(of: report)
     var text = ""
     for message in messages where Self.isWanted(message, events) {
       let line = isJSON ? message.json.line : events == .all ? message.line : suppressor.line(of: message)
@@ -47,20 +56,22 @@ struct TailOutput {
     let sentence = "\(verdict.status.rawValue): \(visible(StoreName(of: state.report).sentence(verdict.headline)))\n"
     if let screen {
       screen.end()
-      try StandardOutput.writeUntilStopped(Self.last(state, command) ?? sentence)
+      try StandardOutput.writeUntilStopped(last(state, command) ?? sentence)
+    } else if isSummary, let report = state.fullReport {
+      try StandardOutput.writeUntilStopped(summaryJSON(report, isOneLine: true))
     } else {
       try StandardOutput.writeUntilStopped(isJSON ? Self.end(state, verdict).line + "\n" : "END  " + sentence)
     }
   }
 
-  /// The summary that stays on the terminal when the screen closes; nil if there was no incident.
-  private static func last(_ state: LiveState, _ command: FullReportCommand) -> String? {
-    guard let report = state.fullReport, !report.incidents.isEmpty else { return nil }
+  /// The summary that stays on the terminal when the screen closes.
+  private func last(_ state: LiveState, _ command: FullReportCommand) -> String? {
+    guard let report = state.fullReport else { return nil }
     let display = Display.standardOutput
     let rest = command.needsPipe ? "pipe the log into this command" : "the command below"
     let options = TerminalOptions(
       width: display.width(nil),
-      height: display.rows,
+      color: isColored,
       isBrief: true,
       rest: rest,
       restCommand: command.text

@@ -169,7 +169,7 @@ struct TailRun: ~Copyable {
         storage.bundles?.note(notice.incident, uptime: System.uptime)
       }
     }
-    try output.write(messages, store: StoreName(of: analysis.state.report))
+    try output.write(messages, report: analysis.state.report)
   }
 
   // MARK: - Analysis passes

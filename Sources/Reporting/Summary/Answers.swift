@@ -2,11 +2,29 @@ public import Model
 
 /// One line of an incident's summary.
 struct Answer {
-  let label: String
+  enum Topic: String {
+    case cause = "Cause:"
+    case clients = "Clients:"
+    case now = "Now:"
+    case loss = "Data lost?"
+    case waits = "Why so long:"
+    case next = "Next:"
+    case also = "Also:"
+    case incomplete = "Incomplete:"
+    case toFindOut = "To find out:"
+  }
+
+  let topic: Topic
   let text: String
-  var style = Style.plain
-  /// Whether a small screen can do without it.
-  var isBackground = false
+  let style: Style
+
+  init(_ topic: Topic, _ text: String, style: Style = .plain) {
+    self.topic = topic
+    self.text = text
+    self.style = style
+  }
+
+  var label: String { topic.rawValue }
 }
 
 /// The summary of an incident, in short sentences that do not repeat each other.
@@ -18,59 +36,26 @@ enum Answers {
     // "No writes since …" is already the state at the end of the log.
     let lasts = incident.isFailing(in: report) && incident.impact.writeOutage.map { $0.to == nil } ?? false
     let answers = [
-      Answer(label: "What happened:", text: story(of: incident, in: report)),
-      Answer(label: "Clients:", text: clients(of: incident, in: report), style: lasts ? style : .plain),
+      Answer(.cause, story(of: incident)),
+      Answer(.clients, incident.concernsClients ? clients(of: incident, in: report) : "", style: lasts ? style : .plain),
+      Answer(.now, lasts ? "" : state(of: incident, in: report) + failedRewind(in: incident), style: style),
       Answer(
-        label: "Now:",
-        text: lasts ? "" : state(of: incident, in: report) + failedRewind(in: incident),
-        style: style
-      ),
-      Answer(
-        label: "Data lost?",
-        text: loss(in: incident, of: report) + (lossStep.map { hasStep ? "" : " " + $0 } ?? ""),
+        .loss,
+        incident.concernsData ? loss(in: incident, of: report) + (lossStep.map { hasStep ? "" : " " + $0 } ?? "") : "",
         style: incident.impact.lostWrites.verdict.style
       ),
-      Answer(label: "Why so long:", text: waits(of: incident), isBackground: true),
-      Answer(label: "Next:", text: hasStep || beforeSteps ? "" : withoutStep(in: incident, of: report)),
+      Answer(.waits, waits(of: incident)),
+      Answer(.next, hasStep || beforeSteps ? "" : withoutStep(in: incident, of: report)),
     ]
     return answers.filter { !$0.text.isEmpty }
   }
 
-  /// The root cause, and which member took over.
-  private static func story(of incident: Incident, in report: Report) -> String {
+  /// The root cause, and a takeover that has no place in the timeline.
+  private static func story(of incident: Incident) -> String {
     let start = incident.rootCause.explanation
-    guard let new = incident.newPrimary else { return start + unnamedLeader(of: incident, in: report) }
-    guard new != incident.oldPrimary else { return start }
-    guard let taken = incident.milestones.leaderElectedAt else {
-      return incident.oldPrimary == nil ? start : "\(start) \(new) took over; the log does not show when."
-    }
-    let writable = incident.milestones.writableAt.flatMap { at in
-      at.seconds(since: taken) >= 1 ? " and accepted writes from \(incident.timeText(at))" : nil
-    }
-    // Other members notice the new leader only in their next HA loop or after a restart.
-    let logs = report.input.sources.filter { $0.member == new }
-    let isInOwnLog =
-      logs.isEmpty
-      ? !report.coverage.contains { $0.member == new && $0.source == nil }
-      : logs.contains { ($0.firstAt ?? taken) <= taken && taken <= ($0.lastAt ?? taken) }
-    let when = taken.isDated ? " \(isInOwnLog ? "at" : "by") \(incident.timeText(taken))" : ""
-    let isExact = isInOwnLog || when.isEmpty
-    guard incident.milestones.writableAt != nil || incident.status != .ongoing else {
-      return
-        "\(start) \(new) \(isExact ? "began" : "had begun") to take over\(when), but no line shows that it accepted writes."
-    }
-    return "\(start) \(new) " + (isExact ? "took over\(when)\(writable ?? "")." : "had taken over\(when).")
-  }
-
-  /// The takeover by a server that the log does not name, as a further sentence; empty if there was none.
-  private static func unnamedLeader(of incident: Incident, in report: Report) -> String {
-    guard [.failover, .switchover].contains(incident.kind),
-      let taken = incident.timeline.last(where: { $0.kind == EventKind.leaderAcquired.rawValue }),
-      !report.cluster.members.contains(where: { $0.name == taken.member })
-    else { return "" }
-    let what = taken.component == "patroni" ? "the leader lock" : "over"
-    let when = taken.at.isDated ? " at \(incident.timeText(taken.at))" : ""
-    return " A server took \(what)\(when); no line names it."
+    guard let new = incident.newPrimary, let old = incident.oldPrimary, new != old, incident.milestones.leaderElectedAt == nil
+    else { return start }
+    return "\(start) \(new) took over; the log does not show when."
   }
 
   /// From when to when clients could not write.
@@ -90,9 +75,8 @@ enum Answers {
         return isFirstLine ? "from the beginning of the log to \(end)" : "from \(start) or earlier to \(end)"
       }
       if window.isStartVague { return "from some time after \(start) to \(end)" }
-      // A gap in all logs hides the exact end.
-      let isVague = (window.duration ?? 0) - (window.minimum ?? .infinity) > 60
-      let span = start == end ? "at \(start)" : "from \(start) to \(isVague ? "some time before " : "")\(end)"
+      if window.isEndVague { return "from \(start) to \(end) or later; then the logs have a gap" }
+      let span = start == end ? "at \(start)" : "from \(start) to \(end)"
       if window.maximum == nil {
         return start == end ? "for an unknown time around \(start)" : "\(span), perhaps longer"
       }
@@ -170,8 +154,8 @@ enum Answers {
 
   /// What to print instead of a next step.
   private static func withoutStep(in incident: Incident, of report: Report) -> String {
-    let later = incident.remediation.first.map { " \($0.urgency == .soon ? "Soon" : "Later"): \($0.summary)" } ?? ""
-    guard incident.status != .ongoing else { return "The log does not show what would help now." + later }
+    let soon = incident.remediation.first { $0.urgency == .soon }.map { " Soon: \($0.summary)" } ?? ""
+    guard incident.status != .ongoing else { return "The log does not show what would help now." + soon }
     let impact = incident.impact
     var steps: [String] = []
     if incident.status == .degraded {
@@ -183,8 +167,8 @@ enum Answers {
       steps.append(isUnknown ? "Check what the log leaves open under \"Now\"." : "Fix the problem under \"Now\".")
     }
     if let step = stepAfterLoss(in: incident) { steps.append(step) }
-    guard steps.isEmpty else { return steps.joined(separator: " ") + later }
-    return later.isEmpty ? "Nothing to do." : "Nothing urgent." + later
+    guard steps.isEmpty else { return steps.joined(separator: " ") + soon }
+    return soon.isEmpty ? "" : "Nothing urgent." + soon
   }
 
   /// What to do about writes that are or may be lost.
@@ -195,18 +179,15 @@ enum Answers {
     return isPossible ? "Check whether the application is missing writes from that time." : nil
   }
 
-  /// Describes the recovery, in the present perfect only for the last incident.
+  /// Describes the recovery, in the present tense only for the last incident.
   private static func recovery(of incident: Incident, in report: Report) -> String {
     let isLast = incident.id == report.incidents.last?.id
     let marks = incident.milestones
     var parts: [String] = []
-    let ends = ([incident.impact.writeOutage?.to] + incident.impact.otherWriteOutages.map(\.to)).compactMap(\.self)
-    let writable = marks.clientRecoveredAt ?? ends.max() ?? marks.writableAt
-    if let outage = incident.impact.writeOutage, outage.to != nil, let writable {
-      parts.append("Writes \(isLast ? "have worked since" : "worked again at") \(incident.timeText(writable)).")
-    }
-    if let restored = marks.redundancyRestoredAt {
-      parts.append("All members \(isLast ? "have been back since" : "were back at") \(incident.timeText(restored)).")
+    if incident.impact.writeOutage?.to != nil { parts.append(isLast ? "Writes work." : "Writes worked again.") }
+    let isListedBack = incident.phases.contains { $0.name == .redundancyLost && $0.to != nil && $0.duration == nil }
+    if marks.redundancyRestoredAt != nil || isListedBack {
+      parts.append(isLast ? "All members are back." : "All members came back.")
     } else if parts.isEmpty {
       parts.append(
         incident.endedAt.map { "The symptoms ended at \(incident.timeText($0))." } ?? "The symptoms have ended."
@@ -250,6 +231,9 @@ enum Answers {
   /// "No" only if nothing can be lost later, and no other client can have lost anything.
   private static func withoutLoss(in incident: Incident, of report: Report) -> String {
     if incident.status == .ongoing { return "Not so far." }
+    if let old = incident.oldPrimary, incident.remediation.contains(where: { $0.code == .salvageDivergedWrites }) {
+      return "None that the log shows; other clients' last writes may be on \(old) only."
+    }
     let servers = report.input.sources.filter { $0.member != nil || $0.components.contains("postgresql") }.map(\.name)
     let evidence = incident.impact.lostWrites.evidence
     let isSeenByClientOnly = !evidence.isEmpty && !evidence.contains { servers.contains($0.source) }
@@ -285,6 +269,17 @@ extension RootCause {
 }
 
 extension Incident {
+  /// False for the trouble of a replica that no client noticed.
+  fileprivate var concernsClients: Bool {
+    ![.replicaOutage, .bootstrapFailure].contains(kind) || impact.writeOutage != nil || !impact.errors.isEmpty
+  }
+
+  /// False if the primary was never in question, and nothing points to a loss.
+  var concernsData: Bool {
+    ![.replicaOutage, .bootstrapFailure, .poolerOutage, .routingOutage, .saturation].contains(kind)
+      || [.possible, .confirmed].contains(impact.lostWrites.verdict) || [.possible, .proven].contains(impact.dualPrimary)
+  }
+
   /// Whether the log shows writes failing at its end; a mere lack of successful writes does not count.
   func isFailing(in report: Report) -> Bool { status == .ongoing && report.verdict.status == .outage }
 

@@ -1,0 +1,43 @@
+import Model
+
+/// What every format says first about an incident.
+struct IncidentSummary {
+  let incident: Incident
+  /// Counted from 1.
+  let number: Int
+  let title: String
+  let moments: [Moment]
+  let answers: [Answer]
+  let store: StoreName
+
+  /// `beforeSteps` says that steps follow which are not the incident's own.
+  init(at index: Int, in report: Report, beforeSteps: Bool = false) {
+    let (incident, store) = (report.incidents[index], report.store)
+    (self.incident, self.store, number) = (incident, store, index + 1)
+    let stuck = report.cluster.members.first { [.startFailed, .diverged].contains($0.stateAtEnd) && $0.name == incident.oldPrimary }
+    title = report.title(at: index) + (incident.status == .degraded ? stuck.map { "; \($0.name) cannot rejoin" } ?? "" : "")
+    let finder = MomentFinder(incident: incident, report: report)
+    let found = finder.moments.map { moment in
+      var named = moment
+      named.text = store.sentence(moment.text)
+      return named
+    }
+    // One moment is no timeline.
+    moments = found.count > 1 ? found : []
+    let told: [Answer.Topic?] = found.count > 1 ? [finder.showsWholeCause ? .cause : nil, incident.impact.isPlain ? .clients : nil] : []
+    answers = Answers.all(to: incident, in: report, beforeSteps: beforeSteps && incident.status == .resolved)
+      .filter { !told.contains($0.topic) }
+  }
+
+  /// The moments as rows of time, text, phase and length.
+  var timeline: Table {
+    let rows = moments.enumerated().map { index, moment in
+      let isMeasured = moment.time != nil && moment.phase.map { $0.duration ?? $0.minimum ?? 0 > 0 } == true
+      return [
+        moment.time.map(incident.timeText) ?? (index == 0 ? "first" : "later"), moment.text,
+        moment.phase.map { store.label($0.name.label) } ?? "", isMeasured ? moment.phase?.tookText ?? "" : "",
+      ]
+    }
+    return Table(titles: ["Time", "What happened", "Phase", "Took"], rows: rows, right: [3])
+  }
+}

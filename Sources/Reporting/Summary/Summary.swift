@@ -1,0 +1,147 @@
+import Model
+import Remediation
+
+/// The short report as a value, from which the first screen, the summary in JSON and short tickets are written.
+struct Summary {
+  struct Step {
+    let remedy: Remedy
+    /// Whether it comes with its cautions and commands; one is never shown without the other.
+    var isWhole = true
+
+    var entry: Entry {
+      guard !isWhole else { return Entry(lead: "", text: remedy.summary, cautions: remedy.cautions, commands: remedy.block) }
+      let hasMore = !remedy.cautions.isEmpty || !remedy.commands.isEmpty
+      return Entry(lead: "", text: remedy.summary + (hasMore ? " (--full shows how)" : ""))
+    }
+  }
+
+  /// The size of the short forms for one incident.
+  static let maxBytes = 4_000
+
+  let report: Report
+  /// The incident that is described; nil if there is none.
+  let main: IncidentSummary?
+  /// What else the reader has to know: missing logs, findings and critical lines outside the incidents.
+  let remarks: [Answer]
+  /// Lines that tell of trouble, if there is no incident.
+  let notable: ArraySlice<Notable>
+  /// The first warning about the input.
+  let note: String?
+  private(set) var steps: [Step]
+  private(set) var omittedSteps = 0
+
+  init(_ whole: Report) {
+    let report = whole.withStoreName
+    let index = report.mainIncidentIndex
+    let remedies = report.steps(for: index.map { report.incidents[$0] })
+    let main = index.map { IncidentSummary(at: $0, in: report, beforeSteps: !remedies.isEmpty) }
+    // Without an incident, "Incomplete" names the missing logs.
+    let findings = main == nil ? report.others(besides: []).filter { $0.code != .missingSource } : report.others(besides: remedies)
+    (self.report, self.main) = (report, main)
+    steps = remedies.map { Step(remedy: $0) }
+    let also = findings.map { report.remark(on: $0.withoutEnding(saidIn: main?.answers ?? [])) }
+    remarks = main == nil ? report.missingParts + also : also + report.graveLines
+    notable = report.notable.prefix(main == nil ? 3 : 0)
+    let warnings = report.input.warnings.filter { warning in !findings.contains { $0.isRepeated(by: warning) } }
+    note = warnings.first.map { $0 + (warnings.count > 1 ? " (\(restText(warnings.count - 1, "more note")))" : "") }
+  }
+
+  /// The worst true thing: the title of a single incident, or else a sentence on the whole log.
+  var title: String {
+    guard let main else { return report.verdict.headline }
+    guard report.incidents.count > 1 else { return main.title }
+    let worst = report.incidents.last(where: \.impact.isDataHarmed)
+    if report.verdict.status == .recovered, worst == nil { return report.verdict.headline }
+    return "The log shows \(report.incidents.count) incidents, among them: \((worst ?? main.incident).title)."
+  }
+
+  var stepsTitle: String {
+    main?.incident.status == .ongoing || steps.contains { $0.remedy.urgency == .now } ? "Next" : "Soon"
+  }
+
+  /// The summary with as much of its steps as fits; the first cure always keeps its commands and its risk.
+  func fitted(_ fits: (Summary) -> Bool) -> Summary {
+    let cure = steps.firstIndex { $0.remedy.code.isCure && !$0.remedy.commands.isEmpty } ?? 0
+    var short = self
+    for index in steps.indices.reversed() where index != cure && !fits(short) { short.steps[index].isWhole = false }
+    while short.steps.count > cure + 1, !fits(short) {
+      short.steps.removeLast()
+      short.omittedSteps += 1
+    }
+    return short
+  }
+}
+
+extension Report {
+  fileprivate func steps(for incident: Incident?) -> [Remedy] {
+    guard let incident else { return remediation.filter { $0.urgency != .later } }
+    let needsLogs = incident.rootCause.code == .unknown && !incident.nextSteps.isEmpty
+    let logs = (incident.remediation + remediation).first { needsLogs && $0.code == .collectMoreLogs }
+    return (incident.nextSteps + remediation.filter { $0.urgency == .now } + [logs].compactMap(\.self)).distinct
+  }
+
+  fileprivate var missingParts: [Answer] {
+    let incomplete = coverage.filter(\.isIncomplete)
+    let names = incomplete.prefix(4).map { "\($0.name) (\($0.incompleteText))" } + (incomplete.count > 4 ? ["others"] : [])
+    let change = verdict.status == .unknown ? incomplete.compactMap(\.wouldChange).first : nil
+    return [Answer(.incomplete, names.list()), Answer(.toFindOut, change ?? "")].filter { !$0.text.isEmpty }
+  }
+
+  fileprivate var graveLines: [Answer] {
+    notable.filter { $0.isGrave(besides: incidents) }.prefix(2).map { line in
+      let text = (line.member.map { "\($0): " } ?? "") + line.meaning
+      return Answer(.also, input.timeText(line.evidence.at) + text, style: line.severity.style)
+    }
+  }
+
+  fileprivate func remark(on finding: Finding) -> Answer {
+    let at = finding.evidence.first?.at
+    let needsTime = !finding.concernsWholeLog && at.map { !finding.summary.contains(coarseClockText($0)) } == true
+    return Answer(.also, (needsTime ? input.timeText(at) : "") + finding.summary, style: finding.severity.style)
+  }
+
+  /// The first findings outside the incidents, unless a step covers the same finding and member.
+  fileprivate func others(besides steps: [Remedy]) -> [Finding] {
+    let serious = findings.filter { finding in
+      finding.severity != .info
+        && !steps.contains { step in
+          // Compares whole words, so that pg1 does not match pg10.
+          step.answers.contains(finding.code)
+            && step.summary.split(whereSeparator: " .,:'()".contains).contains { $0 == finding.member ?? "" }
+        }
+    }
+    let missing = serious.filter { $0.code == .missingSource }
+    guard missing.count > 1, var all = missing.first else { return Array(serious.prefix(2)) }
+    all.summary = "Other logs mention \(listText(missing.compactMap(\.member))), but their own logs are missing."
+    return Array((serious.filter { $0.code != .missingSource } + [all]).prefix(2))
+  }
+}
+
+extension Finding {
+  /// Whether a warning about the input says the same; both begin `The clock of pg1 is`.
+  fileprivate func isRepeated(by warning: String) -> Bool {
+    code == .clockSkew && warning.split(separator: " ").starts(with: summary.split(separator: " ").prefix(5))
+  }
+
+  /// The finding with only its first sentence, if an answer above it has the rest.
+  fileprivate func withoutEnding(saidIn answers: [Answer]) -> Finding {
+    guard let stop = summary.firstRange(of: ". "),
+      answers.contains(where: { $0.text.contains(summary[stop.upperBound...]) })
+    else { return self }
+    var short = self
+    short.summary = summary[..<stop.lowerBound] + "."
+    return short
+  }
+
+  /// Whether it is about the log itself, not about something that happened at a time.
+  fileprivate var concernsWholeLog: Bool { [.clockSkew, .missingSource, .truncatedLog].contains(code) }
+}
+
+extension Input {
+  /// When something happened, for the beginning of a sentence; with the date if the log covers several days.
+  fileprivate func timeText(_ at: Instant?) -> String {
+    guard let at, at.isDated else { return "" }
+    let isOneDay = firstAt.map(dateText) == lastAt.map(dateText)
+    return "At \(isOneDay ? coarseClockText(at) : startText(at)): "
+  }
+}

@@ -1,0 +1,100 @@
+public import Model
+import Remediation
+
+/// The short report as JSON (`failscope.summary/1`), at most 4 kB for one incident.
+public func summaryJSON(_ report: Report, isOneLine: Bool = false) -> String {
+  let summary = Summary(report)
+  var document = SummaryDocument(summary: summary, textLimit: 0)
+  // Only names and errors of hundreds of characters call for the lower limits.
+  for limit in [600, 200, 80, 30] {
+    document = SummaryDocument(summary: summary.fitted { SummaryDocument(summary: $0, textLimit: limit).fits }, textLimit: limit)
+    if document.fits { break }
+  }
+  if !document.fits { document.hasCommands = false }
+  let value = document.value(of: report.incidentsByImportance.prefix(maxTicketIncidents).map(\.number).sorted())
+  return (isOneLine ? value.line : value.rows()) + "\n"
+}
+
+private struct SummaryDocument {
+  let summary: Summary
+  /// The most characters of a sentence; commands and their cautions are never cut.
+  let textLimit: Int
+  var hasCommands = true
+  private var report: Report { summary.report }
+
+  var fits: Bool { value(of: summary.main.map { [$0.number] } ?? []).rows().utf8.count < Summary.maxBytes }
+
+  func value(of numbers: [Int]) -> JSONValue {
+    let incidents = numbers.map { number in
+      summary.main.flatMap { $0.number == number ? $0 : nil } ?? IncidentSummary(at: number - 1, in: report)
+    }
+    let now = report.incidents.count == 1 ? summary.main?.answer(.now) : nil
+    let notes = summary.remarks.map(\.text) + summary.notable.map(\.sentence) + [summary.main?.answer(.next), summary.note].compactMap(\.self)
+    return [
+      "schema": .string(ReportSchema.summaryIdentifier), "cluster": text(report.cluster.name),
+      "status": .string(report.verdict.status.rawValue), "title": text(summary.title),
+      "now": text(now ?? report.verdict.headline), "zone": .string(zoneName),
+      "incidents": .array(incidents.map(value)), "omitted_incidents": .integer(report.incidents.count - numbers.count),
+      "next_steps": .array(summary.steps.map(value)), "omitted_steps": .integer(summary.omittedSteps),
+      "notes": .array(notes.map(text)),
+    ]
+  }
+
+  private func value(of summary: IncidentSummary) -> JSONValue {
+    let (incident, impact) = (summary.incident, summary.incident.impact)
+    let isEndUntimed = summary.moments.last.map { $0.time == nil && $0.at == incident.endedAt } ?? false
+    let phases = summary.moments.compactMap(\.phase).map { phase -> JSONValue in
+      let hasTime = phase.evidence.isEmpty || phase.evidence.contains { $0.at != nil }
+      return ["name": .string(phase.name.rawValue), "from": instant(hasTime ? phase.from : nil), "duration_s": number(phase.duration)]
+    }
+    return [
+      "id": text(incident.id), "title": text(incident.title), "kind": .string(incident.kind.rawValue),
+      "severity": .string(incident.severity.rawValue), "status": .string(incident.status.rawValue),
+      "started_at": instant(incident.startedAt), "ended_at": instant(isEndUntimed ? nil : incident.endedAt),
+      "old_primary": text(incident.oldPrimary), "new_primary": text(incident.newPrimary),
+      "write_outage_s": number(impact.writeOutage?.statedDuration), "clients": text(summary.answer(.clients)),
+      "cause": ["code": .string(incident.rootCause.code.rawValue), "text": text(incident.rootCause.explanation)],
+      "lost_writes": ["verdict": .string(impact.lostWrites.verdict.rawValue), "text": text(summary.answer(.loss))],
+      "dual_primary": .string(impact.dualPrimary.rawValue), "why_so_long": text(summary.answer(.waits)),
+      "phases": .array(phases), "timeline": .array(summary.moments.map { ["at": instant($0.time), "text": text($0.text)] }),
+    ]
+  }
+
+  private func value(of step: Summary.Step) -> JSONValue {
+    let (remedy, isWhole) = (step.remedy, step.isWhole && hasCommands)
+    let whole = { (texts: [String]) in JSONValue.array(isWhole ? texts.map { .visible($0, limit: .max) } : []) }
+    return [
+      "code": .string(remedy.code.rawValue),
+      "member": text(summary.main.flatMap { RemedyTarget.member(of: remedy, in: $0.incident, cluster: report.cluster) }),
+      "text": text(remedy.summary), "is_whole": .boolean(isWhole),
+      "risk": whole([remedy.risk].compactMap(\.self))[0] ?? .null,
+      "preconditions": whole(remedy.preconditions), "commands": whole(remedy.block),
+    ]
+  }
+
+  private func text(_ raw: String?) -> JSONValue { raw.map { .visible($0, limit: textLimit) } ?? .null }
+
+  private func number(_ value: Double?) -> JSONValue { value.map(JSONValue.number) ?? .null }
+
+  private func instant(_ at: Instant?) -> JSONValue { at.flatMap { $0.isDated ? .string($0.rfc3339) : nil } ?? .null }
+}
+
+extension IncidentSummary {
+  fileprivate func answer(_ topic: Answer.Topic) -> String? { answers.first { $0.topic == topic }?.text }
+}
+
+extension JSONValue {
+  /// Indented, with each small object on one line, so that a timeline reads as a table.
+  fileprivate func rows(indent: String = "") -> String {
+    let inner = indent + " "
+    switch self {
+    case .array(let elements) where !elements.isEmpty:
+      return "[\n" + elements.map { inner + $0.rows(indent: inner) }.joined(separator: ",\n") + "\n\(indent)]"
+    case .object(let members):
+      let pairs = members.map { "\(JSONValue.string($0.key).line): \($0.value.rows(indent: inner))" }
+      return members.count <= 3
+        ? "{\(pairs.joined(separator: ", "))}" : "{\n\(inner)\(pairs.joined(separator: ",\n" + inner))\n\(indent)}"
+    default: return line
+    }
+  }
+}

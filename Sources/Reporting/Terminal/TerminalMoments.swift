@@ -1,0 +1,53 @@
+import Model
+
+private let barColumns = 10
+/// With less room for the text, there are no bars, and the phase follows the text.
+private let minTextColumns = 28
+
+extension TerminalPage {
+  /// The short timeline: a row for each moment, with its phase as a bar over the time of the outage.
+  mutating func moments(of summary: IncidentSummary) {
+    let rows = summary.timeline.rows
+    let widths = (0..<4).map { column in rows.map { visible($0[column], limit: 200).width }.max() ?? 0 }
+    let right = barColumns + widths[2] + widths[3] + 4
+    let room = width - widths[0] - 2 - right
+    let columns = min(room, rows.filter { !$0[2].isEmpty }.map { visible($0[1], limit: 200).width }.max() ?? 0)
+    for (moment, row) in zip(summary.moments, rows) {
+      let time = row[0].leftPadded(to: widths[0]) + "  "
+      guard let phase = moment.phase, room >= minTextColumns else {
+        let phase = row[2...].filter { !$0.isEmpty }.joined(separator: ", ")
+        item(time, phase.isEmpty ? row[1] : "\(row[1]) (\(phase))", style: .faint, most: isNarrow ? 4 : 2)
+        continue
+      }
+      let texts = wrapped(row[1], indent: width - columns, most: 3)
+      let bar = moment.time == nil ? [Run(blanks(barColumns))] : bar(of: phase, over: summary.incident.timeAxis)
+      line(
+        [Run(time, .faint), Run(cell(texts.first ?? "", columns) + "  ")] + bar
+          + [Run(" " + cell(row[2], widths[2]), phase.style), Run(cell(row[3], widths[3] + 1, right: true))]
+      )
+      for text in texts.dropFirst() { line(Run(blanks(widths[0] + 2) + text)) }
+    }
+  }
+
+  private func bar(of phase: Phase, over axis: (from: Instant, to: Instant)) -> [Run] {
+    let (full, empty, more) = options.ascii ? ("#", ".", ">") : ("█", "·", "▶")
+    func column(_ instant: Instant) -> Int {
+      let share = instant.seconds(since: axis.from) / axis.to.seconds(since: axis.from)
+      return Int((min(1, max(0, share)) * Double(barColumns)).rounded())
+    }
+    let first = min(barColumns - 1, column(phase.from))
+    let end = max(first + 1, phase.to.map(column) ?? barColumns)
+    let goesOn = phase.to.map { $0 > axis.to } ?? true
+    return [
+      Run(repeated(empty, first), .faint), Run(repeated(full, end - first - 1) + (goesOn ? more : full), phase.style),
+      Run(repeated(empty, barColumns - end), .faint),
+    ]
+  }
+}
+
+extension Phase {
+  /// Red for what decided the length of the outage or endangers data.
+  fileprivate var style: Style {
+    slack == 0 || [.dualPrimary, .timelineSplit].contains(name) ? .critical : name == .rejoin ? .good : .warning
+  }
+}
