@@ -15,15 +15,15 @@ struct Failscope: ParsableCommand {
       'monitor' connect to it, and 'monitor' writes to a table of its own. 'kube' reads its logs with kubectl.
 
       EXAMPLES:
-        docker compose logs --no-color --timestamps | failscope
+        docker compose logs | failscope
         failscope incident.log
         failscope pg1.log pg2.log haproxy.log --timezone Europe/Berlin
         failscope /var/log/patroni --since 1h
         failscope 'loki://loki:3100/?{namespace="db"}' --since 2h
         failscope kube -n db
         failscope incident.log --output report.html
-        failscope analyze incident.log --format json | jq '.incidents[].title'
-        docker compose logs --follow --timestamps --no-color | failscope tail
+        failscope incident.log --format summary
+        docker compose logs -f | failscope
         failscope events incident.log --kind leader | tail
         failscope explain timeline_split
         failscope check --report incident.json --patroni pg2:8008
@@ -62,9 +62,9 @@ struct Failscope: ParsableCommand {
   static let shortHelp = """
     failscope explains from logs what happened to a PostgreSQL cluster.
 
-      docker compose logs -t | failscope     read logs from a pipe
+      docker compose logs | failscope        read logs from a pipe
       failscope pg1.log pg2.log haproxy.log  read files and directories
-      failscope tail --compose               watch a running cluster
+      docker compose logs -f | failscope     watch a running cluster
       failscope events incident.log          print all events in order of time
       failscope explain timeline_split       explain a code in a report
       failscope monitor --dsn 'host=…'       test the cluster with writes and reads

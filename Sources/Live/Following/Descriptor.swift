@@ -37,7 +37,9 @@ struct Descriptor: ~Copyable {
   /// Reads at most `limit` bytes.
   ///
   /// - Returns: an empty array at the end of the file; nil if reading failed or nothing has arrived yet.
-  func read(upTo limit: Int) -> [UInt8]? {
+  func read(upTo limit: Int) -> [UInt8]? { Self.read(number, upTo: limit) }
+
+  static func read(_ number: Int32, upTo limit: Int) -> [UInt8]? {
     var count = 0
     let bytes = [UInt8](unsafeUninitializedCapacity: limit) { buffer, initialized in
       repeat {

@@ -30,6 +30,12 @@ public struct FollowedInputs: ~Copyable {
     pipe = StandardInputFollower()
   }
 
+  /// Follows a pipe that another reader shares.
+  public init(pipe: StandardInputFollower) {
+    self.init(paths: ["-"], start: .beginning)
+    self.pipe = pipe
+  }
+
   /// Follows `docker compose logs` or `kubectl logs`.
   public init(compose command: ComposeFollower.Command, checkpoints: [InputCheckpoint] = []) {
     files = FollowedFiles([], start: .beginning, checkpoints: checkpoints)

@@ -1,23 +1,34 @@
-struct StandardInputFollower {
-  static let descriptor: Int32 = 0
+public struct StandardInputFollower {
   private static let blockSize = 64 * 1024
   private var isFinished = false
   private var overlap = OverlapFilter()
+  private let descriptor: Int32
+  private var backlog: ArraySlice<UInt8>
+  private let copy: ([UInt8]) -> Void
+
+  /// `backlog` was read from the descriptor before; `copy` gets every further byte.
+  public init(descriptor: Int32 = 0, backlog: ArraySlice<UInt8> = [], copy: @escaping ([UInt8]) -> Void = { _ in }) {
+    (self.descriptor, self.backlog, self.copy) = (descriptor, backlog, copy)
+  }
 
   /// The descriptor to poll; none after the end.
-  var descriptors: [Int32] { isFinished ? [] : [Self.descriptor] }
+  var descriptors: [Int32] { isFinished ? [] : [descriptor] }
 
   mutating func replay(_ bytes: [UInt8]) {
     overlap.replay(bytes)
   }
 
   mutating func read(ready: Set<Int32>, uptime: Double) -> [FollowerEvent] {
-    guard ready.contains(Self.descriptor), !isFinished else {
+    guard backlog.isEmpty else {
+      defer { backlog = backlog.count > Self.blockSize ? backlog.dropFirst(Self.blockSize) : [] }
+      return [.bytes(Array(backlog.prefix(Self.blockSize)))]
+    }
+    guard ready.contains(descriptor), !isFinished else {
       let rest = overlap.pause(uptime: uptime)
       return rest.isEmpty ? [] : [.bytes(rest)]
     }
-    let input = Descriptor(owning: Self.descriptor)
-    guard let bytes = input.read(upTo: Self.blockSize) else { return [.paused] }
+    guard let bytes = Descriptor.read(descriptor, upTo: Self.blockSize) else { return [.paused] }
+    copy(bytes)
     guard bytes.isEmpty else {
       let newBytes = overlap.newBytes(in: bytes, uptime: uptime)
       return newBytes.isEmpty ? [] : [.bytes(newBytes)]

@@ -7,7 +7,7 @@ import Reading
 
 /// Reads and analyses the input, and prints warnings about it to standard error.
 struct AnalysisRun {
-  let result: AnalysisResult
+  private(set) var result: AnalysisResult
   /// Whether an input could not be read, or not to its end.
   private let isIncomplete: Bool
 
@@ -87,6 +87,12 @@ struct AnalysisRun {
 
   /// Events kept in memory; the longest incidents have a few thousand, and a smaller window is no faster.
   static let window = 20_000
+
+  /// Withdraws an all-clear, as the rest of the input is not known.
+  mutating func noteInterruption() {
+    result.report.input.warnings.insert("Reading was interrupted before the end of the input.", at: 0)
+    result.report.verdict.doubt(because: "reading was interrupted")
+  }
 
   var isEmpty: Bool { result.report.input.lines == 0 }
 

@@ -16,7 +16,8 @@ struct AnalyzeCommand: ParsableCommand {
       of leader and outages of the last 24 hours, or since --since.
 
       EXAMPLES:
-        docker compose logs --no-color --timestamps | failscope analyze
+        docker compose logs | failscope
+        docker compose logs -f | failscope
         failscope analyze pg1.log pg2.log.gz etcd/ --timezone pg1=Europe/Berlin
         failscope analyze incident.log --since 21:57
         failscope analyze 'loki://loki:3100/?{namespace="db"}' --since 7d
@@ -62,16 +63,54 @@ struct AnalyzeCommand: ParsableCommand {
   )
   var whatIf: [[HypotheticalSetting]] = []
 
+  @Flag(name: .shortAndLong, help: "Follow the logs as 'tail' does. On a terminal, a pipe that stays open needs no option.")
+  var follow = false
+
   func run() throws {
     try input.refuseOverwriting(report.output)
-    let run = try AnalysisRun(
+    if follow, !isWatchedPipe { return try followWithTail() }
+    // The live screen has no pseudonyms.
+    let screen = try isWatchedPipe && report.redaction.redact.isEmpty ? tail() : nil
+    let pipe = try isWatchedPipe ? OpenPipe(screen: screen, after: follow ? 0 : OpenPipe.patience) : nil
+    defer { pipe?.finish() }
+    var run = try AnalysisRun(
       FetchedLogs(input),
       hypotheses: whatIf.flatMap { $0 },
       listsEvents: report.format == .html
     )
+    if pipe?.finish() == true { run.noteInterruption() }
     if !whatIf.isEmpty, run.result.report.incidents.allSatisfy({ $0.whatIf == nil }) {
       Complaint.write("--what-if: the log shows no write outage to calculate.")
     }
     try run.writeReport(report, threads: input.threads)
+  }
+
+  /// Whether a person at a terminal waits for the report on a pipe.
+  private var isWatchedPipe: Bool {
+    (input.paths.isEmpty || input.paths == ["-"]) && report.chosenFormat == nil && report.output == nil
+      && System.canRedraw(System.standardOutput) && System.isPipe("/dev/stdin") && !System.isTerminal(System.standardInput)
+  }
+
+  private func followWithTail() throws {
+    let options = [
+      ("--until", input.until != nil), ("--year", input.year != nil), ("--redact", !report.redaction.redact.isEmpty),
+      ("--what-if", !whatIf.isEmpty), ("--fail-on", report.failOn != nil), ("--incident", report.incident != nil),
+      ("--full", report.full), ("--short", report.short),
+      ("this --format", report.chosenFormat != nil && (report.chosenFormat != .summary || report.output != nil)),
+    ]
+    if let (name, _) = options.first(where: \.1) {
+      throw Failure("--follow does not work with \(name). See 'failscope tail --help'.", status: .usage)
+    }
+    try tail().run()
+  }
+
+  /// `tail` with the options that both commands have.
+  private func tail() throws -> TailCommand {
+    var tail = try TailCommand.parse([])
+    (tail.paths, tail.since, tail.reading) = (input.paths, input.since, input.reading)
+    (tail.output.color, tail.output.showSecrets) = (report.color, report.redaction.showSecrets)
+    (tail.output.format, tail.output.report) = (report.chosenFormat == .summary ? .summary : nil, report.output)
+    try tail.validate()
+    return tail
   }
 }

@@ -1,5 +1,6 @@
 import Analyzer
 import Reporting
+import Synchronization
 
 /// A progress line on the terminal, erased when the work is done.
 ///
@@ -8,13 +9,16 @@ struct ProgressLine {
   private static let initialDelay = Duration.milliseconds(500)
   private static let interval = Duration.milliseconds(100)
 
+  /// Set once the live screen has the terminal.
+  static let isHidden = Atomic(false)
+
   private let isEnabled = System.canRedraw(System.standardError)
   private let start = ContinuousClock.now
   private var lastShown: ContinuousClock.Instant?
 
   /// Updates the line, at most ten times a second.
   mutating func update(_ progress: AnalysisProgress) {
-    guard isEnabled else { return }
+    guard isEnabled, !Self.isHidden.load(ordering: .relaxed) else { return }
     let now = ContinuousClock.now
     guard now - start >= Self.initialDelay else { return }
     if let lastShown, now - lastShown < Self.interval { return }

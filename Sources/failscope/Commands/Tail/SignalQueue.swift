@@ -36,6 +36,14 @@ enum SignalQueue {
     pthread_sigmask(SIG_UNBLOCK, &handled, nil)
   }
 
+  /// Lets signals have their usual effect again.
+  static func end() {
+    for entry in requests where !isIgnored(entry.number) { _ = signal(entry.number, SIG_DFL) }
+  }
+
+  /// Asks the main loop to end, as a signal would.
+  static func requestEnd() { note(SIGTERM) }
+
   /// Returns and clears the pending signals; `isReady` says whether the descriptor is readable.
   static func take(isReady: Bool) -> [Request] {
     if isReady { collect() }

@@ -47,6 +47,10 @@ struct TailCommand: ParsableCommand {
   @Flag(help: "Follow 'kubectl logs' for the pods that the options after -- choose, also those that are created later.")
   var kubernetes = false
 
+  /// Accepted out of habit.
+  @Flag(name: .shortAndLong, help: .hidden)
+  var follow = false
+
   @Option(
     help: ArgumentHelp("Where to start in existing files; recent is about 1 MB before the end.", valueName: "where")
   )
@@ -74,6 +78,7 @@ struct TailCommand: ParsableCommand {
 
   mutating func validate() throws {
     if compose, kubernetes { throw ValidationError("Give either --compose or --kubernetes.") }
+    if follow, compose, !paths.isEmpty { throw ValidationError("Give the options of Compose after --.") }
     since = since.map { .exact($0.instant(before: System.now)) }
   }
 
@@ -103,6 +108,13 @@ struct TailCommand: ParsableCommand {
     var run = try TailRun(inputs: inputs, options: live, output: output, actions: actions, storage: storage)
     try run.run(analyzeOptions: readingOptions + timeOptions)
     if diagnostics.contains(where: \.isLoss) { throw ExitStatus.notAnalyzed }
+  }
+
+  /// Shows the live screen for a pipe on which somebody else reports.
+  func show(_ pipe: StandardInputFollower) throws {
+    let actions = try IncidentActions(action, store: nil, warnings: WarningQueue(), resolveDelay: reading.quietPeriod)
+    var run = try TailRun(inputs: FollowedInputs(pipe: pipe), options: liveOptions, output: output, actions: actions, storage: TailStorage())
+    try run.show()
   }
 
   /// Defaults to standard input.

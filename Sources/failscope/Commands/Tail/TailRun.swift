@@ -104,6 +104,13 @@ struct TailRun: ~Copyable {
     }
   }
 
+  /// Only shows the screen, until the input ends, a signal arrives or the user quits.
+  mutating func show() throws {
+    output.screen?.begin()
+    defer { output.screen?.end() }
+    while !inputs.isFinished, try !step() {}
+  }
+
   private mutating func finishActions() {
     actions.finish(isComplete: inputs.isFinished)
     storage.bundles?.finish()

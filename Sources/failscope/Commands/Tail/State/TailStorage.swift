@@ -14,6 +14,9 @@ struct TailStorage {
   /// Seconds of the last run to replay, to restore the state of the cluster.
   private static let context = 900.0
 
+  /// Keeps nothing.
+  init() {}
+
   /// - Parameters:
   ///   - options: the folders.
   ///   - recent: how many closed incidents stay uncompressed.
