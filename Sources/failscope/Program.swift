@@ -49,7 +49,8 @@ enum Program {
       return Failscope.exitCode(for: error) == .validationFailure ? .usage : .notAnalyzed
     }
     let columns = System.columns(of: System.standardOutput)
-    let text = Failscope.fullMessage(for: error, columns: columns ?? 80)
+    var text = Failscope.fullMessage(for: error, columns: columns ?? 80)
+    if arguments.first?.hasPrefix("--generate-completion-script") == true { text = CompletionScript.withDefaultCommand(text) }
     do {
       try StandardOutput.write(text.hasSuffix("\n") ? text : text + "\n")
     } catch {

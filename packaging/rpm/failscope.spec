@@ -35,6 +35,7 @@ cp -a %{staged_files}/. %{buildroot}
 /usr/bin/failscope
 /usr/lib/systemd/system/failscope.service
 /usr/share/bash-completion/completions/failscope
+/usr/share/doc/failscope
 /usr/share/fish/vendor_completions.d/failscope.fish
 /usr/share/man/man1/failscope*.1.gz
 /usr/share/zsh/site-functions/_failscope

@@ -10,7 +10,7 @@ struct ParsersCommand: ParsableCommand {
     abstract: "Show and test parser files, which define what log lines mean.",
     discussion: """
       Parser files are YAML. Put your own into ~/.config/failscope/parsers, or a directory that you give with --parsers; \
-      they take precedence over the built-in ones. docs/parsers.md describes the format.
+      they take precedence over the built-in ones. parsers.md, in docs or share/doc/failscope, describes the format.
 
       EXAMPLES:
         failscope parsers list

@@ -37,7 +37,8 @@ struct TailCommand: ParsableCommand {
     help: ArgumentHelp(
       "Log files, directories with log files, quoted patterns, or - for standard input.",
       valueName: "path"
-    )
+    ),
+    completion: .file()
   )
   var paths: [String] = []
 
