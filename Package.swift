@@ -134,7 +134,7 @@ let package = Package(
     .testTarget(name: "ComparisonTests", dependencies: ["Reporting", "Model"], swiftSettings: settings),
     .testTarget(
       name: "CorrelationTests",
-      dependencies: ["Correlation", "Analyzer", "Model", "TestSupport"],
+      dependencies: ["Correlation", "Analyzer", "Model", "Remediation", "TestSupport"],
       exclude: ["Scenarios"],
       swiftSettings: settings
     ),

@@ -14,7 +14,7 @@ struct GoldenReportTests {
 
   private static let forms = [
     ("brief.txt", []), ("report.txt", ["--full"]), ("report.md", ["--format", "markdown"]),
-    ("report.json", ["--format", "json"]),
+    ("report.json", ["--format", "json"]), ("summary.json", ["--format", "summary"]),
   ]
   private static let helpTopics = [
     "", "analyze", "tail", "events", "parsers", "explain", "schema", "diff", "stats", "bundle", "monitor", "check",
@@ -48,23 +48,29 @@ struct GoldenReportTests {
     #expect(golden.difference(from: outcome.output) == nil)
   }
 
-  @Test(
-    "the manual shows what the program prints",
-    arguments: [
-      ("README.md", "Tests/CommandLineTests/Golden/seed-failover/brief.txt"),
-      ("docs/live.md", "Tests/LiveTests/Golden/promoting-80x24.txt"),
-    ]
-  )
-  func manualIsCurrent(page: String, golden: String) throws {
-    #expect(try Repository.text(page).contains(Repository.text(golden)))
+  @Test("the README's pipe, to which Compose prints no exit of a container")
+  func piped() throws {
+    let log = try Repository.text(failover).replacing(/.*exited with code.*\n/, with: "")
+    let golden = GoldenText("Tests/CommandLineTests/Golden/seed-failover/piped.txt")
+    #expect(golden.difference(from: try failscope([], input: .text(log)).output) == nil)
   }
 
-  @Test("the short report leaves its title on a screen of 80×24", arguments: Sample.allCases)
+  /// In a page, `<!-- output: FILE -->` stands before a block that is a copy of that golden file.
+  @Test("the manual shows what the program prints", arguments: ["README.md", "docs/live.md", "docs/walkthrough.md"])
+  func manualIsCurrent(page: String) throws {
+    let block = /(?s)(<!-- output: (\S+) -->\n```\w*\n).*?```/
+    let text = try Repository.text(page)
+    #expect(text.contains(block))
+    let current = try text.replacing(block) { try $0.1 + Repository.text(String($0.2)) + "```" }
+    #expect(GoldenText(page).difference(from: current) == nil)
+  }
+
+  @Test("the short report on one incident has at most 40 rows", arguments: Sample.allCases)
   func fitsTheScreen(_ sample: Sample) throws {
     let lines = try failscope("analyze samples/\(sample.rawValue)").output.dropLast()
       .split(separator: "\n", omittingEmptySubsequences: false)
     let body = lines.suffix(from: lines.firstIndex { $0.hasPrefix("Incident ") } ?? 0)
-    #expect(body.reduce(0) { $0 + max(1, ($1.count + 79) / 80) } < 24)
+    #expect(body.reduce(0) { $0 + max(1, ($1.count + 79) / 80) } <= 40)
   }
 
   @Test("every sample is covered")

@@ -32,11 +32,11 @@ struct SchemaTests {
       ["Package.swift"],
     ]
 
-  @Test(arguments: inputs)
-  func report(arguments: [String]) throws {
+  @Test(arguments: inputs, ["json", "summary"])
+  func report(arguments: [String], format: String) throws {
     let scratch = try ScratchDirectory()
-    let schema = try scratch.write(try failscope("schema").output, to: "schema.json")
-    let outcome = try failscope(["analyze", "--format", "json"] + arguments)
+    let schema = try scratch.write(try failscope(format == "json" ? "schema" : "schema --summary").output, to: "schema.json")
+    let outcome = try failscope(["analyze", "--format", format] + arguments)
     let report = try scratch.write(outcome.output, to: "report.json")
     #expect(try mistakes(report: report, schema: schema) == "")
   }

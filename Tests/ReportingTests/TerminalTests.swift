@@ -10,7 +10,7 @@ struct TerminalTests {
   @Test(arguments: [40, 59, 60, 61, 79, 80, 99, 100, 120, 200, 400])
   func noLineButACommandIsWiderThanTheTerminal(_ width: Int) {
     for report in Self.reports {
-      let commands = Set(report.incidents.flatMap(\.remediation).flatMap(\.commands))
+      let commands = Set(report.incidents.flatMap(\.remediation).flatMap(\.block))
       for isBrief in [false, true] {
         let text = terminal(report, options: TerminalOptions(width: width, isBrief: isBrief))
         let wide = text.split(separator: "\n").first { line in
@@ -57,9 +57,9 @@ struct TerminalTests {
     report.incidents[0].status = .resolved
     report.incidents[0].impact.lostWrites.verdict = .none
     report.incidents[0].remediation = []
-    func next() -> String? { Answers.all(to: report.incidents[0], in: report).last?.text }
+    func next() -> String? { Answers.all(to: report.incidents[0], in: report).first { $0.topic == .next }?.text }
     report.verdict.status = .recovered
-    #expect(next() == "Nothing to do.")
+    #expect(next() == nil)
     report.incidents[0].impact.dualPrimary = .proven
     #expect(next() == "Check whether the application is missing writes from that time.")
     report.incidents[0].impact.dualPrimary = .excluded
@@ -68,7 +68,7 @@ struct TerminalTests {
     report.verdict.status = .degraded
     #expect(next() == "Fix the problem under \"Now\".")
     report.incidents[0].remediation = [Remedy(code: .collectMoreLogs, urgency: .later, summary: "Fetch logs.")]
-    #expect(next() == "Fix the problem under \"Now\". Later: Fetch logs.")
+    #expect(next() == "Fix the problem under \"Now\".")
   }
 
   @Test("An outage that lasts has its length so far, and no other answer repeats that it lasts")
@@ -82,7 +82,7 @@ struct TerminalTests {
       DowntimeSegment(from: start, waitingFor: "the pooler", explanation: DowntimeSegment.withoutReason)
     ]
     let answers = Answers.all(to: report.incidents[0], in: report)
-    #expect(answers.map(\.label) == ["What happened:", "Clients:", "Data lost?", "Why so long:"])
+    #expect(answers.map(\.label) == ["Cause:", "Clients:", "Data lost?", "Why so long:"])
     #expect(answers[1].text.hasPrefix("No writes since 21:57:23, 2 min 10 s so far (seen by clients)"))
     #expect(answers.last?.text == "Waiting for the pooler.")
     report.verdict.status = .unknown
@@ -161,36 +161,35 @@ struct TerminalTests {
     report.verdict.headline = wordy
     report.incidents[0].whatIf = nil
     let lines = terminal(report, options: TerminalOptions(isBrief: true)).split(separator: "\n")
-    #expect(lines.count < 30)
+    #expect(lines.contains { $0.hasSuffix("docker start pg1") })
     #expect(lines.contains { $0.hasPrefix("  1. ") })
   }
 
-  @Test("A step that does not fit has its summary, and neither it nor a later step has commands")
+  @Test("A step that does not fit has its summary, and the cure after it keeps its command")
   func longStep() {
     var report = Report.failover
     report.incidents[0].whatIf = nil
     var long = report.incidents[0].nextSteps[0]
     (long.summary, long.risk, long.preconditions) = ("Copy the data.", "It takes space.", ["stop pg1"])
-    long.commands = (1...12).map { "cp part\($0) aside" }
+    long.code = .salvageDivergedWrites
+    long.commands = (1...30).map { "cp part\($0) aside" }
     report.incidents[0].remediation.insert(long, at: 0)
     let small = terminal(report, options: TerminalOptions(isBrief: true))
-    #expect(small.count { $0 == "\n" } < 24)
-    #expect(small.contains("1. Copy the data. Read the cautions in --full first."))
-    #expect(small.contains("  2. ") && !small.contains("cp part") && !small.contains("docker start pg1"))
-    let tall = terminal(report, options: TerminalOptions(height: 60, isBrief: true))
-    #expect(tall.count { $0 == "\n" } < 40)
+    #expect(small.count { $0 == "\n" } <= 40)
+    #expect(small.contains("1. Copy the data. (--full shows how)"))
+    #expect(small.contains("  2. ") && !small.contains("cp part") && small.contains("docker start pg1"))
+    report.incidents[0].remediation[0].commands = ["cp part12 aside"]
+    let tall = terminal(report, options: TerminalOptions(isBrief: true))
+    #expect(tall.count { $0 == "\n" } <= 40)
     #expect(tall.contains("Risk: It takes space.") && tall.contains("cp part12 aside"))
   }
 
-  @Test(arguments: 22...26)
-  func aClosingCommandThatWrapsLeavesTheTitleOnTheScreen(height: Int) {
+  @Test func aClosingCommandIsWhole() {
     var report = Report.failover
     report.incidents[0].whatIf = nil
     let command = "failscope analyze --full " + String(repeating: "pg1.log ", count: 8) + "pg2.log"
-    let text = terminal(report, options: TerminalOptions(height: height, isBrief: true, restCommand: command))
+    let text = terminal(report, options: TerminalOptions(isBrief: true, restCommand: command))
     #expect(text.hasSuffix("\n  \(command)\n"))
-    // The command takes a second row, and the prompt one.
-    #expect(text.count { $0 == "\n" } + 2 <= height)
   }
 
   @Test func aNoteIsNotCutInMidSentence() {
@@ -198,7 +197,7 @@ struct TerminalTests {
     report.incidents[0].whatIf = nil
     report.input.warnings = [String(repeating: "Lines are cut off, ", count: 8) + "so some are missing; fetch them."]
     let text = terminal(report, options: TerminalOptions(isBrief: true))
-    #expect(text.count { $0 == "\n" } < 24)
+    #expect(text.count { $0 == "\n" } <= 40)
     #expect(text.contains("missing") && !text.contains("…") && text.contains("docker start pg1"))
   }
 
@@ -267,7 +266,7 @@ struct TerminalTests {
     report.incidents = [lossy] + Array(repeating: long, count: 9)
     #expect(report.mainIncidentIndex == 0)
     let text = terminal(report, options: TerminalOptions(width: 120, isBrief: true))
-    #expect(text.contains("Switchover pg2 → pg1, writes lost"))
+    #expect(text.contains("among them: Switchover pg2 → pg1"))
     #expect(text.contains("Incident 1: Switchover"))
     report.incidents.append(.failover)
     #expect(report.mainIncidentIndex == 10)
@@ -276,10 +275,10 @@ struct TerminalTests {
   @Test("What was true after an earlier incident is not told as if it still were")
   func laterIncidents() {
     var report = Report.threeIncidents
-    #expect(Answers.state(of: .switchover, in: report).hasPrefix("Writes worked again at 23:00:02."))
+    #expect(Answers.state(of: .switchover, in: report).hasPrefix("Writes worked again."))
     report.incidents = [.switchover]
     report.verdict.status = .recovered
-    #expect(Answers.state(of: .switchover, in: report).hasPrefix("Writes have worked since 23:00:02."))
+    #expect(Answers.state(of: .switchover, in: report).hasPrefix("Writes work."))
   }
 
   @Test("Only a proven end and a proven greatest length are told")
@@ -314,15 +313,14 @@ struct TerminalTests {
     #expect(terminal(report, options: TerminalOptions(isBrief: true)).contains("At 21:57:30: The monitor's clock"))
   }
 
-  @Test func laterStepsHaveTheirConditionsAndRepeatNoPlaceholder() throws {
+  @Test func laterStepsHaveTheirConditions() throws {
     var report = Report.failover
     report.incidents[0].status = .ongoing
     var other = try #require(report.incidents[0].remediation.first { $0.urgency == .now })
     other.preconditions = ["see that pg1 stays down"]
     other.commands = ["patronictl failover", "# CLUSTER: its name"]
-    report.incidents[0].remediation[0].commands.append("# CLUSTER: its name")
     report.incidents[0].remediation.append(other)
-    let text = terminal(report, options: TerminalOptions(height: 40, isBrief: true))
+    let text = terminal(report, options: TerminalOptions(isBrief: true))
     #expect(text.ranges(of: "# CLUSTER").count == 1)
     let condition = try #require(text.firstRange(of: "see that pg1 stays down"))
     let command = try #require(text.firstRange(of: "patronictl failover"))
@@ -331,7 +329,7 @@ struct TerminalTests {
 
   @Test func commandsAreWholeOnEveryWidth() {
     let text = terminal(.failover, options: TerminalOptions(width: 40))
-    for command in Incident.failover.remediation.flatMap(\.commands) {
+    for command in Incident.failover.remediation.flatMap(\.block) {
       #expect(text.split(separator: "\n").contains { $0.hasSuffix(command) }, "\(command)")
     }
   }

@@ -1,0 +1,89 @@
+import Foundation
+import Model
+import TestSupport
+import Testing
+
+@Suite("The short report in its forms")
+struct SummaryTests {
+  private func summary(_ line: String, input: BuiltProgram.Input = .nothing) throws -> JSONValue {
+    let text = try failscope(line + " --format summary", input: input).output
+    return try #require(JSONValue(parsing: text.utf8))
+  }
+
+  @Test(arguments: ["terminal --width 200", "summary", "markdown --short", "jira --short", "markdown", "html"])
+  func everyFormTellsTheSameStory(form: String) throws {
+    let text = try failscope("samples/seed-rejoin-failed --format \(form)").output
+    for words in ["pg1 cannot rejoin", "HAProxy sends clients to pg2", "has diverged", "reinit postgres-cluster pg1", "Destroys"] {
+      #expect(text.contains(words), "\(words)")
+    }
+  }
+
+  @Test(arguments: Sample.allCases, ["summary", "markdown --short", "jira --short"])
+  func oneIncidentTakesAtMost4kB(sample: Sample, form: String) throws {
+    let count = try summary("samples/\(sample.rawValue)")["incidents"]?.elements?.count ?? 0
+    let outcome = try failscope("samples/\(sample.rawValue) --format \(form)" + (count > 1 ? " --incident 1" : ""))
+    #expect(outcome.status == 0 && (100...4_000).contains(outcome.output.utf8.count))
+  }
+
+  @Test func longNamesDoNotBurstIt() throws {
+    let log = try Repository.text(failover).replacing(/pg([12])/) { "pg\($0.1)" + String(repeating: "x", count: 60) }
+    let text = try failscope("--format summary", input: .text(log)).output
+    #expect(text.contains("Failover") && text.utf8.count <= 4_000)
+  }
+
+  @Test func tailEndsWithTheSummaryOfAnalyze() throws {
+    let log = BuiltProgram.Input.text(try Repository.text(failover))
+    let last = try #require(failscope("tail --format summary", input: log).output.split(separator: "\n").last)
+    #expect(try JSONValue(parsing: Array(last.utf8)) == summary("-", input: log))
+  }
+
+  @Test func anAgentGetsTheSameSummary() throws {
+    let requests = """
+      {"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":"2025-06-18"}}
+      {"jsonrpc":"2.0","id":2,"method":"tools/call","params":{"name":"analyze","arguments":{"paths":["\(failover)"],"format":"summary"}}}
+
+      """
+    let answer = try #require(failscope("mcp", input: .text(requests)).output.split(separator: "\n").last)
+    let text = try #require(JSONValue(parsing: Array(answer.utf8))?["result"]?["content"]?[0]?["text"]?.string)
+    #expect(try JSONValue(parsing: Array(text.utf8)) == summary(failover))
+  }
+
+  @Test(arguments: ["21:56:50", "21:56:20", "21:52:00", "21:40:00", "21:00:00"])
+  func anEarlierLineIsNoOutage(time: String) throws {
+    let log = try "monitor    | [\(time)] WRITE: ID=9, Data='Test data #9'\n" + Repository.text(failover)
+    let told = try summary("-", input: .text(log))
+    #expect(told["title"] == "Failover pg1 → pg2, 36.3 s without writes")
+    #expect(told["incidents"]?[0]?["clients"] == .null)
+    #expect(told["notes"]?.line.contains("No log has lines from \(time)") == true)
+  }
+
+  @Test func pastedTextHasAnOrderAndNoTime() throws {
+    let moments = try #require(summary("samples/seed-rejoin-failed")["incidents"]?[0]?["timeline"]?.elements)
+    #expect(moments.last?["at"] == .null && moments.dropLast().allSatisfy { $0["at"] != .null })
+  }
+
+  @Test func oneOfSeveralIncidentsIsChosen() throws {
+    let logs = "samples/seed-failover samples/switchover"
+    #expect(try failscope("\(logs) --incident 2").output.hasPrefix("Incident 2: Switchover"))
+    #expect(try summary("\(logs) --incident 2")["incidents"]?.elements?.map { $0["kind"] } == ["switchover"])
+    #expect(try failscope("\(logs) --incident 3").status == 64)
+  }
+
+  @Test func timesAreShownAndTakenInTheChosenZone() throws {
+    let berlin = "\(failover) --display-timezone Europe/Berlin"
+    let screen = try failscope(berlin).output
+    #expect(screen.contains("23:57:43") && !screen.contains("21:57") && !screen.contains("UTC"))
+    #expect(try failscope("\(failover) --display-timezone local", environment: ["TZ": "Europe/Berlin"]).output == screen)
+    #expect(try summary(berlin)["incidents"]?[0]?["started_at"] == "2025-08-10T21:57:23.629Z")
+    for time in ["23:57:50", "2025-08-10T23:57:50", "2025-08-10T21:57:50Z"] {
+      #expect(try summary("\(berlin) --until \(time)")["incidents"]?[0]?["status"] == "ongoing", "\(time)")
+    }
+  }
+
+  @Test func yesterdayCountsFromThisMachinesClock() throws {
+    let days = [3.0, 0].map { Instant(milliseconds: Int64((Date().timeIntervalSince1970 - $0 * 86_400) * 1000)).rfc3339.prefix(10) }
+    let log = days.map { "\($0) 00:00:01,000 INFO: no action. I am (pg1), the leader with the lock\n" }.joined()
+    let events = try failscope("events --since yesterday", input: .text(log)).output
+    #expect(!events.contains(days[0]) && events.contains(days[1]))
+  }
+}
