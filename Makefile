@@ -6,7 +6,7 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
 PYTHON = lab packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build demo test install dist check-reports check-mcp containers lab lab-test e2e bench bench-live endure stages forms floods instructions lint format golden clean
+.PHONY: help setup setup-test build demo test install dist check-reports check-mcp containers lab lab-test e2e bench bench-live endure stages forms floods instructions lint format golden pictures clean
 
 help:            ## list the targets
 	@sed -n 's/^\([a-z0-9-]*\):[^#]*## */\1\t/p' $(MAKEFILE_LIST) | expand -t 14
@@ -20,8 +20,8 @@ setup-test:      ## install those, and the packages that the tests need
 build: setup     ## build the release binary, which can be copied to a server
 	@scripts/build-release
 
-demo: build      ## analyze a recorded failover and print the report
-	@$(BINARY) analyze samples/seed-failover
+demo: build      ## analyze a recorded failover whose old primary cannot rejoin
+	@$(BINARY) analyze samples/seed-rejoin-failed
 
 test: setup-test ## build and run all tests (TEST_OPTIONS are passed to `swift test`)
 	swift test $(TEST_OPTIONS)
@@ -95,8 +95,12 @@ format:          ## bring all Swift files into form
 	swift format --in-place --recursive Sources Tests Benchmarks Package.swift
 
 golden:          ## record the golden reports anew; look at the difference before committing it
-	-UPDATE_GOLDEN=1 swift test --filter Golden
-	git diff --stat -- Tests docs
+	-UPDATE_GOLDEN=1 swift test --filter 'Golden|ExchangeTests|ScreenTests'
+	git diff --stat -- Tests docs README.md
+
+pictures: build  ## take the README's pictures anew
+	@scripts/setup pictures
+	scripts/pictures $(BINARY)
 
 clean:           ## remove what was built
 	rm -rf .build
