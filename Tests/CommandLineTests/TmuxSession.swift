@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 
 /// A shell in a tmux server of its own, with failscope on the `PATH`.
-struct TmuxSession: ~Copyable {
+final class TmuxSession {
   private let home: ScratchDirectory
 
   init(shell: String = "bash --norc") throws {

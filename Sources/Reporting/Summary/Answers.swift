@@ -189,9 +189,7 @@ enum Answers {
     if marks.redundancyRestoredAt != nil || isListedBack {
       parts.append(isLast ? "All members are back." : "All members came back.")
     } else if parts.isEmpty {
-      parts.append(
-        incident.endedAt.map { "The symptoms ended at \(incident.timeText($0))." } ?? "The symptoms have ended."
-      )
+      parts.append("The symptoms have ended.")
     }
     let isServing = report.cluster.members.contains { $0.roleAtEnd == .leader && $0.stateAtEnd.isFine }
     if isLast, isServing, incident.impact.writeOutage == nil { parts.insert("Writes work.", at: 0) }

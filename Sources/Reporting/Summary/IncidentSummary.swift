@@ -16,17 +16,15 @@ struct IncidentSummary {
     (self.incident, self.store, number) = (incident, store, index + 1)
     let stuck = report.cluster.members.first { [.startFailed, .diverged].contains($0.stateAtEnd) && $0.name == incident.oldPrimary }
     title = report.title(at: index) + (incident.status == .degraded ? stuck.map { "; \($0.name) cannot rejoin" } ?? "" : "")
-    let finder = MomentFinder(incident: incident, report: report)
-    let found = finder.moments.map { moment in
+    let found = MomentFinder(incident: incident, report: report).moments.map { moment in
       var named = moment
       named.text = store.sentence(moment.text)
       return named
     }
     // One moment is no timeline.
     moments = found.count > 1 ? found : []
-    let told: [Answer.Topic?] = found.count > 1 ? [finder.showsWholeCause ? .cause : nil, incident.impact.isPlain ? .clients : nil] : []
     answers = Answers.all(to: incident, in: report, beforeSteps: beforeSteps && incident.status == .resolved)
-      .filter { !told.contains($0.topic) }
+      .filter { $0.topic != .clients || !incident.impact.isPlain }
   }
 
   /// The moments as rows of time, text, phase and length.

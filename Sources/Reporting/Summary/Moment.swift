@@ -28,12 +28,6 @@ struct MomentFinder {
   private static let counts = 4...8
   /// Less than this many seconds apart, two things are one moment.
   private static let instant = 1.0
-  /// An explanation of the cause up to this length is the first moment; a longer one has a row of its own.
-  private static let longestCause = 64
-
-  var showsWholeCause: Bool {
-    incident.rootCause.code != .unknown && incident.rootCause.explanation.count <= Self.longestCause
-  }
 
   /// In time order.
   var moments: [Moment] {
@@ -54,27 +48,34 @@ struct MomentFinder {
   private var fault: Moment {
     let names: [PhaseName] = [.detection, .dcsOutage, .stall, .unmanagedPrimary, .demotion, .routingOutage, .redundancyLost]
     let begun = incident.phases.filter { abs($0.from.seconds(since: faultAt)) < Self.instant }
-    let cause = incident.rootCause
     let lines = incident.timeline.filter { $0.at == faultAt }
     return Moment(
       at: faultAt,
       hasTime: lines.isEmpty || lines.contains { $0.evidence.at != nil },
-      text: showsWholeCause ? String(cause.explanation.dropLast(cause.explanation.last == "." ? 1 : 0)) : firstSign,
+      text: firstSign,
       phase: names.lazy.compactMap { name in begun.first { $0.name == name } }.first
     )
   }
 
+  /// The cause in a few words; its explanation follows the timeline.
   private var firstSign: String {
-    let primary = incident.oldPrimary ?? "the primary"
-    return switch incident.kind {
-    case .failover, .splitBrain, .primaryOutage: "trouble begins on \(incident.rootCause.member ?? primary)"
-    case .switchover: "\(primary) begins to hand over"
-    case .dcsOutage: "requests to the DCS fail"
-    case .replicaOutage: "trouble begins on \(incident.rootCause.member ?? "a member")"
-    case .bootstrapFailure: "the set-up fails"
-    case .routingOutage: "the way to \(primary) breaks"
-    case .poolerOutage: "trouble begins at the pooler"
-    case .saturation: "\(incident.rootCause.member ?? primary) reaches a limit"
+    let member = incident.rootCause.member ?? "a server"
+    return switch incident.rootCause.code {
+    case .containerStopped: "\(member)'s container stops"
+    case .hostLost: "\(member)'s host is lost"
+    case .postmasterCrash, .backendCrash: "PostgreSQL crashes on \(member)"
+    case .outOfMemory: "\(member) runs out of memory"
+    case .diskFull: "\(member)'s disk is full"
+    case .patroniStalled: "Patroni falls silent on \(member)"
+    case .postgresStalled: "PostgreSQL hangs on \(member)"
+    case .networkPartition: "\(member) is cut off"
+    case .dcsQuorumLost, .dcsUnreachable, .dcsSlow, .dcsFull: "trouble with the DCS begins"
+    case .operatorSwitchover, .operatorFailover: "a change of leader is requested"
+    case .operatorRestart: "\(member) is stopped on request"
+    case .proxyRestart: "\(proxy) goes down"
+    case .poolerRestart: "the pooler goes down"
+    case .connectionsExhausted: "connections run out"
+    default: "trouble begins" + (incident.rootCause.member.map { " on \($0)" } ?? "")
     }
   }
 
@@ -87,6 +88,7 @@ struct MomentFinder {
       return Moment(at: phase.from, hasTime: hasTime, text: text, weight: weight, phase: phase)
     }
     return switch phase.name {
+    case .promotion where phase.member != nil && incident.kind == .dcsOutage && phase.member == incident.oldPrimary: moment("\(member) leads again", .turn)
     case .promotion: moment(isInOwnLog(phase) ? "\(member) takes over" : "\(member) has taken over by now", .turn)
     case .dualPrimary: moment("two members \(incident.impact.dualPrimary == .proven ? "" : "may ")accept writes", .turn)
     case .readOnlyWindow where phase.from == incident.milestones.routedAt: moment("\(proxy) sends clients to \(member)", .turn)
@@ -136,7 +138,11 @@ struct MomentFinder {
       let recovery = incident.phases.first { $0.name == .clientRecovery && $0.from == writable }
       moments.append(Moment(at: writable, text: "\(member) accepts writes", weight: .detail, phase: recovery))
     }
-    guard let outage, let end = outage.to else { return moments }
+    guard let outage, let end = outage.to else {
+      let isQuiet = incident.status == .resolved && moments.isEmpty && !incident.phases.contains { $0.name == .redundancyLost }
+      guard isQuiet, let end = incident.endedAt, end > faultAt else { return moments }
+      return [Moment(at: end, text: "the symptoms end")]
+    }
     let failed = incident.impact.failedWrites.flatMap { $0 > 0 && incident.impact.isPlain ? "; \(groupedText($0)) had failed" : nil }
     let words = outage.observedBy == .client ? "writes work again\(failed ?? "")" : "writes are possible again"
     return moments + [Moment(at: end, text: outage.isEndVague ? "the logs break off" : words)]
@@ -155,6 +161,7 @@ struct MomentFinder {
         return split
       case .memberStartFailed where !incident.findings.contains { $0.code == .timelineSplit && $0.severity != .info }:
         return moment(finding, "\(member) does not start", .step)
+      case .walRemoved: return moment(finding, "WAL that \(member) needs is gone", .step)
       case .rewindRan: return moment(finding, "\(member) is rewound", .step)
       case .rewindFailed: return moment(finding, "pg_rewind fails on \(member)", .step)
       case .reinitRan: return moment(finding, "\(member) is rebuilt (reinit)", .step)

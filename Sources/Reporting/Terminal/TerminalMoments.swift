@@ -11,7 +11,7 @@ extension TerminalPage {
     let widths = (0..<4).map { column in rows.map { visible($0[column], limit: 200).width }.max() ?? 0 }
     let right = barColumns + widths[2] + widths[3] + 4
     let room = width - widths[0] - 2 - right
-    let columns = min(room, rows.filter { !$0[2].isEmpty }.map { visible($0[1], limit: 200).width }.max() ?? 0)
+    let columns = min(room, widths[1])
     for (moment, row) in zip(summary.moments, rows) {
       let time = row[0].leftPadded(to: widths[0]) + "  "
       guard let phase = moment.phase, room >= minTextColumns else {
