@@ -3,18 +3,12 @@ import PackageDescription
 
 // MARK: - Settings shared by every Swift target
 
-let language: [SwiftSetting] = [
+let settings: [SwiftSetting] = [
   .swiftLanguageMode(.v6),
   .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("InternalImportsByDefault"),
   .enableUpcomingFeature("MemberImportVisibility"),
 ]
-
-let settings = language + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
-
-// Every line and event passes through these modules. Debug builds run five times as fast with them optimized, and file by
-// file the optimizer takes several times as long for the largest. Inlining across modules gains nothing.
-let optimized = language + [.unsafeFlags(["-O", "-whole-module-optimization", "-num-threads", "2"])]
 
 let subprocess: [Target.Dependency] = [
   .product(name: "Subprocess", package: "swift-subprocess"), .product(name: "SystemPackage", package: "swift-system"),
@@ -50,23 +44,22 @@ let package = Package(
 
     // MARK: From bytes to report, in the direction that data flows
     // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
-    .target(name: "Vocabulary", swiftSettings: optimized),
-    .target(name: "Parsers", dependencies: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: optimized),
-    .target(name: "JSON", swiftSettings: optimized),
-    .target(name: "Model", dependencies: ["Vocabulary", "JSON", "CByteScan", "CZstd"], swiftSettings: optimized),
+    .target(name: "Vocabulary", swiftSettings: settings),
+    .target(name: "Parsers", dependencies: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: settings),
+    .target(name: "JSON", swiftSettings: settings),
+    .target(name: "Model", dependencies: ["Vocabulary", "JSON", "CByteScan", "CZstd"], swiftSettings: settings),
     .target(
       name: "Reading",
       dependencies: ["Model", "Parsers", "CByteScan", "CLoading", "CZlib", "CZstd"],
-      swiftSettings: optimized
+      swiftSettings: settings
     ),
     .target(
       name: "BundledParsers",
       dependencies: ["CByteScan"],
-      // Its functions keep nothing but a cursor on the stack.
-      swiftSettings: optimized + [.unsafeFlags(["-Xfrontend", "-disable-stack-protector"])],
+      swiftSettings: settings,
       plugins: ["BundleParsersPlugin"]
     ),
-    .target(name: "Correlation", dependencies: ["Model"], swiftSettings: optimized),
+    .target(name: "Correlation", dependencies: ["Model"], swiftSettings: settings),
     .target(name: "Remediation", dependencies: ["Model", "Correlation"], swiftSettings: settings),
     .target(
       name: "Reporting",
@@ -77,7 +70,7 @@ let package = Package(
     .target(
       name: "Analyzer",
       dependencies: ["CByteScan", "Model", "Reading", "BundledParsers", "Correlation", "Remediation"],
-      swiftSettings: optimized
+      swiftSettings: settings
     ),
 
     // MARK: While it happens, and from elsewhere
@@ -87,7 +80,7 @@ let package = Package(
       dependencies: ["Model", "Reading", "Correlation", "Analyzer", "Reporting", "WebClient"] + subprocess,
       swiftSettings: settings
     ),
-    .target(name: "Stores", dependencies: ["Model", "WebClient"] + subprocess, swiftSettings: optimized),
+    .target(name: "Stores", dependencies: ["Model", "WebClient"] + subprocess, swiftSettings: settings),
     .target(
       name: "Servers",
       dependencies: ["Model", "Remediation", "Reporting", "CLoading", "WebClient"],
@@ -95,12 +88,11 @@ let package = Package(
     ),
 
     // MARK: Programs
-    .target(name: "FoundationStandIn", dependencies: ["JSON"], swiftSettings: settings),
     .executableTarget(
       name: "failscope",
       dependencies: [
         "Model", "Reading", "BundledParsers", "Correlation", "Remediation", "Reporting", "Analyzer", "Live", "Stores",
-        "Servers", "FoundationStandIn", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        "Servers", .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings
     ),

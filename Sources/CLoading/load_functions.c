@@ -6,11 +6,6 @@
 _Bool load_functions(
   const char *file, const char *const *names, void **functions, size_t count, char *reason, size_t capacity
 ) {
-#ifdef STATIC_PROGRAM
-  // The library would load a second libc, which may not match the statically linked one.
-  snprintf(reason, capacity, "%s cannot be loaded by a statically linked program", file);
-  return 0;
-#endif
   void *handle = dlopen(file, RTLD_NOW | RTLD_LOCAL);
   for (size_t index = 0; handle && index < count; index++) {
     functions[index] = dlsym(handle, names[index]);

@@ -35,8 +35,7 @@ private final class JSONTextEncoder: Encoder {
   /// The buffer is flushed when it exceeds this many bytes.
   private static let chunkSize = 1 << 16
 
-  // No access is reentrant, and checking each one takes a tenth of the time.
-  @exclusivity(unchecked) var writer = JSONWriter()
+  var writer = JSONWriter()
   private let take: ([UInt8]) throws -> Void
 
   init(take: @escaping ([UInt8]) throws -> Void) { self.take = take }

@@ -465,15 +465,10 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
 }
 
 extension EventKind {
-  /// The index in `allCases`, for lookup tables.
-  ///
-  /// An enum without payload is stored as this index in one byte, which is much faster than searching `allCases`.
-  @inlinable public var number: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
-
   public static let count = allCases.count
 
   /// Hashes the index, because the default, which hashes the raw string, is ten times slower.
   public func hash(into hasher: inout Hasher) {
-    hasher.combine(unsafeBitCast(self, to: UInt8.self))
+    hasher.combine(number)
   }
 }

@@ -86,9 +86,6 @@ public enum Field: String, CaseIterable, Hashable, Sendable {
 }
 
 extension Field {
-  /// The index in `allCases`; an enum without payload is stored as that index.
-  @inlinable public var number: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
-
   /// Its bit in a summary of fields; beyond 64 fields, two would share one.
   @inlinable public var bit: UInt64 { 1 &<< number }
 }

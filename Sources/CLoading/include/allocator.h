@@ -6,8 +6,5 @@
  */
 void keep_memory_small(void);
 
-/* Makes glibc reuse freed memory and take it in huge pages, since page faults cost a tenth of a long analysis. */
-void use_huge_pages(void);
-
 /* Returns the memory that is free now to the system. */
 void release_free_memory(void);

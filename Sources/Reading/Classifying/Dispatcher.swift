@@ -24,9 +24,8 @@ final class Dispatcher {
 
   private let catalogue: ParserCatalogue
   private let isExhaustive: Bool
-  // Exclusivity checks would cost time on many lines, and no access is reentrant.
-  @exclusivity(unchecked) private var rules: [Rule?]
-  @exclusivity(unchecked) private var patterns: PatternSet
+  private var rules: [Rule?]
+  private var patterns: PatternSet
 
   static let none = Int32(NO_MESSAGE)
 

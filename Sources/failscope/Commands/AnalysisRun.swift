@@ -1,5 +1,4 @@
 import Analyzer
-import CLoading
 import Reporting
 import Model
 import Correlation
@@ -98,7 +97,6 @@ struct AnalysisRun {
 
   /// Writes the report; throws the exit status that its contents call for.
   func writeReport(_ options: ReportOptions, threads: Int) throws {
-    Self.last = result
     if isEmpty, options.format == .terminal { return try requireRecognition() }
     try StandardOutput.whileRead { try options.write(result, threads: threads) }
     try requireRecognition()
@@ -119,20 +117,10 @@ struct AnalysisRun {
     if isIncomplete { throw ExitStatus.notAnalyzed }
   }
 
-  /// Keeps a result in memory until the process ends: freeing it event by event takes 4 % of a short run.
-  private nonisolated(unsafe) static var last: AnalysisResult?
-
   static func analyze(_ paths: [String], _ options: AnalysisOptions) -> AnalysisResult {
     var progress = ProgressLine()
     defer { progress.erase() }
-    var isLong = false
-    return BatchAnalysis(options: options).run(paths: paths) { read in
-      progress.update(read)
-      // Clearing a huge page takes longer than the analysis of a short log gains.
-      guard !isLong, read.bytes > 2 << 20 else { return }
-      isLong = true
-      use_huge_pages()
-    }
+    return BatchAnalysis(options: options).run(paths: paths) { progress.update($0) }
   }
 
   // MARK: - Warnings
