@@ -27,7 +27,7 @@ let package = Package(
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
-    .package(url: "https://github.com/apple/swift-system", from: "1.6.0"),
+    .package(url: "https://github.com/apple/swift-system", from: "1.8.0"),
     .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.1"),
     .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2", traits: []),
   ],
@@ -42,6 +42,9 @@ let package = Package(
     // docs/decisions.md.
     .target(name: "CLoading", linkerSettings: [.linkedLibrary("dl", .when(platforms: [.linux]))]),
 
+    // MARK: The operating system
+    .target(name: "Platform", dependencies: ["CLoading"] + subprocess, swiftSettings: settings),
+
     // MARK: From bytes to report, in the direction that data flows
     // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
     .target(name: "Vocabulary", swiftSettings: settings),
@@ -50,7 +53,7 @@ let package = Package(
     .target(name: "Model", dependencies: ["Vocabulary", "JSON", "CByteScan", "CZstd"], swiftSettings: settings),
     .target(
       name: "Reading",
-      dependencies: ["Model", "Parsers", "CByteScan", "CLoading", "CZlib", "CZstd"],
+      dependencies: ["Platform", "Model", "Parsers", "CByteScan", "CLoading", "CZlib", "CZstd"],
       swiftSettings: settings
     ),
     .target(
@@ -59,11 +62,11 @@ let package = Package(
       swiftSettings: settings,
       plugins: ["BundleParsersPlugin"]
     ),
-    .target(name: "Correlation", dependencies: ["Model"], swiftSettings: settings),
+    .target(name: "Correlation", dependencies: ["Platform", "Model"], swiftSettings: settings),
     .target(name: "Remediation", dependencies: ["Model", "Correlation"], swiftSettings: settings),
     .target(
       name: "Reporting",
-      dependencies: ["Model", "Correlation", "Remediation"],
+      dependencies: ["Platform", "Model", "Correlation", "Remediation"],
       resources: [.embedInCode("HTML/Assets/report.css"), .embedInCode("HTML/Assets/report.js")],
       swiftSettings: settings
     ),
@@ -74,16 +77,16 @@ let package = Package(
     ),
 
     // MARK: While it happens, and from elsewhere
-    .target(name: "WebClient", dependencies: subprocess, swiftSettings: settings),
+    .target(name: "WebClient", dependencies: ["Platform"] + subprocess, swiftSettings: settings),
     .target(
       name: "Live",
-      dependencies: ["Model", "Reading", "Correlation", "Analyzer", "Reporting", "WebClient"] + subprocess,
+      dependencies: ["Platform", "Model", "Reading", "Correlation", "Analyzer", "Reporting", "WebClient"] + subprocess,
       swiftSettings: settings
     ),
-    .target(name: "Stores", dependencies: ["Model", "WebClient"] + subprocess, swiftSettings: settings),
+    .target(name: "Stores", dependencies: ["Platform", "Model", "WebClient"] + subprocess, swiftSettings: settings),
     .target(
       name: "Servers",
-      dependencies: ["Model", "Remediation", "Reporting", "CLoading", "WebClient"],
+      dependencies: ["Platform", "Model", "Remediation", "Reporting", "CLoading", "WebClient"],
       swiftSettings: settings
     ),
 
@@ -91,7 +94,7 @@ let package = Package(
     .executableTarget(
       name: "failscope",
       dependencies: [
-        "Model", "Reading", "BundledParsers", "Correlation", "Remediation", "Reporting", "Analyzer", "Live", "Stores",
+        "Platform", "Model", "Reading", "BundledParsers", "Correlation", "Remediation", "Reporting", "Analyzer", "Live", "Stores",
         "Servers", .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings

@@ -1,5 +1,5 @@
+import Platform
 public import SystemPackage
-import Glibc
 
 /// A temporary file, which only this user can read.
 public struct TemporaryFile {
@@ -30,11 +30,11 @@ public struct TemporaryFile {
 
   func delete() {
     try? file.close()
-    _ = unlink(path)
+    System.delete(path)
   }
 
   private func withoutName() -> FileDescriptor {
-    _ = unlink(path)
+    System.delete(path)
     return file
   }
 

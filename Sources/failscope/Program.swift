@@ -1,15 +1,14 @@
 import ArgumentParser
-import Glibc
+import Platform
 
 /// Runs the command that the arguments name, and turns its outcome into an exit status.
 @main
 enum Program {
   static func main() {
-    // Makes a write to a closed pipe return an error instead of killing the process.
-    _ = signal(SIGPIPE, SIG_IGN)
+    System.prepareSignals()
     let arguments = Array(CommandLine.arguments.dropFirst())
     ArgumentMask.apply()
-    exit(run(arguments).rawValue)
+    System.exit(run(arguments).rawValue)
   }
 
   private static func run(_ arguments: [String]) -> ExitStatus {

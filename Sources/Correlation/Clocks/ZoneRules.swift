@@ -1,5 +1,5 @@
-import Glibc
 import Model
+import Platform
 
 /// A time zone: a fixed offset, or the changes of one from this machine's time zone database (TZif, RFC 8536).
 struct ZoneRules {
@@ -53,11 +53,7 @@ extension ZoneRules {
 
   /// The file of a zone; nil if the database has none.
   static func contents(ofZone name: String) -> [UInt8]? {
-    guard isPlain(name), let file = fopen("/usr/share/zoneinfo/" + name, "rb") else { return nil }
-    defer { fclose(file) }
-    var bytes = [UInt8](repeating: 0, count: 65_536)
-    let count = bytes.withUnsafeMutableBytes { fread($0.baseAddress, 1, $0.count, file) }
-    return count > 0 ? Array(bytes.prefix(count)) : nil
+    isPlain(name) ? System.beginning(ofFile: "\(System.environment("TZDIR") ?? "/usr/share/zoneinfo")/\(name)") : nil
   }
 }
 

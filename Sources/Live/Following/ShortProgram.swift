@@ -1,3 +1,5 @@
+import Platform
+
 /// Runs a program to its end, with a time limit.
 public enum ShortProgram {
   public struct End: Sendable, Hashable {

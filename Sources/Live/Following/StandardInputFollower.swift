@@ -1,3 +1,5 @@
+import Platform
+
 public struct StandardInputFollower {
   private static let blockSize = 64 * 1024
   private var isFinished = false

@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 
 public enum FileContents {
   public static func decompressed(_ path: String, limit: Int = .max) throws(FileError) -> [UInt8] {
@@ -15,13 +15,6 @@ public enum FileContents {
 
   /// Sorted, without hidden files.
   public static func names(inFolder path: String) throws(FileError) -> [String] {
-    guard let folder = opendir(path) else { throw FileError(number: errno) }
-    defer { closedir(folder) }
-    var names: [String] = []
-    while let entry = readdir(folder) {
-      let name = withUnsafeBytes(of: entry.pointee.d_name) { String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self) }
-      if !name.hasPrefix(".") { names.append(name) }
-    }
-    return names.sorted()
+    try FileError.catching { try System.names(inFolder: path) }.filter { !$0.hasPrefix(".") }.sorted()
   }
 }

@@ -1,6 +1,5 @@
-// The compiler may take `stat` from libarchive's header, which includes it.
-import CLoading
-import Glibc
+import Platform
+import SystemPackage
 
 protocol ByteSource: AnyObject {
   /// Returns 0 at the end.
@@ -11,32 +10,24 @@ protocol ByteSource: AnyObject {
 
 /// `-` is standard input, which is never closed; mapping a file is slower, and ends the program if it is truncated.
 final class OpenFile: ByteSource {
-  private let number: Int32
+  private let file: FileDescriptor
   let expansion = Expansion(read: 0)
 
   init(_ path: String) throws(FileError) {
-    number = path == "-" ? 0 : open(path, O_RDONLY | O_CLOEXEC)
-    guard number >= 0 else { throw FileError(number: errno) }
-    // F_SETPIPE_SZ, which Swift does not import: a larger pipe means fewer context switches.
-    if number == 0 { _ = fcntl(number, 1031, Int32(1 << 20)) }
+    file = try FileError.catching { path == "-" ? .standardInput : try .open(path, .readOnly, options: .closeOnExec) }
+    if path == "-" { System.enlargePipe(file.rawValue) }
   }
 
-  deinit { if number > 0 { _ = close(number) } }
+  deinit { if file != .standardInput { try? file.close() } }
 
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int {
-    while true {
-      let count = Glibc.read(number, buffer.baseAddress, buffer.count)
-      expansion.read += max(0, count)
-      if count >= 0 { return count }
-      guard errno == EINTR else { throw FileError(number: errno) }
-    }
+    let count = try FileError.catching { try file.read(into: buffer) }
+    expansion.read += count
+    return count
   }
 
   /// Returns the new offset; nil for a pipe.
-  func seek(to offset: Int64, from origin: Int32) -> Int64? {
-    let place = lseek(number, off_t(offset), origin)
-    return place < 0 ? nil : Int64(place)
-  }
+  func seek(to offset: Int64, from origin: Int32) -> Int64? { try? file.seek(offset: offset, from: .init(rawValue: origin)) }
 }
 
 public struct FileError: Error, Hashable, CustomStringConvertible {
@@ -51,14 +42,21 @@ public struct FileError: Error, Hashable, CustomStringConvertible {
 }
 
 extension FileError {
-  init(number: Int32) {
-    let words = strerror(number).map { String(cString: $0) } ?? "error \(number)"
-    self.init(reason: words.prefix(1).lowercased() + words.dropFirst(), isMissing: number == ENOENT)
+  static func catching<Value>(_ body: () throws -> Value) throws(FileError) -> Value {
+    do {
+      return try System.call(body)
+    } catch {
+      throw FileError(error)
+    }
+  }
+
+  init(_ error: System.CallError) {
+    self.init(reason: error.description, isMissing: error.code == .noSuchFileOrDirectory)
     help =
-      switch number {
-      case ENOENT: "check the path"
-      case EACCES, EPERM: "run failscope as a user who may read it, or pipe it in: sudo cat FILE | failscope analyze -"
-      case EMFILE, ENFILE: "raise the limit on open files (ulimit -n)"
+      switch error.code {
+      case .noSuchFileOrDirectory: "check the path"
+      case .permissionDenied, .notPermitted: "run failscope as a user who may read it, or pipe it in: sudo cat FILE | failscope analyze -"
+      case .tooManyOpenFiles, .tooManyOpenFilesInSystem: "raise the limit on open files (ulimit -n)"
       default: ""
       }
   }
@@ -81,19 +79,16 @@ struct FileStatus {
   var identity: [UInt64]?
 
   init(_ path: String) throws(FileError) {
-    var status = stat()
-    guard stat(path, &status) == 0 else {
-      guard errno == ENOTDIR else { throw FileError(number: errno) }
+    do {
+      let status = try System.call { try FilePath(path).stat() }
+      kind = status.type == .regular ? .regular : status.type == .directory ? .folder : .stream
+      size = Int(status.size)
+      identity = [UInt64(status.deviceID.rawValue), UInt64(status.inode.rawValue)]
+    } catch {
+      guard error.code == .notDirectory else { throw FileError(error) }
       (kind, size) = (.insideArchive, 0)
-      return
     }
-    kind = [S_IFREG: .regular, S_IFDIR: .folder][status.st_mode & S_IFMT] ?? .stream
-    size = Int(status.st_size)
-    identity = [UInt64(truncatingIfNeeded: status.st_dev), UInt64(truncatingIfNeeded: status.st_ino)]
   }
 
-  static func isLink(_ path: String) -> Bool {
-    var status = stat()
-    return lstat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFLNK
-  }
+  static func isLink(_ path: String) -> Bool { (try? FilePath(path).stat(followTargetSymlink: false).type) == .symbolicLink }
 }

@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 
 /// Keeps selected lines of a log and empties the others, so that line numbers stay the same.
 public struct LineFilter: Sendable {
@@ -42,14 +42,5 @@ public struct LineFilter: Sendable {
     lines += 1
     while let range = ranges.first, range.upperBound < number { ranges.removeFirst() }
     isKept = ranges.first?.contains(number) ?? false
-  }
-}
-
-extension ArraySlice<UInt8> {
-  /// `firstIndex(of:)` would look at one byte at a time.
-  fileprivate var firstLineFeed: Int? {
-    withUnsafeBytes { bytes in
-      bytes.baseAddress.flatMap { start in memchr(start, 0x0A, count).map { startIndex + start.distance(to: $0) } }
-    }
   }
 }

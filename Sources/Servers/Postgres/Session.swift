@@ -1,5 +1,5 @@
 import CLoading
-import Glibc
+import Platform
 
 /// A libpq connection, closed with this value.
 ///
@@ -38,7 +38,7 @@ final class Session {
   /// Reads pending data, which may be an error message followed by the end of the connection, but does not wait for
   /// any.
   var isAlive: Bool {
-    while functions.PQstatus(connection) == CONNECTION_OK, Readiness.isReady(functions.PQsocket(connection)) {
+    while functions.PQstatus(connection) == CONNECTION_OK, System.isReadable([functions.PQsocket(connection)]) {
       guard functions.PQconsumeInput(connection) == 1 else { return false }
       // Makes libpq process the data.
       guard functions.PQisBusy(connection) == 0 else { return false }
@@ -57,8 +57,8 @@ final class Session {
       guard functions.PQstatus(connection) != CONNECTION_BAD, wanted != PGRES_POLLING_FAILED else {
         throw .notConnected(connectionError)
       }
-      let event = wanted == PGRES_POLLING_READING ? POLLIN : POLLOUT
-      guard Readiness.wait(for: functions.PQsocket(connection), event, until: deadline) else {
+      let event = wanted == PGRES_POLLING_READING ? Readiness.reading : .writing
+      guard event.wait(for: functions.PQsocket(connection), until: deadline) else {
         throw .notConnected(.timeout)
       }
       wanted = functions.PQconnectPoll(connection)
@@ -109,7 +109,7 @@ final class Session {
     while true {
       switch functions.PQflush(connection) {
       case 0: return
-      case 1: try awaitSocket(POLLIN | POLLOUT, &wait)
+      case 1: try awaitSocket(.either, &wait)
       default: throw .interrupted(connectionError)
       }
       guard functions.PQconsumeInput(connection) == 1 else { throw .interrupted(connectionError) }
@@ -118,15 +118,15 @@ final class Session {
 
   private func nextResult(_ wait: inout StatementWait) throws(PostgresError) -> QueryResult? {
     while functions.PQisBusy(connection) != 0 {
-      try awaitSocket(POLLIN, &wait)
+      try awaitSocket(.reading, &wait)
       guard functions.PQconsumeInput(connection) == 1 else { throw .interrupted(connectionError) }
     }
     return functions.PQgetResult(connection).map { QueryResult(owning: $0, library: library) }
   }
 
   /// Waits for the socket; after a timeout, asks the server to cancel the statement and waits a little longer.
-  private func awaitSocket(_ events: Int32, _ wait: inout StatementWait) throws(PostgresError) {
-    while !Readiness.wait(for: functions.PQsocket(connection), events, until: wait.deadline) {
+  private func awaitSocket(_ event: Readiness, _ wait: inout StatementWait) throws(PostgresError) {
+    while !event.wait(for: functions.PQsocket(connection), until: wait.deadline) {
       guard !wait.isCancelled else { throw .interrupted(.timeout) }
       Cancellation(of: connection, library: library)?.send()
       wait = StatementWait(deadline: .now + Self.graceAfterCancel, isCancelled: true)

@@ -1,6 +1,5 @@
-import Glibc
 import Model
-import SystemPackage
+import Platform
 import WebClient
 
 /// A store's URL, credentials and TLS settings.
@@ -70,7 +69,7 @@ struct StoreAccess: Sendable {
   func signatureLines(_ method: String, _ path: String, query: String, body: String) -> [String] {
     guard let signature else { return [] }
     let (host, prefix) = Self.parts(of: url)
-    let now = Instant(milliseconds: Int64(time(nil)) * 1000)
+    let now = Instant(milliseconds: Int64(System.secondsSince1970) * 1000)
     return signature.headers(method, host: host, path: prefix + path, query: query, body: body, at: now).map {
       "header = \(Curl.quoted($0))"
     }
@@ -113,15 +112,9 @@ struct StoreAccess: Sendable {
   private static func token(_ value: (String) -> String?) throws(StoreError) -> String? {
     if let token = value("BEARER_TOKEN") { return token }
     guard let path = value("BEARER_TOKEN_FILE") else { return nil }
-    guard let text = beginning(of: path), let line = text.split(whereSeparator: \.isNewline).first else {
+    guard let bytes = System.beginning(ofFile: path), let line = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline).first else {
       throw .failed("cannot read the token in \(path)")
     }
     return String(line)
-  }
-
-  private static func beginning(of path: String) -> String? {
-    guard let file = try? FileDescriptor.open(path, .readOnly) else { return nil }
-    defer { try? file.close() }
-    return try? String(decoding: file.read(upTo: 1 << 16), as: UTF8.self)
   }
 }

@@ -1,5 +1,6 @@
 import Analyzer
 import Correlation
+import Platform
 import Reporting
 import Model
 import Reading

@@ -1,4 +1,4 @@
-import CLoading
+import Platform
 import Reporting
 import Model
 import Reading
@@ -26,7 +26,7 @@ struct CaseFile {
     let builder = CaseBuilder(input: input, redaction: redaction)
     let bundle = fetched.named(try builder.bundle(of: paths.readable, in: &logs))
     // The compressor takes one large block, which does not fit into what the analyses have freed.
-    release_free_memory()
+    System.releaseFreeMemory()
     let name = isStandardOutput ? "the bundle" : path
     do {
       if isStandardOutput {

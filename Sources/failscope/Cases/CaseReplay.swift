@@ -1,5 +1,6 @@
 import Analyzer
 import BundledParsers
+import Platform
 import Reporting
 import Correlation
 import Model

@@ -1,4 +1,5 @@
 import Analyzer
+import Platform
 import Reporting
 import Model
 import Correlation

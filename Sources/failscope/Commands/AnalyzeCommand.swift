@@ -2,6 +2,7 @@ import Analyzer
 import ArgumentParser
 import Correlation
 import Model
+import Platform
 
 struct AnalyzeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Platform
 
 struct BundleCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

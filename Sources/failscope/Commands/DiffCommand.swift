@@ -1,4 +1,5 @@
 import ArgumentParser
+import Platform
 import Reporting
 import Model
 import Reading

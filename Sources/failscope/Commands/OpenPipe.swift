@@ -1,5 +1,6 @@
 import Dispatch
 import Live
+import Platform
 import Synchronization
 import SystemPackage
 

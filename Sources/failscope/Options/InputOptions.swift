@@ -2,6 +2,7 @@ import Analyzer
 import ArgumentParser
 import Correlation
 import Model
+import Platform
 
 /// The input options that `analyze`, `events` and `bundle` share.
 struct InputOptions: ParsableArguments {

@@ -1,5 +1,6 @@
 import Analyzer
 import BundledParsers
+import Platform
 import Reading
 
 enum ParserDirectories {

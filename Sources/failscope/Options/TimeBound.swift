@@ -1,4 +1,5 @@
 import Model
+import Platform
 
 /// The value of `--since` or `--until`.
 enum TimeBound: Hashable {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Correlation
 import Model
+import Platform
 
 struct ZoneOption: ParsableArguments {
   @Option(

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Live
+import Platform
 
 enum ColorChoice: String, OptionWord {
   case auto

@@ -1,3 +1,5 @@
+import Platform
+
 /// The reader closed standard output (`failscope events | head`), which is not an error.
 struct ReaderGone: Error {}
 

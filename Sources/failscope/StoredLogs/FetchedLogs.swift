@@ -1,4 +1,5 @@
 import Analyzer
+import Platform
 import Reporting
 import Model
 import Stores
@@ -106,7 +107,7 @@ struct FetchedLogs: ~Copyable {
   static func fetching(_ work: @escaping @Sendable (ProgressHandler) async -> StoredLog) -> StoredLog {
     let progress = Mutex(ProgressLine())
     defer { progress.withLock { $0.erase() } }
-    return Interruption.catching {
+    return System.catchingInterrupt {
       waitFor {
         await work { bytes, lines in
           progress.withLock { $0.update(AnalysisProgress(bytes: bytes, lines: lines)) }

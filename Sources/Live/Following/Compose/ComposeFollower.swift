@@ -1,3 +1,5 @@
+import Platform
+
 /// Runs `docker compose logs --follow` or `kubectl logs --follow`, and restarts it when it ends.
 ///
 /// A restarted command begins a little earlier and known lines are skipped, so no line is lost or repeated. A line that

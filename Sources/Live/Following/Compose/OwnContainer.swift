@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 import Reading
 
 /// The container in which this program runs, if it is a service of a compose project.
@@ -27,7 +27,7 @@ struct OwnContainer {
   /// The container's id, from the files that Docker and podman mount into it; else its host name if that is an id.
   private static var id: String? {
     let marks: [String] = ["/.dockerenv", "/run/.containerenv"]
-    guard marks.contains(where: { access($0, F_OK) == 0 }) else { return nil }
+    guard marks.contains(where: System.exists) else { return nil }
     let host = text(of: "/proc/sys/kernel/hostname").filter { $0 != "\n" }
     return id(mounts: text(of: "/proc/self/mountinfo"))
       ?? (host.count == 12 && host.allSatisfy(\.isHexDigit) ? host : nil)

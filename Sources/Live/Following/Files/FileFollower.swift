@@ -1,3 +1,5 @@
+import Platform
+
 /// Follows a file by its name: through appended lines, rotation and truncation.
 ///
 /// It polls the file when `read` is called. Ten times a second is enough, and works on every file system.
@@ -62,8 +64,11 @@ public struct FileFollower: ~Copyable {
   // MARK: - Rotation and truncation
 
   mutating func open() {
-    guard let opened = Descriptor(path: path) else {
-      openError = Descriptor.lastFailure
+    let opened: Descriptor
+    do {
+      opened = try Descriptor.open(path)
+    } catch {
+      openError = error.description
       // All lines of a file that appears later are new.
       start = .beginning
       return

@@ -1,3 +1,4 @@
+import Platform
 import Reading
 
 /// Follows the logs in the files, folders and patterns that the user named, including those that appear later.

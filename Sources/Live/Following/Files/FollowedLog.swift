@@ -1,3 +1,4 @@
+import Platform
 import Reading
 
 /// Follows one log across its rotated, renamed and compressed files.

@@ -1,3 +1,4 @@
+import Platform
 import Reading
 
 /// Finds a saved position in a log whose files may have been renamed, copied or compressed since.
@@ -22,7 +23,7 @@ struct ReadPosition {
   }
 
   private func isInFile(_ path: String) -> Bool {
-    guard let file = Descriptor(path: path), let size = file.status?.size, size >= place.offset else { return false }
+    guard let file = try? Descriptor.open(path), let size = file.status?.size, size >= place.offset else { return false }
     file.seek(to: place.offset - tail.count)
     return tail.isEmpty || file.read(upTo: tail.count) == tail
   }
@@ -39,7 +40,7 @@ struct ReadPosition {
   static func pieces(ofLogAt path: String) -> [String] {
     let slash = path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex
     let stem = path[slash...].prefix { $0.isLetter }
-    let beside = WatchedPaths.matches(WatchedPaths.escaped(path[..<slash] + stem) + "*")
+    let beside = System.paths(matching: WatchedPaths.escaped(path[..<slash] + stem) + "*")
     let log = InputPlan(paths: beside).inputs.first { $0.files.contains(path) }
     return log?.files ?? [path]
   }

@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 
 /// Expands the user's paths to the files that exist now.
 ///
@@ -17,36 +17,23 @@ struct WatchedPaths {
 
   /// Whether new files may match later.
   var canGrow: Bool {
-    words.contains { Self.isPattern($0) || Self.isFolder($0) || Self.datePattern($0) != nil }
+    words.contains { Self.isPattern($0) || System.isDirectory($0) || Self.datePattern($0) != nil }
   }
 
   /// The files and folders, each once.
   var current: [String] {
     var seen = others
-    return words.flatMap { Self.isPattern($0) ? Self.matches($0) : [$0] + Self.datedSiblings($0) }
+    return words.flatMap { Self.isPattern($0) ? System.paths(matching: $0) : [$0] + Self.datedSiblings($0) }
       .filter { seen.insert($0).inserted }
   }
 
   /// Whether a word is a pattern, and not the name of a file with such characters.
   private static func isPattern(_ word: String) -> Bool {
-    word.contains { "*?[".contains($0) } && access(word, F_OK) != 0
-  }
-
-  private static func isFolder(_ path: String) -> Bool {
-    var status = stat()
-    return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
+    word.contains { "*?[".contains($0) } && !System.exists(word)
   }
 
   private static func datedSiblings(_ path: String) -> [String] {
-    datePattern(path).map(matches) ?? []
-  }
-
-  /// The existing files that match a pattern, in the order of their names.
-  static func matches(_ pattern: String) -> [String] {
-    var found = glob_t()
-    defer { globfree(&found) }
-    guard glob(pattern, 0, nil, &found) == 0 else { return [] }
-    return (0..<Int(found.gl_pathc)).compactMap { found.gl_pathv[$0].map { String(cString: $0) } }
+    datePattern(path).map(System.paths) ?? []
   }
 
   // MARK: - Dated names

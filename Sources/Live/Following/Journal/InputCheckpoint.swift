@@ -1,3 +1,4 @@
+import Platform
 public import Reading
 
 /// How far an input was read, for the next run.

@@ -1,3 +1,4 @@
+import Platform
 import Reading
 
 /// Reads the journal of an earlier run.

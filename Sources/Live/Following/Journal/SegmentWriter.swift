@@ -1,5 +1,5 @@
+import Platform
 import Reading
-import Glibc
 import SystemPackage
 
 /// Bytes of an input that wait to be written.
@@ -18,7 +18,7 @@ struct SegmentWriter: Sendable {
   /// Lines read since this time are not deleted for their age; in seconds since 1970.
   var keptSince: Double?
 
-  private var file: Int32 = -1
+  private var file: Result<FileDescriptor, any Error>?
   private var size = 0
   private var begunAt = 0.0
   private var buffer: [UInt8] = []
@@ -43,8 +43,8 @@ struct SegmentWriter: Sendable {
 
   /// Adds a record to the next write.
   private mutating func add(_ chunk: JournalChunk) {
-    let now = Double(time(nil))
-    if file < 0 || size + buffer.count >= limit / Self.files || now - begunAt > Self.maximumAge { rotate(now) }
+    let now = System.secondsSince1970
+    if (try? file?.get()) == nil || size + buffer.count >= limit / Self.files || now - begunAt > Self.maximumAge { rotate(now) }
     let index = inputs.firstIndex { $0.identity == chunk.input } ?? inputs.count
     if index == inputs.count { inputs.append(InputCheckpoint(identity: chunk.input)) }
     if chunk.isEnd {
@@ -76,18 +76,18 @@ struct SegmentWriter: Sendable {
 
   private mutating func flush() {
     defer { buffer.removeAll(keepingCapacity: buffer.capacity < 1 << 20) }
-    guard file >= 0, (try? FileDescriptor(rawValue: file).writeAll(buffer)) != nil else {
-      failure = Descriptor.lastFailure
-      return close()
+    do {
+      try System.call { try file?.get().writeAll(buffer) }
+      size += buffer.count
+    } catch {
+      failure = error.description
+      close()
     }
-    size += buffer.count
   }
 
   mutating func close() {
-    guard file >= 0 else { return }
-    fsync(file)
-    _ = Glibc.close(file)
-    file = -1
+    guard let open = try? file.take()?.get() else { return }
+    try? open.closeAfter { try System.sync(open) }
   }
 
   private mutating func rotate(_ now: Double) {
@@ -96,7 +96,9 @@ struct SegmentWriter: Sendable {
     let names = Segment.names(in: folder)
     prune(names, now)
     let number = names.last.flatMap { Segment.number(of: $0) } ?? 0
-    file = open("\(folder)/\(Segment.name(number + 1))", O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+    let path = "\(folder)/\(Segment.name(number + 1))"
+    let options: FileDescriptor.OpenOptions = [.create, .exclusiveCreate, .closeOnExec]
+    file = Result { try FileDescriptor.open(path, .writeOnly, options: options, permissions: .ownerReadWrite) }
     size = 0
     begunAt = now
     written = [:]
@@ -116,7 +118,7 @@ struct SegmentWriter: Sendable {
       let path = "\(folder)/\(name)"
       guard let state = FileState(path: path) else { continue }
       total += state.size
-      if total > limit || state.writtenAt < needed { unlink(path) }
+      if total > limit || state.writtenAt < needed { System.delete(path) }
     }
   }
 }

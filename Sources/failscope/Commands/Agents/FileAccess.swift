@@ -1,3 +1,4 @@
+import Platform
 import Reading
 
 /// The files that tools may read.

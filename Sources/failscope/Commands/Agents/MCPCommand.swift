@@ -1,5 +1,6 @@
 import ArgumentParser
 import Model
+import Platform
 
 struct MCPCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,4 +1,5 @@
-import Glibc
+import Platform
+import SystemPackage
 
 /// Reads newline-delimited messages and discards oversized lines.
 struct MessageLines {
@@ -39,23 +40,11 @@ struct MessageLines {
   }
 
   private mutating func fill() throws -> Int {
-    while true {
-      let count = read(descriptor, &block, block.count)
-      if count >= 0 { return count }
-      guard errno == EINTR else {
-        throw Failure("cannot read standard input: \(System.CallError(number: errno)).")
-      }
+    let input = FileDescriptor(rawValue: descriptor)
+    do {
+      return try System.call { try block.withUnsafeMutableBytes { try input.read(into: $0) } }
+    } catch {
+      throw Failure("cannot read standard input: \(error).")
     }
-  }
-}
-
-extension System {
-  /// Moves standard input to another descriptor and leaves an empty one in its place.
-  ///
-  /// Otherwise a tool that reads standard input, for example through `/dev/stdin`, would consume the agent's messages.
-  static func takeStandardInput() throws(CallError) -> Int32 {
-    let taken = try checked(fcntl(standardInput, F_DUPFD_CLOEXEC, 3))
-    try readStandardInput(from: "/dev/null")
-    return taken
   }
 }

@@ -1,5 +1,6 @@
 import Model
 import ArgumentParser
+import Platform
 import Reporting
 
 /// A stateless MCP server.

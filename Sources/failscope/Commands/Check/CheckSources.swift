@@ -1,4 +1,5 @@
 import ArgumentParser
+import Platform
 import Remediation
 import Model
 import Servers

@@ -1,3 +1,4 @@
+import Platform
 import Servers
 import Model
 

@@ -1,6 +1,7 @@
 import ArgumentParser
 import BundledParsers
 import Model
+import Platform
 import Reading
 import Reporting
 

@@ -1,5 +1,6 @@
 import Model
 import Live
+import Platform
 import WebClient
 
 /// Runs programs, calls webhooks and writes files when an incident changes.

@@ -1,3 +1,4 @@
+import Platform
 import Reading
 
 /// Reads secrets from the environment or a file, so that they are not on the command line.

@@ -1,3 +1,4 @@
+import Platform
 import Synchronization
 
 /// Blocks until asynchronous work is done; only for the few things that must happen before the main loop.

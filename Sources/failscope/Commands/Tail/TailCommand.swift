@@ -1,8 +1,8 @@
 import Analyzer
 import ArgumentParser
-import CLoading
 import Live
 import Model
+import Platform
 import Reading
 
 struct TailCommand: ParsableCommand {
@@ -84,7 +84,7 @@ struct TailCommand: ParsableCommand {
   }
 
   func run() throws {
-    keep_memory_small()
+    System.keepMemorySmall()
     SignalQueue.begin()
     let warnings = WarningQueue()
     let isCommand = compose || kubernetes

@@ -1,5 +1,6 @@
 import Model
 import Live
+import Platform
 import Reporting
 
 /// Shows a live run on a screen or as lines.

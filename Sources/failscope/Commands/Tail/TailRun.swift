@@ -1,5 +1,6 @@
 import Analyzer
 import Live
+import Platform
 import Reporting
 
 /// The main loop of a live run: waits for lines, keys and signals, and handles them.
@@ -32,7 +33,8 @@ struct TailRun: ~Copyable {
     actions: IncidentActions,
     storage: TailStorage
   ) throws {
-    waker = try Waker()
+    guard let waker = Waker() else { throw Failure("too many open files. Raise the limit with 'ulimit -n'.") }
+    self.waker = waker
     self.inputs = inputs
     self.actions = actions
     self.storage = storage

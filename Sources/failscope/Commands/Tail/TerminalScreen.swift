@@ -1,5 +1,6 @@
 import Model
 import Live
+import Platform
 
 /// The full-screen view of `failscope tail`: draws it, reads keys, and restores the terminal.
 final class TerminalScreen {
@@ -52,7 +53,7 @@ final class TerminalScreen {
   }
 
   func resize() {
-    size = System.size(of: System.standardOutput) ?? Self.defaultSize
+    size = System.size(of: System.standardOutput).map { ScreenSize(columns: $0.columns, rows: $0.rows) } ?? Self.defaultSize
     drawn = []
     isDirty = true
   }

@@ -1,5 +1,6 @@
 import Live
 import Dispatch
+import Platform
 
 /// Packs a bundle for each incident from the lines in the journal.
 struct BundleFolder {

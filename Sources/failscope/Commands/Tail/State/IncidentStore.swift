@@ -1,6 +1,7 @@
 import Model
 import Live
 import Dispatch
+import Platform
 import Reading
 import Synchronization
 

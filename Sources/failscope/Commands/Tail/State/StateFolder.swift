@@ -1,3 +1,5 @@
+import Platform
+
 /// The folder of `--state-dir`; docs/live.md describes its format.
 struct StateFolder {
   let path: String

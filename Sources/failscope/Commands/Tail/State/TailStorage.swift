@@ -1,6 +1,7 @@
 import Analyzer
 import Model
 import Live
+import Platform
 
 /// The on-disk data of a live run: its state for the next run, and the lines of the last hour.
 struct TailStorage {

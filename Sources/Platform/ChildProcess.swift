@@ -7,14 +7,14 @@ import SystemPackage
 /// A synchronous interface to swift-subprocess, for a main loop that polls the child's output.
 ///
 /// The child has its own process group, so that Ctrl-C does not reach it and its children can be stopped with it.
-final class ChildProcess: Sendable {
-  enum End: Sendable, Hashable {
+public final class ChildProcess: Sendable {
+  public enum End: Sendable, Hashable {
     case exited(Int32)
     case signalled(Int32)
     case notStarted(reason: String)
 
     /// The last line of the program's standard error, or else its exit status.
-    func reason(_ errors: @autoclosure () -> [UInt8]) -> String {
+    public func reason(_ errors: @autoclosure () -> [UInt8]) -> String {
       switch self {
       case .exited(let status):
         String(decoding: errors(), as: UTF8.self).split(whereSeparator: \.isNewline).last.map(String.init)
@@ -25,18 +25,18 @@ final class ChildProcess: Sendable {
     }
   }
 
-  let output: Descriptor
-  let errors: Descriptor
+  public let output: Descriptor
+  public let errors: Descriptor
   /// The id of the process and its group; nil if it could not be started.
   private let id = Mutex<pid_t?>(nil)
   private let status = Mutex<End?>(nil)
 
   /// Starts a program with an empty standard input; nil if too many files are open.
-  init?(program: String, arguments: [String]) {
-    guard let output = Descriptor.pipe() else { return nil }
+  public init?(program: String, arguments: [String]) {
+    guard let output = System.pipe(isBlocking: true) else { return nil }
     // The reader only sees the end of the output once our copies of the write ends are closed.
     defer { close(output.writing) }
-    guard let errors = Descriptor.pipe() else {
+    guard let errors = System.pipe(isBlocking: true) else {
       close(output.reading)
       return nil
     }
@@ -51,10 +51,10 @@ final class ChildProcess: Sendable {
   }
 
   /// Nil while the process runs.
-  var end: End? { status.withLock { $0 } }
+  public var end: End? { status.withLock { $0 } }
 
   /// Sends SIGTERM to the process group, and SIGKILL after at most two seconds.
-  func stop() {
+  public func stop() {
     guard let id = id.withLock({ $0 }) else { return }
     if end == nil { killpg(id, SIGTERM) }
     wait(seconds: 2)
@@ -63,12 +63,12 @@ final class ChildProcess: Sendable {
   }
 
   /// Stops a process that has closed its output, after giving it a second to exit with its own status.
-  func finish() {
+  public func finish() {
     wait(seconds: 1)
     stop()
   }
 
-  func wait(seconds: Int) {
+  public func wait(seconds: Int) {
     for _ in 0..<seconds * 100 where end == nil { usleep(10_000) }
   }
 

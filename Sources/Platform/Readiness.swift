@@ -1,17 +1,15 @@
 import Glibc
 
-/// Waits for a socket until a deadline.
-enum Readiness {
-  /// Whether data has arrived, or the connection was closed.
-  static func isReady(_ socket: Int32) -> Bool {
-    var request = pollfd(fd: socket, events: Int16(POLLIN), revents: 0)
-    return poll(&request, 1, 0) > 0
-  }
+/// What a socket is waited for.
+public enum Readiness {
+  case reading, writing, either
 
-  /// Waits for events of `poll`, such as `POLLIN`.
+  private var events: Int32 { self == .reading ? POLLIN : self == .writing ? POLLOUT : POLLIN | POLLOUT }
+
+  /// Waits until a deadline.
   ///
   /// False once the deadline has passed; true if the socket is ready or broken, which libpq's next call reports.
-  static func wait(for socket: Int32, _ events: Int32, until deadline: ContinuousClock.Instant) -> Bool {
+  public func wait(for socket: Int32, until deadline: ContinuousClock.Instant) -> Bool {
     var request = pollfd(fd: socket, events: Int16(events), revents: 0)
     while true {
       let left = ContinuousClock.now.duration(to: deadline)

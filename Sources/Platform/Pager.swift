@@ -1,8 +1,8 @@
 import Glibc
 
-enum Pager {
+public enum Pager {
   /// Shows a text in `$PAGER`, or in less; false if there is no pager.
-  static func show(_ text: [UInt8]) -> Bool {
+  public static func show(_ text: [UInt8]) -> Bool {
     let chosen = System.environment("PAGER") ?? "less"
     guard chosen != "cat", System.environment("TERM") != "dumb" else { return false }
     // As git does: exit if the text fits on one screen, show colours, and do not clear the screen.

@@ -5,8 +5,8 @@ import Glibc
 ///
 /// Blocking signals would not be enough: a library's thread may still receive them, and their default action would end
 /// the process without cleaning up the terminal and child processes.
-enum SignalQueue {
-  enum Request {
+public enum SignalQueue {
+  public enum Request: Sendable {
     case end
     case resize
     case suspend
@@ -15,15 +15,15 @@ enum SignalQueue {
   private static let requests: [(number: Int32, request: Request)] = [
     (SIGINT, .end), (SIGTERM, .end), (SIGHUP, .end), (SIGWINCH, .resize), (SIGTSTP, .suspend),
   ]
-  private static let ends: (reading: Int32, writing: Int32) = System.wakingPipe() ?? (-1, -1)
+  private static let ends: (reading: Int32, writing: Int32) = System.pipe(isBlocking: false) ?? (-1, -1)
   /// Signals that have arrived and are not handled yet.
   private static let waiting = Mutex<[Request]>([])
 
   /// Readable when a signal has arrived.
-  static var descriptor: Int32 { ends.reading }
+  public static var descriptor: Int32 { ends.reading }
 
   /// Installs the handlers; keeps SIGHUP ignored under `nohup`.
-  static func begin() {
+  public static func begin() {
     let writing = ends.writing
     guard writing >= 0 else { return }
     var handled = sigset_t()
@@ -37,26 +37,26 @@ enum SignalQueue {
   }
 
   /// Lets signals have their usual effect again.
-  static func end() {
+  public static func end() {
     for entry in requests where !isIgnored(entry.number) { _ = signal(entry.number, SIG_DFL) }
   }
 
   /// Asks the main loop to end, as a signal would.
-  static func requestEnd() { note(SIGTERM) }
+  public static func requestEnd() { note(SIGTERM) }
 
   /// Returns and clears the pending signals; `isReady` says whether the descriptor is readable.
-  static func take(isReady: Bool) -> [Request] {
+  public static func take(isReady: Bool) -> [Request] {
     if isReady { collect() }
     return waiting.withLock { exchange(&$0, with: []) }
   }
 
-  static var isEndWanted: Bool {
+  public static var isEndWanted: Bool {
     collect()
     return waiting.withLock { $0.contains(.end) }
   }
 
   /// Stops the process as Ctrl-Z does, until `fg` continues it.
-  static func suspend() {
+  public static func suspend() {
     kill(getpid(), SIGSTOP)
   }
 

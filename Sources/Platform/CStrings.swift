@@ -1,11 +1,11 @@
 import Glibc
 
 /// An array of C strings, freed with this value.
-struct CStrings: ~Copyable {
+public struct CStrings: ~Copyable {
   private let pointers: UnsafeMutableBufferPointer<UnsafePointer<CChar>?>
 
   /// Copies the strings; nil becomes a null pointer.
-  init(_ texts: [String?]) {
+  public init(_ texts: [String?]) {
     pointers = .allocate(capacity: texts.count)
     _ = pointers.initialize(from: texts.map { $0.flatMap { strdup($0).map { UnsafePointer($0) } } })
   }
@@ -16,5 +16,5 @@ struct CStrings: ~Copyable {
   }
 
   /// Valid as long as this value exists.
-  var start: UnsafePointer<UnsafePointer<CChar>?>? { UnsafePointer(pointers.baseAddress) }
+  public var start: UnsafePointer<UnsafePointer<CChar>?>? { UnsafePointer(pointers.baseAddress) }
 }
