@@ -27,6 +27,7 @@ let package = Package(
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
+    .package(url: "https://github.com/apple/swift-nio", from: "2.90.0"),
     .package(url: "https://github.com/apple/swift-system", from: "1.8.0"),
     .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.1"),
     .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2", traits: []),
@@ -80,7 +81,7 @@ let package = Package(
     .target(name: "WebClient", dependencies: ["Platform"] + subprocess, swiftSettings: settings),
     .target(
       name: "Live",
-      dependencies: ["Platform", "Model", "Reading", "Correlation", "Analyzer", "Reporting", "WebClient"] + subprocess,
+      dependencies: [.product(name: "NIOCore", package: "swift-nio"), .product(name: "NIOHTTP1", package: "swift-nio"), .product(name: "NIOPosix", package: "swift-nio"), "Platform", "Model", "Reading", "Correlation", "Analyzer", "Reporting", "WebClient"] + subprocess,
       swiftSettings: settings
     ),
     .target(name: "Stores", dependencies: ["Platform", "Model", "WebClient"] + subprocess, swiftSettings: settings),

@@ -81,11 +81,11 @@ struct MetricsServerTests {
     #expect(answer.hasSuffix("\r\n\r\n\(page.text)"))
   }
 
-  @Test("a head of more than 8 KiB is refused")
+  @Test("an endless head is refused")
   func longHead() throws {
     let client = try Client(port: try startServer())
-    client.send("GET /metrics HTTP/1.1\r\nX: " + String(repeating: "x", count: 9000) + "\r\n\r\n")
-    #expect(client.answer().hasPrefix("HTTP/1.1 431 "))
+    client.send("GET /metrics HTTP/1.1\r\nX: " + String(repeating: "x", count: 100_000))
+    #expect(client.answer().hasPrefix("HTTP/1.1 400 "))
   }
 
   @Test("the body of a refused request does not discard the answer")
@@ -95,17 +95,33 @@ struct MetricsServerTests {
     for _ in 0..<6 { client.send(String(repeating: "x", count: 10_000)) }
     #expect(client.answer().hasPrefix("HTTP/1.1 405 "))
   }
-}
 
-extension MetricsServer {
-  /// The port on which the server listens: the system chooses one if the address has port 0.
-  fileprivate var port: UInt16 {
-    // IPv4 addresses have the port at the same place.
-    var address = sockaddr_in6()
-    var length = socklen_t(MemoryLayout<sockaddr_in6>.size)
-    _ = withUnsafeMutableBytes(of: &address) { bytes in
-      getsockname(listener, bytes.baseAddress?.assumingMemoryBound(to: sockaddr.self), &length)
-    }
-    return UInt16(bigEndian: address.sin6_port)
+  /// The status and the body that a request is answered with.
+  private func answer(_ request: String, _ metrics: MetricsStore) throws -> (status: String, body: String) {
+    let address = try #require(MetricsServer.Address("127.0.0.1:0"))
+    let client = try Client(port: MetricsServer(address: address, metrics: metrics).port)
+    client.send(request + "\r\n\r\n")
+    let text = client.answer()
+    let parts = text.components(separatedBy: "\r\n\r\n")
+    let status = text.split(separator: " ").dropFirst().first.map(String.init) ?? ""
+    return (status, parts.count == 2 ? parts[1] : "")
+  }
+
+  @Test("scrapes and health are answered, and nothing else")
+  func answers() throws {
+    let metrics = MetricsStore()
+    var page = MetricsPage()
+    page.gauge("up", "Up.", [([:], 1)])
+    metrics.post(page, isHealthy: true)
+    #expect(try answer("GET /metrics HTTP/1.1", metrics) == ("200", page.text))
+    #expect(try answer("GET /metrics?x=1 HTTP/1.1", metrics) == ("200", page.text))
+    #expect(try answer("HEAD /metrics HTTP/1.1", metrics) == ("200", ""))
+    #expect(try answer("GET /healthz HTTP/1.1", metrics) == ("200", "ok\n"))
+    #expect(try answer("GET /other HTTP/1.1", metrics).status == "404")
+    #expect(try answer("POST /metrics HTTP/1.1", metrics).status == "405")
+    #expect(try answer("?", metrics).status == "400")
+    #expect(try answer("GET http://x/metrics HTTP/1.1", metrics) == ("200", page.text))
+    metrics.post(page, isHealthy: false)
+    #expect(try answer("GET /healthz HTTP/1.1", metrics).status == "503")
   }
 }

@@ -40,29 +40,4 @@ struct MetricsTests {
   func noAddress(text: String) {
     #expect(MetricsServer.Address(text) == nil)
   }
-
-  /// The status and the body that a request is answered with.
-  private func answer(_ request: String, _ metrics: MetricsStore) -> (status: String, body: String) {
-    let text = String(decoding: MetricsResponse(to: request, metrics: metrics).bytes, as: UTF8.self)
-    let parts = text.components(separatedBy: "\r\n\r\n")
-    let status = text.split(separator: " ").dropFirst().first.map(String.init) ?? ""
-    return (status, parts.count == 2 ? parts[1] : "")
-  }
-
-  @Test("scrapes and health are answered, and nothing else")
-  func answers() {
-    let metrics = MetricsStore()
-    var page = MetricsPage()
-    page.gauge("up", "Up.", [([:], 1)])
-    metrics.post(page, isHealthy: true)
-    #expect(answer("GET /metrics HTTP/1.1", metrics) == ("200", page.text))
-    #expect(answer("GET /metrics?x=1 HTTP/1.1", metrics) == ("200", page.text))
-    #expect(answer("HEAD /metrics HTTP/1.1", metrics) == ("200", ""))
-    #expect(answer("GET /healthz HTTP/1.1", metrics) == ("200", "ok\n"))
-    #expect(answer("GET /other HTTP/1.1", metrics).status == "404")
-    #expect(answer("POST /metrics HTTP/1.1", metrics).status == "405")
-    #expect(answer("", metrics).status == "405")
-    metrics.post(page, isHealthy: false)
-    #expect(answer("GET /healthz HTTP/1.1", metrics).status == "503")
-  }
 }

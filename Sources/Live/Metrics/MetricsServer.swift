@@ -1,5 +1,8 @@
-import Dispatch
-import Glibc
+import NIOCore
+import NIOHTTP1
+import NIOPosix
+import Synchronization
+import SystemPackage
 
 /// Answers `GET /metrics` and `GET /healthz` over HTTP, one request per connection.
 public struct MetricsServer: Sendable {
@@ -25,58 +28,50 @@ public struct MetricsServer: Sendable {
     public var reason: String
   }
 
-  /// Further clients wait in the listen backlog.
-  private static let maximumClients = 100
+  /// A client that has not finished by then is sent away.
+  private static let timeout = TimeAmount.seconds(5)
+  /// A scrape now and then needs no more than one thread.
+  private static let threads = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
-  let listener: Int32
+  /// The port on which it listens: the system chooses one if the address has port 0.
+  let port: UInt16
 
   /// Starts listening; the host must be an IP address.
   public init(address: Address, metrics: MetricsStore) throws(Unavailable) {
-    let listener = try Self.listen(on: address)
-    self.listener = listener
-    // `accept` blocks, so it must stay off the cooperative pool.
-    DispatchQueue(label: "metrics").async { Self.serve(listener, metrics) }
-  }
-
-  /// Gives each client a thread, so that none of them waits for a slow one.
-  private static func serve(_ listener: Int32, _ metrics: MetricsStore) {
-    let slots = DispatchSemaphore(value: maximumClients)
-    while true {
-      slots.wait()
-      let socket = accept(listener, nil, nil)
-      guard socket >= 0 else {
-        // Without free descriptors, `accept` fails at once and this loop would spin.
-        usleep(10_000)
-        slots.signal()
-        continue
-      }
-      _ = fcntl(socket, F_SETFD, FD_CLOEXEC)
-      DispatchQueue(label: "client").async {
-        MetricsClient(socket: socket).serve(metrics)
-        slots.signal()
-      }
-    }
-  }
-
-  private static func listen(on address: Address) throws(Unavailable) -> Int32 {
-    var hints = addrinfo()
-    hints.ai_flags = AI_NUMERICHOST
-    hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
-    var found: UnsafeMutablePointer<addrinfo>?
-    guard getaddrinfo(address.host, String(address.port), &hints, &found) == 0, let place = found?.pointee else {
+    guard let place = try? SocketAddress(ipAddress: address.host, port: Int(address.port)) else {
       throw Unavailable(reason: "\(address.host) is not an IP address")
     }
-    defer { freeaddrinfo(found) }
-    let flags = Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue)
-    let listener = socket(place.ai_family, flags, 0)
-    var isOn: Int32 = 1
-    if listener >= 0 { setsockopt(listener, SOL_SOCKET, SO_REUSEADDR, &isOn, socklen_t(MemoryLayout<Int32>.size)) }
-    guard listener >= 0, bind(listener, place.ai_addr, place.ai_addrlen) == 0, Glibc.listen(listener, SOMAXCONN) == 0
-    else {
-      let reason = String(cString: strerror(errno))
-      close(listener)
-      throw Unavailable(reason: reason)
+    let clients = ClientCount()
+    let server = ServerBootstrap(group: Self.threads)
+      .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+      .childChannelOption(.allowRemoteHalfClosure, value: true)
+      .childChannelInitializer { channel in
+        let deadline = channel.eventLoop.scheduleTask(in: Self.timeout) { channel.close(promise: nil) }
+        channel.closeFuture.whenComplete { _ in
+          deadline.cancel()
+          clients.leave()
+        }
+        guard clients.enter() else { return channel.close() }
+        return channel.eventLoop.makeCompletedFuture {
+          try channel.pipeline.syncOperations.configureHTTPServerPipeline()
+          try channel.pipeline.syncOperations.addHandler(MetricsHandler(metrics: metrics))
+        }
+      }
+    do {
+      port = UInt16(try server.bind(to: place).wait().localAddress?.port ?? 0)
+    } catch {
+      throw Unavailable(reason: (error as? IOError).map { Errno(rawValue: $0.errnoCode).description } ?? "\(error)")
     }
-    return listener
   }
+}
+
+/// Limits the connections, so that they cannot take the descriptors that log files need.
+private final class ClientCount: Sendable {
+  private static let maximum = 100
+  private let count = Atomic(0)
+
+  /// False if there are too many.
+  func enter() -> Bool { count.add(1, ordering: .relaxed).newValue <= Self.maximum }
+
+  func leave() { count.subtract(1, ordering: .relaxed) }
 }
