@@ -28,6 +28,7 @@ let package = Package(
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-nio", from: "2.90.0"),
+    .package(url: "https://github.com/apple/swift-crypto", from: "4.0.0"),
     .package(url: "https://github.com/apple/swift-system", from: "1.8.0"),
     .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.1"),
     .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2", traits: []),
@@ -67,7 +68,7 @@ let package = Package(
     .target(name: "Remediation", dependencies: ["Model", "Correlation"], swiftSettings: settings),
     .target(
       name: "Reporting",
-      dependencies: ["Platform", "Model", "Correlation", "Remediation"],
+      dependencies: [.product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Correlation", "Remediation"],
       resources: [.embedInCode("HTML/Assets/report.css"), .embedInCode("HTML/Assets/report.js")],
       swiftSettings: settings
     ),
@@ -84,7 +85,7 @@ let package = Package(
       dependencies: [.product(name: "NIOCore", package: "swift-nio"), .product(name: "NIOHTTP1", package: "swift-nio"), .product(name: "NIOPosix", package: "swift-nio"), "Platform", "Model", "Reading", "Correlation", "Analyzer", "Reporting", "WebClient"] + subprocess,
       swiftSettings: settings
     ),
-    .target(name: "Stores", dependencies: ["Platform", "Model", "WebClient"] + subprocess, swiftSettings: settings),
+    .target(name: "Stores", dependencies: [.product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "WebClient"] + subprocess, swiftSettings: settings),
     .target(
       name: "Servers",
       dependencies: ["Platform", "Model", "Remediation", "Reporting", "CLoading", "WebClient"],
@@ -95,7 +96,7 @@ let package = Package(
     .executableTarget(
       name: "failscope",
       dependencies: [
-        "Platform", "Model", "Reading", "BundledParsers", "Correlation", "Remediation", "Reporting", "Analyzer", "Live", "Stores",
+        .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Reading", "BundledParsers", "Correlation", "Remediation", "Reporting", "Analyzer", "Live", "Stores",
         "Servers", .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings

@@ -88,24 +88,4 @@ struct PseudonymTests {
     let other = Self.redactor(["host=acme-db2"], key: "other", hidden: [.names]).redacted("acme-db2")
     #expect(alone == among && alone != other && alone.hasPrefix("node-"))
   }
-
-  @Test("SHA-256 and its HMAC give the published digests")
-  func digests() {
-    let hexadecimal = { (bytes: [UInt8]) in
-      bytes.map { String($0 >> 4, radix: 16) + String($0 & 15, radix: 16) }.joined()
-    }
-    // The examples of FIPS 180-4, and test case 2 of RFC 4231.
-    #expect(
-      hexadecimal(SHA256.digest(Array("abc".utf8)))
-        == "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
-    )
-    #expect(
-      hexadecimal(SHA256.digest(Array("abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq".utf8)))
-        == "248d6a61d20638b8e5c026930c3e6039a33ce45964ff2167f6ecedd419db06c1"
-    )
-    #expect(
-      hexadecimal(SHA256.authentication(of: Array("what do ya want for nothing?".utf8), key: Array("Jefe".utf8)))
-        == "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843"
-    )
-  }
 }

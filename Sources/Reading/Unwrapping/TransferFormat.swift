@@ -1,3 +1,4 @@
+import FoundationEssentials
 import Model
 
 /// An encoding of the whole file, which is decoded before lines are looked for.
@@ -127,10 +128,18 @@ enum TransferFormat: Hashable, Sendable {
     return plain + decoded(part, encoding)
   }
 
+  /// A mail may be cut off anywhere, so the padding is made anew.
+  private static func base64Decoded(_ part: [UInt8]) -> [UInt8] {
+    var digits = part.filter { (0x61...0x7A).contains($0 | 0x20) || (0x2F...0x39).contains($0) || $0 == 0x2B }
+    if digits.count % 4 == 1 { digits.removeLast() }
+    digits += repeatElement(UInt8(ascii: "="), count: (4 - digits.count % 4) % 4)
+    return Data(base64Encoded: Data(digits)).map(Array.init) ?? []
+  }
+
   private static func decoded(_ part: [UInt8], _ encoding: String) -> [UInt8] {
     // An attachment may be compressed.
     if encoding.hasPrefix("base64") {
-      return FileContents.decompressed(Base64.bytes(of: part), limit: Wrapping.largest)
+      return FileContents.decompressed(base64Decoded(part), limit: Wrapping.largest)
     }
     guard encoding.hasPrefix("quoted-printable") else { return part }
     var (plain, rest) = ([UInt8](), part[...])

@@ -1,4 +1,5 @@
-import Model
+import Crypto
+import FoundationEssentials
 
 /// The style sheet or the script of the page.
 struct PageAsset {
@@ -12,6 +13,6 @@ struct PageAsset {
   private init(_ file: [UInt8]) {
     let bytes = [UInt8(ascii: "\n")] + file
     text = String(decoding: bytes, as: UTF8.self)
-    hash = "sha256-\(Base64.text(of: SHA256.digest(bytes)))"
+    hash = "sha256-\(Data(SHA256.hash(data: bytes)).base64EncodedString())"
   }
 }

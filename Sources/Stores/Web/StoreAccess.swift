@@ -1,3 +1,4 @@
+import FoundationEssentials
 import Model
 import Platform
 import WebClient
@@ -82,12 +83,9 @@ struct StoreAccess: Sendable {
 
   /// The host as in curl's `Host` header, and the path.
   static func parts(of url: String) -> (host: String, path: String) {
-    let start = url.firstRange(of: "://")?.upperBound ?? url.startIndex
-    let slash = url[start...].firstIndex(of: "/") ?? url.endIndex
-    var host = String(url[start..<slash])
-    let defaultPort = url.hasPrefix("https") ? ":443" : ":80"
-    if host.hasSuffix(defaultPort) { host.removeLast(defaultPort.count) }
-    return (host, String(url[slash...]))
+    guard let parts = URLComponents(string: url) else { return ("", "") }
+    let port = parts.port.flatMap { $0 == (parts.scheme == "https" ? 443 : 80) ? nil : ":\($0)" }
+    return ((parts.encodedHost ?? "") + (port ?? ""), parts.percentEncodedPath)
   }
 
   /// Masks secrets that a server echoes in its response.
