@@ -29,6 +29,7 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-nio", from: "2.90.0"),
     .package(url: "https://github.com/apple/swift-crypto", from: "4.0.0"),
+    .package(url: "https://github.com/apple/swift-algorithms", from: "1.2.0"),
     .package(url: "https://github.com/apple/swift-system", from: "1.8.0"),
     .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.1"),
     .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2", traits: []),
@@ -52,10 +53,10 @@ let package = Package(
     .target(name: "Vocabulary", swiftSettings: settings),
     .target(name: "Parsers", dependencies: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: settings),
     .target(name: "JSON", swiftSettings: settings),
-    .target(name: "Model", dependencies: ["Vocabulary", "JSON", "CByteScan", "CZstd"], swiftSettings: settings),
+    .target(name: "Model", dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Vocabulary", "JSON", "CByteScan", "CZstd"], swiftSettings: settings),
     .target(
       name: "Reading",
-      dependencies: ["Platform", "Model", "Parsers", "CByteScan", "CLoading", "CZlib", "CZstd"],
+      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model", "Parsers", "CByteScan", "CLoading", "CZlib", "CZstd"],
       swiftSettings: settings
     ),
     .target(
@@ -64,7 +65,7 @@ let package = Package(
       swiftSettings: settings,
       plugins: ["BundleParsersPlugin"]
     ),
-    .target(name: "Correlation", dependencies: ["Platform", "Model"], swiftSettings: settings),
+    .target(name: "Correlation", dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model"], swiftSettings: settings),
     .target(name: "Remediation", dependencies: ["Model", "Correlation"], swiftSettings: settings),
     .target(
       name: "Reporting",
@@ -85,7 +86,7 @@ let package = Package(
       dependencies: [.product(name: "NIOCore", package: "swift-nio"), .product(name: "NIOHTTP1", package: "swift-nio"), .product(name: "NIOPosix", package: "swift-nio"), "Platform", "Model", "Reading", "Correlation", "Analyzer", "Reporting", "WebClient"] + subprocess,
       swiftSettings: settings
     ),
-    .target(name: "Stores", dependencies: [.product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "WebClient"] + subprocess, swiftSettings: settings),
+    .target(name: "Stores", dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "WebClient"] + subprocess, swiftSettings: settings),
     .target(
       name: "Servers",
       dependencies: ["Platform", "Model", "Remediation", "Reporting", "CLoading", "WebClient"],

@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 import SystemPackage
 
@@ -42,7 +43,7 @@ public struct KubeFetcher: Sendable {
       if namesakes.contains(where: { line.contains($0) }) { return false }
       // Operators write `"namespace":"db"`, `namespace=db` or `cluster-name=db/shop`.
       let words = line.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "-" }
-      let named = zip(words, words.dropFirst()).filter { $0.0 == "namespace" || $0.0 == "cluster-name" }
+      let named = words.adjacentPairs().filter { $0.0 == "namespace" || $0.0 == "cluster-name" }
       return named.isEmpty || named.contains { $0.1 == namespace }
     }
   }

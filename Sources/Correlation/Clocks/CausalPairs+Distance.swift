@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension CausalPairs {
@@ -50,7 +51,7 @@ extension CausalPairs {
   /// The long times in which a source wrote nothing.
   private func silences(of source: Int) -> [Range<Int64>] {
     let readings = table.marks[table.inputs[table.inputOfSource[source]]].filter { $0.source == source && $0.isReading }
-    return zip(readings, readings.dropFirst()).compactMap { before, after -> Range<Int64>? in
+    return readings.adjacentPairs().compactMap { before, after -> Range<Int64>? in
       guard !after.followsOthers, let from = before.ownTime, let to = after.ownTime else { return nil }
       return to - from > Self.usualError ? (from + 1)..<to : nil
     }

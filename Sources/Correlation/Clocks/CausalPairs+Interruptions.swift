@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension CausalPairs {
@@ -87,7 +88,7 @@ extension CausalPairs {
 
   /// The silences of a client that otherwise writes regularly: its connection hung.
   private func pauses(between writes: [Int]) -> [Interruption] {
-    let steps = zip(writes, writes.dropFirst()).compactMap { earlier, later -> (Interruption, Int64)? in
+    let steps = writes.adjacentPairs().compactMap { earlier, later -> (Interruption, Int64)? in
       guard event(later).folded == nil, let from = time(earlier), let to = time(later) else { return nil }
       return (Interruption(lastGood: earlier, firstGood: later), to - from)
     }
@@ -179,5 +180,5 @@ private struct Service {
 
 extension [Int] {
   /// The marks that arrived before another one.
-  func before(_ mark: Int) -> ArraySlice<Int> { self[..<partition { $0 >= mark }] }
+  func before(_ mark: Int) -> ArraySlice<Int> { self[..<partitioningIndex { $0 >= mark }] }
 }

@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 /// A period of a log without a long silence.
@@ -28,16 +29,16 @@ extension Chronology {
     guard !cuts.isEmpty else { return [Stretch(chronology: self, sources: all)] }
     var seen = [[SourceID: [Instant]]](repeating: [:], count: cuts.count + 1)
     for source in all {
-      for time in sightings[source.index] { seen[cuts.partition { $0 > time }][source, default: []].append(time) }
+      for time in sightings[source.index] { seen[cuts.partitioningIndex { $0 > time }][source, default: []].append(time) }
     }
-    let edges = [0] + cuts.map { cut in events.partition { $0.at >= cut } } + [events.count]
+    let edges = [0] + cuts.map { cut in events.partitioningIndex { $0.at >= cut } } + [events.count]
     return seen.indices.map { number in
       var own = Array(events[edges[number]..<edges[number + 1]])
       let isLast = number == cuts.count
       let sources = isLast ? all : [SourceID](own.map(\.event.source) + seen[number].keys, of: all.count)
       for index in own.indices where !isLast {
         let event = own[index].event
-        own[index].event = event.placed(in: SourceID(sources.partition { $0 >= event.source }), arrival: event.arrival)
+        own[index].event = event.placed(in: SourceID(sources.partitioningIndex { $0 >= event.source }), arrival: event.arrival)
       }
       var part = isLast ? self : Chronology()
       part.events = own
@@ -51,7 +52,7 @@ extension Chronology {
   /// The first times after the silences.
   private func cuts(silence: Double) -> [Instant] {
     let times = sightings.joined().sorted()
-    let pauses = zip(times, times.dropFirst()).filter { $1.seconds(since: $0) >= silence }
+    let pauses = times.adjacentPairs().filter { $1.seconds(since: $0) >= silence }
     let regular = events.lazy.filter {
       [.agentHeartbeat, .agentLockOwner, .clientWriteSucceeded].contains($0.event.kind)
     }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// How far a clock is ahead of the reference clock, in milliseconds.
@@ -112,7 +113,7 @@ extension ClockOffset {
         Segment(firstMark: sorted[run.lowerBound].mark, mode: mode, observations: run.count)
       }
     }
-    let isStepped = zip(segments, segments.dropFirst()).allSatisfy { abs($0.estimate - $1.estimate) > 1000 }
+    let isStepped = segments.adjacentPairs().allSatisfy { abs($0.estimate - $1.estimate) > 1000 }
     return isStepped && !comesBackLate(segments) ? segments : whole
   }
 
@@ -147,7 +148,7 @@ extension ClockOffset {
   /// After a pause, a process prints queued lines: its clock only seems slow for a time.
   private static func comesBackLate(_ segments: [Segment]) -> Bool {
     guard segments.count >= 3 else { return false }
-    return zip(zip(segments, segments.dropFirst()), segments.dropFirst(2)).contains { pair, after in
+    return zip(segments.adjacentPairs(), segments.dropFirst(2)).contains { pair, after in
       let (before, middle) = pair
       return abs(before.estimate - after.estimate) < 1000 && (0...3000).contains(before.estimate - middle.estimate)
     }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Describes the clocks for the report.
@@ -66,7 +67,7 @@ struct ClockSummary {
   private func isApart(_ zoned: StampGroup, from given: StampGroup) -> Bool {
     var places: Set<Int> = []
     for mark in zoned.marks {
-      let next = given.marks.partition { $0 > mark }
+      let next = given.marks.partitioningIndex { $0 > mark }
       guard next > 0, next < given.marks.count,
         let time = zoned.isOuter ? table.marks[mark].outerTime : table.marks[mark].ownTime,
         let before = table.marks[given.marks[next - 1]].ownTime, let after = table.marks[given.marks[next]].ownTime
@@ -90,7 +91,7 @@ struct ClockSummary {
         return false
       }
       let times = group.marks.lazy.map { group.isOuter ? table.marks[$0].outerTime : table.marks[$0].ownTime }
-      return zip(times, times.dropFirst()).contains { before, after in
+      return times.adjacentPairs().contains { before, after in
         guard let before, let after, (hour..<hour + 300_000).contains(after - before) else { return false }
         let (from, to) = ((before + offset) / hour, (after + offset) / hour)
         // Day 3 after 1970-01-01 was a Sunday.

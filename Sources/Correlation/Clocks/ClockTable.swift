@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// A line with a time.
@@ -78,7 +79,7 @@ struct ClockTable {
 
   init(events: [Event], readings: [ClockReading], sources: [Source]) {
     let inputNumbers = Set(sources.map(\.input)).sorted()
-    let inputOfSource = sources.map { source in inputNumbers.partition { $0 >= source.input } }
+    let inputOfSource = sources.map { source in inputNumbers.partitioningIndex { $0 >= source.input } }
     self.sources = sources
     self.inputOfSource = inputOfSource
     hasSeveralTimes = inputNumbers.count > 1 && Self.hasSeveralTimes(events, inputOfSource)
@@ -88,8 +89,8 @@ struct ClockTable {
       return max(0, min(source.index, sources.count - 1))
     }
     let arrivals = events.indices.map { events[$0].arrival } + readings.map(\.arrival)
-    var lines = Array(arrivals.indices).sorted(byNumber: { Int64(arrivals[$0]) })
-    if inputNumbers.count > 1 { lines = lines.sorted(byNumber: { Int64(inputOfSource[source($0)]) }) }
+    var lines = arrivals.indices.sorted { arrivals[$0] < arrivals[$1] }
+    if inputNumbers.count > 1 { lines.sort { inputOfSource[source($0)] < inputOfSource[source($1)] } }
     marks.reserveCapacity(lines.count)
     for line in lines {
       let (arrival, source, reading) = (
@@ -108,7 +109,7 @@ struct ClockTable {
     }
     for input in inputNumbers.indices {
       let start = inputs.last?.upperBound ?? 0
-      let range = start..<marks.partition { $0.input > input }
+      let range = start..<marks.partitioningIndex { $0.input > input }
       inputs.append(range)
       guard let turned = NewestFirst(marks: marks[range], events: events).turned else { continue }
       let arrivals = marks[range].map(\.arrival)
@@ -130,7 +131,7 @@ struct ClockTable {
     }
     return spans.values.contains { pieces in
       let sorted = pieces.values.sorted { $0.lowerBound < $1.lowerBound }
-      return zip(sorted, sorted.dropFirst()).contains { $1.lowerBound - $0.upperBound > longestError }
+      return sorted.adjacentPairs().contains { $1.lowerBound - $0.upperBound > longestError }
     }
   }
 

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// The zones of the groups that are settled.
@@ -10,7 +11,7 @@ struct KnownZones {
   mutating func add(_ group: StampGroup, at index: Int, writer: String?) {
     guard let offset = group.mainOffset else { return }
     if let writer, group.isOpen { firstGroupOfWriter[writer] = min(index, firstGroupOfWriter[writer] ?? index) }
-    entries.insert((index, group.source, offset), at: entries.partition { $0.group > index })
+    entries.insert((index, group.source, offset), at: entries.partitioningIndex { $0.group > index })
     var sources: [Int] = []
     entries = entries.filter { entry in
       guard entry.offset == offset else { return true }

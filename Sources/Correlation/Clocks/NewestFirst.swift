@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Recognises an input with the newest line first, as it is copied from a viewer.
@@ -30,7 +31,7 @@ struct NewestFirst {
 
   /// Whether lines without a time still read downwards, below the line that they continue.
   private var keepsRecords: Bool {
-    let pairs = zip(marks, marks.dropFirst()).lazy.filter { !$0.0.isDated && !$0.1.isDated }
+    let pairs = marks.adjacentPairs().lazy.filter { !$0.0.isDated && !$0.1.isDated }
     return pairs.reduce(0) { $0 + direction(from: $1.0, to: $1.1) } > 0
   }
 

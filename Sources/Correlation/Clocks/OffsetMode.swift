@@ -44,8 +44,8 @@ struct OffsetMode: Hashable {
       if abs(first.0) < OffsetInterval.unbounded / 2 { edges.append(first) } else { far.append(first) }
       if abs(last.0) < OffsetInterval.unbounded / 2 { edges.append(last) } else { far.append(last) }
     }
-    edges = edges.sorted(byNumber: { $0.at })
-    far = far.sorted(byNumber: { $0.at })
+    edges.sort { $0.at < $1.at }
+    far.sort { $0.at < $1.at }
     edges.insert(contentsOf: far.prefix { $0.at < 0 }, at: 0)
     edges += far.drop { $0.at < 0 }
     var stretches: [Stretch] = []

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension Placement {
@@ -32,8 +33,8 @@ extension Placement {
     let leader = leaders[0] == leaders[1] ? nil : leaders[1]
     for input in open {
       let isLast = leader.map { isListing(table.inputs[input], under: $0) } ?? false
-      let next = ends.partition { $0.input > input }
-      let previous = ends[..<ends.partition { $0.input >= input }].last
+      let next = ends.partitioningIndex { $0.input > input }
+      let previous = ends[..<ends.partitioningIndex { $0.input >= input }].last
       placeWholeInput(input, after: isLast ? latest : previous, before: isLast ? nil : ends[next...].first)
     }
   }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension TimeResolver {
@@ -68,7 +69,7 @@ extension TimeResolver {
     guard longer <= room, longer > duration(of: group) else { return false }
     // Beside logs that go on, the pieces more likely overlap.
     let times = table.marks.compactMap(\.time).sorted()
-    return zip(times, times.dropFirst()).contains { $1 - $0 > CivilTime.millisecondsPerDay / 2 }
+    return times.adjacentPairs().contains { $1 - $0 > CivilTime.millisecondsPerDay / 2 }
   }
 
   /// The time from the first to the last known line among some marks.
@@ -128,7 +129,7 @@ extension TimeResolver {
         offset: offset,
         start: start,
         fit: Self.fit(of: covered, over: span),
-        company: others.partition { $0 > covered.upper } - others.partition { $0 >= covered.lower },
+        company: others.partitioningIndex { $0 > covered.upper } - others.partitioningIndex { $0 >= covered.lower },
         endDistance: abs(covered.upper - span.upper)
       )
     }

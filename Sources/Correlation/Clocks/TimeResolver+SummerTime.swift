@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension TimeResolver {
@@ -25,7 +26,7 @@ extension TimeResolver {
     guard abs(new - old) == Self.hour else { return nil }
     let (middle, half) = (last.time + (next.time - last.time) / 2, Self.hour / 2)
     let walls = group.marks.compactMap { stamp($0, group)?.wallTime(near: middle + old) }
-    for (before, after) in zip(walls, walls.dropFirst()) {
+    for (before, after) in walls.adjacentPairs() {
       // A longer pause may be a gap in the log, at any hour.
       guard (after - new) - (before - old) < 300_000 else { continue }
       let change = (after - new).floorDivided(by: half) * half

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Finds marks by time of day, to infer the date of a line that prints none.
@@ -24,8 +25,8 @@ struct TimesOfDay {
 
   /// The first mark between two times of day; nil if there are marks on several days.
   func mark(in span: Range<Int>) -> Int? {
-    let first = times.partition { $0 >= span.lowerBound }
-    let end = times.partition { $0 >= span.upperBound }
+    let first = times.partitioningIndex { $0 >= span.lowerBound }
+    let end = times.partitioningIndex { $0 >= span.upperBound }
     return first < end && ends[first] >= end ? marks[first] : nil
   }
 }

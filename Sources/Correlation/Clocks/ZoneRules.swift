@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 import Platform
 
@@ -28,7 +29,7 @@ extension ZoneRules {
   /// Milliseconds east of Greenwich.
   func offset(at instant: Int64) -> Int64 {
     let second = instant.floorDivided(by: 1000)
-    let next = transitions.partition { $0 > second }
+    let next = transitions.partitioningIndex { $0 > second }
     if next == transitions.count, let yearly { return yearly.offset(atSecond: second) * 1000 }
     return (next == 0 ? firstOffset : offsets[next - 1]) * 1000
   }

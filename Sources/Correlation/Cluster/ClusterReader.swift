@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 /// Describes the cluster at the beginning and at the end of the log.
@@ -122,7 +123,7 @@ extension Observations {
   public func keepsFailingInRedo(_ name: String) -> Bool {
     guard let spans = servers[name]?.spans, let run = spans.last, run.state == .recovery else { return false }
     let recent = spans.within(Window(from: run.from - 120, to: nil))
-    let failed = zip(recent, recent.dropFirst()).filter { $0.0.state == .recovery }.suffix(2)
+    let failed = recent.adjacentPairs().filter { $0.0.state == .recovery }.suffix(2)
     guard failed.count == 2, failed.allSatisfy({ $0.1.began?.kind == .serverStartFailed }) else { return false }
     return lastAt.seconds(since: run.from) < (failed.last?.0.window.seconds ?? 0) + 5
   }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension FindingDetectors {
@@ -142,7 +143,7 @@ extension FindingDetectors {
     let byServer = Dictionary(grouping: inside) { "\($0.backend)/\($0.server)" }
     return byServer.sorted { $0.key < $1.key }.compactMap { name, transitions in
       // HAProxy may report a server again that is already down, in maintenance or without an address.
-      let pairs = zip(transitions, transitions.dropFirst())
+      let pairs = transitions.adjacentPairs()
       let downs = transitions.prefix(1).filter { !$0.isUp } + pairs.filter { $0.isUp && !$1.isUp }.map(\.1)
       guard downs.count >= 3, let first = downs.first, let last = downs.last, last.at.seconds(since: first.at) < 300
       else { return nil }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Measures what an incident did to clients; their own lines are worth more than those of proxies and servers.
@@ -120,7 +121,7 @@ struct ImpactReader {
     let ended: [Disturbance.Kind] = [.primaryInterruption, .routing, .proxyRestart, .poolerDown, .poolerFailing]
     guard troubles.allSatisfy({ ended.contains($0.kind) }) else { return [span] }
     var (parts, back) = ([span], span.from)
-    for (stop, next) in zip(stops, stops.dropFirst()) {
+    for (stop, next) in stops.adjacentPairs() {
       guard let end = stop.to else { break }
       back = max(back, end)
       guard back > span.from, next.from.seconds(since: back) >= 5, span.contains(next.from) else { continue }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Judges whether writes that were confirmed before a failover are missing after it.
@@ -280,7 +281,7 @@ struct LostWritesReader {
   /// Whether the counts in a client's reads grow by its own writes only, so that they can be compared.
   private func areOwn(_ reads: some BidirectionalCollection<Occurrence>) -> Bool {
     reads.count >= 2
-      && zip(reads, reads.dropFirst()).allSatisfy { earlier, later in
+      && reads.adjacentPairs().allSatisfy { earlier, later in
         guard let before = earlier.integer(.total), let after = later.integer(.total) else { return false }
         let written = facts.clients.writesSucceeded.after(index: earlier.index).before(index: later.index)
         return after - before == written.count

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension Observations {
@@ -36,7 +37,7 @@ extension Observations {
     guard let agent = agents[change.oldPrimary], agent.isRegular, let last = agent.signs.last(upTo: change.acquiredAt)
     else { return false }
     let times = coverage.times(of: last.source)
-    let end = max(last.at, times[..<times.partition { $0 > change.acquiredAt }].last ?? last.at)
+    let end = max(last.at, times[..<times.partitioningIndex { $0 > change.acquiredAt }].last ?? last.at)
     let loss = change.faultEvidence.first?.at ?? change.acquiredAt
     let renewed = lastRenewal(by: change.oldPrimary, upTo: change.acquiredAt) ?? loss
     return max(loss, renewed).seconds(since: end) > 4 * Leadership.lockLifetime

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Trouble of proxies and poolers.
@@ -49,7 +50,7 @@ extension DisturbanceFinder {
 
   private func lastLogTime(of source: SourceID, before instant: Instant) -> Instant? {
     let sightings = observations.coverage.times(of: source)
-    return sightings[..<sightings.partition { $0 >= instant }].last
+    return sightings[..<sightings.partitioningIndex { $0 >= instant }].last
   }
 
   func poolerDowns() -> [Disturbance] {
@@ -69,7 +70,7 @@ extension DisturbanceFinder {
   func poolerComplaints(besides exhausted: [Disturbance]) -> [Disturbance] {
     let own: Set<String> = ["wait_timeout", "login_timeout", "server_login", "too_many"]
     let complaints = observations.poolers.clientsFailed.filter { line in
-      let earlier = exhausted[..<exhausted.partition { $0.start > line.at }].last
+      let earlier = exhausted[..<exhausted.partitioningIndex { $0.start > line.at }].last
       return own.contains(line.reason ?? "") && earlier?.window.contains(line.at) != true
         && !observations.poolers.lacksDatabase(line)
     }

@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 /// A change of the leader, from the loss of the old one to the new one's lock.
@@ -27,7 +28,7 @@ extension LeadershipChange: Timed {
 extension DisturbanceFinder {
   func leadershipChanges() -> [LeadershipChange] {
     let terms = leadership.terms
-    return zip(terms, terms.dropFirst()).compactMap { old, new in
+    return terms.adjacentPairs().compactMap { old, new in
       guard old.member != new.member, new.beginning != .bootstrap else { return nil }
       return change(from: old, to: new)
     }

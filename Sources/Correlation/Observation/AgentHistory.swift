@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// When the agent of one member logged, and how often it usually does.
@@ -17,7 +18,7 @@ public struct AgentHistory: Sendable {
     heartbeats = signs.filter { $0.kind == .agentHeartbeat }
     starts = zip(signs, signs.dropFirst() + signs.suffix(1)).filter(Self.isStart).map(\.0)
     // Lines may have been folded away between two heartbeats.
-    let pairs = zip(heartbeats, heartbeats.dropFirst()).filter { $1.folded == nil }
+    let pairs = heartbeats.adjacentPairs().filter { $1.folded == nil }
     let gaps = pairs.map { $1.at.seconds(since: $0.at) }.filter { $0 > 0.5 }
     isRegular = heartbeats.first?.component.name == ClusterManager.patroni.component
     rhythm = isRegular && gaps.count >= 2 ? gaps.median : nil

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Tells the backends that serve only reads from those for writes.
@@ -20,7 +21,7 @@ struct BackendRoles {
     func leavesOne(_ line: Occurrence) -> Bool { line[.code] == "503" && line.integer(.active) ?? 2 < 2 }
     let wide = backends.filter { backend, changes in
       ProxyHistory.lastRole(in: backend) == nil && !changes.contains(where: leavesOne)
-        && zip(changes, changes.dropFirst()).contains { $0.integer(.active) ?? 0 > 1 && $1.at > $0.at + 60 }
+        && changes.adjacentPairs().contains { $0.integer(.active) ?? 0 > 1 && $1.at > $0.at + 60 }
     }
     let narrow = backends.filter { wide[$0.key] == nil }.values.joined().filter(leavesOne)
     let servers = Set(narrow.map { $0[.server] })

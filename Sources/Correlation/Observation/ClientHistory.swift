@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 public enum ClientOperation: Hashable, Sendable {
@@ -210,7 +211,7 @@ private struct ClientRhythm {
       folds.append((from, line.at))
     }
     var gaps: [Double] = []
-    for (last, next) in zip(good, good.dropFirst()) where next.at > last.at && !isFolded(from: last.at, to: next.at) {
+    for (last, next) in good.adjacentPairs() where next.at > last.at && !isFolded(from: last.at, to: next.at) {
       gaps.append(next.at.seconds(since: last.at))
     }
     seconds = gaps.median ?? seconds
@@ -218,7 +219,7 @@ private struct ClientRhythm {
 
   /// Whether operations between two instants were folded into a later line.
   func isFolded(from: Instant, to: Instant) -> Bool {
-    let next = folds.partition { $0.to > from }
+    let next = folds.partitioningIndex { $0.to > from }
     return next < folds.endIndex && folds[next].from < to
   }
 }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// The outages of all clients, indexed by time.
@@ -18,8 +19,8 @@ public struct ClientOutages: Sendable {
   /// The outages of an operation that overlap a span, in time order.
   public func of(_ operation: ClientOperation, overlapping span: Window) -> ArraySlice<ClientOutage> {
     let windows = windows[operation == .write ? 0..<firstRead : firstRead..<all.count]
-    let first = windows.partition { $0.to.map { $0 >= span.from } ?? true }
+    let first = windows.partitioningIndex { $0.to.map { $0 >= span.from } ?? true }
     guard let end = span.to else { return all[first..<windows.endIndex] }
-    return all[first..<max(first, windows.partition { $0.from > end })]
+    return all[first..<max(first, windows.partitioningIndex { $0.from > end })]
   }
 }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Finds out who wrote the lines of a stream in which several members log without their names.
@@ -64,18 +65,18 @@ struct LineWriters {
       var claimant = line.isLeaderClaim ? writers[index] : nil
       switch line.event.kind {
       case .leaderAcquired:
-        let next = claims[claims.partition { $0 > index }...]
+        let next = claims[claims.partitioningIndex { $0 > index }...]
         let soon = next.prefix(8).filter { lines[$0].at.seconds(since: line.at) < Self.longestLoop }
         let isAgain = hasLeft || line.event[.reason] == "held"
-        let beat = beats[..<beats.partition { $0 > index }].last.map { line.at.seconds(since: lines[$0].at) }
+        let beat = beats[..<beats.partitioningIndex { $0 > index }].last.map { line.at.seconds(since: lines[$0].at) }
         let names = soon.compactMap { writers[$0] }
         claimant =
           writers[index] ?? names.first { $0 != leader || isAgain } ?? (beat ?? .infinity > 15 ? names.first : nil)
         writers[index] = claimant
         if claimant == nil { (leader, former) = (nil, leader ?? former) }
       case .leaderLost, .leaderReleased, .leaderDemoting, .leaderDemoted:
-        let lock = locks[locks.partition { $0 > index }...].first ?? .max
-        let beat = beats[beats.partition { $0 > index }...].first
+        let lock = locks[locks.partitioningIndex { $0 > index }...].first ?? .max
+        let beat = beats[beats.partitioningIndex { $0 > index }...].first
         let goesOn = beat.map { $0 < lock && writers[$0] == leader } ?? false
         writers[index] = writers[index] ?? (goesOn ? former : leader)
         hasLeft = hasLeft || !goesOn
@@ -208,7 +209,7 @@ struct LineWriters {
       return stopped.only ?? (kinds.contains(.recoveryStandbyEntered) ? standbys.only : nil)
     }
     func near(_ kinds: EventKind..., since lead: Double = 2) -> Int? {
-      let window = lines.partition { $0.at >= lines[first].at - lead }..<lines.partition { $0.at > lines[last].at + 1 }
+      let window = lines.partitioningIndex { $0.at >= lines[first].at - lead }..<lines.partitioningIndex { $0.at > lines[last].at + 1 }
       return window.prefix(1000).first { kinds.contains(lines[$0].event.kind) }
     }
     if let order = near(.leaderDemoting, .rewindStarted), order < first { return writers[order] }

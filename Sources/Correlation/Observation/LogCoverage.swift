@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// When each source was heard. Silence is evidence only while other sources go on speaking.
@@ -51,7 +52,7 @@ struct LogCoverage: Sendable {
     let long = hearing.silences(ofAtLeast: 15.001)
     guard !long.isEmpty else { return [] }
     // The steps between thinned times are no pauses, and would make a real one seem usual.
-    let short = zip(hearing.times, hearing.times.dropFirst()).map { $1.seconds(since: $0) }.filter { $0 <= 15 }
+    let short = hearing.times.adjacentPairs().map { $1.seconds(since: $0) }.filter { $0 <= 15 }
     let usual = (short + long.map(\.seconds)).median ?? 0
     return long.filter { $0.seconds > usual * 5 }
   }
@@ -118,24 +119,24 @@ private struct Hearing {
 
   /// The silences that reach into a period, with the endless ones before the first line and after the last.
   func silences(ofAtLeast seconds: Double, touching period: LogCoverage.Period) -> [LogCoverage.Period] {
-    let first = times.partition { $0 > period.lowerBound }
-    let end = max(first, times.partition { $0 >= period.upperBound })
+    let first = times.partitioningIndex { $0 > period.lowerBound }
+    let end = max(first, times.partitioningIndex { $0 >= period.upperBound })
     let before = times[..<first].last ?? period.lowerBound - seconds
     let after = times[end...].first ?? period.upperBound + seconds
     return silences(ofAtLeast: seconds, between: [before] + times[first..<end] + [after])
   }
 
   func isBusy(in period: LogCoverage.Period) -> Bool {
-    times.partition { $0 > period.upperBound } - times.partition { $0 >= period.lowerBound } >= 3 || isThinned(period)
+    times.partitioningIndex { $0 > period.upperBound } - times.partitioningIndex { $0 >= period.lowerBound } >= 3 || isThinned(period)
   }
 
   private func silences(ofAtLeast seconds: Double, between times: [Instant]) -> [LogCoverage.Period] {
-    zip(times, times.dropFirst()).filter { $1.seconds(since: $0) >= seconds && !isThinned($0 + 1...$1 - 1) }
+    times.adjacentPairs().filter { $1.seconds(since: $0) >= seconds && !isThinned($0 + 1...$1 - 1) }
       .map { $0...$1 }
   }
 
   private func isThinned(_ period: LogCoverage.Period) -> Bool {
-    thinned[thinned.partition { $0.upperBound >= period.lowerBound }...].first?.overlaps(period) ?? false
+    thinned[thinned.partitioningIndex { $0.upperBound >= period.lowerBound }...].first?.overlaps(period) ?? false
   }
 }
 

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// The events of all poolers.
@@ -47,7 +48,7 @@ public struct PoolerHistory: Sendable {
         // A start without an earlier end means that the process died, unless its log begins here.
         let seen = coverage.times(of: occurrence.source)
         let limit = occurrence.at - 0.5
-        guard let earlier = seen[..<seen.partition(where: { $0 >= limit })].last else { continue }
+        guard let earlier = seen[..<seen.partitioningIndex(where: { $0 >= limit })].last else { continue }
         result.append((Window(from: earlier, to: occurrence.at), occurrence))
       }
     }

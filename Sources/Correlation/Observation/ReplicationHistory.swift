@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 /// When one standby replicated.
@@ -60,7 +61,7 @@ public struct ReplicationHistory: Sendable {
 
   /// The beginning of the first stream after an instant that did not end at once.
   public func lastingStream(after instant: Instant) -> Instant? {
-    streams[streams.partition { $0.from >= instant }...].first?.from
+    streams[streams.partitioningIndex { $0.from >= instant }...].first?.from
   }
 
   /// Whether the member streams at the end of the log.

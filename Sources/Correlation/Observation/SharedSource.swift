@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// A source with lines of several members' agents.
@@ -19,7 +20,7 @@ struct SharedSource: Sendable {
     let named = lines.indices.filter { lines[$0].agentName != nil }
     members = lines.compactMap(\.agentName).distinct
     writers = LineWriters.of(lines, among: members)
-    let changes = zip(named, named.dropFirst()).filter { lines[$0].agentName != lines[$1].agentName }
+    let changes = named.adjacentPairs().filter { lines[$0].agentName != lines[$1].agentName }
     let steps = changes.map { Self.stepBack(in: lines, after: $0, upTo: $1) }
     guard let first = named.first, let writer = lines[first].agentName, !steps.contains(nil) else { return }
     runs.append((lines[0].event.arrival, writer))

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// A silence of a leader's agent that was long enough for its lock to expire, and after which it failed to renew it.
@@ -17,7 +18,7 @@ struct Standstill {
     let round = occurrences.list(ofMember: member).after(index: beat.index).prefix { $0.index < failure.index }
     // A line without a time of its own has that of the line before it.
     let lines = [beat] + round.filter { $0.role == .agent && $0.hasOwnTime } + [failure]
-    let gap = zip(lines, lines.dropFirst()).first { last, next in
+    let gap = lines.adjacentPairs().first { last, next in
       (Leadership.lockLifetime - 5...Self.longest).contains(next.at.seconds(since: last.at)) && next.folded == nil
     }
     guard let (last, next) = gap else { return nil }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Clients that are turned away again and again up to the end of the log, which the leader's heartbeats do not show.
@@ -14,7 +15,7 @@ extension Observations {
     let times = lines.within(Window(from: last.at - 60, to: nil)).map(\.at)
     guard times.count >= 3, last.at.seconds(since: times[0]) >= 5 else { return false }
     // PgBouncer logs each client twice.
-    let pauses = zip(times, times.dropFirst()).map { $1.seconds(since: $0) }.filter { $0 > 0.05 }
+    let pauses = times.adjacentPairs().map { $1.seconds(since: $0) }.filter { $0 > 0.05 }
     return lastAt.seconds(since: last.at) <= (pauses.median ?? 0) * 2 + 5
   }
 

@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 extension Observations {
@@ -80,7 +81,7 @@ extension Observations {
   /// Patroni calls it a standby all the same. It notices only if it compares the timelines, which it does if it may
   /// repair the data.
   func mayHaveDiverged(_ member: String, since loss: Instant) -> Bool {
-    let next = leadership.terms.partition { $0.from >= loss }
+    let next = leadership.terms.partitioningIndex { $0.from >= loss }
     guard let term = leadership.terms[..<next].last(where: { $0.member == member }), !term.isHandedOver else {
       return false
     }

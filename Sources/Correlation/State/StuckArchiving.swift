@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension Observations {
@@ -7,7 +8,7 @@ extension Observations {
     guard let last = failures.last(where: { $0[.segment] != nil }) else { return nil }
     let tries = failures.filter { $0[.segment] == last[.segment] && $0.member == last.member }
     // Successes are not logged, but the archiver tries again a minute after it gave up.
-    let pause = zip(tries, tries.dropFirst()).suffix(3).reduce(60) { max($0, $1.1.at.seconds(since: $1.0.at)) }
+    let pause = tries.adjacentPairs().suffix(3).reduce(60) { max($0, $1.1.at.seconds(since: $1.0.at)) }
     guard let first = tries.first, last.at.seconds(since: first.at) >= 60,
       lastAt.seconds(since: last.at) <= min(pause, 300) + 15
     else { return nil }

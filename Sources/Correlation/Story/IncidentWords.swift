@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// The title and the summary of an incident: fit for a ticket.
@@ -129,7 +130,7 @@ struct IncidentWords {
   private var stations: [String] {
     let changes = facts.draft.changes
     var all = changes.prefix(1).map(\.oldPrimary)
-    for (change, next) in zip(changes, changes.dropFirst()) {
+    for (change, next) in changes.adjacentPairs() {
       let term = Window(from: change.acquiredAt - 1, to: next.acquiredAt + 15)
       let isUnpromoted =
         facts.occurrences.last(.leaderLost, member: change.newPrimary, in: term)?[.action] == "promote"

@@ -1,3 +1,5 @@
+import Algorithms
+
 /// Whether an incident is over.
 public enum IncidentStatus: String, Codable, CaseIterable, Hashable, Sendable {
   /// Service and redundancy have been restored.
@@ -106,8 +108,5 @@ public func bytesText(_ bytes: Int) -> String {
 
 extension Sequence where Element: Hashable {
   /// Each element once, in the order in which they first occur.
-  public var distinct: [Element] {
-    var seen: Set<Element> = []
-    return filter { seen.insert($0).inserted }
-  }
+  public var distinct: [Element] { Array(uniqued()) }
 }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// The log lines of an export, without its `Wrapping`.
@@ -120,7 +121,7 @@ struct UnwrappedText: Sendable {
   private mutating func putInOrder(_ file: [UInt8]) {
     let times = lines.compactMap { $0.time?.time }
     guard times.count == lines.count else { return }
-    let isNewestFirst = zip(times, times.dropFirst()).reduce(0) { $0 + ($1.0 - $1.1).signum() } > 0
+    let isNewestFirst = times.adjacentPairs().reduce(0) { $0 + ($1.0 - $1.1).signum() } > 0
     let order = lines.indices.sorted { left, right in
       if times[left] != times[right] { return times[left] < times[right] }
       // Digits behind the milliseconds decide, and lines of one row keep their order.

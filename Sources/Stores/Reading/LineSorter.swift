@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 import SystemPackage
 
@@ -67,7 +68,7 @@ struct LineSorter: ~Copyable {
       guard namesakes.allSatisfy(\.key.isTask) else { return namesakes.count > 1 }
       // Tasks that follow each other are restarts of one container.
       let times = namesakes.map { spans[$0.value] }.sorted { $0.first < $1.first }
-      return zip(times, times.dropFirst()).contains { $0.last >= $1.first }
+      return times.adjacentPairs().contains { $0.last >= $1.first }
     }
     return origins.sorted { $0.value < $1.value }.map { origin, _ in
       Array("\(origin.prefix(withHost: isShared[origin.name] == true)) ".utf8)

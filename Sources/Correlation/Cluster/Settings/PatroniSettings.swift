@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 // Patroni's settings, inferred from the times and the contents of its lines.
@@ -21,7 +22,7 @@ extension SettingsReader {
     for member in observations.directory.members {
       guard let beats = observations.agents[member]?.heartbeats, beats.count >= 4 else { continue }
       // Heartbeats that were folded into this one are missing before it.
-      for (before, beat) in zip(beats, beats.dropFirst()) where beat.folded == nil {
+      for (before, beat) in beats.adjacentPairs() where beat.folded == nil {
         let seconds = beat.at.seconds(since: before.at)
         guard (0.5...3600).contains(seconds) else { continue }
         gaps[Int(seconds.rounded()), default: []].append((seconds, before, beat))
