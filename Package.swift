@@ -116,7 +116,7 @@ let package = Package(
       dependencies: ["Analyzer", "BundledParsers", "CByteScan", "Correlation", "Model", "Reading", "TestSupport"],
       swiftSettings: settings
     ),
-    .testTarget(name: "BundlingTests", dependencies: ["Reporting", "Model"], swiftSettings: settings),
+    .testTarget(name: "BundlingTests", dependencies: ["TestSupport", "Reporting", "Model"], swiftSettings: settings),
     .testTarget(
       name: "CheckingTests",
       dependencies: ["Model", "Remediation"],

@@ -1,4 +1,4 @@
-/// A tar archive of regular files (POSIX.1-1988, `ustar`), without times and owners, so that equal files give equal
+/// A tar archive of regular files (`ustar`, with pax records for long names), without times and owners, so that equal files give equal
 /// bytes.
 struct TarArchive: Sendable {
   var entries: [ArchivedFile]
@@ -7,7 +7,7 @@ struct TarArchive: Sendable {
 
   /// Calls `write` with the parts of the archive, which is never held as a whole.
   ///
-  /// Throws `CaseError` if a name is too long, and what reading a file throws.
+  /// Throws `CaseError` if a name leads out of its folder, and what reading a file throws.
   func write(_ write: ([UInt8]) -> Void) throws {
     for entry in entries {
       write(try TarHeader(name: entry.name, size: entry.size).bytes())
@@ -17,7 +17,7 @@ struct TarArchive: Sendable {
     write([UInt8](repeating: 0, count: 2 * Self.blockSize))
   }
 
-  private static func padding(after size: Int) -> Int { (blockSize - size % blockSize) % blockSize }
+  static func padding(after size: Int) -> Int { (blockSize - size % blockSize) % blockSize }
 }
 
 extension TarArchive {
@@ -27,14 +27,18 @@ extension TarArchive {
   init(bytes: [UInt8]) throws(CaseError) {
     entries = []
     var start = 0
+    var longName: String?
     while start + Self.blockSize <= bytes.count {
       let block = bytes[start..<start + Self.blockSize]
       if block.allSatisfy({ $0 == 0 }) { return }
       let header = try TarHeader(block: block)
       let content = start + Self.blockSize
       guard header.size <= bytes.count - content else { throw .truncated }
+      let (name, data) = (longName.take() ?? header.name, bytes[content..<content + header.size])
+      if header.type == TarHeader.extendedType { longName = TarHeader.path(inRecords: data) }
       if header.isRegularFile {
-        entries.append(ArchivedFile(name: header.name, bytes: bytes[content..<content + header.size]))
+        guard TarHeader.isSafe(name) else { throw .name(name) }
+        entries.append(ArchivedFile(name: name, bytes: data))
       }
       start = content + header.size + Self.padding(after: header.size)
     }

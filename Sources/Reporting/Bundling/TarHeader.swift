@@ -4,10 +4,16 @@ import Model
 struct TarHeader {
   var name: String
   var size: Int
-  var isRegularFile = true
+  var type = UInt8(ascii: "0")
+
+  /// The type of a header whose content describes the next file.
+  static let extendedType = UInt8(ascii: "x")
+
+  var isRegularFile: Bool { [0, UInt8(ascii: "0")].contains(type) }
 
   func bytes() throws(CaseError) -> [UInt8] {
-    guard Self.isSafe(name), let (prefix, rest) = split else { throw .name(name) }
+    guard Self.isSafe(name) else { throw .name(name) }
+    guard let (prefix, rest) = split else { return try extendedBytes() }
     var block = [UInt8](repeating: 0, count: TarArchive.blockSize)
     Self.put(rest, at: 0, in: &block)
     Self.put("0000644", at: 100, in: &block)
@@ -15,11 +21,32 @@ struct TarHeader {
     Self.put("0000000", at: 116, in: &block)
     Self.put(size.digits(11, radix: 8), at: 124, in: &block)
     Self.put("00000000000", at: 136, in: &block)
-    block[156] = UInt8(ascii: "0")
+    block[156] = type
     Self.put("ustar\u{0}00", at: 257, in: &block)
     Self.put(prefix, at: 345, in: &block)
     Self.put(Self.checksum(of: block).digits(6, radix: 8) + "\u{0} ", at: 148, in: &block)
     return block
+  }
+
+  /// A pax record with the name, and then a header without it.
+  private func extendedBytes() throws(CaseError) -> [UInt8] {
+    let text = " path=\(name)\n".utf8
+    // The length counts its own digits.
+    let length = text.count + String(text.count + String(text.count).count).count
+    let record = Array(String(length).utf8) + text + repeatElement(0, count: TarArchive.padding(after: length))
+    return try TarHeader(name: "PaxHeader", size: length, type: Self.extendedType).bytes() + record
+      + TarHeader(name: "long-name", size: size).bytes()
+  }
+
+  /// The name in pax records, each of which is `LENGTH KEY=VALUE` and a line feed.
+  static func path(inRecords records: ArraySlice<UInt8>) -> String? {
+    var rest = records
+    while case let digits = rest.prefix(20).prefix(while: { $0 != 0x20 }), let length = Int(text(digits)), length > digits.count {
+      let pair = rest.prefix(length).dropFirst(digits.count + 1).dropLast()
+      if pair.starts(with: "path=".utf8) { return String(decoding: pair.dropFirst(5), as: UTF8.self) }
+      rest = rest.dropFirst(length)
+    }
+    return nil
   }
 
   /// Splits a long name at a slash, for the two fields of the header.
@@ -66,7 +93,6 @@ extension TarHeader {
     let (prefix, rest) = (Self.text(bytes[345..<500]), Self.text(bytes[0..<100]))
     name = prefix.isEmpty ? rest : "\(prefix)/\(rest)"
     self.size = size
-    isRegularFile = [0, UInt8(ascii: "0")].contains(bytes[156])
-    guard !isRegularFile || Self.isSafe(name) else { throw .name(name) }
+    type = bytes[156]
   }
 }
