@@ -23,7 +23,8 @@ func library(_ name: String, pkgConfig: String, package: String) -> Target {
 let package = Package(
   name: "failscope",
   products: [
-    .executable(name: "failscope", targets: ["failscope"])
+    .executable(name: "failscope", targets: ["failscope"]),
+    .library(name: "FailscopeKit", targets: ["FailscopeKit"]),
   ],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
@@ -93,11 +94,13 @@ let package = Package(
       swiftSettings: settings
     ),
 
-    // MARK: Programs
+    // MARK: Products and tools
+    .target(name: "FailscopeKit", dependencies: ["Analyzer", "Model", "Platform", "Reporting"], swiftSettings: settings),
+    .executableTarget(name: "Headlines", dependencies: ["FailscopeKit"], path: "Examples/Headlines", packageAccess: false, swiftSettings: settings),
     .executableTarget(
       name: "failscope",
       dependencies: [
-        .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Reading", "BundledParsers", "Correlation", "Remediation", "Reporting", "Analyzer", "Live", "Stores",
+        "FailscopeKit", .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Reading", "BundledParsers", "Correlation", "Remediation", "Reporting", "Analyzer", "Live", "Stores",
         "Servers", .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings

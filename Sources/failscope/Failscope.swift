@@ -1,4 +1,5 @@
 import ArgumentParser
+import FailscopeKit
 import Reporting
 
 struct Failscope: ParsableCommand {

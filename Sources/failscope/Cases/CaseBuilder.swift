@@ -1,5 +1,6 @@
 import Analyzer
 import Correlation
+import FailscopeKit
 import Platform
 import Reporting
 import Model
@@ -132,9 +133,9 @@ struct CaseBuilder {
   /// They are all worked out here, so that the events are freed before the next analysis.
   private func analyze(_ paths: [String], _ inputs: Inputs) throws -> (Report, [Cut]) {
     var options = input.analysisOptions()
-    options.window = AnalysisRun.window
+    options.window = LogAnalyzer.window
     options.keepsSightings = true
-    let whole = BatchAnalysis(options: options).run(paths: paths)
+    let whole = LogAnalyzer(options: options).analysis(ofPaths: paths)
     guard whole.isRecognised else {
       throw Failure(whole.export == nil ? "no line was recognised, so there is nothing to bundle." : whole.refusal)
     }

@@ -1,6 +1,7 @@
 import Analyzer
 import BundledParsers
 import Crypto
+import FailscopeKit
 import FoundationEssentials
 import Platform
 import Reporting
@@ -26,7 +27,7 @@ struct CaseReplay {
     if let standardInput { try System.readStandardInput(from: "\(folder.path)/\(standardInput)") }
     let paths = names.map { $0 == standardInput ? "-" : $0 }
     var options = options
-    options.window = AnalysisRun.window
+    options.window = LogAnalyzer.window
     // A batch of empty lines takes 12 MiB, and a second thread would read several ahead.
     options.threads = 1
     return try folder.inside { AnalysisRun.analyze(paths, options) }

@@ -1,4 +1,5 @@
 import Analyzer
+import FailscopeKit
 import Platform
 import Reporting
 import Model
@@ -31,7 +32,7 @@ struct AnalysisRun {
     }
     var options = try Self.dated(input, by: readable).analysisOptions(hypotheses: hypotheses)
     if let selection { (options.keepsRoutine, options.isSelected) = (true, { selection.hasKindAndComponent(of: $0) }) }
-    options.window = listsEvents || selection != nil ? nil : Self.window
+    options.window = listsEvents || selection != nil ? nil : LogAnalyzer.window
     var found = fetched.named(Self.analyze(readable, options))
     if isUnreadable {
       found.report.input.warnings.append("Not every given file could be read.")
@@ -66,7 +67,7 @@ struct AnalysisRun {
     dated.since = nil
     dated.until = nil
     var options = dated.analysisOptions()
-    options.window = window
+    options.window = LogAnalyzer.window
     let log = try paths.contains("-") ? analyzeStandardInput(paths, options) : analyze(paths, options).report.input
     guard let first = log.firstAt, let last = log.lastAt else { return dated }
     let since = input.since?.instant(before: last)
@@ -84,9 +85,6 @@ struct AnalysisRun {
     try System.readStandardInput(from: folder.standardInput)
     return log
   }
-
-  /// Events kept in memory; the longest incidents have a few thousand, and a smaller window is no faster.
-  static let window = 20_000
 
   /// Withdraws an all-clear, as the rest of the input is not known.
   mutating func noteInterruption() {
@@ -121,7 +119,7 @@ struct AnalysisRun {
   static func analyze(_ paths: [String], _ options: AnalysisOptions) -> AnalysisResult {
     var progress = ProgressLine()
     defer { progress.erase() }
-    return BatchAnalysis(options: options).run(paths: paths) { progress.update($0) }
+    return LogAnalyzer(options: options).analysis(ofPaths: paths) { progress.update($0) }
   }
 
   // MARK: - Warnings

@@ -1,6 +1,7 @@
 import Analyzer
 import ArgumentParser
 import Correlation
+import FailscopeKit
 import Model
 import Platform
 

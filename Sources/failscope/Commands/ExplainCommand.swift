@@ -1,6 +1,7 @@
 import Analyzer
 import ArgumentParser
 import Correlation
+import FailscopeKit
 import Model
 import Platform
 import Reading
@@ -75,7 +76,7 @@ enum LineMeaning {
     var folder = try ScratchFolder()
     try folder.append(Array(line.utf8), to: "line")
     let options = AnalysisOptions(parserDirectories: directories, keepsRoutine: true)
-    let result = BatchAnalysis(options: options).run(paths: [folder.path + "/line"])
+    let result = LogAnalyzer(options: options).analysis(ofPaths: [folder.path + "/line"])
     let catalogue = ParserDirectories.catalogue(directories)
     let texts = result.events.map { text(of: $0.event, catalogue) }
     guard texts.isEmpty else { return StoreName(of: result.report).sentence(texts.joined(separator: "\n")) }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import FailscopeKit
 import Model
 import Platform
 import Reporting

@@ -1,6 +1,7 @@
 import Analyzer
 import ArgumentParser
 import Correlation
+import FailscopeKit
 
 /// The options that `tail` shares with the commands that read saved logs.
 struct ReadingOptions: ParsableArguments {

@@ -1,37 +1,13 @@
 import Analyzer
 import ArgumentParser
+import FailscopeKit
 import Model
 import Platform
 import Reporting
 
-enum ReportFormat: String, OptionWord {
-  case terminal
-  case summary
-  case json
-  case markdown
-  case html
-  case jira
-  case gitlab
-  case pagerduty
-  case otlp
-  case chromeTrace = "chrome-trace"
-  case csv
-  case cloudevents
-
+extension ReportFormat: OptionWord {
   /// Whether its sentences on one incident depend on those that follow.
   var needsAllIncidents: Bool { [.terminal, .summary, .markdown, .html, .jira].contains(self) }
-
-  /// The format implied by a file's extension.
-  init?(fileName: String) {
-    guard let dot = fileName.lastIndex(of: ".") else { return nil }
-    switch fileName[fileName.index(after: dot)...].lowercased() {
-    case "html", "htm": self = .html
-    case "json": self = .json
-    case "md": self = .markdown
-    case "csv": self = .csv
-    default: return nil
-    }
-  }
 }
 
 /// When `--fail-on` ends the program with status 2.
@@ -60,24 +36,6 @@ extension Report {
       throw Failure("there is no incident\(reason).", status: .usage)
     }
     chosenIncident = number - 1
-  }
-
-  /// Renders the report with default options; `events` is used only for HTML.
-  func text(in format: ReportFormat, events: [PageEvent] = [], isShort: Bool = false) throws -> String {
-    switch format {
-    case .terminal: terminal(self)
-    case .summary: summaryJSON(self)
-    case .json: try json(self)
-    case .markdown: markdown(self, isShort: isShort)
-    case .html: html(self, events: events)
-    case .jira: jira(self, isShort: isShort)
-    case .gitlab: gitLabTimeline(self)
-    case .pagerduty: try pagerDuty(self)
-    case .otlp: openTelemetryTrace(self)
-    case .chromeTrace: chromeTrace(self)
-    case .csv: csv(self)
-    case .cloudevents: try cloudEvents(self)
-    }
   }
 
   /// Writes the report in the format implied by the file's extension.

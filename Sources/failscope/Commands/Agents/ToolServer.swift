@@ -1,3 +1,4 @@
+import FailscopeKit
 import Model
 import ArgumentParser
 import Platform

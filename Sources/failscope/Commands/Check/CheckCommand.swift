@@ -1,4 +1,5 @@
 import ArgumentParser
+import FailscopeKit
 import Platform
 import Remediation
 import Model
