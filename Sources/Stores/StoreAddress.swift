@@ -1,3 +1,7 @@
+import Algorithms
+import FoundationEssentials
+import Model
+
 /// A log store's URL as users write it: `loki://host:3100/?{namespace="db"}`.
 public struct StoreAddress: Hashable, Sendable {
   enum Kind: String, CaseIterable, Sendable {
@@ -30,22 +34,20 @@ public struct StoreAddress: Hashable, Sendable {
       return nil
     }
     (kind, isEncrypted) = found
-    var rest = text[mark.upperBound...]
-    let queryMark = rest.firstIndex(of: "?")
-    selection = queryMark.map { Self.decoded(String(rest[rest.index(after: $0)...])) } ?? ""
-    rest = rest[..<(queryMark ?? rest.endIndex)]
-    let slash = rest.firstIndex(of: "/") ?? rest.endIndex
-    let authority = rest[..<slash]
-    let at = authority.lastIndex(of: "@")
-    login = at.map { Self.unescaped(String(authority[..<$0])) }
-    host = String(authority[(at.map { authority.index(after: $0) } ?? authority.startIndex)...])
-    var path = rest[slash...]
-    while path.last == "/" { path.removeLast() }
-    self.path = String(path)
-    guard (host + self.path).unicodeScalars.allSatisfy({ $0.value > 0x20 && $0.value != 0x7F }) else { return nil }
-    // A password with `/` or `?` ends the host early, and must not be printed as its port.
-    let port = host.last == "]" ? nil : host.split(separator: ":", omittingEmptySubsequences: false).dropFirst().last
-    guard kind == .cloudwatch || port.map({ UInt16($0) != nil }) ?? true else { return nil }
+    // The selection is in the store's own language, in which `#` and `%` mean other things than in a URL.
+    let place = text[mark.upperBound...].prefix { $0 != "?" }
+    selection = Self.decoded(String(text[place.endIndex...].dropFirst()))
+    let authority = place.prefix { $0 != "/" }
+    path = String(place[authority.endIndex...].trimmingSuffix { $0 == "/" })
+    if kind == .cloudwatch {
+      // The name or ARN of a log group is no host.
+      (login, host) = (nil, String(authority))
+    } else {
+      // A password with `/` or `?` ends the host early, and must not be printed as its port.
+      guard let url = URLComponents(typed: "//" + authority), url.port ?? 0 <= UInt16.max else { return nil }
+      (login, host) = (url.login, url.hostAndPort)
+    }
+    guard (host + path).unicodeScalars.allSatisfy({ $0.value > 0x20 && $0.value != 0x7F }) else { return nil }
   }
 
   /// The address without user and password, for reports and messages.
@@ -64,22 +66,19 @@ public struct StoreAddress: Hashable, Sendable {
 
   /// A selection copied from a browser is percent-encoded; a typed one contains braces or spaces.
   private static func decoded(_ text: String) -> String {
-    text.contains { " {\"=|".contains($0) } ? text : unescaped(text)
+    text.contains { " {\"=|".contains($0) } ? text : URLComponents(typed: "?" + text)?.query ?? text
+  }
+}
+
+extension URLComponents {
+  /// Takes a URL as people type it: some characters are escaped and others are not, and `#` begins no fragment.
+  init?(typed text: String) {
+    let bare = #/%(?![0-9A-Fa-f]{2})|[^-A-Za-z0-9._~:/?@\[\]%]|[@\[\]](?=[^/]*@)/#
+    self.init(string: text.replacing(bare) { percentEncoded(String($0.0)) })
   }
 
-  static func unescaped(_ text: String) -> String {
-    var bytes: [UInt8] = []
-    var rest = Array(text.utf8)[...]
-    while let byte = rest.popFirst() {
-      if byte == UInt8(ascii: "%"), rest.count >= 2,
-        let code = UInt8(String(decoding: rest.prefix(2), as: UTF8.self), radix: 16)
-      {
-        bytes.append(code)
-        rest = rest.dropFirst(2)
-      } else {
-        bytes.append(byte)
-      }
-    }
-    return String(decoding: bytes, as: UTF8.self)
-  }
+  /// `user` or `user:password`.
+  var login: String? { user.map { user in password.map { "\(user):\($0)" } ?? user } }
+
+  var hostAndPort: String { (host ?? "") + (port.map { ":\($0)" } ?? "") }
 }

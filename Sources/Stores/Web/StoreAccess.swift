@@ -40,7 +40,7 @@ struct StoreAccess: Sendable {
       let port = hasPort || address.isEncrypted ? "" : ":\(defaultPort)"
       url = "\(address.isEncrypted ? "https" : "http")://\(address.host)\(port)\(address.path)"
     }
-    extractLoginFromURL()
+    try extractLoginFromURL()
     let name = value("USERNAME").map { "\($0):\(value("PASSWORD") ?? "")" }
     if let login = address.login ?? name { add(login: login) }
     configuration += Curl.tls(
@@ -99,12 +99,13 @@ struct StoreAccess: Sendable {
   }
 
   /// An environment variable may hold `https://user:password@host`.
-  private mutating func extractLoginFromURL() {
-    guard let start = url.firstRange(of: "://")?.upperBound else { return }
-    let authority = url[start...].prefix { $0 != "/" }
-    guard let at = authority.lastIndex(of: "@") else { return }
-    add(login: StoreAddress.unescaped(String(authority[..<at])))
-    url = String(url[..<start] + url[url.index(after: at)...])
+  private mutating func extractLoginFromURL() throws(StoreError) {
+    // The message leaves the address out, as it may hold a password.
+    guard var parts = URLComponents(typed: url) else { throw .failed("the server's address is no valid URL") }
+    guard let login = parts.login else { return }
+    add(login: login)
+    (parts.user, parts.password) = (nil, nil)
+    url = parts.string ?? url
   }
 
   private static func token(_ value: (String) -> String?) throws(StoreError) -> String? {
