@@ -1,12 +1,14 @@
 # Everything starts here; `make help` lists the targets.
 PREFIX ?= /usr/local
 BINARY := .build/release/failscope
+# scripts/setup puts the Python programs that tests need there, unless the machine has them.
+SWIFT_TEST = PATH="$$PATH:$(CURDIR)/.build/python/bin" swift test $(TEST_OPTIONS)
 
 SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
 PYTHON = lab packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build demo test install dist check-reports check-mcp containers lab lab-test e2e bench bench-live endure stages forms floods instructions lint format golden pictures clean
+.PHONY: help setup setup-test build demo test test-release check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e bench bench-live endure stages forms floods instructions lint format golden pictures clean
 
 help:            ## list the targets
 	@sed -n 's/^\([a-z0-9-]*\):[^#]*## */\1\t/p' $(MAKEFILE_LIST) | expand -t 14
@@ -24,7 +26,7 @@ demo: build      ## analyze a recorded failover whose old primary cannot rejoin
 	@$(BINARY) analyze samples/seed-rejoin-failed
 
 test: setup-test ## build and run all tests (TEST_OPTIONS are passed to `swift test`)
-	swift test $(TEST_OPTIONS)
+	$(SWIFT_TEST)
 
 install: build   ## install the program, its manual pages and its completions under PREFIX
 	@scripts/setup install
@@ -41,6 +43,16 @@ check-reports: build ## read the reports on the samples in every format as their
 check-mcp: build ## ask `failscope mcp` about a recorded failover with the official client of the protocol
 	@scripts/setup mcp
 	@.build/python/bin/python scripts/check-mcp $(BINARY)
+
+test-release: build setup-test ## run the tests of the command line on the release binary
+	FAILSCOPE_BINARY=$(CURDIR)/$(BINARY) $(SWIFT_TEST) --filter '^CommandLineTests\.'
+
+check-memory: build ## analyze the samples under valgrind
+	@scripts/setup instructions
+	@scripts/check-memory $(BINARY)
+
+fuzz: setup      ## attack scanner, framing and records with libFuzzer and AddressSanitizer (MINUTES=30)
+	scripts/fuzz $(MINUTES)
 
 lab-test:        ## test the parts of lab/ that need neither root nor a cluster, and docker-compose.yml
 	@scripts/setup lab
@@ -85,17 +97,17 @@ endure: build    ## let tail watch 200 incidents as a service that is killed, wi
 	@Benchmarks/live_endurance.py $(BINARY)
 
 lint:            ## check the form of all Swift files, and the Python files for mistakes and types
-	swift format lint --strict --recursive Sources Tests Benchmarks Package.swift
+	swift format lint --strict --recursive Sources Tests Examples Benchmarks Package.swift
 	@scripts/setup lint
 	.build/python/bin/python -m ruff check --quiet $(PYTHON)
 	.build/python/bin/python -m mypy --cache-dir .build/mypy --ignore-missing-imports --scripts-are-modules --no-error-summary \
 	  lab/failscope_lab packaging/man-pages $(SCRIPTS)
 
 format:          ## bring all Swift files into form
-	swift format --in-place --recursive Sources Tests Benchmarks Package.swift
+	swift format --in-place --recursive Sources Tests Examples Benchmarks Package.swift
 
 golden:          ## record the golden reports anew; look at the difference before committing it
-	-UPDATE_GOLDEN=1 swift test --filter 'Golden|ExchangeTests|ScreenTests'
+	-UPDATE_GOLDEN=1 $(SWIFT_TEST) --filter 'Golden|ExchangeTests|ScreenTests'
 	git diff --stat -- Tests docs README.md
 
 pictures: build  ## take the README's pictures anew
@@ -103,4 +115,4 @@ pictures: build  ## take the README's pictures anew
 	scripts/pictures $(BINARY)
 
 clean:           ## remove what was built
-	rm -rf .build
+	rm -rf .build .build-*

@@ -236,3 +236,12 @@ if Context.environment["FAILSCOPE_BENCHMARKS"] != nil {
     )
   )
 }
+
+// MARK: - The fuzzer (`make fuzz`), which links only with libFuzzer
+
+if Context.environment["FAILSCOPE_FUZZING"] != nil {
+  package.targets += [
+    .systemLibrary(name: "CFuzzer", path: "Tests/Fuzzing/CFuzzer"),
+    .executableTarget(name: "FuzzReading", dependencies: ["BundledParsers", "CByteScan", "CFuzzer", "Model", "Platform", "Reading"], path: "Tests/Fuzzing/FuzzReading", swiftSettings: settings),
+  ]
+}

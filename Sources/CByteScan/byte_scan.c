@@ -55,11 +55,15 @@ SCAN_LINES_WITH("avx2,bmi", wide_scan_lines)
 SCAN_LINES_WITH("avx512bw,bmi", widest_scan_lines)
 #endif
 
+size_t byte_scan_lines_plainly(const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity) {
+  return scan_lines(p, to, scan, lines, capacity);
+}
+
 size_t byte_scan_lines(const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity) {
 #if defined(__x86_64__)
   // Processors from before VBMI2 lower their clock for AVX-512.
   if (__builtin_cpu_supports("avx512vbmi2")) return widest_scan_lines(p, to, scan, lines, capacity);
   if (__builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi")) return wide_scan_lines(p, to, scan, lines, capacity);
 #endif
-  return scan_lines(p, to, scan, lines, capacity);
+  return byte_scan_lines_plainly(p, to, scan, lines, capacity);
 }

@@ -20,3 +20,6 @@ struct line_scan {
  * be below 2^32, and `capacity` above 64.
  */
 size_t byte_scan_lines(const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity);
+
+/* The same without the wide vectors of x86, as other processors run it. */
+size_t byte_scan_lines_plainly(const uint8_t *p, size_t to, struct line_scan *scan, struct line_range *lines, size_t capacity);

@@ -1,0 +1,41 @@
+import BundledParsers
+import CByteScan
+import CFuzzer
+import Model
+import Platform
+import Reading
+import SystemPackage
+
+/// Takes libFuzzer's inputs through the scanner alone, and as a file through unwrapping, framing, records and parsers.
+enum Fuzzer {
+  static let catalogue = ParserCatalogue(definitions: BundledParsers.definitions, tables: BundledParsers.tables, functions: BundledParsers.heads)
+  static let path = "\(System.temporaryFolder)/input-\(UInt64.random(in: 0 ... .max)).log"
+
+  /// libFuzzer's buffer has the exact size, so that one byte too many is noticed.
+  static func scan(_ bytes: UnsafeBufferPointer<UInt8>) {
+    for scanner in [byte_scan_lines, byte_scan_lines_plainly] {
+      var (scan, count) = (line_scan(), 0)
+      var lines = [line_range](repeating: line_range(), count: 70)
+      while scan.scanned < bytes.count { count += scanner(bytes.baseAddress, bytes.count, &scan, &lines, lines.count) }
+      precondition(count == bytes.count { $0 == 0x0A })
+    }
+  }
+
+  static func read(_ bytes: UnsafeBufferPointer<UInt8>) {
+    let written = try? System.withFile(path, .writeOnly, options: [.create, .truncate]) { try $0.writeAll(bytes) }
+    precondition(written == bytes.count)
+    var reader = LineReader(plan: InputPlan(paths: [path]))
+    var classifier = Classifier(catalogue: catalogue, folding: bytes.count.isMultiple(of: 2) ? .none : .inOrder)
+    var classified = Classified()
+    while let batch = reader.next() { classifier.consume(batch, into: &classified) }
+    classifier.finish(into: &classified)
+  }
+}
+
+var (count, arguments) = (CommandLine.argc, Optional(CommandLine.unsafeArgv))
+let status = LLVMFuzzerRunDriver(&count, &arguments) { start, size in
+  Fuzzer.scan(UnsafeBufferPointer(start: start, count: size))
+  Fuzzer.read(UnsafeBufferPointer(start: start, count: size))
+  return 0
+}
+System.exit(status)
