@@ -18,6 +18,10 @@ func library(_ name: String, pkgConfig: String, package: String) -> Target {
   .systemLibrary(name: name, path: "Sources/CLibraries/\(name)", pkgConfig: pkgConfig, providers: [.apt([package])])
 }
 
+func tests(of module: String, with others: [Target.Dependency] = [], exclude: [String] = []) -> Target {
+  .testTarget(name: module + "Tests", dependencies: [.target(name: module), "TestSupport"] + others, exclude: exclude, swiftSettings: settings)
+}
+
 // MARK: - Manifest
 
 let package = Package(
@@ -114,102 +118,22 @@ let package = Package(
     ),
 
     // MARK: Tests
-    .testTarget(
-      name: "AnalyzerTests",
-      dependencies: ["Analyzer", "BundledParsers", "CByteScan", "Correlation", "Model", "Reading", "TestSupport"],
-      swiftSettings: settings
-    ),
-    .testTarget(name: "BundlingTests", dependencies: ["TestSupport", "Reporting", "Model"], swiftSettings: settings),
-    .testTarget(
-      name: "CheckingTests",
-      dependencies: ["Model", "Remediation"],
-      swiftSettings: settings
-    ),
-    .testTarget(name: "ClocksTests", dependencies: ["Correlation", "Model"], swiftSettings: settings),
-    .testTarget(
-      name: "CommandLineTests",
-      dependencies: ["failscope", "Model", "Reading", "TestSupport"],
-      exclude: ["Golden"],
-      swiftSettings: settings
-    ),
-    .testTarget(name: "ComparisonTests", dependencies: ["Reporting", "Model"], swiftSettings: settings),
-    .testTarget(
-      name: "CorrelationTests",
-      dependencies: ["Correlation", "Analyzer", "Model", "Remediation", "TestSupport"],
-      exclude: ["Scenarios"],
-      swiftSettings: settings
-    ),
-    .testTarget(
-      name: "DeliveryTests",
-      dependencies: [
-        "Live", "Analyzer", "Model", "Reading", "Reporting", "TestSupport",
-        .product(name: "FlyingFox", package: "FlyingFox"), .product(name: "FlyingSocks", package: "FlyingFox"),
-      ],
-      swiftSettings: settings
-    ),
-    .testTarget(
-      name: "FollowingTests",
-      dependencies: ["Live", "Model", "Reading", "TestSupport"],
-      swiftSettings: settings
-    ),
-    .testTarget(name: "IngestionTests", dependencies: ["CByteScan", "Reading", "Model"], swiftSettings: settings),
-    .testTarget(
-      name: "LiveTests",
-      dependencies: [
-        "Live", "Analyzer", "Correlation", "Model", "Reading", "Reporting", "TestSupport",
-      ],
-      exclude: ["Golden"],
-      swiftSettings: settings
-    ),
-    .testTarget(
-      name: "MetamorphicTests",
-      dependencies: ["Analyzer", "Reading", "Model", "TestSupport"],
-      swiftSettings: settings
-    ),
-    .testTarget(name: "MetricsTests", dependencies: ["Live", "Model"], swiftSettings: settings),
-    .testTarget(
-      name: "MonitoringTests",
-      dependencies: ["Servers"],
-      swiftSettings: settings
-    ),
-    .testTarget(
-      name: "ParsingTests",
-      dependencies: ["CByteScan", "Parsers", "Reading", "Model"],
-      swiftSettings: settings
-    ),
-    .testTarget(name: "PatternsTests", dependencies: ["Parsers"], swiftSettings: settings),
-    .testTarget(name: "PostgresTests", dependencies: ["Servers"], swiftSettings: settings),
-    .testTarget(
-      name: "ProbingTests",
-      dependencies: ["failscope", "Model", "Servers", "Reporting", "TestSupport"],
-      exclude: ["Clusters"],
-      swiftSettings: settings
-    ),
-    .testTarget(
-      name: "RedactionTests",
-      dependencies: ["Reporting", "Analyzer", "Model", "Reading", "TestSupport"],
-      swiftSettings: settings
-    ),
-    .testTarget(
-      name: "RemediationTests",
-      dependencies: ["Remediation", "Correlation", "Model", "TestSupport"],
-      swiftSettings: settings
-    ),
-    .testTarget(
-      name: "ReportingTests",
-      dependencies: ["Reporting", "Remediation", "Model", "TestSupport"],
-      exclude: ["Golden"],
-      swiftSettings: settings
-    ),
-    .testTarget(
-      name: "StoresTests",
-      dependencies: [
-        "failscope", "Stores", "Model", "Parsers", "Reading", "TestSupport",
-        .product(name: "SystemPackage", package: "swift-system"),
-      ],
-      exclude: ["Servers"],
-      swiftSettings: settings
-    ),
+    tests(of: "Analyzer"),
+    tests(of: "CByteScan"),
+    tests(of: "Correlation", exclude: ["Scenarios"]),
+    tests(of: "FailscopeKit", with: ["Headlines", "failscope"]),
+    tests(of: "JSON"),
+    tests(of: "Live", with: [.product(name: "FlyingFox", package: "FlyingFox")], exclude: ["Golden"]),
+    tests(of: "Model"),
+    tests(of: "Parsers"),
+    tests(of: "Platform"),
+    tests(of: "Reading"),
+    tests(of: "Remediation"),
+    tests(of: "Reporting", exclude: ["Golden"]),
+    tests(of: "Servers", with: ["failscope"], exclude: ["Probing/Clusters"]),
+    tests(of: "Stores", with: ["failscope"], exclude: ["Servers"]),
+    tests(of: "Vocabulary"),
+    .testTarget(name: "CommandLineTests", dependencies: ["failscope", "TestSupport"], exclude: ["Golden"], swiftSettings: settings),
     .target(
       name: "TestSupport",
       dependencies: ["Analyzer", "Model"],

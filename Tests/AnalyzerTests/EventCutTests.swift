@@ -2,6 +2,7 @@
 import Model
 import Foundation
 @testable import Reading
+import TestSupport
 import Testing
 
 @testable import Analyzer
@@ -12,8 +13,7 @@ struct EventCutTests {
 
   /// An incident of the recorded failover, at another time.
   private static func incident(from: Double, to: Double?) throws -> Incident {
-    let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent()
+    let root = Repository.root
     let path = root.appending(path: "samples/seed-failover/compose.log").path
     var incident = try #require(BatchAnalysis(options: AnalysisOptions()).run(paths: [path]).report.incidents.first)
     incident.startedAt = start.advanced(bySeconds: from)

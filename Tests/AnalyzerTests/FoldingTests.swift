@@ -3,12 +3,12 @@
 import Model
 import Foundation
 @testable import Reading
+import TestSupport
 import Testing
 
 /// Routine lines may be let go of, but nothing in a report may change for it.
 struct FoldingTests {
-  private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .deletingLastPathComponent()
+  private static let root = Repository.root
   private static let catalogue = ParserCatalogue.bundled
 
   /// Tighter than what the program uses, so that short logs are folded too.

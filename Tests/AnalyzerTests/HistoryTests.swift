@@ -3,12 +3,12 @@ import Correlation
 import Model
 import Foundation
 @testable import Reading
+import TestSupport
 import Testing
 
 /// A long log gives the same report although not all of its events stay in memory.
 struct HistoryTests {
-  private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .deletingLastPathComponent()
+  private static let root = Repository.root
   private static let catalogue = ParserCatalogue.bundled
 
   private static func clock(_ second: Int) -> String {

@@ -1,13 +1,13 @@
 import Analyzer
 import Model
 import Foundation
+import TestSupport
 import Testing
 
 /// A second thread changes nothing but the time it takes.
 struct ReadAheadTests {
   @Test func givesTheSameReport() throws {
-    let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent()
+    let root = Repository.root
     let sample = try String(contentsOf: root.appending(path: "samples/healthy/compose.log"), encoding: .utf8)
     let file = FileManager.default.temporaryDirectory.appending(path: "large-\(UUID().uuidString).log")
     // Above the size from which a second thread is used, and cut in the middle of lines by the blocks.

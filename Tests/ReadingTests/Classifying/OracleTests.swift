@@ -1,12 +1,12 @@
 import Foundation
 import Model
 @testable import Reading
+import TestSupport
 import Testing
 
 /// The fast way must say of every line what trying every head and every pattern in turn says.
 struct OracleTests {
-  private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .deletingLastPathComponent()
+  private static let root = Repository.root
 
   private static let catalogue: ParserCatalogue = {
     var catalogue = ParserCatalogue()

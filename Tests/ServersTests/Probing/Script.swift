@@ -12,7 +12,7 @@ final class Script: @unchecked Sendable {
 
   init(_ name: String, _ arguments: [String]) throws {
     process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-    let path = Repository.root.appendingPathComponent("Tests/ProbingTests/Clusters/\(name)").path
+    let path = Repository.root.appendingPathComponent("Tests/ServersTests/Probing/Clusters/\(name)").path
     process.arguments = ["python3", path] + arguments
     process.standardInput = input
     process.standardOutput = output

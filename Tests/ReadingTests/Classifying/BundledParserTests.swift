@@ -1,13 +1,13 @@
 import Foundation
 import Model
 @testable import Reading
+import TestSupport
 import Testing
 
 /// The parser files of the repository.
 struct BundledParserTests {
   private static let files: [ParserFile] = {
-    let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent()
+    let root = Repository.root
     return ParserFile.all(in: root.appending(path: "parsers").path).files
   }()
 
