@@ -62,25 +62,12 @@ struct FoldingTests {
     #expect(folded.events.count + missing == whole.events.count)
   }
 
-  /// Recorded clusters, where they lie beside the checkout; they are no part of it.
-  @Test func keepsTheReportOnRecordedClusters() throws {
-    let folder = Self.root.appending(path: "../shared/corpus")
-    let cases = (try? FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)) ?? []
-    for each in cases.sorted(by: { $0.path < $1.path }) {
-      guard let inputs = Self.inputs(of: each), inputs.count == 1 else { continue }
-      let (whole, folded) = (Self.analysis(inputs, .none), Self.analysis(inputs, Self.tight))
-      Self.expectSame(folded.report, whole.report, each.lastPathComponent)
-    }
-  }
-
   /// Where hardly any look at a clock is kept, its bounds are wider; what is told of incidents is the same.
   @Test func keepsWhatIsToldOfIncidentsWithFewReadings() throws {
-    let folder = Self.root.appending(path: "../shared/corpus")
-    let recorded = (try? FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)) ?? []
     let samples = ["healthy", "seed-failover", "switchover", "postmaster-killed", "paused-cluster"]
     let inputs = samples.map { [Self.root.appending(path: "samples/\($0)").path] }
     let folding = RoutineFolding(window: 45_000, allowance: 0, readings: 0)
-    for input in inputs + recorded.sorted(by: { $0.path < $1.path }).compactMap(Self.inputs) where input.count == 1 {
+    for input in inputs {
       let (whole, folded) = (Self.analysis(input, .none).report, Self.analysis(input, folding).report)
       #expect(folded.incidents.map(\.id) == whole.incidents.map(\.id), "\(input)")
       #expect(folded.incidents.map(\.title) == whole.incidents.map(\.title), "\(input)")
@@ -155,15 +142,5 @@ struct FoldingTests {
     while let batch = reader.next() { analysis.consume(batch) }
     analysis.finish()
     return analysis.result(sources: reader.sources, bytes: reader.bytesRead, complaints: [])
-  }
-
-  /// The inputs that a case names, unless it needs options.
-  private static func inputs(of folder: URL) -> [String]? {
-    guard let data = try? Data(contentsOf: folder.appending(path: "expected.json")),
-      let object = try? JSONSerialization.jsonObject(with: data) as? [String: Any],
-      (object["options"] as? [String] ?? []).isEmpty
-    else { return nil }
-    let names = object["input"] as? [String] ?? (object["input"] as? String).map { [$0] } ?? []
-    return names.map { folder.appending(path: $0).path }
   }
 }

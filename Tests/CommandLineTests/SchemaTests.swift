@@ -2,21 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Python's jsonschema, as an independent check.
-private enum Validator {
-  /// Nil if jsonschema is not installed.
-  static let python: URL? = {
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-    process.arguments = ["python3", "-c", "import jsonschema"]
-    process.standardError = FileHandle.nullDevice
-    guard (try? process.run()) != nil else { return nil }
-    process.waitUntilExit()
-    return process.terminationStatus == 0 ? process.executableURL : nil
-  }()
-}
-
-@Suite("Every report fits the schema", .enabled(if: Validator.python != nil, "python3 with jsonschema is missing"))
+/// Python's jsonschema is the independent check.
+@Suite("Every report fits the schema")
 struct SchemaTests {
   static let inputs: [[String]] =
     Sample.allCases.map { ["samples/\($0.rawValue)"] } + [
@@ -52,15 +39,6 @@ struct SchemaTests {
 
   /// One mistake per line.
   private func mistakes(report: String, schema: String) throws -> String {
-    let script = Repository.root.appendingPathComponent("scripts/validate-report")
-    let process = Process()
-    process.executableURL = Validator.python
-    process.arguments = ["python3", script.path, schema, report]
-    let pipe = Pipe()
-    process.standardOutput = pipe
-    try process.run()
-    let output = try pipe.fileHandleForReading.readToEnd() ?? Data()
-    process.waitUntilExit()
-    return String(decoding: output, as: UTF8.self)
+    try runTool(["python3", "scripts/validate-report", schema, report]).output
   }
 }

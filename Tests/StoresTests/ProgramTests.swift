@@ -8,10 +8,6 @@ import Testing
 struct ProgramTests {
   private static let path = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
 
-  private static func has(_ program: String) -> Bool {
-    path.split(separator: ":").contains { FileManager.default.isExecutableFile(atPath: "\($0)/\(program)") }
-  }
-
   // MARK: CloudWatch
 
   private static func cloud(_ port: Int) -> [String: String] {
@@ -21,7 +17,7 @@ struct ProgramTests {
     ]
   }
 
-  @Test("CloudWatch gives the report of the file", .enabled(if: has("aws") && has("moto_server")))
+  @Test("CloudWatch gives the report of the file")
   func cloudWatch() throws {
     let server = try StoreServer("cloudwatch_server.py", ["0"])
     let run = try StoreReportTests.analyze(
@@ -35,7 +31,7 @@ struct ProgramTests {
     #expect(run.report.incidents.first?.phases.map(\.duration) == filed.report.incidents.first?.phases.map(\.duration))
   }
 
-  @Test("CloudWatch's pages are joined", .enabled(if: has("aws") && has("moto_server")))
+  @Test("CloudWatch's pages are joined")
   func pages() throws {
     let server = try StoreServer("cloudwatch_server.py", ["12000"])
     let run = try StoreReportTests.analyze(
@@ -90,8 +86,7 @@ struct ProgramTests {
     """
 
   @Test(
-    "requests to Amazon's OpenSearch service are signed as its own library signs them",
-    .enabled(if: has("moto_server"))
+    "requests to Amazon's OpenSearch service are signed as its own library signs them"
   )
   func signatures() throws {
     let server = try StoreServer("store_server.py", ["opensearch", "failover", "429"])
@@ -141,7 +136,6 @@ struct ProgramTests {
 
   @Test(
     "a cluster of each operator is read with its previous containers, its events and the operator's log",
-    .enabled(if: has("kubectl")),
     arguments: [
       ("cnpg.io/cluster", "app.kubernetes.io/name=cloudnative-pg"), ("cluster-name", "name=postgres-operator"),
       (
@@ -162,7 +156,7 @@ struct ProgramTests {
     #expect(report.input.sources.contains { $0.name == "pg1" && $0.path == "kubernetes/shop" })
   }
 
-  @Test("a redacted report does not name the cluster", .enabled(if: has("kubectl")))
+  @Test("a redacted report does not name the cluster")
   func redactedCluster() throws {
     let cluster = try Cluster(label: "cluster-name", selector: "name=postgres-operator")
     let outcome = try cluster.run(["kube", "shop", "--redact", "names", "--format", "json"])
@@ -170,14 +164,14 @@ struct ProgramTests {
     #expect(!outcome.output.contains("shop") && !outcome.output.contains("namespace db"))
   }
 
-  @Test("a previous log that cannot be fetched is missed", .enabled(if: has("kubectl")))
+  @Test("a previous log that cannot be fetched is missed")
   func previousLog() throws {
     let outcome = try Cluster(label: "cluster-name", selector: "name=postgres-operator").run(["kube", "shop-test"])
     #expect(outcome.status == 1)
     #expect(outcome.errors.contains("the log of shop-test-0/postgres is missing"), "\(outcome.errors)")
   }
 
-  @Test("a name is asked for if there are several clusters", .enabled(if: has("kubectl")))
+  @Test("a name is asked for if there are several clusters")
   func severalClusters() throws {
     let cluster = try Cluster(label: "cluster-name", selector: "name=postgres-operator")
     let outcome = try cluster.run(["kube", "-n", "db"])
@@ -185,7 +179,7 @@ struct ProgramTests {
     #expect(outcome.errors.contains("name one of shop, shop-test"))
   }
 
-  @Test("a bundle gives the same report later", .enabled(if: has("kubectl")))
+  @Test("a bundle gives the same report later")
   func bundle() throws {
     let cluster = try Cluster(label: "cluster-name", selector: "name=postgres-operator")
     let file = cluster.scratch.path("case.tar.zst")

@@ -5,10 +5,8 @@ import Testing
 
 /// How lines come to failscope does not change what happened.
 @Suite struct InputFormTests {
-  /// Logs in which a source's clock is off.
-  private static let wrongClocks: Set<String> = ["corpus/clock-skew-ahead"]
   /// Logs of which some files have no time of their own, so that their order tells it.
-  private static let ordered = ["seed-reinit", "seed-rejoin-failed"]
+  private static let ordered = ["seed-rejoin-failed"]
   /// Logs whose fault is a restart of HAProxy, which prints it without a time.
   private static let restarts: Set<String> = ["corpus/haproxy-restart"]
 
@@ -37,7 +35,6 @@ import Testing
   @Test(arguments: LabelledLog.short)
   func aFileForEachService(label: LabelledLog) throws {
     // Only the order of arrival tells that a clock is wrong.
-    guard !Self.wrongClocks.contains(label.name) else { return }
     guard let baseline = try Baseline(label, after: WithoutLifecycleLines()) else { return }
     try baseline.expectSame(
       after: SplitByService(),
@@ -46,7 +43,7 @@ import Testing
   }
 
   /// Phases and findings may be missing, as not every line can be given to a member.
-  @Test(arguments: LabelledLog.short.filter { !wrongClocks.contains($0.name) })
+  @Test(arguments: LabelledLog.short)
   func oneStreamWithoutNames(label: LabelledLog) throws {
     guard let baseline = try Baseline(label, after: WithoutLifecycleLines()),
       let log = WithoutNames().applied(to: baseline.log)

@@ -172,7 +172,7 @@ import Testing
   }
 
   /// On 2026-10-25 at 01:00 UTC, Berlin's clocks go back from 03:00 to 02:00.
-  @Test(.enabled(if: ZoneRules(named: "Europe/Berlin") != nil, "needs the machine's zone database"))
+  @Test
   func namedZoneKnowsSummerTime() throws {
     let change = try #require(Instant(rfc3339: "2026-10-25T01:00:00Z")).milliseconds - LogWriter.start
     var log = LogWriter()
@@ -189,7 +189,6 @@ import Testing
 
   /// The logs lie in one pass of the repeated hour, and only PostgreSQL prints which.
   @Test(
-    .enabled(if: ZoneRules(named: "Europe/Berlin") != nil, "needs the machine's zone database"),
     arguments: [7200, 3600]
   )
   func printedZoneTellsThePassOfTheRepeatedHour(zone: Int64) throws {

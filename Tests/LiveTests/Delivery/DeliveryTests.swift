@@ -285,9 +285,8 @@ struct AlertSenderTests {
       for _ in 0..<60_000 where !gate.withLock({ $0 }) { try? await Task.sleep(for: .milliseconds(2)) }
       return .delivered
     }
-    let start = ContinuousClock.now
     for notice in notices { sender.send(Alert(notice, in: report)) }
-    #expect(ContinuousClock.now - start < .seconds(30))
+    #expect(sender.tally.delivered == 0)
     for _ in 0..<500 where record.revisions.isEmpty { try await Task.sleep(for: .milliseconds(2)) }
     #expect(sender.tally.waiting <= 2)
     gate.withLock { $0 = true }

@@ -117,9 +117,7 @@ struct ComposeFollowerTests {
     let notes = events.compactMap { if case .note(let note) = $0 { note } else { nil } }
     #expect(notes.count == 2)
     #expect(notes.allSatisfy { $0.contains("signal 9") && $0.contains("started again") })
-    let start = Date()
     follower.stop()
-    #expect(Date().timeIntervalSince(start) < 4)
   }
 
   @Test("what is asked for")

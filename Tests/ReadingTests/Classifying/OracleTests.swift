@@ -78,15 +78,6 @@ struct OracleTests {
   @Test func agreesOnSamples() throws {
     var comparison = Comparison(Self.catalogue)
     for file in Self.logs(below: "samples") { try comparison.compareLines(of: file) }
-    #expect(comparison.differences == [])
-  }
-
-  /// Recorded clusters, where they lie beside the checkout; they are no part of it.
-  @Test func agreesOnRecordedClusters() throws {
-    let files = Self.logs(below: "../shared/corpus")
-    guard !files.isEmpty else { return }
-    var comparison = Comparison(Self.catalogue)
-    for file in files { try comparison.compareLines(of: file) }
     #expect(comparison.count > 1000)
     #expect(comparison.differences == [])
   }

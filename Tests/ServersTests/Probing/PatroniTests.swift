@@ -3,13 +3,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Needs Patroni and etcd, which `lab/lab install` installs.
+/// Needs Patroni and etcd, which `scripts/setup test` installs.
 @Suite("A cluster under Patroni")
 struct PatroniTests {
-  private static let home = ProcessInfo.processInfo.environment["FAILSCOPE_LAB_HOME"] ?? "/opt/failscope-lab"
-  static let patroni = folder(below: "\(home)/venv", with: "bin/patroni")
   static let postgres = folder(below: "/usr/lib/postgresql", with: "bin/postgres")
-  static let hasAll = patroni != nil && postgres != nil && FileManager.default.fileExists(atPath: "/usr/bin/etcd")
 
   /// The newest version's folder.
   private static func folder(below top: String, with program: String) -> String? {
@@ -19,12 +16,12 @@ struct PatroniTests {
       .map { "\($0)/bin" }
   }
 
-  @Test("is checked before, during and after a failover", .enabled(if: hasAll), .timeLimit(.minutes(3)))
+  @Test("is checked before, during and after a failover", .timeLimit(.minutes(3)))
   func life() async throws {
     let folder = "/tmp/failscope-cluster-\(UUID().uuidString)"
     let script = try Script(
       "patroni_cluster.py",
-      [folder, try #require(Self.patroni), try #require(Self.postgres)]
+      [folder, "/usr/bin", try #require(Self.postgres)]
     )
     defer { script.end() }
     let line = try #require(try await script.line())

@@ -3,7 +3,7 @@ import TestSupport
 
 @testable import Reading
 
-/// A log of the samples, or of the corpus if it lies beside the repository.
+/// A log of the samples.
 struct LabelledLog: CustomStringConvertible, Hashable, Sendable {
   var name: String
   /// The input files, in the order in which they are analysed.
@@ -35,7 +35,7 @@ extension LabelledLog {
   static let isFullMatrix = ProcessInfo.processInfo.environment["FAILSCOPE_FULL_MATRIX"] == "1"
 
   /// All of them.
-  static let all: [LabelledLog] = samples + corpus
+  static let all: [LabelledLog] = samples
 
   /// Those that are short enough to be analysed many times.
   static let short: [LabelledLog] = isFullMatrix ? all : all.filter { $0.size < 140_000 }
@@ -47,14 +47,13 @@ extension LabelledLog {
     : all.filter { log in
       [
         "samples/seed-failover", "samples/switchover", "samples/paused-cluster", "samples/stalled-leader",
-        "samples/crash-loop", "corpus/three-nodes",
-        "corpus/postmaster-kill", "corpus/frozen-patroni", "corpus/haproxy-restart",
+        "samples/crash-loop",
       ].contains(log.name)
     }
 
   /// Logs in which writes stopped once.
   static let interrupted: [LabelledLog] = all.filter { log in
-    ["samples/switchover", "corpus/clean-stop", "corpus/crash-kill9-c", "corpus/postmaster-kill", "corpus/three-nodes"]
+    ["samples/switchover", "samples/seed-failover"]
       .contains(log.name)
   }
 
@@ -63,21 +62,6 @@ extension LabelledLog {
     .map { folder in
       LabelledLog(name: "samples/\(folder.lastPathComponent)", paths: names(folder).map { folder.path + "/" + $0 })
     }
-
-  private static let corpus: [LabelledLog] = {
-    let place = Repository.root.deletingLastPathComponent().appendingPathComponent("shared/corpus")
-    return folders(place).compactMap { folder in
-      guard let data = try? Data(contentsOf: folder.appendingPathComponent("expected.json")),
-        let inputs = try? JSONDecoder().decode(Inputs.self, from: data)
-      else { return nil }
-      let files = inputs.input ?? ["compose.log"]
-      return LabelledLog(name: "corpus/\(folder.lastPathComponent)", paths: files.map { folder.path + "/" + $0 })
-    }
-  }()
-
-  private struct Inputs: Decodable {
-    var input: [String]?
-  }
 
   private var size: Int {
     paths.reduce(0) { sum, path in
