@@ -2,7 +2,7 @@ public import Model
 
 /// The JSON Schema (draft 2020-12) of the report, which `failscope schema` prints.
 ///
-/// All keys are required and no others are allowed, because a report writes `null` for what is not known. A test compares
+/// All keys are required, as a report writes `null` for what is not known; later versions may add others. A test compares
 /// the keys with those that the encoder writes.
 public enum ReportSchema {
   /// The version of the contract, which every report names.
@@ -72,7 +72,6 @@ private struct SchemaBuilder {
     return [
       JSONMember("description", .string(part.description)),
       JSONMember("type", "object"),
-      JSONMember("additionalProperties", false),
       JSONMember("required", .array(properties.map { .string($0.key) })),
       JSONMember("properties", .object(properties)),
     ]
