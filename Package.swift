@@ -19,7 +19,12 @@ func library(_ name: String, pkgConfig: String, package: String) -> Target {
 }
 
 func tests(of module: String, with others: [Target.Dependency] = [], exclude: [String] = []) -> Target {
-  .testTarget(name: module + "Tests", dependencies: [.target(name: module), "TestSupport"] + others, exclude: exclude, swiftSettings: settings)
+  .testTarget(
+    name: module + "Tests",
+    dependencies: [.target(name: module), "TestSupport"] + others,
+    exclude: exclude,
+    swiftSettings: settings
+  )
 }
 
 // MARK: - Manifest
@@ -58,10 +63,19 @@ let package = Package(
     .target(name: "Vocabulary", swiftSettings: settings),
     .target(name: "Parsers", dependencies: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: settings),
     .target(name: "JSON", swiftSettings: settings),
-    .target(name: "Model", dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Vocabulary", "JSON", "CByteScan", "CZstd"], swiftSettings: settings),
+    .target(
+      name: "Model",
+      dependencies: [
+        .product(name: "Algorithms", package: "swift-algorithms"), "Vocabulary", "JSON", "CByteScan", "CZstd",
+      ],
+      swiftSettings: settings
+    ),
     .target(
       name: "Reading",
-      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model", "Parsers", "CByteScan", "CLoading", "CZlib", "CZstd"],
+      dependencies: [
+        .product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model", "Parsers", "CByteScan",
+        "CLoading", "CZlib", "CZstd",
+      ],
       swiftSettings: settings
     ),
     .target(
@@ -70,11 +84,17 @@ let package = Package(
       swiftSettings: settings,
       plugins: ["BundleParsersPlugin"]
     ),
-    .target(name: "Correlation", dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model"], swiftSettings: settings),
+    .target(
+      name: "Correlation",
+      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model"],
+      swiftSettings: settings
+    ),
     .target(name: "Remediation", dependencies: ["Model", "Correlation"], swiftSettings: settings),
     .target(
       name: "Reporting",
-      dependencies: [.product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Correlation", "Remediation"],
+      dependencies: [
+        .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Correlation", "Remediation",
+      ],
       resources: [.embedInCode("HTML/Assets/report.css"), .embedInCode("HTML/Assets/report.js")],
       swiftSettings: settings
     ),
@@ -88,10 +108,21 @@ let package = Package(
     .target(name: "WebClient", dependencies: ["Platform"] + subprocess, swiftSettings: settings),
     .target(
       name: "Live",
-      dependencies: [.product(name: "NIOCore", package: "swift-nio"), .product(name: "NIOHTTP1", package: "swift-nio"), .product(name: "NIOPosix", package: "swift-nio"), "Platform", "Model", "Reading", "Correlation", "Analyzer", "Reporting", "WebClient"] + subprocess,
+      dependencies: [
+        .product(name: "NIOCore", package: "swift-nio"), .product(name: "NIOHTTP1", package: "swift-nio"),
+        .product(name: "NIOPosix", package: "swift-nio"), "Platform", "Model", "Reading", "Correlation", "Analyzer",
+        "Reporting", "WebClient",
+      ] + subprocess,
       swiftSettings: settings
     ),
-    .target(name: "Stores", dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "WebClient"] + subprocess, swiftSettings: settings),
+    .target(
+      name: "Stores",
+      dependencies: [
+        .product(name: "Algorithms", package: "swift-algorithms"), .product(name: "Crypto", package: "swift-crypto"),
+        "Platform", "Model", "WebClient",
+      ] + subprocess,
+      swiftSettings: settings
+    ),
     .target(
       name: "Servers",
       dependencies: ["Platform", "Model", "Remediation", "Reporting", "CLoading", "WebClient"],
@@ -99,12 +130,23 @@ let package = Package(
     ),
 
     // MARK: Products and tools
-    .target(name: "FailscopeKit", dependencies: ["Analyzer", "Model", "Platform", "Reporting"], swiftSettings: settings),
-    .executableTarget(name: "Headlines", dependencies: ["FailscopeKit"], path: "Examples/Headlines", packageAccess: false, swiftSettings: settings),
+    .target(
+      name: "FailscopeKit",
+      dependencies: ["Analyzer", "Model", "Platform", "Reporting"],
+      swiftSettings: settings
+    ),
+    .executableTarget(
+      name: "Headlines",
+      dependencies: ["FailscopeKit"],
+      path: "Examples/Headlines",
+      packageAccess: false,
+      swiftSettings: settings
+    ),
     .executableTarget(
       name: "failscope",
       dependencies: [
-        "FailscopeKit", .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Reading", "BundledParsers", "Correlation", "Remediation", "Reporting", "Analyzer", "Live", "Stores",
+        "FailscopeKit", .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Reading",
+        "BundledParsers", "Correlation", "Remediation", "Reporting", "Analyzer", "Live", "Stores",
         "Servers", .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings
@@ -133,7 +175,12 @@ let package = Package(
     tests(of: "Servers", with: ["failscope"], exclude: ["Probing/Clusters"]),
     tests(of: "Stores", with: ["failscope"], exclude: ["Servers"]),
     tests(of: "Vocabulary"),
-    .testTarget(name: "CommandLineTests", dependencies: ["failscope", "TestSupport"], exclude: ["Golden"], swiftSettings: settings),
+    .testTarget(
+      name: "CommandLineTests",
+      dependencies: ["failscope", "TestSupport"],
+      exclude: ["Golden"],
+      swiftSettings: settings
+    ),
     .target(
       name: "TestSupport",
       dependencies: ["Analyzer", "Model"],
@@ -166,6 +213,11 @@ if Context.environment["FAILSCOPE_BENCHMARKS"] != nil {
 if Context.environment["FAILSCOPE_FUZZING"] != nil {
   package.targets += [
     .systemLibrary(name: "CFuzzer", path: "Tests/Fuzzing/CFuzzer"),
-    .executableTarget(name: "FuzzReading", dependencies: ["BundledParsers", "CByteScan", "CFuzzer", "Model", "Platform", "Reading"], path: "Tests/Fuzzing/FuzzReading", swiftSettings: settings),
+    .executableTarget(
+      name: "FuzzReading",
+      dependencies: ["BundledParsers", "CByteScan", "CFuzzer", "Model", "Platform", "Reading"],
+      path: "Tests/Fuzzing/FuzzReading",
+      swiftSettings: settings
+    ),
   ]
 }

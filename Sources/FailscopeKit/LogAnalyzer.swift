@@ -27,7 +27,9 @@ public struct LogAnalyzer: Sendable {
   public func report(onPaths paths: [String]) throws -> Report {
     let result = analysis(ofPaths: paths)
     guard result.isRecognised, !result.isPartlyUnread else {
-      throw Failure(description: result.complaints.isEmpty ? "no line was recognised" : result.complaints.joined(separator: "\n"))
+      throw Failure(
+        description: result.complaints.isEmpty ? "no line was recognised" : result.complaints.joined(separator: "\n")
+      )
     }
     return Redactor(plan: RedactionPlan(hidden: []), for: result.report).redacted(result.report)
   }

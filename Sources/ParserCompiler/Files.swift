@@ -7,7 +7,9 @@ func exit(saying lines: [String]) -> Never {
 }
 
 func text(of path: String) -> String {
-  guard let text = try? String(contentsOfFile: path, encoding: .utf8) else { exit(saying: ["\(path): error: the file cannot be read"]) }
+  guard let text = try? String(contentsOfFile: path, encoding: .utf8) else {
+    exit(saying: ["\(path): error: the file cannot be read"])
+  }
   return text
 }
 

@@ -12,7 +12,10 @@ public struct Descriptor: ~Copyable, Sendable {
 
   /// Opens a file for reading, without waiting for the writer of a named pipe.
   public static func open(_ path: String) throws(System.CallError) -> Descriptor {
-    Descriptor(owning: try System.call { try FileDescriptor.open(path, .readOnly, options: [.closeOnExec, .nonBlocking]) }.rawValue)
+    Descriptor(
+      owning: try System.call { try FileDescriptor.open(path, .readOnly, options: [.closeOnExec, .nonBlocking]) }
+        .rawValue
+    )
   }
 
   public var status: FileState? { (try? file.stat()).map(FileState.init) }
@@ -24,7 +27,9 @@ public struct Descriptor: ~Copyable, Sendable {
 
   public static func read(_ number: Int32, upTo limit: Int) -> [UInt8]? {
     try? [UInt8](unsafeUninitializedCapacity: limit) { buffer, count in
-      count = try FileDescriptor(rawValue: number).read(into: UnsafeMutableRawBufferPointer(start: buffer.baseAddress, count: limit))
+      count = try FileDescriptor(rawValue: number).read(
+        into: UnsafeMutableRawBufferPointer(start: buffer.baseAddress, count: limit)
+      )
     }
   }
 }

@@ -35,7 +35,9 @@ public struct ScratchFolder: ~Copyable {
       try System.makeFolder(folder)
     }
     let file = "\(path)/\(name)"
-    return try System.call { try FileDescriptor.open(file, .writeOnly, options: [.create, .closeOnExec, option], permissions: .ownerReadWrite) }
+    return try System.call {
+      try FileDescriptor.open(file, .writeOnly, options: [.create, .closeOnExec, option], permissions: .ownerReadWrite)
+    }
   }
 
   /// Runs `body` with this folder as the working directory.

@@ -33,7 +33,8 @@ extension System {
 
   public static func names(inFolder path: String) throws(CallError) -> [String] {
     // Opening it first gives the system's own reason for a failure.
-    try withFile(path, .readOnly, options: .directory) { _ in try FileManager.default.contentsOfDirectory(atPath: path) }
+    try withFile(path, .readOnly, options: .directory) { _ in try FileManager.default.contentsOfDirectory(atPath: path)
+    }
   }
 
   /// The existing files that match a pattern, in the order of their names.
@@ -71,7 +72,9 @@ extension System {
   /// followed. Devices and named pipes are written to directly.
   public static func replaceFile(_ path: String, with bytes: [UInt8]) throws(CallError) {
     let status = try? FilePath(path).stat()
-    if let status, status.type != .regular { return try withFile(path, .writeOnly) { try write(bytes, to: $0.rawValue) } }
+    if let status, status.type != .regular {
+      return try withFile(path, .writeOnly) { try write(bytes, to: $0.rawValue) }
+    }
     let target = realPath(of: path) ?? path
     let temporary = "\(target).\(getpid()).tmp"
     // A run that was killed may have left one; in containers, all runs have the same process id.
@@ -112,7 +115,9 @@ extension System {
 
   /// Takes an exclusive `flock` until this process ends; false if another process holds it.
   public static func lock(_ path: String) throws(CallError) -> Bool {
-    let file = try call { try FileDescriptor.open(path, .readWrite, options: [.create, .closeOnExec], permissions: .ownerReadWrite) }
+    let file = try call {
+      try FileDescriptor.open(path, .readWrite, options: [.create, .closeOnExec], permissions: .ownerReadWrite)
+    }
     return flock(file.rawValue, LOCK_EX | LOCK_NB) == 0
   }
 }

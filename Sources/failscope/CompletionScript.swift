@@ -1,7 +1,9 @@
 /// Adds the default command to ArgumentParser's completion scripts, which complete nothing until a command is named.
 enum CompletionScript {
   static func withDefaultCommand(_ script: String) -> String {
-    if script.hasPrefix("#compdef") { return script.replacing("\n_failscope() {", with: "\n\(zsh)\n\n_failscope_named() {") }
+    if script.hasPrefix("#compdef") {
+      return script.replacing("\n_failscope() {", with: "\n\(zsh)\n\n_failscope_named() {")
+    }
     return script + "\n\n" + (script.hasPrefix("#!") ? bash : fish)
   }
 

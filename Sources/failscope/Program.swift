@@ -49,7 +49,9 @@ enum Program {
     }
     let columns = System.columns(of: System.standardOutput)
     var text = Failscope.fullMessage(for: error, columns: columns ?? 80)
-    if arguments.first?.hasPrefix("--generate-completion-script") == true { text = CompletionScript.withDefaultCommand(text) }
+    if arguments.first?.hasPrefix("--generate-completion-script") == true {
+      text = CompletionScript.withDefaultCommand(text)
+    }
     do {
       try StandardOutput.write(text.hasSuffix("\n") ? text : text + "\n")
     } catch {

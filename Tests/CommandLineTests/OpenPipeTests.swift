@@ -18,7 +18,8 @@ struct OpenPipeTests {
   func ended() throws {
     let session = try TmuxSession()
     let scratch = try ScratchDirectory()
-    let lines = "head -n 40 \(failover); until [ -e \(scratch.path("go")) ]; do sleep 0.1; done; tail -n +41 \(failover)"
+    let lines =
+      "head -n 40 \(failover); until [ -e \(scratch.path("go")) ]; do sleep 0.1; done; tail -n +41 \(failover)"
     try session.type("{ \(lines); } | failscope --fail-on incident; echo status $?", "Enter")
     #expect(try session.screen(with: "q quit").contains("EVENTS"))
     _ = try scratch.write("", to: "go")
@@ -44,7 +45,10 @@ struct OpenPipeTests {
     let session = try TmuxSession(shell: shell)
     try session.type(setup + "; echo re''ady", "Enter")
     _ = try session.screen(with: "ready")
-    for (typed, whole) in [("sam", "samples/"), ("--fu", "--full"), ("x.log --sin", "x.log --since"), ("tail sam", "tail samples/"), ("expl", "explain")] {
+    for (typed, whole) in [
+      ("sam", "samples/"), ("--fu", "--full"), ("x.log --sin", "x.log --since"), ("tail sam", "tail samples/"),
+      ("expl", "explain"),
+    ] {
       try session.type("C-u", "failscope \(typed)", "Tab")
       #expect(try session.screen(with: "failscope \(whole)").contains("failscope \(whole)"))
     }

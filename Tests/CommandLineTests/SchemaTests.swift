@@ -22,7 +22,10 @@ struct SchemaTests {
   @Test(arguments: inputs, ["json", "summary"])
   func report(arguments: [String], format: String) throws {
     let scratch = try ScratchDirectory()
-    let schema = try scratch.write(try failscope(format == "json" ? "schema" : "schema --summary").output, to: "schema.json")
+    let schema = try scratch.write(
+      try failscope(format == "json" ? "schema" : "schema --summary").output,
+      to: "schema.json"
+    )
     let outcome = try failscope(["analyze", "--format", format] + arguments)
     let report = try scratch.write(outcome.output, to: "report.json")
     #expect(try mistakes(report: report, schema: schema) == "")

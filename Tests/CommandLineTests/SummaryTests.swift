@@ -13,7 +13,9 @@ struct SummaryTests {
   @Test(arguments: ["terminal --width 200", "summary", "markdown --short", "jira --short", "markdown", "html"])
   func everyFormTellsTheSameStory(form: String) throws {
     let text = try failscope("samples/seed-rejoin-failed --format \(form)").output
-    for words in ["pg1 cannot rejoin", "HAProxy sends clients to pg2", "has diverged", "reinit postgres-cluster pg1", "Destroys"] {
+    for words in [
+      "pg1 cannot rejoin", "HAProxy sends clients to pg2", "has diverged", "reinit postgres-cluster pg1", "Destroys",
+    ] {
       #expect(text.contains(words), "\(words)")
     }
   }
@@ -73,7 +75,9 @@ struct SummaryTests {
     let berlin = "\(failover) --display-timezone Europe/Berlin"
     let screen = try failscope(berlin).output
     #expect(screen.contains("23:57:43") && !screen.contains("21:57") && !screen.contains("UTC"))
-    #expect(try failscope("\(failover) --display-timezone local", environment: ["TZ": "Europe/Berlin"]).output == screen)
+    #expect(
+      try failscope("\(failover) --display-timezone local", environment: ["TZ": "Europe/Berlin"]).output == screen
+    )
     #expect(try summary(berlin)["incidents"]?[0]?["started_at"] == "2025-08-10T21:57:23.629Z")
     for time in ["23:57:50", "2025-08-10T23:57:50", "2025-08-10T21:57:50Z"] {
       #expect(try summary("\(berlin) --until \(time)")["incidents"]?[0]?["status"] == "ongoing", "\(time)")
@@ -81,7 +85,9 @@ struct SummaryTests {
   }
 
   @Test func yesterdayCountsFromThisMachinesClock() throws {
-    let days = [3.0, 0].map { Instant(milliseconds: Int64((Date().timeIntervalSince1970 - $0 * 86_400) * 1000)).rfc3339.prefix(10) }
+    let days = [3.0, 0].map {
+      Instant(milliseconds: Int64((Date().timeIntervalSince1970 - $0 * 86_400) * 1000)).rfc3339.prefix(10)
+    }
     let log = days.map { "\($0) 00:00:01,000 INFO: no action. I am (pg1), the leader with the lock\n" }.joined()
     let events = try failscope("events --since yesterday", input: .text(log)).output
     #expect(!events.contains(days[0]) && events.contains(days[1]))

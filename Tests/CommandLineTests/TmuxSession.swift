@@ -8,7 +8,15 @@ final class TmuxSession {
   init(shell: String = "bash --norc") throws {
     home = try ScratchDirectory()
     let path = BuiltProgram.executable.deletingLastPathComponent().path + ":/usr/bin:/bin"
-    try tmux("new-session", "-d", "-x", "100", "-y", "50", "env -i TERM=screen LANG=C.UTF-8 HOME='\(home.url.path)' PATH='\(path)' \(shell)")
+    try tmux(
+      "new-session",
+      "-d",
+      "-x",
+      "100",
+      "-y",
+      "50",
+      "env -i TERM=screen LANG=C.UTF-8 HOME='\(home.url.path)' PATH='\(path)' \(shell)"
+    )
   }
 
   deinit { _ = try? tmux("kill-server") }

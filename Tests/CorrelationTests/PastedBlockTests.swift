@@ -17,7 +17,9 @@ struct PastedBlockTests {
   }()
 
   /// The numbers of the lines whose programs ran, and whether the block succeeded.
-  private func paste(_ block: [String], failing: Int = 0, set variables: [String]) throws -> (ran: Set<Int>, isDone: Bool) {
+  private func paste(_ block: [String], failing: Int = 0, set variables: [String]) throws -> (
+    ran: Set<Int>, isDone: Bool
+  ) {
     let scratch = try ScratchDirectory()
     for program in ["pg_controldata", "pg_ctl"] where block.joined().contains("\"/" + program) {
       _ = try scratch.writeProgram("#!/bin/sh\necho ran $STEP >&3; [ $STEP != \(failing) ]", to: program)
@@ -42,7 +44,9 @@ struct PastedBlockTests {
       #expect(try paste(block, failing: step, set: variables) == (Set(steps.filter { $0 <= step }), false))
     }
     for missing in variables { #expect(try paste(block, set: variables.filter { $0 != missing }) == ([], false)) }
-    let words = steps.flatMap { block[$0 - 1].replacing(/\$\{\w+|  # .*/, with: "").matches(of: /\w+/).map { String($0.0) } }
+    let words = steps.flatMap {
+      block[$0 - 1].replacing(/\$\{\w+|  # .*/, with: "").matches(of: /\w+/).map { String($0.0) }
+    }
     #expect(words.filter { placeholderMeaning(of: $0) != nil } == [])
   }
 

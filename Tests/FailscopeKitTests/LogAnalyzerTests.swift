@@ -8,7 +8,10 @@ import Testing
 
   @Test func pathsGiveTheReportOfTheCommandLine() throws {
     let path = Repository.root.appending(path: sample).path
-    #expect(try LogAnalyzer().report(onPaths: [path]).text(in: .json) == BuiltProgram(["--format", "json", path]).run().output)
+    #expect(
+      try LogAnalyzer().report(onPaths: [path]).text(in: .json)
+        == BuiltProgram(["--format", "json", path]).run().output
+    )
   }
 
   @Test func bytesGiveTheReportOfAPipe() throws {

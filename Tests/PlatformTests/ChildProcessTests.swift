@@ -2,7 +2,6 @@ import Foundation
 import Platform
 import Testing
 
-
 /// These tests are synchronous on purpose: on one core, they block the only thread of the cooperative pool.
 @Suite("Child processes")
 struct ChildProcessTests {

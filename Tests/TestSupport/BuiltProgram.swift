@@ -29,10 +29,13 @@ public struct BuiltProgram: Sendable {
   }
 
   /// The products directory: the test program is in it.
-  public static let products = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
+  public static let products = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
+    .deletingLastPathComponent()
 
   /// `FAILSCOPE_BINARY` names another one, such as the release.
-  public static let executable = ProcessInfo.processInfo.environment["FAILSCOPE_BINARY"].map { URL(fileURLWithPath: $0) } ?? products.appendingPathComponent("failscope")
+  public static let executable =
+    ProcessInfo.processInfo.environment["FAILSCOPE_BINARY"].map { URL(fileURLWithPath: $0) }
+    ?? products.appendingPathComponent("failscope")
 
   /// Runs the program to its end.
   public func run() throws -> Outcome {

@@ -14,5 +14,7 @@ public func runTool(_ words: [String], input: String = "") throws -> (status: In
   process.standardError = process.standardOutput
   try process.run()
   process.waitUntilExit()
-  return (process.terminationStatus, String(decoding: try Data(contentsOf: URL(fileURLWithPath: output)), as: UTF8.self))
+  return (
+    process.terminationStatus, String(decoding: try Data(contentsOf: URL(fileURLWithPath: output)), as: UTF8.self)
+  )
 }

@@ -29,7 +29,9 @@ extension Chronology {
     guard !cuts.isEmpty else { return [Stretch(chronology: self, sources: all)] }
     var seen = [[SourceID: [Instant]]](repeating: [:], count: cuts.count + 1)
     for source in all {
-      for time in sightings[source.index] { seen[cuts.partitioningIndex { $0 > time }][source, default: []].append(time) }
+      for time in sightings[source.index] {
+        seen[cuts.partitioningIndex { $0 > time }][source, default: []].append(time)
+      }
     }
     let edges = [0] + cuts.map { cut in events.partitioningIndex { $0.at >= cut } } + [events.count]
     return seen.indices.map { number in
@@ -38,7 +40,10 @@ extension Chronology {
       let sources = isLast ? all : [SourceID](own.map(\.event.source) + seen[number].keys, of: all.count)
       for index in own.indices where !isLast {
         let event = own[index].event
-        own[index].event = event.placed(in: SourceID(sources.partitioningIndex { $0 >= event.source }), arrival: event.arrival)
+        own[index].event = event.placed(
+          in: SourceID(sources.partitioningIndex { $0 >= event.source }),
+          arrival: event.arrival
+        )
       }
       var part = isLast ? self : Chronology()
       part.events = own

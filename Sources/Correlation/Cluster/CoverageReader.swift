@@ -19,7 +19,8 @@ struct CoverageReader {
     summary.components.map { component in
       let sightings = observations.coverage.times(of: summary.source)
       // Only the silence of a component that logs regularly means something; a proxy or a server may be idle.
-      let silences = [.agent, .client].contains(component.role) ? observations.coverage.silences(of: summary.source) : []
+      let silences =
+        [.agent, .client].contains(component.role) ? observations.coverage.silences(of: summary.source) : []
       let gaps = silences.map { Gap(from: $0.lowerBound, to: $0.upperBound, duration: $0.seconds) }
       let isOfMember = [.agent, .server].contains(component.role)
       return Coverage(

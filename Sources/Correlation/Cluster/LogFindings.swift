@@ -130,7 +130,9 @@ struct LogFindings {
       add(nil, by: all.last) { "The log ends during an incident and does not show how it ended." }
     }
     for member in observations.directory.members {
-      guard let source = observations.directory.source(of: member), let cut = observations.coverage.cut(of: source, during: periods) else { continue }
+      guard let source = observations.directory.source(of: member),
+        let cut = observations.coverage.cut(of: source, during: periods)
+      else { continue }
       switch cut {
       case .beginning(let at):
         add(member, by: all.first { $0.source == source }) {

@@ -36,7 +36,8 @@ struct ImpactReader {
       let isOpen = outage.lastGood == nil
       let minimum =
         isOpen
-        ? outage.window.seconds : (outage.heardUntil ?? outage.firstGood?.earliest).map { max(0, $0.seconds(since: latest) - outage.rhythm) }
+        ? outage.window.seconds
+        : (outage.heardUntil ?? outage.firstGood?.earliest).map { max(0, $0.seconds(since: latest) - outage.rhythm) }
       let maximum = isOpen ? nil : outage.firstGood?.latest.seconds(since: earliest)
       return window(outage.window, minimum ?? facts.lastAt.seconds(since: latest), maximum, by: .client)
     }

@@ -209,7 +209,10 @@ struct LineWriters {
       return stopped.only ?? (kinds.contains(.recoveryStandbyEntered) ? standbys.only : nil)
     }
     func near(_ kinds: EventKind..., since lead: Double = 2) -> Int? {
-      let window = lines.partitioningIndex { $0.at >= lines[first].at - lead }..<lines.partitioningIndex { $0.at > lines[last].at + 1 }
+      let window =
+        lines.partitioningIndex {
+          $0.at >= lines[first].at - lead
+        }..<lines.partitioningIndex { $0.at > lines[last].at + 1 }
       return window.prefix(1000).first { kinds.contains(lines[$0].event.kind) }
     }
     if let order = near(.leaderDemoting, .rewindStarted), order < first { return writers[order] }

@@ -127,7 +127,8 @@ private struct Hearing {
   }
 
   func isBusy(in period: LogCoverage.Period) -> Bool {
-    times.partitioningIndex { $0 > period.upperBound } - times.partitioningIndex { $0 >= period.lowerBound } >= 3 || isThinned(period)
+    times.partitioningIndex { $0 > period.upperBound } - times.partitioningIndex { $0 >= period.lowerBound } >= 3
+      || isThinned(period)
   }
 
   private func silences(ofAtLeast seconds: Double, between times: [Instant]) -> [LogCoverage.Period] {

@@ -52,7 +52,9 @@ public struct Occurrences: Sendable {
     for index in missing where events[index].event.role == .server {
       let line = events[index]
       let signs = process(line).flatMap { decoding[$0] } ?? []
-      let isDecoding = signs.dropFirst(signs.partitioningIndex { $0.at >= line.at - 60 }).first.map { $0.at <= line.at + 1 }
+      let isDecoding = signs.dropFirst(signs.partitioningIndex { $0.at >= line.at - 60 }).first.map {
+        $0.at <= line.at + 1
+      }
       // A standby's WAL receiver ends with FATAL, a subscription's worker with ERROR.
       let isLogical = line.event[.role] == "upstream" ? isDecoding == true : line.event.level == .error
       if isLogical { events[index].event = line.event.meaning(.replicationConsumerLost) }

@@ -67,7 +67,8 @@ extension Observations {
       let latest = [lastServed[backend], lastByLeader].compactMap(\.self).max()
       return failures.filter { failure in latest.map { failure.sessionStart >= $0 } ?? true }
     }.sorted { $0.index < $1.index }
-    guard let last = lastOfSeveral(unserved), goesOn(unserved) || !isHeard(after: last) && coverage.silence(after: last) < 5,
+    guard let last = lastOfSeveral(unserved),
+      goesOn(unserved) || !isHeard(after: last) && coverage.silence(after: last) < 5,
       !proxies.isReopened(after: last)
     else { return nil }
     let backend = last[.backend] ?? ""

@@ -29,7 +29,9 @@ extension Observations {
     let hasClients = clients.areThere(in: Window(from: lastAt, to: lastAt))
     let isAtWork = directory.members.contains(where: isPrimaryAtWork)
     // An application that logs only failures stops logging when writes work.
-    if let bad, good != nil || !isAtWork, isRecent(bad), coverage.silence(after: bad) > 0 || hasClients { return .fails }
+    if let bad, good != nil || !isAtWork, isRecent(bad), coverage.silence(after: bad) > 0 || hasClients {
+      return .fails
+    }
     let loss = lossOfLastPrimary
     // Writes on the old primary prove nothing about the new one.
     let moved = leadership.terms.last.flatMap { $0.beginning == .found ? nil : $0.from }

@@ -35,7 +35,8 @@ extension Observations {
 
   /// Whether the file of a member that nobody misses ends long before the others.
   func endsEarly(_ member: String) -> Bool {
-    guard let last = agents[member]?.signs.last, let end = lastLine(of: member), coverage.silence(after: last) < 1 else {
+    guard let last = agents[member]?.signs.last, let end = lastLine(of: member), coverage.silence(after: last) < 1
+    else {
       return false
     }
     return lastAt.seconds(since: end) > Leadership.lockLifetime && !isMissed(member)

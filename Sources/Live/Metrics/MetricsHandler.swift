@@ -20,16 +20,25 @@ final class MetricsHandler: ChannelInboundHandler {
     let headers: HTTPHeaders = [
       "Content-Type": type, "Content-Length": "\(body.utf8.count)", "Connection": "close", "Allow": "GET, HEAD",
     ]
-    context.write(wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: status, headers: headers))), promise: nil)
-    if request.method != .HEAD { context.write(wrapOutboundOut(.body(.byteBuffer(ByteBuffer(string: body)))), promise: nil) }
-    context.writeAndFlush(wrapOutboundOut(.end(nil))).whenComplete { [channel = context.channel] _ in channel.close(promise: nil) }
+    context.write(
+      wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: status, headers: headers))),
+      promise: nil
+    )
+    if request.method != .HEAD {
+      context.write(wrapOutboundOut(.body(.byteBuffer(ByteBuffer(string: body)))), promise: nil)
+    }
+    context.writeAndFlush(wrapOutboundOut(.end(nil))).whenComplete { [channel = context.channel] _ in
+      channel.close(promise: nil)
+    }
   }
 
   func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }
 
   private func answer(to request: HTTPRequestHead) -> (status: HTTPResponseStatus, type: String, body: String) {
     let plain = "text/plain; charset=utf-8"
-    guard [.GET, .HEAD].contains(request.method) else { return (.methodNotAllowed, plain, "only GET and HEAD are allowed\n") }
+    guard [.GET, .HEAD].contains(request.method) else {
+      return (.methodNotAllowed, plain, "only GET and HEAD are allowed\n")
+    }
     switch URLComponents(string: request.uri)?.path {
     case "/metrics": return (.ok, "text/plain; version=0.0.4; charset=utf-8", metrics.text)
     // A silent source must not cause a 503, or an orchestrator would restart failscope.

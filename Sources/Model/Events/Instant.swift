@@ -47,7 +47,9 @@ public struct Instant: Hashable, Comparable, Sendable {
   public var hasDay: Bool { !(-86_400_000..<172_800_000).contains(milliseconds) }
 
   /// The time of day in the display zone with milliseconds, such as `21:57:23.629`; question marks if no line has a time.
-  public var timeOfDay: String { isDated ? String(DisplayZone.current.wallTime(at: self).rfc3339.suffix(13).dropLast()) : "??:??:??.???" }
+  public var timeOfDay: String {
+    isDated ? String(DisplayZone.current.wallTime(at: self).rfc3339.suffix(13).dropLast()) : "??:??:??.???"
+  }
 
   /// For a sentence: to the second, such as `2025-08-10 21:57:23 UTC`; the time alone if no line has a date.
   public var dateAndTime: String {

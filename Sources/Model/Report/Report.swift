@@ -104,7 +104,8 @@ extension Verdict {
   public static func recovered(from incidents: [Incident], count: Int) -> Verdict {
     let number = count == 1 ? "one incident" : "\(count) incidents"
     let harmful = incidents.last(where: \.impact.isDataHarmed)
-    let opening = harmful == nil ? "All is well again after \(number), the last" : "Writes work again after \(number), the worst"
+    let opening =
+      harmful == nil ? "All is well again after \(number), the last" : "Writes work again after \(number), the worst"
     return Verdict(status: .recovered, headline: "\(opening): \((harmful ?? incidents.last)?.title ?? "").")
   }
 }

@@ -27,7 +27,9 @@ final class OpenFile: ByteSource {
   }
 
   /// Returns the new offset; nil for a pipe.
-  func seek(to offset: Int64, from origin: Int32) -> Int64? { try? file.seek(offset: offset, from: .init(rawValue: origin)) }
+  func seek(to offset: Int64, from origin: Int32) -> Int64? {
+    try? file.seek(offset: offset, from: .init(rawValue: origin))
+  }
 }
 
 public struct FileError: Error, Hashable, CustomStringConvertible {
@@ -55,7 +57,8 @@ extension FileError {
     help =
       switch error.code {
       case .noSuchFileOrDirectory: "check the path"
-      case .permissionDenied, .notPermitted: "run failscope as a user who may read it, or pipe it in: sudo cat FILE | failscope analyze -"
+      case .permissionDenied, .notPermitted:
+        "run failscope as a user who may read it, or pipe it in: sudo cat FILE | failscope analyze -"
       case .tooManyOpenFiles, .tooManyOpenFilesInSystem: "raise the limit on open files (ulimit -n)"
       default: ""
       }
@@ -90,5 +93,7 @@ struct FileStatus {
     }
   }
 
-  static func isLink(_ path: String) -> Bool { (try? FilePath(path).stat(followTargetSymlink: false).type) == .symbolicLink }
+  static func isLink(_ path: String) -> Bool {
+    (try? FilePath(path).stat(followTargetSymlink: false).type) == .symbolicLink
+  }
 }

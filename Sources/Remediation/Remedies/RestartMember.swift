@@ -58,7 +58,8 @@ enum RestartMember: MemberRepair {
       code: code,
       urgency: .now,
       summary: summary(for: member, in: advice),
-      commands: isWhole ? [advice.commands.start(member)] + (isLeftStopped ? ["# once Patroni runs there:", restart] : []) : [restart],
+      commands: isWhole
+        ? [advice.commands.start(member)] + (isLeftStopped ? ["# once Patroni runs there:", restart] : []) : [restart],
       risk: risk(for: member, state: state),
       preconditions: preconditions(for: member, state: state, in: advice),
       verify: [

@@ -41,7 +41,9 @@ struct TarHeader {
   /// The name in pax records, each of which is `LENGTH KEY=VALUE` and a line feed.
   static func path(inRecords records: ArraySlice<UInt8>) -> String? {
     var rest = records
-    while case let digits = rest.prefix(20).prefix(while: { $0 != 0x20 }), let length = Int(text(digits)), length > digits.count {
+    while case let digits = rest.prefix(20).prefix(while: { $0 != 0x20 }), let length = Int(text(digits)),
+      length > digits.count
+    {
       let pair = rest.prefix(length).dropFirst(digits.count + 1).dropLast()
       if pair.starts(with: "path=".utf8) { return String(decoding: pair.dropFirst(5), as: UTF8.self) }
       rest = rest.dropFirst(length)

@@ -12,7 +12,8 @@ struct HTMLIncident {
     let first = sections.filter { $0.importance == .answers }.map { HTMLText.section($0, level: 3) }
     let others = sections.filter { $0.importance != .answers }.map { HTMLText.section($0, level: 3) }
     return "<article id=\"incident-\(number)\" aria-labelledby=\"title-\(number)\">\n"
-      + ([head(summary), moments(summary), answers(summary)] + first + [lanes] + others).joined(separator: "\n") + "\n</article>"
+      + ([head(summary), moments(summary), answers(summary)] + first + [lanes] + others).joined(separator: "\n")
+      + "\n</article>"
   }
 
   private func head(_ summary: IncidentSummary) -> String {

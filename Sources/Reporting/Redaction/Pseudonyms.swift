@@ -97,7 +97,9 @@ struct Pseudonyms {
   }
 
   private func pseudonym(of name: String, kind: NameKind, lead: String, number: Int, digits: Int) -> String {
-    let digest = key.map { Array(HMAC<SHA256>.authenticationCode(for: Data("\(kind.rawValue)|\(name)".utf8), using: SymmetricKey(data: $0))) }
+    let digest = key.map {
+      Array(HMAC<SHA256>.authenticationCode(for: Data("\(kind.rawValue)|\(name)".utf8), using: SymmetricKey(data: $0)))
+    }
     switch kind {
     case .address: return Self.address(digest, number: number, isIPv6: name.contains(":"))
     case .number:

@@ -35,12 +35,16 @@ extension Report {
   }
 
   /// The most important incident: unresolved ones rank first, then those that harmed data, then the longest.
-  var mainIncidentIndex: Int? { chosenIncident ?? incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight } }
+  var mainIncidentIndex: Int? {
+    chosenIncident ?? incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight }
+  }
 
   /// The incidents with their numbers: the most important first, then the others, newest first.
   var incidentsByImportance: [(number: Int, incident: Incident)] {
     guard let main = mainIncidentIndex else { return [] }
-    return ([main] + incidents.indices.reversed().filter { $0 != main && chosenIncident == nil }).map { ($0 + 1, incidents[$0]) }
+    return ([main] + incidents.indices.reversed().filter { $0 != main && chosenIncident == nil }).map {
+      ($0 + 1, incidents[$0])
+    }
   }
 
   /// The title of an incident, with its number if there are several.

@@ -37,7 +37,11 @@ enum Answers {
     let lasts = incident.isFailing(in: report) && incident.impact.writeOutage.map { $0.to == nil } ?? false
     let answers = [
       Answer(.cause, story(of: incident)),
-      Answer(.clients, incident.concernsClients ? clients(of: incident, in: report) : "", style: lasts ? style : .plain),
+      Answer(
+        .clients,
+        incident.concernsClients ? clients(of: incident, in: report) : "",
+        style: lasts ? style : .plain
+      ),
       Answer(.now, lasts ? "" : state(of: incident, in: report) + failedRewind(in: incident), style: style),
       Answer(
         .loss,
@@ -53,7 +57,8 @@ enum Answers {
   /// The root cause, and a takeover that has no place in the timeline.
   private static func story(of incident: Incident) -> String {
     let start = incident.rootCause.explanation
-    guard let new = incident.newPrimary, let old = incident.oldPrimary, new != old, incident.milestones.leaderElectedAt == nil
+    guard let new = incident.newPrimary, let old = incident.oldPrimary, new != old,
+      incident.milestones.leaderElectedAt == nil
     else { return start }
     return "\(start) \(new) took over; the log does not show when."
   }
@@ -275,7 +280,8 @@ extension Incident {
   /// False if the primary was never in question, and nothing points to a loss.
   var concernsData: Bool {
     ![.replicaOutage, .bootstrapFailure, .poolerOutage, .routingOutage, .saturation].contains(kind)
-      || [.possible, .confirmed].contains(impact.lostWrites.verdict) || [.possible, .proven].contains(impact.dualPrimary)
+      || [.possible, .confirmed].contains(impact.lostWrites.verdict)
+      || [.possible, .proven].contains(impact.dualPrimary)
   }
 
   /// Whether the log shows writes failing at its end; a mere lack of successful writes does not count.

@@ -14,8 +14,11 @@ struct IncidentSummary {
   init(at index: Int, in report: Report, beforeSteps: Bool = false) {
     let (incident, store) = (report.incidents[index], report.store)
     (self.incident, self.store, number) = (incident, store, index + 1)
-    let stuck = report.cluster.members.first { [.startFailed, .diverged].contains($0.stateAtEnd) && $0.name == incident.oldPrimary }
-    title = report.title(at: index) + (incident.status == .degraded ? stuck.map { "; \($0.name) cannot rejoin" } ?? "" : "")
+    let stuck = report.cluster.members.first {
+      [.startFailed, .diverged].contains($0.stateAtEnd) && $0.name == incident.oldPrimary
+    }
+    title =
+      report.title(at: index) + (incident.status == .degraded ? stuck.map { "; \($0.name) cannot rejoin" } ?? "" : "")
     let found = MomentFinder(incident: incident, report: report).moments.map { moment in
       var named = moment
       named.text = store.sentence(moment.text)

@@ -32,13 +32,16 @@ struct MomentFinder {
   /// In time order.
   var moments: [Moment] {
     let fault = fault
-    var all = [fault] + incident.phases.filter { $0 != fault.phase }.compactMap(beginning) + takeovers + service + repair
+    var all =
+      [fault] + incident.phases.filter { $0 != fault.phase }.compactMap(beginning) + takeovers + service + repair
     var texts: Set<String> = []
     all = all.filter { $0.weight == .turn || texts.insert($0.text).inserted }
     all += citedLines(besides: all).prefix(max(0, Self.counts.lowerBound - all.count))
     let kept = all.enumerated().sorted { ($1.element.weight, $0.offset) < ($0.element.weight, $1.offset) }
     return kept.prefix(Self.counts.upperBound)
-      .sorted { ($0.element.at, $0.element.line, $0.offset) < ($1.element.at, $1.element.line, $1.offset) }.map(\.element)
+      .sorted { ($0.element.at, $0.element.line, $0.offset) < ($1.element.at, $1.element.line, $1.offset) }.map(
+        \.element
+      )
   }
 
   // MARK: - The fault and the takeover
@@ -46,7 +49,9 @@ struct MomentFinder {
   private var faultAt: Instant { incident.milestones.faultAt ?? incident.startedAt }
 
   private var fault: Moment {
-    let names: [PhaseName] = [.detection, .dcsOutage, .stall, .unmanagedPrimary, .demotion, .routingOutage, .redundancyLost]
+    let names: [PhaseName] = [
+      .detection, .dcsOutage, .stall, .unmanagedPrimary, .demotion, .routingOutage, .redundancyLost,
+    ]
     let begun = incident.phases.filter { abs($0.from.seconds(since: faultAt)) < Self.instant }
     let lines = incident.timeline.filter { $0.at == faultAt }
     return Moment(
@@ -88,10 +93,12 @@ struct MomentFinder {
       return Moment(at: phase.from, hasTime: hasTime, text: text, weight: weight, phase: phase)
     }
     return switch phase.name {
-    case .promotion where phase.member != nil && incident.kind == .dcsOutage && phase.member == incident.oldPrimary: moment("\(member) leads again", .turn)
+    case .promotion where phase.member != nil && incident.kind == .dcsOutage && phase.member == incident.oldPrimary:
+      moment("\(member) leads again", .turn)
     case .promotion: moment(isInOwnLog(phase) ? "\(member) takes over" : "\(member) has taken over by now", .turn)
     case .dualPrimary: moment("two members \(incident.impact.dualPrimary == .proven ? "" : "may ")accept writes", .turn)
-    case .readOnlyWindow where phase.from == incident.milestones.routedAt: moment("\(proxy) sends clients to \(member)", .turn)
+    case .readOnlyWindow where phase.from == incident.milestones.routedAt:
+      moment("\(proxy) sends clients to \(member)", .turn)
     case .readOnlyWindow: moment("clients reach a read-only server", .turn)
     case .failsafe: moment("\(member) stays primary without the DCS", .turn)
     case .rejoin: moment("\(member) starts again", .step)
@@ -109,7 +116,9 @@ struct MomentFinder {
   private func isInOwnLog(_ promotion: Phase) -> Bool {
     let logs = report.input.sources.filter { $0.member == promotion.member }
     guard !logs.isEmpty else { return !report.coverage.contains { $0.member == promotion.member && $0.source == nil } }
-    return logs.contains { $0.firstAt ?? promotion.from <= promotion.from && promotion.from <= $0.lastAt ?? promotion.from }
+    return logs.contains {
+      $0.firstAt ?? promotion.from <= promotion.from && promotion.from <= $0.lastAt ?? promotion.from
+    }
   }
 
   private var proxy: String {
@@ -119,8 +128,10 @@ struct MomentFinder {
   /// The takeovers before the last one, which alone is a phase.
   private var takeovers: [Moment] {
     let last = incident.phases.first { $0.name == .promotion }
-    return entries(.leaderAcquired).filter { entry in last.map { entry.at < $0.from && entry.member != $0.member } ?? false }
-      .map { moment($0, "\($0.member ?? "a member") takes over") }
+    return entries(.leaderAcquired).filter { entry in
+      last.map { entry.at < $0.from && entry.member != $0.member } ?? false
+    }
+    .map { moment($0, "\($0.member ?? "a member") takes over") }
   }
 
   // MARK: - Writes
@@ -130,7 +141,13 @@ struct MomentFinder {
     var moments: [Moment] = []
     // An outage is counted from the last write that worked, a moment before the fault.
     if let outage, !outage.isOpenAtStart, abs(outage.from.seconds(since: faultAt)) > 2 * Self.instant {
-      moments.append(Moment(at: outage.from, text: outage.observedBy == .client ? "the last write works" : "writes stop", weight: .step))
+      moments.append(
+        Moment(
+          at: outage.from,
+          text: outage.observedBy == .client ? "the last write works" : "writes stop",
+          weight: .step
+        )
+      )
     }
     if let writable = incident.milestones.writableAt, let member = incident.newPrimary,
       outage?.to.map({ abs($0.seconds(since: writable)) >= Self.instant }) ?? true
@@ -139,11 +156,14 @@ struct MomentFinder {
       moments.append(Moment(at: writable, text: "\(member) accepts writes", weight: .detail, phase: recovery))
     }
     guard let outage, let end = outage.to else {
-      let isQuiet = incident.status == .resolved && moments.isEmpty && !incident.phases.contains { $0.name == .redundancyLost }
+      let isQuiet =
+        incident.status == .resolved && moments.isEmpty && !incident.phases.contains { $0.name == .redundancyLost }
       guard isQuiet, let end = incident.endedAt, end > faultAt else { return moments }
       return [Moment(at: end, text: "the symptoms end")]
     }
-    let failed = incident.impact.failedWrites.flatMap { $0 > 0 && incident.impact.isPlain ? "; \(groupedText($0)) had failed" : nil }
+    let failed = incident.impact.failedWrites.flatMap {
+      $0 > 0 && incident.impact.isPlain ? "; \(groupedText($0)) had failed" : nil
+    }
     let words = outage.observedBy == .client ? "writes work again\(failed ?? "")" : "writes are possible again"
     return moments + [Moment(at: end, text: outage.isEndVague ? "the logs break off" : words)]
   }
@@ -156,7 +176,11 @@ struct MomentFinder {
       switch finding.code {
       case .timelineSplit where finding.severity != .info:
         let fails = incident.findings.contains { $0.code == .memberStartFailed && $0.member == finding.member }
-        var split = moment(finding, fails ? "\(member) has diverged, does not start" : "\(member) turns out to have diverged", .turn)
+        var split = moment(
+          finding,
+          fails ? "\(member) has diverged, does not start" : "\(member) turns out to have diverged",
+          .turn
+        )
         split?.phase = incident.phases.first { $0.name == .timelineSplit && $0.member == finding.member }
         return split
       case .memberStartFailed where !incident.findings.contains { $0.code == .timelineSplit && $0.severity != .info }:
@@ -182,8 +206,10 @@ struct MomentFinder {
   private func citedLines(besides others: [Moment]) -> [Moment] {
     let cited = Set(incident.allEvidence)
     var (times, kinds) = (Set(others.map(\.at)), Set<String>())
-    return incident.timeline.filter { cited.contains($0.evidence) && times.insert($0.at).inserted && kinds.insert($0.kind).inserted }
-      .map { moment($0, $0.summary) }
+    return incident.timeline.filter {
+      cited.contains($0.evidence) && times.insert($0.at).inserted && kinds.insert($0.kind).inserted
+    }
+    .map { moment($0, $0.summary) }
   }
 
   private func entries(_ kind: EventKind) -> [TimelineEntry] { incident.timeline.filter { $0.kind == kind.rawValue } }

@@ -9,7 +9,9 @@ struct Summary {
     var isWhole = true
 
     var entry: Entry {
-      guard !isWhole else { return Entry(lead: "", text: remedy.summary, cautions: remedy.cautions, commands: remedy.block) }
+      guard !isWhole else {
+        return Entry(lead: "", text: remedy.summary, cautions: remedy.cautions, commands: remedy.block)
+      }
       let hasMore = !remedy.cautions.isEmpty || !remedy.commands.isEmpty
       return Entry(lead: "", text: remedy.summary + (hasMore ? " (--full shows how)" : ""))
     }
@@ -36,7 +38,8 @@ struct Summary {
     let remedies = report.steps(for: index.map { report.incidents[$0] })
     let main = index.map { IncidentSummary(at: $0, in: report, beforeSteps: !remedies.isEmpty) }
     // Without an incident, "Incomplete" names the missing logs.
-    let findings = main == nil ? report.others(besides: []).filter { $0.code != .missingSource } : report.others(besides: remedies)
+    let findings =
+      main == nil ? report.others(besides: []).filter { $0.code != .missingSource } : report.others(besides: remedies)
     (self.report, self.main) = (report, main)
     steps = remedies.map { Step(remedy: $0) }
     let also = findings.map { report.remark(on: $0.withoutEnding(saidIn: main?.answers ?? [])) }
@@ -82,7 +85,8 @@ extension Report {
 
   fileprivate var missingParts: [Answer] {
     let incomplete = coverage.filter(\.isIncomplete)
-    let names = incomplete.prefix(4).map { "\($0.name) (\($0.incompleteText))" } + (incomplete.count > 4 ? ["others"] : [])
+    let names =
+      incomplete.prefix(4).map { "\($0.name) (\($0.incompleteText))" } + (incomplete.count > 4 ? ["others"] : [])
     let change = verdict.status == .unknown ? incomplete.compactMap(\.wouldChange).first : nil
     return [Answer(.incomplete, names.list()), Answer(.toFindOut, change ?? "")].filter { !$0.text.isEmpty }
   }

@@ -7,7 +7,10 @@ public func summaryJSON(_ report: Report, isOneLine: Bool = false) -> String {
   var document = SummaryDocument(summary: summary, textLimit: 0)
   // Only names and errors of hundreds of characters call for the lower limits.
   for limit in [600, 200, 80, 30] {
-    document = SummaryDocument(summary: summary.fitted { SummaryDocument(summary: $0, textLimit: limit).fits }, textLimit: limit)
+    document = SummaryDocument(
+      summary: summary.fitted { SummaryDocument(summary: $0, textLimit: limit).fits },
+      textLimit: limit
+    )
     if document.fits { break }
   }
   if !document.fits { document.hasCommands = false }
@@ -29,7 +32,9 @@ private struct SummaryDocument {
       summary.main.flatMap { $0.number == number ? $0 : nil } ?? IncidentSummary(at: number - 1, in: report)
     }
     let now = report.incidents.count == 1 ? summary.main?.answer(.now) : nil
-    let notes = summary.remarks.map(\.text) + summary.notable.map(\.sentence) + [summary.main?.answer(.next), summary.note].compactMap(\.self)
+    let notes =
+      summary.remarks.map(\.text) + summary.notable.map(\.sentence)
+      + [summary.main?.answer(.next), summary.note].compactMap(\.self)
     return [
       "schema": .string(ReportSchema.summaryIdentifier), "cluster": text(report.cluster.name),
       "status": .string(report.verdict.status.rawValue), "title": text(summary.title),
@@ -45,7 +50,10 @@ private struct SummaryDocument {
     let isEndUntimed = summary.moments.last.map { $0.time == nil && $0.at == incident.endedAt } ?? false
     let phases = summary.moments.compactMap(\.phase).map { phase -> JSONValue in
       let hasTime = phase.evidence.isEmpty || phase.evidence.contains { $0.at != nil }
-      return ["name": .string(phase.name.rawValue), "from": instant(hasTime ? phase.from : nil), "duration_s": number(phase.duration)]
+      return [
+        "name": .string(phase.name.rawValue), "from": instant(hasTime ? phase.from : nil),
+        "duration_s": number(phase.duration),
+      ]
     }
     return [
       "id": text(incident.id), "title": text(incident.title), "kind": .string(incident.kind.rawValue),
@@ -56,7 +64,8 @@ private struct SummaryDocument {
       "cause": ["code": .string(incident.rootCause.code.rawValue), "text": text(incident.rootCause.explanation)],
       "lost_writes": ["verdict": .string(impact.lostWrites.verdict.rawValue), "text": text(summary.answer(.loss))],
       "dual_primary": .string(impact.dualPrimary.rawValue), "why_so_long": text(summary.answer(.waits)),
-      "phases": .array(phases), "timeline": .array(summary.moments.map { ["at": instant($0.time), "text": text($0.text)] }),
+      "phases": .array(phases),
+      "timeline": .array(summary.moments.map { ["at": instant($0.time), "text": text($0.text)] }),
     ]
   }
 
@@ -65,7 +74,9 @@ private struct SummaryDocument {
     let whole = { (texts: [String]) in JSONValue.array(isWhole ? texts.map { .visible($0, limit: .max) } : []) }
     return [
       "code": .string(remedy.code.rawValue),
-      "member": text(summary.main.flatMap { RemedyTarget.member(of: remedy, in: $0.incident, cluster: report.cluster) }),
+      "member": text(
+        summary.main.flatMap { RemedyTarget.member(of: remedy, in: $0.incident, cluster: report.cluster) }
+      ),
       "text": text(remedy.summary), "is_whole": .boolean(isWhole),
       "risk": whole([remedy.risk].compactMap(\.self))[0] ?? .null,
       "preconditions": whole(remedy.preconditions), "commands": whole(remedy.block),

@@ -48,7 +48,9 @@ extension TerminalPage {
     blank()
     moments(of: summary)
     blank()
-    for answer in summary.answers { labelled(answer.label, answer.text, style: answer.style, most: options.isBrief ? 5 : 20) }
+    for answer in summary.answers {
+      labelled(answer.label, answer.text, style: answer.style, most: options.isBrief ? 5 : 20)
+    }
   }
 
   mutating func footer(_ text: String) {

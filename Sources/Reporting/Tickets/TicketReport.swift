@@ -3,10 +3,14 @@ public import Model
 /// The report as a ticket for GitHub or GitLab: a short summary, everything else folded, and sections for people to fill in.
 ///
 /// It stays under 60,000 characters. A note names what is left out. Text from logs is escaped.
-public func markdown(_ report: Report, isShort: Bool = false) -> String { Ticket<MarkdownText>.text(of: report, isShort: isShort) }
+public func markdown(_ report: Report, isShort: Bool = false) -> String {
+  Ticket<MarkdownText>.text(of: report, isShort: isShort)
+}
 
 /// The ticket in Jira's wiki markup, within Jira's limit of 32,767 characters per field.
-public func jira(_ report: Report, isShort: Bool = false) -> String { Ticket<JiraText>.text(of: report, isShort: isShort) }
+public func jira(_ report: Report, isShort: Bool = false) -> String {
+  Ticket<JiraText>.text(of: report, isShort: isShort)
+}
 
 /// More incidents would make a ticket unreadable.
 let maxTicketIncidents = 12
@@ -49,7 +53,8 @@ extension Ticket {
   }
 
   private mutating func head(of report: Report) {
-    let worst = report.incidents.last(where: \.impact.isDataHarmed).map { ", among them: " + Markup.prose($0.title) } ?? ""
+    let worst =
+      report.incidents.last(where: \.impact.isDataHarmed).map { ", among them: " + Markup.prose($0.title) } ?? ""
     add(Markup.heading(report.incidents.isEmpty ? "State of the cluster" : "Incidents" + worst, level: 1))
     let verdict = Markup.strong(report.verdict.status.rawValue.uppercased())
     add("\(verdict): \(Markup.prose(report.verdict.headline))")

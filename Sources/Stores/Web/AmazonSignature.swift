@@ -43,7 +43,9 @@ struct AmazonSignature: Sendable {
     let key = scope.split(separator: "/").reduce(Array("AWS4\(login.secret)".utf8)) {
       Array(HMAC<SHA256>.authenticationCode(for: Data($1.utf8), using: SymmetricKey(data: $0)))
     }
-    let signature = Self.hex(Array(HMAC<SHA256>.authenticationCode(for: Data(text.utf8), using: SymmetricKey(data: key))))
+    let signature = Self.hex(
+      Array(HMAC<SHA256>.authenticationCode(for: Data(text.utf8), using: SymmetricKey(data: key)))
+    )
     return fields.dropFirst().map { "\($0.0): \($0.1)" } + [
       "Authorization: AWS4-HMAC-SHA256 Credential=\(login.key)/\(scope), SignedHeaders=\(names), Signature=\(signature)"
     ]

@@ -111,7 +111,9 @@ struct StoreAccess: Sendable {
   private static func token(_ value: (String) -> String?) throws(StoreError) -> String? {
     if let token = value("BEARER_TOKEN") { return token }
     guard let path = value("BEARER_TOKEN_FILE") else { return nil }
-    guard let bytes = System.beginning(ofFile: path), let line = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline).first else {
+    guard let bytes = System.beginning(ofFile: path),
+      let line = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline).first
+    else {
       throw .failed("cannot read the token in \(path)")
     }
     return String(line)

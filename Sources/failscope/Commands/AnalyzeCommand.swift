@@ -65,7 +65,10 @@ struct AnalyzeCommand: ParsableCommand {
   )
   var whatIf: [[HypotheticalSetting]] = []
 
-  @Flag(name: .shortAndLong, help: "Follow the logs as 'tail' does. On a terminal, a pipe that stays open needs no option.")
+  @Flag(
+    name: .shortAndLong,
+    help: "Follow the logs as 'tail' does. On a terminal, a pipe that stays open needs no option."
+  )
   var follow = false
 
   func run() throws {
@@ -90,7 +93,8 @@ struct AnalyzeCommand: ParsableCommand {
   /// Whether a person at a terminal waits for the report on a pipe.
   private var isWatchedPipe: Bool {
     (input.paths.isEmpty || input.paths == ["-"]) && report.chosenFormat == nil && report.output == nil
-      && System.canRedraw(System.standardOutput) && System.isPipe("/dev/stdin") && !System.isTerminal(System.standardInput)
+      && System.canRedraw(System.standardOutput) && System.isPipe("/dev/stdin")
+      && !System.isTerminal(System.standardInput)
   }
 
   private func followWithTail() throws {

@@ -62,11 +62,15 @@ final class OpenPipe: Sendable {
         return nil
       }
       if ready.contains(source.rawValue) {
-        guard let count = try? block.withUnsafeMutableBytes({ try source.read(into: $0) }), count > 0 else { return nil }
+        guard let count = try? block.withUnsafeMutableBytes({ try source.read(into: $0) }), count > 0 else {
+          return nil
+        }
         pass(block[..<count])
         sample.bytes += count
         backlog += block[..<count]
-        if backlog.count > Self.maxBacklog { backlog = Array(backlog.suffix(Self.maxBacklog / 2).drop { $0 != 0x0A })[...] }
+        if backlog.count > Self.maxBacklog {
+          backlog = Array(backlog.suffix(Self.maxBacklog / 2).drop { $0 != 0x0A })[...]
+        }
       }
       let now = System.uptime
       guard now - sample.start >= 0.25 else { continue }

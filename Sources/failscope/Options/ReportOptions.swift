@@ -104,7 +104,9 @@ struct ReportOptions: ParsableArguments {
 
   func validate() throws {
     if short, full || ![.terminal, .summary, .markdown, .jira].contains(format) {
-      throw ValidationError("--short is for --format markdown and jira, without --full. For JSON, use --format summary.")
+      throw ValidationError(
+        "--short is for --format markdown and jira, without --full. For JSON, use --format summary."
+      )
     }
   }
 

@@ -18,7 +18,9 @@ struct ZoneOption: ParsableArguments {
     guard let displayTimezone else { return }
     let name = displayTimezone == "local" ? Self.localName : displayTimezone
     guard let zone = name.flatMap(DisplayZone.init(named:)) else {
-      throw ValidationError("The zone '\(displayTimezone)' is not known on this machine. Write Europe/Berlin or +02:00.")
+      throw ValidationError(
+        "The zone '\(displayTimezone)' is not known on this machine. Write Europe/Berlin or +02:00."
+      )
     }
     DisplayZone.current = zone
   }

@@ -8,7 +8,11 @@ import SystemPackage
 
 /// Takes libFuzzer's inputs through the scanner alone, and as a file through unwrapping, framing, records and parsers.
 enum Fuzzer {
-  static let catalogue = ParserCatalogue(definitions: BundledParsers.definitions, tables: BundledParsers.tables, functions: BundledParsers.heads)
+  static let catalogue = ParserCatalogue(
+    definitions: BundledParsers.definitions,
+    tables: BundledParsers.tables,
+    functions: BundledParsers.heads
+  )
   static let path = "\(System.temporaryFolder)/input-\(UInt64.random(in: 0 ... .max)).log"
 
   /// libFuzzer's buffer has the exact size, so that one byte too many is noticed.

@@ -54,7 +54,8 @@ struct TarTests {
   @Test("Names of any length are kept, also for tar", arguments: [101, 255, 989, 990, 991])
   func longNames(length: Int) throws {
     let name = String(repeating: "n", count: length)
-    let bytes = try TarArchive(entries: [ArchivedFile(name: name, bytes: [1]), ArchivedFile(name: "b", bytes: [])]).bytes()
+    let bytes = try TarArchive(entries: [ArchivedFile(name: name, bytes: [1]), ArchivedFile(name: "b", bytes: [])])
+      .bytes()
     #expect(try TarArchive(bytes: bytes).entries.map(\.name) == [name, "b"])
     #expect(try runTool(["tar", "-tf", "-"], input: String(decoding: bytes, as: UTF8.self)).output == "\(name)\nb\n")
     let hostile = bytes.replacing("path=nnn".utf8, with: "path=../".utf8)

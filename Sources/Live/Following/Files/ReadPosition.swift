@@ -23,7 +23,9 @@ struct ReadPosition {
   }
 
   private func isInFile(_ path: String) -> Bool {
-    guard let file = try? Descriptor.open(path), let size = file.status?.size, size >= place.offset else { return false }
+    guard let file = try? Descriptor.open(path), let size = file.status?.size, size >= place.offset else {
+      return false
+    }
     file.seek(to: place.offset - tail.count)
     return tail.isEmpty || file.read(upTo: tail.count) == tail
   }

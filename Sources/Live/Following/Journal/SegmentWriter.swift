@@ -44,7 +44,9 @@ struct SegmentWriter: Sendable {
   /// Adds a record to the next write.
   private mutating func add(_ chunk: JournalChunk) {
     let now = System.secondsSince1970
-    if (try? file?.get()) == nil || size + buffer.count >= limit / Self.files || now - begunAt > Self.maximumAge { rotate(now) }
+    if (try? file?.get()) == nil || size + buffer.count >= limit / Self.files || now - begunAt > Self.maximumAge {
+      rotate(now)
+    }
     let index = inputs.firstIndex { $0.identity == chunk.input } ?? inputs.count
     if index == inputs.count { inputs.append(InputCheckpoint(identity: chunk.input)) }
     if chunk.isEnd {

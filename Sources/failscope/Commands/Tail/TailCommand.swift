@@ -114,7 +114,13 @@ struct TailCommand: ParsableCommand {
   /// Shows the live screen for a pipe on which somebody else reports.
   func show(_ pipe: StandardInputFollower) throws {
     let actions = try IncidentActions(action, store: nil, warnings: WarningQueue(), resolveDelay: reading.quietPeriod)
-    var run = try TailRun(inputs: FollowedInputs(pipe: pipe), options: liveOptions, output: output, actions: actions, storage: TailStorage())
+    var run = try TailRun(
+      inputs: FollowedInputs(pipe: pipe),
+      options: liveOptions,
+      output: output,
+      actions: actions,
+      storage: TailStorage()
+    )
     try run.show()
   }
 

@@ -53,7 +53,8 @@ final class TerminalScreen {
   }
 
   func resize() {
-    size = System.size(of: System.standardOutput).map { ScreenSize(columns: $0.columns, rows: $0.rows) } ?? Self.defaultSize
+    size =
+      System.size(of: System.standardOutput).map { ScreenSize(columns: $0.columns, rows: $0.rows) } ?? Self.defaultSize
     drawn = []
     isDirty = true
   }
