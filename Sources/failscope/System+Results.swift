@@ -13,3 +13,10 @@ extension System {
     }
   }
 }
+
+extension Waker {
+  static func make() throws(Failure) -> Waker {
+    guard let waker = Waker() else { throw Failure("too many open files. Raise the limit with 'ulimit -n'.") }
+    return waker
+  }
+}

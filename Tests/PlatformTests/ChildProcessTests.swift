@@ -1,5 +1,5 @@
 import Foundation
-import Platform
+@testable import Platform
 import Testing
 
 /// These tests are synchronous on purpose: on one core, they block the only thread of the cooperative pool.

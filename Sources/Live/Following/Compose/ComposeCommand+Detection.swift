@@ -1,3 +1,5 @@
+import Platform
+
 extension ComposeFollower.Command {
   /// The command for the project of this directory.
   ///

@@ -17,7 +17,7 @@ struct MonitorRun: ~Copyable {
   init(client: MonitorClient, options: MonitorCommand) throws {
     self.client = client
     self.options = options
-    waker = try Waker()
+    waker = try Waker.make()
   }
 
   /// Writes and reads until a limit or a signal stops it, then prints a summary.

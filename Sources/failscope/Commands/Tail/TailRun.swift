@@ -33,8 +33,7 @@ struct TailRun: ~Copyable {
     actions: IncidentActions,
     storage: TailStorage
   ) throws {
-    guard let waker = Waker() else { throw Failure("too many open files. Raise the limit with 'ulimit -n'.") }
-    self.waker = waker
+    waker = try Waker.make()
     self.inputs = inputs
     self.actions = actions
     self.storage = storage

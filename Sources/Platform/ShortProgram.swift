@@ -1,5 +1,3 @@
-import Platform
-
 /// Runs a program to its end, with a time limit.
 public enum ShortProgram {
   public struct End: Sendable, Hashable {
