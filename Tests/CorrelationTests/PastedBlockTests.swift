@@ -58,7 +58,7 @@ struct PastedBlockTests {
   func anInteractiveShellDoesNotGoOn(shell: String) throws {
     for first in ["false", "true DATA_DIRECTORY", "true 'DATA_DIRECTORY' | true"] {
       let block = CommandBlock(["\(first)  # on pg1", "echo over''written  # on pg1"]).lines
-      let typed = (block + ["echo al''ive", ""]).joined(separator: "\n")
+      let typed = (["echo al''ive"] + block + [""]).joined(separator: "\n")
       let output = try runTool(["setsid", "-w"] + shell.split(separator: " ").map(String.init), input: typed).output
       #expect(!output.contains("overwritten") && output.contains("alive"))
     }

@@ -62,8 +62,9 @@ private struct Command {
         return
       }
       let word = rest.prefix { $0.properties.isAlphabetic || "0123456789_-.".unicodeScalars.contains($0) }
-      // Files are named after a member.
-      let name = ["MEMBER-", "MEMBER."].contains(String(word.prefix(7))) ? "MEMBER" : String(word)
+      // `MEMBER.log` and `DATA_DIRECTORY.aside` begin with a placeholder, while `HOST-1` is somebody's host.
+      let stem = String(word.prefix { $0 != "-" && $0 != "." })
+      let name = stem == "MEMBER" || stem.contains("_") ? stem : String(word)
       if Placeholder.words.contains(name) {
         pieces.append(.placeholder(name, quote: quote))
         rest.removeFirst(name.count)

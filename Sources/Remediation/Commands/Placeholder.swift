@@ -27,7 +27,7 @@ enum Placeholder {
     ("LOST_HOST", "the host on which the DCS has stopped"),
     ("DCS_PORT", "often 2379 for etcd, 8500 for Consul, 2181 for ZooKeeper"),
     ("DCS_HOSTS", "all hosts of the DCS, as http://a:2379,http://b:2379"),
-    ("DCS_REVISION", "`revision` in the endpoint status"),
+    ("DCS_REVISION", "`revision` in etcdctl endpoint status --write-out=json"),
     ("CERTIFICATE_FILE", "first `cert`, then `cacert` for the DCS in Patroni's configuration"),
     ("NAMESPACE", "the namespace of the member's pod"),
     ("SERVICE_ACCOUNT", "spec.serviceAccountName of the member's pod"),
