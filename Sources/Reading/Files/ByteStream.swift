@@ -1,3 +1,5 @@
+import FoundationEssentials
+
 /// A file's bytes, decompressed and converted from UTF-16.
 ///
 /// The format is detected by content, so that `cat app.log.gz | failscope` works.
@@ -59,7 +61,8 @@ public final class ByteStream {
     var (source, room) = (BufferedSource(file), 1 << 30)
     // A log that was truncated under its writer begins with NULs; over 1 GiB of them, or nothing else, is no text.
     while room > 0, case let head = try source.peek(9), head.count > 8, head.starts(with: repeatElement(0, count: 8)) {
-      source.drop(head.firstIndex { $0 != 0 } ?? head.count - 8)
+      let isAllNUL = Data(head) == Data(count: head.count)
+      source.drop(isAllNUL ? head.count - 8 : head.prefix { $0 == 0 }.count)
       room -= head.count
     }
     for _ in 0...mostLayers {

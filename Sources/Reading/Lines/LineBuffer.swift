@@ -79,7 +79,7 @@ struct LineBuffer: Sendable {
       spare = []
     }
     let missing = filled + count - bytes.count
-    if missing > 0 { bytes.append(contentsOf: repeatElement(0, count: missing)) }
+    if missing > 0 { bytes += [UInt8](repeating: 0, count: missing) }
   }
 
   private mutating func absorb(_ count: Int) {
