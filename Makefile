@@ -1,14 +1,14 @@
 # Everything starts here; `make help` lists the targets.
 PREFIX ?= /usr/local
 BINARY := .build/release/failscope
-# scripts/setup puts the Python programs that tests need there, unless the machine has them.
-SWIFT_TEST = PATH="$$PATH:$(CURDIR)/.build/python/bin" swift test $(TEST_OPTIONS)
+# scripts/setup puts the Python packages that tests need there, unless the machine has them.
+SWIFT_TEST = PATH="$(CURDIR)/.build/python/bin:$$PATH" swift test $(TEST_OPTIONS)
 
 SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
 PYTHON = lab packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build demo test test-release check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e bench bench-live endure stages forms floods instructions lint format golden pictures clean
+.PHONY: help setup setup-test build demo test check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e bench bench-live endure stages forms floods instructions lint format golden pictures clean
 
 help:            ## list the targets
 	@sed -n 's/^\([a-z0-9-]*\):[^#]*## */\1\t/p' $(MAKEFILE_LIST) | expand -t 14
@@ -25,8 +25,8 @@ build: setup     ## build the release binary, which can be copied to a server
 demo: build      ## analyze a recorded failover whose old primary cannot rejoin
 	@$(BINARY) analyze samples/seed-rejoin-failed
 
-test: setup-test ## build and run all tests (TEST_OPTIONS are passed to `swift test`)
-	$(SWIFT_TEST)
+test: build setup-test ## run all tests, those that start failscope on the release binary (TEST_OPTIONS are passed to `swift test`)
+	FAILSCOPE_BINARY=$(CURDIR)/$(BINARY) $(SWIFT_TEST)
 
 install: build   ## install the program, its manual pages and its completions under PREFIX
 	@scripts/setup install
@@ -43,9 +43,6 @@ check-reports: build ## read the reports on the samples in every format as their
 check-mcp: build ## ask `failscope mcp` about a recorded failover with the official client of the protocol
 	@scripts/setup mcp
 	@.build/python/bin/python scripts/check-mcp $(BINARY)
-
-test-release: build setup-test ## run the tests of the command line on the release binary
-	FAILSCOPE_BINARY=$(CURDIR)/$(BINARY) $(SWIFT_TEST) --filter '^CommandLineTests\.'
 
 check-memory: build ## analyze the samples under valgrind
 	@scripts/setup instructions
