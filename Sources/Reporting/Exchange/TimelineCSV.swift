@@ -8,7 +8,8 @@ public func csv(_ report: Report) -> String {
   let rows = report.withStoreName.incidents.flatMap { incident in
     incident.timeline.map { entry in
       [
-        incident.id, entry.at.rfc3339, CSVText.number(entry.uncertainty), entry.source, String(entry.evidence.line),
+        incident.id, entry.evidence.at == nil ? "" : entry.at.rfc3339, CSVText.number(entry.uncertainty), entry.source,
+        String(entry.evidence.line),
         entry.component, entry.member ?? "", entry.kind, entry.summary, entry.evidence.text,
       ]
     }

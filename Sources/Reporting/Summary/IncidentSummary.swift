@@ -24,8 +24,8 @@ struct IncidentSummary {
       named.text = store.sentence(moment.text)
       return named
     }
-    // One moment is no timeline.
-    moments = found.count > 1 ? found : []
+    // The fault alone is no timeline.
+    moments = found.count > 1 || found.first?.phase?.name == .promotion ? found : []
     answers = Answers.all(to: incident, in: report, beforeSteps: beforeSteps && incident.status == .resolved)
       .filter { $0.topic != .clients || !incident.impact.isPlain }
   }

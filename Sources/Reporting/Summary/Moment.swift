@@ -32,8 +32,11 @@ struct MomentFinder {
   /// In time order.
   var moments: [Moment] {
     let fault = fault
-    var all =
-      [fault] + incident.phases.filter { $0 != fault.phase }.compactMap(beginning) + takeovers + service + repair
+    var all = incident.phases.filter { $0 != fault.phase }.compactMap(beginning) + takeovers + service + repair
+    // Where the log begins with the takeover, no line shows a fault before it.
+    if fault.phase != nil || incident.rootCause.code != .unknown || !all.contains(where: { $0.at == fault.at }) {
+      all.insert(fault, at: 0)
+    }
     var texts: Set<String> = []
     all = all.filter { $0.weight == .turn || texts.insert($0.text).inserted }
     all += citedLines(besides: all).prefix(max(0, Self.counts.lowerBound - all.count))
@@ -67,7 +70,7 @@ struct MomentFinder {
     let member = incident.rootCause.member ?? "a server"
     return switch incident.rootCause.code {
     case .containerStopped: "\(member)'s container stops"
-    case .hostLost: "\(member)'s host is lost"
+    case .hostLost: "\(member) is lost"
     case .postmasterCrash, .backendCrash: "PostgreSQL crashes on \(member)"
     case .outOfMemory: "\(member) runs out of memory"
     case .diskFull: "\(member)'s disk is full"
@@ -95,6 +98,8 @@ struct MomentFinder {
     return switch phase.name {
     case .promotion where phase.member != nil && incident.kind == .dcsOutage && phase.member == incident.oldPrimary:
       moment("\(member) leads again", .turn)
+    case .promotion where phase.to == nil:
+      moment("\(member) \(isInOwnLog(phase) ? "begins" : "has begun") to take over", .turn)
     case .promotion: moment(isInOwnLog(phase) ? "\(member) takes over" : "\(member) has taken over by now", .turn)
     case .dualPrimary: moment("two members \(incident.impact.dualPrimary == .proven ? "" : "may ")accept writes", .turn)
     case .readOnlyWindow where phase.from == incident.milestones.routedAt:
@@ -114,6 +119,7 @@ struct MomentFinder {
 
   /// Other members notice a new leader only in their next round or after a restart.
   private func isInOwnLog(_ promotion: Phase) -> Bool {
+    guard promotion.member != nil else { return true }
     let logs = report.input.sources.filter { $0.member == promotion.member }
     guard !logs.isEmpty else { return !report.coverage.contains { $0.member == promotion.member && $0.source == nil } }
     return logs.contains {
@@ -205,7 +211,7 @@ struct MomentFinder {
   /// The lines that cause and findings rest on, for an incident with few phases.
   private func citedLines(besides others: [Moment]) -> [Moment] {
     let cited = Set(incident.allEvidence)
-    var (times, kinds) = (Set(others.map(\.at)), Set<String>())
+    var (times, kinds) = (Set(others.map(\.at)), Set([EventKind.leaderAcquired.rawValue]))
     return incident.timeline.filter {
       cited.contains($0.evidence) && times.insert($0.at).inserted && kinds.insert($0.kind).inserted
     }

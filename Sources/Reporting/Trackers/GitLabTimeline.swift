@@ -35,13 +35,14 @@ private struct GitLabTimeline {
   private static let tolerance = 1.0
 
   var lines: [String] {
-    let events = FoldedEntry.fold(incident.timeline).map { fold in
+    let events = FoldedEntry.fold(incident.timeline.filter { $0.evidence.at != nil }).map { fold in
       (at: fold.entry.at, text: "\(fold.entry.timeText) \(fold.entry.writer): \(fold.summary)")
     }
     // Without a year, times are placed in 1970.
-    let dated = (milestones + events).filter { $0.at.displayText == $0.at.rfc3339 }
+    let dated = (milestones + events).filter { $0.at.displayText == $0.at.zonedText }
     return dated.sorted { $0.at < $1.at }.prefix(Self.maxLines).map { entry in
-      let minute = "\(dateText(entry.at)) \(coarseClockText(entry.at).prefix(5))"
+      // GitLab takes this time as UTC, whatever the display zone is.
+      let minute = entry.at.rfc3339.prefix(16).replacing("T", with: " ")
       return "/timeline \(MarkdownText.prose(entry.text, limit: Self.maxTextLength)) | \(minute)"
     }
   }
