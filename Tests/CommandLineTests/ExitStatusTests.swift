@@ -44,7 +44,7 @@ struct ExitStatusTests {
     Case(line: "--nonsense", status: 64, complaint: "Run 'failscope analyze --help'"),
     Case(line: "analyze --format docx", status: 64, complaint: "docx"),
     Case(line: "analyze --fail-on monday", status: 64, complaint: "monday"),
-    Case(line: "analyze --since lately", status: 64, complaint: "Write a time as 21:57, 1h, '10 min ago' or"),
+    Case(line: "analyze --since lately", status: 64, complaint: "Write a time as 21:57, yesterday, 1h,"),
     Case(line: "analyze --since 2026-01-02 --until 2026-01-01", status: 64, complaint: "is before"),
     Case(line: "analyze --timezone pg1=Mars/Olympus", status: 64, complaint: "pg1=Europe/Berlin"),
     Case(line: "analyze --year 26", status: 64, complaint: "four digits"),

@@ -56,7 +56,10 @@ struct GoldenReportTests {
   }
 
   /// In a page, `<!-- output: FILE -->` stands before a block that is a copy of that golden file.
-  @Test("the manual shows what the program prints", arguments: ["README.md", "docs/live.md", "docs/walkthrough.md"])
+  @Test(
+    "the manual shows what the program prints",
+    arguments: ["README.md", "docs/library.md", "docs/live.md", "docs/walkthrough.md"]
+  )
   func manualIsCurrent(page: String) throws {
     let block = /(?s)(<!-- output: (\S+) -->\n```\w*\n).*?```/
     let text = try Repository.text(page)

@@ -148,7 +148,7 @@ struct HabitTests {
   @Test("a write that succeeded after a failover is not called lost, although the log begins during it")
   func lossOfLaterWrites() throws {
     let run = try BuiltProgram(["--since", "21:57:50", "samples/seed-failover"]).run()
-    #expect(run.output.contains("Data lost?      Not known."), "\(run.output)")
+    #expect(run.output.contains("Data lost?   Not known."), "\(run.output)")
   }
 
   private static func needsCluster(_ example: Substring) -> Bool {

@@ -46,7 +46,7 @@ struct PieceTests {
 
       """
     let text = try failscope(["analyze", "--full", "--width", "200"], input: .text(log)).output
-    #expect(text.contains("pg2 took over.") && !text.contains("00:00:00"), "\(text)")
+    #expect(text.contains("later  pg2 takes over") && !text.contains("00:00:00"), "\(text)")
   }
 
   @Test(
@@ -70,7 +70,7 @@ struct PieceTests {
 
       """
     let text = try failscope(["analyze", "--width", "200"], input: .text(log)).output
-    #expect(text.contains("pg2 had begun to take over by 10:01:50,"))
+    #expect(text.contains("10:01:50  pg2 has begun to take over"))
   }
 
   @Test("The commands for a full etcd come after their risk")
@@ -78,7 +78,7 @@ struct PieceTests {
     let line = "2026-03-01 10:00:00,100 ERROR: <Unknown error: 'etcdserver: mvcc: database space exceeded', code: 8>\n"
     let text = try failscope(["analyze", "--width", "200"], input: .text(line)).output
     let risk = try #require(text.firstRange(of: "Risk: Compacting discards"))
-    #expect(text[risk.upperBound...].contains("compact DCS_REVISION"))
+    #expect(text[risk.upperBound...].contains("compact \"${DCS_REVISION}\""))
   }
 
   @Test("A lost leader is not said to have all writes if clients write again")
@@ -191,7 +191,7 @@ struct PieceTests {
   func promotionAlone() throws {
     let line = "2025-08-10 21:57:43,740 INFO: promoted self to leader by acquiring session lock\n"
     let text = try failscope(["analyze", "--width", "200"], input: .text(line)).output
-    #expect(text.contains("A server took the leader lock at 21:57:43; no line names it."), "\(text)")
+    #expect(text.contains("21:57:43  a member begins to take over"), "\(text)")
     #expect(text.contains("Fetch longer logs of all members"), "\(text)")
   }
 
@@ -199,7 +199,7 @@ struct PieceTests {
   func timeOfSyslog() throws {
     let line = "Aug 10 21:57:43 db1 patroni[12]: INFO: promoted self to leader by acquiring session lock\n"
     let text = try failscope(["analyze"], input: .text(line)).output
-    #expect(text.contains("08-10 21:57:43 UTC"))
+    #expect(text.contains(" 08-10 UTC") && text.contains("21:57:43  db1"))
     #expect(!text.contains("1970-"))
   }
 

@@ -47,7 +47,7 @@ struct SummaryTests {
       """
     let answer = try #require(failscope("mcp", input: .text(requests)).output.split(separator: "\n").last)
     let text = try #require(JSONValue(parsing: Array(answer.utf8))?["result"]?["content"]?[0]?["text"]?.string)
-    #expect(try JSONValue(parsing: Array(text.utf8)) == summary(failover))
+    #expect(try JSONValue(parsing: text.drop { $0 != "\n" }.utf8) == summary(failover))
   }
 
   @Test(arguments: ["21:56:50", "21:56:20", "21:52:00", "21:40:00", "21:00:00"])
@@ -78,7 +78,7 @@ struct SummaryTests {
     #expect(
       try failscope("\(failover) --display-timezone local", environment: ["TZ": "Europe/Berlin"]).output == screen
     )
-    #expect(try summary(berlin)["incidents"]?[0]?["started_at"] == "2025-08-10T21:57:23.629Z")
+    #expect(try summary(berlin)["incidents"]?[0]?["started_at"] == "2025-08-10T21:57:23.195Z")
     for time in ["23:57:50", "2025-08-10T23:57:50", "2025-08-10T21:57:50Z"] {
       #expect(try summary("\(berlin) --until \(time)")["incidents"]?[0]?["status"] == "ongoing", "\(time)")
     }

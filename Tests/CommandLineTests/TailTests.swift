@@ -369,6 +369,8 @@ struct TailScreenTests {
     return (status, terminal.readToEnd())
   }
 
+  private static func withoutColours(_ text: String) -> String { text.replacing(/\e\[[0-9;]*m/, with: "") }
+
   private static let enter = "\(escape)[?1049h"
   private static let leave = "\(escape)[?25h\(escape)[?1049l"
 
@@ -380,7 +382,7 @@ struct TailScreenTests {
     #expect(outcome.text.contains("DEGRADED"))
     let rest = try #require(outcome.text.components(separatedBy: Self.leave).last)
     #expect(rest.contains("Writes work, but "))
-    #expect(!rest.contains(Self.escape))
+    #expect(!Self.withoutColours(rest).contains(Self.escape))
   }
 
   @Test(
@@ -393,7 +395,7 @@ struct TailScreenTests {
     let outcome = try onScreen(path: try scratch.write(log, to: name)) { _, keys in
       try keys.write(contentsOf: Data("q".utf8))
     }
-    let line = try #require(outcome.text.split(whereSeparator: \.isNewline).last)
+    let line = try #require(Self.withoutColours(outcome.text).split(whereSeparator: \.isNewline).last)
     #expect(line.hasPrefix("  failscope analyze --full ") && line.hasSuffix(ending), "\(line)")
   }
 

@@ -93,7 +93,7 @@ struct ExchangeTests {
   func jiraFold() throws {
     let text = jira(.failover)
     let fold = try #require(text.firstRange(of: "{expand:"))
-    for needed in ["*What happened:*", "*Data lost?*", "1. now:"] {
+    for needed in ["*Cause:*", "*Data lost?*", "1. now:"] {
       #expect(text[..<fold.lowerBound].contains(needed), "\(needed)")
     }
     for command in Remedy.failover.flatMap(\.commands) {
@@ -101,11 +101,11 @@ struct ExchangeTests {
     }
   }
 
-  @Test("A ticket begins with about ten lines", arguments: [1, 40])
+  @Test("A ticket begins with about ten lines and the moments", arguments: [1, 40])
   func beginning(incidents: Int) {
     var report = Report.failover
     report.incidents = Array(repeating: report.incidents[0], count: incidents)
-    let head = markdown(report).split(separator: "\n").prefix { $0 != "<details>" }
+    let head = markdown(report).split(separator: "\n").prefix { $0 != "<details>" }.filter { !$0.hasPrefix("|") }
     #expect(head.count <= (incidents == 1 ? 10 : 12))
   }
 

@@ -15,7 +15,7 @@ struct SchemaTests {
     #expect(unseen.isEmpty, "the sample has no \(unseen.sorted())")
   }
 
-  @Test func everyObjectIsClosedAndComplete() {
+  @Test func everyObjectIsOpenAndComplete() {
     var walk = SchemaWalk(root: ReportSchema.value)
     walk.audit(ReportSchema.value, path: "schema")
     #expect(walk.problems.isEmpty, "\(walk.problems.joined(separator: "; "))")

@@ -82,14 +82,14 @@ struct SchemaWalk {
     problems.append("\(path) must not be \(type)")
   }
 
-  /// Looks for objects that are open or have optional keys, in the schema itself.
+  /// Looks for objects that refuse further keys or have optional keys, in the schema itself.
   mutating func audit(_ schema: JSONValue, path: String) {
     switch schema {
     case .object(let members):
       if schema["type"] == "object", schema["properties"] != nil {
         let required: JSONValue = .array((schema["properties"]?.keys ?? []).map { .string($0) })
         if schema["required"] != required { problems.append("\(path) has optional keys") }
-        if schema["additionalProperties"] != false { problems.append("\(path) is open") }
+        if schema["additionalProperties"] != nil { problems.append("\(path) refuses further keys") }
       }
       for member in members { audit(member.value, path: "\(path).\(member.key)") }
     case .array(let elements): for element in elements { audit(element, path: path) }

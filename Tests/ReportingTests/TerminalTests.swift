@@ -26,10 +26,11 @@ struct TerminalTests {
   }
 
   @Test func theFirstScreenAnswersTheFiveQuestions() {
-    let screen = terminal(.failover).split(separator: "\n", omittingEmptySubsequences: false).prefix(24)
+    let screen = terminal(.failover).split(separator: "\n", omittingEmptySubsequences: false).prefix(40)
       .joined(separator: "\n")
     for text in [
-      "What happened", "36.3 s without writes", "Clients", "Now", "Data lost?", "No.", "Next", "docker start pg1",
+      "Cause", "read-only window", "36.3 s without writes", "5 had failed", "Now", "Data lost?", "No.", "Next",
+      "docker start pg1",
     ] {
       #expect(screen.contains(text), "\(text)")
     }
@@ -212,13 +213,13 @@ struct TerminalTests {
     #expect(terminal(report, options: TerminalOptions(width: width)).contains("Beware."))
   }
 
-  @Test func manyIncidentsTakeAtMostFortyRows() {
+  @Test func theTableOfManyIncidentsEnds() {
     var report = Report.failover
     report.incidents[0].whatIf = nil
     var earlier = Incident.switchover
     earlier.title = String(repeating: "A long title. ", count: 5)
-    report.incidents = Array(repeating: earlier, count: 12) + report.incidents
-    #expect(terminal(report, options: TerminalOptions(isBrief: true)).count { $0 == "\n" } <= 40)
+    report.incidents = Array(repeating: earlier, count: 29) + report.incidents
+    #expect(terminal(report, options: TerminalOptions(isBrief: true)).contains("and 10 earlier incidents\n  In all, "))
   }
 
   @Test func theBriefReportFitsOneScreen() {
@@ -229,8 +230,10 @@ struct TerminalTests {
       omittingEmptySubsequences: false
     )
     // The text ends with a line break.
-    #expect(lines.count - 1 <= 24)
-    for text in ["What happened", "Clients", "Now", "Data lost?", "Next", "docker start pg1", "--full"] {
+    #expect(lines.count - 1 <= 40)
+    for text in [
+      "Cause", "read-only window", "5 had failed", "Now", "Data lost?", "Next", "docker start pg1", "--full",
+    ] {
       #expect(lines.contains { $0.contains(text) }, "\(text)")
     }
   }

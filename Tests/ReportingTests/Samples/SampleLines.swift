@@ -15,7 +15,7 @@ enum SampleLines {
     "2025-08-10 21:57:23.629 UTC [50] FATAL:  could not receive data from WAL stream: "
       + "server closed the connection unexpectedly"
   )
-  static let exited = line("pg1", 23, nil, "pg1 exited with code 137")
+  static let exited = line("pg1", 23, "21:57:23.240", "pg1 exited with code 137")
   static let proxyDown = line(
     "haproxy",
     38,

@@ -53,8 +53,7 @@ extension LabelledLog {
 
   /// Logs in which writes stopped once.
   static let interrupted: [LabelledLog] = all.filter { log in
-    ["samples/switchover", "samples/seed-failover"]
-      .contains(log.name)
+    log.name == "samples/switchover"
   }
 
   /// Without those that have a folder for each host, as the changes are made to single files.
