@@ -10,7 +10,7 @@ struct BundleParsersPlugin: BuildToolPlugin {
     let names = try FileManager.default.contentsOfDirectory(atPath: directory.path)
     let files = names.filter { $0.hasSuffix(".yaml") }.sorted().map { directory.appending(path: $0) }
     let module = context.package.directoryURL.appending(path: "Sources/Vocabulary", directoryHint: .isDirectory)
-    let vocabulary = ["EventKind.swift", "Field.swift"].map { module.appending(path: $0) }
+    let vocabulary = ["EventKind.swift", "Field.swift", "Trait.swift"].map { module.appending(path: $0) }
     return [
       .buildCommand(
         displayName: "Compiling parsers",

@@ -2,7 +2,13 @@ import CZstd
 import Parsers
 
 /// The Swift file that carries the bundled parsers into the binary.
-func generatedSource(_ catalogue: ParserCatalogue, _ files: [ParserFile], events: String, fields: String) -> String {
+func generatedSource(
+  _ catalogue: ParserCatalogue,
+  _ files: [ParserFile],
+  events: String,
+  fields: String,
+  traits: String
+) -> String {
   let (definitions, tables) = catalogue.compactForm
   // What Swift prints for debugging is a literal, with an escape for all that a source file must not contain.
   return """
@@ -27,6 +33,9 @@ func generatedSource(_ catalogue: ParserCatalogue, _ files: [ParserFile], events
 
       /// What the fields mean.
       public static let fields = \(fields.debugDescription)
+
+      /// What the traits mean.
+      public static let traits = \(traits.debugDescription)
 
       /// The parser files as they were written, for documentation and examples. `ParserFile.unpacked` reads them.
       public static let sources = \(packed(files).debugDescription)

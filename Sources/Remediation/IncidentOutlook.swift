@@ -44,6 +44,7 @@ struct IncidentOutlook: Hashable, Sendable {
   var restoreFailure: String?
   /// The leader that lost its lock because its agent or its whole host stood still.
   var frozen: String?
+  var isCopyTargetInUse = false
 }
 
 extension IncidentOutlook {
@@ -68,7 +69,7 @@ extension IncidentOutlook {
       refusal: facts.refusal?.reason,
       recreator: facts.recreation?.member,
       vetoed: facts.of(.promotionFailed, .serverReady).last.flatMap { $0.reason == "pre_promote" ? $0.member : nil },
-      hasOwnLimit: !refused.isEmpty && refused.allSatisfy { $0.text.contains("too many connections for ") },
+      hasOwnLimit: !refused.isEmpty && refused.allSatisfy { $0.shows(.ownLimit) },
       isPoolerFull: refused.first?.kind == .poolerClientFailed,
       failingDisk: facts.of(.faultOther, member: facts.subject).first {
         $0.reason == "storage" && [.server, .agent].contains($0.role)
@@ -76,7 +77,8 @@ extension IncidentOutlook {
       unresolvedHost: Self.unresolvedHost(facts),
       wasStoreFull: facts.of(.dcsUnreachable, .dcsSpaceExceeded).contains { StoreRefusal($0) == .full },
       restoreFailure: facts.failedRestore?.reason,
-      frozen: incident.rootCause.code == .patroniStalled ? incident.rootCause.member : facts.frozenLeader
+      frozen: incident.rootCause.code == .patroniStalled ? incident.rootCause.member : facts.frozenLeader,
+      isCopyTargetInUse: facts.of(.cloneFailed).contains { $0.shows(.copyTargetNotEmpty) }
     )
   }
 

@@ -1,5 +1,7 @@
+import Analyzer
 @testable import Correlation
 import Model
+import Reading
 
 /// Events written as lines of text, so that a test reads as the story that it tells:
 /// `10:00:05.2 pg1 server.shutdown_requested mode=fast`.
@@ -12,6 +14,7 @@ struct Transcript {
     var sources: [Source] = []
     var events: [TimedEvent] = []
     var sightings: [[Instant]] = []
+    var finder = TraitFinder(ParserCatalogue.bundled.traits)
     for (number, line) in text.split(separator: "\n").enumerated() {
       let words = line.split(separator: " ").map(String.init)
       let time = line.prefix { $0 != " " }.split(separator: "~").map(String.init)
@@ -35,6 +38,11 @@ struct Transcript {
         component: Self.component(of: kind, in: name),
         message: "test",
         fields: Self.fields(words.dropFirst(3)),
+        traits: finder.traits(
+          of: kind,
+          fields: Self.fields(words.dropFirst(3)),
+          text: line.replacing("_", with: " ").description
+        ),
         text: String(line)
       )
       events.append(

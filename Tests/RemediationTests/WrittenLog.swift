@@ -1,8 +1,11 @@
+import Analyzer
 @testable import Correlation
 import Model
+import Reading
 
 /// A log written line by line, one event a second: source, component's role, kind, fields.
 struct WrittenLog {
+  private static let traits = ParserCatalogue.bundled.traits
   private var sources: [Source] = []
   private var events: [TimedEvent] = []
   private var second: Int64 = 0
@@ -27,6 +30,7 @@ struct WrittenLog {
     second += 1
     let index = sourceIndex(source)
     let at = Instant(milliseconds: 1_795_000_000_000 + second * 1000)
+    var finder = TraitFinder(Self.traits)
     let event = Event(
       kind: kind,
       source: SourceID(index),
@@ -36,6 +40,7 @@ struct WrittenLog {
       component: Component(name: Self.name(of: role), role: role),
       message: "test",
       fields: Fields(fields),
+      traits: finder.traits(of: kind, fields: Fields(fields), text: text),
       text: text
     )
     events.append(TimedEvent(event: event, at: at, earliest: at, latest: at))

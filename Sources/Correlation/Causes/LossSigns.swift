@@ -99,7 +99,7 @@ struct LossSigns {
     agentStopping =
       occurrences.first(.agentStopping, member: member, in: around)
       ?? states(in: around).first { line in
-        ["stopping", "stopped"].contains(line[.state] ?? "") && line[.name]?.holds("patroni") == true
+        ["stopping", "stopped"].contains(line[.state] ?? "") && line[.name]?.contains("patroni") == true
       }
     let releases = occurrences.of(.leaderReleased, member: member, in: around)
     released = releases.first
@@ -170,7 +170,7 @@ private struct LogActivity {
     ]
     // An agent that was started names the lock's owner first as well.
     let next = later.first { $0.kind != .agentLockOwner }
-    let isStalled = next.map { living.contains($0.kind) || $0.text.holds("updated leader lock") } ?? false
+    let isStalled = next.map { living.contains($0.kind) || $0.shows(.renewsLock) } ?? false
     let isLong = (later.first?.at ?? logEnd).seconds(since: fault) > patience && !isStalled
     return !isLogging && isLong ? agent.signs.last(upTo: fault + 1)?.at : nil
   }

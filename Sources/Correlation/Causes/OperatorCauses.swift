@@ -67,7 +67,7 @@ extension RootCauseReader {
     var cause = Hypothesis(code, member: old, component: facts.manager.component)
     let signs: [EventKind] = [.leaderRenewed, .leaderReleased, .leaderAcquired, .agentHeartbeat, .agentLockOwner]
     let last = facts.occurrences.last(signs, member: old)
-    let stuck = last.flatMap { $0[.action]?.hasSuffix(": demote") == true && $0.at > step.at + 30 ? $0 : nil }
+    let stuck = last.flatMap { $0.shows(.taskHandsOver) && $0.at > step.at + 30 ? $0 : nil }
     cause.support(0.9, by: [request, step, stuck]) {
       stuck != nil
         ? "\(old) began to step down on request, but PostgreSQL has not shut down, and \(old) keeps the leader lock."

@@ -18,7 +18,7 @@ extension RootCauseReader {
     host.support(0.6, by: facts.kind == .saturation ? [memory] : []) { "Memory ran out." }
     // The kernel also complains about empty floppy and CD drives.
     let errors = shortages(.faultOther).filter {
-      $0.reason == "storage" && !$0.text.holds("dev fd") && !$0.text.holds("dev sr")
+      $0.reason == "storage" && !$0.shows(.removableDrive)
     }
     var storage = Hypothesis(.dataCorruption, member: errors.first?.member ?? facts.subject, component: "host")
     storage.support(0.9, by: [errors.first, errors.last]) {

@@ -105,7 +105,7 @@ extension RootCauseReader {
       let member = facts.directory.canonical(server)
       let isKnownGood = member.map { facts.observations.serverState(of: $0, at: down.at).isWritable } ?? false
       cause.support(isKnownGood ? 0.6 : 0.4, by: [down]) {
-        if let error = down[.error], error.holds("Permission denied") {
+        if let error = down[.error], down.shows(.checkForbidden) {
           return "The proxy's health check of \(server) failed: \(error.prefix(200)). The proxy's own host forbids the "
             + "connection, as SELinux does without haproxy_connect_any."
         }
@@ -191,7 +191,7 @@ extension RootCauseReader {
 
   private var partition: Hypothesis {
     var cause = Hypothesis(.networkPartition, component: "network")
-    cause.support(0.4, by: [failedChecks.first { $0[.status]?.holds("timeout") == true }]) {
+    cause.support(0.4, by: [failedChecks.first { $0.shows(.timedOut) }]) {
       "The health check timed out, as it does when packets are lost."
     }
     refuteChecks(&cause)

@@ -74,7 +74,7 @@ extension RootCauseReader {
     if line.reason == "memory" {
       return "PostgreSQL does not get the shared memory or the semaphores that it asks for."
     }
-    if let path = line[.path], line.text.contains("could not ") {
+    if let path = line[.path], line.shows(.fileUnusable) {
       return "PostgreSQL cannot use \(path.prefix(200))\(line[.error].map { ": \($0.prefix(200))" } ?? "")."
     }
     return line[.reason] == "version"

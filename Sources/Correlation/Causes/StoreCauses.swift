@@ -64,12 +64,12 @@ extension RootCauseReader {
     let occurrences = facts.occurrences
     let found = [
       "connections to the DCS": occurrences.of(.dcsUnreachable, in: span).filter {
-        $0[.error]?.holds("timed out") == true
+        $0.shows(.timedOut)
       },
       "replication": occurrences.of(Self.brokenStreams, in: span).filter { $0.reason == "timeout" },
       "requests between members": occurrences.of(.candidatePeerUnreachable, in: span).filter { $0.reason == "timeout" },
       "the proxy's health checks": occurrences.of(.proxyCheckFailed, .proxyServerDown, in: span).filter {
-        $0[.status]?.holds("timeout") == true
+        $0.shows(.timedOut)
       },
     ]
     return found.filter { !$0.value.isEmpty }
@@ -273,12 +273,10 @@ extension Occurrence {
   var isFailsafe: Bool { kind == .dcsFailsafe || kind == .leaderKept && reason == "failsafe" }
 
   /// Whether a member did not answer the leader's failsafe request, Patroni's only POST to others, or rejected it.
-  var isFailedFailsafe: Bool {
-    kind == .candidatePeerUnreachable && text.holds(": POST ") || kind == .faultOther && text.holds("/failsafe: ")
-  }
+  var isFailedFailsafe: Bool { shows(.failsafeRequest) }
 
   /// Whether the error is the DCS's own, so that the agent had reached it.
-  public var isAnswerOfStore: Bool { text.holds("etcdserver: ") || StoreRefusal(self) != nil }
+  public var isAnswerOfStore: Bool { shows(.storeAnswered) || StoreRefusal(self) != nil }
 
   /// Whether a leader steps down because it could not use the DCS.
   var isForWantOfStore: Bool {

@@ -205,8 +205,7 @@ struct VerdictReader {
       // Patroni opens a replication connection to its own server, too.
       default:
         !["127.0.0.1", "::1", "[local]"].contains(line[.host] ?? "")
-          && (line.text.holds("replication connection")
-            || line[.user].map { $0.holds("repl") || $0 == "standby" } == true)
+          && line.shows(.replicationLogin)
       }
     }
     guard let first = lines.first, let last = lines.last, last.at.seconds(since: first.at) >= 30,
@@ -246,7 +245,7 @@ struct VerdictReader {
     return observations.occurrences.of(.runtimeFailedEarlier).last { line in
       guard let age = line[.value], observations.isNamedLikeMember(line[.name] ?? "")
       else { return false }
-      let unit: Double = age.holds("d") ? 1440 : age.holds("h") ? 60 : 1
+      let unit: Double = age.contains("d") ? 1440 : age.contains("h") ? 60 : 1
       return (Double(age.prefix(while: \.isNumber)) ?? 0) * unit <= minutes
     }.map { "; the pod \($0[.name] ?? "") kept failing until \($0[.value] ?? "") before its events were listed" }
   }

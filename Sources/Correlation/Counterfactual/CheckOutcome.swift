@@ -51,11 +51,11 @@ struct CheckOutcome: Sendable {
     let newFall = values.asked(.fall) ?? fall
     let check = line.checkSeconds
     var newCheck = check
-    if let status = line[.status], status.holds("timeout") {
+    if line.shows(.timedOut) {
       // `timeout check` applies once the connection is open; before that (`Layer4 timeout`), the lower of
       // `timeout connect` and inter does.
       let answering = values.asked(.timeoutCheck) ?? (values.was(.timeoutCheck) == nil ? newInter : check)
-      newCheck = status.holds("Layer4") ? min(check, newInter) : answering
+      newCheck = line.shows(.checkUnconnected) ? min(check, newInter) : answering
     }
     let share = min(1, max(0, (recorded - fall * check - (fall - 1) * fast.was) / max(inter, 0.001)))
     let fixed = newFall * newCheck + (newFall - 1) * fast.now

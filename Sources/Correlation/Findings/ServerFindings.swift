@@ -136,7 +136,7 @@ extension FindingDetectors {
 
   /// A control file that exists but cannot be read does not mean that the directory is lost.
   private func isControlFile(_ line: Occurrence) -> Bool {
-    line[.path]?.hasSuffix("pg_control") == true && line[.error]?.hasPrefix("No such file") != true
+    line.shows(.controlFileUnreadable)
   }
 
   var uncleanStop: Finding? {

@@ -59,7 +59,7 @@ public struct IncidentFacts: Sendable {
   /// The line in which the primary steps down because its cluster is made a standby cluster.
   var stepToStandby: Occurrence? {
     of(.leaderDemoting, .leaderDemoted, .leaderRenewed, member: subject).first {
-      $0.reason == "standby_cluster" || $0[.action]?.holds("standby cluster") == true
+      $0.reason == "standby_cluster" || $0.shows(.standbyCluster)
     }
   }
 

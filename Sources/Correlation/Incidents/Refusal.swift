@@ -18,26 +18,11 @@ public struct Refusal: Hashable, Sendable {
   /// Whether no line shows that the leader ever accepted writes; Patroni calls it the leader before that.
   private var mayBePromoting = false
 
-  /// How PostgreSQL's errors begin, in lower case; farther on they may quote a client's data.
-  private static let beginnings: [(reason: Reason, texts: [String])] = [
-    (.transactionIDs, ["database is not accepting commands"]), (.memory, ["out of memory"]),
-    (.connections, ["sorry, too many clients", "remaining connection slots"]),
-    (.corruption, ["invalid page in block", "missing chunk number", "could not read block"]),
-    (.login, ["password authentication failed", "no pg_hba.conf entry"]), (.other, ["canceling statement"]),
-  ]
-  /// How the errors begin that end with the words of the server's operating system, and these words.
-  private static let ofSystem = ["open file", "read ", "write ", "extend file", "fsync ", "fork "].map {
-    "could not " + $0
-  }
-  private static let systemErrors: [(reason: Reason, text: StaticString)] = [
-    (.memory, ": cannot allocate memory"), (.descriptors, ": too many open files"),
-    (.diskSpace, ": no space left on device"), (.storage, ": read-only file system"),
-    (.storage, ": input/output error"),
-  ]
-  /// What errors say that may have arisen on the way to the server, or because it was not ready.
-  private static let ofConnections: [StaticString] = [
-    "connect", "closed", "terminat", "timeout", "timed out", "login", "eof", "reset", "pipe", "socket", "ssl", "host",
-    "route", "conn crashed", "server", "database system", "i/o",
+  /// The first one that fits counts: a block that cannot be read may be the disk's fault.
+  private static let reasons: KeyValuePairs<Trait, Reason> = [
+    .outOfMemory: .memory, .outOfDescriptors: .descriptors, .outOfSpace: .diskSpace, .storageFailed: .storage,
+    .outOfTransactionIDs: .transactionIDs, .outOfConnections: .connections, .dataDamaged: .corruption,
+    .loginRefused: .login, .statementCanceled: .other,
   ]
 
   /// Nil if anything else went wrong, or if most of the errors are about connections.
@@ -75,18 +60,8 @@ public struct Refusal: Hashable, Sendable {
 
   private static func reason(of failure: Occurrence, isLeaderReadOnly: Bool) -> Reason? {
     if failure.reason == "read_only" { return isLeaderReadOnly ? .readOnly : nil }
-    guard let error = failure[.error]?.prefix(300).lowercased() else { return nil }
-    // libpq puts its own words and the level in front.
-    var message = error[...]
-    if error.hasPrefix("connection to server"), let end = error.firstRange(of: " failed: ") {
-      message = error[end.upperBound...]
-    }
-    message = message.trimmingPrefix("fatal:").trimmingPrefix("error:").drop { $0 == " " }
-    if ofSystem.contains(where: message.hasPrefix), let known = systemErrors.first(where: { error.holds($0.text) }) {
-      return known.reason
-    }
-    if let known = beginnings.first(where: { $0.texts.contains(where: message.hasPrefix) }) { return known.reason }
-    return ofConnections.contains { error.holds($0) } ? nil : .other
+    if let known = reasons.first(where: { failure.shows($0.key) }) { return known.value }
+    return failure[.error] == nil || failure.shows(.connectionError) ? nil : .other
   }
 
   /// Nil where the error does not tell it: a pooler may refuse a login, too.
@@ -164,11 +139,6 @@ public struct Refusal: Hashable, Sendable {
 }
 
 extension Occurrence {
-  private static let statementErrors: [StaticString] = [
-    "deadlock detected", "could not serialize access", "duplicate key value", "violates ", "syntax error at",
-    "due to lock timeout", "value too long for", "invalid input syntax", "division by zero",
-  ]
-
   /// Whether a client's error is about its own statement, which only a server that accepts writes can answer.
-  var isStatementError: Bool { self[.error].map { Self.statementErrors.contains(where: $0.holds) } ?? false }
+  var isStatementError: Bool { shows(.statementError) }
 }

@@ -61,7 +61,7 @@ extension ReplicaTrouble {
     }
     // A check that fails with an answer shows a running agent.
     let check = observations.proxies.transitions.last { $0.member == member }.flatMap { check in
-      !check.isUp && window.contains(check.at) && check.by[.status]?.hasPrefix("Layer4") == true ? check.by : nil
+      !check.isUp && window.contains(check.at) && check.by.shows(.checkUnconnected) ? check.by : nil
     }
     return (missed ?? check).map { [trouble(from: last.at, to: nil, by: last, $0)] } ?? []
   }

@@ -104,5 +104,5 @@ extension ReplicaTrouble {
 
 extension Occurrence {
   /// Whether a line about a lost slot shows it to be a logical one; a standby's WAL receiver would end with FATAL.
-  public var isOfLogicalSlot: Bool { text.holds("get changes from") || !isSaidByUpstream && event.level == .error }
+  public var isOfLogicalSlot: Bool { shows(.logicalSlot) || !isSaidByUpstream && event.level == .error }
 }

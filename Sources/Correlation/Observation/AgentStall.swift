@@ -105,8 +105,8 @@ struct AgentAbsence {
 
   /// Nil if the agent logged as usual, or if its server stopped as well.
   init?(at down: Occurrence, observations: Observations) {
-    guard down.kind == .proxyServerDown, (down[.status] ?? "").contains("Layer4 connection problem"),
-      (down[.error] ?? "").contains("refused"), let backend = down[.backend], let server = down[.server],
+    guard down.kind == .proxyServerDown, down.shows(.checkUnconnected),
+      down.shows(.checkRefused), let backend = down[.backend], let server = down[.server],
       let member = observations.directory.canonical("\(backend)/\(server)") ?? observations.directory.canonical(server),
       observations.serverState(of: member, at: down.at).isWritable, let agent = observations.agents[member],
       let last = agent.signs.last(upTo: down.at)

@@ -69,7 +69,7 @@ extension Occurrences {
 
 extension Event {
   /// Whether a member of the DCS has no disk space; in JSON, that stands beside any of many messages.
-  public var isOfFullStoreDisk: Bool { role == .dcs && self[.error]?.holds("no space left on device") == true }
+  public var isOfFullStoreDisk: Bool { role == .dcs && shows(.storeDiskFull) }
 }
 
 extension Occurrence {

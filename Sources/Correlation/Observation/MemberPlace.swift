@@ -67,15 +67,14 @@ extension Observations {
       .faultDiskFull, .faultDataLost, .faultConfiguration,
     ]
     return kinds.lazy.flatMap { self.occurrences.of($0).suffix(4) }.contains {
-      $0.text.holds("/home/postgres/pgdata/pgroot") || $0.text.holds("/patroni: finished with code=")
+      $0.shows(.spilo)
     }
   }
 
   /// The only namespace that typed commands and Patroni's requests to Kubernetes name.
   static func namespace(in occurrences: Occurrences, _ viewers: [LogViewer]) -> String? {
     let typed = occurrences.of(.operatorCommand).suffix(20).map { LogViewer(.kubectl, command: $0.text) }
-    let requested = occurrences.of(.dcsUnreachable).prefix(20).filter { $0.text.holds("/api/v1/namespaces/") }
-      .compactMap { $0.text.split(separator: "/").drop { $0 != "namespaces" }.dropFirst().first.map(String.init) }
+    let requested = occurrences.of(.dcsUnreachable).prefix(20).compactMap { $0.value(of: .namespace) }
     return ((viewers + typed).compactMap(\.namespace) + requested).distinct.only
   }
 

@@ -48,6 +48,8 @@ public struct Occurrence: Hashable, Sendable {
   /// The value of a field; nil if the line does not have it.
   public subscript(field: Field) -> String? { log.events[index].event[field] }
 
+  public func shows(_ trait: Trait) -> Bool { log.events[index].event.shows(trait) }
+  public func value(of trait: Trait) -> String? { log.events[index].event.traits[trait] }
   func integer(_ field: Field) -> Int? { fields.integer(field) }
 
   func lsn(_ field: Field) -> LSN? { fields.lsn(field) }
@@ -70,20 +72,6 @@ final class OccurrenceLog: Sendable {
   }
 }
 
-extension String {
-  /// Whether the text contains an ASCII string.
-  ///
-  /// This is ten times as fast as `contains`, which compares whole characters.
-  func holds(_ letters: StaticString) -> Bool {
-    var text = self
-    return text.withUTF8 { bytes in
-      letters.withUTF8Buffer { letters in
-        bytes.indices.contains { bytes[$0] == letters.first && bytes[$0...].starts(with: letters) }
-      }
-    }
-  }
-}
-
 extension [Occurrence] {
   /// Includes the similar lines that were folded into these.
   var lineCount: Int { reduce(count) { $0 + ($1.folded?.count ?? 0) } }
@@ -95,7 +83,7 @@ extension [Occurrence] {
 extension Occurrence {
   /// Whether the line is a service manager's, about the agent's unit.
   var isOfAgentUnit: Bool {
-    guard role == .runtime, let name = self[.name], name.holds("patroni") else { return false }
+    guard role == .runtime, let name = self[.name], name.contains("patroni") else { return false }
     return reason == "unit" || (kind == .runtimeStateChanged && member.map { name.contains($0) } != true)
   }
 

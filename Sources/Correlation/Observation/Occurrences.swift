@@ -148,3 +148,13 @@ private struct OccurrenceIndex: Sendable {
 
   subscript(kind: EventKind) -> [Occurrence] { ofKind[kind.number] }
 }
+
+extension Occurrences {
+  /// The first value of a setting that Patroni states, in seconds.
+  func stated(_ trait: Trait) -> (value: Int, by: Occurrence)? {
+    of(.faultConfiguration).lazy.compactMap { line in
+      line.value(of: trait).flatMap { Int($0) }.map { (value: $0, by: line) }
+    }
+    .first { (1...1_000_000).contains($0.value) }
+  }
+}

@@ -23,14 +23,11 @@ public struct PoolerHistory: Sendable {
 
   /// Whether a client was rejected because its database does not exist, which says nothing about other databases.
   func lacksDatabase(_ client: Occurrence) -> Bool {
-    func saysSo(_ line: Occurrence) -> Bool {
-      line[.error].map { $0.hasPrefix("database \"") && $0.hasSuffix("exist") } == true
-    }
-    guard client.reason == "server_login", client[.error] == nil else { return saysSo(client) }
+    guard client.reason == "server_login", client[.error] == nil else { return client.shows(.missingDatabase) }
     // The pool may have another name than its database; the connection that is closed next shows it.
     return loginsFailed.within(Window(from: client.at - 60, to: client.at + 0.1)).suffix(8).last { login in
       serverClosed.after(index: login.index).first?[.database] == client[.database]
-    }.map(saysSo) ?? false
+    }?.shows(.missingDatabase) ?? false
   }
 
   private static func downs(

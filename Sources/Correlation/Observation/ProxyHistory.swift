@@ -134,7 +134,7 @@ public struct ProxyHistory: Sendable {
   func firstUp(asReplica member: String, in window: Window) -> ProxyTransition? {
     transitions.within(window).first {
       $0.isUp && $0.member == member && readBackends.contains($0.backend)
-        && $0.by.text.contains("Layer7 check passed")
+        && $0.by.shows(.checkAsked)
     }
   }
 

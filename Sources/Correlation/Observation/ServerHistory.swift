@@ -90,7 +90,7 @@ public struct ServerHistory: Sendable {
     }
     let next = all.after(index: line.index - 1).prefix(12)
     let isRefused = next.prefix(3).contains {
-      $0.kind == .serverStartFailed && ($0.reason == "lock_file" || $0[.error] == "Address already in use")
+      $0.kind == .serverStartFailed && ($0.reason == "lock_file" || $0.shows(.portInUse))
     }
     let life = next.first {
       [.agentHeartbeat, .serverCheckpoint, .serverReady, .serverReadyReadOnly, .agentServerDown].contains($0.kind)
@@ -193,9 +193,9 @@ public struct ServerHistory: Sendable {
       return (!hasServerLog || current == .down) && ["start", "restart"].contains(occurrence[.action] ?? "")
         ? stateFromStart(occurrence) : nil
     case .leaderRenewed:
-      guard current == .primary, !hasServerLog, let action = occurrence[.action] else { return nil }
-      if action.hasPrefix("starting") || action.holds("restart") { return stateFromStart(occurrence) }
-      return action.holds("demot") ? .stopping : nil
+      guard current == .primary, !hasServerLog else { return nil }
+      if occurrence.shows(.taskStarts) || occurrence.shows(.taskRestarts) { return stateFromStart(occurrence) }
+      return occurrence.shows(.taskDemotes) ? .stopping : nil
     case .recoveryCompleted:
       hasRecovered = current == .promoting
       return nil

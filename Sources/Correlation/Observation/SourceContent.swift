@@ -78,7 +78,7 @@ extension Event {
   var unit: String? {
     guard role == .runtime, let name = self[.name] else { return nil }
     // Older versions of systemd name a unit by its description.
-    return text.holds(".service") || ["etcd", "haproxy", "pgbouncer"].contains(name) ? name : nil
+    return shows(.serviceUnit) || ["etcd", "haproxy", "pgbouncer"].contains(name) ? name : nil
   }
 
   /// Whether it is a log record: it has a time of its own, or a level if syslog or journald keep the time.

@@ -49,23 +49,16 @@ public struct StoreHistory: Sendable {
   private static func name(in lines: [Occurrence]) -> String? {
     // Patroni words a failed request to etcd and to Kubernetes alike, so the parser goes by the port.
     if let named = lines.last(where: { $0[.store] != nil && $0[.port] == nil }) { return named[.store] }
-    let signs = [
-      "etcd": ["etcd", "could not get the list of servers", "failed to get list of machines"], "consul": ["consul"],
-      "zookeeper": ["zookeeper"], "kubernetes": ["kubernetes"],
+    let names: [Trait: String] = [
+      .mentionsEtcd: "etcd", .mentionsConsul: "consul", .mentionsZookeeper: "zookeeper",
+      .mentionsKubernetes: "kubernetes",
     ]
+    let first = lines.prefix(20) + lines.filter { $0.kind == .dcsReconnected }.prefix(1)
+    let mentioned = names.filter { trait, _ in first.contains { $0.shows(trait) } }
     let byPort = lines.last { $0[.store] != nil }?[.store]
-    let etcdPaths = ["/v2/", "/v3/", "/v3alpha/", "/v3beta/"]
-    // Names in an address do not count: an etcd may be called `dcs.service.consul`, and a namespace `etcd-test`.
-    let texts = (lines.prefix(20) + lines.filter { $0.kind == .dcsReconnected }.prefix(1)).map { line in
-      // The Kubernetes API passes on the errors of its own etcd.
-      let words = line.text.prefix(300).lowercased().split(separator: " ")
-      return words.filter { byPort == nil || !$0.contains("etcdserver") }.map { word in
-        word.contains(":2379") || word.contains("port=2379") || etcdPaths.contains(where: word.hasPrefix)
-          ? "etcd" : word.contains("://") || word.contains("host=") || word.hasPrefix("/api/") ? "" : word
-      }.joined(separator: " ")
-    }
-    let mentioned = signs.filter { _, words in texts.contains { text in words.contains { text.contains($0) } } }
-    return mentioned.count == 1 ? mentioned.keys.first : byPort
+    // The Kubernetes API passes on the errors of its own etcd, so these count last.
+    return mentioned.only?.value ?? byPort
+      ?? (mentioned.isEmpty && first.contains { $0.shows(.storeAnswered) } ? "etcd" : nil)
   }
 
   /// Members of the DCS that were lost during a window or up to a minute before it.

@@ -16,26 +16,12 @@ public enum StoreRefusal: Hashable, Sendable {
   /// Nil if the line tells of another failure, such as a broken connection.
   public init?(_ line: Occurrence) {
     guard line.kind == .dcsUnreachable || line.kind == .dcsSpaceExceeded, line[.value] != "CORRUPT" else { return nil }
-    let error = line[.error]?.lowercased() ?? ""
-    func names(_ words: [String]) -> Bool { words.contains { error.contains($0) } }
-    if line.kind == .dcsSpaceExceeded || names(["database space exceeded"]) {
-      self = .full
-    } else if names(["sslerror(permissionerror", "sslerror(filenotfounderror"]) {
-      self = .keyFile
-    } else if names(["404 page not found"]), line.text.holds("/v2: ") || line.text.holds("/v3: ") {
-      // Patroni also falls back to `/v3alpha` if etcd has never had a quorum.
-      self = .api
-    } else if names(["certificate", "unknown ca", "tlsv1", "sslv3", "wrong version number"]) {
-      self = .encryption
-    } else if names(["permission denied", "forbidden", "unauthorized", "acl not found", "insufficient credentials"])
-      || names(["authentication failed", "user name is empty"]),
-      // Python's name for a local file that cannot be read.
-      !names(["permissionerror"])
-    {
-      self = .rights
-    } else {
-      return nil
-    }
+    let refusals: KeyValuePairs<Trait, StoreRefusal> = [
+      .storeFull: .full, .storeKeyFile: .keyFile, .storeAPI: .api, .storeEncryption: .encryption, .storeRights: .rights,
+    ]
+    let found = line.kind == .dcsSpaceExceeded ? .full : refusals.first { line.shows($0.key) }?.value
+    guard let found else { return nil }
+    self = found
   }
 
   /// The reason as a clause.

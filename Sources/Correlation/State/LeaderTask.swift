@@ -8,17 +8,17 @@ extension Observations {
       .leaderRenewed, .leaderDemoting, .serverCrashRecovery, .leaderDemoted, .leaderReleased, .leaderLost,
       .leaderRenewFailed, .leaderAcquired, .agentHeartbeat, .serverReady,
     ]
-    guard let last = occurrences.last(kinds, member: member), last.text.holds("updated leader lock"),
+    guard let last = occurrences.last(kinds, member: member), last.shows(.renewsLock),
       let action = last[.action], lastAt.seconds(since: last.at) < Leadership.lockLifetime
     else { return nil }
     let since = occurrences.of(kinds, member: member).reversed().prefix { $0[.action] == action }.last ?? last
     let task =
       switch action {
       case "promote": "its promotion has not ended"
-      case _ where action.holds("crash recovery"): "PostgreSQL is in crash recovery"
-      case _ where action.hasPrefix("starting"): "PostgreSQL is still starting"
-      case _ where action.holds("restart"): "PostgreSQL is still restarting"
-      case _ where action.holds("demot"): "it is still stepping down"
+      case _ where last.kind == .serverCrashRecovery: "PostgreSQL is in crash recovery"
+      case _ where last.shows(.taskStarts): "PostgreSQL is still starting"
+      case _ where last.shows(.taskRestarts): "PostgreSQL is still restarting"
+      case _ where last.shows(.taskDemotes): "it is still stepping down"
       default: "it is busy with a task (\(action.prefix(60)))"
       }
     return ("\(member) keeps the leader lock while \(task)", last.at.seconds(since: since.at))

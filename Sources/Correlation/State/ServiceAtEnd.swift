@@ -239,7 +239,7 @@ extension Observations {
       if serverState(of: member, at: instant).isWritable { return false }
       let beats = agents[member]?.heartbeats ?? []
       let beat = beats.upTo(instant).last { $0[.role] != "none" } ?? beats.first { $0[.role] != "none" }
-      return beat?.text.holds("standby leader") ?? (servers[member]?.writableSpans.isEmpty == false ? false : nil)
+      return beat?.shows(.standbyCluster) ?? (servers[member]?.writableSpans.isEmpty == false ? false : nil)
     }
     return Set(signs) == [true]
   }

@@ -23,6 +23,7 @@ public struct Event: Hashable, Sendable {
     level: Level? = nil,
     processID: Int? = nil,
     fields: Fields = Fields(),
+    traits: [Trait: String] = [:],
     text: String
   ) {
     self.kind = kind
@@ -39,6 +40,7 @@ public struct Event: Hashable, Sendable {
       level: level,
       processID: processID,
       fields: fields,
+      traits: traits,
       text: text
     )
     parts = Parts(values)
@@ -58,6 +60,9 @@ public struct Event: Hashable, Sendable {
   public var fields: Fields { parts.values.fields }
   /// Nil if the line does not contain the field.
   @inlinable public subscript(field: Field) -> String? { has(field) ? fields[field] : nil }
+  /// Each with its value, which is empty for most.
+  public var traits: [Trait: String] { parts.values.traits }
+  public func shows(_ trait: Trait) -> Bool { traits[trait] != nil }
   /// The line without its wrapper; invalid UTF-8 is replaced, but control characters remain.
   public var text: String { parts.values.text }
   /// Similar events dropped since the last one kept.
@@ -80,7 +85,7 @@ public struct Event: Hashable, Sendable {
     let (newText, newFields) = (change(text), fields.changingValues(change))
     guard newText != text || newFields != fields else { return self }
     var values = parts.values
-    (values.text, values.fields) = (newText, newFields)
+    (values.text, values.fields, values.traits) = (newText, newFields, traits.mapValues(change))
     var event = self
     event.parts = Parts(values)
     return event
@@ -122,6 +127,7 @@ public struct Event: Hashable, Sendable {
     var level: Level?
     var processID: Int?
     var fields: Fields
+    var traits: [Trait: String]
     var text: String
     @usableFromInline var folded: FoldedRun?
   }

@@ -4,7 +4,7 @@ import Vocabulary
 /// The parser files as the binary embeds them: without YAML, examples and most of the documentation.
 extension ParserCatalogue {
   public var compactForm: (definitions: String, tables: [UInt64]) {
-    let rows = components.flatMap { [$0.row] + $0.heads.map(\.row) + $0.messages.map(\.row) }
+    let rows = [traits.map(\.texts)] + components.flatMap { [$0.row] + $0.heads.map(\.row) + $0.messages.map(\.row) }
     let text = Separator.row.joining(rows.map { Separator.list.joining($0.map(Separator.text.joining)) })
     // Unpacking assigns the indices of the heads' functions.
     let unpacked = Self(definitions: text, tables: [])
@@ -15,6 +15,7 @@ extension ParserCatalogue {
   public init(definitions: String, tables: [UInt64], functions: [head_function?] = []) {
     (self.tables, self.functions) = (ParserTables(words: tables), functions)
     var (rows, headCount) = (Separator.row.splitting(0..<definitions.utf8.count, of: definitions)[...], 0)
+    traits = rows.popFirst().map(definitions.row)?.compactMap(TraitDefinition.init) ?? []
     while let row = rows.popFirst().map(definitions.row) {
       var component = CatalogueComponent(row)
       let heads = Array(rows.prefix(Int(row[0][4]) ?? 0))
@@ -94,6 +95,16 @@ extension MessageDefinition {
     literals = PatternLiterals(prefixes: row[4].map { Array($0.utf8) }, prefixSuffices: flags[0])
     (yieldsToEarlier, isHeadless, isBlock) = (flags[1], flags[2], flags[3])
     (contains, set, keys) = (row[5], [FieldValue](row[6]), [FieldValue](row[7]))
+  }
+}
+
+extension TraitDefinition {
+  fileprivate var texts: [String] { [trait.rawValue, field?.rawValue ?? "", pattern] + events.map(\.rawValue) }
+
+  fileprivate init?(_ texts: [String]) {
+    guard let trait = Trait(rawValue: texts[0]) else { return nil }
+    let events = texts[3...].compactMap(EventKind.init)
+    self.init(location: .bundled, trait: trait, events: events, field: Field(rawValue: texts[1]), pattern: texts[2])
   }
 }
 

@@ -2,16 +2,20 @@ import Vocabulary
 
 /// Reads one parser file into its component; `docs/parsers.md` explains each key.
 extension YAMLReader {
-  private static let keys = ["component", "name", "role", "versions", "programs", "levels", "heads", "messages"]
+  private static let keys = [
+    "component", "name", "role", "versions", "programs", "levels", "heads", "messages", "traits",
+  ]
 
-  /// Nil if the file is no YAML, or does not name its component.
-  mutating func open(_ file: ParserFile) -> (root: YAMLNode, component: String)? {
+  /// Nil if the file is no YAML, or does not name its component; a file of traits alone needs none.
+  mutating func open(_ file: ParserFile, traits: inout [TraitDefinition]) -> (root: YAMLNode, component: String)? {
     let root: YAMLNode
     do { root = try YAMLComposer.root(of: file.text, file: file.name) } catch {
       diagnostics.append(error)
       return nil
     }
     check(root, "a parser file", has: Self.keys)
+    traits += self.traits(root)
+    if root["traits"] != nil, root.mapping?.count == 1 { return nil }
     if root["component"] == nil { return reject(root, "the file does not say which 'component' it describes") }
     return id(root, "component", of: "the file").map { (root, $0) }
   }

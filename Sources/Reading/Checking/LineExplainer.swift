@@ -13,6 +13,7 @@ public struct LineExplanation: Hashable, Sendable {
   public var processID: Int?
   public var stamp: Stamp?
   public var fields: Fields
+  public var traits: [Trait: String] = [:]
   /// The message without its head.
   public var text: String
 }
@@ -67,7 +68,9 @@ public struct LineExplainer: ~Copyable {
       guard found.isClaimed else { return result }
       let message = recognizer.dispatcher.rule(of: found.slot).message
       (result.message, result.event) = (message.id, message.event)
-      if result.event != nil { result.fields = recognizer.fields(of: found, line) }
+      guard let kind = result.event else { return result }
+      result.fields = recognizer.fields(of: found, line)
+      result.traits = recognizer.traitFinder.traits(of: kind, fields: result.fields, text: line.string())
       return result
     }
   }

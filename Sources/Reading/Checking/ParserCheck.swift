@@ -19,7 +19,20 @@ public struct ParserCheck: ~Copyable {
         check.check(message, component)
       }
     }
+    for definition in catalogue.traits where names.contains(definition.location.file) { check.check(definition) }
     return check.diagnostics
+  }
+
+  private mutating func check(_ definition: TraitDefinition) {
+    var finder = TraitFinder([definition])
+    let name = "trait '\(definition.trait.rawValue)'"
+    if definition.examples.isEmpty { report(definition.location, "\(name) has no example") }
+    for text in definition.examples where finder.value(of: 0, in: text) == nil {
+      report(definition.location, "\(name) is not found in its example: \(text)")
+    }
+    for text in definition.nearMisses where finder.value(of: 0, in: text) != nil {
+      report(definition.location, "\(name) is found in its near miss: \(text)")
+    }
   }
 
   private mutating func report(_ location: ParserLocation, _ reason: String, help: String? = nil) {

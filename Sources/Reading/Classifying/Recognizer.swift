@@ -28,6 +28,7 @@ struct Recognizer: ~Copyable {
   /// The first head that matched only by skipping a level word, or -1.
   private var weak = -1
   private var heads: [Head?]
+  var traitFinder: TraitFinder
 
   static let maximumLength = Int(LONGEST_LINE)
 
@@ -35,6 +36,7 @@ struct Recognizer: ~Copyable {
     self.catalogue = catalogue
     self.isExhaustive = isExhaustive
     dispatcher = Dispatcher(catalogue, isExhaustive: isExhaustive)
+    traitFinder = TraitFinder(catalogue.traits)
     heads = Array(repeating: nil, count: Int(catalogue.tables.lists.heads.count))
   }
 
@@ -233,6 +235,7 @@ struct Recognizer: ~Copyable {
   mutating func event(_ found: Recognition, _ line: LineContext, folded: FoldedRun?) -> Event? {
     guard found.isClaimed, case let rule = dispatcher.rule(of: found.slot), let kind = rule.message.event
     else { return nil }
+    let (fields, text) = (fields(of: found, line.text), line.text.string(limit: 8192))
     let event = Event(
       kind: kind,
       source: SourceID(line.source),
@@ -244,8 +247,9 @@ struct Recognizer: ~Copyable {
       message: rule.id,
       level: level(of: found),
       processID: found.processID,
-      fields: fields(of: found, line.text),
-      text: line.text.string(limit: 8192)
+      fields: fields,
+      traits: traitFinder.traits(of: kind, fields: fields, text: text),
+      text: text
     )
     return event.telling(of: folded)
   }

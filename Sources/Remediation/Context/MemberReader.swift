@@ -29,7 +29,7 @@ struct MemberReader {
       obstacle: obstacle,
       isAgentAlive: isAgentAlive,
       isLoginRefused: login != nil,
-      missingRole: login.flatMap(Self.missingRole),
+      missingRole: login?.value(of: .missingRole),
       cannotConnect: attempt?.kind == .replicationConnectFailed,
       isStreamRefused: !refusals.isEmpty,
       lackOfUpstream: lasting?[.slot].map { .slot($0) } ?? lasting?[.path].map { .historyFile($0) },
@@ -86,7 +86,7 @@ struct MemberReader {
     case "bind":
       guard let line = attempt.first(where: { $0[.address] != nil }) else { return nil }
       return line.reason == "bind" ? .port : line[.address].map { .address($0) }
-    case "configuration" where last.text.contains("could not "): return last[.path].map { .file($0) }
+    case "configuration" where last.shows(.fileUnusable): return last[.path].map { .file($0) }
     default:
       return attempt.lazy.compactMap { $0[.setting] }.first.map { .setting($0 == "hba_file" ? "pg_hba.conf" : $0) }
     }
@@ -112,13 +112,7 @@ struct MemberReader {
     // pg_basebackup's own words have no time; with one, the line is about a client of this server.
     let words = Window(from: last.at.advanced(bySeconds: -30), to: last.at)
     return occurrences.of(.faultAuthentication, member: member, in: words).last { $0.event.stamp == nil }
-      ?? occurrences.of(.cloneFailed, member: member, in: words).last { Self.missingRole(in: $0) != nil }
-  }
-
-  private static func missingRole(in line: Occurrence) -> String? {
-    guard let start = line.text.firstRange(of: "role \"")?.upperBound else { return nil }
-    let name = line.text[start...].prefix { $0 != "\"" }
-    return line.text[name.endIndex...].hasPrefix("\" does not exist") ? String(name) : nil
+      ?? occurrences.of(.cloneFailed, member: member, in: words).last { $0.shows(.missingRole) }
   }
 
   /// Whether its own lines or a listing show it near the end of the log, without a later stop.

@@ -55,7 +55,7 @@ public struct LineAdvice: Hashable, Sendable {
   /// What a member of the DCS that failed with an error needs before it can run.
   static func storeRepair(_ failure: Event) -> String {
     if failure.isOfFullStoreDisk { return "First free space on etcd's disk, but delete nothing in its data directory." }
-    return failure[.reason] == "store_files" && failure[.error]?.contains("file not found") != true
+    return failure[.reason] == "store_files" && !failure.shows(.storeFileMissing)
       ? "First check that etcd's user owns its data directory, and that no other etcd uses it; do not delete it."
       : "First correct the error with which it ended."
   }

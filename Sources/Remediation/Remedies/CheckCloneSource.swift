@@ -21,7 +21,7 @@ enum CheckCloneSource: SingleRemedy {
     let member = finding.member.map { advice.context.member($0) }
     if let member, member.condition.isGood || member.isLoginRefused { return nil }
     let name = finding.member ?? "the new replica"
-    if finding.evidence.contains(where: { $0.text.contains("exists but is not empty") }) {
+    if advice.incident.isCopyTargetInUse {
       return Remedy(
         code: code,
         urgency: .soon,

@@ -10,7 +10,7 @@ extension SettingsReader {
 
   /// `loop_wait`: from a line about its adjustment, else the time between two heartbeats of an idle agent.
   private var loopWait: ObservedSetting? {
-    if let adjusted = adjusted(.loopWait) { return adjusted }
+    if let stated = stated(.loopWait, .statedLoopWait) { return stated }
     guard let beats = usualBeats else { return nil }
     let (lower, upper) = (max(1, beats.seconds - 0.5), beats.seconds + 0.5)
     return observations.inferred(.loopWait, "\(Int(beats.seconds.rounded()))", from: lower, to: upper, by: beats.lines)
@@ -35,7 +35,7 @@ extension SettingsReader {
 
   /// `ttl`: from a line about its adjustment, else the values that fit all expired locks.
   private var ttl: ObservedSetting? {
-    if let adjusted = adjusted(.ttl) { return adjusted }
+    if let stated = stated(.ttl, .statedTTL) { return stated }
     let expiries = incidents.compactMap(ttlBounds)
     guard var found = expiries.first else { return nil }
     for next in expiries.dropFirst() where max(found.lower, next.lower) <= min(found.upper, next.upper) {
@@ -75,7 +75,7 @@ extension SettingsReader {
   /// The failed loop began at most `loop_wait` after the last successful one, and tried the DCS once or twice
   /// (`patroni/ha.py`, `patroni/dcs/__init__.py`).
   private var retryTimeout: ObservedSetting? {
-    if let adjusted = adjusted(.retryTimeout) { return adjusted }
+    if let stated = stated(.retryTimeout, .statedRetryTimeout) { return stated }
     for line in observations.occurrences.of(.leaderDemoting) where line.reason == "dcs" {
       guard let member = line.member, let agent = observations.agents[member], let loop = agent.rhythm,
         let beat = agent.heartbeats.upTo(line.at).last(where: { $0[.role] == "leader" })
@@ -88,21 +88,9 @@ extension SettingsReader {
     return nil
   }
 
-  /// Reads a value from `Violated the rule …, where ttl=30 and retry_timeout=10. Adjusting loop_wait from 15 to 10`,
-  /// which Patroni 3.2 and later print (`patroni/config.py`).
-  private func adjusted(_ name: SettingName) -> ObservedSetting? {
-    for line in observations.occurrences.of(.faultConfiguration) where line.text.contains("Violated the rule") {
-      let change = rest(of: line.text[...], after: "\(name.setting) from ")
-      let values = [rest(of: line.text[...], after: "\(name.setting)="), rest(of: change, after: " to ")]
-      let found = values.compactMap { Int($0.prefix(while: \.isNumber)) }.first
-      if let found, (1...1_000_000).contains(found) { return observations.logged(name, exactly: found, by: line) }
-    }
-    return nil
-  }
-
-  /// Empty if the text does not have the mark.
-  private func rest(of text: Substring, after mark: String) -> Substring {
-    text.firstRange(of: mark).map { text[$0.upperBound...] } ?? ""
+  /// Patroni 3.2 and later state these settings when they adjust them.
+  private func stated(_ name: SettingName, _ trait: Trait) -> ObservedSetting? {
+    observations.occurrences.stated(trait).map { observations.logged(name, exactly: $0.value, by: $0.by) }
   }
 
   // MARK: - What is switched on
@@ -118,7 +106,7 @@ extension SettingsReader {
     let slots = lines(.replicationSlotChanged).first {
       ["created", "dropped", "expired", "active"].contains($0.reason ?? "")
     }
-    let watchdog = lines(.faultWatchdog).first { $0.text.contains("Configuration requires") }
+    let watchdog = lines(.faultWatchdog).first { $0.shows(.watchdogRequired) }
     let switches = [
       ("synchronous_mode", quorum == nil ? "on" : "quorum", quorum ?? synchronous.first),
       (SettingName.failsafeMode.setting, "true", observations.failsafeSign),

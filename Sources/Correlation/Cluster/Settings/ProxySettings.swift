@@ -14,7 +14,7 @@ struct ProxySettings {
   init(observations: Observations, incidents: [IncidentFacts]) {
     self.observations = observations
     self.incidents = incidents
-    connectTimeout = Self.timedOut("Layer4", in: observations.occurrences)
+    connectTimeout = Self.timedOut(.checkUnconnected, in: observations.occurrences)
   }
 
   func settings() -> [ObservedSetting] {
@@ -31,9 +31,9 @@ struct ProxySettings {
   /// A check that timed out, with its length in seconds.
   private typealias TimedOut = (seconds: Double, by: Occurrence)
 
-  private static func timedOut(_ layer: String, in occurrences: Occurrences) -> TimedOut? {
+  private static func timedOut(_ stage: Trait, in occurrences: Occurrences) -> TimedOut? {
     for line in occurrences.of(.proxyServerDown, .proxyCheckFailed) {
-      guard let status = line[.status], status.hasPrefix(layer), status.holds("timeout"),
+      guard line.shows(stage), line.shows(.timedOut),
         let milliseconds = line.seconds(.durationMilliseconds), (50...600_000).contains(milliseconds)
       else { continue }
       return (milliseconds / 1000, line)
@@ -43,7 +43,7 @@ struct ProxySettings {
 
   /// A check that connected but got no answer ended after `timeout check`, or `inter` if that is not set.
   private var checkTimeout: ObservedSetting? {
-    Self.timedOut("Layer7", in: observations.occurrences).map { seconds, line in
+    Self.timedOut(.checkAsked, in: observations.occurrences).map { seconds, line in
       observations.inferred(.timeoutCheck, Self.text(seconds), from: seconds - 0.05, to: seconds, by: [line])
     }
   }
@@ -55,7 +55,7 @@ struct ProxySettings {
         let down = observations.proxies.firstDown(of: old, in: Window(from: exit.at, to: facts.draft.serviceEnd)),
         down.by.reason == "check"
       else { return nil }
-      let isTimeout = down.by[.status]?.holds("timeout") == true
+      let isTimeout = down.by.shows(.timedOut)
       let check = isTimeout ? down.by.checkSeconds : 0
       let doubt = 1 + down.by.uncertainty + exit.uncertainty
       return CheckFit.Change(seconds: down.at.seconds(since: exit.at), doubt: doubt, check: check)

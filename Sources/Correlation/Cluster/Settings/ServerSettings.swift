@@ -29,12 +29,11 @@ extension SettingsReader {
   /// `connect_timeout` in the last complete `primary_conninfo`; 0, which means none, if it is not in there.
   private var connectTimeout: ObservedSetting? {
     let line = observations.occurrences.of(.serverParameterChanged).last {
-      $0[.setting] == "primary_conninfo" && $0[.value]?.contains("host=") == true
+      $0[.setting] == "primary_conninfo" && $0.shows(.wholeConnectionString)
     }
-    guard let line, let conninfo = line[.value] else { return nil }
-    let word = conninfo.split(separator: " ").last { $0.hasPrefix("connect_timeout=") }
-    let seconds = word.map { Int($0.dropFirst("connect_timeout=".count).filter(\.isNumber)) } ?? 0
-    guard let seconds, (0...1_000_000).contains(seconds) else { return nil }
+    guard let line, let seconds = Int(line.value(of: .connectTimeout) ?? "0"), (0...1_000_000).contains(seconds) else {
+      return nil
+    }
     return observations.logged("postgresql", SettingName.connectTimeout.setting, String(seconds), by: line)
   }
 }

@@ -75,7 +75,7 @@ public struct Leadership: Sendable {
     self.readBackends = readBackends
     isProxyAlone =
       directory.members.allSatisfy { directory.source(of: $0) == nil }
-      && occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0[.status]?.holds("wrong status") == true }
+      && occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0.shows(.checkDenied) }
     logged = occurrences.members.reduce(into: [:]) { logged, member in
       let signs = occurrences.list(ofMember: member).lazy.filter { $0.role == .agent }
       guard signs.contains(where: Self.isVerbose), let first = signs.first, let last = signs.last else { return }

@@ -56,6 +56,8 @@ enum LinePage {
     if line.component != nil { add("message", line.message ?? "unknown: no message of this component fits") }
     if line.message != nil { add("event", line.event?.rawValue ?? "none: reports ignore this message") }
     for (field, value) in line.fields.all { add("  " + field.rawValue, value) }
+    let traits = line.traits.map { $1.isEmpty ? $0.rawValue : "\($0.rawValue)=\($1)" }.sorted()
+    if !traits.isEmpty { add("traits", traits.joined(separator: ", ")) }
     add("text", line.text)
     return columns(facts.map { $0.map(visible) })
   }

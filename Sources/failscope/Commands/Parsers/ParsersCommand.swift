@@ -96,5 +96,8 @@ struct VocabularyCommand: ParsableCommand {
     FIELDS: values in a message ('set', 'keys' and named groups of a pattern)
 
     \(BundledParsers.fields)
+    TRAITS: what the free text of an event says ('traits' in a parser file)
+
+    \(BundledParsers.traits)
     """
 }

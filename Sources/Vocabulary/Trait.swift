@@ -1,0 +1,134 @@
+/// What the free text of an event says beyond its kind, such as the error that a library gave.
+///
+/// Parser files find traits, so that the analysis never searches a message.
+public enum Trait: String, CaseIterable, Hashable, Sendable {
+  // MARK: The agent
+
+  /// The agent has just renewed the leader lock during a task.
+  case renewsLock = "renews_lock"
+  /// The task starts the server.
+  case taskStarts = "task_starts"
+  /// The task restarts the server.
+  case taskRestarts = "task_restarts"
+  /// The task demotes the server.
+  case taskDemotes = "task_demotes"
+  /// The demotion is a part of a requested change.
+  case taskHandsOver = "task_hands_over"
+  /// The line is of a standby cluster, or makes one.
+  case standbyCluster = "standby_cluster"
+  /// The request is the leader's question in failsafe mode.
+  case failsafeRequest = "failsafe_request"
+  /// The other host accepted the connection, but its agent did not answer.
+  case hostAnswered = "host_answered"
+  /// The settings require a watchdog.
+  case watchdogRequired = "watchdog_required"
+  /// The value is Patroni's `ttl`.
+  case statedTTL = "stated_ttl"
+  /// The value is Patroni's `loop_wait`.
+  case statedLoopWait = "stated_loop_wait"
+  /// The value is Patroni's `retry_timeout`.
+  case statedRetryTimeout = "stated_retry_timeout"
+  /// A copy failed because its directory has files.
+  case copyTargetNotEmpty = "copy_target_not_empty"
+
+  // MARK: The configuration store
+
+  /// The store's database has reached its quota.
+  case storeFull = "store_full"
+  /// The agent cannot read its certificate or key.
+  case storeKeyFile = "store_key_file"
+  /// The store lacks the version of its API that the agent asks for.
+  case storeAPI = "store_api"
+  /// One side refuses the other's certificate or version of TLS.
+  case storeEncryption = "store_encryption"
+  /// The store refuses the agent's login or a right.
+  case storeRights = "store_rights"
+  /// The error is the store's own, so that it was reached.
+  case storeAnswered = "store_answered"
+  /// A member of the store has no disk space.
+  case storeDiskFull = "store_disk_full"
+  /// A member of the store lacks one of its files.
+  case storeFileMissing = "store_file_missing"
+  /// The line names etcd, its port or its API; the name of a host does not count.
+  case mentionsEtcd = "mentions_etcd"
+  /// The same for Consul.
+  case mentionsConsul = "mentions_consul"
+  /// The same for ZooKeeper.
+  case mentionsZookeeper = "mentions_zookeeper"
+  /// The same for Kubernetes.
+  case mentionsKubernetes = "mentions_kubernetes"
+  /// A request or a health check got no answer in time.
+  case timedOut = "timed_out"
+
+  // MARK: The server
+
+  /// Another process has the server's port.
+  case portInUse = "port_in_use"
+  /// The server could not use the file in `path`.
+  case fileUnusable = "file_unusable"
+  /// The control file exists but cannot be read.
+  case controlFileUnreadable = "control_file_unreadable"
+  /// The limit of connections is that of one role or database.
+  case ownLimit = "own_limit"
+  /// The slot is one of logical replication.
+  case logicalSlot = "logical_slot"
+  /// The login is one for replication.
+  case replicationLogin = "replication_login"
+  /// The value is a role that does not exist.
+  case missingRole = "missing_role"
+  /// The new value is a whole connection string.
+  case wholeConnectionString = "whole_connection_string"
+  /// The value is its `connect_timeout`.
+  case connectTimeout = "connect_timeout"
+
+  // MARK: What a client was answered
+
+  /// The server has used up its transaction IDs.
+  case outOfTransactionIDs = "out_of_transaction_ids"
+  /// It has no memory.
+  case outOfMemory = "out_of_memory"
+  /// It can open no more files.
+  case outOfDescriptors = "out_of_descriptors"
+  /// It has no connection slot.
+  case outOfConnections = "out_of_connections"
+  /// Its disk is full.
+  case outOfSpace = "out_of_space"
+  /// Its disk or file system failed.
+  case storageFailed = "storage_failed"
+  /// One of its files is damaged.
+  case dataDamaged = "data_damaged"
+  /// It refused the login.
+  case loginRefused = "login_refused"
+  /// It canceled the statement.
+  case statementCanceled = "statement_canceled"
+  /// The error is about the statement, which only a working server can answer.
+  case statementError = "statement_error"
+  /// The error may have arisen on the way, or because the server was not ready.
+  case connectionError = "connection_error"
+
+  // MARK: Proxy and pooler
+
+  /// The health check got no connection.
+  case checkUnconnected = "check_unconnected"
+  /// The port refused the connection.
+  case checkRefused = "check_refused"
+  /// The proxy's own host forbade the connection.
+  case checkForbidden = "check_forbidden"
+  /// The health check got as far as asking the agent.
+  case checkAsked = "check_asked"
+  /// The agent answered that its server does not have the role.
+  case checkDenied = "check_denied"
+  /// The database does not exist.
+  case missingDatabase = "missing_database"
+
+  // MARK: Containers and hosts
+
+  /// The line is about a service of systemd.
+  case serviceUnit = "service_unit"
+  /// The error is that of an empty floppy or CD drive.
+  case removableDrive = "removable_drive"
+  /// The line has a path of Spilo's image.
+  case spilo
+  /// The value is the namespace of a request to Kubernetes.
+  case namespace
+}
