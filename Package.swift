@@ -85,8 +85,13 @@ let package = Package(
       plugins: ["BundleParsersPlugin"]
     ),
     .target(
-      name: "Correlation",
+      name: "Clocks",
       dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model"],
+      swiftSettings: settings
+    ),
+    .target(
+      name: "Correlation",
+      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Clocks", "Model"],
       swiftSettings: settings
     ),
     .target(name: "Remediation", dependencies: ["Model", "Correlation"], swiftSettings: settings),
@@ -162,6 +167,7 @@ let package = Package(
     // MARK: Tests
     tests(of: "Analyzer"),
     tests(of: "CByteScan"),
+    tests(of: "Clocks"),
     tests(of: "Correlation", exclude: ["Scenarios"]),
     tests(of: "FailscopeKit", with: ["Headlines", "failscope"]),
     tests(of: "JSON"),

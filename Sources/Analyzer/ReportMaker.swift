@@ -101,7 +101,7 @@ public struct ReportMaker: Sendable {
     var heard = material
     heard.classified = material.classified.withoutDuplicates(in: material.sources)
     let chronology = windowed(
-      Correlation.chronology(
+      Clocks.chronology(
         of: heard.classified.events,
         readings: heard.classified.readings,
         sources: material.sources,

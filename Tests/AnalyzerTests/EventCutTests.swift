@@ -1,4 +1,5 @@
-@testable import Correlation
+@testable import Clocks
+import Correlation
 import Model
 import Foundation
 @testable import Reading

@@ -1,4 +1,5 @@
 import Analyzer
+@testable import Clocks
 @testable import Correlation
 import Model
 import Reading

@@ -239,8 +239,3 @@ extension TimedEvent {
 
   fileprivate var isReady: Bool { event.kind == .serverReady || event.kind == .serverReadyReadOnly }
 }
-
-extension Collection {
-  /// Nil unless there is exactly one element.
-  var only: Element? { count == 1 ? first : nil }
-}

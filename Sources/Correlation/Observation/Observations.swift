@@ -123,8 +123,3 @@ public final class Observations: Sendable {
     return occurrences.prefix(limit - 1).map(evidence) + [evidence(last)]
   }
 }
-
-extension Array {
-  /// The element of a source, in a list with one for each; nil if the list is too short.
-  subscript(source: SourceID) -> Element? { indices.contains(source.index) ? self[source.index] : nil }
-}

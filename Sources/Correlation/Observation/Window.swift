@@ -43,14 +43,6 @@ public struct Window: Hashable, Sendable {
   }
 }
 
-extension Instant {
-  /// The instant some seconds later.
-  static func + (instant: Instant, seconds: Double) -> Instant { instant.advanced(bySeconds: seconds) }
-
-  /// The instant some seconds earlier.
-  static func - (instant: Instant, seconds: Double) -> Instant { instant.advanced(bySeconds: -seconds) }
-}
-
 extension [Double] {
   /// The median, or the lower of the two middle values; nil if there is none.
   var median: Double? {

@@ -1,4 +1,4 @@
-@testable import Correlation
+@testable import Clocks
 import Model
 import Testing
 

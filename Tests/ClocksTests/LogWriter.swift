@@ -1,4 +1,4 @@
-@testable import Correlation
+@testable import Clocks
 import Model
 
 /// The timestamp format and the clock of a source.
@@ -152,7 +152,7 @@ struct LogWriter {
         )
       }
     }
-    return Correlation.chronology(of: events, readings: readings, sources: sources, options: options)
+    return Clocks.chronology(of: events, readings: readings, sources: sources, options: options)
   }
 
   /// How many milliseconds the events miss their true times by, beyond their uncertainty.

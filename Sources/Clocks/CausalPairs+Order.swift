@@ -61,8 +61,8 @@ extension CausalPairs {
       guard let step = steps.first, table.marks[step].input != table.marks[taking].input,
         let beat = beats[leader]?.before(step).last, event(beat)[.role] == "leader",
         let renewed = time(beat), let demoted = time(step),
-        Double(demoted - renewed) / 1000 <= Leadership.lockLifetime,
-        (-Leadership.shortestLock...Leadership.absence).contains(Double(renewed - taken) / 1000),
+        Double(demoted - renewed) / 1000 <= PatroniDefaults.ttl,
+        (-PatroniDefaults.shortestLock...PatroniDefaults.longestSkew).contains(Double(renewed - taken) / 1000),
         beats[source(taking)]?.before(taking).last.map({ event($0)[.leader] == event(beat)[.name] }) == true
       else { return nil }
       return CausalPair(earlier: step, later: taking, minimumDelay: 0, maximumDelay: 30_000, weight: 3)

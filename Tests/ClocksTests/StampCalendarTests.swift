@@ -1,7 +1,7 @@
 import Model
 import Testing
 
-@testable import Correlation
+@testable import Clocks
 
 @Suite struct StampCalendarTests {
   private func time(_ text: String) -> Int64 { Instant(rfc3339: text)?.milliseconds ?? -1 }

@@ -1,7 +1,7 @@
 import Model
 import Testing
 
-@testable import Correlation
+@testable import Clocks
 
 /// What is known of all sources but one.
 struct OtherSourcesTests {

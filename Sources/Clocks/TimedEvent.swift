@@ -17,7 +17,7 @@ public struct TimedEvent: Hashable, Sendable {
 
 extension [TimedEvent] {
   /// The events of some kinds; the others are not copied, which would cost a cache miss each.
-  func of(_ kinds: [EventKind]) -> [Event] {
+  public func of(_ kinds: [EventKind]) -> [Event] {
     var isWanted = [Bool](repeating: false, count: EventKind.count)
     for kind in kinds { isWanted[kind.number] = true }
     return indices.filter { isWanted[self[$0].event.kind.number] }.map { self[$0].event }

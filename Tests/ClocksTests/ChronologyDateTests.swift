@@ -1,4 +1,4 @@
-import Correlation
+import Clocks
 import Model
 import Testing
 

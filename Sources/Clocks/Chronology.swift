@@ -9,7 +9,7 @@ public struct Chronology: Sendable {
   /// For each source, the times at which it wrote, about one per second.
   public var sightings: [[Instant]] = []
   /// For each source, periods without recorded times in which it wrote nevertheless.
-  var spoken: [[ClosedRange<Instant>]] = []
+  public var spoken: [[ClosedRange<Instant>]] = []
   public var clockWarnings: [ClockWarning] = []
   /// Warnings about the chosen period, one sentence each.
   public var remarks: [String] = []

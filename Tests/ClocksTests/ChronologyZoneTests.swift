@@ -1,7 +1,7 @@
 import Model
 import Testing
 
-@testable import Correlation
+@testable import Clocks
 
 /// Logs whose lines have no time zone.
 @Suite struct ChronologyZoneTests {

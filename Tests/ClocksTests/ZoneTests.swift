@@ -1,7 +1,7 @@
 import Model
 import Testing
 
-@testable import Correlation
+@testable import Clocks
 
 @Suite struct ZoneNameTests {
   @Test(arguments: [

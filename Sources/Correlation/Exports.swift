@@ -1,0 +1,2 @@
+// The options and the events of an analysis are types of Clocks.
+@_exported public import Clocks
