@@ -145,7 +145,7 @@ private struct LogActivity {
   let loss: Instant
   let logEnd: Instant
 
-  private var patience: Double { max(3, (agent.rhythm ?? 10) * 1.5) }
+  private var patience: Double { agent.pace.overdue }
   private var span: Window { Window(from: fault - 1, to: max(loss, fault + patience)) }
 
   private var isLogging: Bool {

@@ -165,11 +165,11 @@ extension Observations {
   ///
   /// PostgreSQL alone may log nothing for days.
   public func isSilent(_ name: String) -> Bool {
-    guard let rhythm = agents[name]?.rhythm, let seen = lastSeen(name) else { return false }
+    guard let pace = agents[name]?.pace, pace.isObserved, let seen = lastSeen(name) else { return false }
     let last = max(seen, occurrences.last(.clusterMemberListed, member: name)?.at ?? seen)
     // Others that still read its name as the leader's after a lock's lifetime know more than its own log.
     let isRead = lastRenewal(by: name, upTo: lastAt) == last
-    return lastAt.seconds(since: last) > max(20, rhythm * 3) + (isRead ? Leadership.lockLifetime : 0)
+    return lastAt.seconds(since: last) > pace.absence + (isRead ? timing.ttl : 0)
   }
 
   /// When a member last logged something, or must have renewed the lock that others still read as its own.
@@ -196,6 +196,6 @@ extension Observations {
     let owner = occurrences.of(.agentLockOwner, in: recent).last {
       $0.member != name && $0[.leader].flatMap { directory.canonical($0) } == name
     }
-    return [named.max(), owner?.at].compactMap { $0 }.max()?.advanced(bySeconds: -Leadership.lockLifetime)
+    return [named.max(), owner?.at].compactMap { $0 }.max()?.advanced(bySeconds: -timing.ttl)
   }
 }

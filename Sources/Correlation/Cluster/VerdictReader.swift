@@ -64,7 +64,7 @@ struct VerdictReader {
 
   /// Whether the last word on the lock is that it is free; a primary may still run without its agent.
   private var isLockFree: Bool {
-    let recent = Window(from: observations.lastAt - Leadership.lockLifetime, to: nil)
+    let recent = Window(from: observations.lastAt - observations.timing.ttl, to: nil)
     let last = observations.occurrences.of(.agentLockOwner, .leaderAcquired, .agentHeartbeat, in: recent).last {
       $0.kind != .agentHeartbeat || $0[.leader] != nil || ["leader", "standby_leader"].contains($0[.role])
     }

@@ -110,8 +110,8 @@ struct ImpactReader {
       return nil
     }
     let isLogged = facts.occurrences.list(ofMember: old).last(upTo: loss)?.at == loss
-    let isRenewal = !isLogged && facts.observations.lastRenewal(by: old, upTo: loss + Leadership.lockLifetime) == loss
-    return beat.at == loss || isRenewal ? agent.rhythm ?? 10 : nil
+    let isRenewal = !isLogged && facts.observations.lastRenewal(by: old, upTo: loss + facts.timing.ttl) == loss
+    return beat.at == loss || isRenewal ? agent.pace.round : nil
   }
 
   /// The span without the times in which all was back for some seconds before something failed again.

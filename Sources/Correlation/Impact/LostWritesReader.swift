@@ -86,7 +86,7 @@ struct LostWritesReader {
   /// Whether a member without a log did not answer when the leader came back to an expired lock: it may have led since.
   private var missesPeer: Bool {
     guard facts.observations.store.storeSources.isEmpty, let lock = facts.of(.leaderAcquired).last,
-      lock.reason == "lock", lock.at.seconds(since: facts.start) > 2 * Leadership.lockLifetime
+      lock.reason == "lock", lock.at.seconds(since: facts.start) > 2 * facts.timing.ttl
     else { return false }
     return facts.occurrences.of(.candidatePeerUnreachable, in: Window(from: lock.at - 15, to: lock.at)).contains {
       $0[.member].flatMap(facts.observations.directory.canonical).map(facts.observations.isHeard) != true

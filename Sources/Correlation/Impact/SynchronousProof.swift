@@ -40,7 +40,7 @@ extension Observations {
     let end = max(last.at, times[..<times.partitioningIndex { $0 > change.acquiredAt }].last ?? last.at)
     let loss = change.faultEvidence.first?.at ?? change.acquiredAt
     let renewed = lastRenewal(by: change.oldPrimary, upTo: change.acquiredAt) ?? loss
-    return max(loss, renewed).seconds(since: end) > 4 * Leadership.lockLifetime
+    return max(loss, renewed).seconds(since: end) > 4 * timing.ttl
   }
 
   private static func names(_ member: String, in occurrence: Occurrence) -> Bool {

@@ -130,7 +130,7 @@ extension DisturbanceFinder {
   /// Whether a standby found at the end of a span that a primary still runs without it.
   private func isPrimaryAlive(in span: Window) -> Bool {
     let end = span.to ?? observations.lastAt
-    let recent = Window(from: max(span.from, end - Leadership.lockLifetime), to: end)
+    let recent = Window(from: max(span.from, end - observations.timing.ttl), to: end)
     return occurrences.of(.candidateRefused, in: recent).contains { $0.reason == "primary_alive" }
   }
 
@@ -157,7 +157,7 @@ extension DisturbanceFinder {
     let missed = loss.evidence.filter { $0.kind != .poolerServerClosed }
     let seen = observations.lastSeen(term.member) ?? last.at
     guard observations.serverState(of: term.member, at: observations.lastAt).isWritable,
-      observations.lastAt.seconds(since: max(last.at, seen)) > max(10, (agent.rhythm ?? 10) * 3),
+      observations.lastAt.seconds(since: max(last.at, seen)) > agent.pace.silence,
       missed.contains(where: { $0.at > max(last.at, seen) - 1 })
     else { return [] }
     return [Disturbance(.primaryInterruption, of: term.member, in: Window(from: loss.at, to: nil), by: loss.evidence)]
@@ -167,7 +167,7 @@ extension DisturbanceFinder {
   private func unseenLeader(_ term: LeaderTerm) -> [Disturbance] {
     let end = observations.lastAt
     let renewed = observations.lastRenewal(by: term.member, upTo: end)
-    let named = renewed?.advanced(bySeconds: Leadership.lockLifetime) ?? term.from
+    let named = renewed?.advanced(bySeconds: observations.timing.ttl) ?? term.from
     let start = renewed ?? term.from
     let reach = end.seconds(since: start)
     let loss = PrimaryLoss(of: term.member, before: end, after: start, observations: observations, reach: reach)
@@ -178,8 +178,8 @@ extension DisturbanceFinder {
       ["refused", "no_route", "timeout", "dns"].contains($0.reason ?? "")
     }
     let isDead =
-      failures.count >= 3 && end.seconds(since: named) > Leadership.lockLifetime
-      && failures.last.map { end.seconds(since: $0.at) < Leadership.lockLifetime } ?? false
+      failures.count >= 3 && end.seconds(since: named) > observations.timing.ttl
+      && failures.last.map { end.seconds(since: $0.at) < observations.timing.ttl } ?? false
     let isAtWork =
       occurrences.of(.replicationStreaming, in: Window(from: loss.at, to: nil)).contains { !$0.isSaidByUpstream }
       || observations.clients.writesSucceeded.last.map { $0.at > loss.at } ?? false
@@ -254,9 +254,9 @@ extension DisturbanceFinder {
     let window = Window(from: first.at, to: span.to)
     let reads = occurrences.of(.agentLockOwner, member: member, in: Window(from: first.at - 1, to: last.at))
     guard let read = reads.last(where: { ($0[.leader].flatMap(observations.directory.canonical) ?? member) != member }),
-      read.at.seconds(since: first.at) > Leadership.lockLifetime,
+      read.at.seconds(since: first.at) > observations.timing.ttl,
       leadership.terms.last(upTo: read.at)?.isStandbyLeader != true,
-      leadership.leader(at: last.at + Leadership.lockLifetime) != member
+      leadership.leader(at: last.at + observations.timing.ttl) != member
     else { return nil }
     return Disturbance(.strayPrimary, of: member, in: window, by: [first, read])
   }

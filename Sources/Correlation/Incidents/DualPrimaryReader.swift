@@ -45,7 +45,8 @@ struct DualPrimaryReader {
       last = beat
     }
     let late = last.at.seconds(since: lock.at)
-    return (-Leadership.shortestLock...Leadership.absence).contains(late) ? late + Leadership.lockLifetime : 0
+    return (-PatroniDefaults.shortestLock...PatroniDefaults.longestSkew).contains(late)
+      ? late + observations.timing.ttl : 0
   }
 
   /// Whether the member's whole host may have stood still around an instant, as nothing shows its server at work while
@@ -55,7 +56,7 @@ struct DualPrimaryReader {
       let next = agent.signs.first(after: instant), next.folded == nil
     else { return false }
     // A host may freeze any time before the agent's next line is due, and then all its lines come at once.
-    let (overdue, woken) = (last.at + agent.patience, next.at - 1)
+    let (overdue, woken) = (last.at + agent.pace.overdue, next.at - 1)
     guard overdue < woken else { return false }
     let own = observations.occurrences.list(ofMember: member).within(Window(from: overdue, to: woken))
     let written = observations.clients.writesSucceeded.within(Window(from: overdue, to: max(overdue, instant)))

@@ -92,8 +92,8 @@ extension DisturbanceFinder {
     guard let agent = observations.agents[member], agent.isRegular,
       let last = agent.signs.last(upTo: takeover + 5), last.kind == .agentHeartbeat
     else { return false }
-    return request.at.seconds(since: last.at) > agent.patience
-      && observations.coverage.silence(after: last) > agent.patience
+    return request.at.seconds(since: last.at) > agent.pace.overdue
+      && observations.coverage.silence(after: last) > agent.pace.overdue
   }
 
   /// A change is planned if there was a request, or the old leader stepped down for one, shortly before the lock moved.

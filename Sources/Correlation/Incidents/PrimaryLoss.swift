@@ -35,12 +35,12 @@ struct PrimaryLoss {
       return
     }
     evidence = Array(signs.prefix(6))
-    let rhythm = agent?.rhythm ?? 10
     switch (signs.first, agent?.isRegular == true ? healthy : nil) {
     // An agent that gives up the lead or a server that crashes was at work until then, and a leader whose lock was
     // renewed long after its last line has only lost its log.
     case (let sign?, let healthy?)
-    where sign.at.seconds(since: healthy.at) > rhythm * 1.5 + 1 && renewed.seconds(since: healthy.at) <= 60
+    where sign.at.seconds(since: healthy.at) > observations.timing.pace(of: member).overdue
+      && renewed.seconds(since: healthy.at) <= 60
       && !(sign.member == member
         && (Self.steps.contains(sign.kind) || sign.isPanic || sign.kind == .serverBackendCrashed)):
       at = min(sign.at, max(healthy.at, renewed))

@@ -37,12 +37,11 @@ extension ReplicaTrouble {
   /// The agent's last line before a silence that ended with a start; nil if there was no silence.
   private func silence(before start: Instant) -> Occurrence? {
     guard let agent = observations.agents[member] else { return nil }
-    let long = max(8, (agent.rhythm ?? 10) * 2)
     // The agent starts some seconds before its server does.
     var end = start
     for sign in agent.signs.upTo(start).reversed() {
       guard start.seconds(since: end) < 30 else { return nil }
-      if end.seconds(since: sign.at) > long { return sign }
+      if end.seconds(since: sign.at) > agent.pace.silence { return sign }
       end = sign.at
     }
     return nil

@@ -80,7 +80,7 @@ struct ReplicaTrouble {
 
   /// If the leader's own log is missing, it kept working if others still named it when its lock would have expired.
   private func isNamedByOthers(_ leader: String, from start: Instant) -> Bool {
-    let end = start + Self.lockLifetime
+    let end = start + observations.timing.ttl + observations.timing.retryTimeout
     let next = occurrences.first(.agentHeartbeat, .agentLockOwner, in: Window(from: end, to: nil))
     return isKept(in: Window(from: start - 2, to: end))
       && next?[.leader].flatMap(observations.directory.canonical) == leader
@@ -92,6 +92,4 @@ struct ReplicaTrouble {
 
   /// A shorter break of the stream is no trouble, in seconds.
   static let patience = 15.0
-  /// Longer than Patroni's default `ttl` and a loop, in seconds.
-  private static let lockLifetime = 40.0
 }

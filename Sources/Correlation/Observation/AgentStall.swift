@@ -50,7 +50,7 @@ extension Observations {
     let next = agent.signs.first(after: instant)?.kind
     guard next != .dcsReconnected, next != .agentStarted else { return nil }
     // Until its next round was due, the agent may have been well.
-    let due = silence.from + (agent.rhythm ?? 10)
+    let due = silence.from + agent.pace.round
     guard clients.writesSucceeded.within(Window(from: due, to: max(due, instant))).isEmpty else { return nil }
     return coverage.times(of: source).first(after: due).map { $0 < end && end.seconds(since: $0) < 2 } == true
       ? silence : nil
@@ -63,7 +63,7 @@ extension Observations {
     since killed: Occurrence?,
     _ agent: AgentHistory
   ) -> Occurrence? {
-    let start = killed.map { $0.at + 1 } ?? silence.from + (silence.to == nil ? agent.patience : 2)
+    let start = killed.map { $0.at + 1 } ?? silence.from + (silence.to == nil ? agent.pace.overdue : 2)
     let end = silence.to ?? lastAt + 1
     return occurrences.list(ofMember: member).within(Window(from: start, to: end)).last {
       $0.role == .server && $0.hasOwnTime && $0.at > start && $0.at < end
@@ -115,7 +115,7 @@ struct AgentAbsence {
     let start = agent.starts.within(Window(from: down.at - 15, to: down.at + 15)).first
     let next = start ?? agent.signs.first(after: down.at)
     let end = next?.at ?? observations.lastAt
-    guard start != nil || end.seconds(since: last.at) > (agent.rhythm ?? 10) + 2,
+    guard start != nil || end.seconds(since: last.at) > agent.pace.round + 2,
       observations.serverState(of: member, at: end).isWritable
     else { return nil }
     self.member = member

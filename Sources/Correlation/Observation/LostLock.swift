@@ -9,7 +9,7 @@ struct LostLock {
   let stall: Standstill?
 
   /// Nil if the DCS may have failed the member.
-  init?(at failure: Occurrence, in occurrences: Occurrences) {
+  init?(at failure: Occurrence, in occurrences: Occurrences, timing: Timing) {
     guard failure.kind == .leaderRenewFailed, let member = failure.member,
       !occurrences.hasStoreTrouble(around: failure.at)
     else { return nil }
@@ -17,7 +17,7 @@ struct LostLock {
     let round = occurrences.of(.agentLockOwner, member: member, in: Window(from: failure.at - 60, to: failure.at + 30))
     let read = round.last { $0.index < failure.index && $0.index > beat?.index ?? -1 }
     // A silence within a round may also be a request that hangs.
-    stall = Standstill(before: failure, in: occurrences).flatMap { $0.last == beat ? $0 : nil }
+    stall = Standstill(before: failure, in: occurrences, timing: timing).flatMap { $0.last == beat ? $0 : nil }
     let before = Window(from: (beat?.at ?? failure.at) - 2, to: failure.at)
     let gone = occurrences.of(.dcsLeaseLost, member: member, in: before).last { $0.reason == "key" }
     // A request that took long may have let the lock expire.
@@ -52,6 +52,6 @@ extension Observations {
   /// The lost lock for which a leader steps down.
   func lostLock(before step: Occurrence) -> LostLock? {
     occurrences.last(.leaderRenewFailed, member: step.member, in: Window(from: step.at - 60, to: step.at))
-      .flatMap { LostLock(at: $0, in: occurrences) }
+      .flatMap { LostLock(at: $0, in: occurrences, timing: timing) }
   }
 }

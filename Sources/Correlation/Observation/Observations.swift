@@ -9,6 +9,7 @@ public final class Observations: Sendable {
   public let chronology: Chronology
   public let directory: MemberDirectory
   public let occurrences: Occurrences
+  public let timing: Timing
   public let leadership: Leadership
   public let servers: [String: ServerHistory]
   public let agents: [String: AgentHistory]
@@ -45,16 +46,19 @@ public final class Observations: Sendable {
     let viewers = zip(sources, contents).filter { $1.isServers || $1.isAgents }.compactMap(\.0.viewer)
     self.namespace = namespace ?? Observations.namespace(in: occurrences, viewers)
     firstAt = first
+    let timing = Timing(occurrences)
+    self.timing = timing
     proxies = ProxyHistory(occurrences, directory: directory)
     leadership = Leadership(
       occurrences,
       directory: directory,
       readBackends: proxies.readBackends,
       clocks: chronology.clocks,
+      timing: timing,
       from: first
     )
     servers = Observations.each(directory) { ServerHistory(of: $0, in: occurrences, from: first) }
-    agents = Observations.each(directory) { AgentHistory(of: $0, in: occurrences) }
+    agents = Observations.each(directory) { AgentHistory(of: $0, in: occurrences, timing: timing) }
     let managers = Set(contents.flatMap(\.managers))
     manager = ClusterManager(components: managers)
     // Only Patroni needs a DCS.
@@ -64,7 +68,7 @@ public final class Observations: Sendable {
     coverage = LogCoverage(chronology, contents, sources: sources, whole: first...max(first, lastAt))
     clients = ClientHistory(occurrences, logEnd: lastAt, coverage: coverage)
     poolers = PoolerHistory(occurrences, coverage: coverage, contents: contents)
-    store = StoreHistory(occurrences, contents: contents, sources: sources)
+    store = StoreHistory(occurrences, contents: contents, sources: sources, timing: timing)
   }
 
   private static func each<Value>(_ directory: MemberDirectory, _ make: (String) -> Value) -> [String: Value] {

@@ -7,7 +7,7 @@ extension Observations {
     occurrences.of([.agentServerUnresponsive], member: member, in: window).filter { sign in
       guard let member = sign.member else { return true }
       let isBusy = [.resetting, .starting, .stopping, .down].contains(serverState(of: member, at: sign.at))
-      let loop = Window(from: sign.at.advanced(bySeconds: -(agents[member]?.rhythm ?? 10) - 1), to: sign.at)
+      let loop = Window(from: sign.at.advanced(bySeconds: -timing.pace(of: member).round - 1), to: sign.at)
       return !isBusy && occurrences.of(Self.restarts, member: member, in: loop).isEmpty
     }
   }

@@ -11,7 +11,7 @@ struct Standstill {
   private static let longest = 600.0
 
   /// Nil if any line shows trouble with the DCS.
-  init?(before failure: Occurrence, in occurrences: Occurrences) {
+  init?(before failure: Occurrence, in occurrences: Occurrences, timing: Timing) {
     guard let member = failure.member, !occurrences.hasStoreTrouble(around: failure.at),
       let beat = occurrences.last(.agentHeartbeat, member: member, in: .upTo(failure.at))
     else { return nil }
@@ -19,7 +19,7 @@ struct Standstill {
     // A line without a time of its own has that of the line before it.
     let lines = [beat] + round.filter { $0.role == .agent && $0.hasOwnTime } + [failure]
     let gap = lines.adjacentPairs().first { last, next in
-      (Leadership.lockLifetime - 5...Self.longest).contains(next.at.seconds(since: last.at)) && next.folded == nil
+      (min(timing.ttl - 5, Self.longest)...Self.longest).contains(next.at.seconds(since: last.at)) && next.folded == nil
     }
     guard let (last, next) = gap else { return nil }
     (self.last, silence) = (last, Window(from: last.at, to: next.at))
@@ -33,7 +33,7 @@ extension IncidentFacts {
     let (member, occurrences) = (change.oldPrimary, observations.occurrences)
     if observations.hostFreeze(of: member, around: change.acquiredAt) != nil { return member }
     guard let failure = of(.leaderRenewFailed, member: member).first,
-      let standstill = Standstill(before: failure, in: occurrences)
+      let standstill = Standstill(before: failure, in: occurrences, timing: observations.timing)
     else { return nil }
     // The late loop shows that the silence is not just lines that are missing.
     let round = Window(from: standstill.silence.from, to: failure.at + 15)

@@ -24,9 +24,9 @@ public struct StoreHistory: Sendable {
   /// The kind of DCS that the agents' lines show, such as `etcd`, `consul` or `kubernetes`.
   public let nameByAgents: String?
 
-  init(_ occurrences: Occurrences, contents: [SourceContent], sources: [Source]) {
+  init(_ occurrences: Occurrences, contents: [SourceContent], sources: [Source], timing: Timing) {
     storeSources = Set(contents.indices.filter { !contents[$0].stores.isEmpty }.map { SourceID($0) })
-    unreachable = Self.unreachableSpans(occurrences)
+    unreachable = Self.unreachableSpans(occurrences, timing)
     withoutQuorum = Self.spansWithoutQuorum(occurrences)
     let reported = Self.losses(occurrences, storeSources: storeSources, sources: sources)
     let witnessed = StoreWitnesses(occurrences: occurrences).losses.filter { loss in
@@ -122,7 +122,7 @@ public struct StoreHistory: Sendable {
 
   /// A member's failures form one span until a heartbeat, a renewed or taken lock, or a record that it has read there ends
   /// it.
-  private static func unreachableSpans(_ occurrences: Occurrences) -> [Unreachable] {
+  private static func unreachableSpans(_ occurrences: Occurrences, _ timing: Timing) -> [Unreachable] {
     var spans: [Unreachable] = []
     var open: [String: Int] = [:]
     var holder: String?
@@ -135,7 +135,7 @@ public struct StoreHistory: Sendable {
       if occurrence.kind == .leaderAcquired { holder = member }
       // A renewal that fails because another member holds the lock shows a working DCS.
       if occurrence.kind == .leaderRenewFailed, let holder, holder != member { continue }
-      if open[member] == nil, LostLock(at: occurrence, in: occurrences) != nil { continue }
+      if open[member] == nil, LostLock(at: occurrence, in: occurrences, timing: timing) != nil { continue }
       switch occurrence.kind {
       // A server compares its data with another server's, an agent with the record in the DCS.
       case .faultSystemIDMismatch where occurrence.role != .agent: continue
@@ -154,16 +154,16 @@ public struct StoreHistory: Sendable {
         if occurrence.kind != .dcsReconnected { open[member] = nil }
       }
     }
-    for index in open.values where !hasFallenQuiet(spans[index], occurrences) { spans[index].window.to = nil }
+    for index in open.values where !hasFallenQuiet(spans[index], occurrences, timing) { spans[index].window.to = nil }
     return spans
   }
 
   /// An agent that logs only warnings repeats its failure in every round, and does not say when the DCS is back.
-  private static func hasFallenQuiet(_ span: Unreachable, _ occurrences: Occurrences) -> Bool {
+  private static func hasFallenQuiet(_ span: Unreachable, _ occurrences: Occurrences, _ timing: Timing) -> Bool {
     let lines = occurrences.list(ofMember: span.member)
     guard let failure = span.window.to, !lines.contains(where: { $0.role == .agent && Leadership.isVerbose($0) })
     else { return false }
-    return lines.contains { $0.source == span.by.source && $0.at.seconds(since: failure) > Leadership.lockLifetime }
+    return lines.contains { $0.source == span.by.source && $0.at.seconds(since: failure) > timing.ttl }
   }
 
   private static func spansWithoutQuorum(_ occurrences: Occurrences) -> [(window: Window, by: Occurrence)] {

@@ -9,7 +9,7 @@ extension Observations {
       .leaderRenewFailed, .leaderAcquired, .agentHeartbeat, .serverReady,
     ]
     guard let last = occurrences.last(kinds, member: member), last.shows(.renewsLock),
-      let action = last[.action], lastAt.seconds(since: last.at) < Leadership.lockLifetime
+      let action = last[.action], lastAt.seconds(since: last.at) < timing.ttl
     else { return nil }
     let since = occurrences.of(kinds, member: member).reversed().prefix { $0[.action] == action }.last ?? last
     let task =
@@ -29,7 +29,7 @@ extension Observations {
   /// A standby that followed it by then proves nothing: it can stream from a server in recovery.
   func stillPromoting(_ member: String) -> Instant? {
     guard let server = servers[member], let span = server.spans.last, span.state == .promoting else { return nil }
-    let later = Window(from: span.from + (server.hasServerLog ? Leadership.lockLifetime : 5), to: nil)
+    let later = Window(from: span.from + (server.hasServerLog ? timing.ttl : 5), to: nil)
     guard !occurrences.contains(.timelineSelected, member: member, in: span.window) else { return nil }
     return occurrences.last(.leaderRenewed, .agentHeartbeat, member: member, in: later)?.at
   }
@@ -44,7 +44,7 @@ extension Observations {
       let beat = agent.heartbeats.after(index: wait.index).first,
       !occurrences.contains(.clientWriteSucceeded, .timelineOfLeader, in: Window(from: wait.at, to: nil))
     else { return nil }
-    let round = agent.rhythm ?? 10
+    let round = agent.pace.round
     let isFull = wait.at.seconds(since: term.from) > round - 1 && abs(beat.at.seconds(since: wait.at) - round) < 0.5
     return isFull ? wait : nil
   }

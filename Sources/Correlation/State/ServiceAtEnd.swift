@@ -84,7 +84,7 @@ extension Observations {
     let down = server?.spans.last.flatMap { last in
       let isPromoting =
         last.state == .promoting && server?.hasServerLog == true && !isOnlyAsked(term)
-        && (lastAt.seconds(since: last.from) < Leadership.lockLifetime || harm(to: term.member) != nil)
+        && (lastAt.seconds(since: last.from) < timing.ttl || harm(to: term.member) != nil)
       return Self.withoutService.contains(last.state) || isPromoting ? last.from : nil
     }
     return [down, term.ended?.at, unroutedSince].compactMap { $0 }.max()
@@ -118,7 +118,7 @@ extension Observations {
     guard servers[member]?.finalState == state,
       let last = occurrences.last(of: member, where: { $0.role == .agent || $0.role == .server })
     else { return false }
-    let patience = max(Leadership.lockLifetime, (agents[member]?.rhythm ?? 0) * 3)
+    let patience = timing.pace(of: member).expiry
     let isAnswering = unansweredSign(of: member) == nil
     // A member may report that it stays primary without the DCS.
     let isCutOff = store.unreachable.contains { outage in

@@ -8,12 +8,10 @@ extension Observations {
   func isOverdue(_ member: String) -> Bool {
     guard let agent = agents[member], let last = agent.signs.last else { return false }
     // Patroni reads who holds the lock at the beginning of a round, and tells the result within retry_timeout.
-    if last.kind == .agentLockOwner, coverage.silence(after: last) > Self.longestRound { return true }
-    return agent.isRegular && coverage.silence(after: last) > agent.patience
-      && lastLine(of: member).map { lastAt.seconds(since: $0) > agent.patience } ?? false
+    if last.kind == .agentLockOwner, coverage.silence(after: last) > timing.retryTimeout { return true }
+    return agent.isRegular && coverage.silence(after: last) > agent.pace.overdue
+      && lastLine(of: member).map { lastAt.seconds(since: $0) > agent.pace.overdue } ?? false
   }
-
-  private static let longestRound = 10.0
 
   /// The first of an agent's rounds that have ended without a heartbeat for a minute, up to the end of the log.
   func failingRounds(of member: String) -> Occurrence? {
@@ -28,7 +26,7 @@ extension Observations {
   /// The kill of an agent that has logged nothing since, while the log went on.
   func lastingKill(of member: String) -> Occurrence? {
     guard let end = occurrences.last(.runtimeExited, member: member), end.isAgentKilled,
-      end.index > agents[member]?.signs.last?.index ?? -1, lastAt.seconds(since: end.at) > Self.longestRound
+      end.index > agents[member]?.signs.last?.index ?? -1, lastAt.seconds(since: end.at) > timing.retryTimeout
     else { return nil }
     return end
   }
@@ -39,7 +37,7 @@ extension Observations {
     else {
       return false
     }
-    return lastAt.seconds(since: end) > Leadership.lockLifetime && !isMissed(member)
+    return lastAt.seconds(since: end) > timing.ttl && !isMissed(member)
   }
 
   /// When the log of a member's agent ends; lines without an event are signs of life, too.

@@ -9,7 +9,7 @@ extension Observations {
 
   /// Whether a primary still held the leader lock when it would have expired without the DCS.
   func isLockKept(after loss: Instant) -> Bool {
-    let later = Window(from: loss + Leadership.lockLifetime, to: nil)
+    let later = Window(from: loss + timing.ttl, to: nil)
     return occurrences.of(.agentHeartbeat, in: later).contains { $0[.role] == "leader" }
   }
 }

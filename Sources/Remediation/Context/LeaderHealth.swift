@@ -31,7 +31,7 @@ struct LeaderHealth {
     )
     let last = attempts.last { $0.kind != .timelineDiverged || foreignHistories.contains($0.reason ?? "") }
     guard let last, ![.replicationConnectFailed, .rewindImpossible].contains(last.kind) else { return false }
-    return observations.lastAt.seconds(since: last.at) <= Leadership.lockLifetime
+    return observations.lastAt.seconds(since: last.at) <= observations.timing.ttl
   }
 
   private static let foreignHistories: Set<String> = ["not_in_history", "not_child", "forked_before", "min_recovery"]
@@ -81,8 +81,9 @@ private struct LeaderEvidence {
   /// Whether its own lines, or a listing, show it working shortly before the end of the log.
   var isSeenWell: Bool {
     guard let sign = lastSign else { return false }
-    let rhythm = observations.agents[member]?.rhythm ?? 10
-    guard observations.lastAt.seconds(since: sign.at) <= max(30, rhythm * 3) else { return false }
+    guard observations.lastAt.seconds(since: sign.at) <= observations.timing.pace(of: member).expiry else {
+      return false
+    }
     if term.isStandbyLeader { return true }
     let history = observations.servers[member]
     return history?.finalState.isWritable == true || history?.hasServerLog != true && listed != nil
@@ -92,7 +93,7 @@ private struct LeaderEvidence {
   var isNamed: Bool { naming != nil }
 
   /// Only the leader itself renews the lock, so members that name it for longer than a lock lives prove that it works.
-  var isFollowed: Bool { naming.map { $0.last.seconds(since: $0.first) >= Leadership.lockLifetime } ?? false }
+  var isFollowed: Bool { naming.map { $0.last.seconds(since: $0.first) >= observations.timing.ttl } ?? false }
 
   /// When other members name it for the first and the last time, unless they could not reach it.
   private var naming: (first: Instant, last: Instant)? {
@@ -102,7 +103,7 @@ private struct LeaderEvidence {
     let named = occurrences.of(.agentHeartbeat, .agentLockOwner).filter { $0.member != member }
     let relevant = named.filter { $0.fields[.leader].flatMap { observations.directory.canonical($0) } == member }
     guard let first = relevant.first, let last = relevant.last, let latest = named.last(where: namesLeader),
-      last.index == latest.index, observations.lastAt.seconds(since: last.at) <= Leadership.lockLifetime,
+      last.index == latest.index, observations.lastAt.seconds(since: last.at) <= observations.timing.ttl,
       !isOutOfReach(before: last.at)
     else { return nil }
     return (first.at, last.at)
@@ -113,7 +114,7 @@ private struct LeaderEvidence {
   }
 
   private func isOutOfReach(before instant: Instant) -> Bool {
-    let recent = Window(from: instant.advanced(bySeconds: -Leadership.lockLifetime), to: nil)
+    let recent = Window(from: instant.advanced(bySeconds: -observations.timing.ttl), to: nil)
     return occurrences.of(.replicationConnectFailed, .candidatePeerUnreachable, in: recent).contains { failure in
       let about = failure.fields[.member] ?? failure.fields[.host]
       return about.map { observations.directory.canonical($0) == member } ?? true

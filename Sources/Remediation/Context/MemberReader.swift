@@ -127,7 +127,7 @@ struct MemberReader {
     let stop = occurrences.of(.runtimeStateChanged, member: member).last { $0.fields[.state] == "stopped" }
     let exit = [occurrences.last(.runtimeExited, .agentStopping, .agentStartFailed, member: member), stop]
       .compactMap { $0 }.max { $0.index < $1.index }
-    let patience = max(30, (observations.agents[member]?.rhythm ?? 10) * 3)
+    let patience = observations.timing.pace(of: member).expiry
     return (exit?.index ?? -1) < last.index && observations.lastAt.seconds(since: last.at) <= patience
   }
 

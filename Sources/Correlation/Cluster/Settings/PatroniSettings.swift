@@ -77,12 +77,12 @@ extension SettingsReader {
   private var retryTimeout: ObservedSetting? {
     if let stated = stated(.retryTimeout, .statedRetryTimeout) { return stated }
     for line in observations.occurrences.of(.leaderDemoting) where line.reason == "dcs" {
-      guard let member = line.member, let agent = observations.agents[member], let loop = agent.rhythm,
+      guard let member = line.member, let agent = observations.agents[member], agent.pace.isObserved,
         let beat = agent.heartbeats.upTo(line.at).last(where: { $0[.role] == "leader" })
       else { continue }
       let seconds = line.at.seconds(since: beat.at)
       guard seconds < 600 else { continue }
-      let lower = max(1, ((seconds - loop) / 2).rounded(.down))
+      let lower = max(1, ((seconds - agent.pace.round) / 2).rounded(.down))
       return observations.inferred(.retryTimeout, from: lower, to: (seconds + 0.5).rounded(.up), by: [beat, line])
     }
     return nil

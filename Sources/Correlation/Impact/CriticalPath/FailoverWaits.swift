@@ -82,12 +82,12 @@ extension WaitList {
     guard let change = facts.change, let demotion = facts.demotionsWithoutStore(of: change.oldPrimary).first else {
       return false
     }
-    let late = Window(from: min(demotion.at, change.faultAt) + Leadership.lockLifetime, to: change.acquiredAt)
+    let late = Window(from: min(demotion.at, change.faultAt) + facts.timing.ttl, to: change.acquiredAt)
     guard let failure = facts.occurrences.last(.dcsUnreachable, member: change.newPrimary, in: late) else {
       return false
     }
     let before = Window(from: late.from, to: failure.at)
-    return change.acquiredAt.seconds(since: failure.at) < Leadership.lockLifetime
+    return change.acquiredAt.seconds(since: failure.at) < facts.timing.ttl
       && !facts.occurrences.contains(.agentHeartbeat, .agentLockOwner, member: change.newPrimary, in: before)
   }
 

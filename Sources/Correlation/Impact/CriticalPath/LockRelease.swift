@@ -22,8 +22,6 @@ enum LockRelease {
 extension IncidentFacts {
   /// If the lock is free this soon after a clean shutdown, it was released, in seconds.
   private static let promptness = 3.0
-  /// A lock that is free sooner than this has not expired, as Patroni's minimum for `ttl` is 20 s.
-  private static let shortestExpiry = 12.0
 
   var lockRelease: LockRelease {
     guard let change, let free = milestones.lockFreeAt else { return .unknown }
@@ -48,13 +46,13 @@ extension IncidentFacts {
     // Patroni renews the lock at the beginning of each loop.
     let beats = observations.agents[change.oldPrimary]?.heartbeats.upTo(min(change.acquiredAt, change.faultAt + 0.5))
     guard let renewed = beats?.last(where: { $0[.role] == "leader" })?.at,
-      free.seconds(since: renewed) >= Self.shortestExpiry
+      free.seconds(since: renewed) >= PatroniDefaults.shortestLock
     else { return nil }
-    let loop = observations.agents[change.oldPrimary]?.rhythm ?? 10
+    let pace = observations.timing.pace(of: change.oldPrimary)
     // The last renewal is not known if the last heartbeat is older than a loop, as `deduplicate_heartbeat_logs` omits
     // equal ones, or if etcd elected a new leader, which restarts all leases.
     let span = Window(from: renewed, to: free)
-    guard change.faultAt.seconds(since: renewed) <= loop * 2 + 2,
+    guard change.faultAt.seconds(since: renewed) <= pace.silence,
       !observations.occurrences.contains(.dcsLeaderElected, in: span)
     else { return nil }
     let sign = observations.occurrences.of(.candidatePeerUnreachable, in: Window(from: free, to: free)).first
@@ -64,7 +62,7 @@ extension IncidentFacts {
       renewedAt: renewed,
       faultAt: change.faultAt,
       freeAt: free,
-      noticing: Estimate(lower: 0, likely: 0.5 + asked, upper: loop + 3)
+      noticing: Estimate(lower: 0, likely: 0.5 + asked, upper: pace.round + 3)
     )
   }
 }

@@ -42,7 +42,7 @@ extension Leadership {
       begin(leader, .implied, by: passedCheck(of: leader, replacing: last) ?? occurrence)
     } else if !isOwn, hasLogEnded(leader, before: occurrence) {
       // Just after a change, a third member with a fast clock may still seem to name the leader before.
-      let isSettled = isGone && occurrence.at.seconds(since: last.from) > Self.lockLifetime
+      let isSettled = isGone && occurrence.at.seconds(since: last.from) > timing.ttl
       if occurrence.member == last.member || isSettled { begin(leader, .implied, by: occurrence) }
     }
   }
@@ -61,7 +61,7 @@ extension Leadership {
 
   /// Whether a leader stepped down so long ago that others must have read the next one's name in the DCS.
   private func hasEnded(_ term: LeaderTerm, before line: Occurrence) -> Bool {
-    term.ended.map { line.at.seconds(since: $0.at) > Self.lockLifetime } ?? false
+    term.ended.map { line.at.seconds(since: $0.at) > timing.ttl } ?? false
   }
 
   /// Whether an earlier leader reports itself as leader again although another one took over: it overwrote the lock.

@@ -17,7 +17,7 @@ extension Leadership {
       let isSure =
         stream?.isStreaming != false || isFollowedToEnd(beat)
         || isCompared(beat.source) && isCompared(occurrence.source)
-      if beat.at > occurrence.at + (isSure ? Self.lockLifetime : Self.absence) { return }
+      if beat.at > occurrence.at + (isSure ? timing.ttl : Self.absence) { return }
     }
     if terms.isEmpty {
       if restores.contains(member) { return begin(member, .bootstrap, by: occurrence) }
@@ -35,14 +35,14 @@ extension Leadership {
     guard restores.contains(member), !standbys.contains(member), !listed.contains(member), logged[member] == nil,
       !terms.contains(where: { $0.member == member }), lastChecks.values.allSatisfy({ $0[member] == nil })
     else { return false }
-    let near = Window(from: instant, to: terms.isEmpty ? nil : instant + Self.lockLifetime)
+    let near = Window(from: instant, to: terms.isEmpty ? nil : instant + timing.ttl)
     return heartbeats.within(near).contains { $0[.leader] != nil || $0[.role] == "leader" }
   }
 
   /// The last heartbeat with which the leader keeps its lock without a pause in the minutes after an instant.
   private func lastUnbrokenBeat(after instant: Instant) -> Occurrence? {
     guard let leader = terms.last?.member, let before = lastOwnBeats[leader] else { return nil }
-    let later = heartbeats.within(Window(from: instant, to: instant + Self.absence + Self.lockLifetime))
+    let later = heartbeats.within(Window(from: instant, to: instant + Self.absence + timing.ttl))
     let beats = later.filter { $0.member == leader && $0[.role] == "leader" }
     return zip([before] + beats.map(\.at), beats).prefix { $1.at.seconds(since: $0) <= 20 }.last?.1
   }
@@ -57,7 +57,7 @@ extension Leadership {
   /// Whether lines that depend on each other show how far a source's clock is off.
   private func isCompared(_ source: SourceID) -> Bool {
     guard let lower = clocks[source]?.lower, let upper = clocks[source]?.upper else { return false }
-    return upper - lower <= Self.lockLifetime
+    return upper - lower <= timing.ttl
   }
 
   /// A server that dies at the end of its recovery has chosen a timeline, but never took over.

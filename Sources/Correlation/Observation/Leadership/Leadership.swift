@@ -2,11 +2,6 @@ public import Model
 
 /// The holders of the leader lock over time.
 public struct Leadership: Sendable {
-  /// Patroni's default `ttl`, in seconds: a lock that was not renewed expires after that.
-  public static let lockLifetime = 30.0
-  /// No lock expires sooner after its holder's heartbeat, in seconds.
-  static let shortestLock = 12.0
-
   public internal(set) var terms: [LeaderTerm] = []
   /// Servers that were restored from a backup beside the working cluster, and that nothing ties to it.
   var outsiders: Set<String> = []
@@ -35,6 +30,7 @@ public struct Leadership: Sendable {
   /// The line with which each standby's stream last began or broke, up to its promotion if there was one.
   var streams: [String: Occurrence] = [:]
   let clocks: [SourceClock]
+  let timing: Timing
   /// Members whose server has said that it accepts writes.
   private var writable: Set<String> = []
   /// Members that received a promote request and do not accept writes yet.
@@ -61,9 +57,11 @@ public struct Leadership: Sendable {
     directory: MemberDirectory,
     readBackends: Set<String>,
     clocks: [SourceClock],
+    timing: Timing,
     from start: Instant
   ) {
     self.clocks = clocks
+    self.timing = timing
     firstAt = start
     self.directory = directory
     heartbeats = occurrences.of(.agentHeartbeat)
