@@ -363,8 +363,9 @@ messages:
     pattern: '"(?<member>[^"]+)" has now caught up with upstream server'
     contains: '" has now caught up with upstream server'
     event: replication.streaming
+    set: {role: upstream}
     examples:
-      - {line: '2025-08-10 21:57:58.721 UTC [33] DEBUG1:  "pg2" has now caught up with upstream server', fields: {member: 'pg2'}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] DEBUG1:  "pg2" has now caught up with upstream server', fields: {member: 'pg2', role: upstream}}
   - id: could_not_restore
     meaning: PostgreSQL could not restore a file from the archive, usually because it is not there.
     versions: '13-18'

@@ -102,6 +102,7 @@ extension Observations {
     let lastChange = history?.spans.last?.from ?? firstAt
     let states: [String: MemberState] = [
       "running": .running, "streaming": .streaming, "stopped": .stopped, "start failed": .startFailed,
+      "restart failed": .startFailed, "crashed": .stopped,
     ]
     if let listed, listed.at >= lastChange, let state = states[listed[.state] ?? ""] { return state }
     if isDiverged(name) { return .diverged }
@@ -141,12 +142,11 @@ extension Observations {
 
   /// A member in recovery streams, too, if the log began after its stream did and its heartbeats continue.
   private func running(_ name: String) -> MemberState {
-    let history = replication[name]
     let refused = occurrences.last(.candidateRefused, member: name)?.index ?? -1
     guard let beat = agents[name]?.heartbeats.last, beat.index > refused, !followsWithoutProof(name) else {
       return .running
     }
-    return history?.breaks.isEmpty == true && history?.hasStreamed == false ? .streaming : .running
+    return replication[name]?.track.spans.isEmpty == true && servers[name]?.spans.count == 1 ? .streaming : .running
   }
 
   private func isDiverged(_ name: String) -> Bool {
@@ -156,7 +156,7 @@ extension Observations {
       && servers[name]?.finalState != .primary
   }
 
-  private func failedToStart(_ name: String) -> Bool {
+  public func failedToStart(_ name: String) -> Bool {
     guard let history = servers[name], let last = history.spans.last else { return false }
     return occurrences.contains(.serverStartFailed, member: name, in: Window(from: last.from - 15, to: nil))
   }
@@ -180,7 +180,9 @@ extension Observations {
 
   /// Whether others still read long after an instant that the member leads.
   public func leads(_ name: String, after instant: Instant) -> Bool {
-    leadership.terms.last?.member == name && lastRenewal(by: name, upTo: lastAt).map { $0 > instant } ?? false
+    // A DCS that regains its quorum keeps a dead leader's lock for longer, so the member's own log counts first.
+    servers[name]?.track.shown(at: lastAt) != .down && leadership.terms.last?.member == name
+      && lastRenewal(by: name, upTo: lastAt).map { $0 > instant } ?? false
   }
 
   /// When a member must have renewed the leader lock at the latest, as others read its name there.

@@ -49,7 +49,7 @@ struct VerdictReader {
     }
     let task = observations.leaderTask.flatMap { $0.seconds >= 8 ? " \($0.clause)." : nil } ?? ""
     let doubt =
-      isLockFree
+      observations.isLockFree
       ? "Nobody holds the leader lock at the end of the log, and no line shows that writes work."
       : "The log does not show whether writes work at its end."
     // A new primary at work shows more than the silence of clients.
@@ -60,15 +60,6 @@ struct VerdictReader {
     case .works where !isOpen: Verdict(.degraded, "Writes work, but the incident is not over: \(ongoing.title).")
     case .works, .unknown: Verdict(.unknown, "\(ongoing.title).\(task) \(doubt)")
     }
-  }
-
-  /// Whether the last word on the lock is that it is free; a primary may still run without its agent.
-  private var isLockFree: Bool {
-    let recent = Window(from: observations.lastAt - observations.timing.ttl, to: nil)
-    let last = observations.occurrences.of(.agentLockOwner, .leaderAcquired, .agentHeartbeat, in: recent).last {
-      $0.kind != .agentHeartbeat || $0[.leader] != nil || ["leader", "standby_leader"].contains($0[.role])
-    }
-    return last?.kind == .agentLockOwner && last?[.leader] == nil
   }
 
   private var isStandbyCluster: Bool { observations.isStandbyCluster(at: observations.lastAt) }
@@ -216,20 +207,13 @@ struct VerdictReader {
 
   /// The last time of half a minute or more in which a primary in strict mode confirmed no commit.
   private var pastStall: String? {
-    var (since, found): (Occurrence?, String?) = (nil, nil)
-    let occurrences = observations.occurrences
-    for line in occurrences.of(.replicationSyncMissing, .replicationSyncChanged, .serverParameterChanged) {
-      if line.kind == .replicationSyncMissing, line.reason == nil { since = since ?? line }
-      let isReleased = line.endsSynchrony && line.member == since?.member
-      let isOver = isReleased || ["joined", "assigned", "disabled"].contains(line.reason ?? "")
-      guard let start = since?.at, isOver else { continue }
-      since = nil
+    let stalls = observations.synchrony.values.flatMap(\.spans).filter { span in
       // A new cluster waits for its first standby.
-      let isNew = occurrences.contains(.bootstrapSucceeded, in: Window(from: start - 60, to: start))
-      guard !isNew, line.at.seconds(since: start) >= 30 else { continue }
-      found = "commits waited for a synchronous standby from \(start.timeOfDay) to \(line.at.timeOfDay)"
+      span.state == .waiting && span.window.seconds ?? 0 >= 30
+        && !observations.occurrences.contains(.bootstrapSucceeded, in: Window(from: span.from - 60, to: span.from))
     }
-    return found
+    guard let last = stalls.max(by: { $0.from < $1.from }), let end = last.to else { return nil }
+    return "commits waited for a synchronous standby from \(last.from.timeOfDay) to \(end.timeOfDay)"
   }
 
   /// The last time at which three sessions in two minutes gave up their wait; a single one may have its own reason.
@@ -384,9 +368,9 @@ struct VerdictReader {
   /// When the leader dropped its last synchronous standby, if it has named none since.
   private var droppedStandby: Instant? {
     guard let term = observations.leadership.terms.last,
-      let last = observations.occurrences.last(.replicationSyncChanged, member: term.member), last.at >= term.from
+      let span = observations.synchrony[term.member]?.spans.last, span.state == .dropped, let last = span.latest
     else { return nil }
-    return last.reason == "removed" || last.reason == "narrowed" && last[.members] == nil ? last.at : nil
+    return last.at >= term.from ? last.at : nil
   }
 
   /// A pod that is named like the members and kept failing, unless its agent is at work.

@@ -97,33 +97,20 @@ extension DisturbanceFinder {
 
   /// Times in which members read in the DCS that nobody holds the lock, if no other line shows a loss.
   func leaderless(besides found: [Disturbance]) -> [Disturbance] {
-    var spans: [(first: Occurrence, last: Occurrence, end: Instant?)] = []
-    for line in occurrences.of(.agentLockOwner, .leaderAcquired, .agentHeartbeat, .candidateRefused) {
-      let isLed =
-        line.kind == .leaderAcquired || line[.leader] != nil || ["leader", "standby_leader"].contains(line[.role])
-      if isLed {
-        if let last = spans.indices.last, spans[last].end == nil { spans[last].end = line.at }
-      } else if line.kind == .agentLockOwner || ["lost_race", "not_healthiest"].contains(line.reason ?? "") {
-        if let last = spans.indices.last, spans[last].end == nil {
-          spans[last].last = line
-        } else {
-          spans.append((line, line, nil))
-        }
-      }
-    }
-    return spans.compactMap { span in
-      let window = Window(from: span.first.at, to: span.end)
+    observations.lock.spans.compactMap { span in
+      guard span.state == .free, let first = span.began, let last = span.latest else { return nil }
+      let window = span.window
       let isKnown = found.contains { $0.kind != .client && !$0.isReplicas && $0.window.overlaps(window) }
       // A cluster has no leader while it is being started.
-      let isStart = span.end != nil && leadership.terms.within(window).first?.from == leadership.terms.first?.from
-      guard span.last.at.seconds(since: span.first.at) >= 8, !isKnown, !isStart, !isCreation(window),
+      let isStart = span.to != nil && leadership.terms.within(window).first?.from == leadership.terms.first?.from
+      guard last.at.seconds(since: first.at) >= 8, !isKnown, !isStart, !isCreation(window),
         !isPrimaryAlive(in: window)
       else { return nil }
-      let before = leadership.terms.last(upTo: span.first.at)?.member
+      let before = leadership.terms.last(upTo: first.at)?.member
       // Patroni finds its server stopped before it reads the lock, and both are one incident.
       let stop = found.first { before == nil && $0.isReplicas && $0.start < window.from && $0.start + 10 > window.from }
       let whole = Window(from: stop?.start ?? window.from, to: window.to)
-      return Disturbance(.primaryInterruption, of: Unnamed.name(before), in: whole, by: [span.first, span.last])
+      return Disturbance(.primaryInterruption, of: Unnamed.name(before), in: whole, by: [first, last])
     }
   }
 

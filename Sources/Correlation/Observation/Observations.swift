@@ -17,6 +17,8 @@ public final class Observations: Sendable {
   /// Whether the log has lines of the manager.
   public let isManagerShown: Bool
   public let replication: [String: ReplicationHistory]
+  let synchrony: [String: Track<SynchronyState>]
+  let lock: Track<LockState>
   let coverage: LogCoverage
   public let clients: ClientHistory
   public let proxies: ProxyHistory
@@ -57,15 +59,26 @@ public final class Observations: Sendable {
       timing: timing,
       from: first
     )
-    servers = Observations.each(directory) { ServerHistory(of: $0, in: occurrences, from: first) }
-    agents = Observations.each(directory) { AgentHistory(of: $0, in: occurrences, timing: timing) }
+    let coverage = LogCoverage(chronology, contents, sources: sources, whole: first...max(first, lastAt))
+    self.coverage = coverage
+    agents = Observations.each(directory) { AgentHistory(of: $0, in: occurrences, timing: timing, coverage: coverage) }
+    servers = agents.reduce(into: [:]) { servers, agent in
+      servers[agent.key] = ServerHistory(
+        of: agent.key,
+        in: occurrences,
+        agent: agent.value,
+        coverage: coverage,
+        from: first
+      )
+    }
+    synchrony = Observations.each(directory) { Track(synchronyOf: $0, in: occurrences, coverage: coverage) }
+    lock = Track(lockIn: occurrences, directory: directory, timing: timing)
     let managers = Set(contents.flatMap(\.managers))
     manager = ClusterManager(components: managers)
     // Only Patroni needs a DCS.
     let hasStore = contents.contains { !$0.stores.isEmpty }
     isManagerShown = hasStore || managers.contains { ClusterManager.agents[$0] != nil || $0 == "cnpg" }
-    replication = Observations.each(directory) { ReplicationHistory(of: $0, in: occurrences) }
-    coverage = LogCoverage(chronology, contents, sources: sources, whole: first...max(first, lastAt))
+    replication = Observations.each(directory) { ReplicationHistory(of: $0, in: occurrences, coverage: coverage) }
     clients = ClientHistory(occurrences, logEnd: lastAt, coverage: coverage)
     poolers = PoolerHistory(occurrences, coverage: coverage, contents: contents)
     store = StoreHistory(occurrences, contents: contents, sources: sources, timing: timing)

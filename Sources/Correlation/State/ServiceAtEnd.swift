@@ -140,6 +140,8 @@ extension Observations {
     if let read, !occurrences.contains(.replicationConnectFailed, in: Window(from: read.at, to: nil)) {
       return true
     }
+    // A primary may step down without a line in its standby's log, so the lock must still be known as its own.
+    guard lock.shown.last?.to.map({ lastAt.seconds(since: $0) <= Self.proofAge }) ?? true else { return false }
     return replication.contains { member, history in
       member != term.member && history.isStreamingAtEnd && history.streams.last.map { $0.from >= since } ?? false
     }
@@ -190,7 +192,7 @@ extension Observations {
       {
         return "\(member) was promoted, too, while \(leader) is the leader"
       }
-      guard let beat = lastBeat(of: member) else { return nil }
+      guard let beat = lastBeat(of: member), beat.at >= self.leadership.terms.last?.from ?? beat.at else { return nil }
       if beat[.role] == "leader" {
         return "\(leader) and \(member) both say that they lead: there are two primaries, or two clusters in this log"
       }
@@ -206,17 +208,6 @@ extension Observations {
     guard let leader = Unnamed.name(leadership.terms.last?.member) else { return nil }
     return leadership.outsiders.filter { servers[$0]?.finalState == .primary }.min()
       .map { "the server \($0) was restored from a backup and accepts writes beside the leader \(leader)" }
-  }
-
-  /// Whether the primary has too few synchronous standbys, so that its commits wait.
-  func commitsWait(on member: String) -> Bool {
-    let lines = occurrences.of(.replicationSyncMissing, member: member)
-    // With a reason, one session has given up its wait, which says nothing of the standbys.
-    guard let missing = lines.last(where: { $0.reason == nil }) else { return false }
-    let settings = occurrences.of(.serverParameterChanged, member: member).after(index: missing.index)
-    if settings.last(where: { $0[.setting] == "synchronous_standby_names" })?.endsSynchrony == true { return false }
-    let later = occurrences.of(.replicationSyncChanged, member: member).after(index: missing.index)
-    return !later.contains { ["assigned", "disabled"].contains($0.reason ?? "") }
   }
 
   /// Whether the member's server was a standby when a line last showed its role.
@@ -247,7 +238,9 @@ extension Observations {
   /// Whether the leader of a standby cluster is replicating at the end of the log; clients cannot write there by
   /// design.
   var isStandbyClusterAtWork: Bool {
-    guard let term = leadership.terms.last, term.isStandbyLeader, term.beginning == .found, term.ended == nil else {
+    guard let term = leadership.terms.last, term.isStandbyLeader, term.ended == nil,
+      agents[term.member]?.heartbeats.last?[.role] == "standby_leader"
+    else {
       return false
     }
     let kinds: [EventKind] = [

@@ -25,8 +25,9 @@ extension Observations {
 
   /// The kill of an agent that has logged nothing since, while the log went on.
   func lastingKill(of member: String) -> Occurrence? {
-    guard let end = occurrences.last(.runtimeExited, member: member), end.isAgentKilled,
-      end.index > agents[member]?.signs.last?.index ?? -1, lastAt.seconds(since: end.at) > timing.retryTimeout
+    guard let span = agents[member]?.track.spans.last, span.state == .detached, let end = span.latest,
+      end.isAgentKilled,
+      lastAt.seconds(since: end.at) > timing.retryTimeout
     else { return nil }
     return end
   }

@@ -6,10 +6,4 @@ extension Observations {
     guard let loss = store.lostMembers.map(\.by.at).max() else { return false }
     return isLockKept(after: loss) || occurrences.contains(.dcsLeaderElected, in: Window(from: loss + 0.001, to: nil))
   }
-
-  /// Whether a primary still held the leader lock when it would have expired without the DCS.
-  func isLockKept(after loss: Instant) -> Bool {
-    let later = Window(from: loss + timing.ttl, to: nil)
-    return occurrences.of(.agentHeartbeat, in: later).contains { $0[.role] == "leader" }
-  }
 }

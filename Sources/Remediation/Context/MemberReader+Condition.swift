@@ -71,11 +71,7 @@ extension MemberReader {
     return (healed?.index ?? -1) < reported.index && stream == nil
   }
 
-  private var failedToStart: Bool {
-    guard let span = history?.spans.last else { return false }
-    let recent = Window(from: span.from.advanced(bySeconds: -15), to: nil)
-    return occurrences.contains(.serverStartFailed, member: member, in: recent)
-  }
+  private var failedToStart: Bool { observations.failedToStart(member) }
 
   /// Whether the server cannot become consistent, as neither its upstream nor an archive has the WAL for that.
   private var startLacksWAL: Bool {

@@ -27,7 +27,7 @@ struct MemberReader {
       runtime: runtime(typed: typed),
       startFailure: startFailure(in: condition),
       obstacle: obstacle,
-      isAgentAlive: isAgentAlive,
+      isAgentAlive: observations.isAgentAlive(member),
       isLoginRefused: login != nil,
       missingRole: login?.value(of: .missingRole),
       cannotConnect: attempt?.kind == .replicationConnectFailed,
@@ -113,22 +113,6 @@ struct MemberReader {
     let words = Window(from: last.at.advanced(bySeconds: -30), to: last.at)
     return occurrences.of(.faultAuthentication, member: member, in: words).last { $0.event.stamp == nil }
       ?? occurrences.of(.cloneFailed, member: member, in: words).last { $0.shows(.missingRole) }
-  }
-
-  /// Whether its own lines or a listing show it near the end of the log, without a later stop.
-  private var isAgentAlive: Bool {
-    let ends: Set<EventKind> = [.agentStopping, .agentStartFailed]
-    let sign = observations.agents[member]?.signs.last { !ends.contains($0.kind) }
-    // Patroni still has the server listed as stopped for a while after it has ended itself.
-    let listed = occurrences.last(.clusterMemberListed, member: member).flatMap { line in
-      line.fields[.state] == "stopped" ? nil : line
-    }
-    guard let last = [sign, listed].compactMap({ $0 }).max(by: { $0.index < $1.index }) else { return false }
-    let stop = occurrences.of(.runtimeStateChanged, member: member).last { $0.fields[.state] == "stopped" }
-    let exit = [occurrences.last(.runtimeExited, .agentStopping, .agentStartFailed, member: member), stop]
-      .compactMap { $0 }.max { $0.index < $1.index }
-    let patience = observations.timing.pace(of: member).expiry
-    return (exit?.index ?? -1) < last.index && observations.lastAt.seconds(since: last.at) <= patience
   }
 
   /// Whether a reinit or a rewind began after the last sign of trouble and did not fail.

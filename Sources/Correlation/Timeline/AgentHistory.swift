@@ -11,10 +11,17 @@ public struct AgentHistory: Sendable {
   /// Whether it logs each time it looks after its server, so that a silence tells something; only Patroni does.
   let isRegular: Bool
   let pace: Timing.Pace
+  let track: Track<AgentState>
 
-  init(of member: String, in occurrences: Occurrences, timing: Timing) {
+  init(of member: String, in occurrences: Occurrences, timing: Timing, coverage: LogCoverage) {
     pace = timing.pace(of: member)
     signs = occurrences.list(ofMember: member).filter { $0.role == .agent }
+    let (heard, silence) = (coverage.end(of: signs.last), pace.silence)
+    track = Track(
+      occurrences.list(ofMember: member),
+      lifetime: { $0 == .running ? .bridges(silence) : .lasts(until: heard) },
+      claim: Claim.of
+    )
     heartbeats = signs.filter { $0.kind == .agentHeartbeat }
     starts = zip(signs, signs.dropFirst() + signs.suffix(1)).filter(Self.isStart).map(\.0)
     isRegular = heartbeats.first?.component.name == ClusterManager.patroni.component

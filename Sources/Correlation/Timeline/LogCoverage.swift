@@ -1,7 +1,7 @@
 import Algorithms
 import Model
 
-/// When each source was heard. Silence is evidence only while other sources go on speaking.
+/// When each source was heard; silence is evidence only while other sources go on speaking.
 struct LogCoverage: Sendable {
   typealias Period = ClosedRange<Instant>
 
@@ -81,6 +81,9 @@ struct LogCoverage: Sendable {
     let neighbours = inputs[line.source].flatMap { sourcesByInput[$0] } ?? []
     return neighbours.compactMap { times(of: SourceID($0)).last }.max()?.seconds(since: line.at) ?? 0
   }
+
+  /// When the file of a line ends; without a line, nothing was heard.
+  func end(of line: Occurrence?) -> Instant { line.map { $0.at + silence(after: $0) } ?? Window.always.from }
 
   /// Whether a line has a time, its own or that of the log around it; pasted text only has a place in the order.
   func hasTime(_ line: Occurrence) -> Bool {
