@@ -210,10 +210,10 @@ public struct ReportMaker: Sendable {
     }
     whole.incidents = parts.flatMap(\.report.incidents).sorted { $0.startedAt < $1.startedAt }
     whole.input.warnings = parts.flatMap(\.report.input.warnings).reversed().distinct.reversed()
-    let names = parts.map { part in
-      let paths = part.report.input.sources.filter { $0.lines > 0 }.map(\.path)
-      return paths.distinct.joined(separator: ", ")
-    }
+    let paths = parts.map { $0.report.input.sources.filter { $0.lines > 0 }.map(\.path).distinct }
+    // The clusters of one stream are told apart by their sources.
+    let sources = parts.map { $0.report.input.sources.filter { $0.lines > 0 }.map(\.name).distinct }
+    let names = (paths.distinct.count < paths.count ? sources : paths).map { $0.joined(separator: ", ") }
     whole.input.warnings.append(
       "These are \(parts.count) logs of different clusters or times, read one after the other: \(names.joined(separator: "; "))"
     )
@@ -221,9 +221,15 @@ public struct ReportMaker: Sendable {
     func gravity(_ report: Report) -> (Int, Int) {
       (report.incidents.contains { $0.status != .resolved } ? 1 : 0, report.verdict.status.gravity)
     }
-    if let worst = parts.map(\.report).max(by: { gravity($0) < gravity($1) })?.verdict {
-      let headline = "\(parts.count) separate logs. The worst: \(worst.headline)"
-      whole.verdict = Verdict(status: worst.status, headline: headline)
+    if let worst = parts.map(\.report).max(by: { gravity($0) < gravity($1) }) {
+      let headline = "\(parts.count) separate logs. The worst: \(worst.verdict.headline)"
+      whole.verdict = Verdict(status: worst.verdict.status, headline: headline)
+      // The primary of one cluster does not succeed that of another, so the report names those of its verdict.
+      let members = whole.cluster.members
+      if !worst.cluster.members.isEmpty, parts.reduce(0, { $0 + $1.report.cluster.members.count }) == members.count {
+        whole.cluster = worst.cluster
+        whole.cluster.members = members
+      }
     }
     var result = AnalysisResult(report: whole, events: parts.flatMap(\.events).sorted { $0.at < $1.at })
     for part in parts { result.add(part) }
