@@ -17,7 +17,11 @@ extension SourceName {
       return
     }
     // The folder that names a node is the file's own, or the one around it (`pg1/patroni/current`).
-    let folders = file.folder.split(separator: "/").suffix(2).map(String.init)
+    let path = file.folder.split(separator: "/").map(String.init)
+    // A copy of a host's /var has it above that.
+    let root = path.indices.dropLast().last { path[$0] == "var" && ["log", "lib"].contains(path[$0 + 1]) }
+    let host = path.prefix(root ?? 0).suffix(1)
+    let folders = host.isEmpty ? path.suffix(2) : root.map { path[$0 + 1] } == "log" ? host + path.suffix(2) : host
     let node =
       isFolderTelling && Self.isGeneric(file.stem) ? folders.last { $0 == "monitor" || !Self.isGeneric($0) } : nil
     name = node ?? [file.stem, file.folderName].first { !$0.isEmpty } ?? "log"
