@@ -16,6 +16,8 @@ public struct AnalysisOptions: Sendable {
   public var window: Int?
   /// Whether the line numbers and times of discarded events are kept.
   public var keepsSightings = false
+  /// Whether the result has the timelines, whose memory grows with the number of changes.
+  public var keepsTimelines = false
   /// With two, the second thread reads ahead and compacts.
   public var threads: Int
 

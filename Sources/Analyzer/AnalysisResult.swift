@@ -13,6 +13,8 @@ public struct AnalysisResult: Sendable {
   public internal(set) var export: ExportOutline?
   /// Empty without `AnalysisOptions.keepsSightings`.
   public internal(set) var discarded: [EventPlace] = []
+  /// One for each cluster; empty without `AnalysisOptions.keepsTimelines`.
+  public internal(set) var timelines: [ClusterTimeline] = []
   /// When members came back that an earlier part of the log had lost.
   var returns: [String: Instant] = [:]
   /// See `CorrelationContext.doubted`.

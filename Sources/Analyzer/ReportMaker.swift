@@ -38,6 +38,7 @@ public struct ReportMaker: Sendable {
     var result = part(of: material, after: history)
     result.report = history.completed(by: result)
     result.report.verdict = Self.verdict(result.report.verdict, given: result.report.cluster.members)
+    result.timelines = history.timelines(continuedBy: result)
     result.sources = material.sources
     result.complaints = material.complaints
     result.discarded = history.sightings
@@ -117,6 +118,7 @@ public struct ReportMaker: Sendable {
     var result = AnalysisResult(report: Self.continued(parts), events: chronology.events)
     for part in parts { result.add(part) }
     result.report.list(result.sourceReports)
+    result.timelines = parts.reduce([]) { $0.continued(by: $1.timelines) }
     result.doubted = parts.last?.doubted ?? [:]
     result.clockWarnings = chronology.clockWarnings
     return result
@@ -167,7 +169,14 @@ public struct ReportMaker: Sendable {
     )
     let entries = zip(description.sources, log.coverage).map(SourceReports.Entry.init)
     let sources = SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
-    return AnalysisResult(report: report, returns: log.returns, doubted: log.doubted, sourceReports: sources)
+    let timelines = options.keepsTimelines ? [log.observations.timeline(named: log.cluster.name)] : []
+    return AnalysisResult(
+      report: report,
+      timelines: timelines,
+      returns: log.returns,
+      doubted: log.doubted,
+      sourceReports: sources
+    )
   }
 
   /// Merges the reports on periods of one log that are separated by long silences.
@@ -233,6 +242,7 @@ public struct ReportMaker: Sendable {
     }
     var result = AnalysisResult(report: whole, events: parts.flatMap(\.events).sorted { $0.at < $1.at })
     for part in parts { result.add(part) }
+    result.timelines = parts.flatMap(\.timelines)
     result.clockWarnings = parts.flatMap(\.clockWarnings)
     return result
   }

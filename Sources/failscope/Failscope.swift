@@ -25,6 +25,7 @@ struct Failscope: ParsableCommand {
         failscope incident.log --output report.html
         failscope incident.log --format summary
         docker compose logs -f | failscope
+        failscope timeline incident.log
         failscope events incident.log --kind leader | tail
         failscope explain timeline_split
         failscope check --report incident.json --patroni pg2:8008
@@ -45,6 +46,7 @@ struct Failscope: ParsableCommand {
       AnalyzeCommand.self,
       KubeCommand.self,
       TailCommand.self,
+      TimelineCommand.self,
       EventsCommand.self,
       ParsersCommand.self,
       ExplainCommand.self,
@@ -66,6 +68,7 @@ struct Failscope: ParsableCommand {
       docker compose logs | failscope        read logs from a pipe
       failscope pg1.log pg2.log haproxy.log  read files and directories
       docker compose logs -f | failscope     watch a running cluster
+      failscope timeline incident.log        show who was primary and when
       failscope events incident.log          print all events in order of time
       failscope explain timeline_split       explain a code in a report
       failscope monitor --dsn 'host=…'       test the cluster with writes and reads

@@ -16,7 +16,9 @@ enum Program {
       if arguments.isEmpty, System.isTerminal(System.standardInput) {
         try StandardOutput.write(Failscope.shortHelp)
       } else {
-        var command = try Failscope.parseAsRoot(arguments)
+        // Scripts from before this command may name a file or folder of its name.
+        let isPath = arguments.first == TimelineCommand.name && System.obstacle(toReading: TimelineCommand.name) == nil
+        var command = try Failscope.parseAsRoot((isPath ? ["analyze"] : []) + arguments)
         try command.run()
       }
       return .done

@@ -10,6 +10,8 @@ public struct History: Sendable {
   /// The report on the discarded part, without its incidents; nil if nothing was discarded.
   private var frame: Report?
   private var sourceReports = SourceReports()
+  /// Up to the boundary.
+  private var timelines: [ClusterTimeline] = []
   /// The latest ones, as a live log never ends.
   private var clockWarnings: [ClockWarning] = []
   /// See `CorrelationContext.doubted`.
@@ -65,6 +67,7 @@ public struct History: Sendable {
     settle(by: result)
     var part = cut.result.report
     incidents += news(in: part).filter { $0.startedAt < cut.boundary }
+    timelines = timelines(continuedBy: result).map { $0.clamped(to: cut.boundary) }
     boundary = cut.boundary
     (isSplit, wasSplit) = (cut.isSplit, wasSplit || cut.isSplit)
     doubted = cut.result.doubted
@@ -73,6 +76,10 @@ public struct History: Sendable {
     sourceReports.add(result.sourceReports)
     keep(result.clockWarnings)
     for index in 0..<shortened { incidents[index] = incidents[index].shortened }
+  }
+
+  func timelines(continuedBy later: AnalysisResult) -> [ClusterTimeline] {
+    timelines.continued(by: later.timelines.map { $0.clamped(from: boundary) }.filter { !$0.lanes.isEmpty })
   }
 
   mutating func keep(_ warnings: [ClockWarning]) {

@@ -60,11 +60,14 @@ extension CaseBundle {
   ///
   /// The figures on the whole log (size, coverage, sources) are taken from the stored report. Warns if the new report
   /// differs from the stored one.
-  func replayed(input: InputOptions, hypotheses: [HypotheticalSetting]) throws -> AnalysisResult {
+  func replayed(input: InputOptions, hypotheses: [HypotheticalSetting], keepsTimelines: Bool = false) throws
+    -> AnalysisResult
+  {
     if input.since != nil || input.until != nil {
       Complaint.write("--since and --until have no effect on a bundle: its span was chosen when it was packed.")
     }
-    let analysis = try manifest.options.applied(to: input.analysisOptions(hypotheses: hypotheses))
+    var analysis = try manifest.options.applied(to: input.analysisOptions(hypotheses: hypotheses))
+    analysis.keepsTimelines = keepsTimelines
     let replay = CaseReplay(names: logs.map(\.name), standardInput: manifest.standardInput, options: analysis)
     var result = try replay.run { folder in
       for log in logs {

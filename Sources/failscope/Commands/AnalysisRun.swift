@@ -20,18 +20,20 @@ struct AnalysisRun {
     _ fetched: consuming FetchedLogs,
     hypotheses: [HypotheticalSetting] = [],
     selection: EventSelection? = nil,
-    listsEvents: Bool = false
+    listsEvents: Bool = false,
+    keepsTimelines: Bool = false
   ) throws {
     let input = fetched.input
     let (readable, isUnreadable) = try Self.readablePaths(input)
     let isIncomplete = isUnreadable || fetched.isIncomplete
     if let bundle = try CaseBundle.at(readable) {
       self.isIncomplete = isIncomplete
-      self.result = try bundle.replayed(input: input, hypotheses: hypotheses)
+      self.result = try bundle.replayed(input: input, hypotheses: hypotheses, keepsTimelines: keepsTimelines)
       return
     }
     var options = try Self.dated(input, by: readable).analysisOptions(hypotheses: hypotheses)
     if let selection { (options.keepsRoutine, options.isSelected) = (true, { selection.hasKindAndComponent(of: $0) }) }
+    options.keepsTimelines = keepsTimelines
     options.window = listsEvents || selection != nil ? nil : LogAnalyzer.window
     var found = fetched.named(Self.analyze(readable, options))
     if isUnreadable {
