@@ -84,7 +84,7 @@ struct ClusterReader {
     if term.member == name {
       return primaryAtEnd == name || term.ended == nil ? (term.isStandbyLeader ? .standbyLeader : .leader) : .unknown
     }
-    if observations.servers[name]?.finalState == .down { return .unknown }
+    if [.down, .primary].contains(observations.servers[name]?.finalState) { return .unknown }
     return .replica
   }
 
@@ -137,7 +137,12 @@ extension Observations {
 
   /// What the silence of a member tells; nil if it is not silent.
   private func silenceState(of name: String) -> MemberState? {
-    isSilent(name) ? (endsEarly(name) ? .unknown : .unreachable) : nil
+    if isSilent(name) { return endsEarly(name) ? .unknown : .unreachable }
+    // An agent that is heard again after a silence may have been started without its server.
+    guard let server = servers[name], server.hasServerLog, let seen = server.track.shown.last?.to,
+      let agent = agents[name], agent.isRegular, let back = agent.track.shown.last?.from
+    else { return nil }
+    return back > seen ? .unknown : nil
   }
 
   /// A member in recovery streams, too, if the log began after its stream did and its heartbeats continue.

@@ -69,9 +69,9 @@ extension FindingDetectors {
   }
 
   var dualPrimary: Finding? {
-    guard let change = facts.change else { return strayPrimary }
+    guard facts.change != nil else { return strayPrimary }
     guard let overlap = facts.overlap else { return nil }
-    let (old, new) = (change.oldPrimary, change.newPrimary)
+    let (old, new) = (overlap.old, overlap.new)
     let confidence = overlap.isProven ? 0.95 : 0.6
     return facts.finding(.dualPrimary, .critical, member: old, confidence: confidence, by: overlap.evidence) {
       overlap.isProven

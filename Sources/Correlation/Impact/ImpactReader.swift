@@ -21,7 +21,7 @@ struct ImpactReader {
       failedWrites: facts.hasClients ? failedWrites.values.reduce(0, +) : nil,
       failedReads: facts.hasClients ? failedReads.values.reduce(0, +) : nil,
       errors: errors.sorted { ($1.count, $0.text) < ($0.count, $1.text) },
-      lostWrites: LostWritesReader(facts: facts).lostWrites(),
+      lostWrites: LostWritesReader.worst(in: facts),
       dualPrimary: dualPrimary
     )
   }
@@ -219,7 +219,10 @@ struct ImpactReader {
       $0.kind != .agentLockOwner || facts.observations.writableLeader(at: $0.at) != nil
     }
     if isShown { return .proven }
-    let verdict = DualPrimaryReader(observations: facts.observations).verdict(on: facts.change, overlap: facts.overlap)
+    let verdict = DualPrimaryReader(observations: facts.observations).verdict(
+      on: facts.draft.changes,
+      overlap: facts.overlap
+    )
     return strays.isEmpty || verdict == .proven ? verdict : .possible
   }
 }

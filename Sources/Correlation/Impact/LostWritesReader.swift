@@ -8,13 +8,27 @@ import Model
 struct LostWritesReader {
   let facts: IncidentFacts
 
-  func lostWrites() -> LostWrites {
+  let change: LeadershipChange?
+
+  /// Each change of the primary has its own loss; the incident tells the worst, and the last of equal ones.
+  static func worst(in facts: IncidentFacts) -> LostWrites {
+    let last = Self(facts: facts, change: facts.change).lostWrites()
+    let order: [LostWritesVerdict] = [.none, .unknown, .possible, .confirmed]
+    func gravity(_ lost: LostWrites) -> Int { order.firstIndex(of: lost.verdict) ?? 0 }
+    return facts.draft.changes.dropLast().reduce(last) { worst, change in
+      guard worst.verdict != .confirmed else { return worst }
+      let own = Self(facts: facts, change: change).lostWrites()
+      return gravity(own) > gravity(worst) ? own : worst
+    }
+  }
+
+  private func lostWrites() -> LostWrites {
     if let anew = facts.recreation {
       return found(.possible, by: [anew]) {
         "\(anew.member ?? "A member") created a new cluster: what was written before is only in the old data or a backup."
       }
     }
-    guard let change = facts.change else { return withoutChange }
+    guard let change else { return withoutChange }
     let counted = countedRows()
     if let counted, counted.verdict == .confirmed { return counted }
     if let proven = takenBack(change) ?? cleanHandover(change) ?? synchronous(change) { return proven }
@@ -93,7 +107,7 @@ struct LostWritesReader {
     }
   }
 
-  private var fork: TimelineFork? { facts.change.map { TimelineFork(of: $0.oldPrimary, facts: facts) } }
+  private var fork: TimelineFork? { change.map { TimelineFork(of: $0.oldPrimary, facts: facts) } }
   private var walBytes: Int? { fork?.discardedBytes }
 
   /// A verdict with the least and the greatest number of lost writes, as far as they are known.
@@ -209,8 +223,8 @@ struct LostWritesReader {
     else { return unknown }
     let last = facts.observations.commitTime(printed: printed, by: change.oldPrimary)
     // Without the server's own line, only the lock shows from when on writes are on the new primary.
-    let isShown = facts.servers[change.newPrimary]?.writableSpans.contains { $0.began?.kind == .serverReady } ?? false
-    let until = isShown ? facts.milestones.writableAt ?? change.acquiredAt : change.acquiredAt
+    let writable = facts.servers[change.newPrimary]?.writableSpans.first(after: change.acquiredAt - 1)
+    let until = writable?.began.flatMap { $0.kind == .serverReady ? $0.at : nil } ?? change.acquiredAt
     let confirmed = facts.clients.writesSucceeded.before(index: firstLaterWrite(after: change)).within(
       Window(from: last.earliest - 600, to: until)
     )
@@ -268,7 +282,7 @@ struct LostWritesReader {
           + "contain."
       }
     }
-    if let lag = facts.of(.candidateRefused, member: facts.newPrimary).last(where: { $0.reason == "lag" }) {
+    if let lag = facts.of(.candidateRefused, member: change?.newPrimary).last(where: { $0.reason == "lag" }) {
       return found(.possible, by: [lag]) {
         "\(lag.member ?? "The new primary") was promoted although it had lagged by more than maximum_lag_on_failover."
       }

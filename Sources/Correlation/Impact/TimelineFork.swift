@@ -26,12 +26,12 @@ struct TimelineFork {
   /// The fork between a member and the leader that it should follow.
   init(of member: String, facts: IncidentFacts) {
     self.member = member
-    let change = facts.change.flatMap { $0.oldPrimary == member ? $0 : nil }
+    let change = facts.draft.changes.last { $0.oldPrimary == member }
     window = Window(from: change?.faultAt ?? facts.draft.start - 1, to: facts.window.to)
     occurrences = facts.occurrences
     // A tool's output that was pasted after the log names no member, and must be about the lost one.
     let stated = occurrences.of(.timelineDiverged, in: window).filter {
-      $0.member == member || $0.member == nil && change != nil
+      $0.member == member || $0.member == nil && change != nil && change == facts.change
     }
     let fork = fork(since: change?.acquiredAt ?? window.from)
     let own = ownEnd

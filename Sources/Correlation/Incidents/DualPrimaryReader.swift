@@ -2,6 +2,9 @@ import Model
 
 /// A span in which two members accepted writes.
 struct PrimaryOverlap: Hashable, Sendable {
+  /// The member that should have stopped, and the one that took over.
+  var old: String
+  var new: String
   var window: Window
   /// Whether this holds in spite of the uncertainty of the clocks.
   var isProven: Bool
@@ -12,13 +15,44 @@ struct PrimaryOverlap: Hashable, Sendable {
 struct DualPrimaryReader {
   let observations: Observations
 
+  /// The worst overlap after any of the changes: a proven one, and the longest of these.
+  func overlap(in changes: [LeadershipChange]) -> PrimaryOverlap? {
+    func gravity(_ overlap: PrimaryOverlap) -> (Int, Double) {
+      (overlap.isProven ? 1 : 0, overlap.window.seconds ?? .infinity)
+    }
+    return changes.flatMap(rivalries).compactMap(overlap).max { gravity($0) < gravity($1) }
+  }
+
+  /// The change, and the same from each earlier primary whose server is not known to have stopped by then.
+  private func rivalries(in change: LeadershipChange) -> [LeadershipChange] {
+    let others = observations.directory.members.filter { member in
+      ![change.oldPrimary, change.newPrimary].contains(member) && !observations.leadership.outsiders.contains(member)
+        && observations.serverState(of: member, at: change.acquiredAt).isWritable
+    }
+    return [change]
+      + others.map { member in
+        var other = change
+        (other.oldPrimary, other.request) = (member, nil)
+        return other
+      }
+  }
+
   /// The time in which both the old and the new primary accepted writes, if that is proven or possible.
-  func overlap(in change: LeadershipChange) -> PrimaryOverlap? {
+  private func overlap(in change: LeadershipChange) -> PrimaryOverlap? {
     guard let (oldSpan, newSpan) = spans(of: change) else { return nil }
     let end = min(oldSpan.to ?? observations.lastAt, newSpan.to ?? observations.lastAt)
-    guard end.seconds(since: newSpan.from) > 0.5,
-      let first = signOfLife(of: change.oldPrimary, after: newSpan.from, until: end)
-    else { return nil }
+    guard end.seconds(since: newSpan.from) > 0.5 else { return nil }
+    guard let first = signOfLife(of: change.oldPrimary, after: newSpan.from, until: end) else {
+      guard oldSpan.to == nil, observations.isLeftRunning(change.oldPrimary, at: newSpan.from) else { return nil }
+      let lines = [newSpan.began, observations.agents[change.oldPrimary]?.signs.last].compactMap(\.self)
+      return PrimaryOverlap(
+        old: change.oldPrimary,
+        new: change.newPrimary,
+        window: newSpan.window,
+        isProven: false,
+        evidence: lines
+      )
+    }
     let lag = clockLag(in: change)
     let proof = signOfLife(of: change.oldPrimary, after: min(newSpan.from + lag, end), until: end) ?? first
     // The line must be later than the new primary's first write access in spite of both clocks' uncertainty.
@@ -26,7 +60,9 @@ struct DualPrimaryReader {
     let isProven = oldSpan.to != nil && proof.earliest > (newSpan.began?.latest ?? newSpan.from) + doubt
     let isFrozen = isProven && mayHaveBeenFrozen(change.oldPrimary, at: newSpan.from)
     return PrimaryOverlap(
-      window: Window(from: isFrozen ? proof.at : newSpan.from, to: oldSpan.to ?? newSpan.to),
+      old: change.oldPrimary,
+      new: change.newPrimary,
+      window: Window(from: isFrozen ? proof.at : newSpan.from, to: [oldSpan.to, newSpan.to].compactMap(\.self).min()),
       isProven: isProven,
       evidence: [newSpan.began, proof].compactMap { $0 }
     )
@@ -66,9 +102,14 @@ struct DualPrimaryReader {
 
   /// Whether two members accepted writes at once; `excluded` needs the logs of both, with the end of the one before the
   /// beginning of the other.
-  func verdict(on change: LeadershipChange?, overlap: PrimaryOverlap?) -> DualPrimaryVerdict {
-    guard let change else { return isAlone ? .excluded : .unknown }
+  func verdict(on changes: [LeadershipChange], overlap: PrimaryOverlap?) -> DualPrimaryVerdict {
+    guard !changes.isEmpty else { return isAlone ? .excluded : .unknown }
     if let overlap { return overlap.isProven ? .proven : .possible }
+    let verdicts = changes.flatMap(rivalries).map(verdict)
+    return [.possible, .unknown].first(where: verdicts.contains) ?? .excluded
+  }
+
+  private func verdict(on change: LeadershipChange) -> DualPrimaryVerdict {
     guard let old = observations.servers[change.oldPrimary], let new = observations.servers[change.newPrimary],
       old.hasServerLog, new.hasServerLog
     else { return .unknown }

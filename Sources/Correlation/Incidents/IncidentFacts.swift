@@ -41,7 +41,7 @@ public struct IncidentFacts: Sendable {
     readOutages = reader.outages(of: .read)
     milestones = reader.milestones(writes: writeOutages, reads: readOutages)
     refusal = Refusal(draft, observations)
-    overlap = change.flatMap(DualPrimaryReader(observations: observations).overlap)
+    overlap = DualPrimaryReader(observations: observations).overlap(in: draft.changes)
     let classifier = IncidentClassifier(draft: draft, observations: observations, overlap: overlap)
     kind = refusal?.kind ?? classifier.kind
     (status, end) = classifier.outcome(redundancyRestoredAt: milestones.redundancyRestoredAt)

@@ -27,9 +27,27 @@ extension Observations {
     let ends = occurrences.of(.runtimeExited, member: member, in: silence)
     guard ends.allSatisfy(\.isAgentKilled), hostFreeze(of: member, around: instant) == nil else { return nil }
     let lifeSign = lifeSign(of: member, through: silence, since: ends.first, agent)
-    guard lifeSign != nil || wokeBesideServer(member, after: silence) else { return nil }
+    guard lifeSign != nil || wokeBesideServer(member, after: silence) || isServerHeard(member, in: silence, agent)
+    else { return nil }
     let isDead = ends.isEmpty ? isAgentDead(member, in: silence, agent) : true
     return AgentStall(silence: silence, killed: ends.first, lifeSign: lifeSign, isDead: isDead)
+  }
+
+  /// Whether a member's agent is gone or frozen from an instant on, and has not taken its server with it.
+  public func isLeftRunning(_ member: String, at instant: Instant) -> Bool {
+    if let span = agents[member]?.track.spans.last, span.state == .detached, span.began?.kind == .agentStopping {
+      return span.from <= instant
+    }
+    return agentStall(of: member, around: instant).map { $0.silence.to == nil } ?? false
+  }
+
+  /// Whether the server's own file went on while its agent was overdue; any line there shows that it lives.
+  private func isServerHeard(_ member: String, in silence: Window, _ agent: AgentHistory) -> Bool {
+    let own = occurrences.list(ofMember: member).upTo(silence.from).last { $0.role == .server && $0.hasOwnTime }
+    guard let source = own?.source, source != agent.signs.last?.source, sources[source]?.framing == .plain,
+      servers[member]?.spans.after(silence.from).isEmpty == true
+    else { return false }
+    return !coverage.times(of: source).within(Window(from: silence.from + agent.pace.overdue, to: silence.to)).isEmpty
   }
 
   /// From the kill of an agent to its next line, if it has had no heartbeat since; its usual rhythm need not be known.
@@ -43,7 +61,8 @@ extension Observations {
   /// The time in which a member's whole host stood still: its server was as silent as its agent, and woke up with it.
   func hostFreeze(of member: String, around instant: Instant) -> Window? {
     guard let agent = agents[member], let silence = agent.silence(reaching: instant), let end = silence.to,
-      let source = directory.source(of: member), wokeBesideServer(member, after: silence),
+      let source = directory.source(of: member), servers[member]?.hasServerLog == true,
+      wokeBesideServer(member, after: silence),
       !occurrences.contains(.runtimeExited, member: member, in: silence)
     else { return nil }
     // An agent that was started connects to the DCS first.
@@ -132,6 +151,6 @@ extension IncidentFacts {
   /// The time in which the old primary's agent was dead or frozen beside a running server while another member took
   /// over.
   var agentStall: AgentStall? {
-    change.flatMap { observations.agentStall(of: $0.oldPrimary, around: $0.acquiredAt) }
+    draft.changes.first.flatMap { observations.agentStall(of: $0.oldPrimary, around: $0.acquiredAt) }
   }
 }

@@ -60,9 +60,9 @@ extension PhaseReader {
   }
 
   var unmanagedPhases: [Phase] {
-    guard let change = facts.change else { return facts.draft.all(.strayPrimary).map(stray) }
+    guard let change = facts.draft.changes.first else { return facts.draft.all(.strayPrimary).map(stray) }
     let unplanned = change.isPlanned ? [] : [stall(change), unmanaged(change)]
-    return (unplanned + [dualPrimary(change)]).compactMap { $0 }
+    return (unplanned + [dualPrimary]).compactMap { $0 }
   }
 
   private func stray(_ disturbance: Disturbance) -> Phase {
@@ -97,14 +97,14 @@ extension PhaseReader {
     }
   }
 
-  private func dualPrimary(_ change: LeadershipChange) -> Phase? {
+  private var dualPrimary: Phase? {
     guard let overlap = facts.overlap else { return nil }
     let to = overlap.window.to.map { Edge($0, by: overlap.evidence.last) }
     let from = Edge(overlap.window.from, by: overlap.evidence.first)
-    return phase(.dualPrimary, member: change.oldPrimary, from: from, to: to) {
+    return phase(.dualPrimary, member: overlap.old, from: from, to: to) {
       overlap.isProven
-        ? "\(change.oldPrimary) and \(change.newPrimary) both accepted writes."
-        : "\(change.oldPrimary) may have accepted writes at the same time as \(change.newPrimary)."
+        ? "\(overlap.old) and \(overlap.new) both accepted writes."
+        : "\(overlap.old) may have accepted writes at the same time as \(overlap.new)."
     }
   }
 }

@@ -55,6 +55,7 @@ struct IncidentWords {
     case .switchover: "Switchover" + move
     case .splitBrain:
       (isDualProven ? "Two primaries" : "Probably two primaries") + (bothPrimaries.map { ": \($0)" } ?? "")
+        + (facts.draft.changes.count > 1 ? ", leader" + move : "")
     case .primaryOutage where rootCause.code == .diskFull: "Disk full" + place
     case .primaryOutage:
       primary.map { "\($0) \(loss)" + (facts.showsNoTakeover ? ", no failover" : "") } ?? headOfUnseenPrimary
@@ -145,8 +146,9 @@ struct IncidentWords {
   private var isDualProven: Bool { impact.dualPrimary == .proven }
 
   private var bothPrimaries: String? {
-    let second = facts.change == nil ? facts.subject : facts.newPrimary
-    let names = [facts.oldPrimary, second].compactMap { $0 }
+    let names =
+      (facts.overlap.map { [Unnamed.name($0.old), Unnamed.name($0.new)] } ?? [facts.oldPrimary, facts.subject])
+      .compactMap { $0 }
     return names.count == 2 ? "\(names[0]) and \(names[1])" : nil
   }
 

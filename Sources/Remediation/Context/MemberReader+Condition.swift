@@ -99,7 +99,7 @@ extension MemberReader {
   /// Whether its agent froze or died beside a running server, which nothing has stopped since.
   private var isLeftRunning: Bool {
     guard let term = observations.leadership.terms.last else { return false }
-    return observations.agentStall(of: member, around: term.from).map { $0.silence.to == nil } ?? false
+    return observations.isLeftRunning(member, at: term.from)
   }
 
   private var hasLoggedSinceLeaderTookOver: Bool {
