@@ -9,7 +9,17 @@ extension RootCauseReader {
       code(for: finding.code).map { ContributingCause(code: $0, explanation: finding.summary) }
     }
     var known: Set<ContributingCode> = [.cause(rootCause)]
-    return (found + restarts).filter { known.insert($0.code).inserted }
+    return (laterLosses + found + restarts).filter { known.insert($0.code).inserted }
+  }
+
+  /// The causes of the changes of the leader that the first fault does not explain.
+  private var laterLosses: [ContributingCause] {
+    facts.draft.changes.dropFirst(facts.beginsAtEntrance ? 0 : 1).filter { !$0.isPlanned }.prefix(4).compactMap {
+      change in
+      let causes = LossSigns(of: change.oldPrimary, facts: facts, in: change).causes
+      guard let best = causes.max(by: { $0.confidence < $1.confidence }), best.confidence >= 0.5 else { return nil }
+      return ContributingCause(code: .cause(best.code), explanation: best.explanation)
+    }
   }
 
   private func code(for finding: FindingCode) -> ContributingCode? {

@@ -4,6 +4,10 @@ import Model
 struct LossSigns {
   let member: String
   let facts: IncidentFacts
+  /// The change in which another member replaced it.
+  let change: LeadershipChange?
+  /// A request that its host accepted and its agent did not answer.
+  let unanswered: Occurrence?
   /// The end of the member's container, or of a systemd unit that runs its server.
   let exit: Occurrence?
   /// Why Kubernetes deleted the member's pod.
@@ -48,6 +52,7 @@ struct LossSigns {
     .leaderRenewFailed, .cloneDataRemoved,
   ]
 
+  var agentStall: AgentStall? { change.flatMap { facts.observations.agentStall(of: member, around: $0.acquiredAt) } }
   var wentSilent: Bool { lastLine != nil }
   var cameBackUnclean: Bool { uncleanStart != nil }
   var isPod: Bool { [.kubectl, .stern, .cri].contains(framing) }
@@ -57,12 +62,16 @@ struct LossSigns {
     [.journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424].contains(framing)
   }
 
-  init(of member: String, facts: IncidentFacts) {
+  init(of member: String, facts: IncidentFacts, in further: LeadershipChange? = nil) {
     self.member = member
     self.facts = facts
-    let fault = facts.milestones.faultAt ?? facts.start
-    let loss = facts.change?.acquiredAt ?? facts.milestones.writableAt ?? fault + 30
-    let around = Window(from: fault - 5, to: max(loss, fault + 10))
+    let change = further ?? facts.draft.changes.first
+    self.change = change
+    let fault = further?.faultAt ?? facts.milestones.faultAt ?? facts.start
+    let loss = change?.acquiredAt ?? facts.milestones.writableAt ?? fault + 30
+    // What hits a server that is already back as a standby has not taken its writes away.
+    let demoted = facts.servers[member]?.spans.within(Window(from: fault, to: loss)).first { $0.state == .recovery }
+    let around = Window(from: fault - 5, to: max(demoted?.from ?? loss, fault + 10))
     let wider = around.widened(bySeconds: 5)
     let occurrences = facts.occurrences
     func states(in window: Window) -> [Occurrence] { occurrences.of(.runtimeStateChanged, member: member, in: window) }
@@ -74,8 +83,9 @@ struct LossSigns {
     let order = occurrences.of(Self.orders, member: member, in: around).first
     unorderedShutdown = anyShutdown.flatMap { stop in order.map { $0.at <= stop.at + 0.2 } == true ? nil : stop }
     unreachable = occurrences.of(.candidatePeerUnreachable, .replicationConnectFailed, in: around).first {
-      $0.member != member && ["timeout", "no_route", "dns"].contains($0.reason ?? "")
+      $0.member != member && ["timeout", "no_route", "dns"].contains($0.reason ?? "") && !$0.shows(.hostAnswered)
     }
+    unanswered = facts.observations.unansweredRequest(to: member, in: around)
     let foundDown = occurrences.first(.agentServerDown, member: member, in: around)
     serverFoundDown = foundDown
     let record = foundDown.flatMap { found in
@@ -89,7 +99,7 @@ struct LossSigns {
       line.isOfAgentUnit && line[.state] == "stopped" && line.index < foundDown?.index ?? .max
     }
     agentOutlivedServer = !isRestarted && foundDown.flatMap { activity?.isUnbroken(upTo: $0.at) } == true
-    let next = facts.change.flatMap { facts.agents[member]?.signs.after($0.acquiredAt).prefix(6).map(\.kind) } ?? []
+    let next = change.flatMap { facts.agents[member]?.signs.after($0.acquiredAt).prefix(6).map(\.kind) } ?? []
     outlivedChange = !next.contains(.agentStarted) && next.contains { [.leaderDemoting, .leaderDemoted].contains($0) }
     let later = Window(from: fault, to: facts.window.to)
     uncleanStart = occurrences.of(.serverWasInterrupted, .serverCrashRecovery, member: member, in: later).first

@@ -42,7 +42,7 @@ extension RootCauseReader {
   }
 
   private var handover: Hypothesis? {
-    guard let change = facts.change, let request = change.request else { return nil }
+    guard let change = facts.draft.changes.first, let request = change.request else { return nil }
     let isFailover = request[.action] == "failover"
     let code: RootCauseCode = isFailover ? .operatorFailover : .operatorSwitchover
     var cause = Hypothesis(code, member: change.oldPrimary, component: facts.manager.component)

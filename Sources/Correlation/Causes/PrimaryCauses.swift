@@ -73,7 +73,7 @@ extension RootCauseReader {
 }
 
 extension LossSigns {
-  fileprivate var causes: [Hypothesis] {
+  var causes: [Hypothesis] {
     // Only Patroni loses the lead when it stops while its server runs on.
     let ofAgent = facts.manager.hasLock ? [patroniStalled, patroniStopped] : []
     return [containerStopped, hostLost, outOfMemory, postmasterCrash, backendCrash] + ofAgent
@@ -136,7 +136,7 @@ extension LossSigns {
       "The logs of \(member) start again after an unclean shutdown."
     }
     cause.support(0.6, by: [boot]) { "The host of \(member) was rebooted." }
-    let freeze = facts.change.flatMap { facts.observations.hostFreeze(of: member, around: $0.acquiredAt) }
+    let freeze = change.flatMap { facts.observations.hostFreeze(of: member, around: $0.acquiredAt) }
     cause.support(0.75, by: [freeze.flatMap { facts.agents[member]?.signs.last(upTo: $0.from) }]) {
       "All logs of \(member) stop\(freeze?.lengthText ?? "") and then go on without a restart: the whole host "
         + "stood still."
@@ -218,16 +218,20 @@ extension LossSigns {
 
   private var patroniStalled: Hypothesis {
     var cause = Hypothesis(.patroniStalled, member: member, component: facts.manager.component)
-    if facts.agentStall == nil, let lock = facts.lostLock, lock.member == member, let stall = lock.stall {
+    if agentStall == nil, let lock = facts.lostLock, lock.member == member, let stall = lock.stall {
       cause.support(0.6, by: [stall.last, lock.failure, lock.answer]) {
         "\(agentOnMember) logged nothing\(stall.silence.lengthText), and its leader lock expired: it stood still, or "
           + "its whole host did."
       }
     }
-    guard let stall = facts.agentStall else { return cause }
+    cause.support(0.4, if: agentStall == nil && wentSilent && unanswered != nil, by: [lastLine, unanswered]) {
+      "\(agentOnMember) fell silent and did not answer, although its host accepted connections."
+    }
+    guard let stall = agentStall else { return cause }
     let last = facts.agents[member]?.signs.last(upTo: stall.silence.from)
     cause.support(stall.isDead == nil ? 0.55 : 0.85, if: true, by: [last, stall.lifeSign]) {
-      "\(agentOnMember) logged nothing\(stall.silence.lengthText) while PostgreSQL kept running as primary."
+      "\(agentOnMember) logged nothing\(stall.silence.lengthText)"
+        + (hasServerLog ? " while PostgreSQL kept running as primary." : ": it stood still, or its whole host did.")
     }
     cause.refute(0.8, if: stall.isDead == true) { "\(facts.agentName) was dead, not frozen." }
     return cause
@@ -235,7 +239,7 @@ extension LossSigns {
 
   private var patroniStopped: Hypothesis {
     var cause = Hypothesis(.patroniStopped, member: member, component: facts.manager.component)
-    if let stall = facts.agentStall, stall.isDead != false {
+    if let stall = agentStall, stall.isDead != false {
       let isDead = stall.isDead == true
       cause.support(isDead ? 0.85 : 0.45, if: true, by: [stall.killed, stall.lifeSign]) {
         "\(agentOnMember) was \(isDead ? "dead" : "dead or frozen")\(stall.silence.lengthText) "

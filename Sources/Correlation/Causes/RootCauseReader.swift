@@ -122,6 +122,7 @@ struct RootCauseReader {
 
   private var hypotheses: [Hypothesis] {
     if let cause = facts.refusal?.hypothesis(about: facts.subject) { return [cause] }
+    if facts.beginsAtEntrance { return programCauses }
     return switch facts.kind {
     case .failover, .switchover, .splitBrain, .primaryOutage, .dcsOutage:
       operatorCauses + primaryCauses + storeCauses + resourceCauses + [networkDegraded, missingWatchdog]

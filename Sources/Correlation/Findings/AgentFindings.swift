@@ -34,7 +34,7 @@ extension FindingDetectors {
   }
 
   var patroniKilled: Finding? {
-    if let change = facts.change, !change.isPlanned, let stall = facts.agentStall {
+    if let change = facts.draft.changes.first, !change.isPlanned, let stall = facts.agentStall {
       let last = facts.agents[change.oldPrimary]?.signs.last(upTo: stall.silence.from)
       let lines = [stall.killed ?? last, stall.lifeSign]
       let confidence = stall.killed == nil ? 0.85 : 0.95

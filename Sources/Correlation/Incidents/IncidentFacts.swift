@@ -53,6 +53,14 @@ public struct IncidentFacts: Sendable {
 
   public subscript<Value>(dynamicMember fact: KeyPath<Observations, Value>) -> Value { observations[keyPath: fact] }
 
+  /// Whether a stopped pooler or proxy had been keeping clients out before the primary was lost.
+  var beginsAtEntrance: Bool {
+    guard let first = draft.disturbances.first, [.poolerDown, .proxyRestart].contains(first.kind),
+      let loss = draft.disturbances.first(where: \.stopsWrites)?.start
+    else { return false }
+    return first.window.contains(loss) && loss > first.start + observations.timing.ttl
+  }
+
   /// Whether there are client lines for this time.
   var hasClients: Bool { observations.clients.areThere(in: window) }
 

@@ -50,6 +50,13 @@ extension Observations {
     return !coverage.times(of: source).within(Window(from: silence.from + agent.pace.overdue, to: silence.to)).isEmpty
   }
 
+  /// A request of another member that the host accepted, and that its agent did not answer.
+  func unansweredRequest(to member: String, in window: Window) -> Occurrence? {
+    occurrences.of(.candidatePeerUnreachable, in: window).first {
+      $0.shows(.hostAnswered) && $0[.member].flatMap(directory.canonical) == member
+    }
+  }
+
   /// From the kill of an agent to its next line, if it has had no heartbeat since; its usual rhythm need not be known.
   private func silence(afterKillOf member: String, before instant: Instant, _ agent: AgentHistory) -> Window? {
     guard let killed = occurrences.of(.runtimeExited, member: member).last(upTo: instant), killed.isAgentKilled,

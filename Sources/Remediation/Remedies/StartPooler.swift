@@ -23,7 +23,7 @@ enum StartPooler: SingleRemedy {
         verify: ["clients can connect through the pooler"]
       )
     }
-    guard advice.incident.kind == .poolerOutage, advice.context.isPoolerDown else { return nil }
+    guard advice.incident.kind == .poolerOutage || !advice.isOver, advice.context.isPoolerDown else { return nil }
     return Remedy(
       code: code,
       urgency: .now,

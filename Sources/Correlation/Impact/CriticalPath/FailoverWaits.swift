@@ -15,6 +15,11 @@ extension WaitList {
         "\(earlier.newPrimary) took over first, and was replaced in turn."
       }
     }
+    if facts.beginsAtEntrance {
+      return wait("the pooler or proxy, and then also for a new leader") {
+        "Clients were locked out before the primary was lost."
+      }
+    }
     guard manager.hasLock else {
       let isPlanned = facts.change?.isPlanned == true
       return wait(isPlanned ? "the old primary to stop" : "\(manager.judge) to give up on the old primary") {
@@ -24,6 +29,15 @@ extension WaitList {
     if let back = returnOfNewPrimary, let member = back.member {
       return Wait(.lockFree, after: [.fault], until: back.at, "\(member) to be started again") {
         "It was down as well, and could not take over before."
+      }
+    }
+    if let member = facts.change?.newPrimary, let free = milestones.lockFreeAt, let agent = facts.agents[member],
+      let silence = agent.silence(reaching: free - agent.pace.round), silence.seconds ?? 0 > facts.timing.ttl,
+      silence.to ?? free < free,
+      !facts.directory.isMixed(member)
+    {
+      return wait("a member to take the leader lock") {
+        "\(facts.agentName) on \(member) was silent until just before it took over."
       }
     }
     if isPaused {
