@@ -82,6 +82,7 @@ struct ImpactReader {
   private var unobservedWriteOutages: [ImpactWindow] {
     // The leader's own lines may end before it stepped down.
     if facts.kind == .dcsOutage, !facts.hasClients, !affectsWrites, let routingOutage { return [routingOutage] }
+    if !facts.hasClients, mayHaveWorkedOn { return routingOutage.map { [$0] } ?? [] }
     guard !facts.hasClients, affectsWrites, showsBothEnds, let fault = lossOfWrites, fault.isDated else { return [] }
     let back = [facts.milestones.writableAt, facts.milestones.routedAt].compactMap { $0 }.max()
     let end = facts.status == .ongoing ? nil : back ?? facts.draft.serviceEnd
@@ -93,6 +94,18 @@ struct ImpactReader {
       let minimum = length - (lossDoubt(at: span.from) ?? (span.to == nil ? 0 : doubt))
       return window(span, max(0, minimum), nil, by: observer)
     }
+  }
+
+  /// Whether only the old primary's agent is known to have failed, so that its server may have taken writes all along.
+  private var mayHaveWorkedOn: Bool {
+    guard let change = facts.draft.changes.first,
+      facts.observations.serverState(of: change.oldPrimary, at: change.acquiredAt).isWritable,
+      !change.faultEvidence.contains(where: { [.replicationBroken, .replicationTerminated].contains($0.kind) })
+    else { return false }
+    let (old, span) = (change.oldPrimary, Window(from: change.faultAt, to: change.acquiredAt))
+    return facts.observations.unansweredRequest(to: old, in: span) != nil
+      || facts.observations.isLeftRunning(old, at: change.acquiredAt)
+      || facts.agentStall != nil || facts.agents[old]?.track.shown(at: change.acquiredAt) == .running
   }
 
   /// Whose lines show the outage if no client's do.
