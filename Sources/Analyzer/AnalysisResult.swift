@@ -19,6 +19,8 @@ public struct AnalysisResult: Sendable {
   var returns: [String: Instant] = [:]
   /// See `CorrelationContext.doubted`.
   var doubted: [String: MemberState] = [:]
+  /// Of one period of one cluster, at its end.
+  var doWritesWork = false
   var sourceReports = SourceReports()
   /// Their texts are among the report's warnings.
   var clockWarnings: [ClockWarning] = []

@@ -175,6 +175,7 @@ public struct ReportMaker: Sendable {
       timelines: timelines,
       returns: log.returns,
       doubted: log.doubted,
+      doWritesWork: log.doWritesWork,
       sourceReports: sources
     )
   }
@@ -223,8 +224,9 @@ public struct ReportMaker: Sendable {
     // The clusters of one stream are told apart by their sources.
     let sources = parts.map { $0.report.input.sources.filter { $0.lines > 0 }.map(\.name).distinct }
     let names = (paths.distinct.count < paths.count ? sources : paths).map { $0.joined(separator: ", ") }
-    whole.input.warnings.append(
-      "These are \(parts.count) logs of different clusters or times, read one after the other: \(names.joined(separator: "; "))"
+    whole.input.warnings.insert(
+      "These are \(parts.count) logs of different clusters or times, read one after the other: \(names.joined(separator: "; "))",
+      at: 0
     )
     // Of two clusters, the one with an open incident is worse, whatever is not known of the other.
     func gravity(_ report: Report) -> (Int, Int) {

@@ -13,6 +13,8 @@ public struct CorrelatedLog: Sendable {
   public let missingLogs: [Coverage]
   public let settings: [ObservedSetting]
   public let verdict: Verdict
+  /// Whether a line near the end proves it.
+  public let doWritesWork: Bool
   /// When members came back that an earlier part of the log had lost.
   public let returns: [String: Instant]
   /// For the `CorrelationContext` of later lines.
@@ -66,11 +68,12 @@ public struct CorrelatedLog: Sendable {
     )
     (coverage, missingLogs) = (summaries.map(reader.present), reader.missingLogs)
     self.settings = settings
-    verdict = VerdictReader(
+    let judge = VerdictReader(
       observations: observations,
       incidents: incidents,
       cluster: cluster,
       doubt: whole.doubt
-    ).verdict()
+    )
+    (verdict, doWritesWork) = (judge.verdict(), judge.service == .works)
   }
 }
