@@ -18,8 +18,7 @@ struct GoldenReportTests {
   ]
   private static let helpTopics = [
     "", "analyze", "tail", "events", "parsers", "explain", "schema", "diff", "stats", "bundle", "monitor", "check",
-    "mcp",
-    "kube",
+    "mcp", "kube", "timeline",
   ]
 
   static let reports: [Case] = Sample.allCases.flatMap { sample in
@@ -35,6 +34,7 @@ struct GoldenReportTests {
         file: "help/\(topic.isEmpty ? "failscope" : topic).txt"
       )
     } + [
+      Case(arguments: ["timeline", "samples/seed-failover"], file: "seed-failover/timeline.txt"),
       Case(arguments: ["events", "samples/seed-failover"], file: "seed-failover/events.txt"),
       Case(arguments: ["events", "samples/seed-failover", "--format", "ndjson"], file: "seed-failover/events.ndjson"),
     ]
@@ -58,7 +58,7 @@ struct GoldenReportTests {
   /// In a page, `<!-- output: FILE -->` stands before a block that is a copy of that golden file.
   @Test(
     "the manual shows what the program prints",
-    arguments: ["README.md", "docs/library.md", "docs/live.md", "docs/walkthrough.md"]
+    arguments: ["README.md", "docs/library.md", "docs/live.md", "docs/timeline.md", "docs/walkthrough.md"]
   )
   func manualIsCurrent(page: String) throws {
     let block = /(?s)(<!-- output: (\S+) -->\n```\w*\n).*?```/

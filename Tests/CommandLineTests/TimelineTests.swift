@@ -1,0 +1,68 @@
+import Foundation
+import Model
+import TestSupport
+import Testing
+
+@Suite("failscope timeline")
+struct TimelineTests {
+  private func values(_ subject: String, in output: String) throws -> [String?] {
+    let tracks = try #require(JSONValue(parsing: output.utf8)?["clusters"]?[0]?["tracks"]?.elements)
+    return try #require(tracks.first { $0["subject"]?.string == subject }?["spans"]?.elements).map {
+      $0["value"]?.string
+    }
+  }
+
+  @Test func tellsTheFailover() throws {
+    let output = try failscope("timeline samples/seed-failover --format json").output
+    #expect(try values("writes", in: output) == ["work", "fail", "work"])
+    #expect(try values("lock", in: output) == ["pg1", "pg2"])
+  }
+
+  @Test(arguments: [40, 80, 200])
+  func fitsTheWidth(width: Int) throws {
+    let lines = try failscope("timeline samples/seed-rejoin-failed --ascii --width \(width)").output.split(
+      separator: "\n"
+    )
+    #expect(lines.count > 10 && lines.allSatisfy { $0.count <= width && $0.allSatisfy(\.isASCII) })
+  }
+
+  @Test func aNameCannotActInTheTerminal() throws {
+    let log = try Repository.text(failover).replacing("pg2", with: "p\u{7}\u{202e}2")
+    let output = try failscope("timeline", input: .text(log)).output
+    #expect(output.contains("lock") && !output.unicodeScalars.contains { $0 == "\u{7}" || $0 == "\u{202e}" })
+  }
+
+  @Test func aFileOfThatNameIsStillAnalyzed() throws {
+    let scratch = try ScratchDirectory()
+    _ = try scratch.write(Repository.text(failover), to: "timeline")
+    var program = BuiltProgram(["timeline"])
+    program.directory = scratch.url
+    #expect(try program.run().output.contains("Failover pg1 → pg2"))
+  }
+
+  @Test func aLongLogKeepsTheSpansOfDiscardedLines() throws {
+    let start = try #require(Instant(rfc3339: "2026-05-12T10:00:00Z"))
+    let log = (0..<15_000).map { round in
+      let time = start.advanced(bySeconds: Double(round * 10)).rfc3339.prefix(19).replacing("T", with: " ")
+      return """
+        a | \(time),000 INFO: no action. I am (a), the leader with the lock
+        b | \(time),100 INFO: no action. I am (b), a secondary, and following a leader (a)
+        a | \(time).200 UTC [7] LOG:  parameter "work_mem" changed to "\(round)kB"
+
+        """
+    }.joined()
+    #expect(try failscope("--format json", input: .text(log)).output.contains("more events than are held"))
+    let output = try failscope("timeline --format json", input: .text(log)).output
+    #expect(try values("lock", in: output) == ["a"] && output.contains(start.rfc3339))
+  }
+
+  @Test func copiesOfVarLogAreNamedAfterTheirHosts() throws {
+    let scratch = try ScratchDirectory()
+    for host in ["db1", "db2"] {
+      let line = "2026-05-12 10:00:00.000 UTC [\(host.suffix(1))] LOG:  database system is shut down\n"
+      _ = try scratch.write(line, to: "\(host)/var/log/postgresql/postgresql-Mon.log")
+    }
+    let output = try failscope(["timeline", scratch.url.path]).output
+    #expect(output.contains("server db1") && output.contains("server db2"))
+  }
+}
