@@ -2,7 +2,7 @@
 PREFIX ?= /usr/local
 BINARY := .build/release/failscope
 # scripts/setup puts the Python packages that tests need there, unless the machine has them.
-SWIFT_TEST = PATH="$(CURDIR)/.build/python/bin:$$PATH" swift test $(TEST_OPTIONS)
+TEST_PATH = PATH="$(CURDIR)/.build/python/bin:$$PATH"
 
 SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
 PYTHON = lab packaging/man-pages $(SCRIPTS)
@@ -25,8 +25,9 @@ build: setup     ## build the release binary, which can be copied to a server
 demo: build      ## analyze a recorded failover whose old primary cannot rejoin
 	@$(BINARY) analyze samples/seed-rejoin-failed
 
-test: build setup-test ## run all tests, those that start failscope on the release binary (TEST_OPTIONS are passed to `swift test`)
-	FAILSCOPE_BINARY=$(CURDIR)/$(BINARY) $(SWIFT_TEST)
+test: build setup-test ## run all tests, those that start failscope on the release binary (TEST_OPTIONS are passed to `swift build`)
+	swift build --build-tests $(TEST_OPTIONS)
+	FAILSCOPE_BINARY=$(CURDIR)/$(BINARY) $(TEST_PATH) scripts/run-tests "$$(swift build --show-bin-path $(TEST_OPTIONS))"/*.xctest
 
 install: build   ## install the program, its manual pages and its completions under PREFIX
 	@scripts/setup install
@@ -104,7 +105,7 @@ format:          ## bring all Swift files into form
 	swift format --in-place --recursive Sources Tests Examples Benchmarks Package.swift
 
 golden:          ## record the golden reports anew; look at the difference before committing it
-	-UPDATE_GOLDEN=1 $(SWIFT_TEST) --filter 'Golden|ExchangeTests|ScreenTests'
+	-UPDATE_GOLDEN=1 $(TEST_PATH) swift test $(TEST_OPTIONS) --filter 'Golden|ExchangeTests|ScreenTests'
 	git diff --stat -- Tests docs README.md
 
 pictures: build  ## take the README's pictures anew
