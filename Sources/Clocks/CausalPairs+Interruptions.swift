@@ -82,7 +82,13 @@ extension CausalPairs {
   }
 
   private func standbyInterruptions() -> [Int: [Interruption]] {
-    interruptions(good: .replicationStreaming, bad: marks(of: .replicationBroken, .replicationTerminated))
+    let promotions = bySource(marks(of: .serverReady))
+    // A standby that was the primary meanwhile has not waited for another one's restart.
+    func hasWaited(_ outage: Interruption) -> Bool {
+      promotions[source(outage.firstGood)]?.before(outage.firstGood).last ?? -1 < outage.firstBad ?? 0
+    }
+    return interruptions(good: .replicationStreaming, bad: marks(of: .replicationBroken, .replicationTerminated))
+      .mapValues { $0.filter(hasWaited) }
       .mapValues { $0.map { Interruption(lastGood: $0.firstBad ?? $0.lastGood, firstGood: $0.firstGood) } }
   }
 
