@@ -28,7 +28,9 @@ extension RootCauseReader {
       See primary_outage
     """
 
-  var operatorCauses: [Hypothesis] { [handover, failedHandover, restart, promotedByHand].compactMap { $0 } }
+  var operatorCauses: [Hypothesis] {
+    [handover, failedHandover, restart ?? stoppedByHand, promotedByHand].compactMap { $0 }
+  }
 
   /// Patroni promotes only the holder of the leader lock, so a promotion without it was ordered by somebody else.
   private var promotedByHand: Hypothesis? {
@@ -99,14 +101,26 @@ extension RootCauseReader {
       "PostgreSQL on \(member) was shut down and started again at once, and \(facts.agentName), which kept running, "
         + "never found it stopped: someone restarted it."
     }
-    if request == nil, signs.agentOutlivedServer, let stop = signs.unorderedShutdown, let found = signs.serverFoundDown,
-      stop.at <= found.at
-    {
-      cause.support(0.75, by: [stop, found]) {
-        "Somebody stopped PostgreSQL on \(member)\(stop[.mode].map { " (\($0) shutdown)" } ?? ""); the request did not "
-          + "come from \(facts.agentName), which found it stopped."
-      }
-    }
+    if request == nil { signs.supportStopByHand(&cause) }
     return cause
+  }
+
+  private var stoppedByHand: Hypothesis? {
+    guard let member = facts.subject else { return nil }
+    var cause = Hypothesis(.operatorRestart, member: member, component: facts.manager.component)
+    LossSigns(of: member, facts: facts).supportStopByHand(&cause)
+    return cause
+  }
+}
+
+extension LossSigns {
+  fileprivate func supportStopByHand(_ cause: inout Hypothesis) {
+    guard agentOutlivedServer, let stop = unorderedShutdown, let found = serverFoundDown, stop.at <= found.at else {
+      return
+    }
+    cause.support(0.75, by: [stop, found]) {
+      "Somebody stopped PostgreSQL on \(member)\(stop[.mode].map { " (\($0) shutdown)" } ?? ""); the request did not "
+        + "come from \(facts.agentName), which found it stopped."
+    }
   }
 }

@@ -67,7 +67,9 @@ extension RootCauseReader {
         $0.shows(.timedOut)
       },
       "replication": occurrences.of(Self.brokenStreams, in: span).filter { $0.reason == "timeout" },
-      "requests between members": occurrences.of(.candidatePeerUnreachable, in: span).filter { $0.reason == "timeout" },
+      "requests between members": occurrences.of(.candidatePeerUnreachable, in: span).filter {
+        $0.reason == "timeout" && !$0.shows(.hostAnswered)
+      },
       "the proxy's health checks": occurrences.of(.proxyCheckFailed, .proxyServerDown, in: span).filter {
         $0.shows(.timedOut)
       },
@@ -109,7 +111,7 @@ private struct StoreSigns {
     let fault = facts.milestones.faultAt ?? facts.start
     let until = facts.milestones.leaderElectedAt ?? facts.window.to ?? fault
     let span = Window(from: fault - 20, to: until)
-    let outage = facts.observations.storeOutage(of: member, in: span)
+    let outage = facts.observations.storeOutage(of: member, in: Window(from: fault, to: until))
     let gaveUp = facts.demotionsWithoutStore(of: member).first
     // Only a member that still uses the DCS after the loss proves that the DCS was available.
     guard let loss = outage?.by ?? gaveUp else { return nil }

@@ -107,7 +107,9 @@ extension DisturbanceFinder {
       occurrences.of(.operatorProceeding, in: window)
       + occurrences.of(.candidateRefused, in: window).filter { $0.reason == "waiting" && $0[.member] != nil }
       + occurrences.of(.leaderDemoting, .leaderDemoted, .leaderReleased, in: window).filter { $0.reason == "operator" }
-    if let step = steps.min(by: { $0.index < $1.index }) {
+    // A step after which the server accepted writes anew belongs to an earlier request.
+    let since = observations.servers[old.member]?.writableSpans.last(upTo: new.from)?.from ?? start
+    if let step = steps.filter({ $0.at >= since }).min(by: { $0.index < $1.index }) {
       // A scheduled request causes no trouble until the leader carries it out.
       let request = requests.last { $0.index <= step.index }
       return request?[.scheduledAt] == nil ? request ?? step : step
