@@ -158,7 +158,10 @@ struct LostWritesReader {
 
   /// The new primary had been a synchronous standby, so commits were confirmed only after they had reached it.
   private func synchronous(_ change: LeadershipChange) -> LostWrites? {
-    guard let line = facts.observations.synchronousProof(of: change) else { return nil }
+    // On a second primary, a session may have turned the wait off when its commits hung.
+    guard facts.overlap?.isProven != true, let line = facts.observations.synchronousProof(of: change) else {
+      return nil
+    }
     return found(.none, from: 0, to: 0, by: [line]) {
       "\(change.newPrimary) was a synchronous standby, so every confirmed commit had reached it."
     }

@@ -14,6 +14,8 @@ extension MemberReader {
     switch state {
     case .primary:
       if isLeader { return isSilent ? .unreachable : .leader }
+      // A standby leader takes no writes, so a primary beside it is its source.
+      if observations.leadership.terms.last?.isStandbyLeader == true { return .running }
       return hasLoggedSinceLeaderTookOver || isLeftRunning ? .primary : .unreachable
     case .down:
       if let change = history?.spans.last?.from, observations.leads(member, after: change) { return .leader }
