@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 /// Maps all names in the logs to the members of the cluster.
@@ -139,6 +140,7 @@ extension MemberDirectory {
       if ownerOfSource[index] == nil { nameless.append(index) }
     }
     nameNameless(nameless, by: contents)
+    namePromoted(events, by: contents, known: known)
     nameListed(events, by: contents)
     for (id, source) in shared.sorted(by: { $0.key < $1.key }) {
       for member in source.members where firstSharedOfMember[member] == nil {
@@ -191,6 +193,27 @@ extension MemberDirectory {
         ownerOfSource[index] = nameless.count == 1 && agents.isEmpty ? Unnamed.server : sources[index].name
       }
     }
+  }
+
+  /// A server that is promoted at the moment when an agent takes the lock is that agent's, whatever its file is called.
+  ///
+  /// If that leaves one such log and one agent without a server, they belong together, too.
+  private mutating func namePromoted(_ events: [TimedEvent], by contents: [SourceContent], known: Set<String>) {
+    let unnamed = sources.indices.filter { !contents[$0].isAgents && !sources[$0].isNamedByPrefix }
+    var logs = Set(unnamed.filter { ownerOfSource[$0].map { !known.contains($0) } ?? false })
+    guard !logs.isEmpty else { return }
+    let served = events.lazy.filter { $0.event.role == .server && $0.event.isRecord }.map(\.event.source.index)
+    var agents = Set(contents.compactMap(\.name)).subtracting(Set(served).compactMap { ownerOfSource[$0] })
+    let (count, locks) = (logs.count, events.filter { $0.event.kind == .leaderAcquired })
+    for request in events where request.event.kind == .promotionRequested && logs.contains(request.event.source.index) {
+      let near = locks[locks.partitioningIndex { $0.at >= request.at - 1 }...].prefix { $0.at <= request.at + 1 }
+      guard let owner = near.only.flatMap({ member(ofSource: $0.event.source) }), agents.remove(owner) != nil else {
+        continue
+      }
+      ownerOfSource[request.event.source.index] = owner
+      logs.remove(request.event.source.index)
+    }
+    if logs.count < count, let log = logs.only, let owner = agents.only { ownerOfSource[log] = owner }
   }
 
   /// Gives logs without a member's name the names of a listing.

@@ -37,9 +37,11 @@ struct SharedSource: Sendable {
 
   /// The line at which time steps back between two lines of different members.
   private static func stepBack(in lines: [TimedEvent], after first: Int, upTo last: Int) -> Int? {
-    (first + 1...last).first { index in
+    let steps = (first + 1...last).filter { index in
       guard let before = lines[index - 1].event.stamp, let after = lines[index].event.stamp else { return false }
       return after.milliseconds < before.milliseconds - 1000
     }
+    // Where each host has two logs, they come in the order of the first host's.
+    return lines[0].event.role == .agent ? steps.last : steps.first
   }
 }
