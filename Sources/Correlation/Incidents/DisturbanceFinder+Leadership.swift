@@ -45,7 +45,7 @@ extension DisturbanceFinder {
         let window = Window(from: lossBefore(after, of: member, since: before.from), to: back?.from ?? standby?.at)
         // A loss after which another member became leader belongs to that change.
         let near = changes.within(Window(from: after.from - 1, to: back?.from))
-        guard !near.contains(where: { $0.oldPrimary == member }) else { return nil }
+        guard !near.contains(where: { $0.oldPrimary == member }), !isFounding(at: after.from) else { return nil }
         return Disturbance(.primaryInterruption, of: member, in: window, by: [after.began, standby])
       }
     }
@@ -119,6 +119,14 @@ extension DisturbanceFinder {
     let end = span.to ?? observations.lastAt
     let recent = Window(from: max(span.from, end - observations.timing.ttl), to: end)
     return occurrences.of(.candidateRefused, in: recent).contains { $0.reason == "primary_alive" }
+  }
+
+  /// Whether a bootstrap that will succeed is under way; it restarts its server before anyone can use it.
+  private func isFounding(at instant: Instant) -> Bool {
+    guard let first = observations.lock.spans.first(where: { $0.state != .free }), first.from > instant else {
+      return false
+    }
+    return occurrences.contains(.bootstrapStarted, in: .upTo(instant)) && occurrences.contains(.bootstrapSucceeded)
   }
 
   /// Whether the cluster is being created or restored, so that it had no primary to lose.
