@@ -290,9 +290,28 @@ struct LostWritesReader {
         "\(lag.member ?? "The new primary") was promoted although it had lagged by more than maximum_lag_on_failover."
       }
     }
-    return found(.unknown) {
+    let shown = change.map(lastWAL) ?? []
+    return found(.unknown, by: shown.map(\.by)) {
       "The log does not show whether the last confirmed writes reached the new primary."
+        + (shown.isEmpty ? "" : " " + Unnamed.capitalised(shown.map(\.clause).joined(separator: "; ")) + ".")
     }
+  }
+
+  /// What the servers' own lines show of the end of the old timeline, by which a reader can look for lost writes.
+  private func lastWAL(_ change: LeadershipChange) -> [(clause: String, by: Occurrence)] {
+    let after = Window(from: change.acquiredAt - 2, to: facts.window.to)
+    var shown: [(clause: String, by: Occurrence)] = []
+    if let line = facts.occurrences.first(.recoveryLastTransaction, member: change.newPrimary, in: after),
+      let time = line[.time].flatMap({ Instant(rfc3339: $0) })
+    {
+      shown.append(("\(change.newPrimary) has the commits up to \(time.timeOfDay)", line))
+      let broken = change.faultEvidence.first { $0.kind == .replicationBroken && $0.member == change.newPrimary }
+      if let broken { shown.append(("its stream broke at \(broken.at.timeOfDay)", broken)) }
+    }
+    if let line = facts.occurrences.first(.rewindDiverged, member: change.oldPrimary, in: after), let lsn = line[.lsn] {
+      shown.append(("pg_rewind found the fork on \(change.oldPrimary) at \(lsn)", line))
+    }
+    return shown
   }
 
   /// Whether the counts in a client's reads grow by its own writes only, so that they can be compared.
