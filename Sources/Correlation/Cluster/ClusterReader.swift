@@ -107,7 +107,7 @@ extension Observations {
     if let listed, listed.at >= lastChange, let state = states[listed[.state] ?? ""] { return state }
     if isDiverged(name) { return .diverged }
     switch history?.finalState ?? .unknown {
-    case .primary: return silenceState(of: name) ?? .running
+    case .primary: return silenceState(of: name) ?? (isUnseenSinceReplaced(name) ? .unknown : .running)
     case .down: return leads(name, after: lastChange) ? .running : failedToStart(name) ? .startFailed : .stopped
     case .stopping, .starting, .resetting: return failedToStart(name) ? .startFailed : .unknown
     case .promoting: return .running
@@ -133,6 +133,12 @@ extension Observations {
   private func isPromotedUnseen(_ name: String) -> Bool {
     guard let term = leadership.terms.last, term.member == name, term.beginning == .implied else { return false }
     return occurrences.last(of: name, where: \.isWrittenByMember).map { $0.at < term.from } ?? false
+  }
+
+  /// Whether the evidence of a former primary ends before its successor's term.
+  private func isUnseenSinceReplaced(_ name: String) -> Bool {
+    guard let term = leadership.terms.last, term.member != name else { return false }
+    return servers[name]?.track.shown.last?.to ?? firstAt < term.from
   }
 
   /// What the silence of a member tells; nil if it is not silent.

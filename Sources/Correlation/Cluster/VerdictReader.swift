@@ -74,7 +74,7 @@ struct VerdictReader {
     let old = degraded.newPrimary == nil || degraded.newPrimary == degraded.oldPrimary ? nil : degraded.oldPrimary
     let isOneDown = states.contains { [.stopped, .startFailed, .diverged, .unreachable].contains($0) }
     let unseen = old.flatMap { name in
-      !isOneDown && !observations.isHeard(name) && observations.memberState(of: name) == .unknown ? name : nil
+      !isOneDown && observations.memberState(of: name) == .unknown ? name : nil
     }
     let unproven = old.flatMap { areAllRunning && observations.followsWithoutProof($0) ? $0 : nil }
     let named =
