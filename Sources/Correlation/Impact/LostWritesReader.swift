@@ -10,12 +10,17 @@ struct LostWritesReader {
 
   let change: LeadershipChange?
 
+  /// Each takes a pass over the incident, so the loss in further ones counts as unknown.
+  private static let mostChanges = 16
+
   /// Each change of the primary has its own loss; the incident tells the worst, and the last of equal ones.
   static func worst(in facts: IncidentFacts) -> LostWrites {
     let last = Self(facts: facts, change: facts.change).lostWrites()
     let order: [LostWritesVerdict] = [.none, .unknown, .possible, .confirmed]
     func gravity(_ lost: LostWrites) -> Int { order.firstIndex(of: lost.verdict) ?? 0 }
-    return facts.draft.changes.dropLast().reduce(last) { worst, change in
+    let earlier = facts.draft.changes.dropLast()
+    let start = earlier.count > mostChanges && last.verdict == .none ? Self(facts: facts, change: nil).unknown : last
+    return earlier.prefix(mostChanges).reduce(start) { worst, change in
       guard worst.verdict != .confirmed else { return worst }
       let own = Self(facts: facts, change: change).lostWrites()
       return gravity(own) > gravity(worst) ? own : worst

@@ -15,6 +15,9 @@ struct PrimaryOverlap: Hashable, Sendable {
 struct DualPrimaryReader {
   let observations: Observations
 
+  /// One is enough to rule out `excluded`, and a forged log may have hundreds for each change.
+  private static let mostRivals = 4
+
   /// The worst overlap after any of the changes: a proven one, and the longest of these.
   func overlap(in changes: [LeadershipChange]) -> PrimaryOverlap? {
     func gravity(_ overlap: PrimaryOverlap) -> (Int, Double) {
@@ -30,7 +33,7 @@ struct DualPrimaryReader {
         && observations.serverState(of: member, at: change.acquiredAt).isWritable
     }
     return [change]
-      + others.map { member in
+      + others.prefix(Self.mostRivals).map { member in
         var other = change
         (other.oldPrimary, other.request) = (member, nil)
         return other
