@@ -184,7 +184,7 @@ let package = Package(
     .testTarget(
       name: "CommandLineTests",
       dependencies: ["failscope", "TestSupport"],
-      exclude: ["Golden"],
+      exclude: ["Followed", "Golden"],
       swiftSettings: settings
     ),
     .target(

@@ -10,6 +10,10 @@ struct ArrivalEvidence {
   private static let sampleSize = 200
   /// With more sources, each is compared only with the busiest ones.
   private static let sourceLimit = 16
+  /// Milliseconds by which lines may overtake each other on their way.
+  private static let overtaking: Int64 = 5000
+  /// Compose prints a container's past in a few pieces.
+  private static let openingRuns = 8
 
   let table: ClockTable
   private(set) var intervals: [OffsetEvidence.Pair: [OffsetInterval]] = [:]
@@ -21,8 +25,8 @@ struct ArrivalEvidence {
     self.table = table
     var marksOfSource = [[Int]](repeating: [], count: table.sources.count)
     for (input, range) in table.inputs.enumerated() {
-      if hasCollector[input], runsBack(range, by: \.outerTime) {
-        // The collector's clock runs backwards, so the lines were reordered later.
+      // If the collector's clock runs backwards, the lines were reordered later.
+      if hasCollector[input] ? runsBack(range, by: \.outerTime) : beginsWithBacklog(range) {
         isOrdered.append(false)
         continue
       }
@@ -79,12 +83,30 @@ struct ArrivalEvidence {
     return OffsetInterval(lower: min(lower, upper), upper: max(lower, upper), mark: index)
   }
 
+  /// Whether two sources begin by going through the same time, each while all others are silent.
+  ///
+  /// `docker compose logs -f` first prints the past of one container after the other; wrong clocks would run side by side.
+  private func beginsWithBacklog(_ range: Range<Int>) -> Bool {
+    var runs: [(source: Int, from: Int64, to: Int64)] = []
+    var counts = [Int](repeating: 0, count: table.sources.count)
+    var current = -1
+    for mark in table.marks[range] {
+      guard let time = mark.ownTime else { continue }
+      let isNew = exchange(&current, with: mark.source) != mark.source
+      if isNew { counts[current] += 1 }
+      guard counts[current] <= Self.openingRuns else { continue }
+      if isNew { runs.append((current, time, time)) } else { runs[runs.count - 1].to = time }
+    }
+    let long = runs.filter { $0.to - $0.from > Self.overtaking }.sorted { $0.from < $1.from }
+    return zip(long, long.dropFirst()).contains { $0.source != $1.source && $0.to - $1.from > Self.overtaking }
+  }
+
   /// Whether the time jumps back anywhere.
   private func runsBack(_ range: Range<Int>, by time: (Mark) -> Int64?) -> Bool {
     var latest: Int64?
     for mark in table.marks[range] {
       guard let time = time(mark) else { continue }
-      if let latest, time < latest - 5000 { return true }
+      if let latest, time < latest - Self.overtaking { return true }
       latest = max(latest ?? time, time)
     }
     return false

@@ -27,6 +27,13 @@ struct OpenPipeTests {
     #expect(screen.contains(try failscope("--width 100 \(failover)").output + "status 2"))
   }
 
+  /// Recorded with `docker compose logs -f`, begun before and during one failover of docker-compose.yml.
+  @Test("the past that Compose prints first shows no wrong clocks", arguments: ["before", "during", "last-30"])
+  func backlog(name: String) throws {
+    let report = try failscope("Tests/CommandLineTests/Followed/\(name).log.gz").output
+    #expect(report.hasPrefix("Failover pg2 → pg1, 31 s without writes") && !report.contains("clock"))
+  }
+
   @Test func followWithoutATerminalIsTail() throws {
     let log = BuiltProgram.Input.text(try Repository.text(failover))
     #expect(try failscope("-f", input: log).output.contains("END  degraded"))
