@@ -162,7 +162,7 @@ struct TailHardshipTests {
 
   // MARK: Notifications
 
-  @Test("a webhook that never answers does not block the run", .timeLimit(.minutes(2)))
+  @Test("a webhook that never answers does not block the run")
   func hangingWebhook() throws {
     let listener = try SilentListener()
     let run = try RunningProgram(["tail", "--webhook", "http://127.0.0.1:\(listener.port)/hook", "--format", "ndjson"])

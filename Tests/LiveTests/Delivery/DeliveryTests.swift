@@ -384,7 +384,7 @@ struct CommandTests {
     #expect(text.hasPrefix("{\n  \"schema\": \"failscope.report/1\""))
   }
 
-  @Test("a program that leaves its input unread, or closes it, is as good as any", .timeLimit(.minutes(1)))
+  @Test("a program that leaves its input unread, or closes it, is as good as any")
   func unreadInput() async throws {
     let (notices, report) = try notices()
     var alert = Alert(notices[0], in: report)

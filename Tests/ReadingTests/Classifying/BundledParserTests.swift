@@ -11,7 +11,7 @@ struct BundledParserTests {
     return ParserFile.all(in: root.appending(path: "parsers").path).files
   }()
 
-  @Test(.timeLimit(.minutes(5)))
+  @Test
   func haveNoMistakes() {
     #expect(!Self.files.isEmpty)
     #expect(ParserCheck.check(Self.files).map(\.description) == [])

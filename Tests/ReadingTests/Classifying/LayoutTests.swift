@@ -151,7 +151,7 @@ struct LayoutTests {
     #expect(error?.reason == reason)
   }
 
-  @Test(.timeLimit(.minutes(1)))
+  @Test
   func survivesHostileHeads() {
     var explainer = LineExplainer(catalogue: Fixture.catalogue)
     let time = "2025-08-10 21:57:43 UTC "

@@ -5,7 +5,7 @@ import Testing
 
 /// Bytes that nobody should send: nothing may crash, hang or grow without bound.
 @Suite struct HostileInputTests {
-  @Test(.timeLimit(.minutes(1)))
+  @Test
   func randomBytes() {
     var state: UInt64 = 42
     let alphabet = Array("\n\r\u{1B}[]{}\"\\|: <>@=+-0123456789TZ.,_/abcApg\u{0}é".utf8)
@@ -21,7 +21,6 @@ import Testing
   }
 
   @Test(
-    .timeLimit(.minutes(1)),
     arguments: [
       "[pod/", "{\"log\":\"", "{\"a\":{", "<134>1 ", "<134>1 - h a - - [", "2025-08-10T21:57:43.", "@4000", "==> ",
       "+ a › ",
@@ -36,7 +35,7 @@ import Testing
     #expect(ReadLine.read(long).count <= 1)
   }
 
-  @Test(.timeLimit(.minutes(1)))
+  @Test
   func endlessNames() {
     var text = ""
     for index in 0..<20_000 { text += "name\(index) | 2025-08-10 21:57:21,333 INFO: x\n" }

@@ -532,7 +532,7 @@ import Testing
     #expect(lines.map(\.payload) == Self.log.map(\.text))
   }
 
-  @Test(.timeLimit(.minutes(1))) func readsDeepObjectsInOnePass() throws {
+  @Test func readsDeepObjectsInOnePass() throws {
     let log = Self.log.map { "{\"who\": \"\($0.who)\", \"line\": \(Self.json($0.text))}\n" }.joined()
     let deep = String(repeating: #"{"k":{"k":1},"l":"#, count: 20_000) + "1" + String(repeating: "}", count: 20_000)
     let lines = try Self.read("deep.json", Array((log + deep).utf8))

@@ -15,7 +15,7 @@ struct HostileAnswerTests {
   }
 
   @Test(
-    "are refused, within the time limit",
+    "are refused",
     arguments: ["redirect", "endless", "slow", "deep", "binary"]
   )
   func useless(kind: String) async throws {

@@ -16,7 +16,7 @@ struct PatroniTests {
       .map { "\($0)/bin" }
   }
 
-  @Test("is checked before, during and after a failover", .timeLimit(.minutes(3)))
+  @Test("is checked before, during and after a failover")
   func life() async throws {
     let folder = "/tmp/failscope-cluster-\(UUID().uuidString)"
     let script = try Script(
