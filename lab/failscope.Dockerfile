@@ -7,6 +7,7 @@ WORKDIR /source
 COPY Package.swift ./
 COPY Sources Sources
 COPY Tests Tests
+COPY Examples Examples
 COPY parsers parsers
 COPY scripts scripts
 RUN scripts/build-release
