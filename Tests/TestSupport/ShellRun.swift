@@ -7,7 +7,9 @@ public func runTool(_ words: [String], input: String = "") throws -> (status: In
   let output = try scratch.write("", to: "output")
   let process = Process()
   process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-  process.arguments = words
+  // `Process` waits until a descriptor that it gives the child is closed, and a daemon such as tmux would keep it.
+  let closing = #"for f in /proc/$$/fd/*; do f=${f##*/}; ((f > 2)) && exec {f}>&-; done; exec env "$@""#
+  process.arguments = ["bash", "-c", closing, "bash"] + words
   process.currentDirectoryURL = Repository.root
   process.standardInput = FileHandle(forReadingAtPath: try scratch.write(input, to: "input"))
   process.standardOutput = FileHandle(forWritingAtPath: output)
