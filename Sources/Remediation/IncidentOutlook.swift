@@ -86,7 +86,7 @@ extension IncidentOutlook {
 
   /// A container often ends shortly before the first line that shows the loss.
   private static func exitCodes(_ facts: IncidentFacts) -> [String: Int] {
-    let span = Window(from: facts.start.advanced(bySeconds: -30), to: facts.window.to)
+    let span = Window(from: facts.start.advanced(bySeconds: -facts.timing.ttl), to: facts.window.to)
     return facts.directory.members.reduce(into: [:]) { codes, member in
       codes[member] = facts.episode(.exit, of: member, in: span).flatMap { $0.last[.code] ?? $0.named(.code).last }
         .flatMap { Int($0) }

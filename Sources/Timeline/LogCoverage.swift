@@ -49,10 +49,10 @@ public struct LogCoverage: Sendable {
   /// Silences of a source that last over 15 s, and five times as long as its usual pause.
   public func silences(of source: SourceID) -> [Period] {
     guard let hearing = bySource[source], hearing.times.count > 5 else { return [] }
-    let long = hearing.silences(ofAtLeast: 15.001)
+    let long = hearing.silences(ofAtLeast: PatroniDefaults.lateRound + Slack.tick)
     guard !long.isEmpty else { return [] }
     // The steps between thinned times are no pauses, and would make a real one seem usual.
-    let short = hearing.times.adjacentPairs().map { $1.seconds(since: $0) }.filter { $0 <= 15 }
+    let short = hearing.times.adjacentPairs().map { $1.seconds(since: $0) }.filter { $0 <= PatroniDefaults.lateRound }
     let usual = (short + long.map(\.seconds)).median ?? 0
     return long.filter { $0.seconds > usual * 5 }
   }
@@ -68,7 +68,7 @@ public struct LogCoverage: Sendable {
     let isEarly = whole.upperBound.seconds(since: last) > Self.longestPause
     for period in periods {
       let end = period.to ?? whole.upperBound
-      if isLate, first > period.from + 1, first < end { return .beginning(first) }
+      if isLate, first > period.from + Slack.stamp, first < end { return .beginning(first) }
       if isEarly, last > period.from, last < end { return .end(last) }
     }
     return nil
@@ -135,7 +135,7 @@ private struct Hearing {
   }
 
   private func silences(ofAtLeast seconds: Double, between times: [Instant]) -> [LogCoverage.Period] {
-    times.adjacentPairs().filter { $1.seconds(since: $0) >= seconds && !isThinned($0 + 1...$1 - 1) }
+    times.adjacentPairs().filter { $1.seconds(since: $0) >= seconds && !isThinned($0 + Slack.stamp...$1 - Slack.stamp) }
       .map { $0...$1 }
   }
 

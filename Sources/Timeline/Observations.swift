@@ -63,7 +63,7 @@ public final class Observations: Sendable {
     firstAt = first
     let timing = Timing(occurrences, configured: configuration)
     self.timing = timing
-    proxies = ProxyHistory(occurrences, directory: directory)
+    proxies = ProxyHistory(occurrences, directory: directory, timing: timing)
     leadership = Leadership(LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing), from: first)
     let coverage = LogCoverage(chronology, contents, sources: sources, whole: first...max(first, lastAt))
     self.coverage = coverage
@@ -102,7 +102,7 @@ public final class Observations: Sendable {
 
   /// Whether the log has lines of the member's own agent or server from about that time; a file may be missing.
   public func isLogging(_ member: String, around instant: Instant) -> Bool {
-    let around = Window(from: instant - 60, to: instant + 60)
+    let around = Window(from: instant - timing.failover, to: instant + timing.failover)
     return occurrences.list(ofMember: member).within(around).contains(where: \.isWrittenByMember)
   }
 
@@ -174,7 +174,7 @@ public final class Observations: Sendable {
       .agentHeartbeat, .agentLockOwner, .clientWriteSucceeded, .clusterMemberListed, .operatorRequested,
       .operatorCommand,
     ]
-    return occurrences.contains(signs, member: nil, in: .upTo(instant - 0.001))
+    return occurrences.contains(signs, member: nil, in: .upTo(instant - Slack.tick))
   }
 
   /// The first line that names each of these members.

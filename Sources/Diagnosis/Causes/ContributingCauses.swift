@@ -44,7 +44,7 @@ extension RootCauseReader {
   /// Whether clients waited for the proxy after the promotion was done.
   private var isRoutingLast: Bool {
     guard let writable = facts.milestones.writableAt, let routed = facts.milestones.routedAt else { return false }
-    return routed.seconds(since: writable) > 2
+    return routed.seconds(since: writable) > Slack.step
   }
 
   /// Restarts of the pooler or the proxy that did not cause the outage.

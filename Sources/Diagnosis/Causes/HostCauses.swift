@@ -3,7 +3,13 @@ import Model
 extension IncidentFacts {
   /// The kernel reports a task only when it has hung for two minutes.
   var onset: Window {
-    Window(from: start - observations.timing.ttl * 2, to: min(start + 150, (draft.serviceEnd ?? start + 150) + 30))
+    Window(
+      from: start - observations.timing.ttl * 2,
+      to: min(
+        start + RuntimeTime.hungTask,
+        (draft.serviceEnd ?? start + RuntimeTime.hungTask) + observations.timing.ttl
+      )
+    )
   }
 }
 

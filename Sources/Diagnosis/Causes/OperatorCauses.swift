@@ -59,15 +59,15 @@ extension RootCauseReader {
 
   /// The leader stepped down on request, but no other member stayed the leader in its place.
   private var failedHandover: Hypothesis? {
-    let near = Window(from: facts.start - 15, to: facts.start + 5)
+    let near = Window(from: facts.start - facts.timing.lateRound, to: facts.start + Slack.report)
     guard facts.change?.request == nil, let old = facts.oldPrimary,
       let step = facts.first(.handover, of: old, in: near)
     else { return nil }
-    let request = facts.last(.request, in: Window(from: step.at - 90, to: step.at))
+    let request = facts.last(.request, in: Window(from: step.at - facts.timing.handover, to: step.at))
     let isFailover = request?.action == .failover
     let code: RootCauseCode = isFailover ? .operatorFailover : .operatorSwitchover
     var cause = Hypothesis(code, member: old, component: facts.manager.component)
-    let stuck = facts.observations.openHandover(of: old).flatMap { $0.at > step.at + 30 ? $0 : nil }
+    let stuck = facts.observations.openHandover(of: old).flatMap { $0.at > step.at + ServerTime.restart ? $0 : nil }
     cause.support(0.9, by: [request, step, stuck]) {
       stuck != nil
         ? "\(old) began to step down on request, but PostgreSQL has not shut down, and \(old) keeps the leader lock."
@@ -78,7 +78,7 @@ extension RootCauseReader {
   }
 
   private var restart: Hypothesis? {
-    let window = Window(from: facts.start - 30, to: facts.start + 10)
+    let window = Window(from: facts.start - facts.timing.ttl, to: facts.start + facts.timing.round)
     let request = facts.first(.restartOrder, in: window)
     guard facts.change == nil, let member = request?.member ?? facts.subject else { return nil }
     var cause = Hypothesis(.operatorRestart, member: member, component: facts.manager.component)

@@ -88,7 +88,7 @@ struct RootCauseReader {
   /// A name that the proxy or the pooler could not resolve when the outage began.
   private var failedLookup: (what: String, line: Occurrence)? {
     guard facts.kind == .routingOutage || facts.kind == .poolerOutage else { return nil }
-    let onset = Window(from: facts.start - 20, to: facts.start + 2)
+    let onset = Window(from: facts.start - ProxyTime.poolerAttempt, to: facts.start + Slack.step)
     if let down = facts.proxies.transitions.within(onset).last(where: {
       !$0.isUp && $0.by.reason == .dns && $0.by.integer(.active) == 0
         && !facts.proxies.readBackends.contains($0.backend)

@@ -43,7 +43,7 @@ extension RootCauseReader {
   var programCauses: [Hypothesis] { [proxyRestart, poolerRestart] }
 
   private var leader: String? { facts.leadership.leader(at: facts.start) }
-  private var firstError: Instant { facts.milestones.firstErrorAt ?? facts.start + 5 }
+  private var firstError: Instant { facts.milestones.firstErrorAt ?? facts.start + Slack.report }
 
   private var proxyRestart: Hypothesis {
     var cause = Hypothesis(.proxyRestart, component: "haproxy")
@@ -60,7 +60,7 @@ extension RootCauseReader {
 
   /// The end of a program's container or service that came before the clients' first error.
   private func exit(of program: ComponentRole) -> Occurrence? {
-    facts.observations.exit(of: program, in: Window(from: facts.window.from, to: firstError + 1))
+    facts.observations.exit(of: program, in: Window(from: facts.window.from, to: firstError + Slack.stamp))
   }
 
   private var poolerRestart: Hypothesis {
@@ -71,7 +71,7 @@ extension RootCauseReader {
     }
     let exit = downs.isEmpty ? exit(of: .pooler) : nil
     cause.support(0.85, by: [exit]) { "The pooler \(exit?.ending ?? "stopped")." }
-    let paused = facts.episode(.poolerPause, in: Window(from: facts.start - 10, to: firstError))?.last
+    let paused = facts.episode(.poolerPause, in: Window(from: facts.start - ClientTime.timeout, to: firstError))?.last
     let end = paused.flatMap { facts.observations.end(ofPause: $0) }
     cause.support(0.85, if: paused != nil && end.map { $0.at > facts.start } ?? true, by: [paused, end]) {
       "Somebody paused the pooler, so clients had to wait"
@@ -94,8 +94,10 @@ extension RootCauseReader {
   private var healthCheck: Hypothesis {
     var cause = Hypothesis(.healthCheckFailure, component: "haproxy")
     // Replicas fail the check for the primary all the time, so the leader's failure may not be the last or the first.
-    let own = leader.flatMap { facts.proxies.firstDown(of: $0, in: Window(from: facts.start - 10, to: facts.start)) }?
-      .by
+    let own = leader.flatMap {
+      facts.proxies.firstDown(of: $0, in: Window(from: facts.start - ProxyTime.checks, to: facts.start))
+    }?
+    .by
     let last = failedChecks.first { $0.integer(.active) == 0 } ?? failedChecks.first
     if let last {
       let down = own.flatMap { $0.reason == .check ? $0 : nil } ?? last
@@ -149,7 +151,7 @@ extension RootCauseReader {
     cause.support(0.65, by: [first, refusals.last]) {
       "\(refusals.count) writes were refused as read-only while \(leader) accepted writes."
     }
-    let before = Window(from: first.at - 30, to: first.at + 1)
+    let before = Window(from: first.at - facts.timing.ttl, to: first.at + Slack.stamp)
     let wrong = facts.proxies.transitions.last {
       $0.isUp && $0.member != leader && $0.member != nil && before.contains($0.at)
         && !facts.proxies.readBackends.contains($0.backend)
@@ -164,7 +166,7 @@ extension RootCauseReader {
   private var agentGone: Hypothesis {
     var stopped = Hypothesis(.patroniStopped, member: leader, component: facts.manager.component)
     guard let leader, let down = failedChecks.first else { return stopped }
-    let around = Window(from: down.at - 30, to: down.at + 5)
+    let around = Window(from: down.at - facts.timing.ttl, to: down.at + Slack.report)
     if let killed = facts.episode(.killedAgent, of: leader, in: around)?.first {
       stopped.support(0.85, by: [killed, down]) {
         "\(facts.agentName) on \(leader), which answers the proxy's health check, was killed."

@@ -41,7 +41,7 @@ extension RootCauseReader {
     let failures = own(.failedBootstrap)
     // Patroni gives up only in its next round after the server did.
     let starts = failures.flatMap {
-      facts.episode(.failedStart, of: $0.member, in: Window(from: $0.first.at - 30, to: $0.first.at))
+      facts.episode(.failedStart, of: $0.member, in: Window(from: $0.first.at - facts.timing.ttl, to: $0.first.at))
     }
     let error = (failures?.explained ?? starts?.explained)?.first
     cause.support(0.5, by: (failures?.evidence ?? []) + [error]) {
@@ -91,7 +91,7 @@ extension RootCauseReader {
     // A wrong setting does no harm while the server runs.
     return paused
       ?? failed.flatMap { start in
-        let near = Window(from: max(facts.window.from, start.at - 30), to: start.at + 30)
+        let near = Window(from: max(facts.window.from, start.at - facts.timing.ttl), to: start.at + facts.timing.ttl)
         return facts.episode(.wrongSetting, of: start.member, in: near)?.told(by: .server)?.first
       }
   }

@@ -61,7 +61,9 @@ extension RootCauseReader {
     return cause
   }
 
-  private var span: Window { Window(from: facts.start - 60, to: facts.draft.serviceEnd ?? facts.window.to) }
+  private var span: Window {
+    Window(from: facts.start - facts.timing.failover, to: facts.draft.serviceEnd ?? facts.window.to)
+  }
 
   /// Timeouts by what was hit; the keys are part of the explanation.
   private var timeoutsByConnection: [String: [Episode]] {
@@ -107,7 +109,7 @@ private struct StoreSigns {
     guard let member = facts.oldPrimary else { return nil }
     let fault = facts.milestones.faultAt ?? facts.start
     let until = facts.milestones.leaderElectedAt ?? facts.window.to ?? fault
-    let span = Window(from: fault - 20, to: until)
+    let span = Window(from: fault - facts.timing.slowRound, to: until)
     let outage = facts.observations.storeOutage(of: member, in: Window(from: fault, to: until))
     let gaveUp = facts.demotionsWithoutStore(of: member)?.first
     // Only a member that still uses the DCS after the loss proves that the DCS was available.
@@ -209,7 +211,7 @@ private struct StoreSigns {
 
   private var slow: Hypothesis {
     var cause = Hypothesis(.dcsSlow, component: facts.storeComponent)
-    let delays = facts.episode(.slowStore, in: Window(from: facts.start - 60, to: facts.window.to))
+    let delays = facts.episode(.slowStore, in: Window(from: facts.start - StoreTime.aftermath, to: facts.window.to))
     guard let delays = delays?.atLeast(3) else { return cause }
     cause.support(0.35, from: delays) { "The DCS answered slowly \($0.count) times." }
     cause.support(0.45, if: isStoreWell, by: [delays.last]) { "The DCS kept its leader, so it was available but slow." }
@@ -228,7 +230,7 @@ extension IncidentFacts {
 
   /// The lines in which all members lose the DCS when the trouble begins; empty if a primary still worked then.
   var storeLossesOfAll: [Occurrence] {
-    let span = Window(from: start - 60, to: start + 10)
+    let span = Window(from: start - StoreTime.aftermath, to: start + observations.timing.retryTimeout)
     let losses = membersWithAgentLog.compactMap { observations.store.unreachable(for: $0, in: span).first?.by }
     return losses.count == membersWithAgentLog.count && observations.writableLeader(at: start) == nil ? losses : []
   }
@@ -241,7 +243,7 @@ extension IncidentFacts {
 
   /// The failsafe request after whose failure a leader stepped down.
   func failedFailsafe(before step: Occurrence) -> Occurrence? {
-    let before = Window(from: step.at - 15, to: step.at)
+    let before = Window(from: step.at - observations.timing.lateRound, to: step.at)
     return episode(.failedFailsafe, of: step.member, in: before)?.last
   }
 

@@ -21,8 +21,8 @@ final class LogAccess {
   func command(for name: String?, component: String) -> String {
     let found = observations.place(of: name ?? "")
     let place = name.map { placeName($0, found) } ?? "NAME"
-    let since = observations.firstAt.hasDay ? seconds(from - 300) : "SINCE"
-    let until = observations.firstAt.hasDay ? seconds(to + 300) : "UNTIL"
+    let since = observations.firstAt.hasDay ? seconds(from - Horizon.lately) : "SINCE"
+    let until = observations.firstAt.hasDay ? seconds(to + Horizon.lately) : "UNTIL"
     switch found.framing ?? observations.sources.first?.framing ?? .plain {
     case .compose, .composeTimestamps:
       // Compose prints the names of containers, but takes those of services.

@@ -173,12 +173,12 @@ struct LogFindings {
     // A single member of the DCS without a leader may be cut off itself.
     let isSeenWhole = store.storeSources.count > 1 || observations.has(.lostQuorum)
     let leaderless = store.withoutQuorum.first { span in
-      !isInsideIncident(span.window) && (span.window.seconds ?? .infinity) > 0.5
+      !isInsideIncident(span.window) && (span.window.seconds ?? .infinity) > Slack.burst
     }
     let lost = store.memberLosses.first { !isInsideIncident($0) }
     func keepsQuorum(_ loss: Occurrence) -> Bool {
       store.storeSources.count > 1
-        && !store.withoutQuorum.contains { $0.window.widened(bySeconds: 60).contains(loss.at) }
+        && !store.withoutQuorum.contains { $0.window.widened(bySeconds: StoreTime.aftermath).contains(loss.at) }
     }
     let slow = observations.episode(.storeDelay)?.outside(outages)?.atLeast(5)
     let cut = store.unreachable.filter { !isInsideIncident($0.window) }
@@ -220,7 +220,7 @@ struct LogFindings {
     // A standby's next request may succeed if only the last one before the end of the log failed.
     let isOneFailure =
       isOpen && cuts.count == 1 && denials?.atLeast(2) == nil
-      && observations.lastAt.seconds(since: cut.window.from) < 10
+      && observations.lastAt.seconds(since: cut.window.from) < observations.timing.retryTimeout
     if isOneFailure, cut.member != observations.leadership.terms.last?.member, observations.service == .works {
       return nil
     }
@@ -260,7 +260,7 @@ struct LogFindings {
     let warnings = observations.episode(.nearWraparound)
     // Every write gets the warning, so that later ones without it prove that it is over.
     guard let warnings, case let last = warnings.last, !observations.has(.wraparound),
-      observations.clients.writesSucceeded.last.map({ $0.at.seconds(since: last.at) < 60 }) ?? true
+      observations.clients.writesSucceeded.last.map({ $0.at.seconds(since: last.at) < Horizon.series }) ?? true
     else { return nil }
     let member = Unnamed.name(last.member)
     return observations.finding(.transactionWraparound, .warning, member: member, by: warnings.evidence) {

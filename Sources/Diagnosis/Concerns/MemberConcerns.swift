@@ -23,7 +23,7 @@ extension ConcernReader {
   /// Three crashes of one server within an hour, if the log ends too soon after them to show that they are over.
   var crashLoop: String? {
     guard let last = observations.episode(.sessionReset)?.last else { return nil }
-    let hour = Window(from: last.at - 3600, to: nil)
+    let hour = Window(from: last.at - Horizon.memory, to: nil)
     let crashes = observations.episode(.sessionReset, of: last.member, in: hour)
     guard let crashes, let run = crashes.burst(of: 3, within: .infinity),
       observations.lastAt.seconds(since: last.at) <= run.seconds
@@ -43,7 +43,7 @@ extension ConcernReader {
     (observations.episode(.failingPod)?.named(.name) ?? []).first { pod in
       guard observations.isNamedLikeMember(pod) else { return false }
       let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.heartbeats.last
-      return beat.map { observations.lastAt.seconds(since: $0.at) > 60 } ?? true
+      return beat.map { observations.lastAt.seconds(since: $0.at) > observations.timing.failover } ?? true
     }.map { "the pod \($0) kept failing, and no line of \(observations.agentName) shows that it is back" }
   }
 
@@ -67,7 +67,7 @@ extension ConcernReader {
     {
       return "the DCS has lost its quorum: until it is back, no member can become leader"
     }
-    let lost = observations.store.lostMembers.filter { end.seconds(since: $0.by.at) >= 15 }
+    let lost = observations.store.lostMembers.filter { end.seconds(since: $0.by.at) >= StoreTime.lossNoticed }
     if lost.count > 1, !observations.hasStoreMajority {
       return
         "\(listText(lost.map(\.name))), members of the DCS, are missing: without a majority of them, nobody can lead"

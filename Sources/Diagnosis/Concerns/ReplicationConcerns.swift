@@ -5,8 +5,8 @@ extension ConcernReader {
   ///
   /// An upstream does not say whether they come from a standby or from a backup.
   var refusedReplication: String? {
-    let end = Window(from: observations.lastAt - 120, to: nil)
-    guard let refusals = observations.episode(.refusedReplication, in: end), refusals.seconds >= 30,
+    let end = Window(from: observations.lastAt - Horizon.recent, to: nil)
+    guard let refusals = observations.episode(.refusedReplication, in: end), refusals.seconds >= Horizon.trouble,
       observations.isOpen(refusals)
     else { return nil }
     return
@@ -17,8 +17,8 @@ extension ConcernReader {
   var pastStall: String? {
     let stalls = observations.synchrony.values.flatMap(\.spans).filter { span in
       // A new cluster waits for its first standby.
-      span.state == .waiting && span.window.seconds ?? 0 >= 30
-        && observations.first(.founding, in: Window(from: span.from - 60, to: span.from)) == nil
+      span.state == .waiting && span.window.seconds ?? 0 >= Horizon.trouble
+        && observations.first(.founding, in: Window(from: span.from - ServerTime.start, to: span.from)) == nil
     }
     guard let last = stalls.max(by: { $0.from < $1.from }), let end = last.to else { return nil }
     return "commits waited for a synchronous standby from \(last.from.timeOfDay) to \(end.timeOfDay)"
@@ -26,14 +26,16 @@ extension ConcernReader {
 
   /// The last time at which three sessions in two minutes gave up their wait; a single one may have its own reason.
   var givenUpWaits: String? {
-    observations.episode(.abandonedCommit)?.burst(of: 3, within: 120).map {
+    observations.episode(.abandonedCommit)?.burst(of: 3, within: Horizon.recent).map {
       "sessions kept giving up their wait for a synchronous standby until \($0.last.at.timeOfDay)"
     }
   }
 
   /// In synchronous mode, Patroni promotes only a synchronous standby; naming another one takes it a few seconds.
   var lostSynchrony: String? {
-    guard let leader, let drop = droppedStandby, observations.lastAt.seconds(since: drop) > 15 else { return nil }
+    guard let leader, let drop = droppedStandby,
+      observations.lastAt.seconds(since: drop) > observations.timing.lateRound
+    else { return nil }
     return "\(leader) has had no synchronous standby since \(drop.timeOfDay): no standby takes over automatically"
   }
 

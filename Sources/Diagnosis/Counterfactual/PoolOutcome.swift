@@ -41,7 +41,7 @@ struct PoolOutcome: Sendable {
 
   /// The beginning of the first attempt that can succeed, in seconds since `zero`.
   private func success(from first: Double, retry: Double, hang: Double, ready: Double) -> Double {
-    let pause = max(retry, hang, 0.05)
+    let pause = max(retry, hang, Slack.echo)
     guard first < ready else { return ready }
     let missed = min(((ready - first) / pause).rounded(.up), Double(Self.mostAttempts))
     return max(ready, first + missed * pause)

@@ -149,7 +149,7 @@ struct WaitOutcomeReader: Sendable {
     }
     // Time beyond the usual interval is an attempt that hung.
     let hang = max(0, recorded - rhythm)
-    let likely = min(recorded, rhythm) * interval / max(rhythm, 0.001) + hang
+    let likely = min(recorded, rhythm) * interval / max(rhythm, Slack.tick) + hang
     return WaitOutcome(
       length: Estimate(lower: 0, likely: likely, upper: interval + hang),
       reason:

@@ -92,7 +92,8 @@ extension FindingDetectors {
   var slowProxyDetection: Finding? {
     guard let old = facts.oldPrimary, let fault = facts.milestones.faultAt,
       let down = facts.proxies.firstDown(of: old, in: Window(from: fault, to: facts.window.to)),
-      down.at.seconds(since: fault) >= 5, [.failover, .splitBrain, .switchover, .primaryOutage].contains(facts.kind)
+      down.at.seconds(since: fault) >= Horizon.delay,
+      [.failover, .splitBrain, .switchover, .primaryOutage].contains(facts.kind)
     else { return nil }
     let wait = Window(from: fault, to: down.at)
     // A proxy that was started meanwhile had to begin its checks again.
@@ -110,9 +111,6 @@ extension FindingDetectors {
     }
   }
 
-  /// The time that a slow but usual check needs (`inter 5s rise 3`), in seconds.
-  private static let longestCheck = 15.0
-
   /// A primary that accepts writes but that the proxy does not mark UP.
   ///
   /// A check takes a few seconds. If this lasts longer although Patroni is running, the proxy uses an old
@@ -128,8 +126,8 @@ extension FindingDetectors {
     let isRestarted = !facts.proxies.starts.within(meanwhile).isEmpty
     let beat = facts.agents[member]?.heartbeats.within(meanwhile).last { $0.statedRole == .leader && $0.at > from }
     // A client that can write has found the primary.
-    let isFound = !facts.clients.writesSucceeded.within(Window(from: from + 1, to: to)).isEmpty
-    guard to.seconds(since: from) >= Self.longestCheck, span.window.to == nil || isRestarted, !isFound, let beat
+    let isFound = !facts.clients.writesSucceeded.within(Window(from: from + Slack.stamp, to: to)).isEmpty
+    guard to.seconds(since: from) >= ProxyTime.checks, span.window.to == nil || isRestarted, !isFound, let beat
     else { return nil }
     let outcome = span.window.to.map { "marked it UP only at \($0.timeOfDay), after a restart" }
     return facts.finding(.proxyMissedPrimary, .critical, member: member, confidence: 0.9, by: [span.by, beat]) {
@@ -144,7 +142,8 @@ extension FindingDetectors {
       // HAProxy may report a server again that is already down, in maintenance or without an address.
       let pairs = transitions.adjacentPairs()
       let downs = transitions.prefix(1).filter { !$0.isUp } + pairs.filter { $0.isUp && !$1.isUp }.map(\.1)
-      guard downs.count >= 3, let first = downs.first, let last = downs.last, last.at.seconds(since: first.at) < 300
+      guard downs.count >= 3, let first = downs.first, let last = downs.last,
+        last.at.seconds(since: first.at) < Horizon.lately
       else { return nil }
       return facts.finding(.proxyFlapping, .warning, member: first.member, by: [first.by, last.by]) {
         "The proxy marked \(name) DOWN \(downs.count) times."
@@ -154,9 +153,9 @@ extension FindingDetectors {
 
   var poolerStuck: Finding? {
     guard let routed = facts.milestones.routedAt, let connection = facts.poolReconnection,
-      connection.at.seconds(since: routed) > 3, facts.kind != .replicaOutage
+      connection.at.seconds(since: routed) > Slack.client, facts.kind != .replicaOutage
     else { return nil }
-    let before = Window(from: routed - 20, to: connection.at + 0.5)
+    let before = Window(from: routed - ProxyTime.poolerAttempt, to: connection.at + Slack.burst)
     let dead = facts.poolers.serverClosed.within(before).last {
       [.crashed, .connectFailed, .connectTimeout, .loginFailed].contains($0.reason)
     }
@@ -196,7 +195,7 @@ extension FindingDetectors {
     let clients = facts.clients
     guard facts.change != nil, let outage = facts.writeOutages.first, let lastGood = outage.lastGood,
       let before = clients.readsSucceeded.before(index: outage.failures.first?.index ?? Int.max)
-        .last(upTo: outage.window.from + 1.5),
+        .last(upTo: outage.window.from + Slack.printedAge),
       let after = clients.readsSucceeded.after(index: max(before.index, lastGood.index)).first,
       let old = before.integer(.total), let new = after.integer(.total)
     else { return nil }

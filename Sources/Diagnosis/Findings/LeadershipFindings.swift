@@ -60,7 +60,7 @@ extension FindingDetectors {
   /// A leader that hands over on request still answers the candidates.
   private var unnamedLeaderLost: Finding? {
     guard let change = facts.change, !change.isPlanned,
-      case let race = Window(from: change.acquiredAt - 15, to: change.acquiredAt),
+      case let race = Window(from: change.acquiredAt - facts.timing.lateRound, to: change.acquiredAt),
       let question = facts.episode(.silentPeer, in: race)?.last
     else { return nil }
     return facts.finding(.leaderLost, .critical, confidence: 0.7, by: [question]) {

@@ -59,7 +59,7 @@ extension FindingDetectors {
       }
     }
     guard let change = facts.change, facts.milestones.writableAt == nil,
-      facts.lastAt.seconds(since: change.acquiredAt) > 60,
+      facts.lastAt.seconds(since: change.acquiredAt) > facts.timing.failover,
       facts.servers[change.newPrimary]?.hasServerLog == true,
       let requested = facts.first(.promotion, of: change.newPrimary)
     else { return nil }

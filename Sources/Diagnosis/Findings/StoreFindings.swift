@@ -109,7 +109,10 @@ extension FindingDetectors {
   var storeSlow: Finding? {
     // Once the members of its quorum are gone, every request is slow.
     let quorumEnd = storeQuorumLost == nil ? nil : facts.store.losses(around: facts.window).last?.at
-    let delays = facts.episode(.slowStore, in: Window(from: facts.start - 60, to: quorumEnd ?? facts.window.to))
+    let delays = facts.episode(
+      .slowStore,
+      in: Window(from: facts.start - StoreTime.aftermath, to: quorumEnd ?? facts.window.to)
+    )
     guard let delays = delays?.atLeast(5), [.dcsOutage, .failover].contains(facts.kind),
       facts.draft.has(.leaderWithoutStore)
     else {

@@ -85,7 +85,7 @@ struct ImpactReader {
     let end = facts.status == .ongoing ? nil : back ?? facts.draft.serviceEnd
     // If the new primary accepted writes before the old one stopped, there was no time without writes.
     if let end, end < fault { return [] }
-    let doubt = isLossUnseen ? 0.0 : 1
+    let doubt = isLossUnseen ? 0 : Slack.stamp
     return withoutWork(in: Window(from: fault, to: end)).map { span in
       let length = span.seconds ?? facts.lastAt.seconds(since: span.from)
       let minimum = length - (lossDoubt(at: span.from) ?? (span.to == nil ? 0 : doubt))
@@ -142,7 +142,9 @@ struct ImpactReader {
     for (stop, next) in stops.adjacentPairs() {
       guard let end = stop.to else { break }
       back = max(back, end)
-      guard back > span.from, next.from.seconds(since: back) >= 5, span.contains(next.from) else { continue }
+      guard back > span.from, next.from.seconds(since: back) >= Horizon.delay, span.contains(next.from) else {
+        continue
+      }
       parts[parts.count - 1].to = back
       parts.append(Window(from: next.from, to: span.to))
     }
@@ -208,8 +210,8 @@ struct ImpactReader {
   private var routingOutage: ImpactWindow? {
     let spans = facts.draft.all(.routing).map(\.window)
     guard let span = spans.max(by: { ($0.seconds ?? .infinity) < ($1.seconds ?? .infinity) }) else { return nil }
-    let minimum = span.seconds.map { max(0, $0 - 1) } ?? facts.lastAt.seconds(since: span.from)
-    return window(span, minimum, span.seconds.map { $0 + 1 }, by: .proxy)
+    let minimum = span.seconds.map { max(0, $0 - Slack.stamp) } ?? facts.lastAt.seconds(since: span.from)
+    return window(span, minimum, span.seconds.map { $0 + Slack.stamp }, by: .proxy)
   }
 
   /// The number of failed operations by error, with the lines that were folded into others.
@@ -247,7 +249,7 @@ struct ImpactReader {
 extension IncidentFacts {
   /// The writes that servers in recovery refused, by the lines of servers or clients.
   var refusedWrites: Episode? {
-    let span = Window(from: start - 2, to: draft.serviceEnd ?? window.to)
+    let span = Window(from: start - Slack.step, to: draft.serviceEnd ?? window.to)
 
     // Servers print milliseconds and clients whole seconds, so the servers' lines are preferred.
     return episode(.readOnlyWrite, in: span) ?? episode(.failedWrite, in: span)?.because(.readOnly)

@@ -102,9 +102,10 @@ struct LostWritesReader {
   /// Whether a member without a log did not answer when the leader came back to an expired lock: it may have led since.
   private var missesPeer: Bool {
     guard facts.observations.store.storeSources.isEmpty, let lock = facts.last(.lockTaken),
-      lock.reason == .lock, lock.at.seconds(since: facts.start) > 2 * facts.timing.ttl
+      lock.reason == .lock, lock.at.seconds(since: facts.start) > facts.timing.failover
     else { return false }
-    let peers = facts.episode(.silentPeer, in: Window(from: lock.at - 15, to: lock.at))?.named(.member) ?? []
+    let peers =
+      facts.episode(.silentPeer, in: Window(from: lock.at - facts.timing.lateRound, to: lock.at))?.named(.member) ?? []
     return !peers.allSatisfy(facts.observations.isHeard)
   }
 
@@ -136,7 +137,7 @@ struct LostWritesReader {
     guard let lock = change.acquired, lock.reason == .alreadyPrimary,
       let stale = facts.servers[change.newPrimary]?.writableSpans.last(upTo: lock.at),
       let successor = facts.servers[change.oldPrimary]?.writableSpans.last(upTo: lock.at),
-      let began = successor.began, stale.from < successor.from, successor.from < lock.at - 1
+      let began = successor.began, stale.from < successor.from, successor.from < lock.at - Slack.stamp
     else { return nil }
     return found(.possible, by: [began, lock]) {
       "\(change.newPrimary) took the lock back as a running primary, so it lacks whatever was written to "
@@ -217,28 +218,28 @@ struct LostWritesReader {
 
   /// Compares the last confirmed writes with the last transaction that the new primary had replayed.
   private func byLastTransaction(_ change: LeadershipChange) -> LostWrites {
-    let window = Window(from: change.acquiredAt - 2, to: facts.window.to)
+    let window = Window(from: change.acquiredAt - Slack.step, to: facts.window.to)
     guard
       let line = facts.first(.lastCommit, of: change.newPrimary, in: window),
       let printed = line[.time].flatMap({ Instant(rfc3339: $0) })
     else { return unknown }
     let last = facts.observations.commitTime(printed: printed, by: change.oldPrimary)
     // Without the server's own line, only the lock shows from when on writes are on the new primary.
-    let writable = facts.servers[change.newPrimary]?.writableSpans.first(after: change.acquiredAt - 1)
+    let writable = facts.servers[change.newPrimary]?.writableSpans.first(after: change.acquiredAt - Slack.stamp)
     let until = writable?.began.flatMap { $0.marks(.writable) ? $0.at : nil } ?? change.acquiredAt
     let confirmed = facts.clients.writesSucceeded.before(index: firstLaterWrite(after: change)).within(
-      Window(from: last.earliest - 600, to: until)
+      Window(from: last.earliest - ClientTime.longestWait, to: until)
     )
     guard let newest = confirmed.last else { return unknown }
-    let maybe = confirmed.filter { $0.latest.seconds(since: last.earliest) > 0.3 }
+    let maybe = confirmed.filter { $0.latest.seconds(since: last.earliest) > Slack.answer }
     let surely = maybe.filter { write in
-      write.earliest.seconds(since: last.latest) - facts.observations.mostAhead(write.source) > 0.3
+      write.earliest.seconds(since: last.latest) - facts.observations.mostAhead(write.source) > Slack.answer
     }
     let evidence = [line] + (surely.isEmpty ? maybe : surely).suffix(3)
     // If only one write is in doubt and the last replayed transaction has the same time, it is that write.
     let isSame =
       surely.isEmpty && maybe.count == 1
-      && maybe.allSatisfy { $0.earliest <= last.earliest + 0.05 && $0.uncertainty < 1 }
+      && maybe.allSatisfy { $0.earliest <= last.earliest + Slack.echo && $0.uncertainty < Slack.stamp }
     let judged = verdict(surely.count...(isSame ? 0 : maybe.count), change.newPrimary, last: printed, by: evidence)
     return judged.verdict != .none || isLast(newest, before: change, lastCommit: last.earliest) ? judged : unknown
   }
@@ -248,13 +249,15 @@ struct LostWritesReader {
     if facts.has(.failedWrite, in: Window(from: write.at, to: facts.window.to)) { return true }
     // A commit long after the write may be one of the client's own from a gap in its log.
     let goesOn = !facts.clients.writesSucceeded.after(index: write.index).isEmpty
-    return goesOn ? lastCommit.seconds(since: write.latest) <= 5 : change.faultAt.seconds(since: write.latest) <= 2
+    return goesOn
+      ? lastCommit.seconds(since: write.latest) <= Slack.report
+      : change.faultAt.seconds(since: write.latest) <= Slack.step
   }
 
   /// The position of the first write that ended the outage: whatever the clocks say, it is on the new primary.
   private func firstLaterWrite(after change: LeadershipChange) -> Int {
     let ends = facts.writeOutages.compactMap(\.firstGood)
-    return ends.first { $0.at + 1 >= change.acquiredAt }?.index ?? .max
+    return ends.first { $0.at + Slack.stamp >= change.acquiredAt }?.index ?? .max
   }
 
   /// The verdict on a number of lost writes, if `member` had replayed all transactions up to `last`.
@@ -297,7 +300,7 @@ struct LostWritesReader {
 
   /// What the servers' own lines show of the end of the old timeline, by which a reader can look for lost writes.
   private func lastWAL(_ change: LeadershipChange) -> [(clause: String, by: Occurrence)] {
-    let after = Window(from: change.acquiredAt - 2, to: facts.window.to)
+    let after = Window(from: change.acquiredAt - Slack.step, to: facts.window.to)
     var shown: [(clause: String, by: Occurrence)] = []
     if let line = facts.first(.lastCommit, of: change.newPrimary, in: after),
       let time = line[.time].flatMap({ Instant(rfc3339: $0) })

@@ -27,7 +27,7 @@ struct IncidentClassifier {
 
   /// Whether the DCS had already lost its leader when the proxy lost its last server, and no primary has worked since.
   private var isStoreGone: Bool {
-    let before = Window(from: draft.start - 60, to: draft.start)
+    let before = Window(from: draft.start - StoreTime.aftermath, to: draft.start)
     let spans = observations.store.withoutQuorum.map(\.window) + observations.store.unreachable.map(\.window)
     return spans.contains { $0.overlaps(before) && $0.to == nil } && primary?.isWell != true
   }
@@ -80,7 +80,7 @@ struct IncidentClassifier {
   /// A pooler that loses its servers is not at fault. If the log has no pooler but a proxy without complaints, a pooler
   /// is the more likely cause.
   private var kindBeforePrimary: IncidentKind {
-    let closed = observations.poolers.serverClosed.within(draft.trouble.widened(bySeconds: 1))
+    let closed = observations.poolers.serverClosed.within(draft.trouble.widened(bySeconds: Slack.stamp))
     let isCutOff = closed.contains { [.crashed, .connectFailed, .connectTimeout].contains($0.reason) }
     if isCutOff { return .routingOutage }
     if isPoolerComplaining { return .poolerOutage }

@@ -5,7 +5,7 @@ extension IncidentFacts {
 
   /// Whether it had already begun when the log did, as no line before it shows a working cluster.
   var beginsUnseen: Bool {
-    guard start.seconds(since: observations.firstAt) < 5, kind != .bootstrapFailure else { return false }
+    guard start.seconds(since: observations.firstAt) < Slack.report, kind != .bootstrapFailure else { return false }
     return !observations.showsCluster(before: start)
   }
 

@@ -49,7 +49,7 @@ extension IncidentFacts {
   /// The fork between a member and the leader that it should follow.
   func fork(of member: String) -> TimelineFork {
     let loss = draft.changes.last { $0.oldPrimary == member }
-    let span = Window(from: loss?.faultAt ?? start - 1, to: window.to)
+    let span = Window(from: loss?.faultAt ?? start - Slack.stamp, to: window.to)
     return TimelineFork(
       of: member,
       in: span,

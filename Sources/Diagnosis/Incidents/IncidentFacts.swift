@@ -46,9 +46,9 @@ public struct IncidentFacts: Sendable {
     kind = refusal?.kind ?? classifier.kind
     (status, end) = classifier.outcome(redundancyRestoredAt: milestones.redundancyRestoredAt)
     // Any later line may explain an incident that is not over, up to the next one.
-    let last = status == .resolved ? end?.advanced(bySeconds: 2) : nil
+    let last = status == .resolved ? end?.advanced(bySeconds: Slack.step) : nil
     let limit = max(next ?? observations.lastAt, end ?? start)
-    window = Window(from: start - 1, to: min(last ?? observations.lastAt, limit))
+    window = Window(from: start - Slack.stamp, to: min(last ?? observations.lastAt, limit))
   }
 
   public subscript<Value>(dynamicMember fact: KeyPath<Observations, Value>) -> Value { observations[keyPath: fact] }
@@ -88,7 +88,7 @@ public struct IncidentFacts: Sendable {
 
   /// Patroni gives up only in its next round after the server did.
   public var failedRestore: Occurrence? {
-    observations.failedRestore(on: subject, in: Window(from: start - 30, to: window.to))
+    observations.failedRestore(on: subject, in: Window(from: start - observations.timing.ttl, to: window.to))
   }
 
   /// The line in which a member that had been running replaces the cluster by a new one.
@@ -159,20 +159,20 @@ extension IncidentFacts {
     }
     // In failsafe mode, every member has just confirmed the leader.
     if let confirmed = episode(.failsafe)?.last, status == .ongoing,
-      observations.lastAt.seconds(since: confirmed.at) < 20
+      observations.lastAt.seconds(since: confirmed.at) < observations.timing.slowRound
     {
       return true
     }
     // No server passes the proxy's check, and the lock of a leader that was heard so recently cannot have expired.
     if kind == .routingOutage, draft.all(.routing).last.map({ $0.window.to == nil }) == true,
       let beat = oldPrimary.flatMap({ observations.agents[$0]?.heartbeats.last }), beat.statedRole == .leader,
-      observations.lastAt.seconds(since: beat.at) < 20
+      observations.lastAt.seconds(since: beat.at) < observations.timing.slowRound
     {
       return true
     }
     // If clients write again and the primary is not seen to return, another member may be serving them.
     if let end = draft.serviceEnd, !draft.openInterruptions.isEmpty { return observations.isLeaderRead(after: end) }
     return observations.isLeaderRead(after: start)
-      && (status != .ongoing || observations.lastAt.seconds(since: start) >= 30)
+      && (status != .ongoing || observations.lastAt.seconds(since: start) >= observations.timing.ttl)
   }
 }

@@ -146,7 +146,7 @@ struct IncidentWords {
     let changes = facts.draft.changes
     var all = changes.prefix(1).map(\.oldPrimary)
     for (change, next) in changes.adjacentPairs() {
-      let term = Window(from: change.acquiredAt - 1, to: next.acquiredAt + 15)
+      let term = Window(from: change.acquiredAt - Slack.stamp, to: next.acquiredAt + facts.timing.lateRound)
       let isUnpromoted =
         facts.first(.withdrawnPromotion, of: change.newPrimary, in: term) != nil
         && facts.servers[change.newPrimary]?.writableSpans.within(term).isEmpty != false

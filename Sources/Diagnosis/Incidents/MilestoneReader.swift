@@ -28,7 +28,7 @@ struct MilestoneReader {
   func outages(of operation: ClientOperation) -> [ClientOutage] {
     let clients = draft.all(.client).map(\.window)
     let service = draft.trouble
-    let span = Window(from: draft.start - 3, to: draft.serviceEnd?.advanced(bySeconds: 2))
+    let span = Window(from: draft.start - Slack.client, to: draft.serviceEnd?.advanced(bySeconds: Slack.step))
     let isReplicaOnly = draft.isReplicaOnly
     let own = Set(clients)
     let certain = observations.clients.outages.of(operation, overlapping: span.around(clients)).filter { outage in
@@ -50,9 +50,10 @@ struct MilestoneReader {
   private var electedAt: Instant? {
     guard let change = draft.changes.last else { return reacquired?.at }
     // After a long silence, the first line that names the new leader does not show when it took over.
-    let silence = Window(from: change.faultAt + 1, to: change.acquiredAt - 5)
+    let silence = Window(from: change.faultAt + Slack.stamp, to: change.acquiredAt - Slack.report)
     let isSeenLate =
-      change.acquired?.marks(.lockTaken) != true && change.acquiredAt.seconds(since: change.faultAt) > 60
+      change.acquired?.marks(.lockTaken) != true
+      && change.acquiredAt.seconds(since: change.faultAt) > observations.timing.failover
       && observations.isQuiet(in: silence)
     return isSeenLate ? nil : change.acquiredAt
   }
@@ -60,7 +61,7 @@ struct MilestoneReader {
   /// The line in which the old leader takes the lock again.
   private var reacquired: Occurrence? {
     guard let old = roles.old, !draft.isReplicaOnly else { return nil }
-    let window = Window(from: draft.start, to: draft.serviceEnd?.advanced(bySeconds: 5))
+    let window = Window(from: draft.start, to: draft.serviceEnd?.advanced(bySeconds: Slack.report))
     return observations.last(.lockTaken, of: old, in: window)
   }
 
@@ -69,15 +70,15 @@ struct MilestoneReader {
       let isStandby = draft.endsAsStandby || observations.isStandbyCluster(at: draft.start)
       return isStandby ? nil : draft.all(.primaryInterruption).last?.window.to
     }
-    let later = Window(from: change.acquiredAt - 1, to: nil)
+    let later = Window(from: change.acquiredAt - Slack.stamp, to: nil)
     let ready = observations.servers[change.newPrimary]?.writableSpans.within(later).first?.from
     return ready ?? clientsBack ?? draft.disturbances.last { $0.change != nil }?.window.to
   }
 
   private func routedAt(after elected: Instant?) -> Instant? {
     guard let member = draft.changes.last?.newPrimary ?? roles.new ?? roles.old else { return nil }
-    let from = elected?.advanced(bySeconds: -1) ?? draft.start
-    let window = Window(from: from, to: draft.serviceEnd?.advanced(bySeconds: 1))
+    let from = elected?.advanced(bySeconds: -Slack.stamp) ?? draft.start
+    let window = Window(from: from, to: draft.serviceEnd?.advanced(bySeconds: Slack.stamp))
     return observations.proxies.firstUp(of: member, in: window)?.at ?? draft.all(.routing).last?.window.to
   }
 

@@ -8,8 +8,6 @@ struct Segmentation {
   let observations: Observations
   /// Seconds without symptoms before a recurring problem counts as a new incident.
   let quietPeriod: Double
-  /// A member that fails again sooner had not recovered, in seconds.
-  private static let settling = 10.0
   /// A member that appears later may be any other one and not the unnamed former primary, in seconds.
   private static let absence = 900.0
 
@@ -25,7 +23,7 @@ struct Segmentation {
     // Symptoms come in time order, so an incident that is too old for one is too old for all later ones.
     var recent = Array(drafts.indices)
     for symptom in disturbances where !symptom.isTrigger {
-      recent.removeAll { drafts[$0].serviceEnd.map { $0 + max(1, quietPeriod) < symptom.start } ?? false }
+      recent.removeAll { drafts[$0].serviceEnd.map { $0 + max(Slack.stamp, quietPeriod) < symptom.start } ?? false }
       let index = home(of: symptom, among: recent, in: drafts)
       if index == nil { recent.append(drafts.count) }
       add(symptom, to: index, in: &drafts)
@@ -48,11 +46,11 @@ struct Segmentation {
   /// The incident that a symptom belongs to: one at the same time, else one that ended within the quiet period.
   private func home(of symptom: Disturbance, among recent: [Int], in drafts: [IncidentDraft]) -> Int? {
     func isDuring(_ draft: IncidentDraft) -> Bool {
-      let span = Window(from: draft.start - 3, to: draft.serviceEnd?.advanced(bySeconds: 1))
+      let span = Window(from: draft.start - Slack.client, to: draft.serviceEnd?.advanced(bySeconds: Slack.stamp))
       return span.overlaps(symptom.window) && mayHold(draft, symptom)
     }
     // Of two incidents, the earlier one has the symptoms that began before the later one.
-    return recent.last { drafts[$0].start - 3 <= symptom.start && isDuring(drafts[$0]) }
+    return recent.last { drafts[$0].start - Slack.client <= symptom.start && isDuring(drafts[$0]) }
       ?? recent.last { isDuring(drafts[$0]) }
       ?? recent.last { index in
         guard let end = drafts[index].serviceEnd else { return false }
@@ -66,7 +64,7 @@ struct Segmentation {
   /// A failed replica explains only clients that wait because it was the only synchronous standby.
   private func mayHold(_ draft: IncidentDraft, _ symptom: Disturbance) -> Bool {
     guard draft.isReplicaOnly else { return true }
-    let span = Window(from: draft.start - 5, to: symptom.window.to)
+    let span = Window(from: draft.start - Slack.report, to: symptom.window.to)
     return symptom.kind == .client
       && (observations.has(.noSynchronousStandby, in: span) || observations.has(.abandonedCommit, in: span))
   }
@@ -77,10 +75,10 @@ struct Segmentation {
     if draft.isReplicaOnly {
       // An agent finds its server stopped and the lock free in the same round.
       let isLeaderless = disturbance.evidence.first?.marks(.lockRead) == true && disturbance.member == nil
-      return isLeaderless && disturbance.start < draft.start + 2 || isFullDisk(disturbance, of: draft)
+      return isLeaderless && disturbance.start < draft.start + Slack.step || isFullDisk(disturbance, of: draft)
     }
     guard let end = draft.serviceEnd else { return true }
-    if disturbance.start <= end + 1 { return true }
+    if disturbance.start <= end + Slack.stamp { return true }
     if disturbance.isCrash, disturbance.start <= end + Self.crashLoop,
       let last = draft.disturbances.last(where: \.stopsWrites), last.isCrash, last.member == disturbance.member
     {
@@ -99,13 +97,13 @@ struct Segmentation {
       let loss = draft.lossOf(member)
       if let overcome, loss <= overcome { return false }
       let back = observations.restoration(of: member, after: loss)
-      let isOut = back.map { $0 + Self.settling > disturbance.start } ?? true
+      let isOut = back.map { $0 + Horizon.calm > disturbance.start } ?? true
       if !isOut { overcome = loss }
       return isOut
     }
     guard !draft.isReplicaOnly else { return isFed(disturbance, by: draft) }
     let isFull = draft.all(.diskFull).contains { $0.member == member }
-    return draft.serviceEnd.map { disturbance.start <= $0.advanced(bySeconds: isFull ? 60 : 0) } ?? true
+    return draft.serviceEnd.map { disturbance.start <= $0.advanced(bySeconds: isFull ? Horizon.series : 0) } ?? true
   }
 
   /// Whether a member that first appears after an unnamed primary was replaced is that primary, now a standby.
@@ -129,8 +127,8 @@ struct Segmentation {
 
   /// Whether the replica streams from one that failed, or failed at the same moment.
   private func isFed(_ disturbance: Disturbance, by draft: IncidentDraft) -> Bool {
-    let isAtOnce = draft.disturbances.contains { abs($0.start.seconds(since: disturbance.start)) < 2 }
-    let first = Window(from: disturbance.start, to: disturbance.start + 60)
+    let isAtOnce = draft.disturbances.contains { abs($0.start.seconds(since: disturbance.start)) < Slack.step }
+    let first = Window(from: disturbance.start, to: disturbance.start + ServerTime.replicationTimeout)
     let upstreams =
       observations.episode(.unreachableUpstream, of: disturbance.member, in: first)?.named(.host).compactMap(
         observations.directory.canonical
@@ -147,8 +145,8 @@ struct Segmentation {
   private func serviceEnd(of disturbance: Disturbance) -> Instant? {
     if disturbance.kind == .client || disturbance.isReplicas { return disturbance.window.to }
     let reach = Window(
-      from: disturbance.start - 3,
-      to: (disturbance.window.to ?? observations.lastAt).advanced(bySeconds: 5)
+      from: disturbance.start - Slack.client,
+      to: (disturbance.window.to ?? observations.lastAt).advanced(bySeconds: Slack.report)
     )
     let outages = observations.clients.outages.of(.write, overlapping: reach)
     let over = disturbance.window.to ?? replacement(after: disturbance)
@@ -167,7 +165,7 @@ struct Segmentation {
   private func replacement(after disturbance: Disturbance) -> Instant? {
     guard disturbance.kind == .leaderWithoutStore else { return nil }
     let next = observations.leadership.terms.after(disturbance.start).first { $0.member != disturbance.member }
-    return next.flatMap { observations.servers[$0.member]?.writableSpans.first(after: $0.from - 1)?.from }
+    return next.flatMap { observations.servers[$0.member]?.writableSpans.first(after: $0.from - Slack.stamp)?.from }
   }
 
   /// Whether a client logged its last line when the primary was lost.
@@ -176,7 +174,7 @@ struct Segmentation {
     return observations.clients.hesitations.all.contains { pause in
       guard pause.operation == .write, pause.firstGood == nil, let last = pause.lastGood else { return false }
       let age = disturbance.start.seconds(since: last.at)
-      return age > -3 && age < ClientOutage.patience(pause.rhythm)
+      return age > -Slack.client && age < ClientOutage.patience(pause.rhythm)
     }
   }
 
@@ -185,7 +183,7 @@ struct Segmentation {
     guard draft.isClientsOnly else { return true }
     let unanswered = draft.disturbances.filter { !$0.evidence.contains(where: \.isStatementError) }
     return unanswered.count >= 5 || unanswered.contains { $0.window.to == nil }
-      || draft.disturbances.contains { $0.evidence.count > 3 || $0.window.seconds ?? 0 > 10 }
+      || draft.disturbances.contains { $0.evidence.count > 3 || $0.window.seconds ?? 0 > ClientTime.timeout }
   }
 }
 

@@ -46,7 +46,7 @@ extension PhaseReader {
       let begun = facts.first(.demotion, of: old) ?? plannedStop(of: old)
     else { return nil }
     let span = facts.servers[old]?.spans.first { span in
-      span.from >= begun.at - 0.5 && [.stopping, .down, .recovery].contains(span.state)
+      span.from >= begun.at - Slack.burst && [.stopping, .down, .recovery].contains(span.state)
     }
     let end = span?.began ?? facts.first(.demoted, of: old)
     return phase(.demotion, member: old, from: Edge(begun), to: end.map { Edge($0) }) {

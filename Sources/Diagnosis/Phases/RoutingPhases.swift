@@ -124,7 +124,7 @@ extension IncidentFacts {
     let ready = milestones.routedAt ?? milestones.writableAt
     guard let start = ready ?? (isStopped ? nil : milestones.faultAt ?? start) else { return nil }
     let limit = milestones.clientRecoveredAt ?? draft.serviceEnd ?? observations.lastAt
-    let window = Window(from: start, to: limit).widened(bySeconds: 1)
+    let window = Window(from: start, to: limit).widened(bySeconds: Slack.stamp)
     let closed = observations.poolers.serverClosed.within(window)
     let ends = Dictionary(grouping: closed) { $0[.pointer] }
     // A connection that breaks before clients work again did not reach the primary.

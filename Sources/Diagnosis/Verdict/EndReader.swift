@@ -49,7 +49,7 @@ struct EndReader {
     if ongoing.impact.writeOutage == nil, ongoing.impact.readOutage == nil, isStandbyCluster {
       return EndOfLog(.degraded, "No line shows that the standby cluster has recovered", because: ongoing)
     }
-    let task = observations.leaderTask.flatMap { $0.seconds >= 8 ? " \($0.clause)." : nil } ?? ""
+    let task = observations.leaderTask.flatMap { $0.seconds >= Horizon.task ? " \($0.clause)." : nil } ?? ""
     let doubt =
       observations.isLockFree
       ? "Nobody holds the leader lock at the end of the log, and no line shows that writes work."
@@ -153,7 +153,7 @@ struct EndReader {
       let span = "from \(gap.lowerBound.timeOfDay) to \(gap.upperBound.timeOfDay)"
       return EndOfLog(.healthy, "The log shows no incident, and the primary is working; there are no lines \(span).")
     }
-    let isMoment = observations.lastAt.seconds(since: observations.firstAt) < 1
+    let isMoment = observations.lastAt.seconds(since: observations.firstAt) < Slack.stamp
     if isMoment, let leader {
       return EndOfLog(.healthy, "\(leader) was working as the leader at this moment; the log shows no other time.")
     }
@@ -167,7 +167,8 @@ struct EndReader {
       observations.lastLine(of: member).map { "; the log of \(member) ends at \($0.timeOfDay)" }
     }
     let idle = observations.clients.writesSucceeded.last.flatMap { last in
-      let isSilent = observations.coverage.silence(after: last) > max(observations.clients.longestPause, 30)
+      let isSilent =
+        observations.coverage.silence(after: last) > max(observations.clients.longestPause, Horizon.trouble)
       return isSilent ? "; no client has logged a write since \(last.at.timeOfDay)" : nil
     }
     return EndOfLog(.healthy, "No incident: \(proof)\(early ?? idle ?? "")\(observations.pastBackOff ?? "").")

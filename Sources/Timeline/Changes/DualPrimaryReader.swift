@@ -47,7 +47,7 @@ public struct DualPrimaryReader {
   private func overlap(in change: LeadershipChange) -> PrimaryOverlap? {
     guard let (oldSpan, newSpan) = spans(of: change) else { return nil }
     let end = min(oldSpan.to ?? observations.lastAt, newSpan.to ?? observations.lastAt)
-    guard end.seconds(since: newSpan.from) > 0.5 else { return nil }
+    guard end.seconds(since: newSpan.from) > Slack.burst else { return nil }
     guard let first = signOfLife(of: change.oldPrimary, after: newSpan.from, until: end) else {
       guard oldSpan.to == nil, observations.isLeftRunning(change.oldPrimary, at: newSpan.from) else { return nil }
       let lines = [newSpan.began, observations.agents[change.oldPrimary]?.signs.last].compactMap(\.self)
@@ -87,7 +87,9 @@ public struct DualPrimaryReader {
     let isPastedAfter = last.source == lock.source && !observations.directory.isMixed(change.oldPrimary)
     guard isPastedAfter || observations.clockDoubt(between: last, lock) > 0 else { return 0 }
     for beat in beats.after(lock.at) {
-      guard beat.statedRole == .leader, beat.folded != nil || beat.at <= last.at + 20 else { break }
+      guard beat.statedRole == .leader, beat.folded != nil || beat.at <= last.at + observations.timing.slowRound else {
+        break
+      }
       last = beat
     }
     let late = last.at.seconds(since: lock.at)
@@ -102,7 +104,7 @@ public struct DualPrimaryReader {
       let next = agent.signs.first(after: instant), next.folded == nil
     else { return false }
     // A host may freeze any time before the agent's next line is due, and then all its lines come at once.
-    let (overdue, woken) = (last.at + agent.pace.overdue, next.at - 1)
+    let (overdue, woken) = (last.at + agent.pace.overdue, next.at - Slack.stamp)
     guard overdue < woken else { return false }
     let own = observations.occurrences.list(ofMember: member).within(Window(from: overdue, to: woken))
     let written = observations.clients.writesSucceeded.within(Window(from: overdue, to: max(overdue, instant)))
@@ -143,7 +145,7 @@ public struct DualPrimaryReader {
   /// The last span in which the old primary accepted writes before the new one did, and the first one of the new
   /// primary.
   private func spans(of change: LeadershipChange) -> (old: ServerSpan, new: ServerSpan)? {
-    let after = Window(from: change.acquiredAt - 1, to: nil)
+    let after = Window(from: change.acquiredAt - Slack.stamp, to: nil)
     guard let new = observations.servers[change.newPrimary]?.writableSpans.within(after).first,
       let old = observations.servers[change.oldPrimary]?.writableSpans.last(where: { $0.from < new.from })
     else { return nil }
@@ -168,14 +170,16 @@ public struct DualPrimaryReader {
 
   /// A line that shows the old primary still running as primary after the new one had become writable.
   private func signOfLife(of old: String, after start: Instant, until end: Instant) -> Occurrence? {
-    let window = Window(from: start + 0.2, to: end)
+    let window = Window(from: start + Slack.signal, to: end)
     return observations.occurrences.list(ofMember: old).within(window).first { occurrence in
       if [.serverShutdownRequested, .leaderDemoting].contains(occurrence.kind) { return true }
       // A round that had begun before may still end with a leader's heartbeat.
-      if occurrence.kind == .agentHeartbeat { return occurrence.statedRole == .leader && occurrence.at > start + 15 }
+      if occurrence.kind == .agentHeartbeat {
+        return occurrence.statedRole == .leader && occurrence.at > start + observations.timing.lateRound
+      }
       // The end of a demotion shows a primary only if no line shows its beginning.
       if occurrence.kind == .leaderDemoted {
-        let before = Window(from: start - 180, to: occurrence.at)
+        let before = Window(from: start - observations.timing.longestFailover, to: occurrence.at)
         return !observations.occurrences.contains(.leaderDemoting, member: old, in: before)
       }
       if occurrence.kind == .leaderAcquired, occurrence.reason == .alreadyPrimary { return true }

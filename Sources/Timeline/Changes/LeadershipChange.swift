@@ -36,9 +36,10 @@ extension DisturbanceFinder {
 
   private func change(from old: LeaderTerm, to new: LeaderTerm) -> LeadershipChange {
     // If the old leader was only found and nobody saw the change, the loss may be long ago.
-    let reach = new.beginning == .implied && old.beginning == .found ? 1800.0 : 180
+    let reach =
+      new.beginning == .implied && old.beginning == .found ? Horizon.unseenChange : observations.timing.longestFailover
     let loss = PrimaryLoss(of: old.member, before: new.from, after: old.from, observations: observations, reach: reach)
-    let isUndated = loss.evidence.allSatisfy { $0.at >= new.from - 2 }
+    let isUndated = loss.evidence.allSatisfy { $0.at >= new.from - Slack.step }
     if new.beginning == .implied, isUndated, let outage = outage(ending: old, before: new.from),
       let end = outage.firstGood?.at
     {
@@ -56,7 +57,9 @@ extension DisturbanceFinder {
       wasLost(old.member, loss, before: request) || wasSilent(old.member, before: request, until: new.from)
         ? nil : request
     }
-    let first = request ?? new.lostStream.flatMap { $0.at < loss.at && $0.at > new.from - 180 ? $0 : nil }
+    let first =
+      request
+      ?? new.lostStream.flatMap { $0.at < loss.at && $0.at > new.from - observations.timing.longestFailover ? $0 : nil }
     return LeadershipChange(
       oldPrimary: old.member,
       newPrimary: new.member,
@@ -82,15 +85,15 @@ extension DisturbanceFinder {
 
   /// Whether the leader was lost before the request, which then ended an outage and did not cause it.
   private func wasLost(_ member: String, _ loss: PrimaryLoss, before request: Occurrence) -> Bool {
-    guard !loss.evidence.isEmpty, loss.at < request.at - 5 else { return false }
-    let after = observations.agents[member]?.signs.first(after: loss.at + 1)
+    guard !loss.evidence.isEmpty, loss.at < request.at - Slack.report else { return false }
+    let after = observations.agents[member]?.signs.first(after: loss.at + Slack.stamp)
     return after.map { $0.at <= request.at } != true
   }
 
   /// Whether the leader's agent had missed a round before the request, and did not answer it, while others went on.
   private func wasSilent(_ member: String, before request: Occurrence, until takeover: Instant) -> Bool {
     guard let agent = observations.agents[member], agent.isRegular,
-      let last = agent.signs.last(upTo: takeover + 5), last.kind == .agentHeartbeat
+      let last = agent.signs.last(upTo: takeover + Slack.report), last.kind == .agentHeartbeat
     else { return false }
     return request.at.seconds(since: last.at) > agent.pace.overdue
       && observations.coverage.silence(after: last) > agent.pace.overdue
@@ -98,8 +101,8 @@ extension DisturbanceFinder {
 
   /// A change is planned if there was a request, or the old leader stepped down for one, shortly before the lock moved.
   private func plannedRequest(from old: LeaderTerm, to new: LeaderTerm) -> Occurrence? {
-    let start = max(old.from, new.from - 90)
-    let window = Window(from: start, to: new.from + 3)
+    let start = max(old.from, new.from - observations.timing.handover)
+    let window = Window(from: start, to: new.from + Slack.peer)
     let requests = occurrences.of(.operatorRequested, .operatorCommand, in: window).filter {
       [.switchover, .failover].contains($0.action)
     }
@@ -114,7 +117,7 @@ extension DisturbanceFinder {
       let request = requests.last { $0.index <= step.index }
       return request?[.scheduledAt] == nil ? request ?? step : step
     }
-    let completed = occurrences.first(.operatorCompleted, member: new.member, in: window.widened(bySeconds: 3))
+    let completed = occurrences.first(.operatorCompleted, member: new.member, in: window.widened(bySeconds: Slack.peer))
     return completed.map { requests.last ?? $0 }
   }
 }

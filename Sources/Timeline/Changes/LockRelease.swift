@@ -20,11 +20,9 @@ public enum LockRelease {
 }
 
 extension Observations {
-  /// If the lock is free this soon after a clean shutdown, it was released, in seconds.
-  private static let promptness = 3.0
 
   public func lockRelease(in change: LeadershipChange, freeAt free: Instant) -> LockRelease {
-    let span = Window(from: change.faultAt - 1, to: free)
+    let span = Window(from: change.faultAt - Slack.stamp, to: free)
     let released = occurrences.first(.leaderReleased, member: change.oldPrimary, in: span)
     if let released, [.crash, .startFailed, .notRunning].contains(released.reason) { return .givenUp }
     if change.isPlanned || released != nil || hasStopped(change.oldPrimary, in: span) { return .stopped }
@@ -38,12 +36,12 @@ extension Observations {
     let isOrdered = occurrences.of(.serverShutdownRequested, member: member, in: span).contains {
       $0.mode != .immediate
     }
-    return isOrdered && stop.map { free.seconds(since: $0.at) <= Self.promptness } ?? false
+    return isOrdered && stop.map { free.seconds(since: $0.at) <= Slack.peer } ?? false
   }
 
   private func expiry(of change: LeadershipChange, freeAt free: Instant) -> LockExpiry? {
     // Patroni renews the lock at the beginning of each loop.
-    let beats = agents[change.oldPrimary]?.heartbeats.upTo(min(change.acquiredAt, change.faultAt + 0.5))
+    let beats = agents[change.oldPrimary]?.heartbeats.upTo(min(change.acquiredAt, change.faultAt + Slack.burst))
     guard let renewed = beats?.last(where: { $0.statedRole == .leader })?.at,
       free.seconds(since: renewed) >= PatroniDefaults.shortestLock
     else { return nil }
@@ -56,19 +54,19 @@ extension Observations {
     else { return nil }
     // A successor that stood still may have found the lock free long after it had expired.
     if !directory.isMixed(change.newPrimary),
-      let pause = agents[change.newPrimary]?.silence(reaching: free - pace.round - 3),
+      let pause = agents[change.newPrimary]?.silence(reaching: free - pace.round - Slack.peer),
       pause.seconds ?? 0 > timing.ttl + pace.round
     {
       return nil
     }
     let sign = occurrences.of(.candidatePeerUnreachable, in: Window(from: free, to: free)).first
     // A lost member lets Patroni's request time out after two seconds; one that refuses the connection costs no time.
-    let asked = sign.map { [.timeout, .dns, .noRoute].contains($0.reason) } == true ? 2.0 : 0
+    let asked = sign.map { [.timeout, .dns, .noRoute].contains($0.reason) } == true ? PatroniDefaults.peerTimeout : 0
     return LockExpiry(
       renewedAt: renewed,
       faultAt: change.faultAt,
       freeAt: free,
-      noticing: Estimate(lower: 0, likely: 0.5 + asked, upper: pace.round + 3)
+      noticing: Estimate(lower: 0, likely: Slack.burst + asked, upper: pace.round + Slack.peer)
     )
   }
 
@@ -83,8 +81,8 @@ extension Observations {
     // Members that may not be promoted try again in every round, for as long as nobody holds the lock.
     let held = occurrences.of(.agentLockOwner, .agentHeartbeat, in: window).last { $0[.leader] == old }?.at
     let first = race.reversed().reduce(elected) { first, line in
-      let isRecent = elected.seconds(since: line.at) < 30
-      return isRecent || first.seconds(since: line.at) < 30 && line.at > held ?? fault ? line.at : first
+      let isRecent = elected.seconds(since: line.at) < timing.ttl
+      return isRecent || first.seconds(since: line.at) < timing.ttl && line.at > held ?? fault ? line.at : first
     }
     return first < elected || race.last?.at == elected ? first : nil
   }

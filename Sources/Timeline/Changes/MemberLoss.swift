@@ -58,9 +58,7 @@ public struct MemberLoss {
   public var isPod: Bool { [.kubectl, .stern, .cri].contains(framing) }
 
   /// Whether the log comes from a host's journal, and so not from a container.
-  public var isHost: Bool {
-    [.journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424].contains(framing)
-  }
+  public var isHost: Bool { framing?.isOfHost == true }
 
   /// `outage` lasts from the fault until there was a primary again; lines after `end` are about other trouble.
   public init(
@@ -77,17 +75,18 @@ public struct MemberLoss {
     let demoted = observations.servers[member]?.spans.within(Window(from: fault, to: loss)).first {
       $0.state == .recovery
     }
-    let around = Window(from: fault - 5, to: max(demoted?.from ?? loss, fault + 10))
-    let wider = around.widened(bySeconds: 5)
+    let around = Window(from: fault - Slack.report, to: max(demoted?.from ?? loss, fault + RuntimeTime.stopGrace))
+    let wider = around.widened(bySeconds: Slack.report)
     let occurrences = observations.occurrences
     func states(in window: Window) -> [Occurrence] { occurrences.of(.runtimeStateChanged, member: member, in: window) }
-    removal = states(in: Window(from: fault - 120, to: around.to)).last { $0.reason != nil }
+    removal = states(in: Window(from: fault - ServerTime.shutdown, to: around.to)).last { $0.reason != nil }
     let exits = occurrences.of(.runtimeExited, member: member, in: wider)
     exit = exits.first { !$0.isOfAgentUnit }
     agentExit = exits.first { $0.isOfAgentUnit && $0[.code] != "0" && $0[.code] != "143" }
     anyShutdown = occurrences.first(.serverShutdownRequested, member: member, in: around)
     let order = occurrences.of(Self.orders, member: member, in: around).first
-    unorderedShutdown = anyShutdown.flatMap { stop in order.map { $0.at <= stop.at + 0.2 } == true ? nil : stop }
+    unorderedShutdown = anyShutdown.flatMap { stop in order.map { $0.at <= stop.at + Slack.signal } == true ? nil : stop
+    }
     let misses = occurrences.of(.candidatePeerUnreachable, .replicationConnectFailed, in: around).filter {
       $0.member != member && $0[.member] ?? member == member && [.timeout, .noRoute, .dns].contains($0.reason)
         && !$0.shows(.hostAnswered)
@@ -151,9 +150,9 @@ extension Observations {
   ///
   /// The end of a file does not, as the next file may be missing, unless others soon miss the member.
   fileprivate func isEnd(of member: String, after line: Occurrence, _ disturbances: [Disturbance]) -> Bool {
-    let isLast = agents[member]?.signs.first(after: line.at + 1) == nil
-    guard isLast, coverage.silence(after: line) < 1 else { return true }
-    let soon = Window(from: line.at - 5, to: line.at + 120)
+    let isLast = agents[member]?.signs.first(after: line.at + Slack.stamp) == nil
+    guard isLast, coverage.silence(after: line) < Slack.stamp else { return true }
+    let soon = Window(from: line.at - Slack.report, to: line.at + ServerTime.lossNoticed)
     return disturbances.flatMap(\.evidence).contains { $0.source != line.source && soon.contains($0.at) }
   }
 }
@@ -166,11 +165,11 @@ private struct LogActivity {
   let logEnd: Instant
 
   private var patience: Double { agent.pace.overdue }
-  private var span: Window { Window(from: fault - 1, to: max(loss, fault + patience)) }
+  private var span: Window { Window(from: fault - Slack.stamp, to: max(loss, fault + patience)) }
 
   private var isLogging: Bool {
     guard let last = agent.signs.within(span).last else { return false }
-    return last.at.seconds(since: fault) > min(patience, max(1, loss.seconds(since: fault) / 2))
+    return last.at.seconds(since: fault) > min(patience, max(Slack.stamp, loss.seconds(since: fault) / 2))
   }
 
   var goesOn: Bool {
@@ -183,7 +182,7 @@ private struct LogActivity {
 
   /// The time of the node's last line before a silence; nil if there is no silence.
   var endsAt: Instant? {
-    let later = agent.signs.after(fault + 1)
+    let later = agent.signs.after(fault + Slack.stamp)
     // An agent that logs again without a start, or is still at a task, was running all the time.
     let living: Set<EventKind> = [
       .agentSlow, .agentHeartbeat, .agentTaskRunning, .leaderRenewFailed, .leaderDemoting, .leaderDemoted, .leaderLost,
@@ -192,12 +191,12 @@ private struct LogActivity {
     let next = later.first { $0.kind != .agentLockOwner }
     let isStalled = next.map { living.contains($0.kind) || $0.shows(.renewsLock) } ?? false
     let isLong = (later.first?.at ?? logEnd).seconds(since: fault) > patience && !isStalled
-    return !isLogging && isLong ? agent.signs.last(upTo: fault + 1)?.at : nil
+    return !isLogging && isLong ? agent.signs.last(upTo: fault + Slack.stamp)?.at : nil
   }
 
   /// Whether the agent was at work before the fault, and logged up to an instant without a long pause or a restart.
   func isUnbroken(upTo end: Instant) -> Bool {
-    guard let start = agent.signs.last(upTo: fault - 2)?.at else { return false }
+    guard let start = agent.signs.last(upTo: fault - Slack.step)?.at else { return false }
     return agent.starts.after(start).upTo(end).isEmpty && isSteady(agent.signs.after(start).upTo(end), since: start)
   }
 

@@ -15,11 +15,12 @@ struct PrimaryLoss {
   ]
 
   /// Searches the last `reach` seconds if no line shows the primary working.
-  init(of member: String, before end: Instant, after start: Instant, observations: Observations, reach: Double = 180) {
+  init(of member: String, before end: Instant, after start: Instant, observations: Observations, reach: Double? = nil) {
+    let reach = reach ?? observations.timing.longestFailover
     let agent = observations.agents[member]
     let renewed = observations.lastRenewal(by: member, upTo: end) ?? start
     // If the lock was renewed long after the agent's last line, only its log has ended there.
-    let isLogCut = agent?.signs.last.map { renewed.seconds(since: $0.at) > 60 } ?? false
+    let isLogCut = agent?.signs.last.map { renewed.seconds(since: $0.at) > observations.timing.failover } ?? false
     let healthy =
       isLogCut ? nil : agent?.heartbeats.within(Window(from: start, to: end)).last { $0.statedRole == .leader }
     let panic = healthy.flatMap { observations.unnoticedPanic(of: member, before: $0) }
@@ -30,7 +31,8 @@ struct PrimaryLoss {
     // A proxy logs an attempt when it gives up, so that it may have begun before the log did.
     let attempts = start > observations.firstAt ? window : Window(from: end - reach, to: end)
     if healthy == nil, signs.allSatisfy({ $0.kind == .candidatePeerUnreachable }),
-      let attempt = observations.failedAttempt(to: member, in: attempts), attempt.began < signs.first?.at ?? end + 1
+      let attempt = observations.failedAttempt(to: member, in: attempts),
+      attempt.began < signs.first?.at ?? end + Slack.stamp
     {
       (at, evidence) = (attempt.began, [attempt.by] + signs.prefix(5))
       return
@@ -41,7 +43,7 @@ struct PrimaryLoss {
     // renewed long after its last line has only lost its log.
     case (let sign?, let healthy?)
     where sign.at.seconds(since: healthy.at) > observations.timing.pace(of: member).overdue
-      && renewed.seconds(since: healthy.at) <= 60
+      && renewed.seconds(since: healthy.at) <= observations.timing.failover
       && !(sign.member == member
         && (Self.steps.contains(sign.kind) || sign.isPanic || sign.kind == .serverBackendCrashed)):
       at = min(sign.at, max(healthy.at, renewed))
@@ -65,7 +67,7 @@ extension Occurrence {
 extension Observations {
   /// A PANIC just before a heartbeat, which goes out as usual while the process still writes its core file.
   fileprivate func unnoticedPanic(of member: String, before beat: Occurrence) -> Occurrence? {
-    let recent = occurrences.list(ofMember: member).within(Window(from: beat.at - 10, to: beat.at))
+    let recent = occurrences.list(ofMember: member).within(Window(from: beat.at - ServerTime.coreDump, to: beat.at))
     return recent.last { $0.isPanic || $0.kind == .serverReady }.flatMap { $0.isPanic ? $0 : nil }
   }
 
@@ -77,17 +79,21 @@ extension Observations {
       + occurrences.of(.replicationStreaming, in: window).filter { $0.member != member && !$0.isSaidByUpstream }
       + proxies.transitions.within(window).filter { $0.isUp && proxies.isForWrites($0, to: member) }.map(\.by)
     let lasting = work.filter { line in
-      signs.after(index: line.index).first.map { $0.at.seconds(since: line.at) >= 10 } ?? false
+      signs.after(index: line.index).first.map { $0.at.seconds(since: line.at) >= Horizon.calm } ?? false
     }
     return lasting.map(\.index).max().map { Array(signs.after(index: $0)) } ?? signs
   }
 
   /// The first connection that a proxy began to open to the member in the window, and that the member never accepted.
   fileprivate func failedAttempt(to member: String, in window: Window) -> (began: Instant, by: Occurrence)? {
-    let sessions = occurrences.of(.proxySessionEnded, in: Window(from: window.from, to: window.to.map { $0 + 60 }))
+    let sessions = occurrences.of(
+      .proxySessionEnded,
+      in: Window(from: window.from, to: window.to.map { $0 + ProxyTime.connectAttempts })
+    )
     let attempts = sessions.compactMap { line -> (began: Instant, by: Occurrence)? in
       guard ["SC", "sC"].contains(line[.termination] ?? ""), let milliseconds = line.integer(.durationMilliseconds),
-        0...60_000 ~= milliseconds, line[.server].flatMap(directory.canonical) == member
+        0...ProxyTime.connectAttempts ~= Double(milliseconds) / 1000,
+        line[.server].flatMap(directory.canonical) == member
       else { return nil }
       return (line.latest.advanced(bySeconds: -Double(milliseconds) / 1000), line)
     }
@@ -97,7 +103,7 @@ extension Observations {
   /// Whether a stream ended only because its timeline did, as when a standby is far behind a working upstream.
   private func isEndOfOldTimeline(_ occurrence: Occurrence) -> Bool {
     guard occurrence.kind == .replicationTerminated else { return false }
-    let window = Window(from: occurrence.at, to: occurrence.at).widened(bySeconds: 1)
+    let window = Window(from: occurrence.at, to: occurrence.at).widened(bySeconds: Slack.stamp)
     // A working upstream sends its new timeline at once.
     let resumed = occurrences.of(.replicationStreaming, member: occurrence.member, in: window)
     return occurrences.contains(.timelineDiverged, member: occurrence.member, in: window)

@@ -8,7 +8,7 @@ public struct PromotionStall {
   public let evidence: [Occurrence?]
 
   public init?(of member: String, from elected: Instant, to writable: Instant, _ observations: Observations) {
-    let normal = 5.0
+    let normal = ServerTime.promotion
     guard writable.seconds(since: elected) > normal else { return nil }
     let span = Window(from: elected, to: writable)
     let occurrences = observations.occurrences
@@ -16,9 +16,9 @@ public struct PromotionStall {
     // Recovery had waited for the receiver if redo ends right after its last failure.
     guard let failure = occurrences.last(failures, member: member, in: span),
       let redo = occurrences.first(.recoveryRedoDone, member: member, in: span),
-      abs(redo.at.seconds(since: failure.at)) < 1, redo.at.seconds(since: elected) > normal
+      abs(redo.at.seconds(since: failure.at)) < Slack.stamp, redo.at.seconds(since: elected) > normal
     else { return nil }
-    let requested = occurrences.first(.promotionRequested, member: member, in: span.widened(bySeconds: 2))
+    let requested = occurrences.first(.promotionRequested, member: member, in: span.widened(bySeconds: Slack.step))
     isNameLookup = failure.kind == .faultNameUnresolved || failure.reason == .dns
     seconds = writable.seconds(since: elected)
     evidence = [requested, failure, redo]

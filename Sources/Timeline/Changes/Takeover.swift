@@ -29,7 +29,7 @@ extension Occurrence {
 extension Observations {
   /// The old primary's clean shutdown, and the line in which the new one had received its WAL to the end.
   public func cleanHandover(in change: LeadershipChange) -> [Occurrence]? {
-    let window = Window(from: change.faultAt - 1, to: change.acquiredAt + 1)
+    let window = Window(from: change.faultAt - Slack.stamp, to: change.acquiredAt + Slack.stamp)
     guard let down = occurrences.first(.serverShutDown, member: change.oldPrimary, in: window),
       let ended = occurrences.last(.replicationTerminated, .timelineEnded, member: change.newPrimary, in: window)
     else { return nil }
@@ -49,16 +49,17 @@ extension Observations {
   /// The first line of a new primary that had been down itself and took over soon after its return.
   public func returnOfNewPrimary(in change: LeadershipChange, freeAt free: Instant) -> Occurrence? {
     guard !change.isPlanned else { return nil }
-    let span = Window(from: change.faultAt - 2, to: free)
+    let span = Window(from: change.faultAt - Slack.step, to: free)
     let signs = agents[change.newPrimary]?.signs ?? []
     if let exit = occurrences.last(.runtimeExited, member: change.newPrimary, in: span) {
-      return signs.first(after: exit.at).flatMap { (0..<5).contains(free.seconds(since: $0.at)) ? $0 : nil }
+      return signs.first(after: exit.at).flatMap { (0..<Slack.report).contains(free.seconds(since: $0.at)) ? $0 : nil }
     }
     // After a power failure, no line shows the end: its next line is that of a start, long after any lock had expired.
-    guard let back = signs.first(after: change.faultAt + 2), back.at.seconds(since: change.faultAt) > 90,
+    guard let back = signs.first(after: change.faultAt + Slack.step),
+      back.at.seconds(since: change.faultAt) > timing.handover,
       [.agentStarted, .dcsReconnected, .agentServerDown].contains(back.kind)
     else { return nil }
-    return (0..<30).contains(free.seconds(since: back.at)) ? back : nil
+    return (0..<timing.ttl).contains(free.seconds(since: back.at)) ? back : nil
   }
 
   /// The earliest and the latest instant at which the last transaction that a standby has replayed was committed.

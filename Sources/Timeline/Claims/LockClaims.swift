@@ -11,7 +11,7 @@ extension Claim<LockState> {
   ]
 
   /// A member reports what it read before it asked the others, each with a timeout of two seconds.
-  private static let reading = 2.0
+  private static let reading = PatroniDefaults.peerTimeout
 
   fileprivate static func of(_ line: Occurrence, _ directory: MemberDirectory) -> Self? {
     let own = LockState.held(by: line.member ?? Unnamed.successor)

@@ -22,9 +22,9 @@ public enum ServerState: CaseIterable, Hashable, Sendable {
 
 extension Claim<ServerState> {
   /// A process that stops may log its last words after its end, and Patroni reports what it saw when its round began.
-  private static let lastWords = 5.0
+  private static let lastWords = Slack.report
   /// Lines in different files, or with whole seconds, may swap their places within this time.
-  private static let disorder = 1.0
+  private static let disorder = Slack.stamp
 
   private static let starting = found(.starting, lag: disorder)
   private static let serving: [ServerState?] = [.primary, .recovery, .unknown, nil]

@@ -3,9 +3,9 @@ import Model
 /// Trouble of the leader: its change, its loss, a free lock and a second primary.
 extension DisturbanceFinder {
   func disturbance(_ change: LeadershipChange) -> Disturbance {
-    let soon = Window(from: change.acquiredAt, to: change.acquiredAt + 60)
+    let soon = Window(from: change.acquiredAt, to: change.acquiredAt + observations.timing.failover)
     let failure = occurrences.last(.promotionFailed, member: change.newPrimary, in: soon)
-    let after = Window(from: failure?.at ?? change.acquiredAt - 1, to: nil)
+    let after = Window(from: failure?.at ?? change.acquiredAt - Slack.stamp, to: nil)
     let spans = observations.servers[change.newPrimary]?.writableSpans ?? []
     // Its own heartbeat may come before the first line in which others name it.
     let isAtWork = spans.last(upTo: change.acquiredAt).map { $0.to == nil && failure == nil } ?? false
@@ -16,7 +16,7 @@ extension DisturbanceFinder {
     let follower = occurrences.last(proofs, upTo: observations.lastAt) {
       $0.at >= since && $0.member != change.newPrimary && !$0.isSaidByUpstream
     }
-    let around = Window(from: change.acquiredAt, to: change.acquiredAt).widened(bySeconds: 60)
+    let around = Window(from: change.acquiredAt, to: change.acquiredAt).widened(bySeconds: observations.timing.failover)
     let isSeen = occurrences.list(ofMember: change.newPrimary).within(around).contains {
       $0.role == .agent && follower == nil || $0.role == .server && $0.event.isRecord
     }
@@ -44,7 +44,7 @@ extension DisturbanceFinder {
         let standby = beats?.first { $0.statedRole == .standbyLeader }
         let window = Window(from: lossBefore(after, of: member, since: before.from), to: back?.from ?? standby?.at)
         // A loss after which another member became leader belongs to that change.
-        let near = changes.within(Window(from: after.from - 1, to: back?.from))
+        let near = changes.within(Window(from: after.from - Slack.stamp, to: back?.from))
         guard !near.contains(where: { $0.oldPrimary == member }), !isFounding(at: after.from) else { return nil }
         return Disturbance(.primaryInterruption, of: member, in: window, by: [after.began, standby])
       }
@@ -91,7 +91,7 @@ extension DisturbanceFinder {
       !occurrences.contains(.bootstrapStarted, .bootstrapSucceeded, .agentStarted, member: term.member)
     else { return nil }
     let back = history.writableSpans.first?.from
-    guard (back ?? observations.lastAt).seconds(since: first.from) >= 8 else { return nil }
+    guard (back ?? observations.lastAt).seconds(since: first.from) >= Horizon.task else { return nil }
     return Disturbance(.primaryInterruption, of: term.member, in: Window(from: first.from, to: back), by: [began])
   }
 
@@ -103,12 +103,14 @@ extension DisturbanceFinder {
       let isKnown = found.contains { $0.kind != .client && !$0.isReplicas && $0.window.overlaps(window) }
       // A cluster has no leader while it is being started.
       let isStart = span.to != nil && leadership.terms.within(window).first?.from == leadership.terms.first?.from
-      guard last.at.seconds(since: first.at) >= 8, !isKnown, !isStart, !isCreation(window),
+      guard last.at.seconds(since: first.at) >= Horizon.task, !isKnown, !isStart, !isCreation(window),
         !isPrimaryAlive(in: window)
       else { return nil }
       let before = leadership.terms.last(upTo: first.at)?.member
       // Patroni finds its server stopped before it reads the lock, and both are one incident.
-      let stop = found.first { before == nil && $0.isReplicas && $0.start < window.from && $0.start + 10 > window.from }
+      let stop = found.first {
+        before == nil && $0.isReplicas && $0.start < window.from && $0.start + observations.timing.round > window.from
+      }
       let whole = Window(from: stop?.start ?? window.from, to: window.to)
       return Disturbance(.primaryInterruption, of: Unnamed.name(before), in: whole, by: [first, last])
     }
@@ -153,7 +155,7 @@ extension DisturbanceFinder {
     let seen = observations.lastSeen(term.member) ?? last.at
     guard observations.serverState(of: term.member, at: observations.lastAt).isWritable,
       observations.lastAt.seconds(since: max(last.at, seen)) > agent.pace.silence,
-      missed.contains(where: { $0.at > max(last.at, seen) - 1 })
+      missed.contains(where: { $0.at > max(last.at, seen) - Slack.stamp })
     else { return [] }
     return [Disturbance(.primaryInterruption, of: term.member, in: Window(from: loss.at, to: nil), by: loss.evidence)]
   }
@@ -166,7 +168,7 @@ extension DisturbanceFinder {
     let start = renewed ?? term.from
     let reach = end.seconds(since: start)
     let loss = PrimaryLoss(of: term.member, before: end, after: start, observations: observations, reach: reach)
-    let later = Window(from: named + 0.001, to: nil)
+    let later = Window(from: named + Slack.tick, to: nil)
     // Standbys look for the healthiest member only while nobody holds the lock.
     let isFree = occurrences.of(.candidateRefused, in: later).count >= 3
     let failures = occurrences.of(.replicationConnectFailed, in: later).filter {
@@ -203,12 +205,14 @@ extension DisturbanceFinder {
     var result: [Disturbance] = []
     for occurrence in lines where occurrence.isFailsafe || isOwnStep(occurrence) {
       guard let member = occurrence.member else { continue }
-      if let last = result.indices.last, result[last].window.widened(bySeconds: 30).contains(occurrence.at) {
+      if let last = result.indices.last,
+        result[last].window.widened(bySeconds: observations.timing.ttl).contains(occurrence.at)
+      {
         result[last].evidence.append(occurrence)
         continue
       }
       let outage = observations.store.unreachable.first {
-        $0.member == member && $0.window.widened(bySeconds: 10).contains(occurrence.at)
+        $0.member == member && $0.window.widened(bySeconds: observations.timing.retryTimeout).contains(occurrence.at)
       }
       let later = Window(from: occurrence.at, to: nil)
       let back = occurrences.first(.agentHeartbeat, .leaderAcquired, member: member, in: later)?.at
@@ -247,7 +251,7 @@ extension DisturbanceFinder {
     let kept = occurrences.of(.leaderKept, member: member, in: span.window).filter { $0.reason == .paused }
     guard let first = kept.first, let last = kept.last else { return nil }
     let window = Window(from: first.at, to: span.to)
-    let reads = occurrences.of(.agentLockOwner, member: member, in: Window(from: first.at - 1, to: last.at))
+    let reads = occurrences.of(.agentLockOwner, member: member, in: Window(from: first.at - Slack.stamp, to: last.at))
     guard let read = reads.last(where: { ($0[.leader].flatMap(observations.directory.canonical) ?? member) != member }),
       read.at.seconds(since: first.at) > observations.timing.ttl,
       leadership.terms.last(upTo: read.at)?.isStandbyLeader != true,
@@ -259,7 +263,10 @@ extension DisturbanceFinder {
   /// A heartbeat of another leader while the member accepted writes without having taken the lock.
   private func leaderBeat(besides member: String, in span: ServerSpan, from began: Occurrence) -> Occurrence? {
     guard let leader = observations.writableLeader(at: span.from), leader != member else { return nil }
-    let near = Window(from: span.from - 90, to: (span.to ?? span.from).advanced(bySeconds: 30))
+    let near = Window(
+      from: span.from - observations.timing.handover,
+      to: (span.to ?? span.from).advanced(bySeconds: observations.timing.ttl)
+    )
     guard !leadership.terms.contains(where: { $0.member == member && near.contains($0.from) }) else { return nil }
     // Without an agent, the leader's checkpoints show that it still runs, and only a former primary is known to be of
     // the same cluster.
@@ -268,11 +275,11 @@ extension DisturbanceFinder {
     let first = occurrences.list(ofMember: member).first?.at ?? span.from
     let isFormer = terms.first?.member == member && terms.last.map { first < $0.from } == true
     let signs = beats.isEmpty && isFormer ? occurrences.of(.serverCheckpoint, member: leader) : beats
-    return signs.within(span.window.widened(bySeconds: 1)).first { beat in
+    return signs.within(span.window.widened(bySeconds: Slack.stamp)).first { beat in
       let doubt = observations.clockDoubt(between: beat, began)
       let leads =
         beats.isEmpty ? observations.serverState(of: leader, at: beat.at).isWritable : beat.statedRole == .leader
-      return leads && beat.earliest > span.from.advanced(bySeconds: 0.5 + doubt)
+      return leads && beat.earliest > span.from.advanced(bySeconds: Slack.burst + doubt)
     }
   }
 }

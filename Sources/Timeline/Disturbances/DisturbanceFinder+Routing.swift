@@ -8,10 +8,13 @@ extension DisturbanceFinder {
       // A proxy has no server until its first checks after a start; that is no outage.
       let learns = observations.proxies.starts.contains { start in
         let age = span.window.from.seconds(since: start.at)
-        return age >= -1 && age < 15 && lastLogTime(of: start.source, before: start.at - 1) == nil
+        return age >= -Slack.stamp && age < ProxyTime.checks
+          && lastLogTime(of: start.source, before: start.at - Slack.stamp) == nil
       }
       // Nor is the wait for the first checks of a cluster that has just been created.
-      let creation = span.window.to.map { Window(from: max(span.window.from - 2, $0 - 60), to: $0) }
+      let creation = span.window.to.map {
+        Window(from: max(span.window.from - Slack.step, $0 - observations.timing.failover), to: $0)
+      }
       let awaitsCreation = creation.map { occurrences.contains(.bootstrapSucceeded, in: $0) } ?? false
       guard !learns, !awaitsCreation else { return nil }
       return Disturbance(.routing, in: span.window, by: [span.by])
@@ -22,10 +25,10 @@ extension DisturbanceFinder {
   func proxyRestarts() -> [Disturbance] {
     var result: [Disturbance] = []
     for start in observations.proxies.starts {
-      guard let earlier = lastLogTime(of: start.source, before: start.at - 0.5) else { continue }
-      if let last = result.last, last.window.widened(bySeconds: 5).contains(start.at) { continue }
+      guard let earlier = lastLogTime(of: start.source, before: start.at - Slack.burst) else { continue }
+      if let last = result.last, last.window.widened(bySeconds: Slack.report).contains(start.at) { continue }
       let stops = observations.proxies.stops.filter {
-        $0.source == start.source && $0.at <= start.at && start.at.seconds(since: $0.at) < 300
+        $0.source == start.source && $0.at <= start.at && start.at.seconds(since: $0.at) < RuntimeTime.restartDelay
       }
       let exit = occurrences.last(.runtimeExited, in: Window(from: earlier, to: start.at)).flatMap {
         $0[.name]?.isContainer(ofSource: observations.name(of: start.source)) == true ? $0 : nil
@@ -41,7 +44,10 @@ extension DisturbanceFinder {
 
   /// Whether clients' writes stopped around a span; nil without client lines.
   private func hurtsClients(from start: Instant, to end: Instant) -> Bool? {
-    let span = Window(from: max(start, end - 300).advanced(bySeconds: -3), to: end + 10)
+    let span = Window(
+      from: max(start, end - RuntimeTime.restartDelay).advanced(bySeconds: -Slack.client),
+      to: end + ClientTime.timeout
+    )
     guard observations.clients.areThere(in: span) else { return nil }
     if !observations.clients.outages.of(.write, overlapping: span).isEmpty { return true }
     let moment = Window(from: end, to: end)

@@ -38,7 +38,8 @@ struct DisturbanceFinder {
   private func upstreamComplaints() -> [Disturbance] {
     let lines = occurrences.of(.replicationWALMissing)
     guard lines.allSatisfy(\.isSaidByUpstream), let first = lines.first, let last = lines.last,
-      last.at.seconds(since: first.at) >= 30 || observations.lastAt.seconds(since: last.at) < 30
+      last.at.seconds(since: first.at) >= Horizon.trouble
+        || observations.lastAt.seconds(since: last.at) < Horizon.trouble
     else { return [] }
     return [Disturbance(.replicaTrouble, in: Window(from: first.at, to: nil), by: [first, last])]
   }
@@ -46,7 +47,7 @@ struct DisturbanceFinder {
   // MARK: - Resources and clients
 
   /// Events of one kind within this time, in seconds, are one disturbance.
-  private static let lull = 30.0
+  private static let lull = Horizon.trouble
 
   func groups(_ kind: Disturbance.Kind, of lines: [Occurrence]) -> [Disturbance] {
     var result: [Disturbance] = []
@@ -55,7 +56,7 @@ struct DisturbanceFinder {
       let counted = line.folded.map { min(Double($0.milliseconds) / 1000, Double($0.count) * Self.lull) } ?? 0
       // Kubernetes starts a container again after five minutes at most, and nothing is logged in between.
       let isNextStart = kind == .diskFull && result.last?.evidence.last?.index == line.index - 1
-      let lull = isNextStart ? 330 : Self.lull + counted
+      let lull = isNextStart ? RuntimeTime.restartDelay + Self.lull : Self.lull + counted
       if let last = result.indices.last, result[last].window.widened(bySeconds: lull).contains(line.at) {
         result[last].window.to = line.at
         result[last].evidence.append(line)
@@ -70,10 +71,10 @@ struct DisturbanceFinder {
   /// In a host's journal, the bare output of a tool or of Python may be any program's if the agent works as usual.
   private func mayBeForeign(_ line: Occurrence) -> Bool {
     guard line.role == .agent, line.event.level == nil, let framing = observations.sources[line.source]?.framing,
-      framing.rawValue.hasPrefix("journald") || framing.rawValue.hasPrefix("syslog")
+      framing.isOfHost
     else { return false }
     // A traceback follows the agent's own error.
-    let before = occurrences.all.within(Window(from: line.at - 1, to: line.at)).suffix(20)
+    let before = occurrences.all.within(Window(from: line.at - Slack.stamp, to: line.at)).suffix(20)
     if before.contains(where: { $0.role == .agent && $0.source == line.source && $0.event.level ?? .info >= .error }) {
       return false
     }
@@ -93,9 +94,9 @@ struct DisturbanceFinder {
     let age = observations.lastAt.seconds(since: end)
     let isRefusal = found.kind == .poolerFailing || found.kind == .poolExhausted
     guard isRefusal else {
-      return age < Self.lull && found.evidence.count > 2 || age < 2 && observations.service != .works
+      return age < Self.lull && found.evidence.count > 2 || age < Slack.step && observations.service != .works
     }
-    return (age < 2 || observations.goesOn(found.evidence)) && observations.service != .works
+    return (age < Slack.step || observations.goesOn(found.evidence)) && observations.service != .works
   }
 
   /// Failed operations of clients; a mere pause counts only as a part of another problem.

@@ -19,7 +19,7 @@ public struct PrimaryAttestation {
   /// failed.
   public var isMissed: Bool {
     guard !observations.isLogging(leader) else { return false }
-    let around = window.widened(bySeconds: 3)
+    let around = window.widened(bySeconds: Slack.client)
     return observations.occurrences.of(.replicationBroken, .replicationConnectFailed, in: around).contains { loss in
       guard let standby = loss.member, standby != leader else { return false }
       return loss[.host].map { observations.directory.canonical($0) == leader } ?? true
@@ -42,7 +42,7 @@ public struct PrimaryAttestation {
   private var hasSteadyStandby: Bool {
     observations.directory.members.contains { standby in
       guard standby != leader, observations.servers[standby]?.hasServerLog == true else { return false }
-      let around = window.widened(bySeconds: 3)
+      let around = window.widened(bySeconds: Slack.client)
       guard !observations.occurrences.contains(Self.streamEnds, member: standby, in: around) else { return false }
       let beats = observations.agents[standby]?.heartbeats.after(window.from) ?? []
       return beats.contains { $0[.leader].flatMap(observations.directory.canonical) == leader }

@@ -26,7 +26,11 @@ extension ReplicaTrouble {
   /// Whether an agent that starts with the log finds its server stopped, starts it and has it promoted.
   private func isStartOfLeader(_ sign: Occurrence) -> Bool {
     sign.kind == .agentServerDown
-      && occurrences.contains(.leaderAcquired, member: member, in: Window(from: sign.at, to: sign.at + 60))
+      && occurrences.contains(
+        .leaderAcquired,
+        member: member,
+        in: Window(from: sign.at, to: sign.at + observations.timing.failover)
+      )
   }
 
   /// Whether a starting agent found the replica's server stopped, which then had stopped earlier.
@@ -40,7 +44,7 @@ extension ReplicaTrouble {
     // The agent starts some seconds before its server does.
     var end = start
     for sign in agent.signs.upTo(start).reversed() {
-      guard start.seconds(since: end) < 30 else { return nil }
+      guard start.seconds(since: end) < ServerTime.restart else { return nil }
       if end.seconds(since: sign.at) > agent.pace.silence { return sign }
       end = sign.at
     }
@@ -53,7 +57,7 @@ extension ReplicaTrouble {
       !isLeader(at: last.at), observations.serverState(of: member, at: last.at) == .recovery
     else { return [] }
     // Who misses it later may miss one whose log ended earlier.
-    let window = Window(from: last.at, to: last.at + 120)
+    let window = Window(from: last.at, to: last.at + ServerTime.lossNoticed)
     let missed = occurrences.of(.replicationSenderStopped, .candidatePeerUnreachable, in: window).first { line in
       line.member != member
         && (line.kind == .replicationSenderStopped || line[.member].flatMap(observations.directory.canonical) == member)
@@ -67,13 +71,20 @@ extension ReplicaTrouble {
 
   /// Whether somebody or the agent ordered the stop: for a restart, a copy or a rewind.
   private func isOrdered(at instant: Instant) -> Bool {
-    let window = Window(from: instant - 10, to: instant + 10)
-    let reinit = occurrences.of(.operatorRequested, .operatorCommand, in: window.widened(bySeconds: 20))
-      .contains { [.reinit, .restart].contains($0.action) }
+    let window = Window(
+      from: instant - observations.timing.retryTimeout,
+      to: instant + observations.timing.retryTimeout
+    )
+    let reinit = occurrences.of(
+      .operatorRequested,
+      .operatorCommand,
+      in: window.widened(bySeconds: observations.timing.slowRound)
+    )
+    .contains { [.reinit, .restart].contains($0.action) }
     // A restart to follow a new leader that never ends is trouble all the same.
     let follows =
       occurrences.of(.agentTaskRunning, member: member, in: window).contains { $0.reason == .follow }
-      && recovery(after: instant).map { $0.seconds(since: instant) <= 30 } == true
+      && recovery(after: instant).map { $0.seconds(since: instant) <= ServerTime.restart } == true
     return reinit || follows || isBeingBuilt(at: instant)
       || occurrences.contains(.cloneDataRemoved, .rewindStarted, .agentRestart, member: member, in: window)
   }
@@ -83,10 +94,10 @@ extension ReplicaTrouble {
   /// This does not apply to a container that stopped: then the whole member was down.
   private func isOrderlyRestart(_ span: ServerSpan) -> Bool {
     guard span.state == .down, span.began?.kind == .serverShutDown,
-      let back = recovery(after: span.from), back.seconds(since: span.from) <= 30
+      let back = recovery(after: span.from), back.seconds(since: span.from) <= ServerTime.restart
     else { return false }
-    let before = Window(from: span.from - 120, to: span.from)
-    let meanwhile = Window(from: span.from - 5, to: back)
+    let before = Window(from: span.from - ServerTime.shutdown, to: span.from)
+    let meanwhile = Window(from: span.from - Slack.report, to: back)
     guard let request = occurrences.last(.serverShutdownRequested, member: member, in: before) else { return false }
     return request.mode != .immediate
       && !occurrences.contains(.runtimeExited, .timelineDiverged, .faultDataCorrupt, member: member, in: meanwhile)

@@ -30,7 +30,11 @@ extension ReplicaTrouble {
     case .replicationAhead: observations.isLastingLead(sign)
     case .replicationWALMissing:
       !observations.isOvercome(sign)
-        || !occurrences.contains(.recoveryRestored, member: member, in: Window(from: sign.at, to: sign.at + 60))
+        || !occurrences.contains(
+          .recoveryRestored,
+          member: member,
+          in: Window(from: sign.at, to: sign.at + ServerTime.archiveRetry)
+        )
     default: !observations.isOvercome(sign)
     }
   }
@@ -38,9 +42,9 @@ extension ReplicaTrouble {
   /// How long the member may take to recover by itself, in seconds.
   private func patience(with sign: Occurrence) -> Double {
     switch sign.kind {
-    case .cloneFailed: 60
-    case .serverStartFailed: 15
-    default: 5
+    case .cloneFailed: ServerTime.start
+    case .serverStartFailed: observations.timing.lateRound
+    default: ServerTime.streamRetry
     }
   }
 
@@ -58,7 +62,7 @@ extension ReplicaTrouble {
       [EventKind.recoveryWaitingForWAL, .recoveryEndOfWAL, .timelineEnded] + (isBehind ? [.timelineLocal] : [])
     return kinds.compactMap { kind in
       let tries = occurrences.of(kind, member: member, in: since)
-      guard let first = tries.first, let last = tries.last, last.at.seconds(since: first.at) >= 80,
+      guard let first = tries.first, let last = tries.last, last.at.seconds(since: first.at) >= ServerTime.standstill,
         observations.goesOn(tries), tries.allSatisfy({ $0[.lsn] == first[.lsn] }), !isLeader(at: first.at),
         let leader = observations.leadership.leader(at: first.at), isWorking(leader, after: first)
       else { return nil }
@@ -95,7 +99,9 @@ extension ReplicaTrouble {
     guard let first = listed.first(where: isBehind) else { return [] }
     let after = listed.after(index: first.index)
     let end = after.first { !isBehind($0) }
-    guard let last = after.prefix(while: isBehind).last, last.at.seconds(since: first.at) >= 30 else { return [] }
+    guard let last = after.prefix(while: isBehind).last, last.at.seconds(since: first.at) >= Horizon.trouble else {
+      return []
+    }
     return [Disturbance(.replicaLag, of: member, in: Window(from: first.at, to: end?.at), by: [first, last])]
   }
 

@@ -53,7 +53,7 @@ struct ReplicaTrouble {
 
   /// Whether the member is being built: its data was copied, and it never replicated before.
   func isBeingBuilt(at instant: Instant) -> Bool {
-    let before = Window(from: instant - 60, to: instant)
+    let before = Window(from: instant - ServerTime.start, to: instant)
     return observations.replication[member]?.streams.contains { $0.from < instant } != true
       && occurrences.contains(.cloneStarted, .cloneSucceeded, member: member, in: before)
   }
@@ -67,14 +67,14 @@ struct ReplicaTrouble {
     guard let history = observations.servers[leader] else { return false }
     let start = trouble.at
     let end = min(start + Self.patience, observations.lastAt)
-    let span = Window(from: start - 2, to: end)
-    let soon = Window(from: start, to: start + 30)
+    let span = Window(from: start - Slack.step, to: end)
+    let soon = Window(from: start, to: start + observations.timing.ttl)
     let isStandby = observations.leadership.terms.last(upTo: start)?.isStandbyLeader == true
     return isKept(in: span) && (history.state(at: start).isWritable || isStandby)
       && history.spans.within(span).allSatisfy(\.state.isWritable)
       && observations.agents[leader]?.heartbeats.within(soon).contains { beat in
         let age = beat.at.seconds(since: start)
-        return age < 30 && age > observations.clockDoubt(between: beat, trouble)
+        return age < observations.timing.ttl && age > observations.clockDoubt(between: beat, trouble)
       } == true
   }
 
@@ -82,7 +82,7 @@ struct ReplicaTrouble {
   private func isNamedByOthers(_ leader: String, from start: Instant) -> Bool {
     let end = start + observations.timing.ttl + observations.timing.retryTimeout
     let next = occurrences.first(.agentHeartbeat, .agentLockOwner, in: Window(from: end, to: nil))
-    return isKept(in: Window(from: start - 2, to: end))
+    return isKept(in: Window(from: start - Slack.step, to: end))
       && next?[.leader].flatMap(observations.directory.canonical) == leader
   }
 

@@ -43,7 +43,8 @@ extension Observations {
     return (harms + repeated).sorted { $0.index < $1.index }.last { line in
       guard line.harmsWrites, line.index > written else { return false }
       let end = line.kind == .faultDiskFull ? seen ?? line.at : lastAt
-      let isOver = line.kind != .faultOther && line.event.level != .panic && end.seconds(since: line.at) > 30
+      let isOver =
+        line.kind != .faultOther && line.event.level != .panic && end.seconds(since: line.at) > Horizon.trouble
       // A checkpoint waits for no standby.
       let proof = line.kind == .replicationSyncMissing ? started : saved
       return (!isOver || line == waits.last && goesOn(waits)) && (line.reason == .wraparound || line.index > proof)

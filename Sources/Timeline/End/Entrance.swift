@@ -66,7 +66,8 @@ extension Observations {
 
   /// Whether a client has worked since a line; what had begun before may end a moment later.
   private func isPassed(_ line: Occurrence) -> Bool {
-    occurrences.last(.clientWriteSucceeded, .clientReadSucceeded).map { $0.at.seconds(since: line.at) >= 2 } ?? false
+    occurrences.last(.clientWriteSucceeded, .clientReadSucceeded).map { $0.at.seconds(since: line.at) >= Slack.step }
+      ?? false
   }
 
   /// Whether a program of the same kind began after an end; it may have nothing to log for a long time then.
@@ -82,7 +83,8 @@ extension Observations {
   public func isHeard(after line: Occurrence) -> Bool {
     let name = line[.name] ?? name(of: line.source)
     return sources.indices.contains { index in
-      sources[index].name == name && coverage.times(of: SourceID(index)).last.map { $0 > line.at + 1 } ?? false
+      sources[index].name == name
+        && coverage.times(of: SourceID(index)).last.map { $0 > line.at + Slack.stamp } ?? false
     }
   }
 }

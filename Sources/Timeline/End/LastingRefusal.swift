@@ -12,20 +12,20 @@ extension Observations {
   /// Whether trouble that repeats has paused at the end of the log for not much longer than it usually does.
   public func goesOn(_ lines: [Occurrence]) -> Bool {
     guard let last = lines.last else { return false }
-    let times = lines.within(Window(from: last.at - 60, to: nil)).map(\.at)
-    guard times.count >= 3, last.at.seconds(since: times[0]) >= 5 else { return false }
+    let times = lines.within(Window(from: last.at - Horizon.series, to: nil)).map(\.at)
+    guard times.count >= 3, last.at.seconds(since: times[0]) >= Slack.report else { return false }
     // PgBouncer logs each client twice.
-    let pauses = times.adjacentPairs().map { $1.seconds(since: $0) }.filter { $0 > 0.05 }
-    return lastAt.seconds(since: last.at) <= (pauses.median ?? 0) * 2 + 5
+    let pauses = times.adjacentPairs().map { $1.seconds(since: $0) }.filter { $0 > Slack.echo }
+    return lastAt.seconds(since: last.at) <= (pauses.median ?? 0) * 2 + Slack.report
   }
 
   /// Earlier failures say nothing about the end of the log.
-  private var recently: Window { Window(from: lastAt - 300, to: nil) }
+  private var recently: Window { Window(from: lastAt - Horizon.lately, to: nil) }
 
   /// The last of several failures within a minute, if no client has written since.
   private func lastOfSeveral(_ failures: [Occurrence]) -> Occurrence? {
     guard let last = failures.last, last.index > clients.writesSucceeded.last?.index ?? -1 else { return nil }
-    return failures.within(Window(from: last.at - 60, to: nil)).count < 3 ? nil : last
+    return failures.within(Window(from: last.at - Horizon.series, to: nil)).count < 3 ? nil : last
   }
 
   /// The same for a pooler, which may have reached a server since, or logged other things for long enough.
@@ -68,7 +68,7 @@ extension Observations {
       return failures.filter { failure in latest.map { failure.sessionStart >= $0 } ?? true }
     }.sorted { $0.index < $1.index }
     guard let last = lastOfSeveral(unserved),
-      goesOn(unserved) || !isHeard(after: last) && coverage.silence(after: last) < 5,
+      goesOn(unserved) || !isHeard(after: last) && coverage.silence(after: last) < Slack.report,
       !proxies.isReopened(after: last)
     else { return nil }
     let backend = last[.backend] ?? ""
@@ -101,7 +101,7 @@ extension Observations {
     let lines = occurrences.of(
       .runtimeAddress,
       member: term.member,
-      in: Window(from: max(term.from, lastAt - 60), to: nil)
+      in: Window(from: max(term.from, lastAt - Horizon.series), to: nil)
     )
     guard lines.allSatisfy({ [.absent, .down].contains($0.state) }), let last = lastOfSeveral(lines), goesOn(lines)
     else { return nil }
@@ -111,14 +111,14 @@ extension Observations {
   private var standbyRefusal: String? {
     let refusals = occurrences.of(.serverRefusedWrite, in: recently)
     guard let last = lastOfSeveral(refusals), let member = last.member, servers[member]?.finalState == .recovery,
-      goesOn(refusals), proxies.firstDown(of: member, in: Window(from: last.at - 1, to: nil)) == nil
+      goesOn(refusals), proxies.firstDown(of: member, in: Window(from: last.at - Slack.stamp, to: nil)) == nil
     else { return nil }
     return "writes went to the standby \(member), which refused them, until \(last.at.timeOfDay)"
   }
 
   /// A success between failures proves nothing if only some of the ways lead to the primary.
   private var alternatingFailures: String? {
-    let recent = clients.outages.of(.write, overlapping: Window(from: lastAt - 60, to: nil))
+    let recent = clients.outages.of(.write, overlapping: Window(from: lastAt - Horizon.series, to: nil))
     let failures = recent.compactMap { $0.failures.last { !$0.isStatementError } }
     guard failures.count >= 5, goesOn(failures), let last = failures.last else { return nil }
     return "some of the clients' writes failed until \(last.at.timeOfDay)"

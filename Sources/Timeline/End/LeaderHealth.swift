@@ -69,7 +69,7 @@ private struct LeaderEvidence {
 
   /// Whether its data or its disk has a problem near the end of the log.
   var isDamaged: Bool {
-    let recent = Window(from: observations.lastAt.advanced(bySeconds: -120), to: nil)
+    let recent = Window(from: observations.lastAt.advanced(bySeconds: -Horizon.recent), to: nil)
     let leading = Window(from: term.from, to: nil)
     return observations.harm(to: member) != nil || occurrences.contains(.faultDiskFull, member: member, in: recent)
       || occurrences.contains(.faultDataLost, .faultDataCorrupt, member: member, in: leading)

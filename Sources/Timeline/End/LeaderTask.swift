@@ -29,7 +29,7 @@ extension Observations {
   /// A standby that followed it by then proves nothing: it can stream from a server in recovery.
   func stillPromoting(_ member: String) -> Instant? {
     guard let server = servers[member], let span = server.spans.last, span.state == .promoting else { return nil }
-    let later = Window(from: span.from + (server.hasServerLog ? timing.ttl : 5), to: nil)
+    let later = Window(from: span.from + (server.hasServerLog ? timing.ttl : ServerTime.promotion), to: nil)
     guard !occurrences.contains(.timelineSelected, member: member, in: span.window) else { return nil }
     return occurrences.last(.leaderRenewed, .agentHeartbeat, member: member, in: later)?.at
   }
@@ -40,18 +40,20 @@ extension Observations {
   public var abandonedWait: Occurrence? {
     guard let term = leadership.terms.last, servers[term.member]?.hasServerLog == false,
       let agent = agents[term.member], let wait = occurrences.last(.leaderRenewed, member: term.member),
-      wait.action == .promote, lastAt.seconds(since: wait.at) < 3600,
+      wait.action == .promote, lastAt.seconds(since: wait.at) < Horizon.memory,
       let beat = agent.heartbeats.after(index: wait.index).first,
       !occurrences.contains(.clientWriteSucceeded, .timelineOfLeader, in: Window(from: wait.at, to: nil))
     else { return nil }
     let round = agent.pace.round
-    let isFull = wait.at.seconds(since: term.from) > round - 1 && abs(beat.at.seconds(since: wait.at) - round) < 0.5
+    let isFull =
+      wait.at.seconds(since: term.from) > round - Slack.stamp
+      && abs(beat.at.seconds(since: wait.at) - round) < Slack.burst
     return isFull ? wait : nil
   }
 
   /// The leader if its server is starting when the log ends, while it renews the lock.
   public var restartingLeader: String? {
-    let recent = Window(from: lastAt - 20, to: nil)
+    let recent = Window(from: lastAt - timing.slowRound, to: nil)
     let last = occurrences.last(.leaderRenewed, .leaderReleased, .leaderLost, .leaderAcquired, in: recent)
     guard let last, last.kind == .leaderRenewed, let member = last.member else { return nil }
     return servers[member]?.finalState == .starting ? member : nil

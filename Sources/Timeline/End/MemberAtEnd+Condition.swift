@@ -110,8 +110,8 @@ extension MemberAtEnd {
     guard let last, let term = observations.leadership.terms.last else { return false }
     let isFormer = observations.leadership.terms.dropLast().last?.member == member
     // Its server may log until the next heartbeat is due.
-    let late = isFormer ? term.lateBeat?.advanced(bySeconds: 10) : nil
-    return last.at.seconds(since: late ?? term.from) > 2 && !isSilent
+    let late = isFormer ? term.lateBeat?.advanced(bySeconds: observations.timing.round) : nil
+    return last.at.seconds(since: late ?? term.from) > Slack.step && !isSilent
   }
 }
 

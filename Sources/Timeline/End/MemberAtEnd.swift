@@ -28,7 +28,7 @@ public struct MemberAtEnd {
   public var lackOfUpstream: UpstreamLack? {
     let refusals = streamRefusals
     let lasting = refusals.first.flatMap { last in
-      refusals.first { last.at.seconds(since: $0.at) >= 2 * PatroniDefaults.loopWait }
+      refusals.first { last.at.seconds(since: $0.at) >= 2 * observations.timing.round }
     }
     return lasting?[.slot].map { .slot($0) } ?? lasting?[.path].map { .historyFile($0) }
   }
@@ -65,7 +65,7 @@ public struct MemberAtEnd {
   public var obstacle: StartObstacle? {
     let lines = occurrences.of(.serverStartFailed, .faultConfiguration, member: member).filter { $0.role == .server }
     guard let last = lines.last else { return nil }
-    let attempt = lines.reversed().prefix { last.at.seconds(since: $0.at) < 2 }
+    let attempt = lines.reversed().prefix { last.at.seconds(since: $0.at) < Slack.step }
     switch last.reason {
     case .lockFile: return .lockFile
     case .version: return .version
@@ -98,7 +98,7 @@ public struct MemberAtEnd {
     )
     guard let last, last.kind == .cloneFailed else { return last?.reason == .authentication ? last : nil }
     // pg_basebackup's own words have no time; with one, the line is about a client of this server.
-    let words = Window(from: last.at.advanced(bySeconds: -30), to: last.at)
+    let words = Window(from: last.at.advanced(bySeconds: -observations.timing.ttl), to: last.at)
     return occurrences.of(.faultAuthentication, member: member, in: words).last { $0.event.stamp == nil }
       ?? occurrences.of(.cloneFailed, member: member, in: words).last { $0.shows(.missingRole) }
   }

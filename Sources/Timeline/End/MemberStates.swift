@@ -30,10 +30,10 @@ extension Observations {
   /// Whether a standby's last two runs ended in a failure of replay, and the present one has not outlasted them yet.
   public func keepsFailingInRedo(_ name: String) -> Bool {
     guard let spans = servers[name]?.spans, let run = spans.last, run.state == .recovery else { return false }
-    let recent = spans.within(Window(from: run.from - 120, to: nil))
+    let recent = spans.within(Window(from: run.from - Horizon.recent, to: nil))
     let failed = recent.adjacentPairs().filter { $0.0.state == .recovery }.suffix(2)
     guard failed.count == 2, failed.allSatisfy({ $0.1.began?.kind == .serverStartFailed }) else { return false }
-    return lastAt.seconds(since: run.from) < (failed.last?.0.window.seconds ?? 0) + 5
+    return lastAt.seconds(since: run.from) < (failed.last?.0.window.seconds ?? 0) + Slack.report
   }
 
   /// Whether only other logs show that a standby became the leader, after its own has ended.
@@ -69,7 +69,11 @@ extension Observations {
 
   public func failedToStart(_ name: String) -> Bool {
     guard let history = servers[name], let last = history.spans.last else { return false }
-    return occurrences.contains(.serverStartFailed, member: name, in: Window(from: last.from - 15, to: nil))
+    return occurrences.contains(
+      .serverStartFailed,
+      member: name,
+      in: Window(from: last.from - timing.lateRound, to: nil)
+    )
   }
 
   /// Whether the member was last seen at work so long before the log ends that it is gone.
@@ -99,7 +103,7 @@ extension Observations {
   /// When a member must have renewed the leader lock at the latest, as others read its name there.
   public func lastRenewal(by name: String, upTo end: Instant) -> Instant? {
     // Searching a long log for each of its failovers would take too long.
-    let recent = Window(from: end - 3600, to: end)
+    let recent = Window(from: end - Horizon.memory, to: end)
     let named = directory.members.lazy.filter { $0 != name }.compactMap { other in
       self.agents[other]?.heartbeats.within(recent).last {
         $0[.leader].flatMap { self.directory.canonical($0) } == name

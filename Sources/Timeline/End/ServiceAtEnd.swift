@@ -12,10 +12,6 @@ public enum ServiceAtEnd: Hashable {
 extension Observations {
   /// The maximum age of a proof at the end of the log, in seconds.
   private static let proofAge = 60.0
-  /// A client that works again has written by then, in seconds.
-  private static let longestWait = 10.0
-  /// A client that wrote nothing for longer before the primary was back had stopped for another reason, in seconds.
-  private static let longestOutage = 600.0
 
   public var service: ServiceAtEnd {
     let shown = shownService
@@ -57,18 +53,18 @@ extension Observations {
   /// Whether a client that wrote until the primary was lost has not written since another one, or the same, is there.
   private var isClientWaiting: Bool {
     guard let last = clients.writesSucceeded.last, let term = leadership.terms.last,
-      coverage.silence(after: last) > Self.longestWait
+      coverage.silence(after: last) > ClientTime.timeout
     else { return false }
     let ready = servers[term.member]?.writableSpans.last { $0.began != nil }?.from
     let back = max(ready ?? term.from, term.from)
-    return last.at < back && back.seconds(since: last.at) < Self.longestOutage
+    return last.at < back && back.seconds(since: last.at) < ClientTime.longestWait
   }
 
   /// Whether nobody can have taken over unseen: the log ends soon after the loss, or somebody else tells of the time after
   /// it.
   private func isSeenByOthers(_ loss: Instant) -> Bool {
     let logging = agents.values.count { !$0.signs.isEmpty }
-    return lastAt.seconds(since: loss) < 30 || logging != 1 || !store.storeSources.isEmpty
+    return lastAt.seconds(since: loss) < timing.ttl || logging != 1 || !store.storeSources.isEmpty
       || !proxies.withoutServer.isEmpty || isLeaderRead(after: loss)
   }
 
@@ -157,14 +153,14 @@ extension Observations {
   /// know who leads.
   public func isLeaderRead(after instant: Instant) -> Bool {
     let signs: [EventKind] = [.agentLockOwner, .agentHeartbeat, .leaderAcquired, .leaderRenewed, .candidateRefused]
-    return occurrences.contains(signs, member: nil, in: Window(from: instant + 1, to: nil))
+    return occurrences.contains(signs, member: nil, in: Window(from: instant + Slack.stamp, to: nil))
   }
 
   /// Whether a standby's last attempt to replicate failed shortly before the log ends.
   public func isCutOff(_ member: String) -> Bool {
     guard member != leadership.terms.last?.member, servers[member]?.finalState != .primary else { return false }
     let last = occurrences.last(.replicationStreaming, .replicationConnectFailed, member: member)
-    return last.map { $0.kind == .replicationConnectFailed && lastAt.seconds(since: $0.at) < 30 } ?? false
+    return last.map { $0.kind == .replicationConnectFailed && lastAt.seconds(since: $0.at) < Horizon.trouble } ?? false
   }
 
   /// What members say at the end of the log that cannot be true of one cluster: two of them lead, or one follows another
@@ -172,7 +168,7 @@ extension Observations {
   public var disagreement: String? {
     guard let leader = Unnamed.name(leadership.terms.last?.member) else { return nil }
     func lastBeat(of member: String) -> Occurrence? {
-      agents[member]?.heartbeats.last.flatMap { lastAt.seconds(since: $0.at) <= 60 ? $0 : nil }
+      agents[member]?.heartbeats.last.flatMap { lastAt.seconds(since: $0.at) <= timing.failover ? $0 : nil }
     }
     let standbyLeaders = directory.members.compactMap(lastBeat).filter { $0.statedRole == .standbyLeader }
     // After a change of the leader, the last heartbeat of the old one comes before the first of the new one.

@@ -20,7 +20,7 @@ extension Observations {
       $0.kind == .agentTaskRunning || $0.kind == .agentException
     }
     guard let first = rounds.first, let last = rounds.last, goesOn(rounds) else { return nil }
-    return last.at.seconds(since: first.at) >= 50 ? first : nil
+    return last.at.seconds(since: first.at) >= timing.failover - timing.round ? first : nil
   }
 
   /// The kill of an agent that has logged nothing since, while the log went on.
@@ -34,7 +34,8 @@ extension Observations {
 
   /// Whether the file of a member that nobody misses ends long before the others.
   public func endsEarly(_ member: String) -> Bool {
-    guard let last = agents[member]?.signs.last, let end = lastLine(of: member), coverage.silence(after: last) < 1
+    guard let last = agents[member]?.signs.last, let end = lastLine(of: member),
+      coverage.silence(after: last) < Slack.stamp
     else {
       return false
     }
@@ -66,6 +67,6 @@ extension Observations {
   /// Whether the client's file, which was copied earlier than the others, ends in the outage.
   public func isCut(_ outage: ClientOutage) -> Bool {
     guard outage.firstGood == nil, let last = outage.failures.last else { return false }
-    return coverage.silence(after: last) < 1 && lastAt.seconds(since: last.at) > 10
+    return coverage.silence(after: last) < Slack.stamp && lastAt.seconds(since: last.at) > ClientTime.timeout
   }
 }

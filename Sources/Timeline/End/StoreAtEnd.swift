@@ -4,7 +4,8 @@ extension Observations {
   /// Whether the DCS has worked since it last lost a member: it has elected a leader, or a primary has kept its lock.
   public var hasStoreMajority: Bool {
     guard let loss = store.lostMembers.map(\.by.at).max() else { return false }
-    return isLockKept(after: loss) || occurrences.contains(.dcsLeaderElected, in: Window(from: loss + 0.001, to: nil))
+    return isLockKept(after: loss)
+      || occurrences.contains(.dcsLeaderElected, in: Window(from: loss + Slack.tick, to: nil))
   }
 
   /// Why the DCS still refuses requests, who still cannot use it, and whether any request got no answer at all.
@@ -15,7 +16,7 @@ extension Observations {
     let last = failures.last { $0.kind != .dcsUnreachable || $0.fields[.error] != nil }
     // A refusal is over if the DCS has served the members since.
     let refusal = last.flatMap { line in
-      open.contains { $0.window.from.seconds(since: line.at) < 30 } ? StoreRefusal(line) : nil
+      open.contains { $0.window.from.seconds(since: line.at) < timing.ttl } ? StoreRefusal(line) : nil
     }
     let cutOff = open.map(\.member).filter { member in
       // A store that answers questions may still refuse to be written.

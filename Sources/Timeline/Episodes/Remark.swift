@@ -40,8 +40,6 @@ public struct Remark: Sendable {
 }
 
 extension Observations {
-  /// A start that succeeds within this time needs no remark, in seconds.
-  private static let promptStart = 60.0
 
   /// Whether there are so few events that the reader may be asking about any of them.
   public var isExcerpt: Bool { occurrences.all.count <= 20 }
@@ -105,7 +103,7 @@ extension Observations {
     }
     guard line.kind == .serverWasInterrupted || line.kind == .serverRefusedSession && line.reason == .startingUp
     else { return false }
-    let soon = Window(from: line.at, to: line.at.advanced(bySeconds: Self.promptStart))
+    let soon = Window(from: line.at, to: line.at.advanced(bySeconds: ServerTime.start))
     return occurrences.first(.serverReady, .serverReadyReadOnly, member: line.member, in: soon) != nil
   }
 }

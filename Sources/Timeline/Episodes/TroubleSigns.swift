@@ -108,7 +108,7 @@ extension Observations {
   /// Whether the line reports a killed agent, and the server's own lines go on after it.
   private func serverOutlivesAgent(_ exit: Occurrence) -> Bool {
     guard exit.isAgentKilled, let member = exit.member else { return false }
-    let after = Window(from: exit.at + 1, to: nil)
+    let after = Window(from: exit.at + Slack.stamp, to: nil)
     let next = occurrences.list(ofMember: member).within(after).first { line in
       line.hasOwnTime && (line.role == .server || line.kind == .agentHeartbeat)
     }
@@ -120,19 +120,19 @@ extension Observations {
   /// One that follows another standby may only have been faster, and waits until that one has caught up.
   func isLastingLead(_ line: Occurrence) -> Bool {
     guard line.reason == .waiting, let member = line.member else { return true }
-    let patience = directory.members.count > 2 ? 60.0 : 5
+    let patience = directory.members.count > 2 ? ServerTime.replicationTimeout : ServerTime.streamRetry
     return (replication[member]?.lastingStream(after: line.at) ?? lastAt).seconds(since: line.at) >= patience
   }
 
   /// Kubernetes renews the event every few minutes while a container goes on failing.
   private func isCurrent(_ event: Occurrence) -> Bool {
-    event.event.outer == nil || lastAt.seconds(since: event.at) < 900
+    event.event.outer == nil || lastAt.seconds(since: event.at) < RuntimeTime.eventRenewal
   }
 
   /// Patroni tries again in its next round.
   private func startsSoon(after failure: Occurrence) -> Bool {
     guard let member = failure.member else { return false }
-    let soon = servers[member]?.spans.after(failure.at).upTo(failure.at + 15) ?? []
+    let soon = servers[member]?.spans.after(failure.at).upTo(failure.at + timing.lateRound) ?? []
     return soon.contains { $0.state == .recovery || $0.state == .primary }
   }
 }

@@ -35,7 +35,9 @@ struct Occurrences: Sendable {
       case .serverRefusedSession, .serverProbed: if event.state != .accepting { rejected = line.at }
       case .agentTaskRunning: if event.action == .start { rejected = line.at }
       case .agentServerUnresponsive: if event.reason == .cachedRole { assumed = line.at }
-      case .agentHeartbeat: return line.at > assumed + 2 || line.at > rejected + 15 || event[.name] ?? member != member
+      case .agentHeartbeat:
+        return line.at > assumed + Slack.step || line.at > rejected + PatroniDefaults.lateRound
+          || event[.name] ?? member != member
       default: break
       }
       return true
@@ -52,9 +54,10 @@ struct Occurrences: Sendable {
     for index in missing where events[index].event.role == .server {
       let line = events[index]
       let signs = process(line).flatMap { decoding[$0] } ?? []
-      let isDecoding = signs.dropFirst(signs.partitioningIndex { $0.at >= line.at - 60 }).first.map {
-        $0.at <= line.at + 1
-      }
+      let isDecoding = signs.dropFirst(signs.partitioningIndex { $0.at >= line.at - ServerTime.replicationTimeout })
+        .first.map {
+          $0.at <= line.at + Slack.stamp
+        }
       // A standby's WAL receiver ends with FATAL, a subscription's worker with ERROR.
       let isLogical = line.event.statedRole == .upstream ? isDecoding == true : line.event.level == .error
       if isLogical { events[index].event = line.event.meaning(.replicationConsumerLost) }

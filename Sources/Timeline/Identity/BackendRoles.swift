@@ -5,6 +5,7 @@ import Model
 struct BackendRoles {
   let occurrences: Occurrences
   let transitions: [ProxyTransition]
+  let timing: Timing
 
   /// By their names, by the number of their servers, or by the members that pass their checks.
   var forReads: Set<String> {
@@ -21,7 +22,7 @@ struct BackendRoles {
     func leavesOne(_ line: Occurrence) -> Bool { line[.code] == "503" && line.integer(.active) ?? 2 < 2 }
     let wide = backends.filter { backend, changes in
       ProxyHistory.lastRole(in: backend) == nil && !changes.contains(where: leavesOne)
-        && changes.adjacentPairs().contains { $0.integer(.active) ?? 0 > 1 && $1.at > $0.at + 60 }
+        && changes.adjacentPairs().contains { $0.integer(.active) ?? 0 > 1 && $1.at > $0.at + timing.failover }
     }
     let narrow = backends.filter { wide[$0.key] == nil }.values.joined().filter(leavesOne)
     let servers = Set(narrow.map { $0[.server] })
@@ -34,7 +35,7 @@ struct BackendRoles {
     let areOfStandbys = losses.allSatisfy { change in
       guard isStandby(change.member, before: change.at), !endsWrites(change) else { return false }
       // A proxy that starts has all servers UP, and drops them in any order if its check cannot work.
-      let before = changes.within(Window(from: change.at - 30, to: change.at))
+      let before = changes.within(Window(from: change.at - timing.ttl, to: change.at))
       return before.allSatisfy {
         $0.isUp || $0 == change || isStandby($0.member, before: $0.at) && !leads($0.member, at: $0.at)
       }
@@ -43,20 +44,21 @@ struct BackendRoles {
     return !losses.isEmpty && areOfStandbys
       && !changes.contains { change in
         // A leader fails the check for replicas with 503; one that has just stepped down may pass it before it says so.
-        change.by[.code] != "503" && leads(change.member, at: change.at) && leads(change.member, at: change.at + 20)
+        change.by[.code] != "503" && leads(change.member, at: change.at)
+          && leads(change.member, at: change.at + timing.slowRound)
       }
   }
 
   /// Whether clients fail to write after a change, and never succeed again.
   private func endsWrites(_ change: ProxyTransition) -> Bool {
-    let after = Window(from: change.at + 2, to: nil)
+    let after = Window(from: change.at + Slack.step, to: nil)
     return occurrences.contains(.clientWriteFailed, in: after)
       && !occurrences.contains(.clientWriteSucceeded, in: after)
   }
 
   /// Whether another backend takes in the promoted member that this one drops.
   private func isHandedOver(_ change: ProxyTransition) -> Bool {
-    let around = transitions.within(Window(from: change.at - 30, to: change.at + 30))
+    let around = transitions.within(Window(from: change.at - timing.ttl, to: change.at + timing.ttl))
     return change.by[.code] == "503"
       && around.contains { $0.isUp && $0.member == change.member && $0.backend != change.backend }
   }
@@ -64,11 +66,15 @@ struct BackendRoles {
   /// Whether a member's agent has called it a standby for a while, except after a promotion just now.
   private func isStandby(_ member: String?, before instant: Instant) -> Bool {
     guard let member else { return false }
-    let beats = occurrences.of(.agentHeartbeat, member: member, in: Window(from: instant - 90, to: instant))
+    let beats = occurrences.of(
+      .agentHeartbeat,
+      member: member,
+      in: Window(from: instant - timing.handover, to: instant)
+    )
     // A member whose log has ended may have been promoted since.
-    guard let last = beats.last, last.at > instant - 30 else { return false }
-    let settled = beats.reversed().drop { $0.statedRole == .leader && $0.at > instant - 20 }
-    return settled.last.map { $0.at < instant - 30 } == true && settled.allSatisfy { $0.statedRole == .replica }
+    guard let last = beats.last, last.at > instant - timing.ttl else { return false }
+    let settled = beats.reversed().drop { $0.statedRole == .leader && $0.at > instant - timing.slowRound }
+    return settled.last.map { $0.at < instant - timing.ttl } == true && settled.allSatisfy { $0.statedRole == .replica }
   }
 
   /// Whether a member's last word up to an instant is that it has the lock.

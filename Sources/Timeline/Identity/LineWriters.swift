@@ -14,9 +14,6 @@ struct LineWriters {
   /// Who held the lock at each line.
   private var leaders: [String?] = []
 
-  /// After this time, a new leader has reported itself, in seconds.
-  private static let longestLoop = 30.0
-
   /// The writers by the arrival numbers of their lines.
   static func of(_ lines: [TimedEvent], among members: [String]) -> [Int: String] {
     // Exports often have the newest line first.
@@ -42,7 +39,7 @@ struct LineWriters {
   private mutating func followRounds() {
     var rounds: [(member: String, at: Instant)] = []
     for (index, line) in lines.enumerated() where line.event.role == .agent {
-      rounds.removeAll { line.at.seconds(since: $0.at) > 1 || $0.member == line.agentName }
+      rounds.removeAll { line.at.seconds(since: $0.at) > Slack.stamp || $0.member == line.agentName }
       if let name = line.agentName, line.event.kind == .agentLockOwner { rounds.append((name, line.at)) }
       if rounds.count == 1, Self.ofRound.contains(line.event.kind) {
         writers[index] = line.agentName ?? rounds[0].member
@@ -66,12 +63,13 @@ struct LineWriters {
       switch line.event.kind {
       case .leaderAcquired:
         let next = claims[claims.partitioningIndex { $0 > index }...]
-        let soon = next.prefix(8).filter { lines[$0].at.seconds(since: line.at) < Self.longestLoop }
+        let soon = next.prefix(8).filter { lines[$0].at.seconds(since: line.at) < PatroniDefaults.ttl }
         let isAgain = hasLeft || line.event.reason == .held
         let beat = beats[..<beats.partitioningIndex { $0 > index }].last.map { line.at.seconds(since: lines[$0].at) }
         let names = soon.compactMap { writers[$0] }
         claimant =
-          writers[index] ?? names.first { $0 != leader || isAgain } ?? (beat ?? .infinity > 15 ? names.first : nil)
+          writers[index] ?? names.first { $0 != leader || isAgain }
+          ?? (beat ?? .infinity > PatroniDefaults.lateRound ? names.first : nil)
         writers[index] = claimant
         if claimant == nil { (leader, former) = (nil, leader ?? former) }
       case .leaderLost, .leaderReleased, .leaderDemoting, .leaderDemoted:
@@ -142,7 +140,7 @@ struct LineWriters {
       guard isStart || Self.stopping.contains(line.event.kind) else { continue }
       let last = all.last.flatMap { $0.isStart == isStart ? $0.places.last : nil }.map { lines[$0] }
       // Recovery may take any time.
-      let pause = isStart && last?.event.role == .server ? .infinity : Self.longestLoop
+      let pause = isStart && last?.event.role == .server ? .infinity : PatroniDefaults.ttl
       if let last, !last.isReady, line.at.seconds(since: last.at) < pause {
         all[all.count - 1].places.append(index)
       } else if !line.isReady {
@@ -173,7 +171,8 @@ struct LineWriters {
         writers[index] = repaired ?? members.filter { $0 != leaders[index] }.only
       }
       if writers[index] == nil, Self.replicating.contains(kind), line.event.role == .server {
-        writers[index] = standbys.only ?? started.flatMap { line.at.seconds(since: $0.at) < 10 ? $0.member : nil }
+        writers[index] =
+          standbys.only ?? started.flatMap { line.at.seconds(since: $0.at) < ServerTime.streamTrial ? $0.member : nil }
         lastTrouble = kind == .replicationStreaming ? lastTrouble : (writers[index], line.at)
       }
       let writer = writers[index]
@@ -184,7 +183,8 @@ struct LineWriters {
       case (.recoveryStandbyEntered, let writer?):
         standbys.insert(writer)
         // While the other standbys are quiet, what is said about replication comes from the one that has just started.
-        let isQuiet = lastTrouble.map { $0.member == writer || line.at.seconds(since: $0.at) > 10 } ?? true
+        let isQuiet =
+          lastTrouble.map { $0.member == writer || line.at.seconds(since: $0.at) > ServerTime.streamTrial } ?? true
         started = isQuiet ? (writer, line.at) : nil
       case (.serverShutDown, let writer?), (.serverReady, let writer?):
         standbys.remove(writer)
@@ -208,17 +208,19 @@ struct LineWriters {
       if kinds.last == .serverReady { return leaders[last] }
       return stopped.only ?? (kinds.contains(.recoveryStandbyEntered) ? standbys.only : nil)
     }
-    func near(_ kinds: EventKind..., since lead: Double = 2) -> Int? {
+    func near(_ kinds: EventKind..., since lead: Double = Slack.step) -> Int? {
       let window =
         lines.partitioningIndex {
           $0.at >= lines[first].at - lead
-        }..<lines.partitioningIndex { $0.at > lines[last].at + 1 }
+        }..<lines.partitioningIndex { $0.at > lines[last].at + Slack.stamp }
       return window.prefix(1000).first { kinds.contains(lines[$0].event.kind) }
     }
     if let order = near(.leaderDemoting, .rewindStarted), order < first { return writers[order] }
     let ending = near(.replicationBroken, .replicationTerminated)
     // A stream that ends again and again shows nothing.
-    guard ending == near(.replicationBroken, .replicationTerminated, since: 12) else { return nil }
+    guard ending == near(.replicationBroken, .replicationTerminated, since: ServerTime.streamTrial + Slack.step) else {
+      return nil
+    }
     // A standby that stops ends its own stream, a primary those of the others.
     switch (near(.replicationReceiverStopped), ending) {
     case (_?, nil): return standbys.only

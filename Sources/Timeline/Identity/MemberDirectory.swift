@@ -214,7 +214,9 @@ extension MemberDirectory {
     var agents = Set(contents.compactMap(\.name)).subtracting(Set(served).compactMap { ownerOfSource[$0] })
     let (count, locks) = (logs.count, events.filter { $0.event.kind == .leaderAcquired })
     for request in events where request.event.kind == .promotionRequested && logs.contains(request.event.source.index) {
-      let near = locks[locks.partitioningIndex { $0.at >= request.at - 1 }...].prefix { $0.at <= request.at + 1 }
+      let near = locks[locks.partitioningIndex { $0.at >= request.at - Slack.stamp }...].prefix {
+        $0.at <= request.at + Slack.stamp
+      }
       guard let owner = near.only.flatMap({ member(ofSource: $0.event.source) }), agents.remove(owner) != nil else {
         continue
       }

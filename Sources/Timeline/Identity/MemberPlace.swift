@@ -81,3 +81,9 @@ extension Observations {
   }
 
 }
+
+extension Framing {
+  var isOfHost: Bool {
+    [.journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424].contains(self)
+  }
+}

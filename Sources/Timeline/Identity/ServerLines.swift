@@ -18,7 +18,7 @@ struct ServerLines {
         continue
       }
       if Self.isOfSecondServer(line, among: all) { intruder = line }
-      if let intruder, line.at < intruder.at + 2, line.event.processID == intruder.event.processID { continue }
+      if let intruder, line.at < intruder.at + Slack.step, line.event.processID == intruder.event.processID { continue }
       lines.append(line)
     }
   }

@@ -18,8 +18,6 @@ struct LeadWitnesses {
 
   /// Lines of two members within this time are about the same election, in seconds.
   static let race = 15.0
-  /// Lines of two programs about the same step come within this time, in any order.
-  static let moment = 2.0
   /// A member that has logged nothing for longer is dead, or its file is missing.
   static let absence = 300.0
 
@@ -54,7 +52,7 @@ struct LeadWitnesses {
 
   /// Whether its own agent tells a moment later that the member has taken the lock.
   func isOutranked(_ line: Occurrence, about member: String) -> Bool {
-    let next = occurrences.first(.leaderAcquired, member: member, in: Window(from: line.at, to: line.at + Self.moment))
+    let next = occurrences.first(.leaderAcquired, member: member, in: Window(from: line.at, to: line.at + Slack.step))
     return next?.index ?? -1 > line.index
   }
 
@@ -74,7 +72,7 @@ struct LeadWitnesses {
       && occurrences.first(
         follows,
         member: nil,
-        in: Window(from: max(start + timing.ttl * 2, line.at - timing.ttl), to: nil)
+        in: Window(from: max(start + timing.failover, line.at - timing.ttl), to: nil)
       ) != nil
   }
 
@@ -83,12 +81,12 @@ struct LeadWitnesses {
     let lines = occurrences.of(.candidateRefused, in: Window(from: start?.at ?? Window.always.from, to: end))
       .filter { $0.reason == .lostRace && $0.member != leader && $0.index > start?.index ?? -1 }
     guard let last = lines.last, let member = last.member,
-      let first = lines.first(where: { $0.member == member && $0.at > last.at - 2 * timing.ttl }),
+      let first = lines.first(where: { $0.member == member && $0.at > last.at - timing.failover }),
       // Patroni logs each attempt twice; one that finds the lock free again in its next round has lost to nobody.
-      first.at > last.at - Self.moment,
-      !occurrences.contains(.dcsUnreachable, member: member, in: Window(from: first.at - Self.moment, to: first.at))
+      first.at > last.at - Slack.step,
+      !occurrences.contains(.dcsUnreachable, member: member, in: Window(from: first.at - Slack.step, to: first.at))
     else { return nil }
-    return lines.first { $0.at > first.at - Self.moment }
+    return lines.first { $0.at > first.at - Slack.step }
   }
 
   // MARK: - Servers
@@ -149,7 +147,7 @@ struct LeadWitnesses {
     let lines = occurrences.of(
       Self.stream.kinds,
       member: promotion.member,
-      in: Window(from: promotion.at - 3600, to: promotion.at)
+      in: Window(from: promotion.at - Horizon.memory, to: promotion.at)
     )
     return lines.before(index: promotion.index).filter(Self.stream.fits).suffix { !$0.isStreaming }.first
   }
@@ -196,7 +194,7 @@ struct LeadWitnesses {
     // The other agents' logs would outlast that of a dead leader.
     let other = occurrences.last(Sign(.agentHeartbeat) { $0.member != beat.member }, member: nil, in: nil)
     let isFollowedToEnd =
-      other.map { $0[.leader] == beat.member && abs($0.at.seconds(since: beat.at)) <= PatroniDefaults.loopWait }
+      other.map { $0[.leader] == beat.member && abs($0.at.seconds(since: beat.at)) <= timing.round }
       ?? false
     let isSure = lostStream(before: promotion) == nil || isFollowedToEnd || isCompared(beat) && isCompared(promotion)
     return beat.at > promotion.at + (isSure ? timing.ttl : Self.absence)

@@ -71,7 +71,7 @@ extension LeadWitnesses {
         .promotionRequested,
         .timelineSelected,
         member: term.member,
-        in: Window(from: line.at, to: end.map { $0 - Self.moment })
+        in: Window(from: line.at, to: end.map { $0 - Slack.step })
       )
       return promotion.flatMap { hasStarted(term.member, before: $0) ? nil : $0 }
     }
@@ -104,7 +104,7 @@ extension LeadWitnesses {
   /// The server that a proxy marks DOWN in its write backend after another member took the lock.
   private func droppedServer(before term: LeaderTerm) -> String? {
     let from = term.began?.at ?? term.from
-    return proxies.transitions.within(Window(from: from, to: from + 2 * timing.ttl)).first {
+    return proxies.transitions.within(Window(from: from, to: from + timing.failover)).first {
       !$0.isUp && $0.member ?? term.member != term.member && !proxies.readBackends.contains($0.backend)
         && !followsProxyStart($0.by)
     }?.member
@@ -120,7 +120,7 @@ extension LeadWitnesses {
       $0.kind == .agentLockOwner ? $0[.leader] == nil : $0.reason == .notHealthiest
     }
     let staysFree = zip(free.prefix(1), free.suffix(1)).contains {
-      $1.at >= $0.at + PatroniDefaults.loopWait - Self.moment
+      $1.at >= $0.at + max(timing.round - Slack.step, Horizon.task)
     }
     return staysFree || last.map({ $0.kind == .leaderRenewed && $0.index > step.index }) == true ? nil : step
   }

@@ -30,7 +30,7 @@ struct TermResolver {
         isLeader
         && terms.last.map {
           $0.ended == nil
-            && (line.reason == .alreadyPrimary || $0.beginning != .found && line.at < $0.from + LeadWitnesses.moment)
+            && (line.reason == .alreadyPrimary || $0.beginning != .found && line.at < $0.from + Slack.step)
         } == true
       if !isRepeated { begin(member, .acquired, by: line) }
       lastNaming = line
@@ -65,7 +65,7 @@ struct TermResolver {
     {
       return begin(member, .acquired, by: race)
     }
-    guard last.ended != nil || line.at > last.from + LeadWitnesses.moment, !witnesses.isOutranked(line, about: member)
+    guard last.ended != nil || line.at > last.from + Slack.step, !witnesses.isOutranked(line, about: member)
     else { return }
     let ttl = witnesses.timing.ttl
     let isGone = last.ended != nil || witnesses.recentBeat(of: last.member, before: line) == nil

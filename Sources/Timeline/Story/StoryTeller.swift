@@ -12,7 +12,7 @@ struct StoryTeller {
   func story(of window: Window, serviceEnd: Instant?) -> [TimelineEntry] {
     var folding = StoryFolding()
     let end = serviceEnd.map { $0 + Self.aftermath }
-    for occurrence in observations.occurrences.all.within(window.widened(bySeconds: 2)) {
+    for occurrence in observations.occurrences.all.within(window.widened(bySeconds: Slack.step)) {
       let rank = StoryRank(of: occurrence)
       let isAside = rank == .detail && occurrence.member == nil && occurrence.at > end ?? occurrence.at
       if rank > .omitted, !isAside { folding.add(occurrence, rank: rank) }
@@ -58,8 +58,6 @@ struct StoryFolding {
 
   /// A repetition after a longer pause, in seconds, gets an entry of its own.
   private static let reach = 30.0
-  /// HAProxy may print one change to standard error and to syslog; both arrive within this time, in seconds.
-  private static let twinDistance = 2.0
 
   /// Repetitions of these have entries of their own.
   private static let neverFolded: Set<EventKind> = [
@@ -91,7 +89,7 @@ struct StoryFolding {
     )
     if let index = latest[key] {
       let distance = occurrence.at.seconds(since: folds[index].last.at)
-      if occurrence.role == .proxy, key.backend != nil, distance <= Self.twinDistance { return }
+      if occurrence.role == .proxy, key.backend != nil, distance <= Slack.step { return }
       if distance <= Self.reach, !Self.neverFolded.contains(occurrence.kind) {
         folds[index].count += 1
         folds[index].last = occurrence

@@ -32,7 +32,7 @@ public struct AgentHistory: Sendable {
   private static func isStart(_ sign: Occurrence, before next: Occurrence) -> Bool {
     if sign.kind == .agentStarted { return true }
     let isNew = next.kind == .agentServerDown || next.kind == .dcsLeaseLost && next.reason == .foreign
-    return sign.kind == .dcsReconnected && isNew && next.at.seconds(since: sign.at) < 2
+    return sign.kind == .dcsReconnected && isNew && next.at.seconds(since: sign.at) < Slack.step
   }
 
   /// The silence around an instant; nil if the pause was not much longer than usual.

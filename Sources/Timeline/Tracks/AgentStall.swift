@@ -78,7 +78,7 @@ extension Observations {
     // Until its next round was due, the agent may have been well.
     let due = silence.from + agent.pace.round
     guard clients.writesSucceeded.within(Window(from: due, to: max(due, instant))).isEmpty else { return nil }
-    return coverage.times(of: source).first(after: due).map { $0 < end && end.seconds(since: $0) < 2 } == true
+    return coverage.times(of: source).first(after: due).map { $0 < end && end.seconds(since: $0) < Slack.step } == true
       ? silence : nil
   }
 
@@ -89,8 +89,9 @@ extension Observations {
     since killed: Occurrence?,
     _ agent: AgentHistory
   ) -> Occurrence? {
-    let start = killed.map { $0.at + 1 } ?? silence.from + (silence.to == nil ? agent.pace.overdue : 2)
-    let end = silence.to ?? lastAt + 1
+    let start =
+      killed.map { $0.at + Slack.stamp } ?? silence.from + (silence.to == nil ? agent.pace.overdue : Slack.step)
+    let end = silence.to ?? lastAt + Slack.stamp
     return occurrences.list(ofMember: member).within(Window(from: start, to: end)).last {
       $0.role == .server && $0.hasOwnTime && $0.at > start && $0.at < end
     }
@@ -104,7 +105,7 @@ extension Observations {
       .agentStarted, .serverStarting, .serverWasInterrupted, .serverCrashRecovery, .serverStartRequested,
       .rewindStarted, .timelineLocal, .agentServerDown,
     ]
-    let first = occurrences.of(living + anew, member: member, in: Window(from: end, to: end + 30)).first
+    let first = occurrences.of(living + anew, member: member, in: Window(from: end, to: end + timing.ttl)).first
     return first.map { living.contains($0.kind) } ?? false
   }
 
@@ -138,10 +139,10 @@ public struct AgentAbsence {
       let last = agent.signs.last(upTo: down.at)
     else { return nil }
     // It may be back before the last of the checks that mark it DOWN.
-    let start = agent.starts.within(Window(from: down.at - 15, to: down.at + 15)).first
+    let start = agent.starts.within(Window(from: down.at - ProxyTime.checks, to: down.at + ProxyTime.checks)).first
     let next = start ?? agent.signs.first(after: down.at)
     let end = next?.at ?? observations.lastAt
-    guard start != nil || end.seconds(since: last.at) > agent.pace.round + 2,
+    guard start != nil || end.seconds(since: last.at) > agent.pace.round + Slack.step,
       observations.serverState(of: member, at: end).isWritable
     else { return nil }
     self.member = member

@@ -28,7 +28,7 @@ public struct ClientOutage: Hashable, Sendable {
   public var heardUntil: Instant?
 
   /// After this time without a line, a client has stopped working or its log has ended, in seconds.
-  public static func patience(_ rhythm: Double) -> Double { rhythm * 3 + 5 }
+  public static func patience(_ rhythm: Double) -> Double { rhythm * 3 + Slack.report }
 
   /// Whether the client may have waited for a server that stopped during a span.
   ///
@@ -198,7 +198,7 @@ private struct ClientRhythm {
   private var folds: [(from: Instant, to: Instant)] = []
 
   /// A longer pause is a silence, in seconds.
-  var longest: Double { max(seconds * 3, seconds + 2) }
+  var longest: Double { max(seconds * 3, seconds + Slack.step) }
 
   init(of good: [Occurrence]) {
     for line in good {

@@ -31,7 +31,7 @@ public struct FailedAttempt: Hashable, Sendable, Timed {
       else { continue }
       // The attempt's own line is more precise than the printed age, which is in whole seconds.
       let age = line.seconds(.ageSeconds) ?? 0
-      let opened = own.flatMap { abs(line.at.seconds(since: $0) - age) < 1.5 ? $0 : nil }
+      let opened = own.flatMap { abs(line.at.seconds(since: $0) - age) < Slack.printedAge ? $0 : nil }
       failures.append(FailedAttempt(began: opened ?? line.at - age, by: line))
     }
     return failures

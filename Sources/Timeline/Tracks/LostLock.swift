@@ -14,14 +14,18 @@ public struct LostLock {
       !occurrences.hasStoreTrouble(around: failure.at)
     else { return nil }
     let beat = occurrences.last(.agentHeartbeat, member: member, in: .upTo(failure.at))
-    let round = occurrences.of(.agentLockOwner, member: member, in: Window(from: failure.at - 60, to: failure.at + 30))
+    let round = occurrences.of(
+      .agentLockOwner,
+      member: member,
+      in: Window(from: failure.at - timing.failover, to: failure.at + timing.ttl)
+    )
     let read = round.last { $0.index < failure.index && $0.index > beat?.index ?? -1 }
     // A silence within a round may also be a request that hangs.
     stall = Standstill(before: failure, in: occurrences, timing: timing).flatMap { $0.last == beat ? $0 : nil }
-    let before = Window(from: (beat?.at ?? failure.at) - 2, to: failure.at)
+    let before = Window(from: (beat?.at ?? failure.at) - Slack.step, to: failure.at)
     let gone = occurrences.of(.dcsLeaseLost, member: member, in: before).last { $0.reason == .key }
     // A request that took long may have let the lock expire.
-    let isPrompt = read.map { failure.at.seconds(since: $0.at) < 2 } ?? (stall != nil)
+    let isPrompt = read.map { failure.at.seconds(since: $0.at) < Slack.step } ?? (stall != nil)
     let reread = round.first { $0.index > failure.index }.flatMap { isPrompt && $0[.leader] != $0[.name] ? $0 : nil }
     guard let answer = gone ?? reread else { return nil }
     (self.member, self.failure, self.answer) = (member, failure, answer)
@@ -34,14 +38,18 @@ extension Occurrences {
     let kinds: [EventKind] = [
       .dcsUnreachable, .dcsFailsafe, .dcsQuorumLost, .dcsLeaderLost, .dcsTimedOut, .dcsSpaceExceeded, .dcsSlow,
     ]
-    return contains(kinds, member: nil, in: Window(from: instant - 60, to: instant + 15))
+    return contains(
+      kinds,
+      member: nil,
+      in: Window(from: instant - StoreTime.aftermath, to: instant + StoreTime.lossNoticed)
+    )
   }
 }
 
 extension Observations {
   /// The lost lock for which a leader steps down.
   public func lostLock(before step: Occurrence) -> LostLock? {
-    occurrences.last(.leaderRenewFailed, member: step.member, in: Window(from: step.at - 60, to: step.at))
+    occurrences.last(.leaderRenewFailed, member: step.member, in: Window(from: step.at - timing.failover, to: step.at))
       .flatMap { LostLock(at: $0, in: occurrences, timing: timing) }
   }
 }

@@ -30,7 +30,8 @@ public struct LostStoreMember: Sendable {
         return false
       }
       // A member may still report a leader while it shuts down.
-      return sign.kind == .dcsStarting || sign.kind == .dcsReady || sign.at.seconds(since: loss.at) > 10
+      return sign.kind == .dcsStarting || sign.kind == .dcsReady
+        || sign.at.seconds(since: loss.at) > RuntimeTime.stopGrace
     }
     if isBack { return nil }
   }
@@ -53,7 +54,7 @@ extension Occurrences {
   /// The error with which a lost member of the DCS ended; systemd reports the end a moment later.
   func storeFailure(at loss: Occurrence) -> Occurrence? {
     guard loss.isEndOfStore || loss.event.unit != nil else { return nil }
-    return of(.faultOther, in: Window(from: loss.at - 5, to: loss.at + 1)).last {
+    return of(.faultOther, in: Window(from: loss.at - Slack.report, to: loss.at + Slack.stamp)).last {
       $0.source == loss.source && ($0.isEndOfStore || [.storeDisk, .storeFiles].contains($0.reason))
     }
   }

@@ -28,7 +28,8 @@ public struct PoolerHistory: Sendable {
   func lacksDatabase(_ client: Occurrence) -> Bool {
     guard client.reason == .serverLogin, client[.error] == nil else { return client.shows(.missingDatabase) }
     // The pool may have another name than its database; the connection that is closed next shows it.
-    return loginsFailed.within(Window(from: client.at - 60, to: client.at + 0.1)).suffix(8).last { login in
+    return loginsFailed.within(Window(from: client.at - Horizon.series, to: client.at + Slack.signal)).suffix(8).last {
+      login in
       serverClosed.after(index: login.index).first?[.database] == client[.database]
     }?.shows(.missingDatabase) ?? false
   }
@@ -47,7 +48,7 @@ public struct PoolerHistory: Sendable {
       } else if contents[occurrence.source]?.poolersFirstLine != occurrence.event.arrival {
         // A start without an earlier end means that the process died, unless its log begins here.
         let seen = coverage.times(of: occurrence.source)
-        let limit = occurrence.at - 0.5
+        let limit = occurrence.at - Slack.burst
         guard let earlier = seen[..<seen.partitioningIndex(where: { $0 >= limit })].last else { continue }
         result.append((Window(from: earlier, to: occurrence.at), occurrence))
       }

@@ -36,7 +36,7 @@ public struct ProxyHistory: Sendable {
   /// The last line in which each backend marks a server UP.
   private let lastUps: [String: Occurrence]
 
-  init(_ occurrences: Occurrences, directory: MemberDirectory) {
+  init(_ occurrences: Occurrences, directory: MemberDirectory, timing: Timing) {
     let all = Self.transitions(occurrences, directory)
     let own = Set(all.filter { $0.member != nil }.map(\.backend))
     foreignBackends = own.isEmpty ? [] : Set(all.map(\.backend)).subtracting(own)
@@ -49,7 +49,7 @@ public struct ProxyHistory: Sendable {
     otherBackends = others
     transitions = all.filter { !others.contains($0.backend) }
     lastUps = Dictionary(transitions.filter(\.isUp).map { ($0.backend, $0.by) }) { _, later in later }
-    readBackends = BackendRoles(occurrences: occurrences, transitions: transitions).forReads
+    readBackends = BackendRoles(occurrences: occurrences, transitions: transitions, timing: timing).forReads
       .subtracting(directory.configuration.backends.keys).union(
         directory.configuration.backends.filter { !$0.value }.keys
       )
@@ -87,12 +87,12 @@ public struct ProxyHistory: Sendable {
         by: line
       )
       if let twin = latest[[backend, server]], transitions[twin].isUp == transition.isUp,
-        line.at.seconds(since: transitions[twin].at) <= 2
+        line.at.seconds(since: transitions[twin].at) <= Slack.step
       {
         if !transitions[twin].by.hasOwnTime, line.hasOwnTime { transitions[twin] = transition }
       } else {
         if let up = latest[[backend, server]], transitions[up].by.isUpWithoutCheck, !transition.isUp,
-          line.reason == .check, line.at < transitions[up].at + 15
+          line.reason == .check, line.at < transitions[up].at + ProxyTime.checks
         {
           refuted.insert(transitions[up].by.index)
         }
@@ -188,7 +188,7 @@ public struct ProxyHistory: Sendable {
     for occurrence in losses {
       guard let backend = occurrence[.backend] else { continue }
       if let last = latest[backend],
-        spans[last].window.widened(bySeconds: 2).contains(occurrence.at),
+        spans[last].window.widened(bySeconds: Slack.step).contains(occurrence.at),
         starts.after(index: spans[last].by.index).before(index: occurrence.index).isEmpty
       {
         if !spans[last].by.hasOwnTime, occurrence.hasOwnTime {
@@ -214,7 +214,7 @@ public struct ProxyHistory: Sendable {
   ) -> Bool {
     let others = lines.within(span).filter { $0.source != loss.source }
     // Sessions at the edges may have met a server that this proxy had, too.
-    let inside = span.widened(bySeconds: -2)
+    let inside = span.widened(bySeconds: -Slack.step)
     return others.contains { $0.isServed && inside.contains($0.sessionStart) }
       && !others.contains { $0.emptiesBackend || $0.reason != nil }
       && !occurrences.contains(.clientWriteFailed, .clientConnectFailed, in: span)
@@ -234,7 +234,9 @@ public struct ProxyHistory: Sendable {
       guard seen.insert(["\(loss.source.index)", loss[.backend]]).inserted else { return false }
       let later = ups[loss[.backend], default: []].within(Window(from: loss.at, to: nil))
       // A log that begins later may be the same proxy's next file, or that of the pod that replaced it.
-      return later.allSatisfy { $0.source != loss.source && firstLines[$0.source].map { $0 <= loss.at + 15 } == true }
+      return later.allSatisfy {
+        $0.source != loss.source && firstLines[$0.source].map { $0 <= loss.at + ProxyTime.checks } == true
+      }
         && !occurrences.of(.proxyStarting).after(index: loss.index).contains { $0.source == loss.source }
     }
   }

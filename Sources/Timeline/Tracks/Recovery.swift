@@ -5,7 +5,7 @@ import Model
 extension Observations {
   /// Whether the log ends while the member is being rewound, copied or started; one that stays down is not cut off.
   public func isUnderRepair(_ member: String) -> Bool {
-    let recent = Window(from: lastAt - 30, to: nil)
+    let recent = Window(from: lastAt - timing.ttl, to: nil)
     let beginnings: [EventKind] = [.rewindStarted, .cloneStarted, .serverStartRequested]
     let ends: [EventKind] = [
       .rewindSucceeded, .rewindFailed, .rewindImpossible, .cloneSucceeded, .cloneFailed, .serverReadyReadOnly,

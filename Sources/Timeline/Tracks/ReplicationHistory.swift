@@ -9,9 +9,6 @@ public struct ReplicationHistory: Sendable {
   /// The lines that show it broken, in time order.
   let breaks: [Occurrence]
 
-  /// A WAL receiver that is refused tries again after five seconds, so a stream has to outlast two attempts.
-  private static let trial = 10.0
-
   init(of member: String, in occurrences: Occurrences, coverage: LogCoverage) {
     let lines = occurrences.list(ofMember: member)
     let heard = coverage.end(of: lines.last { $0.role == .server })
@@ -28,8 +25,9 @@ public struct ReplicationHistory: Sendable {
     var lastFailed = false
     return spans.indices.filter { spans[$0].state == .streaming }.compactMap { index in
       let (stream, pause) = (spans[index].window, spans[(index + 1)...].prefix { $0.state != .streaming })
-      let isShort = stream.seconds.map { $0 < trial } ?? false
-      let isUnproven = lastFailed && stream.to == nil && (logEnd ?? stream.from).seconds(since: stream.from) < trial
+      let isShort = stream.seconds.map { $0 < ServerTime.streamTrial } ?? false
+      let isUnproven =
+        lastFailed && stream.to == nil && (logEnd ?? stream.from).seconds(since: stream.from) < ServerTime.streamTrial
       // A stream that the upstream ends regularly, as at the end of a timeline, or an operator, has not failed.
       let isRegular = [.replicationTerminated, .serverShutdownRequested].contains(pause.first?.began?.kind)
       lastFailed = isShort && (!isRegular || pause.last?.state == .diverged)

@@ -98,7 +98,7 @@ extension Observations {
     else { return false }
     if line.kind == .serverWasInterrupted, line.statedRole != .replica {
       // A base backup looks like a crashed server, and only the next line tells them apart.
-      let soon = Window(from: line.at, to: line.at + 600)
+      let soon = Window(from: line.at, to: line.at + ServerTime.dataSync)
       let next = occurrences.of(.recoveryStarted, .serverStartFailed, .serverStarting, member: member, in: soon)
       if next.first(where: { $0.index > line.index })?.reason == .backup { return true }
     }

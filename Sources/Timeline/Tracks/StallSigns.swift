@@ -4,7 +4,7 @@ extension Observations {
   /// Whether a restart or a recovery explains why a server did not answer its agent.
   func isExplained(stall sign: Occurrence) -> Bool {
     guard let member = sign.member else { return false }
-    let round = Window(from: sign.at - timing.pace(of: member).round - 1, to: sign.at)
+    let round = Window(from: sign.at - timing.pace(of: member).round - Slack.stamp, to: sign.at)
     return [.resetting, .starting, .stopping, .down].contains(serverState(of: member, at: sign.at))
       || occurrences.contains(Self.restarts, member: member, in: round)
   }

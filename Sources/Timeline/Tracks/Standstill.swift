@@ -19,7 +19,8 @@ public struct Standstill {
     // A line without a time of its own has that of the line before it.
     let lines = [beat] + round.filter { $0.role == .agent && $0.hasOwnTime } + [failure]
     let gap = lines.adjacentPairs().first { last, next in
-      (min(timing.ttl - 5, Self.longest)...Self.longest).contains(next.at.seconds(since: last.at)) && next.folded == nil
+      (min(timing.ttl - Slack.report, Self.longest)...Self.longest).contains(next.at.seconds(since: last.at))
+        && next.folded == nil
     }
     guard let (last, next) = gap else { return nil }
     (self.last, silence) = (last, Window(from: last.at, to: next.at))
@@ -38,7 +39,7 @@ extension Observations {
     return occurrences.contains(
       .agentSlow,
       member: member,
-      in: Window(from: standstill.silence.from, to: failure.at + 15)
+      in: Window(from: standstill.silence.from, to: failure.at + timing.lateRound)
     )
   }
 }

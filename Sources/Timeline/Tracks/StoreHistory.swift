@@ -30,7 +30,7 @@ public struct StoreHistory: Sendable {
     withoutQuorum = Self.spansWithoutQuorum(occurrences)
     let reported = Self.losses(occurrences, storeSources: storeSources, sources: sources)
     let witnessed = StoreWitnesses(occurrences: occurrences).losses.filter { loss in
-      !reported.contains { abs($0.at.seconds(since: loss.at)) <= 15 }
+      !reported.contains { abs($0.at.seconds(since: loss.at)) <= StoreTime.lossNoticed }
     }
     memberLosses = (reported + witnessed).sorted { $0.index < $1.index }
     let running = Self.runningUnits(occurrences)
@@ -63,7 +63,7 @@ public struct StoreHistory: Sendable {
 
   /// Members of the DCS that were lost during a window or up to a minute before it.
   public func losses(around window: Window) -> [Occurrence] {
-    let wide = Window(from: window.from - 60, to: window.to)
+    let wide = Window(from: window.from - StoreTime.aftermath, to: window.to)
     return memberLosses.filter { wide.contains($0.at) }
   }
 
@@ -80,7 +80,7 @@ public struct StoreHistory: Sendable {
       guard loss.isEndOfStore || names.contains(name) || isStoreName(name) else { return false }
       let key = storePrograms.contains(name) ? host : name
       defer { last[key] = loss.at }
-      return last[key].map { loss.at.seconds(since: $0) > 15 } ?? true
+      return last[key].map { loss.at.seconds(since: $0) > StoreTime.lossNoticed } ?? true
     }
   }
 
@@ -89,7 +89,7 @@ public struct StoreHistory: Sendable {
     let end = occurrences.all.last?.at ?? .undated
     return occurrences.of(.runtimeStateChanged, .runtimeExited).reduce(into: [:]) { running, line in
       guard let unit = line.event.unit else { return }
-      if line.state == .started, line.at + 10 <= end {
+      if line.state == .started, line.at + Horizon.calm <= end {
         running[line.source, default: []].insert(unit)
       } else {
         running[line.source]?.remove(unit)

@@ -4,8 +4,6 @@ import Model
 struct StoreWitnesses {
   /// Two members must report the loss within this time, in seconds.
   private static let agreement = 10.0
-  /// A member that comes back sooner was only restarted or disturbed for a short time, in seconds.
-  private static let absence = 15.0
 
   let occurrences: Occurrences
 
@@ -33,8 +31,8 @@ struct StoreWitnesses {
   }
 
   private func isLoss(_ line: Occurrence, followedBy later: ArraySlice<Occurrence>) -> Bool {
-    guard let end = occurrences.all.last?.at, end.seconds(since: line.at) >= Self.absence else { return false }
-    let soon = later.prefix { $0.at.seconds(since: line.at) <= Self.absence }
+    guard let end = occurrences.all.last?.at, end.seconds(since: line.at) >= StoreTime.lossNoticed else { return false }
+    let soon = later.prefix { $0.at.seconds(since: line.at) <= StoreTime.lossNoticed }
     let isWitnessed = soon.contains {
       $0.kind == .dcsPeerLost && $0.source != line.source && $0.at.seconds(since: line.at) <= Self.agreement
     }

@@ -10,7 +10,7 @@ extension SettingsReader {
   private var loopWait: ObservedSetting? {
     if let stated = stated(.loopWait, .statedLoopWait) { return stated }
     guard let beats = usualBeats else { return nil }
-    let (lower, upper) = (max(1, beats.seconds - 0.5), beats.seconds + 0.5)
+    let (lower, upper) = (max(1, beats.seconds - Slack.burst), beats.seconds + Slack.burst)
     return observations.inferred(.loopWait, "\(Int(beats.seconds.rounded()))", from: lower, to: upper, by: beats.lines)
   }
 
@@ -22,7 +22,7 @@ extension SettingsReader {
       // Heartbeats that were folded into this one are missing before it.
       for (before, beat) in beats.adjacentPairs() where beat.folded == nil {
         let seconds = beat.at.seconds(since: before.at)
-        guard (0.5...3600).contains(seconds) else { continue }
+        guard (Slack.burst...Horizon.memory).contains(seconds) else { continue }
         gaps[Int(seconds.rounded()), default: []].append((seconds, before, beat))
       }
     }
@@ -62,9 +62,10 @@ extension SettingsReader {
     }
     // A candidate may notice the free lock late, so only what it read counts; without such a line it checks once per
     // loop.
-    let least = seen.map { $0.at.seconds(since: expiry.renewedAt) - 1.5 }.max() ?? seconds - expiry.noticing.upper
+    let least =
+      seen.map { $0.at.seconds(since: expiry.renewedAt) - Slack.printedAge }.max() ?? seconds - expiry.noticing.upper
     let lower = max(1, (least - doubt).rounded(.down))
-    let upper = (seconds + 1 + doubt).rounded(.up)
+    let upper = (seconds + Slack.stamp + doubt).rounded(.up)
     return (lower, upper, [renewed, change.acquired].compactMap { $0 })
   }
 
@@ -79,9 +80,14 @@ extension SettingsReader {
         let beat = agent.heartbeats.upTo(line.at).last(where: { $0.statedRole == .leader })
       else { continue }
       let seconds = line.at.seconds(since: beat.at)
-      guard seconds < 600 else { continue }
+      guard seconds < ClientTime.longestWait else { continue }
       let lower = max(1, ((seconds - agent.pace.round) / 2).rounded(.down))
-      return observations.inferred(.retryTimeout, from: lower, to: (seconds + 0.5).rounded(.up), by: [beat, line])
+      return observations.inferred(
+        .retryTimeout,
+        from: lower,
+        to: (seconds + Slack.burst).rounded(.up),
+        by: [beat, line]
+      )
     }
     return nil
   }

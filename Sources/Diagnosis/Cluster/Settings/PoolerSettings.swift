@@ -56,15 +56,15 @@ extension SettingsReader {
         else { continue }
         let seconds = next.began.seconds(since: attempt.began)
         // If the attempt hung for longer than the pause, the pause cannot be seen.
-        guard seconds > failedAfter + 0.3, seconds < Self.longestPause else { continue }
+        guard seconds > failedAfter + Slack.answer, seconds < Self.longestPause else { continue }
         if least.map({ seconds < $0.seconds }) ?? true { least = (seconds, [attempt.by, next.by]) }
       }
     }
     guard let least else { return nil }
     let value = least.seconds >= 0.95 ? "\(Int((least.seconds + 0.05).rounded(.down)))" : nil
     // The real value may be lower: an attempt needs a waiting client, and the pooler's next check of its pools.
-    let lower = max(0, least.seconds - 1.5)
-    return observations.inferred(.serverLoginRetry, value, from: lower, to: least.seconds + 0.05, by: least.lines)
+    let lower = max(0, least.seconds - Slack.printedAge)
+    return observations.inferred(.serverLoginRetry, value, from: lower, to: least.seconds + Slack.echo, by: least.lines)
   }
 
   /// After a longer pause, an attempt is no retry, in seconds.
@@ -90,7 +90,7 @@ extension SettingsReader {
   /// Whether the pooler reported failing logins right after this connection broke; else it may have served a client.
   private func isRefused(after line: Occurrence) -> Bool {
     guard let next = observations.poolers.clientsFailed.after(index: line.index).first else { return false }
-    return next.reason == .serverLogin && next.at.seconds(since: line.at) < 5
+    return next.reason == .serverLogin && next.at.seconds(since: line.at) < Slack.report
   }
 
   /// `query_wait_timeout`: at most the age of a client that was disconnected because of it.

@@ -18,7 +18,7 @@ struct ProxySettings {
   }
 
   func settings() -> [ObservedSetting] {
-    let shortest = connectTimeout.map { $0.seconds - 0.05 } ?? 0.1
+    let shortest = connectTimeout.map { $0.seconds - Slack.echo } ?? 0.1
     let spacing = spacing
     let fit = CheckFit(downs: downs, ups: ups, shortestInter: shortest, fastinter: spacing?.likely)
     let inter = fitted(fit)
@@ -44,7 +44,7 @@ struct ProxySettings {
   /// A check that connected but got no answer ended after `timeout check`, or `inter` if that is not set.
   private var checkTimeout: ObservedSetting? {
     Self.timedOut(.checkAsked, in: observations.proxies).map { seconds, line in
-      observations.inferred(.timeoutCheck, Self.text(seconds), from: seconds - 0.05, to: seconds, by: [line])
+      observations.inferred(.timeoutCheck, Self.text(seconds), from: seconds - Slack.echo, to: seconds, by: [line])
     }
   }
 
@@ -69,7 +69,7 @@ struct ProxySettings {
       let span = Window(from: change.acquiredAt, to: facts.draft.serviceEnd)
       let up = observations.proxies.firstUp(of: change.newPrimary, in: span)
       guard let up, up.by.reason == .check else { return nil }
-      return CheckFit.Change(seconds: up.at.seconds(since: change.acquiredAt), doubt: 0.3 + up.by.uncertainty)
+      return CheckFit.Change(seconds: up.at.seconds(since: change.acquiredAt), doubt: Slack.answer + up.by.uncertainty)
     }
   }
 

@@ -13,7 +13,7 @@ struct PoolerAttempts: Hashable, Sendable {
 
   init(facts: IncidentFacts, until instant: Instant) {
     succeeded = instant
-    let span = Window(from: facts.start - 2, to: instant)
+    let span = Window(from: facts.start - Slack.step, to: instant)
     failed = facts.poolers.failedAttempts.within(span).filter { $0.began >= span.from }
   }
 
@@ -23,7 +23,7 @@ struct PoolerAttempts: Hashable, Sendable {
   /// Whether the connection was opened as soon as a hanging attempt had ended, not after a pause.
   var isHanging: Bool {
     guard let last = failed.last else { return false }
-    return last.seconds > 1 && succeeded.seconds(since: last.at) < 1
+    return last.seconds > Slack.stamp && succeeded.seconds(since: last.at) < Slack.stamp
   }
 
   /// The longest time for which an attempt hung, in seconds; 0 if all failed at once.
@@ -35,7 +35,7 @@ struct PoolerAttempts: Hashable, Sendable {
   var explanation: String {
     guard let last = failed.last else { return "The pooler opened its next connection when it needed one." }
     if isHanging { return "The pooler's connection attempt hung until it timed out; the next one reached the primary." }
-    return last.seconds > 1
+    return last.seconds > Slack.stamp
       ? "The pooler waited for a hanging connection attempt and then for its pause after a failed login."
       : "The pooler's last connection attempt had failed at once, and it paused before the next one."
   }

@@ -18,7 +18,7 @@ extension WaitList {
 
   private var notice: Wait? {
     found.map { found in
-      let absence = Window(from: facts.start - 2, to: found)
+      let absence = Window(from: facts.start - Slack.step, to: found)
       if facts.has(.exit, of: member, in: absence) || facts.first(.agentStart, of: member, in: absence) != nil {
         return Wait(.notice, after: [.fault], until: found, "\(member) to be started again") {
           OpenWait(facts: facts).refusal ?? "No other member took over."
@@ -37,7 +37,7 @@ extension WaitList {
     func wait(_ goal: String, _ explanation: () -> String) -> Wait {
       let waitingFor = "PostgreSQL on \(member) to \(goal) again"
       // The outage may be that of an earlier crash.
-      let isEarlier = outage.to.map { end in milestones.writableAt.map { $0 > end + 1 } ?? true } ?? false
+      let isEarlier = outage.to.map { end in milestones.writableAt.map { $0 > end + Slack.stamp } ?? true } ?? false
       let end = (isEarlier ? lastEnd(of: .primaryInterruption) : nil) ?? milestones.writableAt
       return Wait(.recovery, after: [.fault, .notice], until: end, waitingFor, explanation)
     }

@@ -17,9 +17,6 @@ struct WaitGraph: Sendable {
     var to: Time
   }
 
-  /// Times printed in whole seconds may be this much too late, in seconds.
-  private static let resolution = 1.0
-
   init(_ candidates: [Wait], from: Instant, to: Instant) {
     self.from = from
     self.to = to
@@ -27,7 +24,7 @@ struct WaitGraph: Sendable {
     var replaced: [Wait.Name: [Wait.Name]] = [:]
     for var wait in candidates {
       wait.after = wait.after.flatMap { replaced[$0] ?? [$0] }
-      guard let end = wait.end, end <= to + Self.resolution else {
+      guard let end = wait.end, end <= to + Slack.stamp else {
         replaced[wait.name] = wait.after
         continue
       }

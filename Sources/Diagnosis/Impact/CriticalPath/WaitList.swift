@@ -63,7 +63,9 @@ extension WaitList {
   /// Nil if no attempt that began after all other waits failed; the first failure may be of an earlier one.
   private func access(for failures: [Occurrence], since ready: Instant, after waits: [Wait.Name]) -> Wait? {
     let later = failures.filter { $0.at > ready }
-    guard let first = later.first, let last = later.last, last.at.seconds(since: first.at) >= 1 else { return nil }
+    guard let first = later.first, let last = later.last, last.at.seconds(since: first.at) >= Slack.stamp else {
+      return nil
+    }
     let primary = milestones.writableAt.flatMap { $0 <= first.at ? facts.newPrimary : nil }
     let goal =
       primary.map { "clients' writes to reach \($0)" }
@@ -130,16 +132,15 @@ extension WaitList {
 
   /// The pooler's first connection after its start, or after it had rejected clients.
   private var poolingAfterStart: Wait? {
-    let span = Window(from: lastEnd(of: .poolerDown) ?? facts.start, to: outage.to.map { $0 + 1 })
+    let span = Window(from: lastEnd(of: .poolerDown) ?? facts.start, to: outage.to.map { $0 + Slack.stamp })
     let first = facts.poolers.serverConnected.within(span).first
     return first.map { pooling(until: $0.at, after: [.fault, .poolerStart]) }
   }
 
   /// When the last disturbance of a kind ended; later ones cannot have prolonged the outage.
   func lastEnd(of kind: Disturbance.Kind) -> Instant? {
-    let resolution = 1.0
-    return facts.draft.all(kind).compactMap(\.window.to).filter { end in
-      outage.to.map { end <= $0 + resolution } ?? true
+    facts.draft.all(kind).compactMap(\.window.to).filter { end in
+      outage.to.map { end <= $0 + Slack.stamp } ?? true
     }.max()
   }
 }

@@ -6,11 +6,24 @@ public struct Timing: Sendable {
   /// A leader lock that is not renewed expires after this time.
   public let ttl: Double
   public let retryTimeout: Double
+  /// `loop_wait`.
+  public let round: Double
   /// False if the heartbeats show that the files are out of date.
   public let isAsConfigured: Bool
   private let statedLoopWait: Double?
   /// The usual time between the heartbeats of each Patroni that has logged three or more.
   private let rhythms: [String: Double]
+
+  /// A round that has waited for a slow DCS.
+  public var lateRound: Double { round + retryTimeout / 2 }
+  /// A round that has used all of `retry_timeout`.
+  public var slowRound: Double { round + retryTimeout }
+  /// The lock expires, and a successor is promoted.
+  public var failover: Double { 2 * ttl }
+  /// The same after the old primary's shutdown.
+  public var handover: Double { 3 * ttl }
+  /// The same if the first attempt fails.
+  public var longestFailover: Double { 2 * handover }
 
   /// Recovery counts as stuck after this time without progress, in seconds.
   public static let longestRecovery = 300.0
@@ -21,12 +34,13 @@ public struct Timing: Sendable {
       $0[$1] = Self.rhythm(of: occurrences.of(.agentHeartbeat, member: $1))
     }
     let (rhythm, written) = (rhythms.values.min(), configured.seconds(of: "loop_wait") ?? PatroniDefaults.loopWait)
-    let files = rhythm.map { abs($0 - written) <= 1 } ?? true ? configured : nil
+    let files = rhythm.map { abs($0 - written) <= Slack.stamp } ?? true ? configured : nil
     isAsConfigured = files != nil
     statedLoopWait = stated(.statedLoopWait) ?? files?.seconds(of: "loop_wait")
     retryTimeout = stated(.statedRetryTimeout) ?? files?.seconds(of: "retry_timeout") ?? PatroniDefaults.retryTimeout
     // Patroni demands loop_wait + 2 × retry_timeout ≤ ttl; rarer heartbeats are those of a log that leaves some out.
     let loopWait = rhythms.values.min().flatMap { $0 <= PatroniDefaults.ttl ? $0.rounded() : nil } ?? 0
+    round = loopWait > 0 ? loopWait : statedLoopWait ?? PatroniDefaults.loopWait
     ttl = stated(.statedTTL) ?? files?.seconds(of: "ttl") ?? max(PatroniDefaults.ttl, loopWait + 2 * retryTimeout)
   }
 
@@ -34,7 +48,7 @@ public struct Timing: Sendable {
     guard heartbeats.first?.component.name == ClusterManager.patroni.component else { return nil }
     // Lines may have been folded away between two heartbeats.
     let pauses = heartbeats.adjacentPairs().filter { $1.folded == nil }.map { $1.at.seconds(since: $0.at) }.filter {
-      $0 > 0.5
+      $0 > Slack.burst
     }
     return pauses.count >= 2 ? pauses.median : nil
   }
