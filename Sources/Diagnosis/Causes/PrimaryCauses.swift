@@ -101,7 +101,7 @@ extension LossSigns {
       cause.support(0.85, by: [removal]) { "\(member)'s pod was deleted: \(why)." }
     }
     // Without the agent's log, the request may still have come from it.
-    let hasAgentLines = facts.agents[member]?.signs.isEmpty == false
+    let hasAgentLines = facts.agents[member]?.isHeard == true
     cause.support(hasAgentLines ? 0.55 : 0.4, by: [loss.unorderedShutdown]) {
       loss.unorderedShutdown?.mode == .immediate
         ? "PostgreSQL on \(member) was told to stop at once (immediate shutdown)."
@@ -152,7 +152,7 @@ extension LossSigns {
     }
     cause.support(0.6, by: [loss.boot]) { "The host of \(member) was rebooted." }
     let freeze = loss.change.flatMap { facts.observations.hostFreeze(of: member, around: $0.acquiredAt) }
-    cause.support(0.75, by: [freeze.flatMap { facts.agents[member]?.signs.last(upTo: $0.from) }]) {
+    cause.support(0.75, by: [freeze.flatMap { facts.agents[member]?.lastSign(upTo: $0.from) }]) {
       "All logs of \(member) stop\(freeze?.lengthText ?? "") and then go on without a restart: the whole host "
         + "stood still."
     }
@@ -257,7 +257,7 @@ extension LossSigns {
       "\(agentOnMember) fell silent and did not answer, although its host accepted connections."
     }
     guard let stall = loss.agentStall else { return cause }
-    let last = facts.agents[member]?.signs.last(upTo: stall.silence.from)
+    let last = facts.agents[member]?.lastSign(upTo: stall.silence.from)
     cause.support(stall.isDead == nil ? 0.55 : 0.85, if: true, by: [last, stall.lifeSign]) {
       "\(agentOnMember) logged nothing\(stall.silence.lengthText)"
         + (hasServerLog ? " while PostgreSQL kept running as primary." : ": it stood still, or its whole host did.")

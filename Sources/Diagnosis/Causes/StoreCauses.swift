@@ -129,7 +129,7 @@ private struct StoreSigns {
     self.others = others
     self.affected = affected
     isStoreUsed = others.filter { !unclear.contains($0) }.contains { other in
-      facts.agents[other]?.heartbeats.within(Window(from: loss.at, to: until)).contains { $0.at > loss.at } ?? false
+      facts.agents[other]?.lastRound(in: Window(from: loss.at + Slack.tick, to: until)) != nil
     }
     isUsedByNext = facts.change.map { !affected.contains($0.newPrimary) } ?? false
     losses = facts.store.losses(around: span)
@@ -225,7 +225,7 @@ extension IncidentFacts {
 
   /// The members whose agents' logs are there.
   var membersWithAgentLog: [String] {
-    observations.directory.members.filter { observations.agents[$0]?.signs.isEmpty == false }
+    observations.directory.members.filter { observations.agents[$0]?.isHeard == true }
   }
 
   /// The lines in which all members lose the DCS when the trouble begins; empty if a primary still worked then.

@@ -74,10 +74,10 @@ struct CoverageReader {
 
   /// Members for which only Patroni's or only PostgreSQL's log is present.
   private var missingHalves: [Coverage] {
-    let isManaged = observations.agents.values.contains { !$0.signs.isEmpty }
+    let isManaged = observations.agents.values.contains(where: \.isHeard)
     return observations.directory.members.filter { observations.directory.source(of: $0) != nil }.compactMap { member in
       let hasServerLog = observations.servers[member]?.hasServerLog ?? false
-      let hasAgentLog = observations.agents[member]?.signs.isEmpty == false
+      let hasAgentLog = observations.agents[member]?.isHeard == true
       if hasAgentLog, !hasServerLog {
         let open = questions.server(of: member)
         return open.isEmpty ? nil : missing(member, "postgresql", open, of: "\(member)'s PostgreSQL log")

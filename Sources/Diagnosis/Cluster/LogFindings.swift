@@ -273,7 +273,7 @@ struct LogFindings {
     observations.directory.members.compactMap { member in
       let done = observations.last(.copied, of: member)
       guard let done, !incidents.contains(where: { $0.window.contains(done.at) }),
-        let lived = observations.agents[member]?.heartbeats.first, lived.at < done.at
+        let lived = observations.agents[member]?.firstRound(after: Window.always.from), lived.at < done.at
       else { return nil }
       return observations.finding(.reinitRan, .info, member: member, by: [done]) {
         "\(member) was rebuilt from another member."

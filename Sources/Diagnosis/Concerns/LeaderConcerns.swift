@@ -41,7 +41,7 @@ extension ConcernReader {
     guard let term = observations.leadership.terms.last, let lock = term.began, lock.reason == .held,
       !term.isStandbyLeader
     else { return nil }
-    return observations.agents[term.member]?.heartbeats.before(index: lock.index).last?.statedRole == role ? lock : nil
+    return observations.agents[term.member]?.role(before: lock) == role ? lock : nil
   }
 
 }

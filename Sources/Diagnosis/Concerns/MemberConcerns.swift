@@ -11,7 +11,7 @@ extension ConcernReader {
   /// The first of the members whose agent has missed a round.
   func silence(of members: [String]) -> String? {
     members.first(where: observations.isOverdue).flatMap { member in
-      if let last = observations.agents[member]?.signs.last, last.marks(.lockRead) {
+      if let last = observations.agents[member]?.lastSign(upTo: observations.lastAt), last.marks(.lockRead) {
         return "\(observations.agentName) on \(member) has not ended the round that it began at \(last.at.timeOfDay)"
       }
       return observations.lastLine(of: member).map { last in
@@ -42,7 +42,7 @@ extension ConcernReader {
   var failingPod: String? {
     (observations.episode(.failingPod)?.named(.name) ?? []).first { pod in
       guard observations.isNamedLikeMember(pod) else { return false }
-      let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.heartbeats.last
+      let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.lastRound()
       return beat.map { observations.lastAt.seconds(since: $0.at) > observations.timing.failover } ?? true
     }.map { "the pod \($0) kept failing, and no line of \(observations.agentName) shows that it is back" }
   }

@@ -124,7 +124,7 @@ extension FindingDetectors {
     let meanwhile = Window(from: from, to: to)
     // A proxy that is restarted takes all servers for UP.
     let isRestarted = !facts.proxies.starts.within(meanwhile).isEmpty
-    let beat = facts.agents[member]?.heartbeats.within(meanwhile).last { $0.statedRole == .leader && $0.at > from }
+    let beat = facts.agents[member]?.lastLead(in: Window(from: from + Slack.tick, to: to))
     // A client that can write has found the primary.
     let isFound = !facts.clients.writesSucceeded.within(Window(from: from + Slack.stamp, to: to)).isEmpty
     guard to.seconds(since: from) >= ProxyTime.checks, span.window.to == nil || isRestarted, !isFound, let beat

@@ -100,7 +100,7 @@ struct ImpactReader {
     {
       let end = facts.draft.serviceEnd ?? facts.lastAt
       return facts.servers[old]?.writableSpans.last(upTo: facts.start)?.window.contains(end) == true
-        && facts.agents[old]?.signs.within(facts.draft.trouble).isEmpty == false
+        && facts.agents[old]?.lastSign(upTo: end).map { $0.at >= facts.start } == true
     }
     guard let change = facts.draft.changes.first,
       facts.observations.serverState(of: change.oldPrimary, at: change.acquiredAt).isWritable,
@@ -123,7 +123,7 @@ struct ImpactReader {
   /// How much longer the primary may have worked if its loss is dated by its last heartbeat, or by the last renewal of
   /// its lock, in seconds.
   private func lossDoubt(at loss: Instant) -> Double? {
-    guard let old = facts.oldPrimary, let agent = facts.agents[old], let beat = agent.heartbeats.last(upTo: loss) else {
+    guard let old = facts.oldPrimary, let agent = facts.agents[old], let beat = agent.lastRound(in: .upTo(loss)) else {
       return nil
     }
     let isLogged = facts.observations.lastSign(of: old, upTo: loss)?.at == loss

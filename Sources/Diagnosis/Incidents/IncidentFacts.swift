@@ -73,7 +73,7 @@ public struct IncidentFacts: Sendable {
   var isInStandbyCluster: Bool { observations.isStandbyCluster(at: start) }
 
   /// Whether the log has lines of any program beside a server, such as Patroni.
-  var hasAgents: Bool { observations.agents.values.contains { !$0.signs.isEmpty } }
+  var hasAgents: Bool { observations.agents.values.contains(where: \.isHeard) }
 
   /// The line in which the holder of the leader lock gives it back because it has no data.
   var emptyLeader: Occurrence? { episode(.lockRelease)?.because(.noData)?.first }
@@ -165,7 +165,7 @@ extension IncidentFacts {
     }
     // No server passes the proxy's check, and the lock of a leader that was heard so recently cannot have expired.
     if kind == .routingOutage, draft.all(.routing).last.map({ $0.window.to == nil }) == true,
-      let beat = oldPrimary.flatMap({ observations.agents[$0]?.heartbeats.last }), beat.statedRole == .leader,
+      let beat = oldPrimary.flatMap({ observations.agents[$0]?.lastRound() }), beat.statedRole == .leader,
       observations.lastAt.seconds(since: beat.at) < observations.timing.slowRound
     {
       return true

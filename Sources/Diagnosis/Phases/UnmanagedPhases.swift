@@ -52,7 +52,7 @@ extension PhaseReader {
 
   var failsafe: Phase? {
     guard let failsafe = facts.episode(.failsafe), let member = failsafe.member else { return nil }
-    let end = facts.agents[member]?.heartbeats.first(after: failsafe.last.at)
+    let end = facts.agents[member]?.firstRound(after: failsafe.last.at)
     return phase(.failsafe, member: member, from: .init(failsafe.first), to: end.map { .init($0) }) {
       "\(member) stayed primary without the DCS because all members answered it."
     }

@@ -58,7 +58,7 @@ extension AdviceContext {
 extension StoreOutlook {
   init(observations: Observations) {
     let (refusal, cutOff, isNetworkBlamed) = observations.storeAtEnd
-    let logging = observations.agents.filter { !$0.value.signs.isEmpty }.keys
+    let logging = observations.agents.filter { $0.value.isHeard }.keys
     let isWithoutQuorum = observations.store.withoutQuorum.last.map { $0.window.to == nil } ?? false
     // If only one member is in the log, no line shows a member that still reaches the DCS.
     let isOutForAll = !logging.isEmpty && logging.allSatisfy { cutOff.contains($0) }

@@ -3,9 +3,9 @@ public import Model
 
 /// When the agent of one member logged, and how often it usually does.
 public struct AgentHistory: Sendable {
-  public let heartbeats: [Occurrence]
+  let heartbeats: [Occurrence]
   /// All lines of the agent itself, in time order.
-  public let signs: [Occurrence]
+  let signs: [Occurrence]
   /// Its first lines after each start.
   public let starts: [Occurrence]
   /// Whether it logs each time it looks after its server, so that a silence tells something; only Patroni does.
@@ -35,6 +35,21 @@ public struct AgentHistory: Sendable {
     return sign.kind == .dcsReconnected && isNew && next.at.seconds(since: sign.at) < Slack.step
   }
 
+  public var isHeard: Bool { !signs.isEmpty }
+
+  /// The last sign that it ran.
+  public func lastSign(upTo instant: Instant) -> Occurrence? { signs.last(upTo: instant) }
+
+  /// The end of its last round in a time, which states the member's role.
+  public func lastRound(in window: Window = .always) -> Occurrence? { heartbeats.within(window).last }
+
+  public func firstRound(after instant: Instant) -> Occurrence? { heartbeats.first(after: instant) }
+
+  /// The last round in which it renewed the lock as a primary.
+  public func lastLead(in window: Window) -> Occurrence? { heartbeats.within(window).last { $0.statedRole == .leader } }
+
+  public func role(before line: Occurrence) -> StatedRole? { heartbeats.before(index: line.index).last?.statedRole }
+
   /// The silence around an instant; nil if the pause was not much longer than usual.
   public func silence(reaching instant: Instant) -> Window? {
     guard pace.isObserved, let last = signs.last(upTo: instant) else { return nil }
@@ -44,5 +59,32 @@ public struct AgentHistory: Sendable {
     let end = next?.at ?? instant
     guard end.seconds(since: last.at) > pace.silence else { return nil }
     return Window(from: last.at, to: next?.at)
+  }
+}
+
+extension Observations {
+  /// The last round in which another member read the leader's name in the lock.
+  public func lastFollowing(of leader: String, in window: Window) -> Occurrence? {
+    let follows = Sign(.agentHeartbeat) {
+      $0.member ?? leader != leader && $0[.leader].flatMap(self.directory.canonical) == leader
+    }
+    return occurrences.last(follows, member: nil, in: window)
+  }
+
+  /// The most frequent time between two heartbeats, to the second: the DCS may trigger an earlier loop at any time.
+  public var usualBeats: (seconds: Double, lines: [Occurrence])? {
+    var gaps: [Int: [(seconds: Double, from: Occurrence, to: Occurrence)]] = [:]
+    for member in directory.members {
+      guard let beats = agents[member]?.heartbeats, beats.count >= 4 else { continue }
+      // Heartbeats that were folded into this one are missing before it.
+      for (before, beat) in beats.adjacentPairs() where beat.folded == nil {
+        let seconds = beat.at.seconds(since: before.at)
+        guard (Slack.burst...Horizon.memory).contains(seconds) else { continue }
+        gaps[Int(seconds.rounded()), default: []].append((seconds, before, beat))
+      }
+    }
+    let usual = gaps.max { ($0.value.count, $0.key) < ($1.value.count, $1.key) }?.value
+    guard let usual, usual.count >= 3, let middle = usual.map(\.seconds).median else { return nil }
+    return usual.first { $0.seconds == middle }.map { ($0.seconds, [$0.from, $0.to]) }
   }
 }

@@ -9,26 +9,9 @@ extension SettingsReader {
   /// `loop_wait`: from a line about its adjustment, else the time between two heartbeats of an idle agent.
   private var loopWait: ObservedSetting? {
     if let stated = stated(.loopWait, .statedLoopWait) { return stated }
-    guard let beats = usualBeats else { return nil }
+    guard let beats = observations.usualBeats else { return nil }
     let (lower, upper) = (max(1, beats.seconds - Slack.burst), beats.seconds + Slack.burst)
     return observations.inferred(.loopWait, "\(Int(beats.seconds.rounded()))", from: lower, to: upper, by: beats.lines)
-  }
-
-  /// The most frequent time between two heartbeats, to the second: the DCS may trigger an earlier loop at any time.
-  private var usualBeats: (seconds: Double, lines: [Occurrence])? {
-    var gaps: [Int: [(seconds: Double, from: Occurrence, to: Occurrence)]] = [:]
-    for member in observations.directory.members {
-      guard let beats = observations.agents[member]?.heartbeats, beats.count >= 4 else { continue }
-      // Heartbeats that were folded into this one are missing before it.
-      for (before, beat) in beats.adjacentPairs() where beat.folded == nil {
-        let seconds = beat.at.seconds(since: before.at)
-        guard (Slack.burst...Horizon.memory).contains(seconds) else { continue }
-        gaps[Int(seconds.rounded()), default: []].append((seconds, before, beat))
-      }
-    }
-    let usual = gaps.max { ($0.value.count, $0.key) < ($1.value.count, $1.key) }?.value
-    guard let usual, usual.count >= 3, let middle = usual.map(\.seconds).median else { return nil }
-    return usual.first { $0.seconds == middle }.map { ($0.seconds, [$0.from, $0.to]) }
   }
 
   /// `ttl`: from a line about its adjustment, else the values that fit all expired locks.
@@ -49,21 +32,18 @@ extension SettingsReader {
   /// long as they still named its holder.
   private func ttlBounds(in facts: IncidentFacts) -> (lower: Double, upper: Double, lines: [Occurrence])? {
     guard let change = facts.change, case .expired(let expiry) = facts.lockRelease,
-      let renewed = facts.agents[change.oldPrimary]?.heartbeats.last(upTo: expiry.renewedAt),
+      let renewed = facts.agents[change.oldPrimary]?.lastRound(in: .upTo(expiry.renewedAt)),
       renewed.at == expiry.renewedAt
     else { return nil }
     let seconds = expiry.freeAt.seconds(since: expiry.renewedAt)
     let doubt = renewed.uncertainty + (change.acquired?.uncertainty ?? 0)
     // A standby that still names the old leader had read the lock shortly before.
-    let held = Window(from: expiry.renewedAt, to: expiry.freeAt)
-    let seen = facts.agents.values.flatMap { $0.heartbeats.within(held) }.filter { beat in
-      beat.member != nil && beat.at > expiry.renewedAt && beat.at < expiry.freeAt && beat.member != change.oldPrimary
-        && beat[.leader].flatMap { facts.directory.canonical($0) } == change.oldPrimary
-    }
+    let held = Window(from: expiry.renewedAt, to: expiry.freeAt).widened(bySeconds: -Slack.tick)
+    let seen = observations.lastFollowing(of: change.oldPrimary, in: held)
     // A candidate may notice the free lock late, so only what it read counts; without such a line it checks once per
     // loop.
     let least =
-      seen.map { $0.at.seconds(since: expiry.renewedAt) - Slack.printedAge }.max() ?? seconds - expiry.noticing.upper
+      seen.map { $0.at.seconds(since: expiry.renewedAt) - Slack.printedAge } ?? seconds - expiry.noticing.upper
     let lower = max(1, (least - doubt).rounded(.down))
     let upper = (seconds + Slack.stamp + doubt).rounded(.up)
     return (lower, upper, [renewed, change.acquired].compactMap { $0 })
@@ -77,7 +57,7 @@ extension SettingsReader {
     if let stated = stated(.retryTimeout, .statedRetryTimeout) { return stated }
     for line in incidents.compactMap({ $0.first(.demotion) }) where line.reason == .dcs {
       guard let member = line.member, let agent = observations.agents[member], agent.pace.isObserved,
-        let beat = agent.heartbeats.upTo(line.at).last(where: { $0.statedRole == .leader })
+        let beat = agent.lastLead(in: .upTo(line.at))
       else { continue }
       let seconds = line.at.seconds(since: beat.at)
       guard seconds < ClientTime.longestWait else { continue }

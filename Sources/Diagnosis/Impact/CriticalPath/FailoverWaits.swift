@@ -66,7 +66,7 @@ extension WaitList {
   /// Whether the cluster was paused until just before the new primary took the lock, which nobody had ordered.
   private var isPaused: Bool {
     guard let change = facts.change, !change.isPlanned else { return false }
-    return facts.agents[change.newPrimary]?.heartbeats.last(upTo: change.acquiredAt)?[.paused] != nil
+    return facts.agents[change.newPrimary]?.lastRound(in: .upTo(change.acquiredAt))?[.paused] != nil
   }
 
   /// Whether both primaries were without the DCS for longer than a lock lasts, until shortly before the takeover.
@@ -81,7 +81,7 @@ extension WaitList {
     let before = Window(from: late.from, to: failure.at)
     return change.acquiredAt.seconds(since: failure.at) < facts.timing.ttl
       && facts.first(.lockRead, of: change.newPrimary, in: before) == nil
-      && facts.agents[change.newPrimary]?.heartbeats.within(before).isEmpty != false
+      && facts.agents[change.newPrimary]?.lastRound(in: before) == nil
   }
 
   private var election: Wait {
