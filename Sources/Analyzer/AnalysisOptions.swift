@@ -11,6 +11,8 @@ public struct AnalysisOptions: Sendable {
   public var version: String
   /// Decides which known bugs apply, unless the input names one.
   public var patroniVersion: String?
+  /// Why lines are missing that the reader cannot know of, as a clause; it is asked when they have been read.
+  public var whyIncomplete: @Sendable () -> String? = { nil }
   public var keepsRoutine: Bool
   /// In a long log, other routine events are dropped in spite of `keepsRoutine`.
   public var isSelected: @Sendable (Event) -> Bool = { _ in true }

@@ -47,7 +47,8 @@ public struct ReportMaker: Sendable {
       problems: catalogue.problems,
       version: material.post?.patroniVersion ?? options.patroniVersion
     )
-    if before != (result.report.findings, result.report.notable) {
+    result.end.whyIncomplete = options.whyIncomplete()
+    if before != (result.report.findings, result.report.notable) || result.end.whyIncomplete != nil {
       result.report.verdict = Verdict(on: result.report, at: result.end)
     }
     if let post = material.post, case let (prose, settings) = (post.count(of: .prose), post.count(of: .configuration)),

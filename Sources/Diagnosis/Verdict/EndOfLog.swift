@@ -3,6 +3,8 @@ public import Model
 /// What the last lines of one cluster show, before the rest of the report is weighed.
 public struct EndOfLog: Sendable {
   public internal(set) var shown: Verdict
+  /// An all-clear without its full stop, so that a reservation can follow.
+  private(set) var clause = ""
   /// Whether it says only that nothing is known.
   var isWithoutReason = false
   /// The containers or hosts whose lines were left out as those of other services.
@@ -11,6 +13,8 @@ public struct EndOfLog: Sendable {
   public internal(set) var doWritesWork = false
   /// Nil if the lines are all of one period, and were all held at once.
   public var past: Past?
+  /// Why lines are missing, as a clause.
+  public var whyIncomplete: String?
   /// The number of separate logs of which this is the worst.
   public var logs = 1
 
@@ -46,6 +50,12 @@ public struct EndOfLog: Sendable {
     shown = Verdict(status: status, headline: "\(incident.title). \(sentence)", state: sentence)
   }
 
+  static func clear(_ status: VerdictStatus, _ clause: String) -> EndOfLog {
+    var end = EndOfLog(status, clause + ".")
+    end.clause = clause
+    return end
+  }
+
   static func unproven(_ rest: String) -> EndOfLog {
     EndOfLog(.unknown, "The log does not show whether writes work" + rest, isWithoutReason: true)
   }
@@ -56,6 +66,6 @@ public struct EndOfLog: Sendable {
     let harmful = incidents.last(where: \.impact.isDataHarmed)
     let opening =
       harmful == nil ? "All is well again after \(number), the last" : "Writes work again after \(number), the worst"
-    return EndOfLog(.recovered, "\(opening): \((harmful ?? incidents.last)?.title ?? "").")
+    return .clear(.recovered, "\(opening): \((harmful ?? incidents.last)?.title ?? "")")
   }
 }

@@ -117,10 +117,10 @@ struct EndReader {
     }
     if let full = incidents.flatMap(\.findings).last(where: { $0.code == .diskFull }) {
       let doubt = "the log does not show whether \(full.member ?? "the server") has enough disk space again"
-      return EndOfLog(.recovered, "Writes work after \(count), but \(doubt).")
+      return .clear(.recovered, "Writes work after \(count), but \(doubt)")
     }
     guard observations.directory.members.contains(where: observations.isHeard) else {
-      return EndOfLog(.recovered, "Writes work after \(count). Whether all members are back, only their own logs show.")
+      return .clear(.recovered, "Writes work after \(count). Whether all members are back, only their own logs show")
     }
     return .recovered(from: incidents, count: incidents.count)
   }
@@ -151,11 +151,11 @@ struct EndReader {
     }
     if let gap = (observations.coverage.gaps + observations.clients.gaps).max(by: { $0.seconds < $1.seconds }) {
       let span = "from \(gap.lowerBound.timeOfDay) to \(gap.upperBound.timeOfDay)"
-      return EndOfLog(.healthy, "The log shows no incident, and the primary is working; there are no lines \(span).")
+      return .clear(.healthy, "The log shows no incident, and the primary is working; there are no lines \(span)")
     }
     let isMoment = observations.lastAt.seconds(since: observations.firstAt) < Slack.stamp
     if isMoment, let leader {
-      return EndOfLog(.healthy, "\(leader) was working as the leader at this moment; the log shows no other time.")
+      return .clear(.healthy, "\(leader) was working as the leader at this moment; the log shows no other time")
     }
     let since = observations.leadership.terms.last.flatMap { $0.beginning == .acquired ? $0.from.timeOfDay : nil }
     let span = since.map { "has been the leader since \($0)" } ?? "was the leader throughout"
@@ -171,7 +171,7 @@ struct EndReader {
         observations.coverage.silence(after: last) > max(observations.clients.longestPause, Horizon.trouble)
       return isSilent ? "; no client has logged a write since \(last.at.timeOfDay)" : nil
     }
-    return EndOfLog(.healthy, "No incident: \(proof)\(early ?? idle ?? "")\(observations.pastBackOff ?? "").")
+    return .clear(.healthy, "No incident: \(proof)\(early ?? idle ?? "")\(observations.pastBackOff ?? "")")
   }
 
   private var leader: String? { concerns.leader }

@@ -57,16 +57,19 @@ extension Verdict {
 
   /// One that rests on leaving lines out says so, as the reader may know better.
   private static func allClear(_ report: Report, _ end: EndOfLog) -> Verdict {
-    var clear = end.shown
-    if let past = end.past, !report.incidents.isEmpty {
-      clear = EndOfLog.recovered(from: report.incidents, count: past.retired + report.incidents.count).shown
-    } else if let silence = end.past?.silence {
-      clear = Verdict(.healthy, "The log shows no incident, and the primary is working; \(words(for: silence)).")
+    if let reason = end.whyIncomplete {
+      return Verdict(.unknown, "The lines that arrived show no open trouble, but \(reason).")
     }
-    guard let first = end.foreignServices.first else { return clear }
+    var clear = end
+    if let past = end.past, !report.incidents.isEmpty {
+      clear = EndOfLog.recovered(from: report.incidents, count: past.retired + report.incidents.count)
+    } else if let silence = end.past?.silence {
+      clear = .clear(.healthy, "The log shows no incident, and the primary is working; \(words(for: silence))")
+    }
+    guard let first = end.foreignServices.first else { return clear.shown }
     let names =
       end.foreignServices.count == 1 ? "\(first) was" : "\(first) and \(end.foreignServices.count - 1) more were"
-    return Verdict(clear.status, "\(clear.headline.dropLast()); \(names) taken for no part of the cluster.")
+    return Verdict(clear.shown.status, "\(clear.clause); \(names) taken for no part of the cluster.")
   }
 
   private static func words(for silence: ClosedRange<Instant>) -> String {

@@ -10,6 +10,7 @@ import Reading
 struct CaseBuilder {
   let input: InputOptions
   let redaction: RedactionOptions
+  var whyIncomplete: String?
 
   /// Seconds to keep around each incident, tried in this order; if none is enough, every line is kept.
   private static let contexts: [Double] = [120, 900, 7200]
@@ -135,6 +136,7 @@ struct CaseBuilder {
     var options = input.analysisOptions()
     options.window = LogAnalyzer.window
     options.keepsSightings = true
+    options.whyIncomplete = { [whyIncomplete] in whyIncomplete }
     let whole = LogAnalyzer(options: options).analysis(ofPaths: paths)
     guard whole.isRecognised else {
       throw Failure(whole.export == nil ? "no line was recognised, so there is nothing to bundle." : whole.refusal)

@@ -23,7 +23,11 @@ struct CaseFile {
     for diagnostic in unread { Complaint.write(diagnostic) }
     let input = try AnalysisRun.dated(fetched.input, by: paths.readable)
     var logs = try ScratchFolder()
-    let builder = CaseBuilder(input: input, redaction: redaction)
+    let builder = CaseBuilder(
+      input: input,
+      redaction: redaction,
+      whyIncomplete: fetched.whyIncomplete ?? (paths.isIncomplete ? AnalysisRun.unreadFiles : nil)
+    )
     let bundle = fetched.named(try builder.bundle(of: paths.readable, in: &logs))
     // The compressor takes one large block, which does not fit into what the analyses have freed.
     System.releaseFreeMemory()
@@ -37,8 +41,7 @@ struct CaseFile {
     } catch {
       throw Failure("cannot write \(name): \(error). Choose another file.")
     }
-    let isComplete = !paths.isIncomplete && !fetched.isIncomplete && unread.isEmpty
-    return (isComplete, Self.summary(of: bundle, at: name))
+    return (!paths.isIncomplete && !fetched.isIncomplete && unread.isEmpty, Self.summary(of: bundle, at: name))
   }
 
   private static func summary(of bundle: CaseBundle, at path: String) -> String {

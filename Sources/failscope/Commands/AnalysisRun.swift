@@ -8,7 +8,9 @@ import Reading
 
 /// Reads and analyses the input, and prints warnings about it to standard error.
 struct AnalysisRun {
-  private(set) var result: AnalysisResult
+  static let unreadFiles = "not every file could be read"
+
+  let result: AnalysisResult
   /// For the page.
   private var lines: [NearbyLine] = []
   /// Whether an input could not be read, or not to its end.
@@ -23,7 +25,8 @@ struct AnalysisRun {
     hypotheses: [HypotheticalSetting] = [],
     selection: EventSelection? = nil,
     listsEvents: Bool = false,
-    keepsTimelines: Bool = false
+    keepsTimelines: Bool = false,
+    pipe: OpenPipe? = nil
   ) throws {
     let input = fetched.input
     let (readable, isUnreadable) = try Self.readablePaths(input)
@@ -45,14 +48,19 @@ struct AnalysisRun {
     var saved: ScratchFolder? = listsEvents && readable.contains("-") ? try ScratchFolder() : nil
     try saved?.keepStandardInput()
     options.window = listsEvents || selection != nil ? nil : LogAnalyzer.window
+    let lack = fetched.whyIncomplete ?? (isUnreadable ? Self.unreadFiles : nil)
+    options.whyIncomplete = { lack ?? (pipe?.isInterrupted == true ? "reading was interrupted" : nil) }
     var found = fetched.named(Self.analyze(readable, options))
+    if pipe?.isInterrupted == true {
+      found.report.input.warnings.insert("Reading was interrupted before the end of the input.", at: 0)
+    }
     if listsEvents, !readable.contains(where: System.isPipe) {
       if let path = saved?.standardInput { try System.readStandardInput(from: path) }
       lines = found.nearbyLines().filter { $0.at >= options.since ?? $0.at && $0.at <= options.until ?? $0.at }
     }
     if isUnreadable {
       found.report.input.warnings.append("Not every given file could be read.")
-      found.report.verdict.doubt(because: "not every file could be read")
+
     }
     let zones = Self.complaints(aboutZones: input.reading.timezones, sources: found.sources)
     for complaint in found.complaints + zones { Complaint.write(complaint) }
@@ -100,12 +108,6 @@ struct AnalysisRun {
     let log = analyze(paths, options).report.input
     try System.readStandardInput(from: folder.standardInput)
     return log
-  }
-
-  /// Withdraws an all-clear, as the rest of the input is not known.
-  mutating func noteInterruption() {
-    result.report.input.warnings.insert("Reading was interrupted before the end of the input.", at: 0)
-    result.report.verdict.doubt(because: "reading was interrupted")
   }
 
   var isEmpty: Bool { result.report.input.lines == 0 }

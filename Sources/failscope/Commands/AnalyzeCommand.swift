@@ -78,12 +78,13 @@ struct AnalyzeCommand: ParsableCommand {
     let screen = try isWatchedPipe && report.redaction.redact.isEmpty ? tail() : nil
     let pipe = try isWatchedPipe ? OpenPipe(screen: screen, after: follow ? 0 : OpenPipe.patience) : nil
     defer { pipe?.finish() }
-    var run = try AnalysisRun(
+    let run = try AnalysisRun(
       FetchedLogs(input),
       hypotheses: whatIf.flatMap { $0 },
-      listsEvents: report.format == .html
+      listsEvents: report.format == .html,
+      pipe: pipe
     )
-    if pipe?.finish() == true { run.noteInterruption() }
+    pipe?.finish()
     if !whatIf.isEmpty, run.result.report.incidents.allSatisfy({ $0.whatIf == nil }) {
       Complaint.write("--what-if: the log shows no write outage to calculate.")
     }

@@ -39,14 +39,15 @@ final class OpenPipe: Sendable {
     }
   }
 
-  /// Gives the terminal back; true if Ctrl-C came before the pipe had printed its old lines.
-  @discardableResult
-  func finish() -> Bool {
+  /// Whether Ctrl-C came before the pipe had printed its old lines.
+  var isInterrupted: Bool { interrupted.load(ordering: .relaxed) }
+
+  /// Gives the terminal back.
+  func finish() {
     // The analysis may have stopped reading early.
     try? System.readStandardInput(from: "/dev/null")
     SignalQueue.requestEnd()
     work.wait()
-    return interrupted.load(ordering: .relaxed)
   }
 
   /// Passes bytes on, and returns the latest lines when it is time for the screen; nil if the input ends before.

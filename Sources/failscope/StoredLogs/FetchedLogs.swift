@@ -20,6 +20,7 @@ struct FetchedLogs: ~Copyable {
 
   /// Whether some lines could not be fetched.
   var isIncomplete: Bool { !losses.isEmpty }
+  var whyIncomplete: String? { losses.first?.text }
 
   private static let defaultRange = 86_400.0
 
@@ -194,12 +195,12 @@ struct FetchedLogs: ~Copyable {
     } else if !losses.isEmpty {
       // The notes name hosts, namespaces and pods.
       bundle.report.input.warnings.append("Some lines could not be fetched.")
-      bundle.report.verdict.doubt(because: "some lines could not be fetched")
+
     }
     return bundle
   }
 
-  /// Adds store names and notes, and downgrades a good verdict to `unknown` if lines are missing.
+  /// Adds store names and notes.
   private borrowing func annotate(_ report: inout Report) {
     for log in logs {
       for index in report.input.sources.indices where report.input.sources[index].path == log.path {
@@ -216,14 +217,6 @@ struct FetchedLogs: ~Copyable {
       let component = String(loss.store.prefix { $0.isLetter })
       report.coverage.append(Coverage(component: component, wouldChange: "\(what) Run the same command again for it."))
     }
-    if let loss = losses.first { report.verdict.doubt(because: loss.text) }
-  }
-}
 
-extension Verdict {
-  /// Withdraws an all-clear, since lines are missing.
-  mutating func doubt(because reason: String) {
-    guard [.healthy, .recovered].contains(status) else { return }
-    self = Verdict(.unknown, "The lines that arrived show no open trouble, but \(reason).")
   }
 }
