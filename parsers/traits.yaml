@@ -149,6 +149,11 @@ traits:
     pattern: '(?i)(?<!\S)(?!/api/)(?!\S{0,200}(?:://|host=))\S{0,80}kubernetes'
     examples: ['Kubernetes API is not responding properly']
     near_misses: ['Request to server http://kubernetes:2379 failed']
+  - trait: store_message
+    events: [fault.other]
+    pattern: ' [CEW] \| (?<value>.{1,200})'
+    examples: ['2021-03-04 05:06:07.890123 C | etcdserver: open wal error']
+    near_misses: ['open wal error']
   - trait: timed_out
     events: [dcs.unreachable]
     field: error

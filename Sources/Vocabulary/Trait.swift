@@ -49,6 +49,8 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   case storeDiskFull = "store_disk_full"
   /// A member of the store lacks one of its files.
   case storeFileMissing = "store_file_missing"
+  /// The value is what follows the time and the level of etcd 3.4 and older.
+  case storeMessage = "store_message"
   /// The line names etcd, its port or its API; the name of a host does not count.
   case mentionsEtcd = "mentions_etcd"
   /// The same for Consul.

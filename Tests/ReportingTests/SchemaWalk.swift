@@ -84,7 +84,8 @@ struct SchemaWalk {
 
   /// Reports of 0.1.0 lack them and stay valid.
   static let laterKeys: Set = [
-    "remedy.member", "input.prose_lines", "input.configuration_lines", "notable.detail", "verdict.state",
+    "incident.short_title", "remedy.member", "input.prose_lines", "input.configuration_lines", "notable.detail",
+    "verdict.state",
   ]
 
   /// Looks for objects that refuse further keys or have optional keys, in the schema itself.

@@ -85,7 +85,7 @@ extension Incident {
       let well = later.report.cluster.members.filter { [.running, .streaming].contains($0.stateAtEnd) }.map(\.name)
       let concerned = phases.filter { $0.to == nil }.compactMap(\.member) + [oldPrimary].compactMap { $0 }
       let verdict = later.report.verdict
-      if verdict.status != .outage { title = title.replacing(", writes still fail", with: "") }
+      if verdict.status != .outage, impact.writeOutage?.to == nil { title = shortTitle ?? title }
       // After a silence, a member that is missing belongs to the incidents of the later lines.
       let isServing =
         first != nil && verdict.status == .degraded && later.end.doWritesWork

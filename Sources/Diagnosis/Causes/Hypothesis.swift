@@ -40,10 +40,12 @@ struct Hypothesis {
 
   var evidence: [Occurrence] { support.sorted { $0.weight > $1.weight }.flatMap(\.by).distinct }
 
-  var explanation: String {
-    let reasons = support.sorted { $0.weight > $1.weight }.map(\.text).filter { !$0.isEmpty }
-    return reasons.map { Unnamed.capitalised($0) }.joined(separator: " ")
+  /// The strongest first.
+  var reasons: [String] {
+    support.sorted { $0.weight > $1.weight }.map(\.text).filter { !$0.isEmpty }.map(Unnamed.capitalised)
   }
+
+  var explanation: String { reasons.joined(separator: " ") }
 
   var rejection: String { refutation.max { $0.weight < $1.weight }?.text ?? "Less evidence supports it." }
 }

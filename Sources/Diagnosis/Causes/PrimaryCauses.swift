@@ -229,7 +229,9 @@ extension LossSigns {
       by: [loss.killedBackend, loss.reset].distinct
     ) {
       "A server process crashed\(signal.map { " (signal \($0))" } ?? ""), so PostgreSQL ended all sessions."
-        + facts.repeatedCrashes(of: member)
+    }
+    if loss.killedBackend != nil, let repetition = facts.repeatedCrashes(of: member) {
+      cause.support(0, by: [loss.killedBackend]) { repetition }
     }
     cause.refute(0.5, if: loss.memoryKiller != nil) { "The OOM killer had ended that process." }
     cause.refute(0.5, if: facts.has(.fullDisk, of: member)) {

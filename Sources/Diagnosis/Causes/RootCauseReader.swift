@@ -13,17 +13,17 @@ struct RootCauseReader {
   /// Below this confidence the cause is `unknown`.
   private static let threshold = 0.3
 
-  func rootCause() -> RootCause { withHostEvents(best) }
-
-  private var best: RootCause {
+  func rootCause() -> (cause: RootCause, strongestReason: String?) {
     var hypotheses = hypotheses
     // If nothing shows why a primary stopped, the reason why it does not start is the next best.
     if facts.kind == .primaryOutage, hypotheses.allSatisfy({ $0.confidence < Self.threshold }) {
       hypotheses += startCauses
     }
     let ranked = hypotheses.filter { $0.confidence > 0 }.sorted { $0.confidence > $1.confidence }
-    guard let best = ranked.first, best.confidence >= Self.threshold else { return unknown(ranked) }
-    return RootCause(
+    guard let best = ranked.first, best.confidence >= Self.threshold else {
+      return (withHostEvents(unknown(ranked)), nil)
+    }
+    let cause = RootCause(
       code: best.code,
       member: Unnamed.name(best.member),
       component: best.component,
@@ -35,6 +35,7 @@ struct RootCauseReader {
         AlternativeCause(code: other.code, confidence: other.confidence, rejectedBecause: other.rejection)
       }
     )
+    return (withHostEvents(cause), best.reasons.first)
   }
 
   static let unknown: Glossary = """

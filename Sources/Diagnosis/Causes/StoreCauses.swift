@@ -201,7 +201,7 @@ private struct StoreSigns {
   private func explainLoss(in cause: inout Hypothesis) {
     guard let loss = losses.first(where: { facts.observations.storeFailure(at: $0) != nil }) else { return }
     cause.support(0, by: [facts.observations.storeFailure(at: loss)]) {
-      String(facts.observations.lastWords(at: loss).dropFirst())
+      facts.observations.lastWords(at: loss) ?? ""
     }
   }
 

@@ -192,7 +192,7 @@ struct LogFindings {
         let lines = [observations.storeFailure(at: loss), loss].distinct
         return observations.finding(.dcsMemberLost, .warning, by: lines) {
           "A member of the DCS stopped or became unreachable" + (keepsQuorum(loss) ? "; the DCS kept its quorum." : ".")
-            + observations.lastWords(at: loss)
+            + (observations.lastWords(at: loss).map { " " + $0 } ?? "")
         }
       },
       slow.map { slow in

@@ -143,7 +143,7 @@ extension FindingDetectors {
     else { return nil }
     return facts.finding(.crashRestart, .critical, member: crash.member, by: [crash, reset].distinct) {
       "A server process on \(crash.member ?? "the primary") crashed, so PostgreSQL ended all sessions."
-        + facts.repeatedCrashes(of: crash.member)
+        + (facts.repeatedCrashes(of: crash.member).map { " " + $0 } ?? "")
     }
   }
 }
@@ -155,9 +155,9 @@ extension IncidentFacts {
     return observations.badRecord(of: subject, in: window)
   }
 
-  /// A further sentence on how often the member's server has crashed; empty for a single crash.
-  func repeatedCrashes(of member: String?) -> String {
+  /// A further sentence on how often the member's server has crashed; nil for a single crash.
+  func repeatedCrashes(of member: String?) -> String? {
     let count = episode(.crashRestart, of: member)?.count ?? 0
-    return count > 1 ? " This happened \(count) times." : ""
+    return count > 1 ? "This happened \(count) times." : nil
   }
 }

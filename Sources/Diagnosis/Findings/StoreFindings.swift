@@ -128,7 +128,7 @@ extension FindingDetectors {
     guard let first = losses.first else { return nil }
     let lines = [facts.observations.storeFailure(at: first)].compactMap(\.self) + losses.prefix(3)
     return facts.finding(.dcsMemberLost, .warning, by: lines.distinct) {
-      let (name, error) = (first[.name], facts.observations.lastWords(at: first))
+      let (name, error) = (first[.name], facts.observations.lastWords(at: first).map { " " + $0 } ?? "")
       if losses.count == 1 {
         return (name.map { "\($0), a member of the DCS," } ?? "A member of the DCS") + " stopped or became unreachable."
           + error

@@ -11,11 +11,12 @@ struct IncidentAnalyst {
   func incident() -> Incident {
     let impact = ImpactReader(facts: facts).impact()
     let findings = FindingDetectors(facts: facts, lostWrites: impact.lostWrites).findings()
-    let rootCause = RootCauseReader(facts: facts, findings: findings).rootCause()
+    let (rootCause, reason) = RootCauseReader(facts: facts, findings: findings).rootCause()
     let words = IncidentWords(
       facts: facts,
       impact: impact,
       rootCause: rootCause,
+      reason: reason,
       findings: findings,
       goesOn: options.goesOn
     )
@@ -30,6 +31,7 @@ struct IncidentAnalyst {
       status: facts.status,
       severity: severity(impact, rootCause.code),
       title: words.title,
+      shortTitle: words.shortTitle,
       summary: words.summary,
       startedAt: facts.start,
       endedAt: end,

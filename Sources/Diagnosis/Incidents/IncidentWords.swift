@@ -6,6 +6,8 @@ struct IncidentWords {
   let facts: IncidentFacts
   let impact: Impact
   let rootCause: RootCause
+  /// The strongest reason alone; the section on the root cause has the rest.
+  let reason: String?
   let findings: [Finding]
   /// Whether more lines follow than those that are known here.
   let goesOn: Bool
@@ -22,8 +24,10 @@ struct IncidentWords {
           ?? (isFailing && !isFailureTheHead
             ? ", writes still fail" : "")
       } ?? ""
-    return head + promotion + harm + outage
+    return shortTitle + outage
   }
+
+  var shortTitle: String { head + promotion + harm }
 
   private var isFailureTheHead: Bool {
     facts.refusal?.isOfPrimary
@@ -232,15 +236,7 @@ struct IncidentWords {
   private var whatFailed: String {
     let start = facts.milestones.faultAt ?? facts.start
     let when = start.isDated ? " at " + start.dateAndTime : ""
-    let cause =
-      rootCause.code == .unknown ? "The log does not show the cause." : Self.firstSentence(of: rootCause.explanation)
-    return opening(when) + " " + cause
-  }
-
-  /// The strongest reason alone; the section on the root cause has the rest.
-  private static func firstSentence(of text: String) -> String {
-    guard let end = text.firstRange(of: ". ") else { return text }
-    return String(text[..<end.lowerBound]) + "."
+    return opening(when) + " " + (reason ?? "The log does not show the cause.")
   }
 
   private var whatClientsSaw: String? {

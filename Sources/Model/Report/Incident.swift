@@ -6,6 +6,8 @@ public struct Incident: Codable, Hashable, Sendable {
   public var severity: Severity
   /// Fit for a ticket's title.
   public var title: String
+  /// The same without the outage; nil in reports that were stored without it.
+  public var shortTitle: String?
   /// Three to six sentences, fit for a ticket's first paragraph.
   public var summary: String
   /// `Instant.undated` if no line has a time.
@@ -35,6 +37,7 @@ public struct Incident: Codable, Hashable, Sendable {
     status: IncidentStatus,
     severity: Severity,
     title: String,
+    shortTitle: String? = nil,
     summary: String,
     startedAt: Instant,
     endedAt: Instant? = nil,
@@ -58,6 +61,7 @@ public struct Incident: Codable, Hashable, Sendable {
     self.status = status
     self.severity = severity
     self.title = title
+    self.shortTitle = shortTitle
     self.summary = summary
     self.startedAt = startedAt
     self.endedAt = endedAt
@@ -83,7 +87,9 @@ public struct Incident: Codable, Hashable, Sendable {
   }
 
   private enum CodingKeys: String, CodingKey {
-    case id, kind, status, severity, title, summary
+    case id, kind, status, severity, title
+    case shortTitle = "short_title"
+    case summary
     case startedAt = "started_at"
     case endedAt = "ended_at"
     case duration = "duration_s"

@@ -105,6 +105,7 @@ private struct TextChange {
   func change(_ incident: inout Incident) {
     change(&incident.id)
     change(&incident.title, .sentence)
+    change(&incident.shortTitle, .sentence)
     change(&incident.summary, .sentence)
     change(&incident.rootCause)
     change(&incident.oldPrimary)

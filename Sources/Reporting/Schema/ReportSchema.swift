@@ -163,6 +163,7 @@ private let contract = """
     status IncidentStatus
     severity Severity
     title text
+    short_title text?+: The title without the outage
     summary text
     started_at instant?
     ended_at instant?

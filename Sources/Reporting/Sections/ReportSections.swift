@@ -130,10 +130,7 @@ extension Incident {
   }
 
   /// The title for a table that has a column for the length of the outage.
-  fileprivate var titleWithoutLength: String {
-    guard title.hasSuffix(" without writes"), let comma = title.lastIndex(of: ",") else { return title }
-    return String(title[..<comma])
-  }
+  fileprivate var titleWithoutLength: String { impact.writeOutage?.to == nil ? title : shortTitle ?? title }
 }
 
 extension Coverage {

@@ -200,11 +200,11 @@ extension Observations {
 
   public func storeFailure(at loss: Occurrence) -> Occurrence? { occurrences.storeFailure(at: loss) }
 
-  /// That error as a further sentence; empty without one.
-  public func lastWords(at loss: Occurrence) -> String {
-    guard let line = storeFailure(at: loss) else { return "" }
+  /// That error as a sentence.
+  public func lastWords(at loss: Occurrence) -> String? {
+    guard let line = storeFailure(at: loss) else { return nil }
     let parts = [line[.text], line[.error]].compactMap(\.self)
-    let words = parts.isEmpty ? String(line.text.split(separator: " | ").last ?? "") : parts.joined(separator: ": ")
-    return " The last error of \(line.component.name) was: \(words.prefix(200))."
+    let words = parts.isEmpty ? line.value(of: .storeMessage) ?? line.text : parts.joined(separator: ": ")
+    return "The last error of \(line.component.name) was: \(words.prefix(200))."
   }
 }

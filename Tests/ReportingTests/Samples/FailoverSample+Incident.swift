@@ -7,6 +7,7 @@ extension Incident {
     status: .degraded,
     severity: .critical,
     title: "Failover pg1 → pg2, 36.3 s without writes",
+    shortTitle: "Failover pg1 → pg2",
     summary: "The container of pg1, the primary, was killed (exit code 137) at 21:57:23. Its leader lock expired about "
       + "20 s later, and pg2 was promoted to timeline 3. The promotion took 15.1 s because the WAL receiver waited for "
       + "the name pg1 to resolve; meanwhile HAProxy sent writes to pg2, which refused 5 of them as read-only. Writes "

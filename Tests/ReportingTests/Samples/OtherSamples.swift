@@ -39,6 +39,7 @@ extension Incident {
     status: .resolved,
     severity: .info,
     title: "Switchover pg2 → pg1, 1.9 s without writes",
+    shortTitle: "Switchover pg2 → pg1",
     summary: "Somebody asked for a switchover from pg2 to pg1. It took 1.9 s, and no client failed.",
     startedAt: instant("23:00:00.000"),
     endedAt: instant("23:00:05.000"),
