@@ -4,12 +4,13 @@ import Model
 
 extension RootCauseReader {
   /// Findings that describe something that lengthened the incident, and other trouble during the same outage.
-  func contributing(to rootCause: RootCauseCode) -> [ContributingCause] {
+  func contributing(to rootCause: RootCauseCode, _ further: [Hypothesis]) -> [ContributingCause] {
     let found = findings.compactMap { finding in
       code(for: finding.code).map { ContributingCause(code: $0, explanation: finding.summary) }
     }
     var known: Set<ContributingCode> = [.cause(rootCause)]
-    return (laterLosses + found + restarts).filter { known.insert($0.code).inserted }
+    let later = further.map { ContributingCause(code: .cause($0.code), explanation: $0.explanation) }
+    return (later + laterLosses + found + restarts).filter { known.insert($0.code).inserted }
   }
 
   /// The causes of the changes of the leader that the first fault does not explain.

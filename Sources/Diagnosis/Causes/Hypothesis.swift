@@ -5,6 +5,8 @@ struct Hypothesis {
   let code: RootCauseCode
   var member: String?
   var component: String?
+  /// The earliest instant at which it can have had an effect, if a line shows that.
+  var earliest: Instant?
   private(set) var support: [(weight: Double, text: String, by: [Occurrence])] = []
   private(set) var refutation: [(weight: Double, text: String)] = []
 

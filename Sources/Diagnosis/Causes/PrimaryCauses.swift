@@ -95,6 +95,7 @@ extension LossSigns {
   private var containerStopped: Hypothesis {
     var cause = Hypothesis(.containerStopped, member: member, component: loss.isPod ? "kubernetes" : "docker")
     let end = loss.exit?.reason == .unit ? nil : loss.exit
+    cause.earliest = end.map { min($0.earliest - RuntimeTime.stopGrace, (loss.removal ?? loss.anyShutdown ?? $0).at) }
     let isSignalled = end?[.code] == "137" || end?[.code] == "143"
     cause.support(isSignalled ? 0.88 : 0.8, by: [end]) { "\(member)'s container \(end?.ending ?? "stopped")." }
     if let removal = loss.removal, let why = Self.removals[removal.reason ?? .other] {
@@ -259,6 +260,7 @@ extension LossSigns {
       "\(agentOnMember) fell silent and did not answer, although its host accepted connections."
     }
     guard let stall = loss.agentStall else { return cause }
+    cause.earliest = stall.silence.from
     let last = facts.agents[member]?.lastSign(upTo: stall.silence.from)
     cause.support(stall.isDead == nil ? 0.55 : 0.85, if: true, by: [last, stall.lifeSign]) {
       "\(agentOnMember) logged nothing\(stall.silence.lengthText)"
@@ -272,6 +274,7 @@ extension LossSigns {
     var cause = Hypothesis(.patroniStopped, member: member, component: facts.manager.component)
     if let stall = loss.agentStall, stall.isDead != false {
       let isDead = stall.isDead == true
+      cause.earliest = stall.start
       cause.support(isDead ? 0.85 : 0.45, if: true, by: [stall.killed, stall.lifeSign]) {
         "\(agentOnMember) was \(isDead ? "dead" : "dead or frozen")\(stall.silence.lengthText) "
           + "while PostgreSQL kept running as primary."

@@ -19,9 +19,12 @@ struct RootCauseReader {
     if facts.kind == .primaryOutage, hypotheses.allSatisfy({ $0.confidence < Self.threshold }) {
       hypotheses += startCauses
     }
+    let late = hypotheses.indices.filter { hypotheses[$0].earliest.map(facts.isAfterOnset) == true }
+    let further = late.map { hypotheses[$0] }.filter { $0.confidence >= 0.5 }
+    for index in late { hypotheses[index].refute(0.75, if: true) { "The trouble had begun before that." } }
     let ranked = hypotheses.filter { $0.confidence > 0 }.sorted { $0.confidence > $1.confidence }
     guard let best = ranked.first, best.confidence >= Self.threshold else {
-      return (withHostEvents(unknown(ranked)), nil)
+      return (withHostEvents(unknown(ranked, further)), nil)
     }
     let cause = RootCause(
       code: best.code,
@@ -30,7 +33,7 @@ struct RootCauseReader {
       confidence: best.confidence,
       explanation: best.explanation,
       evidence: facts.observations.evidence(best.evidence, limit: 5),
-      contributing: contributing(to: best.code),
+      contributing: contributing(to: best.code, further),
       alternatives: ranked.dropFirst().filter { $0.code != best.code }.prefix(4).map { other in
         AlternativeCause(code: other.code, confidence: other.confidence, rejectedBecause: other.rejection)
       }
@@ -51,7 +54,7 @@ struct RootCauseReader {
       See collect_more_logs, missing_source
     """
 
-  private func unknown(_ ranked: [Hypothesis]) -> RootCause {
+  private func unknown(_ ranked: [Hypothesis], _ further: [Hypothesis]) -> RootCause {
     let failures = facts.draft.disturbances.flatMap(\.evidence).filter { $0[.error] != nil }
     let error = facts.draft.isClientsOnly ? facts.refusal?.lines.first ?? failures.first : nil
     let quotation = error?[.error].map { " Clients got this error: \($0.prefix(200))." } ?? ""
@@ -70,7 +73,7 @@ struct RootCauseReader {
         ?? known ?? "The log does not show the cause." + quotation,
       evidence: (attempt?.line ?? lock?.answer ?? error).map { [facts.observations.evidence($0)] } ?? crash?.evidence
         ?? [],
-      contributing: contributing(to: .unknown),
+      contributing: contributing(to: .unknown, further),
       alternatives: ranked.prefix(4).map {
         AlternativeCause(code: $0.code, confidence: $0.confidence, rejectedBecause: "Too little evidence.")
       }

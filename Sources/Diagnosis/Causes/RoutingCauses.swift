@@ -101,6 +101,7 @@ extension RootCauseReader {
     let last = failedChecks.first { $0.integer(.active) == 0 } ?? failedChecks.first
     if let last {
       let down = own.flatMap { $0.reason == .check ? $0 : nil } ?? last
+      cause.earliest = down.earliest
       let server = down[.server] ?? "the server"
       let member = facts.directory.canonical(server)
       let isKnownGood = member.map { facts.observations.serverState(of: $0, at: down.at).isWritable } ?? false
@@ -181,6 +182,7 @@ extension RootCauseReader {
     }
     var stalled = Hypothesis(.patroniStalled, member: leader, component: facts.manager.component)
     let stall = facts.observations.agentStall(of: leader, around: down.at)
+    stalled.earliest = stall?.silence.from
     stalled.support(0.75, if: stall.map { $0.silence.from < down.at } ?? false, by: [down, stall?.lifeSign]) {
       "\(facts.agentName) on \(leader), which answers the proxy's health check, logged nothing while PostgreSQL kept "
         + "running."

@@ -56,6 +56,8 @@ extension RootCauseReader {
       "Recovery does not get the WAL that the backup begins with: restore_command does not deliver it, or is not set."
     }
 
+    // Patroni drops the slot of a member that is away.
+    if cause.confidence == 0 { cause.earliest = own(.missingSlot).map { $0.first.at - facts.timing.ttl } }
     cause.support(0.5, from: own(.missingSlot)?.atLeast(2)) { slots in
       "The replication slot \(slots.last[.slot].map { "\($0.prefix(200)) " } ?? "")that it needs does not exist."
     }

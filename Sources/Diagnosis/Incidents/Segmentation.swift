@@ -56,7 +56,8 @@ struct Segmentation {
         guard let end = drafts[index].serviceEnd else { return false }
         // Trouble that lasts longer than both the quiet period and the incident is no after-effect.
         let isEcho =
-          symptom.window.seconds.map { $0 <= max(quietPeriod, end.seconds(since: drafts[index].start)) } ?? true
+          symptom.window.seconds.map { $0 <= max(quietPeriod, end.seconds(since: drafts[index].start)) }
+          ?? (symptom.start <= end + Horizon.calm || !drafts[index].disturbances.contains(where: \.isTrigger))
         return isEcho && symptom.start >= end && symptom.start <= end + quietPeriod && mayHold(drafts[index], symptom)
       }
   }

@@ -27,8 +27,11 @@ struct CriticalPath: Sendable {
     var steps = Self.merged(graph?.path ?? [])
     guard let last = steps.last else { return [unexplained(from: outage.from, to: end)] }
     // The first segment includes the client's pause before the fault, as the client could not have failed earlier.
-    steps[0].from = outage.from
-    let segments = steps.map { segment($0.wait, from: $0.from, to: $0.to) }
+    let isLate = facts.isAfterOnset(steps[0].from)
+    if !isLate { steps[0].from = outage.from }
+    let segments =
+      (isLate ? [unexplained(from: outage.from, to: steps[0].from)] : [])
+      + steps.map { segment($0.wait, from: $0.from, to: $0.to) }
     return last.to < end ? segments + [unexplained(from: last.to, to: end)] : segments
   }
 
