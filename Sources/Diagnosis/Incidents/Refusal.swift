@@ -8,6 +8,8 @@ public struct Refusal: Hashable, Sendable {
     case transactionIDs, memory, descriptors, processes, connections, diskSpace, storage, corruption, login
     /// The leader itself, not a standby that was reached by mistake.
     case readOnly
+    /// Commits waited for a synchronous standby until their clients gave up.
+    case synchronousStandby
     /// An error that says nothing about the cluster, such as one of a statement.
     case other
   }
@@ -28,6 +30,15 @@ public struct Refusal: Hashable, Sendable {
   /// Nil if anything else went wrong, or if most of the errors are about connections.
   init?(_ draft: IncidentDraft, _ observations: Observations) {
     let shortages = draft.disturbances.filter { $0.kind != .client }
+    // Sessions that wait fill a pooler, too.
+    if shortages.allSatisfy({ [.poolerFailing, .poolExhausted].contains($0.kind) }),
+      let leader = observations.writableLeader(at: draft.start),
+      let waits = observations.episode(.abandonedCommit, of: leader, in: draft.trouble),
+      waits.first.at < draft.start + ClientTime.timeout
+    {
+      (reason, lines) = (.synchronousStandby, waits.evidence)
+      return
+    }
     if let first = shortages.first {
       let kinds: [Disturbance.Kind: Reason] = [
         .transactionIDsExhausted: .transactionIDs, .descriptorsExhausted: .descriptors,
@@ -68,7 +79,7 @@ public struct Refusal: Hashable, Sendable {
   var kind: IncidentKind? {
     switch reason {
     case .transactionIDs, .memory, .descriptors, .processes, .connections, .diskSpace: .saturation
-    case .storage, .corruption, .readOnly: .primaryOutage
+    case .storage, .corruption, .readOnly, .synchronousStandby: .primaryOutage
     case .login, .other: nil
     }
   }
@@ -81,6 +92,7 @@ public struct Refusal: Hashable, Sendable {
     switch reason {
     case .login: "Clients' logins were refused"
     case .other: "Clients got errors"
+    case .synchronousStandby: "Commits \(isFailing ? "wait" : "waited") for a synchronous standby"
     case .connections: "Connections exhausted"
     case .descriptors: "Too many open files" + (primary.map { " on \($0)" } ?? "")
     case .processes: "Too many processes" + (primary.map { " on \($0)" } ?? "")
@@ -95,6 +107,7 @@ public struct Refusal: Hashable, Sendable {
     case .transactionIDs: "VACUUM to free transaction IDs"
     case .login: "clients' logins to be accepted"
     case .other: "the error to end"
+    case .synchronousStandby: "a synchronous standby"
     case .connections: "free connection slots"
     case .diskSpace: "free disk space"
     case .memory, .descriptors, .processes, .storage, .corruption, .readOnly: "the primary to accept writes again"
@@ -110,6 +123,7 @@ public struct Refusal: Hashable, Sendable {
     case .processes: "PostgreSQL could not start any more processes."
     case .connections: "Connection slots ran out."
     case .diskSpace: "The disk was full."
+    case .synchronousStandby: "The primary was working, but no synchronous standby confirmed its commits."
     case .storage: "The disk or its file system failed: \(error)."
     case .corruption: "A file of the database is damaged: \(error)."
     case .login: "The login failed: \(error)."
@@ -131,7 +145,7 @@ public struct Refusal: Hashable, Sendable {
       case .storage, .corruption: .dataCorruption
       case .login: .authenticationFailure
       case .readOnly: .configurationError
-      case .other: nil
+      case .other, .synchronousStandby: nil
       }
     return code.map { code in
       var cause = Hypothesis(code, member: member, component: reason == .storage ? "host" : "postgresql")

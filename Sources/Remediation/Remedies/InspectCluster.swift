@@ -113,6 +113,9 @@ enum InspectCluster: SingleRemedy {
     case .connections:
       let query = "SELECT usename, client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1, 2, 3 ORDER BY 4 DESC"
       return ("Find out which clients hold the connections of \(name).", psql(query))
+    case .synchronousStandby:
+      let query = "SELECT application_name, state, sync_state, reply_time FROM pg_stat_replication"
+      return ("Find out which synchronous standby does not answer \(name).", psql(query))
     case .readOnly:
       let query =
         "SELECT source, sourcefile, setting FROM pg_settings WHERE name = $$default_transaction_read_only$$ "
