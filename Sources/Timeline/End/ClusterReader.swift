@@ -28,7 +28,7 @@ struct ClusterReader {
       !observations.isSilent(member)
     else { return nil }
     guard let history = observations.servers[member], history.hasServerLog else {
-      return term.ended == nil ? member : nil
+      return term.ended == nil && (observations.isHeard(member) || !observations.isLockFree) ? member : nil
     }
     return history.finalState.isWritable ? member : nil
   }

@@ -64,7 +64,11 @@ extension Observations {
     guard let beat = agents[name]?.heartbeats.last, beat.index > refused, !followsWithoutProof(name) else {
       return .running
     }
-    return replication[name]?.track.spans.isEmpty == true && servers[name]?.spans.count == 1 ? .streaming : .running
+    // Patroni follows a new leader in the same words whether or not its server can.
+    let isUnchanged =
+      leadership.terms.last.map { $0.ended == nil && $0.from <= agents[name]?.heartbeats.first?.at ?? $0.from } ?? true
+    return isUnchanged && replication[name]?.track.spans.isEmpty == true && servers[name]?.spans.count == 1
+      ? .streaming : .running
   }
 
   public func failedToStart(_ name: String) -> Bool {
