@@ -666,6 +666,7 @@ messages:
     origin: server/etcdserver/apply.go
     pattern: 'alarm (?:(?<value>[A-Z]+) )?raised(?: by peer (?<peer>[0-9a-f]{1,16}))?'
     event: dcs.space_exceeded
+    event_by_value: {CORRUPT: dcs.corrupt}
     keys: {value: alarm, peer: from}
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/apply.go:1","msg":"alarm raised","alarm":"NOSPACE","from":"8664cabc218a3ab3"}', fields: {value: NOSPACE, peer: 8664cabc218a3ab3}}
@@ -685,6 +686,7 @@ messages:
     origin: server/etcdserver/api/etcdhttp/health.go
     pattern: '(?:serving )?/health (?:false|error) due to (?:an alarm|(?<value>[A-Z]+))'
     event: dcs.space_exceeded
+    event_by_value: {CORRUPT: dcs.corrupt}
     keys: {value: alarm}
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdhttp/metrics.go:1","msg":"serving /health false due to an alarm","alarm":"NOSPACE"}', fields: {value: NOSPACE}}

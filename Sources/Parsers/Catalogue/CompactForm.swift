@@ -85,7 +85,7 @@ extension MessageDefinition {
     let prefixes = literals.prefixes.map { String(decoding: $0, as: UTF8.self) }
     return [
       [name, pattern ?? "", meaning, event?.rawValue ?? ""], flags, levels, heads, prefixes, inside, set.texts,
-      keys.texts,
+      keys.texts, eventByValue.sorted { $0.key < $1.key }.flatMap { [$0.key, $0.value.rawValue] },
     ]
   }
 
@@ -94,6 +94,9 @@ extension MessageDefinition {
     self.init(location: .bundled, component: component, name: texts[0], meaning: texts[2])
     levels = row[2]
     heads = row[3]
+    eventByValue = Dictionary(
+      uniqueKeysWithValues: row[8].pairs { value, name in EventKind(rawValue: name).map { (value, $0) } }
+    )
     (pattern, event) = (texts[1].isEmpty ? nil : texts[1], EventKind(rawValue: texts[3]))
     literals = PatternLiterals(prefixes: row[4].map { Array($0.utf8) }, prefixSuffices: flags[0])
     (yieldsToEarlier, isHeadless, isBlock) = (flags[1], flags[2], flags[3])

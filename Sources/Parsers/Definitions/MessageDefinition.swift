@@ -17,6 +17,8 @@ public struct MessageDefinition: Sendable {
   public var yieldsToEarlier = false
   /// Nil for known noise.
   public var event: EventKind?
+  /// Other kinds for some values of the field `value`, which JSON keeps outside the message.
+  public var eventByValue: [String: EventKind] = [:]
   public var set: [FieldValue] = []
   /// Fields taken from other keys of a JSON object.
   public var keys: [FieldValue] = []
@@ -34,6 +36,8 @@ public struct MessageDefinition: Sendable {
 
   /// As in `patroni.promoted_acquired_lock`.
   public var id: String { "\(component).\(name)" }
+
+  public func event(for value: String?) -> EventKind? { value.flatMap { eventByValue[$0] } ?? event }
 
   /// The inner literals, which are used only without a prefix.
   public var inside: [String] { pattern == nil || !literals.prefixes.isEmpty ? [] : contains }

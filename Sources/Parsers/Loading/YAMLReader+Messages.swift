@@ -69,7 +69,8 @@ extension YAMLReader {
   }
 
   private static let messageKeys = [
-    "id", "meaning", "versions", "origin", "pattern", "contains", "event", "set", "keys", "levels", "heads", "headless",
+    "id", "meaning", "versions", "origin", "pattern", "contains", "event", "event_by_value", "set", "keys", "levels",
+    "heads", "headless",
     "block", "examples", "near_misses",
   ]
 
@@ -86,6 +87,7 @@ extension YAMLReader {
       pattern: text(node, "pattern"),
       contains: texts(node, "contains"),
       event: word(node, "event", help: "See failscope parsers vocabulary."),
+      eventByValue: eventsByValue(node),
       set: values(node, "set"),
       keys: values(node, "keys"),
       levels: texts(node, "levels"),
@@ -97,6 +99,15 @@ extension YAMLReader {
       rank: rank
     )
     return checked(message, node)
+  }
+
+  private mutating func eventsByValue(_ node: YAMLNode) -> [String: EventKind] {
+    pairs(node, "event_by_value").reduce(into: [:]) { kinds, pair in
+      let (value, name, _, place) = pair
+      kinds[value] =
+        EventKind(rawValue: name)
+        ?? reject(place, "there is no event '\(name)'", help: "See failscope parsers vocabulary.")
+    }
   }
 
   /// Nil if the message cannot be used.

@@ -233,9 +233,11 @@ struct Recognizer: ~Copyable {
   }
 
   mutating func event(_ found: Recognition, _ line: LineContext, folded: FoldedRun?) -> Event? {
-    guard found.isClaimed, case let rule = dispatcher.rule(of: found.slot), let kind = rule.message.event
-    else { return nil }
+    guard found.isClaimed, case let rule = dispatcher.rule(of: found.slot), let usual = rule.message.event else {
+      return nil
+    }
     let (fields, text) = (fields(of: found, line.text), line.text.string(limit: 8192))
+    let kind = rule.message.event(for: fields[.value]) ?? usual
     let event = Event(
       kind: kind,
       source: SourceID(line.source),

@@ -33,7 +33,6 @@ public struct LineAdvice: Hashable, Sendable {
       return event.state == .failed ? warning("The command failed: its output says why.") : nil
     }
     // etcd uses one message for all alarms; this one is about damaged data.
-    if event.kind == .dcsSpaceExceeded, event[.value] == "CORRUPT" { return byKind(.dcsCorrupt) }
     if event.isOfFullStoreDisk || event.reason == .storeFiles { return urgent(storeRepair(event)) }
     if event.kind == .runtimeStateChanged, event.state == .oom {
       return warning("Check that the service runs again, and in the kernel's log which process took the memory.")

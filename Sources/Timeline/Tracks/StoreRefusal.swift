@@ -15,7 +15,7 @@ public enum StoreRefusal: Hashable, Sendable {
 
   /// Nil if the line tells of another failure, such as a broken connection.
   public init?(_ line: Occurrence) {
-    guard line.kind == .dcsUnreachable || line.kind == .dcsSpaceExceeded, line[.value] != "CORRUPT" else { return nil }
+    guard line.kind == .dcsUnreachable || line.kind == .dcsSpaceExceeded else { return nil }
     let refusals: KeyValuePairs<Trait, StoreRefusal> = [
       .storeFull: .full, .storeKeyFile: .keyFile, .storeAPI: .api, .storeEncryption: .encryption, .storeRights: .rights,
     ]
