@@ -182,14 +182,14 @@ struct HypotheticalSettingTests {
     #expect(violations.contains { $0.contains(example.text) }, "\(violations)")
   }
 
-  @Test("are raised to Patroni's minima, and not lowered for a value that the log does not show")
+  @Test("are raised to Patroni's minima, and lowered as Patroni would")
   func adjusted() throws {
     func taken(_ text: String) throws -> SettingValues {
       SettingValues(observed: [], hypotheses: try HypotheticalSetting.list(text)).adjustedByPatroni
     }
     #expect(try taken("patroni.loop_wait=0").asked(.loopWait) == 1)
     #expect(try taken("patroni.retry_timeout=1").asked(.retryTimeout) == 3)
-    #expect(try taken("patroni.ttl=20,patroni.loop_wait=3").asked(.loopWait) == 3)
+    #expect(try taken("patroni.ttl=20,patroni.loop_wait=3").asked(.loopWait) == 1)
     #expect(try taken("patroni.ttl=20,patroni.loop_wait=3,patroni.retry_timeout=9").asked(.loopWait) == 2)
   }
 

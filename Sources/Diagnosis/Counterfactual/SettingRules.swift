@@ -34,11 +34,7 @@ struct SettingRules: Sendable {
     let sum = loop + retry + retry
     let numbers = "\(text(loop)) + 2 × \(text(retry)) against \(text(ttl))"
     if sum.lower > ttl.upper {
-      let taken = values.adjustedByPatroni
-      let words = [SettingName.loopWait, .retryTimeout].compactMap { name in
-        taken.asked(name).map { "\(name.setting)=\(Int($0))" }
-      }
-      return "\(rule) is broken: \(numbers). Patroni would use \(words.joined(separator: " and ")) instead."
+      return "\(rule) is broken: \(numbers). Patroni would use \(corrections) instead."
     }
     return sum.upper > ttl.lower + 0.5 ? "\(rule) may be broken: \(numbers)." : nil
   }
@@ -52,6 +48,15 @@ struct SettingRules: Sendable {
     let most = max(0, (ttl.likely - loop.likely) / 2)
     return "\(rule) holds only if retry_timeout, which the log does not show, is at most "
       + "\(tenthsText(most)); Patroni's default is 10 s."
+      + (values.assumesDefaultRetry && most < PatroniDefaults.retryTimeout
+        ? " With that, it would use \(corrections), as the estimate does." : "")
+  }
+
+  private var corrections: String {
+    let taken = values.adjustedByPatroni
+    return [SettingName.loopWait, .retryTimeout].compactMap { name in
+      taken.asked(name).map { "\(name.setting)=\(Int($0))" }
+    }.joined(separator: " and ")
   }
 
   private func text(_ value: Estimate) -> String {

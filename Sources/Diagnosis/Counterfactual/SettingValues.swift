@@ -35,14 +35,13 @@ struct SettingValues: Sendable {
 
   /// The values as Patroni 3.2 and later would correct them: it lowers `loop_wait`, and if necessary `retry_timeout`,
   /// until loop_wait + 2 × retry_timeout ≤ ttl.
-  ///
-  /// If the log does not show one of the three, only the minima apply: a guessed value must not change the others.
   var adjustedByPatroni: SettingValues {
     guard isAsked(.ttl, .loopWait, .retryTimeout) else { return self }
     var result = self
     let times = SettingRules.leasts.compactMap { name, least in
       result.hypotheses[name] = asked(name).map { max(least, $0) }
       return now(name).map { max(least, $0.likely.rounded()) }
+        ?? (name == .retryTimeout && assumesDefaultRetry ? PatroniDefaults.retryTimeout : nil)
     }
     guard times.count == 3 else { return result }
     let (ttl, loop, retry) = (times[0], times[1], times[2])
@@ -51,6 +50,12 @@ struct SettingValues: Sendable {
     result.hypotheses[.loopWait] = isTight ? 1 : ttl - 2 * retry
     if isTight { result.hypotheses[.retryTimeout] = ((ttl - 1) / 2).rounded(.down) }
     return result
+  }
+
+  /// Whether an unknown `retry_timeout` is taken to be the default; not if the log's other settings leave no room for it.
+  var assumesDefaultRetry: Bool {
+    let (ttl, loop) = (was(.ttl)?.likely.rounded() ?? .infinity, was(.loopWait)?.likely.rounded() ?? 0)
+    return isAsked(.ttl) && loop + 2 * PatroniDefaults.retryTimeout <= ttl
   }
 
   /// The hypothetical value, if there is one.

@@ -68,8 +68,10 @@ public struct LineExplainer: ~Copyable {
       guard found.isClaimed else { return result }
       let message = recognizer.dispatcher.rule(of: found.slot).message
       (result.message, result.event) = (message.id, message.event)
-      guard let kind = result.event else { return result }
+      guard let usual = result.event else { return result }
       result.fields = recognizer.fields(of: found, line)
+      let kind = message.event(for: result.fields[.value]) ?? usual
+      result.event = kind
       result.traits = recognizer.traitFinder.traits(of: kind, fields: result.fields, text: line.string())
       return result
     }
