@@ -9,8 +9,8 @@ public struct AnalysisOptions: Sendable {
   /// The user's parser files, which are tried before the bundled ones.
   public var parserDirectories: [String]
   public var version: String
-  /// Decides which known bugs apply, unless the input names one.
-  public var patroniVersion: String?
+  /// The hosts from which logs were fetched.
+  public var hosts: [HostFacts] = []
   /// Why lines are missing that the reader cannot know of, as a clause; it is asked when they have been read.
   public var whyIncomplete: @Sendable () -> String? = { nil }
   public var keepsRoutine: Bool

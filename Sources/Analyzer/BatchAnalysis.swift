@@ -17,7 +17,14 @@ public struct BatchAnalysis: Sendable {
     let period = options.keepsSightings ? nil : ChosenPeriod(since: options.since, until: options.until)
     let plan = InputPlan(paths: paths, period: period) { files.add($0) }
     let complaints = mistakes.map(\.description)
-    var result = run(plan, files.documents, catalogue, complaints, rereads: plan.isRepeatable, progress)
+    var result = run(
+      plan,
+      files.documents + options.documentsOfHosts,
+      catalogue,
+      complaints,
+      rereads: plan.isRepeatable,
+      progress
+    )
     result.reading = (plan, catalogue)
     return result
   }

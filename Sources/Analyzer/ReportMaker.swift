@@ -45,7 +45,7 @@ public struct ReportMaker: Sendable {
     KnownAnswers(material, events: result.events, isWindowed: options.since != nil || options.until != nil).add(
       to: &result.report,
       problems: catalogue.problems,
-      version: material.post?.patroniVersion ?? options.patroniVersion
+      version: material.post?.patroniVersion ?? Set(options.hosts.compactMap(\.patroniVersion)).only
     )
     result.end.whyIncomplete = options.whyIncomplete()
     if before != (result.report.findings, result.report.notable) || result.end.whyIncomplete != nil {
@@ -153,7 +153,7 @@ public struct ReportMaker: Sendable {
     let log = CorrelatedLog(
       observations: Observations(
         chronology: chronology,
-        sources: material.sources,
+        sources: material.sources.map(located),
         origin: correlation.origin,
         configured: correlation.configured
       ),
@@ -199,6 +199,12 @@ public struct ReportMaker: Sendable {
       end: log.end,
       sourceReports: sources
     )
+  }
+
+  private func located(_ source: Source) -> Source {
+    var located = source
+    located.origin = source.origin ?? options.hosts.lazy.compactMap { $0.origin(of: source) }.first
+    return located
   }
 
   /// Merges the reports on periods of one log that are separated by long silences.

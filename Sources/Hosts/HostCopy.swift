@@ -1,31 +1,37 @@
+public import Model
 import Platform
 
 /// What one host has sent, as files in a folder that is named after it.
 public struct HostCopy {
   /// The address or file that it came from.
   public let title: String
-  public private(set) var name: String
-  /// Below the scratch folder, and on the host.
-  public private(set) var files: [(local: String, remote: String, isLog: Bool)] = []
+  public private(set) var facts: HostFacts
+  public var name: String { facts.name }
+  /// Its logs below the scratch folder, and on the host.
+  public private(set) var files: [(local: String, remote: String)] = []
   /// The name of its zone, if it has one, and the offset.
   public private(set) var zones: [String] = []
-  public private(set) var patroniVersion: String?
+
   /// Its clock at the start, in seconds since 1970.
   private(set) var clock: Double?
   public internal(set) var notes: [String] = []
   private(set) var (bytes, isOver) = (0, false)
   private var (refused, failures) = ([String](), [String]())
   /// The file that the next bytes belong to; it is made with the first of them.
-  private var open: (local: String, remote: String, isLog: Bool)?
+  private var open: (local: String, remote: String)?
+
+  /// The same for a configuration, which stays in memory.
+  private var configuration: (path: String, bytes: [UInt8])?
 
   private static let (mostBytes, mostFiles) = (4 << 30, 1000)
+  private static let (mostConfigurations, largestConfiguration) = (32, 256 << 10)
 
-  init(title: String, name: String) { (self.title, self.name) = (title, name) }
+  init(title: String, facts: HostFacts) { (self.title, self.facts) = (title, facts) }
 
   /// What did not arrive, and the cure.
   public var losses: [String] {
     let all = failures + (refused.isEmpty ? [] : [HostConnection.refusal(of: refused)])
-    return all.isEmpty && !files.contains(where: \.isLog) ? ["it has no log of that time; check --since"] : all
+    return all.isEmpty && files.isEmpty ? ["it has no log of that time; check --since"] : all
   }
 
   mutating func end(because reason: String) {
@@ -43,6 +49,7 @@ public struct HostCopy {
     case .mark(let word, let value): note(word, String(value.prefix(300)), taken: taken)
     case .bytes(let more):
       bytes += more.count
+      if let held = configuration?.bytes.count { configuration?.bytes += more.prefix(Self.largestConfiguration - held) }
       guard let open else { return }
       if files.last?.local != open.local { files.append(open) }
       do { try folder.append(more, to: open.local) } catch { end(because: "\(error); set TMPDIR to another folder") }
@@ -51,23 +58,22 @@ public struct HostCopy {
 
   private mutating func note(_ word: String, _ value: String, taken: [String]) {
     open = nil
+    if let (path, bytes) = configuration.take() { facts.files[path] = String(decoding: bytes, as: UTF8.self) }
     switch word {
-    case "host" where files.isEmpty && !taken.contains(value): name = value.asHostName ?? name
+    case "host" where files.isEmpty && !taken.contains(value): facts.name = value.asHostName ?? name
     case "zone":
       zones = value.split(separator: " ").reversed().map(String.init).filter { !$0.contains(".") && $0.first != "/" }
     case "clock": clock = UInt32(value).map(Double.init)
-    case "version": patroniVersion = value.firstMatch(of: #/[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}/#).map { String($0.0) }
+    case "version":
+      facts.patroniVersion = value.firstMatch(of: #/[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}/#).map { String($0.0) }
     case "refused": refused.append(value)
     case "failed": failures.append("\(value) could not be read to its end")
-    case "configuration":
-      open = (
-        "\(name)/etc/\(files.count)/\(value.split(separator: "/").last.flatMap { String($0).asHostName } ?? "file").conf",
-        value, false
-      )
+    case "configuration" where facts.files.count < Self.mostConfigurations:
+      configuration = ("\(title)/\(value.trimmingPrefix("/"))", [])
     case "log":
       // The oldest file comes first, and rotated files count backwards.
       let kind = LogKind(path: value)
-      open = ("\(name)/\(kind.program)/\(kind.program).\(kind.ending).\(2 * Self.mostFiles - files.count)", value, true)
+      open = ("\(name)/\(kind.program)/\(kind.program).\(kind.ending).\(2 * Self.mostFiles - files.count)", value)
     case "end": isOver = true
     default: break
     }

@@ -1,4 +1,4 @@
-public import Model
+import Model
 import Platform
 import Reading
 
@@ -21,7 +21,7 @@ public final class HostFetcher {
 
   public func read(replyAt path: String) {
     var reply = HostReply()
-    let (place, blocks) = (add(path, name: nil), try? ByteStream(path))
+    let (place, blocks) = (add(path, host: nil), try? ByteStream(path))
     while !copies[place].isOver, let block = try? blocks?.next() { take(reply.parts(of: Array(block)), at: place) }
     copies[place].end(because: "the file is cut off")
   }
@@ -29,18 +29,17 @@ public final class HostFetcher {
   /// Asks all at once, for at most `timeout` seconds or until Ctrl-C; `progress` gets the bytes so far.
   public func fetch(
     _ addresses: [HostAddress],
-    from start: Instant,
-    to end: Instant,
+    script: String,
     usesSudo: Bool,
     timeout: Int,
     progress: (Int) -> Void
   ) {
-    let (script, began, deadline) = (
-      HostScript.collecting(from: start, to: end), System.secondsSince1970, System.uptime + Double(timeout)
+    let (began, deadline) = (
+      System.secondsSince1970, System.uptime + Double(timeout)
     )
     var open: [Int: HostConnection] = [:]
     for address in addresses {
-      let place = add(address.text, name: address.host.asHostName)
+      let place = add(address.text, host: address.host)
       open[place] = HostConnection(address, script: script, usesSudo: usesSudo)
       if open[place] == nil { copies[place].end(because: "too many files are open; ask fewer hosts") }
     }
@@ -72,9 +71,10 @@ public final class HostFetcher {
     }
   }
 
-  private func add(_ title: String, name: String?) -> Int {
-    let names = [name].compactMap(\.self) + (1...copies.count + 1).map { "host\($0)" }
-    copies.append(HostCopy(title: title, name: names.first { !copies.map(\.name).contains($0) } ?? "host"))
+  private func add(_ title: String, host: String?) -> Int {
+    let names = [host?.asHostName].compactMap(\.self) + (1...copies.count + 1).map { "host\($0)" }
+    let name = names.first { !copies.map(\.name).contains($0) } ?? "host"
+    copies.append(HostCopy(title: title, facts: HostFacts(name: name, address: host)))
     return copies.count - 1
   }
 

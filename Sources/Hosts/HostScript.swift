@@ -6,6 +6,9 @@ public enum HostScript {
     text("collect", ["since": "\(start.milliseconds / 1000)", "until": "\(end.milliseconds / 1000)"])
   }
 
+  /// Everything but the logs.
+  public static var describing: String { text("describe", [:]) }
+
   /// The values must need no escapes.
   static func text(_ task: String, _ variables: [String: String]) -> String {
     let values = variables.map { "\($0)='\($1)'\n" }.sorted().joined()

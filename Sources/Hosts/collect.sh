@@ -131,6 +131,15 @@ fields() {
   size=${file%% *} file=${file#* }
 }
 
+version() {
+  [ -n "$root" ] || mark version "$(briefly patroni --version)"
+}
+
+describe() {
+  configuration
+  version
+}
+
 collect() {
   margin=300
   [ "$(date +%z)" = "$(date -d "@$since" +%z 2> /dev/null)" ] || margin=3900
@@ -146,7 +155,7 @@ collect() {
     mark log "$file"
     excerpt || mark failed "$file"
   done
-  [ -n "$root" ] || mark version "$(briefly patroni --version)"
+  version
 }
 
 # Each second, prints what is new and how far it has read; a later connection sets these positions before it begins.

@@ -88,6 +88,32 @@ struct HostTests {
     #expect(report.input.sources.contains { $0.path.hasPrefix("ssh://pg2/") && $0.path.hasSuffix(server) })
   }
 
+  @Test func commandsGoToTheAddressAndABundleKeepsTheConfiguration() throws {
+    let hosts = try Hosts()
+    try hosts.fill()
+    try runTool(["mv", hosts.scratch.path("pg1"), hosts.scratch.path("east")])
+    let bundle = hosts.scratch.path("case.tar.zst")
+    #expect(try hosts.run("bundle ssh://east ssh://pg2 -o \(bundle)").status == 0)
+    for outcome in [try hosts.run("ssh://east ssh://pg2 --full"), try failscope("\(bundle) --full")] {
+      #expect(outcome.output.contains("# on east") && outcome.output.contains("/etc/patroni/config.yml"))
+      #expect(outcome.errors.isEmpty)
+    }
+    #expect(try !hosts.run("ssh://east ssh://pg2 --redact all --format json").output.contains(#/\beast\b/#))
+  }
+
+  @Test func aFollowedHostTellsItsConfiguration() throws {
+    let hosts = try Hosts()
+    try hosts.fill()
+    let path = hosts.scratch.path("report.json")
+    let run = try RunningProgram(
+      ["tail", "ssh://pg2", "--report", path],
+      environment: hosts.environment,
+      hasInput: false
+    )
+    #expect(run.waitFor("INCIDENT", seconds: 120) && run.end(SIGTERM) == 0)
+    #expect(try Report(json: String(contentsOfFile: path, encoding: .utf8).utf8).cluster.name == "shop")
+  }
+
   @Test func lostHostsAreNamedAndTheOthersReported() throws {
     let hosts = try Hosts()
     try hosts.fill()

@@ -94,3 +94,11 @@ extension LineReader {
     return (nil, batches)
   }
 }
+
+extension AnalysisOptions {
+  public var documentsOfHosts: [Document] {
+    hosts.flatMap { $0.files.sorted { $0.key < $1.key } }.prefix(Audit.mostDocuments).compactMap {
+      Document($1, path: $0)
+    }
+  }
+}

@@ -63,6 +63,8 @@ public struct CaseOptions: Codable, Hashable, Sendable {
   public var year: Int?
   public var quietPeriod: Double
   public var namespace: String?
+  /// Nil if no host was asked, or names are hidden.
+  public var hosts: [HostFacts]?
 
   public init(
     since: Instant?,
@@ -70,7 +72,8 @@ public struct CaseOptions: Codable, Hashable, Sendable {
     zones: [String],
     year: Int?,
     quietPeriod: Double,
-    namespace: String? = nil
+    namespace: String? = nil,
+    hosts: [HostFacts]? = nil
   ) {
     self.since = since
     self.until = until
@@ -78,10 +81,11 @@ public struct CaseOptions: Codable, Hashable, Sendable {
     self.year = year
     self.quietPeriod = quietPeriod
     self.namespace = namespace
+    self.hosts = hosts
   }
 
   private enum CodingKeys: String, CodingKey {
-    case since, until, zones, year, namespace
+    case since, until, zones, year, namespace, hosts
     case quietPeriod = "quiet_period_s"
   }
 }

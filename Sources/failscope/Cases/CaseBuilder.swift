@@ -235,12 +235,22 @@ struct CaseBuilder {
   }
 
   private func options(renamedBy redactor: Redactor) -> CaseOptions {
-    CaseOptions(
+    let hosts = input.reading.hosts?.map { host in
+      var masked = host
+      masked.files = host.files.mapValues {
+        $0.split(separator: "\n", omittingEmptySubsequences: false).map { redactor.redacted(String($0)) }.joined(
+          separator: "\n"
+        )
+      }
+      return masked
+    }
+    return CaseOptions(
       since: input.since?.exactInstant,
       until: input.until?.exactInstant,
       zones: input.reading.timezones.map { "\(redactor.renamed($0.source))=\($0.zone)" },
       year: input.year,
-      quietPeriod: input.reading.quietPeriod
+      quietPeriod: input.reading.quietPeriod,
+      hosts: redaction.plan.hidden.isEmpty ? hosts : nil
     )
   }
 

@@ -116,6 +116,7 @@ extension CaseOptions {
     options.clocks = ClockOptions(zones: Dictionary(zones, uniquingKeysWith: { _, last in last }), year: year)
     options.correlation.quietPeriod = quietPeriod
     options.correlation.origin[.namespace] = namespace
+    options.hosts = hosts ?? []
     return options
   }
 }

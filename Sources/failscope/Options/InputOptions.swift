@@ -55,9 +55,6 @@ struct InputOptions: ParsableArguments {
   )
   var threads = min(16, 2 * System.cores)
 
-  /// What the hosts have reported; no option.
-  var patroniVersion: String?
-
   /// Throws `ValidationError` if `--until` is before `--since`, as far as both are known.
   func validate() throws {
     if let since = since?.exactInstant, let until = until?.exactInstant, until < since {
@@ -81,7 +78,7 @@ struct InputOptions: ParsableArguments {
     options.since = since?.exactInstant
     options.until = until?.exactInstant
     options.threads = threads
-    options.patroniVersion = patroniVersion
+    options.hosts = reading.hosts ?? []
     return options
   }
 

@@ -1,3 +1,4 @@
+import Model
 import Analyzer
 import ArgumentParser
 import Diagnosis
@@ -29,6 +30,9 @@ struct ReadingOptions: ParsableArguments {
   var quietPeriod = Self.defaultQuietPeriod
 
   static let defaultQuietPeriod = 30.0
+
+  /// What hosts have reported; no option.
+  var hosts: [HostFacts]?
 
   func analysisOptions(year: Int? = nil, hypotheses: [HypotheticalSetting] = []) -> AnalysisOptions {
     let zones = Dictionary(timezones.map { ($0.source, $0.zone) }, uniquingKeysWith: { _, last in last })

@@ -100,8 +100,7 @@ struct FetchedLogs: ~Copyable {
       System.catchingInterrupt {
         fetcher.fetch(
           addresses,
-          from: range.start,
-          to: range.end,
+          script: HostScript.collecting(from: range.start, to: range.end),
           usesSudo: options.sudo,
           timeout: options.sshTimeout ?? 60
         ) { progress.update(AnalysisProgress(bytes: $0, lines: 0)) }
@@ -112,14 +111,9 @@ struct FetchedLogs: ~Copyable {
       for loss in copy.losses { Complaint.write("\(copy.title): \(loss).") }
       notes += copy.losses.map { "\(copy.title): \($0)." } + copy.notes
       losses += copy.losses.map { (copy.title, "lines of \(copy.name) are missing: \($0)") }
-      guard copy.files.contains(where: \.isLog) else { continue }
-      input.paths.append("\(fetcher.path)/\(copy.name)")
-      guard !options.reading.timezones.contains(where: { ["*", copy.name].contains($0.source) }),
-        copy.zones.last != "+0000"
-      else { continue }
-      input.reading.timezones += copy.zones.compactMap { try? OptionValues.zone("\(copy.name)=\($0)") }.prefix(1)
+      if !copy.files.isEmpty { input.paths.append("\(fetcher.path)/\(copy.name)") }
     }
-    input.patroniVersion = Set(fetcher.copies.compactMap(\.patroniVersion)).only
+    input.reading.learn(from: fetcher.copies)
     hosts = fetcher
   }
 
@@ -173,7 +167,7 @@ struct FetchedLogs: ~Copyable {
     }
     if let hosts {
       for index in result.sources.indices { hosts.rename(&result.sources[index].path) }
-      result.complaints.removeAll(where: OtherFilesNote.isPart)
+
       for index in result.complaints.indices { hosts.rename(&result.complaints[index]) }
       if let hint = hosts.hint(for: result.report) { result.complaints.append(hint) }
     }
@@ -208,7 +202,7 @@ struct FetchedLogs: ~Copyable {
       }
     }
     if let hosts {
-      report.input.warnings.removeAll(where: OtherFilesNote.isPart)
+
       report.changeTexts { text, _ in hosts.rename(&text) }
     }
     report.input.warnings += notes

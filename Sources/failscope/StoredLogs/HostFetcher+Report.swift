@@ -35,3 +35,14 @@ extension HostFetcher {
       ? nil : "the logs name further members; to read them too, add \(others.prefix(8).joined(separator: " "))"
   }
 }
+
+extension ReadingOptions {
+  /// Takes the hosts' facts, and their zones unless the user has given one.
+  mutating func learn(from copies: [HostCopy]) {
+    hosts = copies.map(\.facts)
+    for copy in copies
+    where copy.zones.last != "+0000" && !timezones.contains(where: { ["*", copy.name].contains($0.source) }) {
+      timezones += copy.zones.compactMap { try? OptionValues.zone("\(copy.name)=\($0)") }.prefix(1)
+    }
+  }
+}

@@ -1,3 +1,4 @@
+import Configuration
 import Diagnosis
 import Hosts
 import Analyzer
@@ -89,6 +90,17 @@ struct TailCommand: ParsableCommand {
   }
 
   func run() throws {
+    var informed = self
+    if case let addresses = try HostAddress.all(in: paths), !addresses.isEmpty {
+      // A host that fails here is named when it is followed.
+      let fetcher = try HostFetcher()
+      fetcher.fetch(addresses, script: HostScript.describing, usesSudo: sudo, timeout: 10) { _ in }
+      informed.reading.learn(from: fetcher.copies)
+    }
+    try informed.watch()
+  }
+
+  private func watch() throws {
     System.keepMemorySmall()
     SignalQueue.begin()
     let warnings = WarningQueue()
@@ -170,6 +182,8 @@ struct TailCommand: ParsableCommand {
   private var liveOptions: LiveOptions {
     var analysis = reading.analysisOptions()
     analysis.since = since?.exactInstant
+    analysis.hosts = reading.hosts ?? []
+    analysis.correlation.configured = ConfiguredCluster.all(in: analysis.documentsOfHosts)
     let words = paths.flatMap { $0.split(separator: "=", maxSplits: 1) }
     func value(_ names: Substring...) -> String? {
       words.drop { !names.contains($0) }.dropFirst().first.map(String.init)

@@ -1,0 +1,23 @@
+/// What a host has told beside its logs.
+public struct HostFacts: Codable, Hashable, Sendable {
+  /// What it calls itself, and so the name of its sources.
+  public var name: String
+  /// By which the user reaches it; nil if the script was run by hand.
+  public var address: String?
+  /// The texts of its configuration files by their paths, without passwords.
+  public var files: [String: String] = [:]
+  public var patroniVersion: String?
+
+  public init(name: String, address: String?) { (self.name, self.address) = (name, address) }
+
+  /// Nil for the source of another host; syslog leaves out the domain.
+  public func origin(of source: Source) -> Origin? {
+    guard source.name == name || name.hasPrefix(source.name + ".") else { return nil }
+    return Origin([.name: source.name, .host: address ?? name, .time: "written"])
+  }
+
+  private enum CodingKeys: String, CodingKey {
+    case name, address, files
+    case patroniVersion = "patroni_version"
+  }
+}
