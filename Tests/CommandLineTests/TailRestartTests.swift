@@ -98,6 +98,37 @@ struct TailRestartTests {
     #expect(scene.calls.count == before)
   }
 
+  @Test("an incident keeps its key if the lines of the last run are lost")
+  func lostLines() throws {
+    let scene = try Scene()
+    let lines = try Self.lines()
+    try scene.append(lines[..<60])
+    var run = try scene.start()
+    let isTold = run.waitUntil(seconds: 60) { !scene.calls.isEmpty }
+    #expect(isTold && run.end(SIGTERM) == 0)
+    try FileManager.default.removeItem(atPath: scene.scratch.path("state/lines"))
+    run = try scene.start()
+    try scene.append(lines[60...])
+    #expect(run.waitFor("INCIDENT CLOSED", seconds: 60) && run.end(SIGTERM) == 0)
+    #expect(
+      !run.output.contains("INCIDENT OPENED") && Set(scene.calls.map { $0.split(separator: " ").last }).count == 1
+    )
+  }
+
+  @Test("nobody is paged for an outage whose end is far down in the old lines")
+  func history() throws {
+    let scene = try Scene()
+    let lines = try Self.lines()
+    let noise = "pg2        | 2025-08-10 21:57:45.000 UTC [77] LOG:  statement: SELECT 1\n"
+    try scene.append(lines[..<60] + repeatElement(noise, count: 300_000) + lines[60...])
+    let run = try RunningProgram(
+      ["tail", "--from", "beginning", "--exec", scene.program, scene.scratch.path("logs")],
+      hasInput: false
+    )
+    #expect(run.waitFor("INCIDENT CLOSED", seconds: 120) && run.end(SIGTERM) == 0)
+    #expect(scene.calls.isEmpty)
+  }
+
   @Test("a state that cannot be read is named and set aside")
   func unreadable() throws {
     let scene = try Scene()

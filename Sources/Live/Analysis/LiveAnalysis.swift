@@ -37,13 +37,15 @@ public struct LiveAnalysis: ~Copyable {
   private var warnings: [String] = []
   /// Nil unless an earlier run is being resumed.
   private var replay: Replay?
+  /// An earlier run's incidents, until a line shows which of them this run will find again; its journal may be lost.
+  private var unplaced: [Incident]?
   private var silenceDetector = SilenceDetector()
   /// Uptime at which the latest pass began.
   private var passStart = -Double.infinity
 
   private enum Replay {
-    /// The journal is being replayed; the incidents are nil once they are restored to the history.
-    case running([Incident]?)
+    /// The journal is being replayed.
+    case running
     /// Lines written since the earlier run are being read, at least until this uptime.
     case catchingUp(until: Double)
   }
@@ -103,6 +105,7 @@ public struct LiveAnalysis: ~Copyable {
     if isComplete { replay = nil }
     for live in inputs { live.finish() }
     let messages = inputs.indices.flatMap { newEvents($0, uptime) }
+    if unplaced != nil { _ = endPass(beginPass(uptime: uptime).run(), uptime: uptime) }
     return messages + endPass(beginPass(uptime: uptime).run(), uptime: uptime)
   }
 
@@ -143,7 +146,7 @@ public struct LiveAnalysis: ~Copyable {
     state.archive = archive
     tracker = IncidentTracker(incidents: incidents)
     state.incidents = incidents
-    replay = .running(incidents.filter { !$0.isWithdrawn }.map(\.incident))
+    (replay, unplaced) = (.running, incidents.filter { !$0.isWithdrawn }.map(\.incident))
   }
 
   /// Whether a pass should evict events before more lines are replayed.
@@ -238,6 +241,7 @@ public struct LiveAnalysis: ~Copyable {
 
   /// Empty until a resumed run has caught up: with only some of its lines, an incident would seem withdrawn or open.
   private mutating func incidentChanges(_ outcome: AnalysisPass.Outcome) -> [LiveMessage] {
+    guard unplaced == nil else { return [] }
     switch replay {
     case .running: return []
     case .catchingUp(let end) where passStart < end:
@@ -284,7 +288,7 @@ public struct LiveAnalysis: ~Copyable {
 
   /// Evicts the events that the pass has selected.
   private mutating func compact(_ outcome: AnalysisPass.Outcome) {
-    if case .running(let incidents?) = replay {
+    if let incidents = unplaced {
       // This pass ran without the earlier run's incidents, so its cut must not be used.
       let archive = state.archive.entries
       history.restore(
@@ -293,7 +297,9 @@ public struct LiveAnalysis: ~Copyable {
         retired: archive.count,
         latest: archive.last?.startedAt
       )
-      replay = .running(nil)
+      guard !outcome.result.events.isEmpty else { return }
+      unplaced = nil
+      schedule.note(isNotable: true, uptime: passStart)
       return
     }
     guard history.isDue(events: outcome.eventCount) else { return }
