@@ -156,6 +156,34 @@ struct ProgramTests {
     #expect(report.input.sources.contains { $0.name == "pg1" && $0.path == "kubernetes/shop" })
   }
 
+  @Test("Spilo's files are cut in the pod, whose command a stand-in for kubectl runs here")
+  func spilo() throws {
+    let scratch = try ScratchDirectory()
+    let pod =
+      #"{"metadata":{"name":"shop-0","labels":{"application":"spilo","cluster-name":"shop"}},"spec":{"containers":[{"name":"postgres"}]}}"#
+    _ = try scratch.writeProgram(
+      """
+      #!/bin/sh
+      case "$*" in
+        exec*) while [ "$1" != -- ]; do shift; done; shift; exec "$@" ;;
+        *selector*|*events*) echo '{"items":[]}' ;;
+        get*) echo '{"items":[\(pod)]}' ;;
+      esac
+      """,
+      to: "kubectl"
+    )
+    let records = ["09", "10"].map {
+      "2025-08-\($0) 21:57:58.763 UTC,,,33,,1.21,11,,,,0,LOG,00000,\"selected new timeline ID: 1\($0)\",,,,,,,,,\"\"\n"
+    }
+    _ = try scratch.write(records.joined(), to: "postgresql-7.csv")
+    let outcome = try BuiltProgram(
+      ["kube", "-n", "db", "--since", "2025-08-10", "--format", "json"],
+      environment: ["PATH": "\(scratch.url.path):\(Self.path)", "PGLOG": scratch.url.path]
+    ).run()
+    let report = try JSONDecoder().decode(Report.self, from: Data(outcome.output.utf8))
+    #expect(report.input.lines == 1 && report.cluster.timelineAtEnd == 110, "\(outcome.errors)")
+  }
+
   @Test("a redacted report does not name the cluster")
   func redactedCluster() throws {
     let cluster = try Cluster(label: "cluster-name", selector: "name=postgres-operator")

@@ -30,6 +30,8 @@ struct WebhookTests {
   private func serve(
     _ answer: @escaping @Sendable (Int) async -> HTTPStatusCode,
     _ inbox: Inbox,
+    headers: [HTTPHeader: String] = [:],
+    body: String = "",
     _ use: (String) async throws -> Void
   ) async throws {
     let server = HTTPServer(address: .loopback(port: 0), logger: .disabled)
@@ -37,7 +39,7 @@ struct WebhookTests {
       let count = inbox.add(
         "\(request.headers[.authorization] ?? "-") \(String(decoding: try await request.bodyData, as: UTF8.self))"
       )
-      return HTTPResponse(statusCode: await answer(count))
+      return HTTPResponse(statusCode: await answer(count), headers: headers, body: Data(body.utf8))
     }
     let task = Task { try await server.run() }
     // All other tests share its threads.
@@ -90,6 +92,21 @@ struct WebhookTests {
       #expect(await hook.post(alert) == .failed("the server answered 500"))
       #expect(await hook.post(alert) == .failed("the server answered 429"))
       #expect(await hook.post(alert) == .refused("the server answered 400"))
+    }
+  }
+
+  @Test("Slack's refusal is final and quoted, and Retry-After is waited for")
+  func replies() async throws {
+    let alert = try alert
+    try await serve(
+      { [.notFound, .tooManyRequests][$0 - 1] },
+      Inbox(),
+      headers: [HTTPHeader("Retry-After"): "2"],
+      body: "no_service"
+    ) { url in
+      let hook = Webhook(url: url, format: .slack, timeout: 60, now: { now })
+      #expect(await hook.post(alert) == .refused("the server answered 404 (no_service)"))
+      #expect(await ContinuousClock().measure { _ = await hook.post(alert) } >= .seconds(2))
     }
   }
 
