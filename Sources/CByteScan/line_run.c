@@ -24,7 +24,7 @@ void line_source_remember(struct line_source *source, int32_t head) {
   }
 }
 
-static bool has_more_specific(
+static inline bool has_more_specific(
   const struct parser_tables *tables, const struct table_head *head, struct line_text line, struct time_cache *minute,
   const uint8_t *message
 ) {
@@ -54,7 +54,7 @@ int32_t line_latest_head(
     int32_t compiled = function && turn < LATEST_HEADS ? function(line.start, &source->minute, fit) : HEAD_MISMATCH;
     if (compiled == HEAD_MISMATCH) {
       if (turn < LATEST_HEADS) continue;
-      // Swift parses records in JSON or columns.
+      // A record in JSON or columns is tried only as the latest head, by `absorb_record`.
       if (head->steps.count == 0) break;
       if (!head_match(tables, head->steps, head->component, line, &source->minute, fit, NULL)) continue;
       if (fit->is_weak) break;
@@ -66,7 +66,7 @@ int32_t line_latest_head(
     line_source_remember(source, number);
     const struct table_group *group = (const struct table_group *)table_items(tables, tables->groups) + head->component;
     source->first_slot = group->first_slot;
-    if (group->is_bundled && head->more_specific.count == 0 && !is_doubtful) source->function = function;
+    if (group->is_bundled && head->decides_message && !is_doubtful) source->function = function;
     return group->is_bundled ? compiled : MESSAGE_UNDECIDED;
   }
   return HEAD_MISMATCH;
@@ -81,7 +81,14 @@ struct line_run {
   const uint8_t *bytes;
   int64_t arrival;
   struct line_found found;
+  /* Behind the last line, and behind the last byte that padding follows. */
+  const struct line_record *last;
+  int64_t limit;
 };
+
+static inline int32_t named_component(const struct line_run *run, const struct line_record *record) {
+  return (uint32_t)record->program < run->program_count ? run->programs[record->program] : -1;
+}
 
 /* Counts an indented line of a statement or traceback; false if a head or a message may fit it. */
 static bool absorb_continuation(const struct line_parsers *parsers, struct line_source *source, struct line_text line, int32_t named) {
@@ -102,54 +109,131 @@ static bool absorb_continuation(const struct line_parsers *parsers, struct line_
   return true;
 }
 
-/* Counts or buffers a line that is not known to be noise; false if Swift must handle it. `compiled`: its head function's result. */
-__attribute__((noinline)) static bool absorb(
+static inline const struct table_head *latest_head(const struct line_run *run, const struct line_source *source) {
+  return (const struct table_head *)table_items(run->parsers.tables, run->parsers.tables->heads) + source->heads[0];
+}
+
+struct line_message {
+  struct line_text text;
+  int32_t slot;
+  enum line_routine routine;
+};
+
+/* Searches the messages of the source's latest head; an unknown error counts as an event. */
+static inline struct line_message find_message(struct line_run *run, struct line_source *source, struct line_text text, int32_t level) {
+  const struct parser_tables *tables = run->parsers.tables;
+  const struct table_head *head = latest_head(run, source);
+  const struct table_group *group = (const struct table_group *)table_items(tables, tables->groups) + head->component;
+  const uint64_t level_bit = (uint64_t)1 << (level & 63);
+  struct message_cache *last = &source->message;
+  const size_t length = (size_t)(text.end - text.start);
+  const bool is_alike = last->length == length && last->head == source->heads[0] && last->level == level;
+  const bool is_cached = is_alike && bytes_equal(last->text, text.start, length);
+  const int32_t slot = is_cached ? last->slot : message_find(&run->parsers, group, text, level_bit, (uint64_t)1 << head->index);
+  if (!is_cached && length <= sizeof last->text) {
+    memcpy(last->text, text.start, length);
+    last->length = length, last->head = source->heads[0], last->level = level, last->slot = slot;
+  }
+  const enum line_routine if_unknown = (group->error_levels & level_bit) || length == 0 ? ROUTINE_NEVER : ROUTINE_NOISE;
+  return (struct line_message){text, slot, slot == NO_MESSAGE ? if_unknown : table_message_at(tables, slot)->routine};
+}
+
+/* False if the line has to become an event now. */
+static inline bool buffer_line(
+  struct line_run *run, struct line_source *source, const struct line_record *record, struct line_message message, struct line_time time
+) {
+  const struct line_text line = {run->bytes + record->start, run->bytes + record->start + record->length};
+  const bool may_buffer = message.routine != ROUTINE_NEVER && run->retention->allowance <= 0 && record->length <= LONGEST_BUFFERED_LINE;
+  struct routine_buffer *buffer =
+    may_buffer ? routine_buffer_find(run->retention, &source->buffers, record->source, message.routine, message.slot, message.text) : NULL;
+  const struct clock_reading reading = {time, record->number, record->outer, run->arrival, record->source};
+  if (!buffer || !routine_buffer_add(run->retention, buffer, line, source->heads[0], &reading)) {
+    run->found = (struct line_found){.head = source->heads[0], .slot = message.slot};
+    return false;
+  }
+  source->events++;
+  return true;
+}
+
+/* The number of lines of a row; 0 unless they are the source's own, lie side by side, and none may begin another row. */
+static size_t lines_of_row(const struct line_run *run, const struct line_record *first, size_t length) {
+  const struct line_record *line = first;
+  for (size_t end; (end = (size_t)line->start + line->length) != first->start + length;) {
+    if (++line == run->last || line - first >= MOST_LINES_OF_RECORD || line->source != first->source || line->start != end + 1) return 0;
+    const uint8_t *text = run->bytes + line->start;
+    if (end + line->length >= first->start + length || is_digit(text[1]) || is_blank(text[(ptrdiff_t)line->length - 1])) return 0;
+  }
+  return (size_t)(line - first) + 1;
+}
+
+/* As `absorb`, for a record in JSON or columns. */
+__attribute__((noinline)) static size_t absorb_record(
+  struct line_run *run, struct line_source *source, const struct line_record *line, struct head_fit *fit
+) {
+  const struct table_head *head = latest_head(run, source);
+  const int64_t rest = run->limit - line->start, reach = !head->is_table ? line->length : rest < LONGEST_LINE ? rest : LONGEST_LINE;
+  const struct line_text text = {run->bytes + line->start, run->bytes + line->start + reach};
+  struct text_cell cells[head->places.count + 1];
+  const struct record_fit record = record_match(run->parsers.tables, head, text, &source->minute, fit, cells);
+  const size_t lines = record.state == RECORD_WHOLE && record.message.encoding != CELL_ABSENT ? lines_of_row(run, line, record.length) : 0;
+  if (lines == 0) return 0;
+
+  uint8_t room[record.length + TEXT_PADDING];
+  const struct table_place *places = table_items(run->parsers.tables, head->places);
+  bool is_known = false, is_simple = lines == 1;
+  for (int32_t i = 0; i < head->places.count; i++) {
+    if (!is_further_message(head, places[i], cells[i])) continue;
+    const struct line_message further = find_message(run, source, record_text(text, cells[i], room), places[i].number);
+    if (further.routine != ROUTINE_NOISE) return 0;
+    is_known |= further.slot != NO_MESSAGE, is_simple = false;
+  }
+  const struct line_message message = find_message(run, source, record_text(text, record.message, room), fit->level);
+  if (message.routine != ROUTINE_NOISE && !(is_simple && buffer_line(run, source, line, message, fit->time))) return 0;
+  source->is_record_recognized = is_known || message.slot != NO_MESSAGE;
+  if (source->is_record_recognized) source->recognized_lines += (int64_t)lines;
+  return lines;
+}
+
+/*
+ * Counts or buffers a record that is not known to be noise, and returns the number of its lines; 0 if Swift must handle it.
+ * `compiled` is the result of its head's function.
+ */
+__attribute__((noinline)) static size_t absorb(
   struct line_run *run, struct line_source *source, const struct line_record *record, int32_t compiled, struct head_fit *fit
 ) {
   const struct parser_tables *tables = run->parsers.tables;
   const struct line_text line = {run->bytes + record->start, run->bytes + record->start + record->length};
+  const bool is_head_sure = compiled == HEAD_MISMATCH;
   if (compiled == HEAD_MISMATCH) {
-    const int32_t named = (uint32_t)record->program < run->program_count ? run->programs[record->program] : -1;
+    const int32_t named = named_component(run, record);
     fit->time = (struct line_time){0};
-    if (is_blank(*line.start) && absorb_continuation(&run->parsers, source, line, named)) return true;
-    if (!source->has_open_record) compiled = line_latest_head(tables, run->functions, named, line, source, fit);
-    if (compiled == HEAD_MISMATCH) return false;
+    if (is_blank(*line.start) && absorb_continuation(&run->parsers, source, line, named)) return 1;
+    if (source->has_open_record || source->heads[0] < 0) return 0;
+    const struct table_head *head = latest_head(run, source);
+    if (head->steps.count == 0) return named < 0 || named == head->component ? absorb_record(run, source, record, fit) : 0;
+    compiled = line_latest_head(tables, run->functions, named, line, source, fit);
+    if (compiled == HEAD_MISMATCH) return 0;
     source->program = record->program;
   }
-  const struct line_text message = {fit->message, line.end};
-  int32_t slot = source->first_slot + (compiled & (MESSAGE_IS_NOISE - 1));
-  bool is_alarming = false;
+  struct line_message message = {{fit->message, line.end}, source->first_slot + (compiled & (MESSAGE_IS_NOISE - 1))};
   if (compiled == MESSAGE_UNDECIDED) {
-    const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + source->heads[0];
-    const struct table_group *group = (const struct table_group *)table_items(tables, tables->groups) + head->component;
-    const uint64_t level = (uint64_t)1 << (fit->level & 63);
-    is_alarming = (group->error_levels & level) || message.start == message.end;
-    struct message_cache *last = &source->message;
-    const size_t length = (size_t)(message.end - message.start);
-    const bool is_alike = last->length == length && last->head == source->heads[0] && last->level == fit->level;
-    const bool is_cached = is_alike && bytes_equal(last->text, message.start, length);
-    slot = is_cached ? last->slot : message_find(&run->parsers, group, message, level, (uint64_t)1 << head->index);
-    if (!is_cached && length <= sizeof last->text) {
-      memcpy(last->text, message.start, length);
-      last->length = length, last->head = source->heads[0], last->level = fit->level, last->slot = slot;
-    }
+    message = find_message(run, source, message.text, fit->level);
+  } else {
+    message.routine = table_message_at(tables, message.slot)->routine;
   }
-  const bool is_known = slot != NO_MESSAGE;
-  const enum line_routine routine = is_known ? table_message_at(tables, slot)->routine : is_alarming ? ROUTINE_NEVER : ROUTINE_NOISE;
-  if (routine != ROUTINE_NOISE) {
-    const bool may_buffer = routine != ROUTINE_NEVER && run->retention->allowance <= 0 && record->length <= LONGEST_BUFFERED_LINE;
-    struct routine_buffer *buffer =
-      may_buffer ? routine_buffer_find(run->retention, &source->buffers, record->source, routine, slot, message) : NULL;
-    const struct clock_reading reading = {fit->time, record->number, record->outer, run->arrival, record->source};
-    if (!buffer || !routine_buffer_add(run->retention, buffer, line, source->heads[0], &reading)) {
-      run->found = (struct line_found){.head = source->heads[0], .slot = slot};
-      return false;
-    }
-    source->events++;
+  if (message.routine != ROUTINE_NOISE) {
+    if (!is_head_sure && has_more_specific(tables, latest_head(run, source), line, &source->minute, fit->message)) return 0;
+    if (!buffer_line(run, source, record, message, fit->time)) return 0;
   }
-  source->recognized_lines += is_known;
-  source->is_record_recognized = is_known;
-  return true;
+  source->is_record_recognized = message.slot != NO_MESSAGE;
+  source->recognized_lines += source->is_record_recognized;
+  return 1;
+}
+
+static inline void sample_clock(struct line_run *run, struct line_source *source, const struct line_record *record, struct line_time time, int64_t arrival) {
+  if (clock_sampler_skip(&source->clock, time, record, arrival)) return;
+  const struct clock_reading reading = {time, record->number, record->outer, arrival, record->source};
+  clock_sampler_add(&source->clock, run->retention, &reading);
 }
 
 struct line_found line_run(
@@ -161,6 +245,7 @@ struct line_found line_run(
   run.found = (struct line_found){.head = -1, .slot = NO_MESSAGE};
   const struct line_record *record = lines + index, *last = lines + counts.lines;
   const int64_t limit = (int64_t)counts.bytes - TEXT_PADDING;
+  run.last = last, run.limit = limit;
   for (int64_t arrival = first_arrival + (int64_t)index; record < last; record++, arrival++) {
     const int64_t end = (int64_t)record->start + record->length;
     if ((uint32_t)record->source >= counts.sources || record->length - 1 >= LONGEST_LINE || end > limit) break;
@@ -175,14 +260,16 @@ struct line_found line_run(
     if (LIKELY(compiled >= MESSAGE_IS_NOISE)) {
       source->recognized_lines++;
       source->is_record_recognized = true;
-    } else {
-      run.arrival = arrival;
-      if (!absorb(&run, source, record, compiled, &fit)) break;
+      source->lines++;
+      sample_clock(&run, source, record, fit.time, arrival);
+      continue;
     }
-    source->lines++;
-    if (clock_sampler_skip(&source->clock, fit.time, record, arrival)) continue;
-    const struct clock_reading reading = {fit.time, record->number, record->outer, arrival, record->source};
-    clock_sampler_add(&source->clock, retention, &reading);
+    run.arrival = arrival;
+    const size_t taken = absorb(&run, source, record, compiled, &fit);
+    if (taken == 0) break;
+    source->lines += (int64_t)taken;
+    sample_clock(&run, source, record, fit.time, arrival);
+    record += taken - 1, arrival += (int64_t)taken - 1;
   }
   run.found.index = (size_t)(record - lines);
   return run.found;

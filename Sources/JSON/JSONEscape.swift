@@ -1,6 +1,6 @@
 extension Span<UInt8> {
   /// Decodes what follows a backslash in a JSON string, and returns its length; nil if it is no valid escape.
-  public func unescape(into text: inout [UInt8]) -> Int? {
+  func unescape(into text: inout [UInt8]) -> Int? {
     guard !isEmpty else { return nil }
     switch Unicode.Scalar(self[0]) {
     case "\"", "\\", "/": text.append(self[0])

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "head_steps.h"
+#include "record_head.h"
 #include "retention.h"
 #include "line_message.h"
 

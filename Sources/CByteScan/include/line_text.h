@@ -52,6 +52,7 @@ static inline bool time_cache_has_zone(const struct time_cache *_Nonnull minute,
 enum {
   /* The rest of a longer line is ignored. */
   LONGEST_LINE = 65536,
+  MOST_LINES_OF_RECORD = 1000,
   /* The number of readable bytes after a text, for wide loads. */
   TEXT_PADDING = 64,
 };

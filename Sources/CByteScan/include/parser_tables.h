@@ -32,11 +32,29 @@ struct parser_tables {
 /* When a head is tried: always, only if the framing names its component, or only then and after everything else. */
 enum head_use { HEAD_ALWAYS, HEAD_IF_NAMED, HEAD_LAST_RESORT };
 
+/* What a key or a column holds; a forbidden key marks another head's objects. */
+enum record_part { PART_TIME, PART_LEVEL, PART_MESSAGE, PART_PID, PART_ALSO, PART_FIELD, PART_REQUIRED, PART_FORBIDDEN };
+
+struct table_place {
+  struct table_list key;
+  int32_t column;
+  enum record_part part;
+  /* The number of a field, or for a further message the level word that is its name in capitals; else -1. */
+  int32_t number;
+};
+
 struct table_head {
   /* Of `layout_step`; none for records in JSON or columns. */
   struct table_list steps;
   /* Of lists of steps: the layouts that the time of such a record may have. */
   struct table_list times;
+  /* Of `table_place`, in the order of the columns. */
+  struct table_list places;
+  /* Of lists of bytes: the keys that lead to a nested record. */
+  struct table_list inside;
+  int32_t is_table, needs_time;
+  /* Whether more specific heads would find the same message, so that noise need not be tried with them. */
+  int32_t decides_message;
   /* Of `table_specific_head`. */
   struct table_list more_specific;
   int32_t component;

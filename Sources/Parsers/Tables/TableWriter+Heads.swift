@@ -19,10 +19,16 @@ extension TableWriter {
       let fitsAnything =
         !placed.steps.isEmpty && !placed.steps.contains { $0.isTime || $0.is(LAYOUT_EPOCH, LAYOUT_LEVEL) }
       let time = placed.head.record == nil ? nil : placed.head.layout.map(LayoutReader.steps)
+      let (record, specific) = (placed.head.record, Self.moreSpecific(than: placed, among: heads[..<number]))
       return table_head(
         steps: add(placed.steps),
         times: time.map { add([add($0)]) } ?? standardTimes,
-        more_specific: add(Self.moreSpecific(than: placed, among: heads[..<number])),
+        places: add(record.map { places(of: $0, components[placed.component].levels) } ?? []),
+        inside: add((record?.inside ?? []).map { add(Array($0.utf8)) }),
+        is_table: record?.isTable == true ? 1 : 0,
+        needs_time: record?.isTable == true || time != nil ? 1 : 0,
+        decides_message: specific.allSatisfy { Self.endAlike(placed.steps, heads[Int($0.head)].steps) } ? 1 : 0,
+        more_specific: add(specific),
         component: Int32(placed.component),
         index: Int32(placed.index),
         function: Int32(placed.head.function ?? -1),
@@ -34,6 +40,34 @@ extension TableWriter {
     let candidates = (0...UInt8.max).map { byte in add(heads.indices.filter { beginnings[$0](byte) }.map { Int32($0) })
     }
     lists.candidates = add(candidates)
+  }
+
+  private mutating func places(of shape: RecordShape, _ levels: [LevelWord]) -> [table_place] {
+    let parts: [RecordShape.Part: record_part] = [
+      .time: PART_TIME, .level: PART_LEVEL, .message: PART_MESSAGE, .pid: PART_PID, .also: PART_ALSO,
+      .field: PART_FIELD,
+    ]
+    let named = shape.names.enumerated().compactMap { column, name -> table_place? in
+      guard let part = parts[shape.parts[column]] else { return nil }
+      let number =
+        part == PART_ALSO ? levels.firstIndex { $0.word == name.uppercased() } : Field(rawValue: name)?.number
+      return table_place(key: add(Array(name.utf8)), column: Int32(column), part: part, number: Int32(number ?? -1))
+    }
+    return named
+      + (shape.isTable ? [] : shape.requires).map { name in
+        table_place(
+          key: add(Array(name.trimmingPrefix("!").utf8)),
+          column: -1,
+          part: name.hasPrefix("!") ? PART_FORBIDDEN : PART_REQUIRED,
+          number: -1
+        )
+      }
+  }
+
+  /// Whether two layouts are the same from their level on.
+  private static func endAlike(_ one: [LayoutStep], _ other: [LayoutStep]) -> Bool {
+    let (own, others) = (one.drop { !$0.is(LAYOUT_LEVEL) }, other.drop { !$0.is(LAYOUT_LEVEL) })
+    return !own.isEmpty && own.elementsEqual(others) { $0.isAlike($1) && $0.takes_blanks == $1.takes_blanks }
   }
 
   /// The order in which heads are tried.

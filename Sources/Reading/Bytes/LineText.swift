@@ -13,14 +13,6 @@ extension LineText {
     return LineText(start: start + range.lowerBound, end: start + range.upperBound)
   }
 
-  var trimmed: LineText {
-    func isSpace(_ byte: UInt8) -> Bool { byte.isBlank || byte == 0x0A || byte == 0x0D }
-    var text = self
-    while text.end > text.start, isSpace(text.end[-1]) { text.end -= 1 }
-    while text.start < text.end, isSpace(text.start[0]) { text.start += 1 }
-    return text
-  }
-
   /// Ends in an ellipsis if it was cut.
   func string(limit: Int = .max) -> String {
     guard count > limit else { return String(decoding: bytes, as: UTF8.self) }
@@ -29,10 +21,6 @@ extension LineText {
     return String(decoding: bytes[..<cut], as: UTF8.self) + "…"
   }
 
-  /// Nil for anything but one to ten digits.
-  var number: Int? {
-    1...10 ~= count && bytes.allSatisfy(\.isDigit) ? bytes.reduce(0) { $0 * 10 + Int($1 - 0x30) } : nil
-  }
 }
 
 extension Span<UInt8> {

@@ -61,7 +61,7 @@ public struct LineExplainer: ~Copyable {
     return ([whole ?? found] + recognizer.extras).map { found in
       var result = LineExplanation(fields: Fields(), text: found.text.string())
       if found.component >= 0 { result.component = recognizer.catalogue.components[found.component].component.name }
-      if found.head >= 0 { result.head = recognizer.head(found.head).definition.id }
+      if found.head >= 0 { result.head = recognizer.head(found.head).id }
       result.level = recognizer.level(of: found)
       result.processID = found.processID
       result.stamp = found.stamp

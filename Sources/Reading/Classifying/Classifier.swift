@@ -131,7 +131,9 @@ public struct Classifier: ~Copyable {
       return false
     }
     let isTooLong = pending[source]?.append(line.text) ?? false
-    if isTooLong || line.text.bytes.contains(.quote) { endRecord(of: source, isComplete: isTooLong) }
+    if isTooLong || !line.text.bytes.count(where: { $0 == .quote }).isMultiple(of: 2) {
+      endRecord(of: source, isComplete: isTooLong)
+    }
     return true
   }
 

@@ -39,6 +39,6 @@ struct PendingRecord {
     bytes.append(0x0A)
     bytes += line.bytes
     lines += 1
-    return lines >= 1000 || bytes.count > Recognizer.maximumLength
+    return lines >= MOST_LINES_OF_RECORD || bytes.count > Recognizer.maximumLength
   }
 }

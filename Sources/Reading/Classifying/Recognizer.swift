@@ -3,16 +3,6 @@ import Model
 
 /// Finds a line's head and message; the results are valid until the next line.
 struct Recognizer: ~Copyable {
-  /// A head's definition, decoded on first use.
-  final class Head {
-    let definition: HeadDefinition
-    /// Nil unless the line is JSON or CSV.
-    let record: RecordHead?
-
-    init(_ definition: HeadDefinition, _ levels: [LevelWord]) {
-      (self.definition, record) = (definition, definition.record.map { RecordHead($0, levels) })
-    }
-  }
 
   let catalogue: ParserCatalogue
   let dispatcher: Dispatcher
@@ -22,12 +12,13 @@ struct Recognizer: ~Copyable {
   private(set) var extras: [Recognition] = []
   private var fit = head_fit()
   private var printed = [head_field](repeating: head_field(), count: Int(HEAD_FIELDS))
-  private var cells: [Cell?] = []
+  private var cells: [text_cell] = []
   /// Keeps the decoded texts of the current record alive.
   private var texts: [PaddedText] = []
   /// The first head that matched only by skipping a level word, or -1.
   private var weak = -1
-  private var heads: [Head?]
+  /// Decoded on first use.
+  private var heads: [HeadDefinition?]
   var traitFinder: TraitFinder
 
   static let maximumLength = Int(LONGEST_LINE)
@@ -75,7 +66,7 @@ struct Recognizer: ~Copyable {
   private mutating func byMessage(_ line: LineText, _ source: inout line_source) -> Recognition? {
     guard line.bytes[0].isLetter else { return nil }
     for number: Int32 in tables.items(of: tables.item(Int(line.bytes[0]), of: tables.lists.candidates)) {
-      guard tables.head(Int(number)).use == HEAD_IF_NAMED, case let words = head(Int(number)).definition.namedBy,
+      guard tables.head(Int(number)).use == HEAD_IF_NAMED, case let words = head(Int(number)).namedBy,
         !words.isEmpty, let found = fitted(Int(number), line, &source), !is_relayed(line, found.text.start),
         case let beginning = found.text.string(limit: 80),
         source.named_head == number || hasEvent(found) && words.contains(where: { strstr(beginning, $0) != nil })
@@ -165,10 +156,10 @@ struct Recognizer: ~Copyable {
     return dispatcher.first(of: record.component, claiming: record.text, level: level, head: head)
   }
 
-  mutating func head(_ number: Int) -> Head {
+  mutating func head(_ number: Int) -> HeadDefinition {
     if let known = heads[number] { return known }
     let component = catalogue.components[Int(tables.head(number).component)]
-    let head = Head(component.heads[Int(tables.head(number).index)], component.levels)
+    let head = component.heads[Int(tables.head(number).index)]
     heads[number] = head
     return head
   }
@@ -182,46 +173,33 @@ struct Recognizer: ~Copyable {
     into result: inout Recognition,
     isComplete: Bool
   ) -> Bool {
-    let (entry, head) = (tables.head(result.head), head(result.head))
-    guard let shape = head.record, let isOpen = shape.split(line.bytes.span, into: &cells) else { return false }
-    if let time = shape.first(.time, in: cells),
-      tables.items(of: entry.times).contains(where: { match($0, entry, line.part(time.text), &minute) })
-    {
-      result.stamp = Stamp(fit.time)
-    }
-    if result.stamp == nil, shape.isTable || head.definition.layout != nil { return false }
-    if let level = shape.first(.level, in: cells) {
-      let word = tables.lend { head_level($0, entry.component, line.part(level.text))?.pointee }
-      if let word, word.text.count == level.text.count { result.level = word.owner }
-      let mayGoOn = isOpen && level.text.upperBound == line.count
-      if shape.isTable, result.level < 0, !mayGoOn { return false }
-    }
-    result.isOpen = isOpen && !isComplete
-    if result.isOpen { return true }
-    guard let message = shape.first(.message, in: cells) else { return false }
-    result.processID = shape.first(.pid, in: cells).flatMap { line.part($0.text).number }
-    if !extras.isEmpty || !texts.isEmpty { (extras, texts) = ([], []) }
-    result.text = plain(message, line)
+    var head = tables.head(result.head)
+    while cells.count <= head.places.count { cells.append(text_cell()) }
+    let record = catalogue.tables.lend { record_match($0, &head, line, &minute, &fit, &cells) }
+    guard record.state != RECORD_MISMATCH else { return false }
+    (result.stamp, result.level, result.isOpen) = (
+      Stamp(fit.time), fit.level, record.state == RECORD_OPEN && !isComplete
+    )
+    guard !result.isOpen, record.message.encoding != CELL_ABSENT else { return result.isOpen }
+    result.processID = fit.pid < 0 ? nil : Int(fit.pid)
+    (extras, texts) = ([], [])
+    result.text = plain(record.message, line)
     result.slot = slot(of: result)
-    for index in shape.further {
-      guard let cell = cells[index], !cell.text.isEmpty, shape.isTable || cell.encoding == .json else { continue }
+    for (place, cell) in zip(places(of: head), cells) where is_further_message(&head, place, cell) {
       var extra = result
-      (extra.level, extra.text) = (Int32(shape.places[index].level ?? -1), plain(cell, line))
+      (extra.level, extra.text) = (place.number, plain(cell, line))
       extra.slot = slot(of: extra)
       extras.append(extra)
     }
     return true
   }
 
-  /// A cell's text, decoded and trimmed.
-  private mutating func plain(_ cell: Cell, _ line: LineText) -> LineText {
-    let (printed, mark) = (line.part(cell.text), cell.encoding == .json ? UInt8.backslash : .quote)
-    let isPlain = cell.encoding == .verbatim || byte_find(printed.start, printed.count, mark, mark) == printed.count
-    if isPlain { return printed.trimmed }
-    var text: [UInt8] = []
-    cell.encoding.append(cell.text, to: &text, from: line.bytes.span)
-    texts.append(PaddedText(text))
-    return texts[texts.count - 1].text.trimmed
+  private func places(of head: table_head) -> [table_place] { tables.items(of: head.places) }
+
+  private mutating func plain(_ cell: text_cell, _ line: LineText) -> LineText {
+    let room = PaddedText(repeatElement(0, count: cell.end - cell.start))
+    texts.append(room)
+    return record_text(line, cell, UnsafeMutablePointer(mutating: room.text.start))
   }
 
   // MARK: - Events
@@ -262,11 +240,14 @@ struct Recognizer: ~Copyable {
     var fields = Fields(room: 4)
     if found.head >= 0 {
       let head = head(found.head)
-      for value in head.definition.set { fields[value.field] = value.value }
-      for field in printed.prefix(head.record == nil ? Int(fit.field_count) : 0) {
+      for value in head.set { fields[value.field] = value.value }
+      for field in printed.prefix(Int(fit.field_count)) {
         fields[Field.inOrder[Int(field.field)]] = line.part(Int(field.start)..<Int(field.end)).string()
       }
-      for (field, text) in head.record?.fields(in: cells) ?? [] { fields[field] = line.part(text).string() }
+      for (place, cell) in zip(places(of: tables.head(found.head)), cells)
+      where place.part == PART_FIELD && place.number >= 0 && cell.end > cell.start {
+        fields[Field.inOrder[Int(place.number)]] = line.part(cell.start..<cell.end).string()
+      }
     }
     let rule = dispatcher.rule(of: found.slot)
     for value in rule.message.set { fields[value.field] = value.value }

@@ -32,7 +32,7 @@ enum ObjectPattern {
   static func match(_ bytes: Span<UInt8>, _ line: Range<Int>, _ stamps: inout StampReader) -> FramedLine? {
     var found = FramedLine(framing: .dockerJSON, payload: line)
     if bytes.has("{\"level\"", at: line.lowerBound, end: line.upperBound) {
-      guard var walker = JSONWalker(bytes, line), walker.valueStart(of: logging, bytes) != nil, walker.readValue(bytes)
+      guard var walker = JSONWalker(bytes, line), walker.find(logging, bytes)
       else { return nil }
       (found.nameKind, found.name) = (.container, walker.value.text)
       return found

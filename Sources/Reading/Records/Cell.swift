@@ -1,3 +1,4 @@
+import CByteScan
 import Model
 
 /// A member of an object, a cell of a table, or a word in a line's prefix.
@@ -19,31 +20,20 @@ struct Cell {
   var text = 0..<0
   var encoding = Encoding.verbatim
 
-  /// Splits a row (RFC 4180) and moves `position` past its line feed; true if it ends inside quotes.
-  @discardableResult @inline(__always)
-  static func row(of text: Span<UInt8>, _ position: inout Int, separator: UInt8, _ visit: (Cell) -> Void) -> Bool {
-    let end = text.count
-    var (column, isOpen) = (UInt64(0), false)
-    repeat {
-      defer { column += 1 }
-      if column > 0 { position += 1 }
-      if position < end, text[position] == .quote {
-        let close = closingQuote(text, position)
-        visit(Cell(column: column, text: position + 1..<close, encoding: .quoted))
-        isOpen = close == end
-        position = min(close + 1, end)
-      } else {
-        let start = position
-        position = text.firstIndex(of: separator, or: 0x0A, from: position, to: end)
-        // Tables drawn with bars are padded with blanks.
-        let filler: UInt8 = separator == UInt8(ascii: "|") ? .blank : 0x0D
-        let last = (start..<position).last { text[$0] != 0x0D && text[$0] != filler } ?? start - 1
-        let first = (start..<last + 1).first { text[$0] != filler } ?? last + 1
-        visit(Cell(column: column, text: first..<last + 1))
-      }
-    } while position < end && text[position] == separator && column < 256
-    position = text.firstIndex(of: 0x0A, from: position, to: end) + 1
-    return isOpen
+  /// Splits a row and moves `position` past its line feed.
+  @inline(__always)
+  static func row(of text: Span<UInt8>, _ position: inout Int, separator: UInt8, _ visit: (Cell) -> Void) {
+    for column in 0..<UInt64(256) {
+      visit(
+        Cell(
+          text.withUnsafeBufferPointer { table_cell($0.baseAddress, &position, $0.count, separator) },
+          column: column
+        )
+      )
+      guard position < text.count, text[position] == separator else { break }
+      position += 1
+    }
+    position = text.firstIndex(of: 0x0A, from: position, to: text.count) + 1
   }
 
   /// Visits the rows of a table, except empty ones and rules.
@@ -58,12 +48,18 @@ struct Cell {
 
   /// Skips doubled quotes; returns the end of the text if the value is not closed.
   static func closingQuote(_ text: Span<UInt8>, _ start: Int) -> Int {
-    var position = start + 1
-    while true {
-      position = text.firstIndex(of: text[start], from: position, to: text.count)
-      guard position + 1 < text.count, text[position + 1] == text[start] else { return position }
-      position += 2
-    }
+    precondition(text.indices.contains(start))
+    return text.withUnsafeBufferPointer { closing_quote($0.baseAddress, start, $0.count) }
+  }
+}
+
+extension Cell {
+  init(_ cell: text_cell, column: UInt64 = 0) {
+    self.init(
+      column: column,
+      text: cell.start..<cell.end,
+      encoding: cell.encoding == CELL_JSON ? .json : cell.encoding == CELL_QUOTED ? .quoted : .verbatim
+    )
   }
 }
 
@@ -73,22 +69,13 @@ extension Cell.Encoding {
     var cursor = LineCursor(text)
     switch self {
     case .verbatim: bytes.append(text, to: &target)
-    case .json:
-      while !cursor.isAtEnd {
-        let backslash = bytes.firstIndex(of: .backslash, from: cursor.at, to: cursor.end)
-        bytes.append(cursor.at..<backslash, to: &target)
-        guard backslash + 1 < cursor.end else { return }
-        let length = bytes.extracting(backslash + 1..<cursor.end).unescape(into: &target)
-        // Python's `\'` stands for its second character, and a broken `\u` is kept.
-        if length == nil, bytes[backslash + 1] == UInt8(ascii: "u") { target.append(.backslash) }
-        cursor.at = backslash + 1 + (length ?? 0)
-      }
-    case .quoted:
+    case .json, .quoted:
       let quote = text.upperBound < bytes.count ? bytes[text.upperBound] : .quote
-      while !cursor.isAtEnd {
-        let next = min(bytes.firstIndex(of: quote, from: cursor.at, to: cursor.end) + 1, cursor.end)
-        bytes.append(cursor.at..<next, to: &target)
-        cursor.at = next + 1
+      let cell = text_cell(start: 0, end: text.count, encoding: self == .json ? CELL_JSON : CELL_QUOTED)
+      bytes.extracting(text).withUnsafeBufferPointer { printed in
+        target.append(addingCapacity: text.count) { room in
+          room.withUnsafeMutableBufferPointer { $1 = cell_decode(printed.baseAddress, cell, quote, $0.baseAddress) }
+        }
       }
     case .byteList:
       while !cursor.isAtEnd {
