@@ -38,7 +38,7 @@ __attribute__((always_inline)) static inline bool try_framing(
   const struct cached_framing *entry, const struct framing_row *rows, uint8_t *bytes, struct line_range line, int64_t number,
   struct line_record *record
 ) {
-  const uint32_t start = line.start + entry->prefix, end = line.end - entry->suffix;
+  const uint32_t start = line.start + entry->text, end = line.end - entry->suffix;
   if (!LIKELY(entry->prefix + entry->suffix <= line.end - line.start && matches(rows + entry->row, bytes + line.start, entry->prefix))) {
     return false;
   }
@@ -85,10 +85,12 @@ bool is_plain_line(const uint8_t *bytes, struct line_range line) {
 
 size_t plain_lines(
   int32_t source, int32_t program, const uint8_t *bytes, const struct line_range *lines, size_t line_count, int64_t number,
-  struct line_record *records
+  const uint8_t *own, size_t own_length, struct line_record *records
 ) {
   size_t i = 0;
-  for (; i < line_count && is_plain_line(bytes, lines[i]); i++) {
+  for (; i < line_count; i++) {
+    const bool is_own = own && lines[i].end - lines[i].start >= own_length && memcmp(bytes + lines[i].start, own, own_length) == 0;
+    if (!is_own && !is_plain_line(bytes, lines[i])) break;
     records[i] = (struct line_record){lines[i].start, lines[i].end - lines[i].start, source, program, number + (int64_t)i};
   }
   return i;

@@ -14,6 +14,8 @@ struct cached_framing {
   /* The first row of the prefix; those of the suffix, which only JSON has, follow. */
   uint32_t row;
   uint32_t prefix, suffix;
+  /* Where the text begins: behind the prefix, or at 0 in a record that names its writer itself. */
+  uint32_t text;
   /* The position of the collector's `hh:mm:ss`; negative from the end of the line. */
   int32_t clock;
   int32_t source, program;
@@ -36,8 +38,8 @@ size_t strip_framing(
 /* Whether a line begins with a component's time or the tab of a continuation line, and so with no collector's prefix. */
 bool is_plain_line(const uint8_t *bytes, struct line_range line);
 
-/* Writes records for as long as lines are plain. */
+/* Writes records for as long as lines are plain, or begin with the first `own_length` bytes of `own` unless that is NULL. */
 size_t plain_lines(
   int32_t source, int32_t program, const uint8_t *bytes, const struct line_range *lines, size_t line_count, int64_t number,
-  struct line_record *records
+  const uint8_t *own, size_t own_length, struct line_record *records
 );

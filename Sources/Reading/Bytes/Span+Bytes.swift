@@ -28,6 +28,15 @@ extension Span<UInt8> {
     range.count == text.utf8CodeUnitCount && has(text, at: range.lowerBound, end: range.upperBound)
   }
 
+  /// Negative if the first text sorts before the other, 0 if they are equal.
+  func compare(_ one: Range<Int>, _ other: Range<Int>) -> Int {
+    precondition(min(one.lowerBound, other.lowerBound) >= 0 && max(one.upperBound, other.upperBound) <= count)
+    let order = withUnsafeBufferPointer { bytes in
+      bytes.baseAddress.map { memcmp($0 + one.lowerBound, $0 + other.lowerBound, min(one.count, other.count)) } ?? 0
+    }
+    return order != 0 ? Int(order) : one.count - other.count
+  }
+
   func firstIndex(of first: UInt8, or other: UInt8? = nil, from start: Int, to end: Int) -> Int {
     guard start < end, end <= count else { return end }
     return withUnsafeBufferPointer { bytes in

@@ -35,7 +35,8 @@ struct FramingCache: Sendable {
   /// Adds a line's framing, in which any digits may change except those of the date, the zone and the names.
   mutating func remember(_ found: FramedLine, _ writer: LineOrigin, _ bytes: Span<UInt8>, _ line: Range<Int>) {
     guard let end = found.repeatingEnd(bytes), let (clock, midnight) = found.clock(bytes) else { return }
-    let (prefix, suffix) = (line.lowerBound..<found.payload.lowerBound, end..<line.upperBound)
+    let behind = found.namesItself ? found.name.upperBound + 1 : found.payload.lowerBound
+    let (prefix, suffix) = (line.lowerBound..<behind, end..<line.upperBound)
     guard prefix.count + suffix.count <= 1024 else { return }
     // Compose moves the bar when a longer name appears, and old entries could then match table rows.
     let isCompose = found.framing == .compose || found.framing == .composeTimestamps
@@ -58,6 +59,7 @@ struct FramingCache: Sendable {
     guard known.insert(pattern).inserted else { return }
     var entry = cached_framing()
     (entry.row, entry.prefix, entry.suffix) = (UInt32(rows.count), UInt32(prefix.count), UInt32(suffix.count))
+    entry.text = UInt32(found.payload.lowerBound - line.lowerBound)
     entry.clock = Int32(clamping: clock.lowerBound - (clock.lowerBound < end ? line.lowerBound : line.upperBound))
     (entry.source, entry.program, entry.midnight) = (Int32(writer.source.index), writer.program, line_time(midnight))
     entries.append(entry)
@@ -68,9 +70,14 @@ struct FramingCache: Sendable {
 }
 
 extension FramedLine {
+  fileprivate var namesItself: Bool { !name.isEmpty && payload.contains(name.lowerBound) }
+
   /// Where the text ends; nil unless the same framing around another text would be read in the same way.
   fileprivate func repeatingEnd(_ bytes: Span<UInt8>) -> Int? {
     switch framing {
+    case .dockerJSON where namesItself:
+      // The instance manager's own messages stand before the name, and rarely repeat.
+      return bytes.has("\",\"record\"", at: name.upperBound, end: payload.upperBound) ? payload.upperBound : nil
     case .dockerJSON:
       // Where records end with a line feed, one without it continues in the next line.
       let hasFeed = bytes.has("\\n", at: payload.upperBound - 2, end: payload.upperBound)

@@ -17,6 +17,9 @@ struct LineRouter: Sendable {
   private var heading: SourceName?
   /// Whether the input is PostgreSQL's csvlog, where all that looks like a prefix or a heading is quoted text.
   private var isTable = false
+  /// Whether it is PostgreSQL's jsonlog, whose objects no collector has wrapped.
+  private var isJSONLog = false
+  private static let jsonOpening: StaticString = #"{"timestamp":""#
   private var last: LineOrigin?
   var cutWidth: Int?
   var number = 0
@@ -36,6 +39,8 @@ struct LineRouter: Sendable {
     isTable =
       dated.first == lines.first && dated.count { $0.count { bytes[$0] == UInt8(ascii: ",") } >= 18 } * 2 > dated.count
     if isTable { framer = Framer() }
+    isJSONLog =
+      lines.count > 10 && !isFramed.contains(true) && lines.allSatisfy { bytes.range($0, beginsWith: Self.jsonOpening) }
     joiner.breaks = HardWraps(bytes, at: lines, isFramed: isFramed)
     cutWidth = joiner.breaks.width == 0 ? HardWraps.cutWidth(bytes, at: lines) : nil
     guard unwraps, joiner.breaks.width == 0 else { return }
@@ -68,10 +73,21 @@ struct LineRouter: Sendable {
     let number = number + 1
     let framed = cache.find(&bytes, lines, number: number, &writer)
     if framed > 0 { (framer.current, last) = (cache.latest.framing, cache.latest.origin) }
-    guard framed == 0, framer.current == .plain, is_plain_line(bytes, line) else { return framed }
+    let opening: StaticString? = isTable && number > 1 ? "" : isJSONLog ? Self.jsonOpening : nil
+    guard framed == 0, framer.current == .plain, opening != nil || is_plain_line(bytes, line) else { return framed }
     let origin = section ?? inputOrigin(.plain, &table)
     return writer.append(lines) { ranges, records in
-      plain_lines(Int32(origin.source.index), origin.program, bytes, ranges, lines.count, Int64(number), records)
+      plain_lines(
+        Int32(origin.source.index),
+        origin.program,
+        bytes,
+        ranges,
+        lines.count,
+        Int64(number),
+        opening?.utf8Start,
+        opening?.utf8CodeUnitCount ?? 0,
+        records
+      )
     }
   }
 
@@ -152,7 +168,10 @@ struct LineRouter: Sendable {
         route(bytes, whole, &table)
         continue
       }
-      var found = framer.recognise(bytes, whole.text) ?? FramedLine(framing: .plain, payload: whole.text)
+      let range = LineRange(start: UInt32(whole.text.lowerBound), end: UInt32(whole.text.upperBound))
+      let isPlain = framer.current == .plain && is_plain_line(text.bytes, range)
+      var found =
+        (isPlain ? nil : framer.recognise(bytes, whole.text)) ?? FramedLine(framing: .plain, payload: whole.text)
       found.outer = found.outer ?? line.time
       let writer = line.name < 0 ? inputOrigin(.plain, &table) : origins[line.name]
       let origin = isNamed(bytes, found) ? origin(bytes, found, &table) : writer

@@ -28,6 +28,7 @@ struct RowReader {
   /// No real export has more cells or deeper nesting.
   private static let mostCells = 256
   private static let deepest = 8
+  private static let enoughRows = 64
 
   private(set) var titles: [UInt64: String]?
 
@@ -179,24 +180,42 @@ extension RowReader {
     return isJSON
   }
 
-  /// The innermost objects and lists are the rows, and inherit the values around them.
-  private mutating func readRows(_ bytes: Span<UInt8>, _ value: Cell, around: [Cell], depth: Int, _ visit: Visitor) {
+  /// The innermost objects and lists are the rows, and inherit the values around them; true for a plain row.
+  @discardableResult
+  private mutating func readRows(_ bytes: Span<UInt8>, _ value: Cell, around: [Cell], depth: Int, _ visit: Visitor)
+    -> Bool
+  {
     if let rows = lines(of: value, bytes) ?? transposed(value, bytes) {
       for row in rows { visit(around + row) }
-      return
+      return false
     }
     if depth < Self.deepest, let objects = objects(in: value, bytes) {
       for (key, object) in objects { readRows(bytes, object, around: around + [key], depth: depth + 1, visit) }
-      return
+      return false
     }
     var row = Row(cells: around)
-    if !gatherPairs(bytes, value, into: &row, depth: 0) { gather(bytes, value, into: &row) }
+    let arePairs = gatherPairs(bytes, value, into: &row, depth: 0)
+    if !arePairs { gather(bytes, value, into: &row) }
     let inner = row.lists.filter { $0.encoding == .verbatim }
     if inner.isEmpty, row.cells.count > around.count { visit(row.cells) }
-    guard depth < Self.deepest else { return }
+    guard depth < Self.deepest else { return false }
     // Limited, because these are copied into each row.
     let shared = Array(row.cells.prefix(64))
-    for list in inner { readRows(bytes, list, around: shared, depth: depth + 1, visit) }
+    // After some plain rows, their siblings are not tried for the other forms.
+    var plain = 0
+    for list in inner {
+      if plain >= Self.enoughRows {
+        row.cells.replaceSubrange(row.cells.indices, with: shared)
+        row.lists.removeAll(keepingCapacity: true)
+        gather(bytes, list, into: &row)
+        if row.lists.isEmpty {
+          if row.cells.count > shared.count { visit(row.cells) }
+          continue
+        }
+      }
+      plain = readRows(bytes, list, around: shared, depth: depth + 1, visit) ? plain + 1 : 0
+    }
+    return inner.isEmpty && !arePairs
   }
 
   /// A list of log lines, `["2025-08-10 …", …]`, or each writer's log in a string, `{"pg1": "2025-08-10 …\n…", …}`.

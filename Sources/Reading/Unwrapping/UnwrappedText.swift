@@ -56,6 +56,7 @@ struct UnwrappedText: Sendable {
   init(rows text: [UInt8], _ wrapping: Wrapping) {
     var (reader, stamps) = (RowReader(), wrapping.stamps)
     var index: [UInt64: Int] = [:]
+    var lastWriter: UInt64?
     var (latest, name, number) = (-1, -1, 1)
     // Growing step by step would hold the old and the new copy at once.
     bytes.reserveCapacity(text.count)
@@ -63,13 +64,18 @@ struct UnwrappedText: Sendable {
       // Writers may use different keys for their lines.
       let own = row.last { $0.column == wrapping.line }
       guard let cell = own ?? row.last(where: { $0.encoding == .json && $0.holdsRecord(text.span) }),
-        !text[cell.text].elementsEqual(wrapping.title), cell.text.lowerBound != latest
+        cell.text.count != wrapping.title.count || !text[cell.text].elementsEqual(wrapping.title),
+        cell.text.lowerBound != latest
       else { return }
       let printed = row.last { $0.column == wrapping.time }?.text
-      let time = printed.flatMap { stamps.read(text.span, $0) }
+      // The lines of one record have the same time.
+      let isRepeated =
+        printed.map { !lines.isEmpty && text.span.compare($0, lines[lines.count - 1].cells.time) == 0 } == true
+      let time = isRepeated ? lines[lines.count - 1].time : printed.flatMap { stamps.read(text.span, $0) }
       if let writer = row.last(where: { $0.column == wrapping.name })?.text {
         let key = text.span.key(writer)
-        name = index[key] ?? names.count
+        if key != lastWriter || name < 0 { name = index[key] ?? names.count }
+        lastWriter = key
         if name == names.count {
           index[key] = name
           names.append(wrapping.short(text.span.text(writer)))
@@ -129,14 +135,16 @@ struct UnwrappedText: Sendable {
     let times = lines.compactMap { $0.time?.time }
     guard times.count == lines.count else { return }
     let isNewestFirst = times.adjacentPairs().reduce(0) { $0 + ($1.0 - $1.1).signum() } > 0
-    let order = lines.indices.sorted { left, right in
+    func precedes(_ left: Int, _ right: Int) -> Bool {
       if times[left] != times[right] { return times[left] < times[right] }
       // Digits behind the milliseconds decide, and lines of one row keep their order.
       let (one, other) = (lines[left].cells, lines[right].cells)
-      if file[one.time] != file[other.time] { return file[one.time].lexicographicallyPrecedes(file[other.time]) }
-      return isNewestFirst && one.line != other.line ? left > right : left < right
+      let order = file.span.compare(one.time, other.time)
+      return order != 0 ? order < 0 : isNewestFirst && one.line != other.line ? left > right : left < right
     }
-    if !order.elementsEqual(lines.indices) { lines = order.map { lines[$0] } }
+    if !lines.indices.dropFirst().allSatisfy({ precedes($0 - 1, $0) }) {
+      lines = lines.indices.sorted(by: precedes).map { lines[$0] }
+    }
   }
 
   /// Whether the times are those of the export, which span much less than the lines' own.
