@@ -77,6 +77,26 @@ struct ProductionLogTests {
     )
   }
 
+  @Test(arguments: [true, false])
+  func aLargeFileIsEnteredByAJumpIfItIsInOrder(isInOrder: Bool) throws {
+    let scratch = try ScratchDirectory()
+    let last = try scratch.write(Self.rows.suffix(300).map { $0.line + "\n" }.joined(), to: "last")
+    let old = ["02", isInOrder ? "03" : "01"].map {
+      "yes '2026-05-\($0) 10:00:00.000 UTC [7] LOG:  statement: SELECT 1' | head -n 4700000"
+    }
+    let log = scratch.path("db1.log")
+    try runTool(["sh", "-c", "(\(old.joined(separator: "; ")); cat \(last)) > \(log)"])
+    let outcome = try failscope(["events", log, "--since", "20m"])
+    let start = outcome.errors.firstMatch(of: #/tail -c \+(\d+)/#)?.1
+    let number = try #require(outcome.output.firstMatch(of: #/db1:(\d+)/#)).1
+    #expect((start != nil) == isInOrder)
+    #expect(
+      try runTool(["sh", "-c", "tail -c +\(start ?? "1") \(log) | tail -n +\(number) | head -n 1"]).output.hasSuffix(
+        "ID: 86302\n"
+      )
+    )
+  }
+
   @Test func thePageHasLinesThatAreNoEvents() throws {
     let log =
       try Repository.text(failover)

@@ -19,6 +19,9 @@ final class BatchReader {
   /// The cutter is nil once all parts are read.
   private var export: (lines: LongExport, cutter: ExportCutter?)?
 
+  /// The parts of the open file that are jumped over.
+  private var jumps: [(bytes: Range<Int>, isBefore: Bool)] = []
+
   init(_ plan: InputPlan) { self.plan = plan }
 
   func next(reusing spare: consuming [UInt8]) -> ReadResult {
@@ -44,6 +47,7 @@ final class BatchReader {
   private func readOn(_ input: InputPlan.Input) -> LineBatch? {
     guard let file else { return openNext(of: input) }
     if export != nil { return readExport(file) }
+    jump(in: file)
     let count = scanner.buffer.fill(file.stream.fill)
     bytesRead += count
     guard count > 0 else { return finish(file) }
@@ -59,7 +63,21 @@ final class BatchReader {
       return finish(file)
     }
     if let wrapping = Wrapping(scanner.buffer.unfinishedHead) { return readWhole(file, wrapping) }
+    if let period = plan.period, file.path != "-" { jumps = FileProbes(file.path)?.stretches(outside: period) ?? [] }
     return scanner.take(into: &table)
+  }
+
+  private func jump(in file: OpenedFile) {
+    guard let (bytes, isBefore) = jumps.first, let open = source as? OpenFile, open.expansion.read >= bytes.lowerBound
+    else { return }
+    jumps.removeFirst()
+    guard open.seek(to: Int64(bytes.upperBound), from: 0) != nil else { return }
+    open.expansion.read = bytes.upperBound
+    scanner.restartAtLine()
+    guard isBefore else { return }
+    let reason =
+      "\(bytes.count >> 20) MB before the chosen time are not read, so lines are numbered as 'tail -c +\(bytes.upperBound + 1)' prints them"
+    diagnostics.append(InputDiagnostic(path: file.path, reason: reason, isLoss: false))
   }
 
   private func openNext(of input: InputPlan.Input) -> LineBatch? {
@@ -152,7 +170,7 @@ final class BatchReader {
       diagnostics.append(InputDiagnostic(file.path, fault))
     }
     stored += source?.expansion.read ?? 0
-    (self.file, source, export) = (nil, nil, nil)
+    (self.file, source, export, jumps) = (nil, nil, nil, [])
     let batch = scanner.finishFile(into: &table)
     if let complaint = scanner.complaint(path: file.path) { diagnostics.append(complaint) }
     return batch

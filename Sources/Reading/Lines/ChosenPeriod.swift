@@ -20,24 +20,36 @@ public struct ChosenPeriod: Sendable {
     narrow = (hour(since, -3_600_000) ?? .min, hour(until, 3_600_000) ?? .max)
   }
 
+  /// The hour with which a line begins, as `YYYYMMDDhh`.
+  static func hour(of line: Range<Int>, _ bytes: Span<UInt8>) -> (number: Int, isUTC: Bool)? {
+    let (first, end) = (line.lowerBound, line.upperBound)
+    let start = bytes.has("{\"timestamp\":\"", at: first, end: end) ? first + 14 : first
+    guard bytes.looksLike("0000-00-00", at: start, end: end), bytes.looksLike("00:", at: start + 11, end: end) else {
+      return nil
+    }
+    var hour = 0
+    for place in start..<start + 13 where bytes[place].isDigit { hour = hour * 10 + Int(bytes[place] - 0x30) }
+    return (hour, bytes.has(" UTC", at: start + 23, end: end) || bytes.has(" UTC", at: start + 19, end: end))
+  }
+
+  /// -1 before the period, 1 after it, and 0 if it may be inside.
+  func side(of hour: (number: Int, isUTC: Bool)) -> Int {
+    let hours = hour.isUTC ? narrow : wide
+    return hour.number < hours.from ? -1 : hour.number > hours.to ? 1 : 0
+  }
+
   /// Every line with a date is looked at, since a file may consist of several logs; the others continue records.
   func excludes(_ block: LineBlock) -> Bool {
     let bytes = block.bytes.span
     var undated = 0
     for line in block.lines {
-      let (first, end) = (Int(line.start), Int(line.end))
-      let start = bytes.has("{\"timestamp\":\"", at: first, end: end) ? first + 14 : first
-      guard bytes.looksLike("0000-00-00", at: start, end: end), bytes.looksLike("00:", at: start + 11, end: end) else {
+      guard let hour = Self.hour(of: line.range, bytes) else {
         undated += 1
-        if undated > 100 || first < end && bytes[first].isOne(of: "{[<") { return false }
+        if undated > 100 || line.start < line.end && bytes[Int(line.start)].isOne(of: "{[<") { return false }
         continue
       }
       undated = 0
-      var hour = 0
-      for place in start..<start + 13 where bytes[place].isDigit { hour = hour * 10 + Int(bytes[place] - 0x30) }
-      let hours =
-        bytes.has(" UTC", at: start + 23, end: end) || bytes.has(" UTC", at: start + 19, end: end) ? narrow : wide
-      if hour >= hours.from, hour <= hours.to { return false }
+      if side(of: hour) == 0 { return false }
     }
     return undated < block.lines.count
   }

@@ -36,6 +36,9 @@ public struct InputScanner: Sendable {
     return take(into: &table, isDue: true)
   }
 
+  /// Drops the unfinished line after a jump in the file, and counts from 1 again.
+  mutating func restartAtLine() { (buffer, router.number) = (LineBuffer(), 0) }
+
   /// Also returns split records whose last part never came.
   public mutating func finish(into table: inout SourceTable) -> LineBatch? {
     buffer.finish()

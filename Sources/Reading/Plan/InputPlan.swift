@@ -1,3 +1,4 @@
+public import Model
 /// The files to read, their order, and the names of their sources.
 public struct InputPlan: Sendable {
   /// One input: a file, standard input, or the pieces of a rotated log.
@@ -63,6 +64,9 @@ public struct InputPlan: Sendable {
       group.files.reduce(0) { $0 + ($1.path == "-" ? Self.largeSize : $1.status?.size ?? 0) } >= Self.largeSize
     }
   }
+
+  /// An instant before which the log does not end, if a large file shows one without being read.
+  public var earliestEnd: Instant? { inputs.compactMap { $0.files.last.flatMap { FileProbes($0)?.earliestEnd } }.max() }
 
   /// The plan for one of its inputs, without the diagnostics.
   public func only(_ input: Input) -> InputPlan {

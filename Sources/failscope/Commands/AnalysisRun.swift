@@ -92,7 +92,10 @@ struct AnalysisRun {
     dated.until = nil
     var options = dated.analysisOptions()
     options.window = LogAnalyzer.window
-    let log = try paths.contains("-") ? analyzeStandardInput(paths, options) : analyze(paths, options).report.input
+    var ending = options
+    ending.since = input.since == nil ? nil : InputPlan(paths: paths).earliestEnd
+    var log = try paths.contains("-") ? analyzeStandardInput(paths, options) : analyze(paths, ending).report.input
+    if log.lastAt == nil, ending.since != nil { log = analyze(paths, options).report.input }
     guard let first = log.firstAt, let last = log.lastAt else { return dated }
     let since = input.since?.instant(before: last)
     dated.since = since.map { TimeBound.exact($0) }
