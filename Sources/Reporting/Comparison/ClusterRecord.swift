@@ -26,12 +26,13 @@ public struct ClusterRecord: Sendable {
     guard timelines.count > 1 else {
       // A log that cannot show whether writes work, such as a replica's alone, proves no availability.
       let isBlind = report.verdict.status == .unknown && report.incidents.isEmpty
+      let logged = covered(by: isBlind ? [] : report.coverage)
       return [
         ClusterRecord(
           scope: report.cluster.name,
           members: Set(report.cluster.members.map(\.name)),
           incidents: report.incidents,
-          covered: covered(by: isBlind ? [] : report.coverage)
+          covered: timelines.first.map { witnessed(in: logged, by: $0) } ?? logged
         )
       ]
     }
@@ -51,9 +52,19 @@ public struct ClusterRecord: Sendable {
         scope: timeline.name,
         members: Set(timeline.members),
         incidents: owned[place] ?? [],
-        covered: known[place].union(RangeSet(pauses))
+        covered: witnessed(in: known[place].union(RangeSet(pauses)), by: timeline)
       )
     }
+  }
+
+  /// Without the long times in which neither a client nor a primary is heard.
+  private static func witnessed(in logged: RangeSet<Int64>, by timeline: ClusterTimeline) -> RangeSet<Int64> {
+    let shown = timeline.lanes.flatMap { lane in
+      lane.spans.filter { lane.subject == .writes || lane.subject == .server && $0.value == "primary" }
+    }
+    guard !shown.isEmpty else { return RangeSet() }
+    let blind = logged.subtracting(RangeSet(shown.map { span($0.from, $0.to) })).ranges.filter { $0.count > pause }
+    return logged.subtracting(RangeSet(blind))
   }
 
   /// Records of one cluster become one; of an incident that several have, the one with the most lines counts.

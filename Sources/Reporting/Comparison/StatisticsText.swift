@@ -79,10 +79,17 @@ public struct StatisticsText {
     return Table(titles: ["Phase", "Times", "Shortest", "Median", "Longest"], rows: rows, right: [1, 2, 3, 4])
   }
 
-  /// `aligned` makes columns of rows.
-  public func terminal(aligned: ([[String]]) -> String) -> String {
-    let parts = tables.map { "\($0)\n\(aligned(([$1.titles] + $1.rows).map { $0.map { visible($0) } }))" }
-    return ([title + "\n"] + parts + visible(Self.note, wrappedTo: 80)).joined(separator: "\n") + "\n"
+  public func terminal(_ options: TerminalOptions) -> String {
+    var page = TerminalPage(options: options)
+    page.paragraph(title, style: .strong)
+    for (title, table) in tables {
+      page.blank()
+      page.line(Run(title, .strong))
+      page.table(table)
+    }
+    page.blank()
+    page.paragraph(Self.note, style: .faint)
+    return page.text
   }
 
   public var markdown: String {

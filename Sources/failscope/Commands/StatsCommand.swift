@@ -67,7 +67,7 @@ struct StatsCommand: ParsableCommand {
     let text = StatisticsText(statistics, store: store)
     let output =
       switch format {
-      case .text: text.terminal(aligned: columns)
+      case .text: text.terminal(TerminalOptions(width: Display.standardOutput.width(nil)))
       case .json: try json(statistics)
       case .markdown: text.markdown
       case .html: text.html
