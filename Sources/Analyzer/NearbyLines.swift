@@ -43,11 +43,11 @@ extension AnalysisResult {
         }
         // The rest of a statement whose beginning is left out could not be masked.
         guard
-          begun.contains(source) || PrintedTime(in: text) != nil
+          begun.contains(source) || TimeInText(in: text) != nil
             || anchors[0] <= radius && arrival <= anchors[0] + radius
         else { continue }
         let at =
-          time ?? (PrintedTime(in: text) == nil && text.first?.isWhitespace == true ? latest[source] : nil) ?? lines
+          time ?? (TimeInText(in: text) == nil && text.first?.isWhitespace == true ? latest[source] : nil) ?? lines
           .last?.at ?? known?.at ?? report.input.firstAt ?? .undated
         begun.insert(source)
         latest[source] = at
@@ -77,7 +77,7 @@ extension TimedEvent {
     if let outer, let own = event.outer {
       return Instant(milliseconds: at.milliseconds + outer.milliseconds - own.milliseconds)
     }
-    guard let printed = PrintedTime(in: text), let own = event.stamp else { return nil }
+    guard let printed = TimeInText(in: text), let own = event.stamp else { return nil }
     let near = (latest ?? at).milliseconds
     let clock = (near - at.milliseconds + own.milliseconds) % 86_400_000 * 1_000_000
     return Instant(milliseconds: near + printed.distance(from: clock, period: 86_400_000_000_000) / 1_000_000)

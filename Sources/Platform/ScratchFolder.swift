@@ -1,6 +1,6 @@
 import FoundationEssentials
 import Glibc
-public import SystemPackage
+import SystemPackage
 
 /// A temporary folder that only this user can read; it is deleted with this value.
 public struct ScratchFolder: ~Copyable {
@@ -14,17 +14,6 @@ public struct ScratchFolder: ~Copyable {
   }
 
   deinit { try? FileManager.default.removeItem(atPath: path) }
-
-  /// A file for reading and writing that is gone once it is closed, however the program ends.
-  public static func namelessFile() throws -> FileDescriptor {
-    let folder = try ScratchFolder()
-    return try FileDescriptor.open(
-      folder.path + "/file",
-      .readWrite,
-      options: [.create, .closeOnExec],
-      permissions: .ownerReadWrite
-    )
-  }
 
   /// Adds bytes to a file, which is created if it does not exist.
   public mutating func append(_ bytes: [UInt8], to name: String) throws(System.CallError) {

@@ -1,3 +1,4 @@
+import Platform
 import Subprocess
 
 /// Makes HTTP requests with the program `curl`.

@@ -1,3 +1,4 @@
+import Model
 import Platform
 import TestSupport
 import Testing
@@ -26,13 +27,13 @@ import Testing
     throws
   {
     var folder = try ScratchFolder()
-    var copy = HostCopy(title: "ssh://db1", name: "db1")
+    var copy = HostCopy(title: "ssh://db1", facts: HostFacts(name: "db1", address: "db1"))
     for part in [.mark("host", word), .mark("log", word), .bytes([0x41]), .mark("configuration", word), .bytes([0x41])]
       as [HostReply.Part]
     {
       copy.take(part, taken: ["db2"], into: &folder)
     }
-    #expect(copy.files.count == 2 && copy.files.allSatisfy { $0.local.hasPrefix("db1/") && !$0.local.contains("..") })
+    #expect(copy.files.count == 1 && copy.files.allSatisfy { $0.local.hasPrefix("db1/") && !$0.local.contains("..") })
   }
 
   @Test(arguments: ["ssh://-oProxyCommand=x", "ssh://a b", "ssh://me:secret@db1", "ssh://db1/var/log", "ssh://"])

@@ -1,8 +1,8 @@
+import Platform
 import Model
 import Reporting
 import Subprocess
 import SystemPackage
-import WebClient
 
 /// Runs a program for each alert, with the report on standard input and the main facts as environment variables.
 public struct Command: Sendable {

@@ -32,7 +32,7 @@ final class LongExport {
   private(set) var isWhole = true
 
   init(_ wrapping: Wrapping) throws {
-    (self.wrapping, file) = (wrapping, try ScratchFolder.namelessFile())
+    (self.wrapping, file) = (wrapping, try TemporaryFile.nameless(in: System.temporaryFolder))
   }
 
   deinit { try? file.close() }

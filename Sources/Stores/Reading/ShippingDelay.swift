@@ -15,7 +15,7 @@ struct ShippingDelay {
 
   mutating func removed(from line: StoredLine) -> StoredLine {
     var written = line
-    if let own = PrintedTime(in: line.text) {
+    if let own = TimeInText(in: line.text) {
       let start = line.time + own.distance(from: line.time, period: Self.zoneStep)
       let isCoarse = line.time.isMultiple(of: 1_000_000_000)
       written.time = min(line.time + (isCoarse ? 999_999_999 : 0), start + own.resolution - 1)

@@ -1,5 +1,5 @@
+import Platform
 import SystemPackage
-import WebClient
 
 /// An unlinked temporary file, which no other process can open and which disappears even after a crash.
 enum UnlinkedFile {

@@ -1,5 +1,5 @@
 /// The time of day with which a line begins, found without knowing its program.
-public struct PrintedTime: Hashable, Sendable {
+public struct TimeInText: Hashable, Sendable {
   /// Since midnight, and the value of the last digit.
   public private(set) var nanoseconds: Int64, resolution: Int64
 

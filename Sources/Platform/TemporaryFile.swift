@@ -1,10 +1,9 @@
-import Platform
 public import SystemPackage
 
 /// A temporary file, which only this user can read.
 public struct TemporaryFile {
   private let file: FileDescriptor
-  let path: String
+  public let path: String
 
   private init(_ text: String, in folder: String) throws {
     path = "\(folder)/failscope-\(UInt64.random(in: 0 ... .max))"
@@ -20,7 +19,7 @@ public struct TemporaryFile {
   }
 
   /// Prefers shared memory, because alerts must work even if the disk is full.
-  init(holding text: String, orIn folder: String) throws {
+  public init(holding text: String, orIn folder: String) throws {
     do {
       try self.init(text, in: "/dev/shm")
     } catch {
@@ -28,7 +27,7 @@ public struct TemporaryFile {
     }
   }
 
-  func delete() {
+  public func delete() {
     try? file.close()
     System.delete(path)
   }
