@@ -119,4 +119,16 @@ struct ComparisonTests {
     let outcome = try failscope("stats -", input: .text(log.joined()))
     #expect(outcome.status == 0 && !outcome.output.contains("%"))
   }
+
+  @Test("the time after the primary's log has ended is not covered")
+  func replicaGoesOn() throws {
+    let log = (0..<360).map { round in
+      let time = String(format: "2026-05-12 10:%02d:%d0,000", round / 6, round % 6)
+      return (round <= 60 ? "pg1  | \(time) INFO: no action. I am (pg1), the leader with the lock\n" : "")
+        + "pg2  | \(time) INFO: no action. I am (pg2), a secondary, and following a leader (pg1)\n"
+    }
+    let crash =
+      "pg2  | 2026-05-12 10:59:55.000 UTC [1] LOG:  server process (PID 9) was terminated by signal 11: Segmentation fault\n"
+    #expect(try failscope("stats -", input: .text(log.joined() + crash)).output.contains("in 10 min 00 s of logs"))
+  }
 }

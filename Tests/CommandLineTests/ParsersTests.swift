@@ -156,4 +156,11 @@ struct ParsersTests {
     }
     return comments
   }
+
+  @Test(arguments: [("CORRUPT", "dcs.corrupt"), ("NOSPACE", "dcs.space_exceeded")])
+  func anAlarmsNameDecidesItsEvent(alarm: String, event: String) throws {
+    let line =
+      #"{"level":"warn","ts":"2025-08-10T21:57:31.402Z","caller":"etcdserver/apply.go:1","msg":"alarm raised","alarm":"\#(alarm)"}"#
+    #expect(try failscope("events", input: .text(line)).output.contains(event))
+  }
 }
