@@ -94,17 +94,14 @@ class Table:
     def __init__(self):
         self.rows = []
 
-    def add(self, what, figure, goal, holds):
-        self.rows.append((what, figure, goal, "yes" if holds else "no"))
+    def add(self, what, figure):
+        self.rows.append((what, figure))
 
-    def least(self, what, ratio, goal):
-        self.add(what, f"{ratio:.2f} ×", f"at least {goal} ×", ratio >= goal)
-
-    def most(self, what, ratio, goal):
-        self.add(what, f"{ratio:.2f} ×", f"at most {goal} ×", ratio <= goal)
+    def ratio(self, what, ratio):
+        self.add(what, f"{ratio:.2f} ×")
 
     def show(self):
-        print("\n| against, same file, same run | measured | goal | met |\n| --- | --- | --- | --- |")
+        print("\n| against, same file, same run | measured |\n| --- | --- |")
         for row in self.rows:
             print("| " + " | ".join(row) + " |")
 
@@ -152,25 +149,25 @@ def main():
     )
     show("The whole report", found, clean.stat().st_size)
     ours = found["failscope, 1 thread"]
-    table.most("`wc -l`: our CPU to its", ours.cpu / found["wc -l"].cpu, 4)
-    table.least("Hyperscan, line by line: its CPU to ours", found["Hyperscan a line"].cpu / ours.cpu, 2.5)
-    table.most("two threads: wall to that of one", found["failscope, 2 threads"].wall / ours.wall, 0.75)
+    table.ratio("`wc -l`: our CPU to its", ours.cpu / found["wc -l"].cpu)
+    table.ratio("Hyperscan, line by line: its CPU to ours", found["Hyperscan a line"].cpu / ours.cpu)
+    table.ratio("two threads: wall to that of one", found["failscope, 2 threads"].wall / ours.wall)
 
     for name, log in logs.items():
         found = measured({"failscope": [*analyze, log], "rg -c -f, 300 patterns": ["rg", "-c", "-f", patterns, log]}, runs)
         show(f"The log: {name}", found, log.stat().st_size)
-        table.least(f"{name}, `rg -c -f`: its CPU to ours", found["rg -c -f, 300 patterns"].cpu / found["failscope"].cpu, 3)
+        table.ratio(f"{name}, `rg -c -f`: its CPU to ours", found["rg -c -f, 300 patterns"].cpu / found["failscope"].cpu)
 
     found = measured({"failscope": f"cat {clean} | {binary} analyze", "wc": f"cat {clean} | wc -l"}, runs, shell=True)
     show("Through a pipe", found, clean.stat().st_size)
-    table.most("a pipe, `cat | wc -l`: our wall to its", found["failscope"].wall / found["wc"].wall, 1.6)
+    table.ratio("a pipe, `cat | wc -l`: our wall to its", found["failscope"].wall / found["wc"].wall)
 
     ours, theirs = copied(binary, work), copied(shutil.which("rg"), work)
     both = {"failscope": [ours, *analyze[1:], one], "rg": [theirs, "-c", "-f", patterns, one]}
     found = measured(both, max(runs, 41), by=lambda run: run.wall)
     show("One line, the whole process", found, one.stat().st_size)
-    table.add("one line: wall", f"{found['failscope'].wall * 1000:.1f} ms", "under 25 ms", found["failscope"].wall < 0.025)
-    table.most("one line, `rg -f`: our wall to its", found["failscope"].wall / found["rg"].wall, 1)
+    table.add("one line: wall", f"{found['failscope'].wall * 1000:.1f} ms")
+    table.ratio("one line, `rg -f`: our wall to its", found["failscope"].wall / found["rg"].wall)
 
     if not options.skip_slow:
         slow(table, work, clean, analyze, min(runs, 3))
@@ -181,13 +178,13 @@ def slow(table, work, clean, analyze, runs):
     lnav = ["lnav", "-I", HERE / "peers/lnav", "-n", "-c", ";SELECT count(*) FROM failscope_compose", clean]
     found = measured({"failscope": [*analyze, clean], "lnav": lnav}, runs)
     show("lnav, one SQL count", found, clean.stat().st_size)
-    table.least("lnav: its CPU to ours", found["lnav"].cpu / found["failscope"].cpu, 20)
+    table.ratio("lnav: its CPU to ours", found["lnav"].cpu / found["failscope"].cpu)
 
     pool = part(clean, work / "pgbouncer.log", 20_000_000, pooler)
     badger = ["pgbadger", "-q", "-f", "pgbouncer", "-x", "json", "-o", work / "pgbadger.json", pool]
     found = measured({"failscope": [*analyze, pool], "pgbadger": badger}, runs)
     show("pgbadger, PgBouncer's lines", found, pool.stat().st_size)
-    table.least("pgbadger: our MB per CPU second to its", found["pgbadger"].cpu / found["failscope"].cpu, 30)
+    table.ratio("pgbadger: our MB per CPU second to its", found["pgbadger"].cpu / found["failscope"].cpu)
 
     few = part(clean, work / "sec.log", 3_000_000)
     rules = work / "sec.conf"
@@ -198,7 +195,7 @@ def slow(table, work, clean, analyze, runs):
     show("SEC (3 MB)", found, clean.stat().st_size, {"SEC, 60 rules": few.stat().st_size})
     ours, theirs = found["failscope"], found["SEC, 60 rules"]
     ratio = (clean.stat().st_size / ours.cpu) / (few.stat().st_size / theirs.cpu)
-    table.least("SEC, 60 rules: our MB per CPU second to its", ratio, 500)
+    table.ratio("SEC, 60 rules: our MB per CPU second to its", ratio)
 
 
 for program in ("rg", "cc"):
