@@ -73,6 +73,9 @@ static inline bool is_burst(const struct routine_buffer *buffer, int64_t time) {
   return buffer->routine == ROUTINE_SPORADIC && distance(time, buffer->second) < BURST;
 }
 
+/* Of a message that is buffered only for its number, a few lines are kept near a disturbance, not a stretch of time. */
+static inline bool is_flood(const struct routine_buffer *buffer) { return buffer->routine == ROUTINE_NEVER; }
+
 static inline void follow_rhythm(struct routine_buffer *buffer, int64_t time) {
   if (has_rhythm(buffer) && buffer->last != NEVER) {
     const int64_t pause = pause_before(buffer, time), usual = buffer->rhythm, change = usual >= 16 ? usual / 8 : 1;
@@ -92,7 +95,7 @@ bool routine_buffer_bypass(struct retention_state *retention, struct routine_buf
   if (buffer->epoch != retention->epoch) {
     buffer->epoch = retention->epoch;
     buffer->remaining = retention->count;
-    buffer->until = time + retention->window;
+    buffer->until = is_flood(buffer) ? NEVER : time + retention->window;
   }
   buffer->remaining -= is_alone;
   return is_break || (is_alone && buffer->pending.count > 0);
@@ -117,7 +120,7 @@ bool routine_buffer_add(
   target[length] = 0;
   while (buffer->pending.count > retention->count) {
     const int64_t first = routine_buffer_line(buffer, 0)->time;
-    if (is_recent(retention, first, time) && buffer->pending.count < MOST_BUFFERED_LINES) break;
+    if (is_recent(retention, first, time) && buffer->pending.count < MOST_BUFFERED_LINES && !is_flood(buffer)) break;
     if (buffer->folded++ == 0) buffer->folded_from = first;
     ring_remove_first(&buffer->pending);
   }

@@ -83,7 +83,7 @@ struct FoldingTests {
   /// Messages without end are thinned out, and the report says so.
   @Test func thinsOutWhatComesBeyondMeasure() throws {
     let lines = (0..<400).map { "2026-03-01 \(Self.clock($0)).000 UTC [9] FATAL:  the database system is starting up" }
-    let result = try Self.analysis(of: lines, RoutineFolding(count: 4, window: 5000, allowance: 0, limit: 50))
+    let result = try Self.analysis(of: lines, RoutineFolding(count: 4, window: 500_000, allowance: 0, limit: 50))
     #expect(result.events.count < 100)
     #expect(result.report.input.eventCount == 400)
     #expect(result.report.input.warnings.contains { $0.contains("only counted") })

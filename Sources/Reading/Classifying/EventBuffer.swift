@@ -48,12 +48,12 @@ struct EventBuffer: ~Copyable {
 
   /// Decides on a line with a single message; nil if it was buffered.
   mutating func take(_ found: Recognition, _ line: LineContext, _ dispatcher: Dispatcher) -> Decision? {
-    var (routine, reading) = (tables.message(found.slot).routine, line.reading)
+    let routine = tables.message(found.slot).routine
+    var reading = line.reading
     if routine == ROUTINE_NEVER {
       let slot = Int(found.slot)
       counts[slot] &+= 1
       guard counts[slot] > folding.limit else { return Decision(isDisturbing: true) }
-      routine = ROUTINE_PASSING
       if counts[slot] == folding.limit &+ 1 { output.thinned.append(dispatcher.rule(of: found.slot).message.id) }
     }
     // Only a line with a time can be evicted by its age.
