@@ -50,7 +50,7 @@ struct ClusterReader {
         guard line.integer(.timeline) != nil else { return false }
         guard line.kind == .replicationStreaming, let member = line.member else { return true }
         // A stream that failed at once shows the timeline that the member wanted, not the one that it is on.
-        return observations.replication[member]?.streams.contains { $0.from == line.at } == true
+        return observations.replication[member]?.lastingStream(after: line.at) == line.at
       }
   }
 
