@@ -123,7 +123,28 @@ public struct ReportMaker: Sendable {
         options: options.clocks
       )
     )
-    let whole = LogSummary(summaries(of: heard.classified.tallies), unread: material.unread)
+    guard let departure = Departure(in: chronology, sources: material.sources) else {
+      return cluster(in: chronology, heard, correlation)
+    }
+    let parts = [departure.old, departure.new].map { cluster(in: $0, heard, correlation) }
+    var result = joined(
+      parts,
+      because: "\(departure.leader) left its cluster and leads a standby cluster, which is read by itself."
+    )
+    result.report.list(result.sourceReports)
+    (result.events, result.clockWarnings) = (chronology.events, chronology.clockWarnings)
+    // Both clusters were given the counts of all sources.
+    let counted = parts[0].report.input
+    (result.report.input.lines, result.report.input.recognisedLines) = (counted.lines, counted.recognisedLines)
+    result.report.input.eventCount = counted.eventCount
+    return result
+  }
+
+  private func cluster(in chronology: Chronology, _ heard: ReportMaterial, _ correlation: CorrelationOptions)
+    -> AnalysisResult
+  {
+    var correlation = correlation
+    let whole = LogSummary(summaries(of: heard.classified.tallies), unread: heard.unread)
     let parts = chronology.stretches(silence: Self.longSilence).map { stretch in
       // A member may have been repaired during a silence.
       defer { correlation.earlier?.doubted = [:] }
@@ -235,7 +256,7 @@ public struct ReportMaker: Sendable {
   }
 
   /// Merges the reports on logs of different clusters or days.
-  private func joined(_ parts: [AnalysisResult]) -> AnalysisResult {
+  private func joined(_ parts: [AnalysisResult], because reason: String? = nil) -> AnalysisResult {
     var whole = parts[0].report
     for part in parts.dropFirst() {
       let before = whole
@@ -249,7 +270,8 @@ public struct ReportMaker: Sendable {
     let sources = parts.map { $0.report.input.sources.filter { $0.lines > 0 }.map(\.name).distinct }
     let names = (paths.distinct.count < paths.count ? sources : paths).map { $0.joined(separator: ", ") }
     whole.input.warnings.insert(
-      "These are \(parts.count) logs of different clusters or times, read one after the other: \(names.joined(separator: "; "))",
+      reason
+        ?? "These are \(parts.count) logs of different clusters or times, read one after the other: \(names.joined(separator: "; "))",
       at: 0
     )
     // Of two clusters, the one with an open incident is worse, whatever is not known of the other.

@@ -57,6 +57,22 @@ struct MergedPartsTests {
 
   private static func plain(_ lines: [String]) -> String { lines.joined().replacing("pg1 | ", with: "") }
 
+  @Test("a member that goes on to lead a standby cluster replaces nobody")
+  func departure() {
+    let start =
+      Self.agent("pg2", 61, "WARNING: Postgresql is not running.")
+      + Self.agent("pg2", 65, "INFO: promoted self to a standby leader by acquiring session lock")
+    let both = stride(from: 70, to: 200, by: 10).map {
+      Self.agent("pg1", $0, Self.leads)
+        + Self.agent("pg2", $0, "INFO: no action. I am (pg2), the standby leader with the lock")
+    }
+    let lines = Self.heartbeats(0..<61) + [start] + both
+    let report = Self.report(lines)
+    #expect(!report.incidents.contains { [.failover, .splitBrain].contains($0.kind) })
+    #expect(report.input.warnings.contains { $0.hasPrefix("pg2 left its cluster") })
+    #expect(report.input.lines == lines.joined().count { $0 == "\n" })
+  }
+
   @Test("files of one name keep their own coverage over a silence")
   func namesakes() {
     let ready = "LOG:  database system is ready to accept connections"

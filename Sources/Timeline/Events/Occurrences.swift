@@ -139,7 +139,7 @@ struct Occurrences: Sendable {
 
 extension ComponentRole {
   /// Whether its lines may be about a member's node.
-  fileprivate var isOnNode: Bool { self == .agent || self == .server || self == .runtime || self == .operation }
+  var isOnNode: Bool { self == .agent || self == .server || self == .runtime || self == .operation }
 }
 
 /// Some occurrences in time order, all and by kind.
