@@ -4,7 +4,7 @@ RUN apt-get update \
     && apt-get install -y --no-install-recommends pkg-config libpcre2-dev libyaml-dev zlib1g-dev libzstd-dev libpq-dev libarchive-dev \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
-COPY Package.swift ./
+COPY Package.swift Package.resolved ./
 COPY Sources Sources
 COPY Tests Tests
 COPY Examples Examples
