@@ -2,10 +2,10 @@
 #
 #   docker build --tag failscope dist
 #   docker compose logs --no-color --timestamps | docker run --rm --interactive failscope
-FROM debian:bookworm-slim AS packages
+FROM debian:trixie-slim AS packages
 COPY failscope_*.deb /tmp/failscope.deb
 RUN apt-get update \
-    && apt-get install --yes --no-install-recommends /tmp/failscope.deb ca-certificates curl libarchive13 libpq5 tzdata
+    && apt-get install --yes --no-install-recommends /tmp/failscope.deb ca-certificates curl libarchive13t64 libpq5 tzdata
 RUN mkdir --parents /image/etc /image/tmp /image/usr/lib /image/usr/lib64 \
     && ln -s usr/lib /image/lib \
     && ln -s usr/lib64 /image/lib64 \
@@ -18,13 +18,13 @@ RUN mkdir --parents /image/etc /image/tmp /image/usr/lib /image/usr/lib64 \
 
 # For kubernetes.yml: docker build --target kubectl --tag failscope-kubectl dist
 FROM packages AS kubectl
-RUN apt-get install --yes --no-install-recommends kubernetes-client
+RUN apt-get install --yes --no-install-recommends kubectl
 USER 65534:65534
 ENTRYPOINT ["/usr/bin/failscope"]
 
 # For compose.yml: docker build --target live --tag failscope-live dist
 FROM packages AS live
-RUN apt-get install --yes --no-install-recommends docker.io docker-compose
+RUN apt-get install --yes --no-install-recommends docker-cli docker-compose
 ENTRYPOINT ["/usr/bin/failscope"]
 
 FROM scratch
