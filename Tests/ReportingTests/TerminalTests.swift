@@ -37,6 +37,18 @@ struct TerminalTests {
     }
   }
 
+  @Test func aQuotedLineNamesItsFileOnlyIfThatIsCertain() throws {
+    var report = Report.failover
+    let line = try #require(report.incidents[0].rootCause.evidence.first)
+    var source = report.input.sources[0]
+    (source.name, source.path) = (line.source, "patroni.log")
+    (report.input.sources, report.input.proseLines) = ([source], 1)
+    #expect(terminal(report).contains("patroni.log:\(line.line)"))
+    source.path = "postgresql.csv"
+    report.input.sources.append(source)
+    #expect(!terminal(report).contains("patroni.log:"))
+  }
+
   @Test func theFullReportDoesNotRepeatTheSummary() {
     let text = terminal(.failover, options: TerminalOptions(width: 1_000))
     let incident = Report.failover.withStoreName.incidents[0]

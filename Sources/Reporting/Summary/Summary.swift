@@ -109,7 +109,9 @@ extension Report {
   /// Known causes, each with the program's own words and their place; else an unknown error before the incident.
   func knownAnswers(_ incident: Incident?) -> [Answer] {
     func quote(_ line: Evidence) -> Answer {
-      let path = input.sources.first { $0.name == line.source && $0.path != "-" }?.path ?? line.source
+      // Evidence names its node, which may have several files.
+      let paths = input.sources.filter { $0.name == line.source }.map(\.path).distinct
+      let path = paths.count == 1 && paths[0] != "-" ? paths[0] : line.source
       let text = line.text.count > 240 ? "\(line.text.prefix(140)) … \(line.text.suffix(90))" : line.text
       return Answer(.line, "\(path):\(line.line)  \(text)", style: .faint)
     }
