@@ -88,7 +88,7 @@ struct RunningFailoverTests {
 
   @Test("a finding is reported within a quarter of a second after its last line, not counting the time of the passes")
   func prompt() throws {
-    var run = LiveRun()
+    var run = LiveRun { $0.pause = 0 }
     var found: Double?
     var reported: Double?
     for line in try Log.lines(Log.failover) {
