@@ -81,8 +81,8 @@ struct ProductionLogTests {
   func aLargeFileIsEnteredByAJumpIfItIsInOrder(isInOrder: Bool) throws {
     let scratch = try ScratchDirectory()
     let last = try scratch.write(Self.rows.suffix(300).map { $0.line + "\n" }.joined(), to: "last")
-    let old = ["02", isInOrder ? "03" : "01"].map {
-      "yes '2026-05-\($0) 10:00:00.000 UTC [7] LOG:  statement: SELECT 1' | head -n 4700000"
+    let old = ["02 10:00:00.000 CET", "\(isInOrder ? "03" : "01") 10:00:00.000 UTC"].map {
+      "yes '2026-05-\($0) [7] LOG:  statement: SELECT 1' | head -n 4700000"
     }
     let log = scratch.path("db1.log")
     try runTool(["sh", "-c", "(\(old.joined(separator: "; ")); cat \(last)) > \(log)"])

@@ -7,15 +7,16 @@ struct FileProbes {
 
   /// A jump over fewer of them is not worth the numbers of the lines.
   private static let shortestJump = 128
-  private static let length = 16 << 10
+  private static let (distance, length) = (4 << 20, 16 << 10)
 
   /// Nil if the file is small, its time steps back, or a place has no line with a date.
-  init?(_ path: String, distance: Int = 4 << 20) {
-    guard let size = try? FileStatus(path).size, size > distance * Self.shortestJump, let file = try? OpenFile(path)
+  init?(_ path: String) {
+    guard let size = try? FileStatus(path).size, size > Self.distance * Self.shortestJump,
+      let file = try? OpenFile(path)
     else { return nil }
 
     var bytes = [UInt8](repeating: 0, count: Self.length)
-    for offset in Array(stride(from: 0, to: size - Self.length, by: distance)) + [size - Self.length] {
+    for offset in Array(stride(from: 0, to: size - Self.length, by: Self.distance)) + [size - Self.length] {
       guard file.seek(to: Int64(offset), from: 0) != nil,
         bytes.withUnsafeMutableBytes({ try? file.read(into: $0) }) == Self.length,
         let line = bytes.lines.dropFirst().first(where: { ChosenPeriod.hour(of: $0, bytes.span) != nil }),
@@ -27,10 +28,11 @@ struct FileProbes {
 
   /// The long stretches before and after a period, without the file's beginning, which shows its members and clocks.
   func stretches(outside period: ChosenPeriod) -> [(bytes: Range<Int>, isBefore: Bool)] {
-    [-1, 1].compactMap { side in
-      let offsets = probes.dropFirst().filter { period.side(of: $0.hour) == side }.map(\.offset)
-      let isUnbroken = probes.allSatisfy { $0.hour.isUTC == probes[0].hour.isUTC }
-      return offsets.count > Self.shortestJump && isUnbroken ? (offsets[0]..<offsets[offsets.count - 1], side < 0) : nil
+    // Patroni's lines name no zone, so a file that has some gets the wide margin throughout.
+    let isUTC = probes.allSatisfy(\.hour.isUTC)
+    return [-1, 1].compactMap { side in
+      let offsets = probes.dropFirst().filter { period.side(of: ($0.hour.number, isUTC)) == side }.map(\.offset)
+      return offsets.count > Self.shortestJump ? (offsets[0]..<offsets[offsets.count - 1], side < 0) : nil
     }
   }
 
