@@ -91,7 +91,7 @@ struct ProductionLogTests {
     let number = try #require(outcome.output.firstMatch(of: #/db1:(\d+)/#)).1
     #expect((start != nil) == isInOrder)
     #expect(
-      try runTool(["sh", "-c", "tail -c +\(start ?? "1") \(log) | tail -n +\(number) | head -n 1"]).output.hasSuffix(
+      try runTool(["sh", "-c", "tail -c +\(start ?? "1") \(log) | sed -n \(number)p"]).output.hasSuffix(
         "ID: 86302\n"
       )
     )
