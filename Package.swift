@@ -38,7 +38,6 @@ let package = Package(
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-nio", from: "2.90.0"),
-    .package(url: "https://github.com/apple/swift-crypto", from: "4.0.0"),
     .package(url: "https://github.com/apple/swift-algorithms", from: "1.2.0"),
     .package(url: "https://github.com/apple/swift-system", from: "1.8.0"),
     .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.1"),
@@ -50,6 +49,7 @@ let package = Package(
     library("CYAML", pkgConfig: "yaml-0.1", package: "libyaml-dev"),
     library("CZlib", pkgConfig: "zlib", package: "zlib1g-dev"),
     library("CZstd", pkgConfig: "libzstd", package: "libzstd-dev"),
+    library("CSodium", pkgConfig: "libsodium", package: "libsodium-dev"),
     .target(name: "CByteScan"),
     // The headers of libpq and libarchive are needed here, the libraries only when they are loaded: see
     // docs/decisions.md.
@@ -57,6 +57,7 @@ let package = Package(
 
     // MARK: The operating system
     .target(name: "Platform", dependencies: ["CLoading"] + subprocess, swiftSettings: settings),
+    .target(name: "Hashing", dependencies: ["CSodium"], swiftSettings: settings),
 
     // MARK: From bytes to report, in the direction that data flows
     // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
@@ -111,10 +112,7 @@ let package = Package(
     ),
     .target(
       name: "Reporting",
-      dependencies: [
-        .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Configuration", "Diagnosis",
-        "Remediation",
-      ],
+      dependencies: ["Hashing", "Platform", "Model", "Configuration", "Diagnosis", "Remediation"],
       resources: [.embedInCode("HTML/Assets/report.css"), .embedInCode("HTML/Assets/report.js")],
       swiftSettings: settings
     ),
@@ -150,7 +148,7 @@ let package = Package(
     .target(
       name: "Stores",
       dependencies: [
-        .product(name: "Algorithms", package: "swift-algorithms"), .product(name: "Crypto", package: "swift-crypto"),
+        .product(name: "Algorithms", package: "swift-algorithms"), "Hashing",
         "Platform", "Model", "Parsers", "Reading", "Analyzer", "WebClient",
       ] + subprocess,
       swiftSettings: settings
@@ -177,7 +175,7 @@ let package = Package(
     .executableTarget(
       name: "failscope",
       dependencies: [
-        "FailscopeKit", .product(name: "Crypto", package: "swift-crypto"), "Platform", "Model", "Reading",
+        "FailscopeKit", "Hashing", "Platform", "Model", "Reading",
         "BundledParsers", "Configuration", "Diagnosis", "Remediation", "Reporting", "Analyzer", "Hosts", "Live",
         "Stores",
         "Servers", .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -200,6 +198,7 @@ let package = Package(
     tests(of: "Diagnosis", exclude: ["Scenarios"]),
     tests(of: "FailscopeKit", with: ["Headlines", "failscope"]),
     tests(of: "JSON"),
+    tests(of: "Hashing"),
     tests(of: "Hosts"),
     tests(of: "Live", with: [.product(name: "FlyingFox", package: "FlyingFox")], exclude: ["Golden"]),
     tests(of: "Model"),

@@ -1,7 +1,8 @@
 # failscope itself: built with a Swift toolchain, run on plain Debian.
 FROM swift:6.2-bookworm AS build
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends pkg-config libpcre2-dev libyaml-dev zlib1g-dev libzstd-dev libpq-dev libarchive-dev \
+    && apt-get install -y --no-install-recommends pkg-config libpcre2-dev libyaml-dev zlib1g-dev libzstd-dev \
+        libsodium-dev libpq-dev libarchive-dev \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
 COPY Package.swift Package.resolved ./

@@ -1,5 +1,5 @@
-import Crypto
 import FoundationEssentials
+import Hashing
 
 /// The style sheet or the script of the page.
 struct PageAsset {
@@ -13,6 +13,6 @@ struct PageAsset {
   private init(_ file: [UInt8]) {
     let bytes = [UInt8(ascii: "\n")] + file
     text = String(decoding: bytes, as: UTF8.self)
-    hash = "sha256-\(Data(SHA256.hash(data: bytes)).base64EncodedString())"
+    hash = "sha256-\(Data(SHA256.hash(bytes)).base64EncodedString())"
   }
 }

@@ -1,5 +1,5 @@
-import Crypto
 import FoundationEssentials
+import Hashing
 import Model
 
 /// Maps names to pseudonyms.
@@ -97,9 +97,7 @@ struct Pseudonyms {
   }
 
   private func pseudonym(of name: String, kind: NameKind, lead: String, number: Int, digits: Int) -> String {
-    let digest = key.map {
-      Array(HMAC<SHA256>.authenticationCode(for: Data("\(kind.rawValue)|\(name)".utf8), using: SymmetricKey(data: $0)))
-    }
+    let digest = key.map { SHA256.hmac("\(kind.rawValue)|\(name)".utf8, key: $0) }
     switch kind {
     case .address: return Self.address(digest, number: number, isIPv6: name.contains(":"))
     case .number:

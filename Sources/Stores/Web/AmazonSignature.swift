@@ -1,5 +1,5 @@
-import Crypto
 import FoundationEssentials
+import Hashing
 import Model
 import WebClient
 
@@ -29,7 +29,7 @@ struct AmazonSignature: Sendable {
   func headers(_ method: String, host: String, path: String, query: String, body: String, at time: Instant) -> [String]
   {
     let stamp = time.rfc3339.prefix(19).filter { $0 != "-" && $0 != ":" } + "Z"
-    let hash = Self.hex(Array(SHA256.hash(data: Data(body.utf8))))
+    let hash = Self.hex(SHA256.hash(body.utf8))
     var fields = [("host", host), ("x-amz-content-sha256", hash), ("x-amz-date", stamp)]
     if let token = login.token { fields.append(("x-amz-security-token", token)) }
     let names = fields.map(\.0).joined(separator: ";")
@@ -39,13 +39,9 @@ struct AmazonSignature: Sendable {
         .joined(separator: "/"), query, fields.map { "\($0.0):\($0.1)\n" }.joined(), names, hash,
     ].joined(separator: "\n")
     let scope = "\(stamp.prefix(8))/\(region)/\(service)/aws4_request"
-    let text = "AWS4-HMAC-SHA256\n\(stamp)\n\(scope)\n\(Self.hex(Array(SHA256.hash(data: Data(request.utf8)))))"
-    let key = scope.split(separator: "/").reduce(Array("AWS4\(login.secret)".utf8)) {
-      Array(HMAC<SHA256>.authenticationCode(for: Data($1.utf8), using: SymmetricKey(data: $0)))
-    }
-    let signature = Self.hex(
-      Array(HMAC<SHA256>.authenticationCode(for: Data(text.utf8), using: SymmetricKey(data: key)))
-    )
+    let text = "AWS4-HMAC-SHA256\n\(stamp)\n\(scope)\n\(Self.hex(SHA256.hash(request.utf8)))"
+    let key = scope.split(separator: "/").reduce(Array("AWS4\(login.secret)".utf8)) { SHA256.hmac($1.utf8, key: $0) }
+    let signature = Self.hex(SHA256.hmac(text.utf8, key: key))
     return fields.dropFirst().map { "\($0.0): \($0.1)" } + [
       "Authorization: AWS4-HMAC-SHA256 Credential=\(login.key)/\(scope), SignedHeaders=\(names), Signature=\(signature)"
     ]

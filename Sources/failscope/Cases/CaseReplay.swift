@@ -1,8 +1,8 @@
 import Analyzer
 import BundledParsers
-import Crypto
 import FailscopeKit
 import FoundationEssentials
+import Hashing
 import Platform
 import Reporting
 import Diagnosis
@@ -139,7 +139,7 @@ extension Report {
 enum ParserDigest {
   /// Such as `4f2a9c…`, with `+own` if the user has parser files.
   static func text(for input: InputOptions) -> String {
-    let digest = Array(SHA256.hash(data: Data(BundledParsers.definitions.utf8)))
+    let digest = SHA256.hash(BundledParsers.definitions.utf8)
     let digits = digest.prefix(8).map { $0.digits(2, radix: 16) }.joined()
     return input.reading.parsers.directories.isEmpty ? digits : digits + "+own"
   }
