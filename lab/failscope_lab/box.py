@@ -8,9 +8,9 @@ from pathlib import Path
 from . import journal as journals
 
 HERE = Path(__file__).resolve().parent
-# The first child in a new pid namespace is its pid 1. Its exit status, 137 after SIGKILL, becomes that of the launcher. `-f`: being
-# stopped is no end.
-LAUNCH = 'set -m; bash "$@" & wait -f $!'
+# The first child in a new pid namespace is its pid 1. Its exit status, 137 after SIGKILL, becomes that of the launcher.
+# Without job control, bash sleeps on while its child is stopped.
+LAUNCH = 'setsid bash "$@"; exit $?'
 
 
 class Box:
