@@ -1,9 +1,9 @@
 # A PostgreSQL HA cluster to break and to read: three etcd members, two PostgreSQL members under Patroni, HAProxy, PgBouncer and a
 # client that writes once a second. docs/lab.md says how to use it; lab/lab runs the same files without Docker.
 #
-#   docker compose up --build -d
-#   docker compose kill pg1                                # or whatever you would like to understand
-#   docker compose logs --no-color --timestamps | docker compose run --rm -T report
+#   docker compose up --detach --wait
+#   docker compose kill pg1                                # the primary; or whatever you would like to understand
+#   docker compose logs | failscope
 #
 # Every port is bound to loopback, and the passwords in lab/lab.env are for that only. Settings: `--env-file lab/lab.env`; without it
 # the defaults below are the same.
@@ -99,6 +99,9 @@ services:
   pg2:
     <<: *member
     hostname: pg2
+    # So that pg1 is the first primary.
+    depends_on:
+      pg1: {condition: service_healthy}
     environment:
       <<: *member-environment
       PATRONI_NAME: pg2
@@ -149,27 +152,39 @@ services:
       retries: 10
 
   monitor:
-    image: failscope-lab/failscope:dev
-    build: &failscope-build
-      context: .
-      dockerfile: lab/failscope.Dockerfile
-      target: program
+    # Built for the pooler; it has psql.
+    image: failscope-lab/pooler:1.18
+    pull_policy: never
     hostname: monitor
-    command: ["monitor", "--dsn", "env:MONITOR_DSN", "--table", "test_data", "--new-connections"]
+    command: ["bash", "/monitor.sh"]
     restart: "no"
     depends_on:
       pgbouncer: {condition: service_healthy}
-      pg1: {condition: service_healthy}
     environment:
-      MONITOR_DSN: host=pgbouncer port=6432 dbname=postgres user=postgres password=${LAB_SUPERUSER_PASSWORD:-postgres}
+      PGHOST: pgbouncer
+      PGPORT: "6432"
+      PGUSER: postgres
+      PGPASSWORD: ${LAB_SUPERUSER_PASSWORD:-postgres}
+    volumes:
+      - ./lab/monitor.sh:/monitor.sh:ro
+    healthcheck:
+      # So that `up --wait` returns when writes work, and the log has a calm beginning.
+      test: ["CMD", "test", "-e", "/tmp/writes-work"]
+      interval: 3s
+      retries: 30
 
-  # Tells what happens while it happens: `docker compose logs -f failscope`, and numbers at http://127.0.0.1:9187/metrics.
+  # The services below are not started by `up`, because their image compiles failscope, which takes 10 to 20 minutes.
+
+  # Tells what happens while it happens: `docker compose --profile live up --detach`, then `docker compose logs -f failscope`,
+  # and numbers at http://127.0.0.1:9187/metrics.
   # It reads the project's logs through Docker's socket, which is as much as root on this machine.
   failscope:
     image: failscope-lab/failscope-live:dev
     build:
-      <<: *failscope-build
+      context: .
+      dockerfile: lab/failscope.Dockerfile
       target: live
+    profiles: ["live"]
     command: ["tail", "--compose", "--format", "text", "--metrics", "0.0.0.0:9187"]
     restart: unless-stopped
     depends_on: [monitor]
@@ -181,10 +196,13 @@ services:
       - .:/project:ro
       - ${LAB_DOCKER_SOCKET:-/var/run/docker.sock}:/var/run/docker.sock
 
-  # Not started by `up`: reads a log from its standard input, without a network.
+  # Reads a log from its standard input, without a network: `docker compose logs | docker compose run --rm -T report`.
   report:
     image: failscope-lab/failscope:dev
-    build: *failscope-build
+    build:
+      context: .
+      dockerfile: lab/failscope.Dockerfile
+      target: program
     profiles: ["report"]
     network_mode: none
     stdin_open: true

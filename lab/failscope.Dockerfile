@@ -5,7 +5,7 @@ RUN apt-get update \
         libsodium-dev libpq-dev libarchive-dev \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
-COPY Package.swift Package.resolved ./
+COPY Package.swift ./
 COPY Sources Sources
 COPY Tests Tests
 COPY Examples Examples

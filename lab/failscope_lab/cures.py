@@ -212,7 +212,7 @@ class Cure:
         """One case from a new cluster to a whole one."""
         self.compose("down", "--volumes", "--remove-orphans")
         self.compose.configure(self.folder)
-        self.compose("up", "-d", "etcd1", "etcd2", "etcd3", "pg1", "pg2", "haproxy", "pgbouncer", "monitor")
+        self.compose("up", "-d")
         self.compose.await_members()
         leader = self.compose.leader()
         for setting in case.settings:

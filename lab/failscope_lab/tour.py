@@ -68,7 +68,7 @@ class Tour:
         ]
 
     def report(self) -> dict:
-        return json.loads(self.compose("run", "--rm", "-T", "report", "analyze", "--format", "json", "-", text=self.compose.log()))
+        return json.loads(subprocess.check_output([self.binary, "analyze", "--format", "json", "-"], input=self.compose.log(), text=True))
 
     def play(self, rounds: int) -> list[str]:
         begin = time.time()

@@ -1,0 +1,13 @@
+import subprocess
+import unittest
+from pathlib import Path
+
+TOP = Path(__file__).resolve().parents[2]
+
+
+class Images(unittest.TestCase):
+    def test_a_fresh_clone_has_what_the_image_copies(self):
+        lines = [line.split() for line in (TOP / "lab/failscope.Dockerfile").read_text().splitlines()]
+        paths = [path for words in lines if words[:1] == ["COPY"] and not words[1].startswith("--from") for path in words[1:-1]]
+        self.assertIn("Package.swift", paths)
+        self.assertEqual([path for path in paths if not subprocess.check_output(["git", "ls-files", path], cwd=TOP)], [])
