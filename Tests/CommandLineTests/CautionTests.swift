@@ -10,21 +10,23 @@ struct CautionTests {
     "restart_member", "resume_cluster", "promote_manually", "salvage_diverged_writes", "reinit_member",
   ]
 
-  @Test(arguments: ["seed-failover", "seed-rejoin-failed", "paused-reset", "paused-cluster"], forms)
-  func conditionsComeFirst(sample: String, form: String) throws {
+  @Test(arguments: ["seed-failover", "seed-rejoin-failed", "paused-reset", "paused-cluster"])
+  func conditionsComeFirst(sample: String) throws {
     let json = try failscope("analyze samples/\(sample) --format json").output
     let report = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
     let incident = try #require((report["incidents"] as? [[String: Any]])?.last)
     let remedies = try #require(incident["remediation"] as? [[String: Any]])
-    let output = plain(try failscope("analyze samples/\(sample) --format \(form)").output)
-    for remedy in remedies where Self.guarded.contains(remedy["code"] as? String ?? "") {
-      guard let command = (remedy["commands"] as? [String])?.first.map(plain), let shown = output.range(of: command)
-      else {
-        continue
-      }
-      for condition in remedy["preconditions"] as? [String] ?? [] {
-        let position = output.range(of: plain(condition))
-        #expect(position.map { $0.lowerBound < shown.lowerBound } == true, "\(sample), \(form): \(condition)")
+    for form in Self.forms {
+      let output = plain(try failscope("analyze samples/\(sample) --format \(form)").output)
+      for remedy in remedies where Self.guarded.contains(remedy["code"] as? String ?? "") {
+        guard let command = (remedy["commands"] as? [String])?.first.map(plain), let shown = output.range(of: command)
+        else {
+          continue
+        }
+        for condition in remedy["preconditions"] as? [String] ?? [] {
+          let position = output.range(of: plain(condition))
+          #expect(position.map { $0.lowerBound < shown.lowerBound } == true, "\(sample), \(form): \(condition)")
+        }
       }
     }
   }

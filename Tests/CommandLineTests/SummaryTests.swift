@@ -20,11 +20,13 @@ struct SummaryTests {
     }
   }
 
-  @Test(arguments: Sample.allCases, ["summary", "markdown --short", "jira --short"])
-  func oneIncidentTakesAtMost4kB(sample: Sample, form: String) throws {
+  @Test(arguments: Sample.allCases)
+  func oneIncidentTakesAtMost4kB(sample: Sample) throws {
     let count = try summary("samples/\(sample.rawValue)")["incidents"]?.elements?.count ?? 0
-    let outcome = try failscope("samples/\(sample.rawValue) --format \(form)" + (count > 1 ? " --incident 1" : ""))
-    #expect(outcome.status == 0 && (100...4_000).contains(outcome.output.utf8.count))
+    for form in ["summary", "markdown --short", "jira --short"] {
+      let outcome = try failscope("samples/\(sample.rawValue) --format \(form)" + (count > 1 ? " --incident 1" : ""))
+      #expect(outcome.status == 0 && (100...4_000).contains(outcome.output.utf8.count), "\(form)")
+    }
   }
 
   @Test func longNamesDoNotBurstIt() throws {

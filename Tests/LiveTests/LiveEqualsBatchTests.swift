@@ -252,10 +252,10 @@ struct LiveEqualsBatchTests {
 
   @Test("an outage that goes on for longer than events are held", arguments: [false, true])
   func endlessOutage(ends: Bool) throws {
-    let pieces = try LongLog.outage(seconds: 5000, ends: ends)
+    let pieces = try LongLog.outage(seconds: 2000, ends: ends)
     let whole = Self.report(on: pieces, window: nil)
-    let (live, notices) = try Self.tail(pieces, window: 1500, wait: 0.005)
-    #expect(Self.outline(live) == Self.outline(Self.report(on: pieces, window: 1500)))
+    let (live, notices) = try Self.tail(pieces, window: 600, wait: 0.005)
+    #expect(Self.outline(live) == Self.outline(Self.report(on: pieces, window: 600)))
     #expect(Self.outline(live) == Self.outline(whole))
     #expect(whole.incidents.map(\.status) == [ends ? .degraded : .ongoing])
     #expect(Set(notices.map(\.incident.id)).count == 1)

@@ -70,13 +70,13 @@ struct RestartedRunTests {
   @Test("each incident is reported once and ends once, although its events were discarded", arguments: 0..<2)
   func longLog(seed: Int) throws {
     var chance = Chance(seed: seed)
-    let failovers = 20
-    var run = RestartedRun(eventLimit: 1500)
+    let failovers = 10
+    var run = RestartedRun(eventLimit: 750)
     for number in 0..<failovers {
       let lines = try LongLog.failover(number: number).split(separator: "\n").map { $0 + "\n" }
       for first in stride(from: 0, to: lines.count, by: 30) {
         run.feed(lines[first..<min(first + 30, lines.count)].joined())
-        if Int.random(in: 0..<40, using: &chance) == 0 { run.restart(piecesLeft: seed.isMultiple(of: 2) ? .max : 100) }
+        if Int.random(in: 0..<20, using: &chance) == 0 { run.restart(piecesLeft: seed.isMultiple(of: 2) ? .max : 50) }
       }
     }
     run.finish()

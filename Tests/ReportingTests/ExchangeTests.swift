@@ -27,27 +27,19 @@ struct ExchangeTests {
     GoldenFile.expect(try form.render(.failover), is: "failover.\(form.testDescription)")
   }
 
-  @Test("No control, no bidirectional mark, no forged line reaches another tool", arguments: forms)
+  @Test("No control, no bidirectional mark, no forged line and no invalid JSON reaches another tool", arguments: forms)
   func hostileText(_ form: Form) throws {
-    for report in HostileText.reports {
+    let name = form.testDescription
+    for report in HostileText.reports + [.failover] {
       let text = try form.render(report)
+      if ["pagerduty", "otlp", "chrome-trace", "cloudevents"].contains(name) {
+        for document in name == "pagerduty" ? text.components(separatedBy: "\n").filter({ !$0.isEmpty }) : [text] {
+          #expect(throws: Never.self) { try JSONSerialization.jsonObject(with: Data(document.utf8)) }
+        }
+      }
       let unsafe = text.unicodeScalars.first { !"\n\r\u{2060}".unicodeScalars.contains($0) && $0.isUnsafe }
       #expect(unsafe == nil, "U+\(unsafe.map { String($0.value, radix: 16) } ?? "")")
       #expect(!text.split(whereSeparator: \.isNewline).contains { $0.hasPrefix("forged") })
-    }
-  }
-
-  @Test(
-    "What is JSON is valid JSON, whatever the log holds",
-    arguments: ["pagerduty", "otlp", "chrome-trace", "cloudevents"]
-  )
-  func validJSON(_ name: String) throws {
-    let form = try #require(Self.forms.first { $0.testDescription == name })
-    for report in HostileText.reports + [.failover] {
-      let text = try form.render(report)
-      for document in name == "pagerduty" ? text.split(separator: "\n").map(String.init) : [text] {
-        #expect(throws: Never.self) { try JSONSerialization.jsonObject(with: Data(document.utf8)) }
-      }
     }
   }
 

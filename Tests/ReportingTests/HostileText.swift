@@ -18,10 +18,11 @@ enum HostileText {
     "\u{202e}\u{2066}\u{200f}\u{61c}\u{2069}\u{feff}\u{200b}\u{200d}\u{ad}\u{e0001}evil",
     "@admin @org/team #123 org/repo#4 GH-12 !7 %milestone ~label ^alert user@example.com http://evil.example www.evil.example",
     joining,
-    String(repeating: "word \u{1b}[5m日本👩‍👩‍👧 ", count: 700),
-    String(repeating: "x", count: 10_240),
-    "a" + String(repeating: "\u{301}", count: 5_000),
-    String(repeating: "<|`*$@#", count: 1_500),
+    // Longer than the 4,000 characters at which the most generous format cuts a text.
+    String(repeating: "word \u{1b}[5m日本👩‍👩‍👧 ", count: 320),
+    String(repeating: "x", count: 4_200),
+    "a" + String(repeating: "\u{301}", count: 4_200),
+    String(repeating: "<|`*$@#", count: 600),
     "",
   ]
 

@@ -60,13 +60,11 @@ struct MarkerTests {
   func samples() throws {
     let folder = Repository.root.appendingPathComponent("samples")
     for name in try FileManager.default.contentsOfDirectory(atPath: folder.path) where name != "README.md" {
-      let report = try StoreReportTests.analyze(["samples/\(name)"]).report
       let events = try BuiltProgram(["events", "samples/\(name)"]).run().output
       #expect(
-        report.incidents.isEmpty
-          || events.split(separator: "\n").contains {
-            Self.isMarked(String($0.split(separator: " ", maxSplits: 4).last?.drop { $0 == " " } ?? ""))
-          },
+        try events.split(separator: "\n").contains {
+          Self.isMarked(String($0.split(separator: " ", maxSplits: 4).last?.drop { $0 == " " } ?? ""))
+        } || StoreReportTests.analyze(["samples/\(name)"]).report.incidents.isEmpty,
         "\(name)"
       )
     }

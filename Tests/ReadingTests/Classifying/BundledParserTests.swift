@@ -11,6 +11,13 @@ struct BundledParserTests {
     return ParserFile.all(in: root.appending(path: "parsers").path).files
   }()
 
+  /// Loaded once, which takes seconds without optimisation.
+  static let catalogue: ParserCatalogue = {
+    var catalogue = ParserCatalogue()
+    _ = catalogue.load(files)
+    return catalogue
+  }()
+
   @Test
   func haveNoMistakes() {
     #expect(!Self.files.isEmpty)
@@ -18,8 +25,7 @@ struct BundledParserTests {
   }
 
   @Test func surviveTheCompactForm() {
-    var catalogue = ParserCatalogue()
-    _ = catalogue.load(Self.files)
+    let catalogue = Self.catalogue
     let read = catalogue.throughCompactForm
     #expect(read.compactForm == catalogue.compactForm)
     #expect(read.messages.map(\.id) == catalogue.messages.map(\.id))
@@ -33,8 +39,7 @@ struct BundledParserTests {
 
   /// Container runtimes cut long lines, and CloudNativePG's records are long.
   @Test func readARecordThatIsCutOffInsideAnObject() {
-    var catalogue = ParserCatalogue()
-    _ = catalogue.load(Self.files)
+    let catalogue = Self.catalogue
     var classifier = Classifier(catalogue: catalogue)
     var output = Classified()
     let record =

@@ -8,11 +8,7 @@ import Testing
 struct OracleTests {
   private static let root = Repository.root
 
-  private static let catalogue: ParserCatalogue = {
-    var catalogue = ParserCatalogue()
-    _ = catalogue.load(ParserFile.all(in: root.appending(path: "parsers").path).files)
-    return catalogue
-  }()
+  private static let catalogue = BundledParserTests.catalogue
 
   @Test func agreesOnEveryExample() {
     var comparison = Comparison(Self.catalogue)

@@ -47,7 +47,7 @@ import Testing
   }
 
   @Test func linesLongerThanAreKept() {
-    let long = [UInt8](repeating: UInt8(ascii: "x"), count: 3 << 20)
+    let long = [UInt8](repeating: UInt8(ascii: "?"), count: 3 << 20)
     let bytes = Array("first\n".utf8) + long + Array("\nlast\n".utf8) + long
     let whole = ReadLine.read(bytes)
     #expect(whole.map(\.number) == [1, 2, 3, 4])
