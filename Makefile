@@ -1,6 +1,10 @@
 # Everything starts here; `make help` lists the targets.
 PREFIX ?= /usr/local
 BINARY := .build/release/failscope
+PACKED := .build/packed/bin/failscope
+# The demo and the tests share a build without optimisation, which takes four fifths of the compiler's time.
+DEBUG_OPTIONS = -debug-info-format none $(TEST_OPTIONS)
+DEBUG_FOLDER = $$(swift build --show-bin-path $(DEBUG_OPTIONS))
 # scripts/setup puts the Python packages that tests need there, unless the machine has them.
 TEST_PATH = PATH="$(CURDIR)/.build/python/bin:$$PATH"
 
@@ -8,10 +12,54 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
 PYTHON = lab Tests/Integration packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build demo test integration check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e chaos bench bench-live endure stages forms floods instructions lint format golden pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test integration check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e chaos bench bench-live endure stages forms floods instructions lint format golden pictures clean
 
-help:            ## list the targets
-	@sed -n 's/^\([a-z0-9-]*\):[^#]*## */\1\t/p' $(MAKEFILE_LIST) | expand -t 14
+help:
+	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
+
+## Start here
+
+demo:            ## build failscope and analyze a recorded failover
+	@echo "Building failscope without optimisation: 3 to 6 minutes on two cores the first time, seconds after that."
+	@scripts/setup build
+	@swift build --product failscope $(DEBUG_OPTIONS)
+	@echo
+	@"$(DEBUG_FOLDER)/failscope" analyze samples/seed-rejoin-failed
+	@printf '\n%s\n%s\n  %s\n' "This build is slow on large logs; 'make install' gives the fast program." \
+	  "For your own logs:" "docker compose logs | $(CURDIR)/.build/debug/failscope"
+
+test: build-tests ## run all tests (ONLY='DiagnosisTests' for some modules)
+	$(TEST_PATH) scripts/run-tests "$(DEBUG_FOLDER)"/*.xctest $(ONLY)
+	$(if $(ONLY),,FAILSCOPE="$(DEBUG_FOLDER)/failscope" lab/lab chaos -o Tests/Chaos)
+
+build-tests:
+	@echo "Building and running the tests: 8 to 15 minutes on two cores, and 3 to 6 more before a first 'make demo'."
+	@scripts/setup build test
+	swift build --build-tests $(DEBUG_OPTIONS)
+
+install: build   ## install the fast program and its manual pages under PREFIX
+	@scripts/setup install
+	packaging/stage $(BINARY) $(DESTDIR)$(PREFIX)
+
+## Change it
+
+lint:            ## check the form of all Swift files, and the Python files for mistakes and types
+	swift format lint --strict --recursive Sources Tests Examples Benchmarks Package.swift
+	@scripts/setup lint
+	.build/python/bin/python -m ruff check --quiet $(PYTHON)
+	.build/python/bin/python -m mypy --cache-dir .build/mypy --ignore-missing-imports --scripts-are-modules --no-error-summary \
+	  lab/failscope_lab packaging/man-pages $(SCRIPTS)
+
+format:          ## bring all Swift files into form
+	swift format --in-place --recursive Sources Tests Examples Benchmarks Package.swift
+
+golden: build-tests ## record the golden reports anew; look at the difference before committing it
+	-UPDATE_GOLDEN=1 $(TEST_PATH) "$(DEBUG_FOLDER)"/*.xctest --testing-library swift-testing --filter 'Golden|ExchangeTests|ScreenTests'
+	git diff --stat -- Tests docs README.md
+
+pictures: build  ## take the README's pictures anew
+	@scripts/setup pictures
+	scripts/pictures $(BINARY)
 
 setup:           ## install the system packages that a build needs
 	@scripts/setup build
@@ -19,30 +67,35 @@ setup:           ## install the system packages that a build needs
 setup-test:      ## install those, and the packages that the tests need
 	@scripts/setup build test
 
-build: setup     ## build the release binary, which can be copied to a server
+clean:           ## remove what was built
+	rm -rf .build .build-*
+
+## Release it
+
+build: setup     ## build the optimised program, which can be copied to a server
+	@echo "Building failscope with optimisation: 8 to 20 minutes on two cores the first time."
 	@scripts/build-release
 
-demo: build      ## analyze a recorded failover whose old primary cannot rejoin
-	@$(BINARY) analyze samples/seed-rejoin-failed
+dist: build build-tests ## write a tarball, a .deb and an .rpm into dist/, and test them (DOWNLOADS=URL, MAINTAINER='NAME <ADDRESS>')
+	@scripts/setup dist packages instructions
+	DOWNLOADS="$(DOWNLOADS)" MAINTAINER="$(MAINTAINER)" packaging/dist $(BINARY) dist
+	rm -rf .build/packed && mkdir .build/packed && tar -xzf dist/*.tar.gz --strip-components=1 -C .build/packed
+	FAILSCOPE_BINARY="$(CURDIR)/$(PACKED)" $(TEST_PATH) scripts/run-tests "$(DEBUG_FOLDER)"/*.xctest CommandLineTests ServersTests StoresTests
+	scripts/check-memory $(PACKED)
+	scripts/count-instructions $(PACKED)
+	if [ "$$(id -u)" = 0 ]; then scripts/check-packages dist samples/seed-failover/compose.log; \
+	  else echo "The .deb was not installed for a trial, which needs root."; fi
 
-test: build setup-test ## run all tests, those that start failscope on the release binary (TEST_OPTIONS are passed to `swift build`)
-	swift build --build-tests $(TEST_OPTIONS)
-	FAILSCOPE_BINARY=$(CURDIR)/$(BINARY) $(TEST_PATH) scripts/run-tests "$$(swift build --show-bin-path $(TEST_OPTIONS))"/*.xctest
-	FAILSCOPE=$(BINARY) lab/lab chaos -o Tests/Chaos
+check-images: dist ## build every Dockerfile from a fresh clone, and run the images
+	scripts/check-images dist
+
+## Check it further
 
 integration: build ## fetch from real sshd, journald, Patroni, OpenSearch, Kubernetes and Compose, and alert Alertmanager (root, micromamba)
 	@scripts/setup test integration
 	test -d .build/integration || micromamba create --quiet --yes --prefix $(CURDIR)/.build/integration --channel conda-forge \
 	  opensearch kubernetes-server kubernetes-client docker-compose
 	unshare --net sh -c 'ip link set lo up && python3 -B -m unittest discover --verbose --start-directory Tests/Integration'
-
-install: build   ## install the program, its manual pages and its completions under PREFIX
-	@scripts/setup install
-	packaging/stage $(BINARY) $(DESTDIR)$(PREFIX)
-
-dist: build      ## write a tarball, a .deb, an .rpm and checksums into dist/ (DOWNLOADS=URL, MAINTAINER='NAME <ADDRESS>')
-	@scripts/setup dist
-	DOWNLOADS="$(DOWNLOADS)" MAINTAINER="$(MAINTAINER)" packaging/dist $(BINARY) dist
 
 check-reports: build ## read the reports on the samples in every format as their consumers would, and the page in Chromium
 	@scripts/setup reports
@@ -59,10 +112,7 @@ check-memory: build ## analyze the samples under valgrind
 fuzz: setup      ## attack scanner, framing and records with libFuzzer and AddressSanitizer (MINUTES=30)
 	scripts/fuzz $(MINUTES)
 
-lab-test:        ## test the parts of lab/ that need neither root nor a cluster, and docker-compose.yml
-	@scripts/setup lab
-	docker-compose --file docker-compose.yml config --quiet
-	cd lab && python3 -m unittest discover --start-directory tests --top-level-directory .
+## Break a cluster
 
 lab: build       ## run the cluster in network namespaces and print its log as compose does (root; PATRONI=4.0.5); Ctrl-C ends it
 	lab/lab install --patroni $(or $(PATRONI),4.0.5) --tools
@@ -71,18 +121,28 @@ lab: build       ## run the cluster in network namespaces and print its log as c
 containers: build ## start docker-compose.yml with Docker or podman, run the steps of docs/lab.md and check them (ROUNDS=2)
 	lab/lab tour --rounds $(or $(ROUNDS),2)
 
+chaos: build     ## play random faults that overlap, and compare timeline and report with the observer (root; SEEDS='1 2 3', 3 minutes each)
+	lab/lab chaos -o .build/chaos $(or $(SEEDS),$(shell shuf -i 1-99999 -n 3))
+
 e2e: build       ## break the lab's cluster in ten ways, analyze it live and afterwards, compare with what was seen; then the tour, and all advice as it is printed (root; RUNS=FOLDER)
 	lab/lab drill -o $(or $(RUNS),.build/drills)
 	docker info > /dev/null 2>&1 || eval "$$(scripts/podman-without-registry)"; \
 	  lab/lab tour && lab/lab cure -o $(or $(RUNS),.build/drills)/cures
 
-chaos: build     ## play random faults that overlap, and compare timeline and report with the observer (root; SEEDS='1 2 3', 3 minutes each)
-	lab/lab chaos -o .build/chaos $(or $(SEEDS),$(shell shuf -i 1-99999 -n 3))
+lab-test:        ## test the parts of lab/ that need neither root nor a cluster, and docker-compose.yml
+	@scripts/setup lab
+	docker-compose --file docker-compose.yml config --quiet
+	cd lab && python3 -m unittest discover --start-directory tests --top-level-directory .
+
+## Measure it
 
 bench: build     ## compare with rg, Hyperscan, lnav, pgbadger, SEC and wc on a generated log (SIZE=1000 MB, RUNS=5)
 	@scripts/setup bench
 	Benchmarks/compare.py --size $(or $(SIZE),1000) --runs $(or $(RUNS),5)
 	Benchmarks/shapes.py --size $(or $(SIZE),1000) --runs $(or $(RUNS),5)
+	@Benchmarks/live_latency.py $(BINARY)
+
+bench-live: build ## measure how soon an event is reported, against cat
 	@Benchmarks/live_latency.py $(BINARY)
 
 stages:          ## measure the stages one by one with the Swift benchmark package (BENCHMARK_LOG=file)
@@ -98,30 +158,6 @@ instructions: build ## count the instructions that a line costs, and fail above 
 	@scripts/setup instructions
 	@scripts/count-instructions
 
-bench-live: build ## measure how soon an event is reported, against cat
-	@Benchmarks/live_latency.py $(BINARY)
-
 endure: build    ## let tail watch 200 incidents as a service that is killed, with logs that are rotated and a receiver that is away; then feed it 50 million lines
 	@Benchmarks/live_service.py $(BINARY)
 	@Benchmarks/live_endurance.py $(BINARY)
-
-lint:            ## check the form of all Swift files, and the Python files for mistakes and types
-	swift format lint --strict --recursive Sources Tests Examples Benchmarks Package.swift
-	@scripts/setup lint
-	.build/python/bin/python -m ruff check --quiet $(PYTHON)
-	.build/python/bin/python -m mypy --cache-dir .build/mypy --ignore-missing-imports --scripts-are-modules --no-error-summary \
-	  lab/failscope_lab packaging/man-pages $(SCRIPTS)
-
-format:          ## bring all Swift files into form
-	swift format --in-place --recursive Sources Tests Examples Benchmarks Package.swift
-
-golden:          ## record the golden reports anew; look at the difference before committing it
-	-UPDATE_GOLDEN=1 $(TEST_PATH) swift test $(TEST_OPTIONS) --filter 'Golden|ExchangeTests|ScreenTests'
-	git diff --stat -- Tests docs README.md
-
-pictures: build  ## take the README's pictures anew
-	@scripts/setup pictures
-	scripts/pictures $(BINARY)
-
-clean:           ## remove what was built
-	rm -rf .build .build-*

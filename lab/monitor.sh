@@ -21,7 +21,8 @@ run() { # operation, statement that returns the rest of the line
   return 1
 }
 
-create='CREATE TABLE IF NOT EXISTS test_data (id bigserial PRIMARY KEY, data text NOT NULL, created_at timestamptz NOT NULL DEFAULT now());'
+create='SET LOCAL client_min_messages = warning;
+  CREATE TABLE IF NOT EXISTS test_data (id bigserial PRIMARY KEY, data text NOT NULL, created_at timestamptz NOT NULL DEFAULT now());'
 row="format('ID=%s, Data=%L', id, data)"
 number=1 failures=0
 while :; do
