@@ -95,9 +95,10 @@ let package = Package(
       dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model"],
       swiftSettings: settings
     ),
+    .target(name: "State", dependencies: ["Model"], swiftSettings: settings),
     .target(
       name: "Timeline",
-      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Clocks", "Model"],
+      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Clocks", "Model", "State"],
       swiftSettings: settings
     ),
     .target(

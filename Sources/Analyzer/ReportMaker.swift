@@ -211,7 +211,8 @@ public struct ReportMaker: Sendable {
     report.verdict = Verdict(on: report, at: log.end)
     let entries = zip(description.sources, log.coverage).map(SourceReports.Entry.init)
     let sources = SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
-    let timelines = options.keepsTimelines ? [log.observations.timeline(named: log.cluster.name)] : []
+    let timelines =
+      options.keepsTimelines ? [log.observations.timeline(named: log.cluster.name, writes: log.writes)] : []
     return AnalysisResult(
       report: report,
       timelines: timelines,

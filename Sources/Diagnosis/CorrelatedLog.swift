@@ -3,6 +3,7 @@ public import Model
 /// The result of correlation; remedies and the description of the input are added later.
 public struct CorrelatedLog: Sendable {
   public let observations: Observations
+  package let writes: WritesTrack
   /// The facts of each incident, in the order of `incidents`.
   public let facts: [IncidentFacts]
   public let incidents: [Incident]
@@ -28,9 +29,13 @@ public struct CorrelatedLog: Sendable {
     whole: LogSummary = LogSummary()
   ) {
     let disturbances = observations.disturbances
-    let drafts = Segmentation(observations: observations, quietPeriod: options.quietPeriod).drafts(from: disturbances)
+    let writes = WritesTrack(observations, disturbances: disturbances)
+    self.writes = writes
+    let drafts = Segmentation(observations: observations, writes: writes, quietPeriod: options.quietPeriod).drafts(
+      from: disturbances
+    )
     let facts = zip(drafts, drafts.dropFirst().map(Optional.some) + [nil]).map { draft, next in
-      IncidentFacts(draft: draft, observations: observations, until: next?.start)
+      IncidentFacts(draft: draft, observations: observations, writesAtEnd: writes.atEnd, until: next?.start)
     }
     var cluster = observations.cluster(store: whole.store)
     let settings = SettingsReader(observations: observations, incidents: facts).settings()
@@ -55,7 +60,8 @@ public struct CorrelatedLog: Sendable {
     self.facts = facts
     self.incidents = incidents
     self.cluster = cluster
-    findings = LogFindings(observations: observations, incidents: facts, options: options).findings()
+    findings = LogFindings(observations: observations, incidents: facts, writes: writes.atEnd, options: options)
+      .findings()
     let reader = CoverageReader(
       observations: observations,
       hasStoreLog: whole.store != nil,
@@ -66,6 +72,13 @@ public struct CorrelatedLog: Sendable {
     )
     (coverage, missingLogs) = (summaries.map(reader.present), reader.missingLogs)
     self.settings = settings
-    end = EndReader(observations: observations, incidents: incidents, cluster: cluster, doubt: whole.doubt).end
+    end =
+      EndReader(
+        observations: observations,
+        incidents: incidents,
+        cluster: cluster,
+        writes: writes.atEnd,
+        doubt: whole.doubt
+      ).end
   }
 }

@@ -1,7 +1,8 @@
 /// What a log shows about one cluster over time; docs/timeline.md lists subjects and values.
 public struct ClusterTimeline: Hashable, Sendable {
   public enum Subject: String, CaseIterable, Sendable {
-    case writes, pooler, route, lock, server, agent, replication, synchrony, dcs
+    case writes, pooler, route, lock, server, agent, replication, synchrony, dcs, start
+    case dcsMember = "dcs_member"
   }
 
   public struct Span: Hashable, Sendable {
@@ -12,6 +13,9 @@ public struct ClusterTimeline: Hashable, Sendable {
     public var value: String?
     /// The first and the last line that show it.
     public var evidence: [Place]
+    public var basis = Basis.shown
+    /// What was broken while writes failed, in the order in which it broke.
+    public var links: [Link] = []
 
     public init(from: Instant, to: Instant, value: String?, evidence: [Place]) {
       (self.from, self.to, self.value, self.evidence) = (from, to, value, evidence)
@@ -19,8 +23,10 @@ public struct ClusterTimeline: Hashable, Sendable {
 
     /// Nil if it lies outside.
     public func clamped(from start: Instant, to end: Instant) -> Span? {
-      max(from, start) <= min(to, end)
-        ? Span(from: max(from, start), to: min(to, end), value: value, evidence: evidence) : nil
+      var part = self
+      part.from = max(from, start)
+      part.to = min(to, end)
+      return part.from <= part.to ? part : nil
     }
   }
 
@@ -38,14 +44,16 @@ public struct ClusterTimeline: Hashable, Sendable {
     /// In time order; between them the value is unknown.
     public private(set) var spans: [Span] = []
 
-    /// Spans of one value that touch become one.
+    /// Spans of one value and basis that touch become one.
     public init(_ subject: Subject, of member: String? = nil, _ spans: [Span]) {
       (self.subject, self.member) = (subject, member)
       for span in spans {
-        guard let last = self.spans.last, last.value == span.value, last.to >= span.from else {
+        guard let last = self.spans.last, last.value == span.value, last.basis == span.basis, last.to >= span.from
+        else {
           self.spans.append(span)
           continue
         }
+        self.spans[self.spans.count - 1].links = (last.links + span.links).distinct
         self.spans[self.spans.count - 1].to = max(last.to, span.to)
         self.spans[self.spans.count - 1].evidence = Array(last.evidence.prefix(1) + span.evidence.suffix(1)).distinct
       }
@@ -64,7 +72,7 @@ public struct ClusterTimeline: Hashable, Sendable {
     }
   }
 
-  public var members: [String] { lanes.compactMap(\.member).distinct }
+  public var members: [String] { lanes.filter { $0.subject != .dcsMember }.compactMap(\.member).distinct }
 
   public func clamped(from start: Instant = Instant(milliseconds: .min), to end: Instant = Instant(milliseconds: .max))
     -> Self

@@ -1,16 +1,23 @@
 import Algorithms
-public import Model
+package import Model
 
 extension Observations {
   private typealias Lane = ClusterTimeline.Lane
   private typealias Span = ClusterTimeline.Span
 
   /// What the tracks show, for people and other programs.
-  public func timeline(named name: String?) -> ClusterTimeline {
+  package func timeline(named name: String?, writes: WritesTrack) -> ClusterTimeline {
+    func broken(_ link: Link, _ value: String) -> [Span] {
+      writes.breaks.filter { $0.link == link }.flatMap { spans(value, in: $0.window, by: [$0.by], $0.basis) }
+    }
+    let stops = poolers.downs.flatMap {
+      spans("down", in: $0.window, by: [$0.by], $0.by.kind == .poolerStopping ? .shown : .presumed(.silence))
+    }
+    let closed = proxies.withoutServer.flatMap { spans("no_server", in: $0.window, by: [$0.by]) }
     let ofCluster = [
-      Lane(.writes, spans(of: writes) { $0 ? "work" : "fail" }),
-      Lane(.pooler, poolers.downs.flatMap { spans("down", in: $0.window, by: [$0.by]) }),
-      Lane(.route, proxies.withoutServer.flatMap { spans("no_server", in: $0.window, by: [$0.by]) }),
+      Lane(.writes, failures(in: writes).over(work(in: writes))),
+      Lane(.pooler, stops.over(broken(.pooler, "failing"))),
+      Lane(.route, closed.over(broken(.route, "no_server"))),
       Lane(.lock, spans(of: manager.hasLock ? lock : nil, but: .held(by: Unnamed.successor), named: \.holder)),
       Lane(.dcs, store.withoutQuorum.flatMap { spans("no_quorum", in: $0.window, by: [$0.by]) }),
     ]
@@ -31,15 +38,56 @@ extension Observations {
     ]
   }
 
-  /// True while a client's writes succeed; an outage begins with the last success before it.
-  private var writes: Track<Bool> {
-    let lastSuccesses = Set(clients.outages.of(.write, overlapping: .always).compactMap(\.lastGood))
+  private func failures(in writes: WritesTrack) -> [Span] {
+    writes.outages.flatMap { outage in
+      let end = outage.window.to == nil ? writes.last : nil
+      let witnessed = Window(from: outage.at, to: end?.basis == .presumed(.outdated) ? end?.from : outage.window.to)
+      let seen = outage.client.map { client in
+        let lines = [client.lastGood ?? client.failures.first, client.failures.last ?? client.firstGood]
+        let until =
+          client.firstGood == nil && end?.basis != .shown ? client.failures.last?.at ?? outage.at : witnessed.to
+        return spans("fail", in: Window(from: outage.at, to: until), by: lines)
+      }
+      let broken = outage.breaks.filter { $0.basis == .shown }.flatMap { spans("fail", in: $0.window, by: [$0.by]) }
+      let shown = (seen ?? broken).compactMap { $0.clamped(from: outage.at, to: witnessed.to ?? lastAt) }
+      let lines = [outage.breaks.first?.by, outage.client?.lastGood, outage.client?.failures.first, end?.began]
+      var whole = Span(from: outage.at, to: outage.window.to ?? lastAt, value: "fail", evidence: places(of: lines))
+      whole.basis = .presumed(end?.basis.inference ?? .links)
+      let links = outage.breaks.map(\.link).distinct
+      return Lane(.writes, shown.filter { $0.from < $0.to }).spans.over(outage.at.isDated ? [whole] : []).map { span in
+        var span = span
+        span.links = links
+        return span
+      }
+    }
+  }
+
+  /// While clients succeed; without them, while a primary is shown and nothing puts it into doubt.
+  private func work(in writes: WritesTrack) -> [Span] {
     let pause = clients.longestPause
-    return Track(
-      occurrences.of(.clientWriteSucceeded, .clientWriteFailed),
-      lifetime: { .bridges($0 ? pause : .infinity) },
-      claim: { .becomes($0.kind == .clientWriteSucceeded && !lastSuccesses.contains($0)) }
-    )
+    let track = Track(clients.writesSucceeded, lifetime: { _ in .bridges(pause) }, claim: { _ in .found(Writes.work) })
+    let ending = spans(of: writes.atEnd == .work ? writes.last : nil, named: \.rawValue)
+    let primaries = directory.members.filter { !leadership.outsiders.contains($0) }.flatMap { member in
+      (servers[member]?.track.shown ?? []).filter { span in
+        span.state.isWritable && !clients.areThere(in: span.window)
+          && (writes.last != nil || span.to ?? lastAt < lastAt - timing.ttl)
+      }
+    }
+    let presumed = primaries.sorted { $0.from < $1.from }.flatMap {
+      spans(of: $0.meaning(Writes.work, .presumed(.links)), named: \.rawValue)
+    }
+    return spans(of: track, named: \.rawValue).over(ending).over(presumed)
+  }
+
+  private func spans<State>(of span: StateSpan<State>?, named name: (State) -> String?) -> [Span] {
+    guard let span, span.basis != .presumed(.outdated) else { return [] }
+    return spans(name(span.state), in: span.window, by: [span.began, span.latest], span.basis)
+  }
+
+  private func places(of lines: [Occurrence?]) -> [ClusterTimeline.Place] {
+    lines.compactMap(\.self).distinct.ends.compactMap { line in
+      sources[line.source].map { ClusterTimeline.Place($0, line: line.event.line) }
+    }
   }
 
   private func parts(of spans: [Span], while lane: Lane, is value: String) -> [Span] {
@@ -51,19 +99,15 @@ extension Observations {
 
   private func spans<State>(of track: Track<State>?, but hidden: State? = nil, named name: (State) -> String?) -> [Span]
   {
-    (track?.shown ?? []).filter { $0.state != hidden }.flatMap {
-      spans(name($0.state), in: $0.window, by: [$0.began, $0.latest])
-    }
+    (track?.shown ?? []).filter { $0.state != hidden }.flatMap { spans(of: $0, named: name) }
   }
 
   /// Without the gaps of the log; none if only text without a time shows the value.
-  private func spans(_ value: String?, in window: Window, by evidence: [Occurrence?]) -> [Span] {
-    let lines = evidence.compactMap(\.self).distinct
-    guard lines.contains(where: coverage.hasTime) else { return [] }
-    let places = lines.compactMap { line in
-      sources[line.source].map { ClusterTimeline.Place($0, line: line.event.line) }
-    }
-    let whole = Span(from: window.from, to: window.to ?? lastAt, value: value, evidence: places)
+  private func spans(_ value: String?, in window: Window, by evidence: [Occurrence?], _ basis: Basis = .shown) -> [Span]
+  {
+    guard evidence.compactMap(\.self).contains(where: coverage.hasTime) else { return [] }
+    var whole = Span(from: window.from, to: window.to ?? lastAt, value: value, evidence: places(of: evidence))
+    whole.basis = basis
     let gaps = coverage.gaps[coverage.gaps.partitioningIndex { $0.upperBound > whole.from }...].prefix {
       $0.lowerBound < whole.to
     }
@@ -85,5 +129,18 @@ extension ServerState {
     case .down: "down"
     case .unknown: "unknown"
     }
+  }
+}
+
+extension [ClusterTimeline.Span] {
+  /// These spans, and the parts of weaker ones that lie between them; both are in time order.
+  fileprivate func over(_ weaker: Self) -> Self {
+    var all = self
+    for span in weaker {
+      let covers = self[partitioningIndex { $0.to > span.from }...].prefix { $0.from < span.to }
+      let parts = zip([span.from] + covers.map(\.to), covers.map(\.from) + [span.to]).compactMap(span.clamped)
+      all += parts.filter { covers.isEmpty || $0.from < $0.to }
+    }
+    return all.sorted { ($0.from, $0.to) < ($1.from, $1.to) }
   }
 }

@@ -40,7 +40,7 @@ extension Incident {
 
   /// The periods without writes, or without a server in the proxy, in no order.
   fileprivate var outages: [(from: Instant, to: Instant?)] {
-    let writes = [impact.writeOutage].compactMap { $0 } + impact.otherWriteOutages
+    let writes = impact.writeOutages
     let routing = phases.filter { phase in
       guard phase.name == .routingOutage, let end = phase.to else { return false }
       return !writes.contains { $0.from <= phase.from && end <= $0.to ?? end }

@@ -62,12 +62,15 @@ struct LogFindings {
 
   let observations: Observations
   let incidents: [IncidentFacts]
+  /// At the end of the log.
+  let writes: Writes?
   /// Says what earlier parts of the log have shown, and whether others follow.
   let options: CorrelationOptions
   /// The times of incidents that did not only affect replicas.
   private let outages: [Window]
 
-  init(observations: Observations, incidents: [IncidentFacts], options: CorrelationOptions) {
+  init(observations: Observations, incidents: [IncidentFacts], writes: Writes?, options: CorrelationOptions) {
+    self.writes = writes
     self.observations = observations
     self.incidents = incidents
     self.options = options
@@ -221,7 +224,7 @@ struct LogFindings {
     let isOneFailure =
       isOpen && cuts.count == 1 && denials?.atLeast(2) == nil
       && observations.lastAt.seconds(since: cut.window.from) < observations.timing.retryTimeout
-    if isOneFailure, cut.member != observations.leadership.terms.last?.member, observations.service == .works {
+    if isOneFailure, cut.member != observations.leadership.terms.last?.member, writes == .work {
       return nil
     }
     return observations.finding(.dcsUnreachable, .warning, member: cut.member, by: [cut.by]) {

@@ -6,8 +6,7 @@ struct ImpactReader {
   let facts: IncidentFacts
 
   func impact() -> Impact {
-    let seen = windows(facts.writeOutages)
-    let writes = seen.isEmpty ? unobservedWriteOutages : seen
+    let writes = facts.draft.outages.filter(\.at.isDated).map(window)
     let reads = windows(facts.readOutages)
     let (failedWrites, failedReads) = (failures(facts.writeOutages), failures(facts.readOutages))
     let errors = failedWrites.merging(failedReads, uniquingKeysWith: +).map { ErrorCount(text: $0, count: $1) }
@@ -63,137 +62,20 @@ struct ImpactReader {
     return windows.filter { $0 != longest }
   }
 
-  /// Whether the lines show when the old primary was lost and when the new one took over.
-  ///
-  /// A member that only reads about the change in the DCS later shows neither.
-  private var showsBothEnds: Bool {
-    guard let change = facts.change else { return true }
-    let isWitnessed =
-      facts.observations.isLogging(change.oldPrimary) || change.isWitnessed
-    return isWitnessed && change.faultAt < change.acquiredAt
-      && (facts.observations.isLogging(change.newPrimary, around: change.acquiredAt)
-        || facts.milestones.routedAt != nil)
-  }
-
-  /// Without client lines, the lines of servers and proxies have to show when writes did not work.
-  private var unobservedWriteOutages: [ImpactWindow] {
-    // The leader's own lines may end before it stepped down.
-    if facts.kind == .dcsOutage, !facts.hasClients, !affectsWrites, let routingOutage { return [routingOutage] }
-    if !facts.hasClients, mayHaveWorkedOn { return routingOutage.map { [$0] } ?? [] }
-    guard !facts.hasClients, affectsWrites, showsBothEnds, let fault = lossOfWrites, fault.isDated else { return [] }
-    let back = [facts.milestones.writableAt, facts.milestones.routedAt].compactMap { $0 }.max()
-    let end = facts.status == .ongoing ? nil : back ?? facts.draft.serviceEnd
-    // If the new primary accepted writes before the old one stopped, there was no time without writes.
-    if let end, end < fault { return [] }
-    let doubt = isLossUnseen ? 0 : Slack.stamp
-    return withoutWork(in: Window(from: fault, to: end)).map { span in
-      let length = span.seconds ?? facts.lastAt.seconds(since: span.from)
-      let minimum = length - (lossDoubt(at: span.from) ?? (span.to == nil ? 0 : doubt))
-      return window(span, max(0, minimum), nil, by: observer)
+  func window(of outage: WriteOutage) -> ImpactWindow {
+    if let client = outage.client, client.window == outage.window, let seen = windows([client]).first { return seen }
+    guard let client = outage.client else {
+      return window(outage.window, outage.certainSeconds(in: facts.observations), nil, by: observer(of: outage))
     }
+    return window(outage.window, max(0, (outage.window.seconds ?? 0) - client.rhythm), nil, by: .client)
   }
 
-  /// Whether only the old primary's agent is known to have failed, so that its server may have taken writes all along.
-  private var mayHaveWorkedOn: Bool {
-    if facts.kind == .primaryOutage, facts.draft.all(.primaryInterruption).contains(where: \.isFreeLock),
-      let old = facts.oldPrimary
-    {
-      let end = facts.draft.serviceEnd ?? facts.lastAt
-      return facts.servers[old]?.writableSpans.last(upTo: facts.start)?.window.contains(end) == true
-        && facts.agents[old]?.lastSign(upTo: end).map { $0.at >= facts.start } == true
-    }
-    guard let change = facts.draft.changes.first,
-      facts.observations.serverState(of: change.oldPrimary, at: change.acquiredAt).isWritable,
-      !change.endedStream
-    else { return false }
-    let (old, span) = (change.oldPrimary, Window(from: change.faultAt, to: change.acquiredAt))
-    return facts.observations.unansweredRequest(to: old, in: span) != nil
-      || facts.observations.isLeftRunning(old, at: change.acquiredAt)
-      || facts.agentStall != nil || facts.agents[old]?.track.shown(at: change.acquiredAt) == .running
-  }
-
-  /// Whose lines show the outage if no client's do.
-  private var observer: Observer {
-    if facts.kind == .routingOutage { return .proxy }
+  /// Whose lines show an outage if no client's do.
+  private func observer(of outage: WriteOutage) -> Observer {
+    if outage.breaks.allSatisfy({ [.route, .pooler].contains($0.link) }) { return .proxy }
     if facts.refusal != nil || facts.newPrimary.flatMap({ facts.servers[$0] })?.hasServerLog == true { return .server }
     if facts.hasAgents { return .cluster }
     return facts.proxies.transitions.isEmpty && facts.servers.values.contains(where: \.hasServerLog) ? .server : .proxy
-  }
-
-  /// How much longer the primary may have worked if its loss is dated by its last heartbeat, or by the last renewal of
-  /// its lock, in seconds.
-  private func lossDoubt(at loss: Instant) -> Double? {
-    guard let old = facts.oldPrimary, let agent = facts.agents[old], let beat = agent.lastRound(in: .upTo(loss)) else {
-      return nil
-    }
-    let isLogged = facts.observations.lastSign(of: old, upTo: loss)?.at == loss
-    let isRenewal = !isLogged && facts.observations.lastRenewal(by: old, upTo: loss + facts.timing.ttl) == loss
-    return beat.at == loss || isRenewal ? agent.pace.round : nil
-  }
-
-  /// The span without the times in which all was back for some seconds before something failed again.
-  private func withoutWork(in span: Window) -> [Window] {
-    let troubles = facts.draft.disturbances.filter { !$0.isReplicas }
-    let stops = troubles.map(\.window)
-    // After other trouble, no line tells when clients had their way again.
-    let ended: [Disturbance.Kind] = [.primaryInterruption, .routing, .proxyRestart, .poolerDown, .poolerFailing]
-    guard troubles.allSatisfy({ ended.contains($0.kind) }) else { return [span] }
-    var (parts, back) = ([span], span.from)
-    for (stop, next) in stops.adjacentPairs() {
-      guard let end = stop.to else { break }
-      back = max(back, end)
-      guard back > span.from, next.from.seconds(since: back) >= Horizon.delay, span.contains(next.from) else {
-        continue
-      }
-      parts[parts.count - 1].to = back
-      parts.append(Window(from: next.from, to: span.to))
-    }
-    return parts
-  }
-
-  /// Whether the primary was already lost when the log began: neither the first sign of the loss nor a line before it
-  /// shows a working primary.
-  private var isLossUnseen: Bool {
-    guard facts.change?.isPlanned != true, facts.beginsUnseen else { return false }
-    // A primary that cannot reach the DCS works until it steps down.
-    if facts.draft.all(.leaderWithoutStore).first?.start == facts.start { return false }
-    let loss = (facts.change?.faultEvidence ?? facts.draft.disturbances.first { $0.stopsWrites }?.evidence)?.first
-    return loss?.endsWork != true
-  }
-
-  /// When the old primary stopped accepting writes, by its own lines; else when it was lost.
-  ///
-  /// Nil if it was still primary when the new one accepted writes.
-  private var lossOfWrites: Instant? {
-    guard let fault = facts.milestones.faultAt else { return nil }
-    guard let old = facts.oldPrimary, let spans = facts.servers[old]?.spans,
-      let index = spans.firstIndex(where: { $0.state == .primary && ($0.to.map { $0 >= fault } ?? true) }),
-      let end = spans[index].to, index + 1 < spans.count,
-      [.stopping, .recovery, .resetting].contains(spans[index + 1].state)
-    else {
-      // A leader without the DCS works until it steps down.
-      let isStoreFirst = facts.kind == .dcsOutage && facts.change == nil
-      return max(fault, (isStoreFirst ? facts.episode(.stepDown, of: facts.oldPrimary)?.first.at : nil) ?? fault)
-    }
-    let loss = max(fault, end)
-    if facts.change != nil, let writable = facts.milestones.writableAt, loss >= writable { return nil }
-    return loss
-  }
-
-  private var affectsWrites: Bool {
-    if facts.change?.isStandby == true || facts.isInStandbyCluster || facts.draft.endsAsStandby { return false }
-    return switch facts.kind {
-    case .failover, .switchover, .primaryOutage, .routingOutage: true
-    // A second primary takes no writes away.
-    case .splitBrain: facts.draft.disturbances.contains { $0.kind != .strayPrimary && !$0.isReplicas }
-    // The sessions that fill a pool can still write.
-    case .poolerOutage:
-      facts.draft.disturbances.flatMap(\.evidence).contains { ![.waitTimeout, .tooMany].contains($0.reason) }
-    case .dcsOutage: facts.draft.has(.primaryInterruption)
-    // The last refusal is not the end of it.
-    case .saturation: facts.refusal?.reason == .transactionIDs && facts.status == .ongoing
-    case .replicaOutage, .bootstrapFailure: false
-    }
   }
 
   // MARK: - What clients met

@@ -52,7 +52,7 @@ struct IncidentAnalyst {
   }
 
   private func severity(_ impact: Impact, _ cause: RootCauseCode) -> Severity {
-    let isFailing = facts.status == .ongoing && facts.draft.has(.routing) && facts.service == .fails
+    let isFailing = facts.status == .ongoing && facts.draft.has(.routing) && facts.writesAtEnd == .fail
     let failed = (impact.failedWrites ?? 0) > 0 || impact.writeOutage != nil || isFailing
     if facts.kind == .bootstrapFailure { return .critical }
     if facts.kind == .switchover || cause == .operatorRestart {

@@ -6,6 +6,8 @@ public struct IncidentDraft: Hashable, Sendable {
   public private(set) var start: Instant
   /// When clients could work again; nil if the log does not show it.
   public var serviceEnd: Instant?
+  /// Its spans of the track of writes.
+  var outages: [WriteOutage] = []
   /// The outages of clients that belong to any incident.
   var assignedOutages: Set<Window> = []
 

@@ -23,10 +23,14 @@ public struct IncidentFacts: Sendable {
   public let refusal: Refusal?
   /// When the old and the new primary both accepted writes, if that is proven or possible.
   let overlap: PrimaryOverlap?
+  /// Whether writes work at the end of the log; nil if it does not show that.
+  let writesAtEnd: Writes?
+  /// Those that clients saw.
   let writeOutages: [ClientOutage]
   let readOutages: [ClientOutage]
 
-  init(draft whole: IncidentDraft, observations: Observations, until next: Instant?) {
+  init(draft whole: IncidentDraft, observations: Observations, writesAtEnd: Writes?, until next: Instant?) {
+    self.writesAtEnd = writesAtEnd
     let draft = next.map { whole.ending(before: $0) } ?? whole
     self.draft = draft
     self.observations = observations
@@ -37,8 +41,8 @@ public struct IncidentFacts: Sendable {
     subject = roles.subject
     start = draft.start
     let reader = MilestoneReader(draft: draft, roles: roles, observations: observations)
-    writeOutages = reader.outages(of: .write)
-    readOutages = reader.outages(of: .read)
+    writeOutages = draft.outages.compactMap(\.client)
+    readOutages = reader.readOutages
     milestones = reader.milestones(writes: writeOutages, reads: readOutages)
     refusal = Refusal(draft, observations)
     overlap = DualPrimaryReader(observations: observations).overlap(in: draft.changes)

@@ -13,9 +13,9 @@ struct IncidentWords {
   let goesOn: Bool
 
   var title: String {
-    if facts.crashLoop != nil, let longest = impact.writeOutage, longest.to != nil {
-      let total = ([longest] + impact.otherWriteOutages).compactMap(\.duration).reduce(0, +)
-      return "\(head)\(harm), in all \(durationText(total)) without writes"
+    if !impact.otherWriteOutages.isEmpty, impact.writeOutage?.to != nil, let total = impact.secondsWithoutWrites {
+      let least = impact.writeOutages.contains(where: \.isLowerBound) ? "at least " : ""
+      return "\(shortTitle), in all \(least)\(durationText(total)) without writes"
     }
     let outage =
       impact.writeOutage.map { window in
@@ -56,7 +56,7 @@ struct IncidentWords {
   }
 
   /// Whether a line near the end of the log shows that writes fail; that no line shows them working proves nothing.
-  private var isFailing: Bool { facts.status == .ongoing && facts.service == .fails }
+  private var isFailing: Bool { facts.status == .ongoing && facts.writesAtEnd == .fail }
 
   // MARK: - What failed
 
@@ -255,7 +255,9 @@ struct IncidentWords {
         : "Writes \(stopped) \(outage.from.timeOfDay)\(failed); the log does not show when they worked again."
     }
     let start = outage.isOpenAtStart || outage.isStartVague ? "until" : "from \(outage.from.timeOfDay) to"
-    return "Writes did not work for \(Self.length(of: outage)), \(start) \(to.timeOfDay)\(failed)."
+    let which =
+      impact.otherWriteOutages.isEmpty ? "Writes" : "In the longest of \(impact.writeOutages.count) outages, writes"
+    return "\(which) did not work for \(Self.length(of: outage)), \(start) \(to.timeOfDay)\(failed)."
   }
 
   private var dataSentence: String? {

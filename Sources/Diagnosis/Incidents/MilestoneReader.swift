@@ -24,14 +24,14 @@ struct MilestoneReader {
     )
   }
 
-  /// The client outages that belong to the incident, in time order.
-  func outages(of operation: ClientOperation) -> [ClientOutage] {
+  /// The outages of reads that belong to the incident, in time order.
+  var readOutages: [ClientOutage] {
     let clients = draft.all(.client).map(\.window)
     let service = draft.trouble
     let span = Window(from: draft.start - Slack.client, to: draft.serviceEnd?.advanced(bySeconds: Slack.step))
     let isReplicaOnly = draft.isReplicaOnly
     let own = Set(clients)
-    let certain = observations.clients.outages.of(operation, overlapping: span.around(clients)).filter { outage in
+    let certain = observations.clients.outages.of(.read, overlapping: span.around(clients)).filter { outage in
       if own.contains(outage.window) { return true }
       // Just before or after it, an outage may be another incident's.
       let isOthers = draft.assignedOutages.contains(outage.window) && !outage.window.overlaps(service)
@@ -41,7 +41,7 @@ struct MilestoneReader {
     // If a server was down during a longer pause of a client, the client was waiting for it.
     let stops = draft.disturbances.filter(\.stopsWrites).map(\.window)
     guard let first = stops.first else { return [] }
-    return observations.clients.hesitations.of(operation, overlapping: first.around(stops))
+    return observations.clients.hesitations.of(.read, overlapping: first.around(stops))
       .filter { stops.contains(where: $0.mayBelong) }.map { $0.caused(by: stops) }.filter { $0.window.seconds != 0 }
   }
 

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Groups problems into incidents.
@@ -6,6 +7,7 @@ import Model
 /// belongs to the old one.
 struct Segmentation {
   let observations: Observations
+  let writes: WritesTrack
   /// Seconds without symptoms before a recurring problem counts as a new incident.
   let quietPeriod: Double
   /// A member that appears later may be any other one and not the unnamed former primary, in seconds.
@@ -30,17 +32,39 @@ struct Segmentation {
     }
     let outages = Set(disturbances.filter { $0.kind == .client }.map(\.window))
     for index in drafts.indices { drafts[index].assignedOutages = outages }
-    return drafts.filter(isIncident).sorted { $0.start < $1.start }
+    return withOutages(drafts.filter(isIncident).sorted { $0.start < $1.start })
+  }
+
+  /// Gives each outage to one incident: that of its client's failures, of its first broken link, or of its time.
+  private func withOutages(_ drafts: [IncidentDraft]) -> [IncidentDraft] {
+    var byNumber: [Int?: Int] = [:]
+    var byClient: [Occurrence?: Int] = [:]
+    for (index, draft) in drafts.enumerated() {
+      for disturbance in draft.disturbances {
+        byNumber[disturbance.number] = index
+        if disturbance.kind == .client { byClient[disturbance.evidence.first] = index }
+      }
+    }
+    var drafts = drafts
+    for outage in writes.outages {
+      let owner =
+        outage.client.flatMap { byClient[$0.lastGood ?? $0.failures.first] } ?? outage.breaks.firstNonNil {
+          byNumber[$0.disturbance]
+        }
+        ?? drafts.lastIndex { $0.trouble.overlaps(outage.window) && (outage.client == nil || !$0.isReplicaOnly) }
+      if let owner { drafts[owner].outages.append(outage) }
+    }
+    return drafts
   }
 
   /// Adds a problem to the incident at an index, or begins a new one with it.
   private func add(_ disturbance: Disturbance, to index: Int?, in drafts: inout [IncidentDraft]) {
     guard let index else {
-      return drafts.append(IncidentDraft(disturbance, serviceEnd: serviceEnd(of: disturbance)))
+      return drafts.append(IncidentDraft(disturbance, serviceEnd: writes.recovery(from: disturbance)))
     }
     drafts[index].add(disturbance)
     guard !disturbance.isReplicas || drafts[index].isReplicaOnly, let end = drafts[index].serviceEnd else { return }
-    drafts[index].serviceEnd = serviceEnd(of: disturbance).map { max(end, $0) }
+    drafts[index].serviceEnd = writes.recovery(from: disturbance).map { max(end, $0) }
   }
 
   /// The incident that a symptom belongs to: one at the same time, else one that ended within the quiet period.
@@ -66,8 +90,12 @@ struct Segmentation {
   private func mayHold(_ draft: IncidentDraft, _ symptom: Disturbance) -> Bool {
     guard draft.isReplicaOnly else { return true }
     let span = Window(from: draft.start - Slack.report, to: symptom.window.to)
+    let isReplaced = observations.synchrony.values.contains {
+      !$0.spans.within(symptom.window.widened(bySeconds: Slack.stamp)).isEmpty
+    }
     return symptom.kind == .client
-      && (observations.has(.noSynchronousStandby, in: span) || observations.has(.abandonedCommit, in: span))
+      && (isReplaced || observations.has(.noSynchronousStandby, in: span)
+        || observations.has(.abandonedCommit, in: span))
   }
 
   /// Whether a cause belongs to an existing incident; `overcome` is for `replicaJoins`.
@@ -140,43 +168,6 @@ struct Segmentation {
   private func isRepetition(_ disturbance: Disturbance, of draft: IncidentDraft) -> Bool {
     disturbance.change == nil
       && draft.disturbances.contains { $0.kind == disturbance.kind && $0.member == disturbance.member }
-  }
-
-  /// When clients could work again after a problem: by their own lines, else when the problem was solved.
-  private func serviceEnd(of disturbance: Disturbance) -> Instant? {
-    if disturbance.kind == .client || disturbance.isReplicas { return disturbance.window.to }
-    let reach = Window(
-      from: disturbance.start - Slack.client,
-      to: (disturbance.window.to ?? observations.lastAt).advanced(bySeconds: Slack.report)
-    )
-    let outages = observations.clients.outages.of(.write, overlapping: reach)
-    let over = disturbance.window.to ?? replacement(after: disturbance)
-    guard observations.clients.areThere(in: reach) else { return over }
-    if outages.contains(where: { $0.firstGood == nil && !observations.isCut($0) }) || fellSilent(at: disturbance) {
-      return nil
-    }
-    let clientEnd = outages.compactMap { $0.firstGood?.at }.max()
-    if let end = clientEnd ?? over { return end }
-    // Trouble that goes on spares some clients.
-    let last = disturbance.evidence.last.map { max($0.at, disturbance.start) } ?? disturbance.start
-    return observations.clients.writesSucceeded.after(last).first { $0.earliest > last }?.at
-  }
-
-  /// When another member accepted writes instead of a leader that is still without the DCS.
-  private func replacement(after disturbance: Disturbance) -> Instant? {
-    guard disturbance.kind == .leaderWithoutStore else { return nil }
-    let next = observations.leadership.terms.after(disturbance.start).first { $0.member != disturbance.member }
-    return next.flatMap { observations.servers[$0.member]?.writableSpans.first(after: $0.from - Slack.stamp)?.from }
-  }
-
-  /// Whether a client logged its last line when the primary was lost.
-  private func fellSilent(at disturbance: Disturbance) -> Bool {
-    guard disturbance.stopsWrites, disturbance.window.to == nil else { return false }
-    return observations.clients.hesitations.all.contains { pause in
-      guard pause.operation == .write, pause.firstGood == nil, let last = pause.lastGood else { return false }
-      let age = disturbance.start.seconds(since: last.at)
-      return age > -Slack.client && age < ClientOutage.patience(pause.rhythm)
-    }
   }
 
   /// A few short failures of a client without any other sign are no incident.

@@ -108,12 +108,15 @@ extension PhaseReader {
   }
 
   private func readOnlyEnd(of member: String?, after last: Instant) -> Edge? {
-    guard let member else { return nil }
+    let recovery = (facts.draft.outages.first { $0.window.contains(last) }?.window.to ?? facts.draft.serviceEnd).map {
+      Edge($0)
+    }
+    guard let member else { return recovery }
     let window = Window(from: last, to: nil)
     let writable = facts.servers[member]?.writableSpans.within(window).first
     let down = facts.proxies.firstDown(of: member, in: window)
     let edges = [writable.map { Edge($0.from, by: $0.began) }, down.map { Edge($0.by) }].compactMap { $0 }
-    return edges.min { $0.at < $1.at } ?? facts.milestones.clientRecoveredAt.map { Edge($0) }
+    return edges.min { $0.at < $1.at } ?? recovery
   }
 }
 

@@ -6,21 +6,21 @@ struct EndReader {
   private let incidents: [Incident]
   private let cluster: Cluster
   private let concerns: ConcernReader
-  let service: ServiceAtEnd
+  let service: Writes?
   private let listing: ClusterListing?
 
-  init(observations: Observations, incidents: [Incident], cluster: Cluster, doubt: String?) {
+  init(observations: Observations, incidents: [Incident], cluster: Cluster, writes: Writes?, doubt: String?) {
     self.observations = observations
     self.incidents = incidents
     self.cluster = cluster
     concerns = ConcernReader(observations: observations, doubt: doubt)
-    service = observations.service
+    service = writes
     listing = observations.listing
   }
 
   var end: EndOfLog {
     var end = stateOfCluster
-    (end.foreignServices, end.doWritesWork) = (observations.foreignServices, service == .works)
+    (end.foreignServices, end.doWritesWork) = (observations.foreignServices, service == .work)
     return end
   }
 
@@ -31,7 +31,7 @@ struct EndReader {
     if let ongoing = incidents.last(where: { $0.status == .ongoing }) { return state(on: ongoing) }
     if let degraded = incidents.last(where: { $0.status == .degraded }) {
       return EndOfLog(
-        service == .fails ? .outage : .degraded,
+        service == .fail ? .outage : .degraded,
         words(of: degraded),
         because: degraded,
         leaving: hasNoStandby ? ", so there is no standby" : ""
@@ -58,9 +58,9 @@ struct EndReader {
     let isReplaced = ongoing.newPrimary != nil && ongoing.newPrimary != ongoing.oldPrimary
     let isOpen = !isReplaced && ongoing.impact.writeOutage.map { $0.to == nil } ?? false
     return switch service {
-    case .fails: EndOfLog(.outage, "Writes do not work at the end of the log", because: ongoing, then: task)
-    case .works where !isOpen: EndOfLog(.degraded, "Writes work, but the incident is not over", because: ongoing)
-    case .works, .unknown: EndOfLog(.unknown, after: ongoing, String("\(task) \(doubt)".dropFirst()))
+    case .fail: EndOfLog(.outage, "Writes do not work at the end of the log", because: ongoing, then: task)
+    case .work where !isOpen: EndOfLog(.degraded, "Writes work, but the incident is not over", because: ongoing)
+    case .work, nil: EndOfLog(.unknown, after: ongoing, String("\(task) \(doubt)".dropFirst()))
     }
   }
 
@@ -71,7 +71,7 @@ struct EndReader {
       && fine.allSatisfy { [.leader, .standbyLeader].contains($0.roleAtEnd) }
   }
 
-  private var isAtWork: Bool { service == .works || observations.isStandbyClusterAtWork }
+  private var isAtWork: Bool { service == .work || observations.isStandbyClusterAtWork }
   private var work: String {
     observations.isStandbyClusterAtWork ? "The standby cluster is replicating" : "Writes work"
   }
@@ -95,9 +95,9 @@ struct EndReader {
     let out = cluster.outOfService.map { "; \($0)" } ?? ""
     let lack = named.map { $0 + out } ?? cluster.lack
     return switch service {
-    case .works: "Writes work, but \(lack)"
-    case .fails: "Writes fail at the end of the log, and \(lack)"
-    case .unknown:
+    case .work: "Writes work, but \(lack)"
+    case .fail: "Writes fail at the end of the log, and \(lack)"
+    case nil:
       hindrance.map { "Writes may not work: \($0); \(lack)" }
         ?? unseen.map { "The log shows neither whether writes work nor whether \($0) is back\(out)" }
         ?? "It is not known whether writes work; \(lack)"
@@ -107,7 +107,7 @@ struct EndReader {
   private func state(after last: Incident) -> EndOfLog {
     let count = incidents.count == 1 ? "one incident" : "\(incidents.count) incidents"
     // A cluster that has lost its writes by becoming a standby cluster has not recovered.
-    guard service == .works || isAtWork && observations.servers.values.allSatisfy(\.writableSpans.isEmpty) else {
+    guard service == .work || isAtWork && observations.servers.values.allSatisfy(\.writableSpans.isEmpty) else {
       if isStandbyCluster { return EndOfLog(.unknown, after: last, "This standby cluster accepts no writes.") }
       let doubt = hindrance ?? "the log does not show whether writes worked after that"
       return EndOfLog(.unknown, after: last, "The incident ended, but \(doubt).")
@@ -128,10 +128,10 @@ struct EndReader {
   // MARK: - Without
 
   private var quietState: EndOfLog {
-    if service != .works, listing?.lacksLeader == true {
+    if service != .work, listing?.lacksLeader == true {
       return EndOfLog(.unknown, "No leader is listed. If the listing is whole, no member accepts writes.")
     }
-    if service != .works, let outage = listing?.outage { return EndOfLog(.outage, "Writes do not work: \(outage).") }
+    if service != .work, let outage = listing?.outage { return EndOfLog(.outage, "Writes do not work: \(outage).") }
     if let listed = listing?.leader, let leader, listed != leader,
       listing?.isOfOneCluster == true || listing?.has(leader) == true
     {
@@ -187,10 +187,10 @@ struct EndReader {
     if let leader, observations.unansweredSign(of: leader) != nil {
       return quiet(but: "at its end PostgreSQL on \(leader) does not answer \(observations.agentName)")
     }
-    if let task = observations.leaderTask, service != .fails {
+    if let task = observations.leaderTask, service != .fail {
       return .unproven(": \(task.clause).")
     }
-    if let leader, let lock = observations.freshLock(of: leader), service != .fails {
+    if let leader, let lock = observations.freshLock(of: leader), service != .fail {
       if lock.statedRole == .standbyLeader {
         let step = "\(leader) becomes the standby leader at \(lock.at.timeOfDay)"
         return EndOfLog(.unknown, "The log ends as \(step). A standby cluster accepts no writes.")
@@ -205,7 +205,7 @@ struct EndReader {
       let count = promotions == 1 ? "one promotion" : "\(promotions) promotions"
       return EndOfLog(.unknown, "The history lists \(count); only the members' logs from those times show why.")
     }
-    if let leader, observations.isHeard(leader), let doubt = observations.doubt(about: leader), service != .fails {
+    if let leader, observations.isHeard(leader), let doubt = observations.doubt(about: leader), service != .fail {
       let line = doubt.at.isDated ? "the line of \(leader) at \(doubt.at.timeOfDay)" : "line \(doubt.lineNumber)"
       return .unproven(": see \(line).")
     }
@@ -217,7 +217,7 @@ struct EndReader {
       let source = "\(leaderWithoutLog ?? "the leader")'s own log"
       return EndOfLog(.unknown, "The log shows no incident: \(claim). Whether writes work, \(source) would show.")
     }
-    if service == .fails {
+    if service == .fail {
       return EndOfLog(.unknown, "Writes do not work at the end of the log, which does not show why.")
     }
     let source = leaderWithoutLog.map { "; \($0)'s own log would show that" } ?? ""

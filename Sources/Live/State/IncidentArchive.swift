@@ -15,8 +15,7 @@ public struct IncidentArchive: Sendable {
       guard let json = try? Model.json(incident) else { return nil }
       startedAt = incident.startedAt
       kind = incident.kind
-      outage = ([incident.impact.writeOutage].compactMap { $0 } + incident.impact.otherWriteOutages)
-        .reduce(0) { $0 + ($1.duration ?? 0) }
+      outage = incident.impact.secondsWithoutWrites ?? 0
       compressedJSON = Zstandard.compressed(Array(json.utf8), level: 3)
     }
 

@@ -40,6 +40,16 @@ public struct Impact: Codable, Hashable, Sendable {
     self.dualPrimary = dualPrimary
   }
 
+  /// In time order.
+  public var writeOutages: [ImpactWindow] {
+    ([writeOutage].compactMap(\.self) + otherWriteOutages).sorted { $0.from < $1.from }
+  }
+
+  /// The figure that titles, tables, statistics, metrics and alerts give; nil without an outage.
+  public var secondsWithoutWrites: Double? {
+    writeOutage.map { _ in (writeOutages.reduce(0) { $0 + $1.countedSeconds } * 1000).rounded() / 1000 }
+  }
+
   /// Whether the log proves lost writes or two primaries.
   public var isDataHarmed: Bool { lostWrites.verdict == .confirmed || dualPrimary == .proven }
 
@@ -110,6 +120,9 @@ public struct ImpactWindow: Codable, Hashable, Sendable {
   /// The length that reports print: the proven minimum if the start is uncertain.
   public var statedDuration: Double? { isStartVague ? minimum : duration }
 
+  /// The same, or how long it has lasted so far.
+  public var countedSeconds: Double { statedDuration ?? minimum ?? 0 }
+
   private enum CodingKeys: String, CodingKey {
     case from, to
     case duration = "duration_s"
@@ -132,7 +145,15 @@ public struct ErrorCount: Codable, Hashable, Sendable {
 
 /// Whether acknowledged writes are missing on the new primary.
 public struct LostWrites: Codable, Hashable, Sendable {
+  /// Whose writes are proven to be there.
+  public enum Scope: String, Codable, CaseIterable, Hashable, Sendable {
+    case allClients = "all_clients"
+    case loggedClients = "logged_clients"
+  }
+
   public var verdict: LostWritesVerdict
+  /// Nil unless the verdict is `none`, and in reports that were stored without it.
+  public var scope: Scope?
   /// The minimum number of lost acknowledged writes.
   public var lower: Int?
   /// The maximum number of lost acknowledged writes.
@@ -159,7 +180,7 @@ public struct LostWrites: Codable, Hashable, Sendable {
   }
 
   private enum CodingKeys: String, CodingKey {
-    case verdict, lower, upper
+    case verdict, scope, lower, upper
     case walBytes = "wal_bytes"
     case explanation, evidence
   }

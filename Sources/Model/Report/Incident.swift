@@ -24,6 +24,8 @@ public struct Incident: Codable, Hashable, Sendable {
   public var phases: [Phase]
   /// Consecutive segments that cover the write outage exactly.
   public var downtime: [DowntimeSegment]
+  /// Cause and waits of the shorter outages; nil if there are none.
+  public var otherOutages: [OutageAccount]?
   /// The write outage with other settings; nil if the user gave none, or if there was no outage.
   public var whatIf: WhatIf?
   public var timeline: [TimelineEntry]
@@ -100,8 +102,22 @@ public struct Incident: Codable, Hashable, Sendable {
     case timelineFrom = "timeline_from"
     case timelineTo = "timeline_to"
     case impact, phases, downtime
+    case otherOutages = "other_outages"
     case whatIf = "what_if"
     case timeline, findings, remediation
+  }
+}
+
+/// Why one write outage began, and what it was spent on.
+public struct OutageAccount: Codable, Hashable, Sendable {
+  public var from: Instant
+  public var cause: RootCause
+  public var downtime: [DowntimeSegment]
+
+  public init(from: Instant, cause: RootCause, downtime: [DowntimeSegment]) {
+    self.from = from
+    self.cause = cause
+    self.downtime = downtime
   }
 }
 

@@ -53,6 +53,7 @@ private struct TextChange {
     each(&report.settingsObserved, change)
     change(&report.verdict.headline, .sentence)
     change(&report.verdict.state, .sentence)
+    change(&report.verdict.presumption, .sentence)
     each(&report.incidents, change)
   }
 
@@ -115,6 +116,13 @@ private struct TextChange {
     each(&incident.impact.lostWrites.evidence, change)
     each(&incident.phases, change)
     each(&incident.downtime, change)
+    if var others = incident.otherOutages {
+      each(&others) { other in
+        change(&other.cause)
+        each(&other.downtime, change)
+      }
+      incident.otherOutages = others
+    }
     if var whatIf = incident.whatIf {
       change(&whatIf)
       incident.whatIf = whatIf

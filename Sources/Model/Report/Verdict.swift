@@ -5,6 +5,8 @@ public struct Verdict: Codable, Hashable, Sendable {
   public var headline: String
   /// The same for a place that shows the incident and the next step beside it.
   public var state: String?
+  /// What an all-clear only presumes, as a sentence.
+  public var presumption: String?
 
   public init(status: VerdictStatus, headline: String, state: String? = nil) {
     self.status = status

@@ -60,7 +60,9 @@ public struct ClusterRecord: Sendable {
   /// Without the long times in which neither a client nor a primary is heard.
   private static func witnessed(in logged: RangeSet<Int64>, by timeline: ClusterTimeline) -> RangeSet<Int64> {
     let shown = timeline.lanes.flatMap { lane in
-      lane.spans.filter { lane.subject == .writes || lane.subject == .server && $0.value == "primary" }
+      lane.spans.filter { lane.subject == .writes || lane.subject == .server && $0.value == "primary" }.filter {
+        $0.basis == .shown
+      }
     }
     guard !shown.isEmpty else { return RangeSet() }
     let blind = logged.subtracting(RangeSet(shown.map { span($0.from, $0.to) })).ranges.filter { $0.count > pause }
@@ -117,15 +119,19 @@ extension Incident {
   /// The times without writes; one that has not ended counts as far as it is known.
   var outages: RangeSet<Int64> {
     RangeSet(
-      ([impact.writeOutage].compactMap(\.self) + impact.otherWriteOutages).map {
-        ClusterRecord.span($0.from, $0.to ?? $0.from.advanced(bySeconds: min(1e9, max(0, $0.minimum ?? 0))))
+      impact.writeOutages.map { outage in
+        let seconds = min(1e9, max(0, outage.countedSeconds))
+        let from = outage.to?.advanced(bySeconds: -seconds) ?? outage.from
+        return ClusterRecord.span(from, from.advanced(bySeconds: seconds))
       }
     )
   }
 
   /// Whether writes may have failed for longer than `outages`.
   var isDowntimeOpen: Bool {
-    impact.writeOutage.map { $0.to == nil || ($0.duration ?? 0) > 0 && outages.isEmpty }
+    impact.writeOutage.map {
+      impact.writeOutages.contains(where: \.isLowerBound) || ($0.duration ?? 0) > 0 && outages.isEmpty
+    }
       ?? ([.failover, .switchover, .primaryOutage, .routingOutage].contains(kind) && impact.failedWrites != 0)
   }
 }

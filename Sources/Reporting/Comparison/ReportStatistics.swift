@@ -42,7 +42,9 @@ public struct ReportStatistics: Codable, Hashable, Sendable {
     members = Count.of(all.compactMap(\.rootCause.member))
     findings = Count.of(all.flatMap { Set($0.findings.map(\.code.rawValue)) })
     lostWrites = Count.of(all.map(\.impact.lostWrites.verdict.rawValue))
-    writeOutage = Distribution(of: all.compactMap { $0.impact.writeOutage?.duration })
+    writeOutage = Distribution(
+      of: all.compactMap { $0.impact.writeOutage?.to == nil ? nil : $0.impact.secondsWithoutWrites }
+    )
     openWriteOutage = Distribution(of: all.compactMap { $0.impact.writeOutage?.openMinimum })
     phases = PhaseName.allCases.compactMap { name in
       Distribution(of: all.flatMap(\.phases).filter { $0.name == name }.compactMap(\.duration))

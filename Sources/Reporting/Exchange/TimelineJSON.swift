@@ -10,6 +10,9 @@ extension [ClusterTimeline] {
     func value(_ span: ClusterTimeline.Span) -> JSONValue {
       [
         "from": .string(span.from.rfc3339), "to": .string(span.to.rfc3339), "value": text(span.value),
+        "basis": span.basis == .shown ? "shown" : "presumed",
+        "inference": span.basis.inference.map { .string($0.rawValue) } ?? .null,
+        "links": .array(span.links.map { .string($0.rawValue) }),
         "evidence": .array(span.evidence.map(value)),
       ]
     }

@@ -163,9 +163,11 @@ struct LaneDrawing {
     guard let track else { return "" }
     return track.spans.map { span in
       let value = span.value ?? "free"
-      let text = track.subject == .server ? value : "\(track.subject.rawValue): \(value)"
+      let text =
+        (track.subject == .server ? value : "\(track.subject.rawValue): \(value)")
+        + (span.basis == .shown ? "" : " (presumed)")
       let tone =
-        ["fail", "down", "free", "no_server"].contains(value)
+        ["fail", "down", "free", "no_server", "failing", "unresponsive", "no_quorum"].contains(value)
         ? "bad" : track.subject != .server || value == "primary" ? "good" : "plain"
       let line = HTMLText.address(
         source: span.evidence.first?.source ?? "",
@@ -175,7 +177,14 @@ struct LaneDrawing {
       let button = " role=\"button\" aria-label=\"\(HTMLText.escaped(text, limit: 100))\" data-line=\"\(line)\""
       let label =
         "<text class=\"value\" aria-hidden=\"true\" \(place(span.from, span.to)) x=\"\(decimal(x(span.from) + 3))\" y=\"\(decimal(y + 11))\">\(HTMLText.escaped(text, limit: 60))</text>"
-      return rectangle("state \(tone)", (span.from, span.to), y: y, height: Self.rowHeight - 4, title: text, button)
+      return rectangle(
+        "state \(tone)\(span.basis == .shown ? "" : " presumed")",
+        (span.from, span.to),
+        y: y,
+        height: Self.rowHeight - 4,
+        title: text,
+        button
+      )
         + label
     }.joined(separator: "\n")
   }

@@ -81,7 +81,7 @@ private struct SchemaBuilder {
   private func members(of type: Substring) -> [JSONMember] {
     if type.hasSuffix("?") {
       var members = members(of: type.dropLast())
-      guard members[0].key == "type" else {
+      guard members[0].key == "type", members.last?.key != "enum" else {
         return [JSONMember("anyOf", [.object(members), ["type": "null"]])]
       }
       members[0].value = [members[0].value, "null"]
@@ -119,7 +119,7 @@ private struct SchemaBuilder {
     "MemberState": words(MemberState.self), "Observer": words(Observer.self),
     "LostWritesVerdict": words(LostWritesVerdict.self), "DualPrimaryVerdict": words(DualPrimaryVerdict.self),
     "ZoneOrigin": words(ZoneOrigin.self), "OffsetOrigin": words(OffsetOrigin.self),
-    "SettingOrigin": words(SettingOrigin.self),
+    "SettingOrigin": words(SettingOrigin.self), "LostWritesScope": words(LostWrites.Scope.self),
   ]
 
   private static func words<Words>(_ type: Words.Type) -> [String]
@@ -177,10 +177,15 @@ private let contract = """
     impact impact
     phases [phase]: They may overlap
     downtime [downtime_segment]: Consecutive segments that partition the write outage exactly
+    other_outages [other_outage]?+: Cause and waits of the other write outages; of very many, the longest
     what_if what_if?: What the write outage would have been with other settings; null if nobody asked, or there was none
     timeline [timeline_entry]
     findings [finding]
     remediation [remedy]: In order of urgency
+  other_outage: Why a shorter write outage began, and what it was spent on
+    from instant
+    cause root_cause
+    downtime [downtime_segment]
   $root_cause: The best explanation, and those that it beat
     code RootCauseCode
     member text?
@@ -292,6 +297,7 @@ private let contract = """
     observed_by Observer: The best witness that the log has
   $lost_writes: Whether confirmed writes are missing on the new primary
     verdict LostWritesVerdict
+    scope LostWritesScope?+: For whose writes `none` is proven
     lower count?
     upper count?
     wal_bytes count?: WAL that the fork discards
@@ -381,4 +387,5 @@ private let contract = """
     status VerdictStatus
     headline text
     state text?+: The headline without the title of an incident or a step
+    presumption text?+: What an all-clear only presumes; the headline ends with it
   """

@@ -23,6 +23,7 @@ let summaryContract = """
     old_primary text?
     new_primary text?
     write_outage_s length?: The longest time without writes; a lower bound where the title says so
+    total_write_outage_s length?+: All its times without writes, one that has not ended as far as the log goes
     clients text?: null where title and timeline say it all
     cause cause
     lost_writes lost_writes

@@ -4,7 +4,10 @@ extension Report {
   var incidentTable: Table {
     let rows = incidents.enumerated().map { index, incident in
       let impact = incident.impact
-      let length = impact.writeOutage.map { $0.duration == nil && $0.minimum == 0 ? "not known" : $0.lengthText }
+      let length = impact.secondsWithoutWrites.map { total in
+        let isExact = !impact.writeOutages.contains(where: \.isLowerBound)
+        return total == 0 && !isExact ? "not known" : durationText(isExact ? total : nil, atLeast: total)
+      }
       let outage = length ?? (impact.failedWrites == nil ? "not known" : "none seen")
       let name = incident.titleWithoutLength
       return [String(index + 1), startText(incident.startedAt), incident.status.rawValue, outage, name]
@@ -22,14 +25,8 @@ extension Report {
 
   /// The time without writes in all incidents, as a sentence with a blank after it; empty if none is known.
   var totalOutageText: String {
-    let outages = incidents.flatMap { [$0.impact.writeOutage].compactMap(\.self) + $0.impact.otherWriteOutages }
-    var (total, counted) = (0.0, Instant(milliseconds: .min))
-    // Two incidents may share an outage.
-    for outage in outages.sorted(by: { $0.from < $1.from }) {
-      let end = outage.from.advanced(bySeconds: outage.statedDuration ?? outage.minimum ?? 0)
-      total += max(0, end.seconds(since: max(counted, outage.from)))
-      counted = max(counted, end)
-    }
+    let outages = incidents.flatMap(\.impact.writeOutages)
+    let total = incidents.compactMap(\.impact.secondsWithoutWrites).reduce(0, +)
     let isOpen = outages.contains(where: \.isLowerBound) || incidents.contains { $0.impact.failedWrites == nil }
     return total > 0 ? "In all, \(isOpen ? "at least " : "")\(durationText(total)) without writes. " : ""
   }
@@ -126,7 +123,7 @@ extension Report {
 extension Incident {
   fileprivate var weight: (Int, Int, Double) {
     let openness = status == .ongoing ? 2 : status == .degraded ? 1 : 0
-    return (openness, impact.isDataHarmed ? 1 : 0, impact.writeOutage.flatMap { $0.duration ?? $0.minimum } ?? 0)
+    return (openness, impact.isDataHarmed ? 1 : 0, impact.secondsWithoutWrites ?? 0)
   }
 
   /// The title for a table that has a column for the length of the outage.

@@ -39,7 +39,10 @@ private struct TerminalLanes {
     for lane in timeline.lanes {
       page.line([Run(page.cell(label(of: lane), margin) + " ")] + bar(of: lane, columns, page))
     }
-    page.paragraph("A dot means that the log does not show the state.", style: .faint)
+    page.paragraph(
+      "A dot means that the log does not show the state; ? and \(page.options.ascii ? ":" : "╌") that it is only presumed.",
+      style: .faint
+    )
     page.heading("Changes")
     writeChanges(to: &page, margin: margin)
   }
@@ -48,7 +51,9 @@ private struct TerminalLanes {
     lane.subject.rawValue + (lane.member.map { " " + redactor.redacted($0) } ?? "")
   }
 
-  private func word(for value: String?) -> String { value.map(redactor.redacted) ?? "free" }
+  private func word(for span: ClusterTimeline.Span) -> String {
+    (span.value.map(redactor.redacted) ?? "free") + (span.basis == .shown ? "" : "?")
+  }
 
   private func style(of value: String?, in lane: Lane) -> Style {
     switch (lane.subject, value) {
@@ -64,16 +69,17 @@ private struct TerminalLanes {
     func column(_ instant: Instant) -> Int {
       min(columns - 1, Int(instant.seconds(since: from) / max(0.001, to.seconds(since: from)) * Double(columns)))
     }
-    var cells = [(word: String, style: Style)?](repeating: nil, count: columns)
+    var cells = [(word: String, style: Style, isShown: Bool)?](repeating: nil, count: columns)
     for span in lane.spans {
-      let cell = (word: word(for: span.value), style: style(of: span.value, in: lane))
+      let cell = (word: word(for: span), style: style(of: span.value, in: lane), isShown: span.basis == .shown)
       for place in column(span.from)...column(span.to) where cells[place]?.style != .critical { cells[place] = cell }
     }
     var (rest, runs) = (cells[...], [Run]())
     while let cell = rest.first {
       let length = rest.prefix { $0?.word == cell?.word }.count
       rest.removeFirst(length)
-      let fill = page.options.ascii ? cell?.style.fill.ascii ?? "." : cell?.style.fill.drawn ?? "·"
+      let fills = cell.map { $0.isShown ? $0.style.fill : (drawn: "╌", ascii: ":") } ?? (drawn: "·", ascii: ".")
+      let fill = page.options.ascii ? fills.ascii : fills.drawn
       let name = cell.map { page.visible($0.word) }.flatMap { $0.width < length ? $0 : nil }
       runs.append(
         Run(fill + (name?.text ?? "") + repeated(fill, length - 1 - (name?.width ?? 0)), cell?.style ?? .faint)
@@ -88,7 +94,7 @@ private struct TerminalLanes {
         (lane: lane, span: lane.spans[$0])
       }
     }.sorted { $0.span.from < $1.span.from }
-    let columns = min(page.width / 4, changes.map { page.visible(word(for: $0.span.value)).width }.max() ?? 0)
+    let columns = min(page.width / 4, changes.map { page.visible(word(for: $0.span)).width }.max() ?? 0)
     var day = dateText(from)
     for (lane, span) in changes {
       if dateText(span.from) != day { page.line(Run(dateText(span.from), .strong)) }
@@ -102,7 +108,7 @@ private struct TerminalLanes {
       page.line(
         Run(time, .faint),
         Run(page.cell(label(of: lane), margin) + " "),
-        Run(page.cell(word(for: span.value), columns), style(of: span.value, in: lane)),
+        Run(page.cell(word(for: span), columns), style(of: span.value, in: lane)),
         Run(page.isNarrow ? "" : "  " + shown, .faint)
       )
       if page.isNarrow { page.paragraph(place, indent: 2, style: .faint) }

@@ -37,6 +37,8 @@ public struct Disturbance: Hashable, Sendable {
   /// From the first sign until it works again; without an end if the log does not show that.
   public var window: Window
   public var evidence: [Occurrence]
+  /// Its place among all of the log.
+  package internal(set) var number = 0
 
   init(_ kind: Kind, of member: String? = nil, in window: Window, by evidence: [Occurrence?]) {
     self.kind = kind

@@ -22,9 +22,11 @@ struct DisturbanceFinder {
       + groups(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
       + (bootstrapFailure.map { [$0] } ?? []) + clientOutages()
-    return (leaderless(besides: found) + found).sorted {
+    var all = (leaderless(besides: found) + found).sorted {
       ($0.start, $0.isTrigger ? 0 : 1) < ($1.start, $1.isTrigger ? 0 : 1)
     }
+    for index in all.indices { all[index].number = index }
+    return all
   }
 
   // MARK: - Replicas
@@ -94,9 +96,9 @@ struct DisturbanceFinder {
     let age = observations.lastAt.seconds(since: end)
     let isRefusal = found.kind == .poolerFailing || found.kind == .poolExhausted
     guard isRefusal else {
-      return age < Self.lull && found.evidence.count > 2 || age < Slack.step && observations.service != .works
+      return age < Self.lull && found.evidence.count > 2 || age < Slack.step && observations.lastWrites?.state != .work
     }
-    return (age < Slack.step || observations.goesOn(found.evidence)) && observations.service != .works
+    return (age < Slack.step || observations.goesOn(found.evidence)) && observations.lastWrites?.state != .work
   }
 
   /// Failed operations of clients; a mere pause counts only as a part of another problem.

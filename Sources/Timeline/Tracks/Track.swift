@@ -10,9 +10,22 @@ public struct StateSpan<State: Hashable & Sendable>: Hashable, Sendable, Timed {
   public var began: Occurrence?
   /// The last line that bore it out.
   public var latest: Occurrence?
+  public var basis = Basis.shown
 
   public var window: Window { Window(from: from, to: to) }
   public var at: Instant { from }
+}
+
+extension StateSpan {
+  /// A state from a line to the end of the log.
+  init(_ state: State, _ basis: Basis, since line: Occurrence) {
+    self.init(state: state, from: line.at, began: line, latest: line, basis: basis)
+  }
+
+  /// The same time and lines, for what follows from them.
+  func meaning<Other>(_ state: Other, _ basis: Basis) -> StateSpan<Other> {
+    StateSpan<Other>(state: state, from: from, to: to, began: began, latest: latest, basis: basis)
+  }
 }
 
 /// The states of one subject over time, resolved from the claims of its lines.

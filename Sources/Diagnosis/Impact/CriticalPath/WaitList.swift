@@ -96,10 +96,9 @@ extension WaitList {
 // MARK: - Trouble while the primary was working
 
 extension WaitList {
-  private var standby: Wait? {
-    guard facts.has(.noSynchronousStandby) else { return nil }
-    return Wait(.recovery, after: [.fault], until: outage.to, "a synchronous standby") {
-      "In strict synchronous mode, the primary confirms no commit without one."
+  private var standby: Wait {
+    Wait(.recovery, after: [.fault], until: outage.to, "a synchronous standby") {
+      "The primary confirms no commit until one answers, or is no longer required."
     }
   }
 

@@ -82,8 +82,8 @@ extension MetricsPage {
   }
 
   private static func seconds(of impact: Impact, until now: Instant?) -> Double {
-    ([impact.writeOutage].compactMap { $0 } + impact.otherWriteOutages).reduce(0) { sum, window in
-      sum + (window.duration ?? now.map { max(0, $0.seconds(since: window.from)) } ?? 0)
+    impact.writeOutages.reduce(0) { sum, window in
+      sum + (window.statedDuration ?? now.map { max(0, $0.seconds(since: window.from)) } ?? 0)
     }
   }
 

@@ -1,0 +1,104 @@
+import Algorithms
+public import Model
+
+extension Observations {
+  /// Whether a member that reached the others or the DCS tells of the time after an instant: one that is cut off does not
+  /// know who leads.
+  public func isLeaderRead(after instant: Instant) -> Bool {
+    let signs: [EventKind] = [.agentLockOwner, .agentHeartbeat, .leaderAcquired, .leaderRenewed, .candidateRefused]
+    return occurrences.contains(signs, member: nil, in: Window(from: instant + Slack.stamp, to: nil))
+  }
+
+  /// Whether a standby's last attempt to replicate failed shortly before the log ends.
+  public func isCutOff(_ member: String) -> Bool {
+    guard member != leadership.terms.last?.member, servers[member]?.finalState != .primary else { return false }
+    let last = occurrences.last(.replicationStreaming, .replicationConnectFailed, member: member)
+    return last.map { $0.kind == .replicationConnectFailed && lastAt.seconds(since: $0.at) < Horizon.trouble } ?? false
+  }
+
+  /// What members say at the end of the log that cannot be true of one cluster: two of them lead, or one follows another
+  /// leader.
+  public var disagreement: String? {
+    guard let leader = Unnamed.name(leadership.terms.last?.member) else { return nil }
+    func lastBeat(of member: String) -> Occurrence? {
+      agents[member]?.heartbeats.last.flatMap { lastAt.seconds(since: $0.at) <= timing.failover ? $0 : nil }
+    }
+    let standbyLeaders = directory.members.compactMap(lastBeat).filter { $0.statedRole == .standbyLeader }
+    // After a change of the leader, the last heartbeat of the old one comes before the first of the new one.
+    if let first = standbyLeaders.min(by: { $0.index < $1.index }), let one = first.member,
+      let other = standbyLeaders.compactMap(\.member).first(where: {
+        $0 != one && agents[$0]?.heartbeats.last(upTo: first.at)?.statedRole == .standbyLeader
+      })
+    {
+      return "\(one) and \(other) both say that they lead: there are two standby leaders, or two clusters in this log"
+    }
+    guard lastBeat(of: leader)?.statedRole == .leader else { return restoredPrimary }
+    let others = directory.members.filter { $0 != leader && !leadership.outsiders.contains($0) }
+    return others.lazy.compactMap { member -> String? in
+      let role = self.occurrences.last(.timelineSelected, .replicationStreaming, .serverStarting, member: member)
+      if self.servers[member]?.spans.last.map({ $0.state == .primary && $0.began?.kind == .serverReady }) ?? false
+        || role?.kind == .timelineSelected
+      {
+        return "\(member) was promoted, too, while \(leader) is the leader"
+      }
+      guard let beat = lastBeat(of: member), beat.at >= self.leadership.terms.last?.from ?? beat.at else { return nil }
+      if beat.statedRole == .leader {
+        return "\(leader) and \(member) both say that they lead: there are two primaries, or two clusters in this log"
+      }
+      guard let named = beat[.leader].flatMap({ self.directory.canonical($0) }), named != leader,
+        lastBeat(of: named)?.statedRole != .standbyLeader
+      else { return nil }
+      return "\(member) follows \(named), although \(leader) is the leader"
+    }.first ?? restoredPrimary
+  }
+
+  /// A server outside the cluster that accepts writes at the end of the log, as a clause.
+  var restoredPrimary: String? {
+    guard let leader = Unnamed.name(leadership.terms.last?.member) else { return nil }
+    return leadership.outsiders.filter { servers[$0]?.finalState == .primary }.min()
+      .map { "the server \($0) was restored from a backup and accepts writes beside the leader \(leader)" }
+  }
+
+  /// Whether the member's server was a standby when a line last showed its role.
+  public func isStandby(_ member: String) -> Bool {
+    let primary = occurrences.last(.serverReady, .promotionRequested, member: member)
+    let standby = occurrences.last(.serverReadyReadOnly, .recoveryStandbyEntered, member: member)
+    let standbySign = occurrences.of(
+      [.replicationStreaming, .replicationWALMissing, .timelineDiverged, .serverWasShutDown, .serverWasInterrupted],
+      member: member
+    ).last { line in
+      let isStart = line.kind == .serverWasShutDown || line.kind == .serverWasInterrupted
+      return isStart ? line.statedRole == .replica : !line.isSaidByUpstream
+    }
+    return max(standby?.index ?? -1, standbySign?.index ?? -1) > primary?.index ?? -1
+  }
+
+  /// Whether the members' heartbeats show a standby cluster at an instant, and no primary beside it.
+  public func isStandbyCluster(at instant: Instant) -> Bool {
+    let signs = directory.members.compactMap { member -> Bool? in
+      if serverState(of: member, at: instant).isWritable { return false }
+      let beats = agents[member]?.heartbeats ?? []
+      let beat =
+        beats.upTo(instant).last { $0.statedRole != .leaderless } ?? beats.first { $0.statedRole != .leaderless }
+      return beat?.shows(.standbyCluster) ?? (servers[member]?.writableSpans.isEmpty == false ? false : nil)
+    }
+    return Set(signs) == [true]
+  }
+
+  /// Whether the leader of a standby cluster is replicating at the end of the log; clients cannot write there by
+  /// design.
+  public var isStandbyClusterAtWork: Bool {
+    guard let term = leadership.terms.last, term.isStandbyLeader, term.ended == nil,
+      agents[term.member]?.heartbeats.last?.statedRole == .standbyLeader
+    else {
+      return false
+    }
+    let kinds: [EventKind] = [
+      .replicationStreaming, .replicationConnectFailed, .replicationWALMissing, .replicationSlotChanged,
+    ]
+    let upstream = occurrences.of(kinds, member: term.member).last { line in
+      line.kind == .replicationSlotChanged ? line.reason == .missing : !line.isSaidByUpstream
+    }
+    return isAtWork(term.member, as: .recovery) && upstream.map { $0.kind == .replicationStreaming } ?? true
+  }
+}

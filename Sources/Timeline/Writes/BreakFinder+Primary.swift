@@ -1,0 +1,119 @@
+import Model
+
+extension BreakFinder {
+  /// From the end of a primary's work until any member is one, and from then until the proxy uses that one.
+  func lossOfPrimary(in disturbance: Disturbance) -> [LinkBreak] {
+    guard var loss = disturbance.change.map({ loss(in: $0, until: disturbance.window.to) }) ?? interruption(disturbance)
+    else { return [] }
+    let next = nextPrimary(after: loss.window.from)
+    loss.window.to = [loss.window.to, next?.at].compactMap(\.self).min()
+    guard let back = loss.window.to, back >= loss.window.from,
+      let member = next?.at == back ? next?.member : disturbance.change?.newPrimary
+    else { return [loss] }
+    let proxies = observations.proxies
+    let checks = proxies.transitions.within(Window(from: loss.window.from, to: back + ProxyTime.checks))
+    guard let check = checks.first(where: { proxies.isForWrites($0, to: member) }), check.isUp, check.at > back else {
+      return [loss]
+    }
+    return [
+      loss, LinkBreak(link: .route, window: Window(from: back, to: check.at), basis: .presumed(.links), by: check.by),
+    ]
+  }
+
+  func nextPrimary(after instant: Instant) -> (member: String, at: Instant)? {
+    observations.directory.members.filter { !observations.leadership.outsiders.contains($0) }.compactMap { member in
+      observations.servers[member]?.writableSpans.first(after: instant).map { (member: member, at: $0.from) }
+    }.min { $0.at < $1.at }
+  }
+
+  private func interruption(_ disturbance: Disturbance) -> LinkBreak? {
+    guard disturbance.evidence.last?.statedRole != .standbyLeader else { return nil }
+    var window = disturbance.window
+    guard disturbance.isFreeLock else {
+      let found = disturbance.evidence.first
+      return end(
+        of: disturbance.member,
+        in: window,
+        by: found,
+        certainAt: min(found?.at ?? window.from, window.to ?? observations.lastAt)
+      )
+    }
+    // A primary goes on without the lock while its agent stands still, or the cluster is paused.
+    let end = window.to ?? observations.lastAt
+    if let old = disturbance.member,
+      observations.servers[old]?.writableSpans.last(upTo: window.from)?.window.contains(end) == true,
+      observations.agents[old]?.lastSign(upTo: end).map({ $0.at >= window.from }) == true
+    {
+      return nil
+    }
+    if let read = disturbance.evidence.last, let taken = window.to, taken > read.at + observations.timing.ttl {
+      window.to = read.at
+    }
+    return LinkBreak(link: .lock, window: window, basis: .presumed(.links), by: disturbance.evidence.first)
+  }
+
+  /// Nil unless the lines show both that the old primary was lost, and when the new one took over.
+  private func loss(in change: LeadershipChange, until back: Instant?) -> LinkBreak? {
+    let around = Window(from: change.acquiredAt - Slack.stamp, to: change.acquiredAt + observations.timing.ttl)
+    guard !change.isStandby, change.faultAt < change.acquiredAt, !mayHaveWorkedOn(during: change),
+      observations.isLogging(change.oldPrimary) || change.isWitnessed,
+      observations.isLogging(change.newPrimary, around: change.acquiredAt)
+        || observations.proxies.firstUp(of: change.newPrimary, in: around) != nil
+    else { return nil }
+    let window = Window(from: change.faultAt, to: back)
+    var loss = end(of: change.oldPrimary, in: window, by: change.faultEvidence.first, certainAt: change.acquiredAt)
+    // An agent that does not answer may be frozen beside a server that works until the proxy drops it.
+    if loss.basis != .shown, let sign = loss.by, observations.shows(.peerTimeout, sign) {
+      loss.doubt += ProxyTime.checks
+    }
+    return loss
+  }
+
+  /// Whether only the old primary's agent is known to have failed.
+  private func mayHaveWorkedOn(during change: LeadershipChange) -> Bool {
+    let old = change.oldPrimary
+    guard observations.serverState(of: old, at: change.acquiredAt).isWritable, !change.endedStream else { return false }
+    return observations.unansweredRequest(to: old, in: Window(from: change.faultAt, to: change.acquiredAt)) != nil
+      || observations.isLeftRunning(old, at: change.acquiredAt)
+      || observations.agentStall(of: old, around: change.acquiredAt) != nil
+      || observations.agents[old]?.track.shown(at: change.acquiredAt) == .running
+  }
+
+  /// A server's trouble from its own line about the end of its work; else from the first sign that it did not outlive.
+  private func end(of member: String?, in trouble: Window, by sign: Occurrence?, certainAt: Instant) -> LinkBreak {
+    var loss = LinkBreak(link: .server, window: trouble, basis: .presumed(.others), by: sign)
+    guard let member, let server = observations.servers[member] else { return loss }
+    let work = server.writableSpans.last(upTo: max(trouble.from, certainAt) - Slack.tick)
+    if let end = work?.to, end >= trouble.from,
+      let next = server.spans.within(Window(from: end, to: end)).first(where: { !$0.state.isWritable }),
+      [.stopping, .recovery, .resetting].contains(next.state) && (end <= certainAt + observations.timing.failover)
+        || next.began?.kind == .runtimeExited && end <= certainAt && end > trouble.from + Slack.report
+    {
+      let isWatched = server.hasServerLog && observations.directory.members.allSatisfy(observations.isHeard)
+      loss.window.from = end
+      loss.by = next.began
+      loss.basis = isWatched ? .shown : .presumed(.links)
+      return loss
+    }
+    let alive = Window(from: trouble.from, to: min(certainAt, work?.to ?? certainAt))
+    let step = observations.occurrences.first(.leaderDemoting, .leaderDemoted, member: member, in: alive)
+    let life = observations.occurrences.last(.dcsUnreachable, .dcsFailsafe, .leaderKept, member: member, in: alive)
+    if let life, sign?.member == member, sign?.kind == .dcsUnreachable {
+      loss.by = step ?? life
+      loss.window.from = (step ?? life).at
+      loss.doubt = step == nil ? observations.timing.round : 0
+    } else if isLastRound(of: member, at: trouble.from) {
+      loss.basis = .presumed(.silence)
+      loss.doubt = observations.timing.pace(of: member).round
+    }
+    return loss
+  }
+
+  /// Whether a loss is dated by the primary's last heartbeat, or by the last renewal of its lock.
+  private func isLastRound(of member: String, at loss: Instant) -> Bool {
+    guard let beat = observations.agents[member]?.lastRound(in: .upTo(loss)) else { return false }
+    return beat.at == loss
+      || observations.lastSign(of: member, upTo: loss)?.at != loss
+        && observations.lastRenewal(by: member, upTo: loss + observations.timing.ttl) == loss
+  }
+}

@@ -1,0 +1,97 @@
+import Algorithms
+package import Model
+
+/// A time in which one link let no write pass.
+package struct LinkBreak: Hashable, Sendable {
+  package var link: Link
+  package var window: Window
+  var basis: Basis
+  var by: Occurrence?
+  /// For how many seconds the link may still have worked.
+  var doubt = 0.0
+  /// The number of the disturbance that it is part of.
+  package var disturbance: Int?
+}
+
+/// Finds the times in which disturbances broke a link.
+struct BreakFinder {
+  let observations: Observations
+
+  /// In time order.
+  func breaks(in disturbances: [Disturbance]) -> [LinkBreak] {
+    disturbances.flatMap { disturbance in
+      breaks(in: disturbance).map { found in
+        var found = found
+        found.disturbance = disturbance.number
+        return found
+      }
+    }
+    .filter { $0.window.seconds ?? 0 >= 0 && !observations.isStandbyCluster(at: $0.window.from) }
+    .sorted { $0.window.from < $1.window.from }
+  }
+
+  private func breaks(in disturbance: Disturbance) -> [LinkBreak] {
+    func whole(_ link: Link, _ basis: Basis) -> [LinkBreak] {
+      [LinkBreak(link: link, window: disturbance.window, basis: basis, by: disturbance.evidence.first)]
+    }
+    let writer = disturbance.evidence.first?.role
+    return switch disturbance.kind {
+    case .leadershipChange, .primaryInterruption: lossOfPrimary(in: disturbance) + waitingCommits(in: disturbance)
+    case .replicaTrouble: waitingCommits(in: disturbance)
+    case .routing: whole(.route, .shown)
+    case .proxyRestart: [stop(of: .proxy, in: disturbance)]
+    case .poolerDown: [stop(of: .pooler, in: disturbance)]
+    case .poolerFailing: failedLogins(in: disturbance)
+    case .descriptorsExhausted where writer == .pooler: whole(.pooler, .presumed(.links))
+    case .descriptorsExhausted where writer == .proxy: whole(.route, .presumed(.links))
+    // The last refusal is not the end of it.
+    case .transactionIDsExhausted where disturbance.window.to == nil: whole(.server, .shown)
+    // The sessions that fill a pool or a server can still write, as can a leader without the DCS until it steps down.
+    default: []
+    }
+  }
+
+  /// Without a line about its end, a program may have run until just before its next start.
+  private func stop(of program: ComponentRole, in disturbance: Disturbance) -> LinkBreak {
+    let window = disturbance.window
+    let stop =
+      disturbance.evidence.first { ![.poolerStarting, .proxyStarting].contains($0.kind) }
+      ?? observations.exit(of: program, in: window)
+    return LinkBreak(
+      link: program == .proxy ? .route : .pooler,
+      window: Window(from: stop?.at ?? window.from, to: window.to),
+      basis: stop == nil ? .presumed(.silence) : .shown,
+      by: stop ?? disturbance.evidence.first,
+      doubt: stop == nil ? window.seconds ?? 0 : 0
+    )
+  }
+
+  /// The runs in which a pooler sent clients away for want of a server.
+  private func failedLogins(in disturbance: Disturbance) -> [LinkBreak] {
+    let connections = observations.poolers.serverConnected
+    let refusals = disturbance.evidence.filter { ![.waitTimeout, .tooMany].contains($0.reason) }
+    let runs = refusals.chunked {
+      $1.at < $0.at + Horizon.delay || connections.first(after: $0.at)?.at ?? $1.at >= $1.at
+    }
+    return runs.compactMap { run in
+      guard let first = run.first, let last = run.last else { return nil }
+      let next = connections.within(Window(from: last.at, to: last.at + Slack.step)).first
+      let end = last == refusals.last && disturbance.window.to == nil ? nil : (next ?? last).at
+      return LinkBreak(link: .pooler, window: Window(from: first.at, to: end), basis: .presumed(.links), by: first)
+    }
+  }
+
+  /// Only the primary's own log shows when a standby has released its commits.
+  private func waitingCommits(in disturbance: Disturbance) -> [LinkBreak] {
+    let reach = Window(from: disturbance.start, to: disturbance.window.to.map { $0 + Slack.report })
+    return observations.directory.members.flatMap { member -> [LinkBreak] in
+      guard let server = observations.servers[member], server.hasServerLog else { return [] }
+      return (observations.synchrony[member]?.spans.within(reach) ?? []).compactMap { wait in
+        guard wait.state == .waiting, let primary = server.writableSpans.last(upTo: wait.from) else { return nil }
+        let end = [wait.to, primary.to, nextPrimary(after: wait.from)?.at].compactMap(\.self).min()
+        let window = Window(from: wait.from, to: end)
+        return LinkBreak(link: .synchrony, window: window, basis: .presumed(.links), by: wait.began)
+      }
+    }
+  }
+}

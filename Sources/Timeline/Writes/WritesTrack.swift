@@ -1,0 +1,103 @@
+import Algorithms
+package import Model
+
+/// When writes failed: as the clients show it where they log, and as the links do elsewhere.
+package struct WritesTrack: Sendable {
+  /// In time order, and without overlap.
+  package private(set) var outages: [WriteOutage] = []
+  /// The span that reaches the end of the log.
+  package private(set) var last: StateSpan<Writes>?
+  let breaks: [LinkBreak]
+  let observations: Observations
+
+  package init(_ observations: Observations, disturbances: [Disturbance]) {
+    self.observations = observations
+    breaks = BreakFinder(observations: observations).breaks(in: disturbances)
+    outages = seenByClients(during: disturbances)
+    var unseen: [WriteOutage] = []
+    for part in breaks {
+      let seen = outages(overlapping: part.window).indices
+      for index in seen { outages[index].breaks.append(part) }
+      guard seen.isEmpty, !observations.clients.areThere(in: part.window) else { continue }
+      if let open = unseen.last, open.window.widened(bySeconds: Slack.stamp).overlaps(part.window) {
+        unseen[unseen.count - 1].window = open.window.around([part.window])
+        unseen[unseen.count - 1].breaks.append(part)
+      } else {
+        unseen.append(WriteOutage(window: part.window, breaks: [part]))
+      }
+    }
+    outages = (outages + unseen).sorted { $0.at < $1.at }
+    end(with: observations.lastWrites)
+  }
+
+  /// Nil if nothing near the end of the log shows whether writes work.
+  package var atEnd: Writes? { last.flatMap { $0.basis == .presumed(.outdated) ? nil : $0.state } }
+
+  package func outages(overlapping span: Window) -> ArraySlice<WriteOutage> {
+    let later = outages[outages.partitioningIndex { $0.window.to ?? span.from >= span.from }...]
+    return span.to.map { later.upTo($0) } ?? later
+  }
+
+  /// When a disturbance no longer kept writes from working; nil if the log does not show that.
+  package func recovery(from disturbance: Disturbance) -> Instant? {
+    if disturbance.kind == .client || disturbance.isReplicas { return disturbance.window.to }
+    let reach = Window(from: disturbance.start - Slack.client, to: disturbance.window.to.map { $0 + Slack.report })
+    let isCutOff = disturbance.kind == .leaderWithoutStore
+    let over =
+      disturbance.window.to
+      ?? (isCutOff ? BreakFinder(observations: observations).nextPrimary(after: disturbance.start)?.at : nil)
+    let own = outages(overlapping: reach).last { outage in
+      outage.client?.isCertain == true || outage.breaks.contains { $0.disturbance == disturbance.number }
+    }
+    if let own {
+      return own.window.to.map { own.client?.firstGood == nil ? max($0, over ?? $0) : own.client?.firstGood?.at ?? $0 }
+    }
+    // Trouble that goes on spares some clients.
+    let last = max(disturbance.evidence.last?.at ?? disturbance.start, disturbance.start)
+    return over ?? observations.clients.writesSucceeded.after(last).first { $0.earliest > last }?.at
+  }
+
+  private func seenByClients(during disturbances: [Disturbance]) -> [WriteOutage] {
+    let clients = observations.clients
+    // A cluster that starts has no outage before it first works.
+    let certain = clients.outages.of(.write, overlapping: .always).filter { outage in
+      !outage.isBeforeFirstUse
+        || disturbances.contains { $0.isTrigger && !$0.isReplicas && $0.window.overlaps(outage.window) }
+    }
+    // If a server was down during a longer pause of a client, the client was waiting for it.
+    var stops: [ClientOutage: [Window]] = [:]
+    for stop in disturbances.filter(\.stopsWrites).map(\.window) {
+      for pause in clients.hesitations.of(.write, overlapping: stop) where pause.mayBelong(to: stop) {
+        stops[pause, default: []].append(stop)
+      }
+    }
+    let waits = stops.map { $0.caused(by: $1) }.filter { $0.window.seconds != 0 }
+    return (certain + waits).map { WriteOutage(window: $0.window, client: $0, breaks: []) }.sorted { $0.at < $1.at }
+  }
+
+  /// Makes the last outage agree with what the last lines claim.
+  private mutating func end(with claim: StateSpan<Writes>?) {
+    last = claim
+    guard let open = outages.last, open.window.to == nil else {
+      guard let claim, claim.state == .fail, !observations.isStandbyCluster(at: observations.lastAt) else { return }
+      let worked = [observations.clients.writesSucceeded.last?.at, outages.last?.window.to].compactMap(\.self)
+      let window = Window(from: worked.reduce(claim.from, max), to: nil)
+      let lasting = breaks.filter { $0.window.to == nil }
+      let own = LinkBreak(
+        link: claim.began?.role == .proxy ? .route : .server,
+        window: window,
+        basis: claim.basis,
+        by: claim.began
+      )
+      return outages.append(WriteOutage(window: window, breaks: lasting.isEmpty ? [own] : lasting))
+    }
+    guard claim?.state != .fail else { return }
+    let line = open.client.flatMap { $0.failures.last ?? $0.lastGood } ?? open.breaks.first?.by
+    if let client = open.client, observations.isCut(client), open.breaks.allSatisfy({ $0.window.to != nil }) {
+      outages[outages.count - 1].window.to = (open.breaks.map(\.window.to) + [line?.at]).compactMap(\.self).max()
+    } else {
+      let from = open.client == nil ? open.at : line?.at ?? open.at
+      last = StateSpan(state: .fail, from: from, began: line, basis: .presumed(.outdated))
+    }
+  }
+}
