@@ -3428,7 +3428,7 @@ messages:
     meaning: initdb could not create the data directory.
     versions: '13-18'
     origin: initdb.c
-    pattern: 'initdb: (?!warning: |hint: |detail: |removing |data directory )(?:(?:error|fatal): )?(?<error>.+)'
+    pattern: 'initdb: (?!warning:|hint:|detail:|removing |data directory )(?:(?:error|fatal): )?(?<error>.+)'
     event: bootstrap.failed
     headless: true
     examples:

@@ -22,7 +22,7 @@ public struct AnalysisResult: Sendable {
   /// See `CorrelationContext.doubted`.
   var doubted: [String: MemberState] = [:]
   /// Of the last period, in the cluster that is worst off.
-  var end = EndOfLog.empty
+  var grounds = Grounds()
   /// For reading the same lines again.
   var reading: (plan: InputPlan, catalogue: ParserCatalogue)?
   var sourceReports = SourceReports()
@@ -39,11 +39,11 @@ public struct AnalysisResult: Sendable {
 
   /// Makes the verdict anew after earlier incidents were put before those of the last lines.
   mutating func judge(retired: Int = 0, silence: ClosedRange<Instant>? = nil, doubted: Set<String> = []) {
-    var past = end.past ?? EndOfLog.Past()
+    var past = grounds.past ?? Grounds.Past()
     (past.retired, past.silence) = (retired, silence ?? past.silence)
     past.unhealed = report.incidents.last { report.leavesMemberOut($0, doubted) }
-    end.past = past
-    report.verdict = Verdict(on: report, at: end)
+    grounds.past = past
+    report.verdict = Verdict(on: report, grounds)
   }
 
   /// Merges in what a later part shows about sources and returns; a member's first return counts.

@@ -47,9 +47,9 @@ public struct ReportMaker: Sendable {
       problems: catalogue.problems,
       version: material.post?.patroniVersion ?? Set(options.hosts.compactMap(\.patroniVersion)).only
     )
-    result.end.whyIncomplete = options.whyIncomplete()
-    if before != (result.report.findings, result.report.notable) || result.end.whyIncomplete != nil {
-      result.report.verdict = Verdict(on: result.report, at: result.end)
+    result.grounds.whyIncomplete = options.whyIncomplete()
+    if before != (result.report.findings, result.report.notable) || result.grounds.whyIncomplete != nil {
+      result.report.verdict = Verdict(on: result.report, result.grounds)
     }
     if let post = material.post, case let (prose, settings) = (post.count(of: .prose), post.count(of: .configuration)),
       prose + settings > 0
@@ -188,11 +188,8 @@ public struct ReportMaker: Sendable {
       chronology: chronology,
       directory: log.observations.directory
     )
-    let context = AdviceContext(observations: log.observations)
-    let incidents = incidents(of: log, context)
     let notable = NotableLines(observations: log.observations) { catalogue.meaning(ofMessage: $0) }
-    let unexplained = notable.notable(besides: incidents, log.findings)
-    let steps = remedies(of: log.findings, besides: incidents, context)
+    let unexplained = notable.notable(besides: log.incidents, log.findings)
     var input = description.input
     input.warnings += [log.observations.gapWarning, log.observations.directory.limitWarning].compactMap(\.self)
     var report = Report(
@@ -200,15 +197,17 @@ public struct ReportMaker: Sendable {
       generator: Generator(name: "failscope", version: options.version),
       input: input,
       cluster: log.cluster,
-      incidents: incidents,
+      incidents: log.incidents,
       findings: log.findings,
-      remediation: steps,
       notable: unexplained,
       coverage: log.missingLogs,
       settingsObserved: log.settings,
-      verdict: log.end.shown
+      verdict: Verdict(.unknown, "")
     )
-    report.verdict = Verdict(on: report, at: log.end)
+    report.verdict = Verdict(on: report, log.grounds)
+    let context = AdviceContext(observations: log.observations)
+    report.incidents = incidents(of: log, context)
+    report.remediation = remedies(of: log.findings, besides: report.incidents, context)
     let entries = zip(description.sources, log.coverage).map(SourceReports.Entry.init)
     let sources = SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
     let timelines =
@@ -218,7 +217,7 @@ public struct ReportMaker: Sendable {
       timelines: timelines,
       returns: log.returns,
       doubted: log.doubted,
-      end: log.end,
+      grounds: log.grounds,
       sourceReports: sources
     )
   }
@@ -232,7 +231,7 @@ public struct ReportMaker: Sendable {
   /// Merges the reports on periods of one log that are separated by long silences.
   private static func continued(_ parts: [AnalysisResult]) -> AnalysisResult {
     guard var whole = parts.first?.report, parts.count > 1 else {
-      return AnalysisResult(report: parts[0].report, end: parts[0].end)
+      return AnalysisResult(report: parts[0].report, grounds: parts[0].grounds)
     }
     var silences: [(from: Instant, to: Instant)] = []
     var incidents = whole.incidents
@@ -251,7 +250,7 @@ public struct ReportMaker: Sendable {
     whole.incidents = incidents
     whole.withdrawRepairs(ofFirst: whole.incidents.count - parts[parts.count - 1].report.incidents.count)
     let longest = silences.max { $0.to.seconds(since: $0.from) < $1.to.seconds(since: $1.from) }
-    var result = AnalysisResult(report: whole, end: parts[parts.count - 1].end)
+    var result = AnalysisResult(report: whole, grounds: parts[parts.count - 1].grounds)
     result.judge(silence: longest.map { $0.from...max($0.from, $0.to) })
     return result
   }
@@ -279,12 +278,12 @@ public struct ReportMaker: Sendable {
     func gravity(_ report: Report) -> (Int, Int) {
       (report.incidents.contains { $0.status != .resolved } ? 1 : 0, report.verdict.status.gravity)
     }
-    var end = EndOfLog.empty
+    var grounds = Grounds()
     if let part = parts.max(by: { gravity($0.report) < gravity($1.report) }) {
       let worst = part.report
-      end = part.end
-      end.logs = parts.count
-      whole.verdict = Verdict(on: worst, at: end)
+      grounds = part.grounds
+      grounds.logs = parts.count
+      whole.verdict = Verdict(on: worst, grounds)
       // The primary of one cluster does not succeed that of another, so the report names those of its verdict.
       let members = whole.cluster.members
       if !worst.cluster.members.isEmpty, parts.reduce(0, { $0 + $1.report.cluster.members.count }) == members.count {
@@ -292,7 +291,11 @@ public struct ReportMaker: Sendable {
         whole.cluster.members = members
       }
     }
-    var result = AnalysisResult(report: whole, events: parts.flatMap(\.events).sorted { $0.at < $1.at }, end: end)
+    var result = AnalysisResult(
+      report: whole,
+      events: parts.flatMap(\.events).sorted { $0.at < $1.at },
+      grounds: grounds
+    )
     for part in parts { result.add(part) }
     result.timelines = parts.flatMap(\.timelines)
     result.clockWarnings = parts.flatMap(\.clockWarnings)

@@ -13,7 +13,7 @@ public struct CorrelatedLog: Sendable {
   public let coverage: [[Coverage]]
   public let missingLogs: [Coverage]
   public let settings: [ObservedSetting]
-  public let end: EndOfLog
+  package let grounds: Grounds
   /// When members came back that an earlier part of the log had lost.
   public let returns: [String: Instant]
   /// For the `CorrelationContext` of later lines.
@@ -60,7 +60,7 @@ public struct CorrelatedLog: Sendable {
     self.facts = facts
     self.incidents = incidents
     self.cluster = cluster
-    findings = LogFindings(observations: observations, incidents: facts, writes: writes.atEnd, options: options)
+    let found = LogFindings(observations: observations, incidents: facts, writes: writes.atEnd, options: options)
       .findings()
     let reader = CoverageReader(
       observations: observations,
@@ -72,13 +72,40 @@ public struct CorrelatedLog: Sendable {
     )
     (coverage, missingLogs) = (summaries.map(reader.present), reader.missingLogs)
     self.settings = settings
-    end =
-      EndReader(
-        observations: observations,
-        incidents: incidents,
-        cluster: cluster,
-        writes: writes.atEnd,
-        doubt: whole.doubt
-      ).end
+    var grounds = Grounds()
+    grounds.end = observations.endState(with: writes)
+    grounds.incidents = incidents
+    grounds.reservations =
+      grounds.end.map {
+        Reservations(observations: observations, end: $0, hasIncidents: !incidents.isEmpty, doubt: whole.doubt).all
+      } ?? []
+    grounds.calm = observations.calm
+    grounds.foreignServices = observations.foreignServices
+    self.grounds = grounds
+    findings = found + Self.untold(grounds.objections, besides: found, facts, members: cluster.members.map(\.name))
+  }
+
+  /// The objections to an all-clear that neither another finding nor an open incident tells, as sentences.
+  private static func untold(
+    _ objections: [Finding],
+    besides findings: [Finding],
+    _ incidents: [IncidentFacts],
+    members: [String]
+  ) -> [Finding] {
+    guard !incidents.contains(where: { $0.status == .ongoing }) else { return [] }
+    let cited = Set(findings.filter { $0.code != .missingSource }.flatMap(\.evidence))
+    let lost = Set(
+      incidents.filter { $0.status == .degraded }.flatMap { $0.draft.lostMembers + [$0.subject].compactMap(\.self) }
+    )
+    return objections.filter { cited.isDisjoint(with: $0.evidence) && !lost.contains($0.member ?? "") }.map {
+      objection in
+      var finding = objection
+      finding.member = Unnamed.name(objection.member)
+      let word = objection.summary.prefix { $0 != " " }
+      if word.allSatisfy(\.isLetter), !members.contains(String(word)) {
+        finding.summary = objection.summary.capitalised
+      }
+      return finding
+    }
   }
 }

@@ -30,12 +30,23 @@ extension Observations {
     let streams = spans(of: replication[member]?.track, but: .idle, named: \.rawValue)
     let commits = spans(of: synchrony[member], but: .off, named: \.rawValue)
     let cuts = store.unreachable(for: member, in: .always).flatMap { spans("unreachable", in: $0.window, by: [$0.by]) }
+    let end = MemberAtEnd(member, in: self)
     // A program that dies does not say that its trouble, or its work, has ended.
     return [
-      server, agent, Lane(.replication, of: member, parts(of: streams, while: server, is: ServerState.recovery.name)),
+      ending(server, in: end.server), ending(agent, in: end.agent), ending(Lane(.start, of: member, []), in: end.start),
+      ending(
+        Lane(.replication, of: member, parts(of: streams, while: server, is: ServerState.recovery.name)),
+        in: end.replication
+      ),
       Lane(.synchrony, of: member, parts(of: commits, while: server, is: ServerState.primary.name)),
       Lane(.dcs, of: member, parts(of: cuts, while: agent, is: AgentState.running.rawValue)),
     ]
+  }
+
+  /// Shown beats presumed, and of two shown values the later one.
+  private func ending<Value: RawRepresentable<String>>(_ lane: Lane, in last: StateSpan<Value>?) -> Lane {
+    let end = spans(of: last, named: \.rawValue)
+    return Lane(lane.subject, of: lane.member, last?.basis == .shown ? end.over(lane.spans) : lane.spans.over(end))
   }
 
   private func failures(in writes: WritesTrack) -> [Span] {

@@ -2,6 +2,7 @@ import Analyzer
 @testable import Clocks
 @testable import Diagnosis
 @testable import Timeline
+import Analyzer
 import Model
 import Reading
 
@@ -131,5 +132,9 @@ struct Transcript {
 }
 
 extension CorrelatedLog {
-  var verdict: Verdict { end.shown }
+  var verdict: Verdict {
+    var report = BatchAnalysis(options: AnalysisOptions()).run(paths: []).report
+    (report.cluster, report.incidents, report.findings) = (cluster, incidents, findings)
+    return Verdict(on: report, grounds)
+  }
 }

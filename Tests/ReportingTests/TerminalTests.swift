@@ -106,25 +106,29 @@ struct TerminalTests {
 
   @Test func theStateIsPrintedOnceAndNamesTheMissingMember() {
     var report = Report.failover
-    report.verdict =
-      EndOfLog(
-        .degraded,
-        "Writes work, but \(report.cluster.lack)",
-        because: report.incidents[0],
-        leaving: ", so there is no standby"
-      ).shown
+    var grounds = Self.working
+    grounds.incidents = report.incidents
+    grounds.incidents[0].status = .degraded
+    report.verdict = Verdict(on: report, grounds)
     report.incidents.insert(.switchover, at: 0)
     let text = terminal(report, options: TerminalOptions(width: 200, isBrief: true))
     #expect(text.ranges(of: "Writes work, but").count == 1)
     #expect(text.contains("Writes work, but pg1 ") && !text.contains("every member"))
   }
 
-  @Test func theStateDoesNotRepeatTheNextStep() throws {
+  private static var working: Grounds {
+    var grounds = Grounds()
+    grounds.end = EndState(agentName: "Patroni")
+    grounds.end?.writes = Belief(.work, .shown, since: .undated)
+    return grounds
+  }
+
+  @Test func adviceDoesNotChangeTheVerdict() throws {
     var report = Report.failover
-    let step = try #require(report.incidents[0].nextSteps.first).summary
-    report.verdict = Verdict(on: report, at: EndOfLog(.recovered, "Writes work."))
-    #expect(report.verdict.headline.hasSuffix(step))
-    #expect(Answers.state(of: report.incidents[0], in: report) == "Writes work, but there is something to do.")
+    try #require(report.incidents[0].remediation.contains { $0.urgency == .now })
+    let advised = Verdict(on: report, Self.working)
+    report.incidents[0].remediation = []
+    #expect(Verdict(on: report, Self.working) == advised)
   }
 
   @Test func aPossibleLossIsNotCalledNothingUrgent() {

@@ -88,7 +88,7 @@ extension Incident {
       if verdict.status != .outage, impact.writeOutage?.to == nil { title = shortTitle ?? title }
       // After a silence, a member that is missing belongs to the incidents of the later lines.
       let isServing =
-        first != nil && verdict.status == .degraded && later.end.doWritesWork
+        first != nil && verdict.status == .degraded && later.grounds.end?.doWritesWork == true
         && later.report.incidents.allSatisfy { $0.status != .ongoing }
       guard isServing || [.healthy, .recovered].contains(verdict.status), Set(well).isSuperset(of: concerned) else {
         return last(until: now)

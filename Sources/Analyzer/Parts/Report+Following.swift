@@ -46,7 +46,7 @@ extension Report {
   }
 
   /// Only the last part can judge these.
-  private static let onWholeLog: Set<FindingCode> = [.missingSource, .truncatedLog]
+  private static let onWholeLog: [FindingCode] = [.missingSource, .truncatedLog] + FindingCode.reservations
 }
 
 extension Cluster {

@@ -260,11 +260,7 @@ struct LogFindings {
   }
 
   private var nearWraparound: Finding? {
-    let warnings = observations.episode(.nearWraparound)
-    // Every write gets the warning, so that later ones without it prove that it is over.
-    guard let warnings, case let last = warnings.last, !observations.has(.wraparound),
-      observations.clients.writesSucceeded.last.map({ $0.at.seconds(since: last.at) < Horizon.series }) ?? true
-    else { return nil }
+    guard let warnings = observations.wraparoundWarnings, case let last = warnings.last else { return nil }
     let member = Unnamed.name(last.member)
     return observations.finding(.transactionWraparound, .warning, member: member, by: warnings.evidence) {
       "\(member ?? "the primary") will soon refuse all writes: \(last[.error]?.prefix(200) ?? "")."

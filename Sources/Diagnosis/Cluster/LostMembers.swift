@@ -12,7 +12,7 @@ struct LostMembers {
       let before = earlier?.doubted[member]
       returns[member] = observations.restoration(of: member, after: loss, isDoubted: before != nil)
       guard returns[member] == nil, before != nil || observations.needsProof(member, since: loss) else { continue }
-      let state = observations.memberState(of: member)
+      let state = observations.end(of: member).state
       // Without the earlier lines, heartbeats look like those of a sound standby.
       doubted[member] = [.running, .streaming].contains(state) ? (before == .diverged ? .diverged : .running) : state
     }
@@ -21,7 +21,7 @@ struct LostMembers {
     where doubted[member] == nil && observations.needsProof(member, since: loss)
       && observations.restoration(of: member, after: loss) == nil
     {
-      doubted[member] = observations.memberState(of: member)
+      doubted[member] = observations.end(of: member).state
     }
   }
 }

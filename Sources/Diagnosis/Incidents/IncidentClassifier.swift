@@ -20,7 +20,7 @@ struct IncidentClassifier {
     if draft.has(.poolerDown) || draft.has(.poolExhausted) { return .poolerOutage }
     if draft.has(.proxyRestart) { return .routingOutage }
     if draft.has(.routing), isStoreGone { return .dcsOutage }
-    if draft.has(.routing) { return primary?.isMissed == true ? .primaryOutage : .routingOutage }
+    if draft.has(.routing) { return primary == .unresponsive ? .primaryOutage : .routingOutage }
     if draft.has(.replicaTrouble) || draft.has(.replicaLag) { return .replicaOutage }
     return kindOfClientTrouble
   }
@@ -29,7 +29,7 @@ struct IncidentClassifier {
   private var isStoreGone: Bool {
     let before = Window(from: draft.start - StoreTime.aftermath, to: draft.start)
     let spans = observations.store.withoutQuorum.map(\.window) + observations.store.unreachable.map(\.window)
-    return spans.contains { $0.overlaps(before) && $0.to == nil } && primary?.isWell != true
+    return spans.contains { $0.overlaps(before) && $0.to == nil } && primary != .primary
   }
 
   /// Whether the primary's server itself stopped, so that this is more than a shortage.
@@ -68,10 +68,10 @@ struct IncidentClassifier {
 
   /// Clients failed and no component reports why: the state of the primary decides, then the pooler's complaints.
   private var kindOfClientTrouble: IncidentKind {
-    if primary?.isMissed == true { return .primaryOutage }
+    if primary == .unresponsive { return .primaryOutage }
     if draft.has(.poolerFailing) { return .poolerOutage }
     if isMisrouted { return .routingOutage }
-    if primary?.isWell == true { return kindBeforePrimary }
+    if primary == .primary { return kindBeforePrimary }
     return isPoolerComplaining ? .poolerOutage : .primaryOutage
   }
 
@@ -87,9 +87,9 @@ struct IncidentClassifier {
     return observations.proxies.isHeard && !observations.poolers.isHeard ? .poolerOutage : .routingOutage
   }
 
-  private var primary: PrimaryAttestation? {
+  private var primary: MemberEnd.Server? {
     observations.leadership.leader(at: draft.start)
-      .map { PrimaryAttestation(leader: $0, window: draft.trouble, observations: observations) }
+      .flatMap { observations.server(ofLeader: $0, throughout: draft.trouble) }
   }
 
   private var isPoolerComplaining: Bool { !observations.poolers.clientsFailed.within(draft.trouble).isEmpty }
@@ -103,7 +103,7 @@ struct IncidentClassifier {
     let isNamed = draft.changes.allSatisfy { $0.isPlanned || $0.isStandby || Unnamed.name($0.oldPrimary) != nil }
     guard !draft.lostMembers.isEmpty || !isNamed else {
       // Clients may write again through a failover that the log does not show.
-      let states = draft.openInterruptions.compactMap(\.member).map(observations.memberState)
+      let states = draft.openInterruptions.compactMap(\.member).map { observations.end(of: $0).state }
       return (states.contains(.stopped) ? .degraded : .resolved, service)
     }
     return restored.map { (.resolved, max(service, $0)) } ?? (.degraded, service)

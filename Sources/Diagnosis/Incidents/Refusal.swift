@@ -62,8 +62,8 @@ public struct Refusal: Hashable, Sendable {
       return nil
     }
     // Statements also time out on a primary that hangs.
-    let primary = leader.map { PrimaryAttestation(leader: $0, window: window, observations: observations) }
-    guard reason != .other || primary?.isWell == true || most.value.allSatisfy(\.isStatementError) else { return nil }
+    let primary = leader.flatMap { observations.server(ofLeader: $0, throughout: window) }
+    guard reason != .other || primary == .primary || most.value.allSatisfy(\.isStatementError) else { return nil }
     (self.reason, lines) = (reason, most.value)
     let span = leader.flatMap { observations.servers[$0]?.spans.last(upTo: draft.start) }
     mayBePromoting = span?.began == nil && observations.clients.writesSucceeded.last(upTo: draft.start) == nil

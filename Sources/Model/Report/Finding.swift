@@ -64,4 +64,7 @@ public struct Remedy: Codable, Hashable, Sendable {
 extension FindingCode {
   /// Whether it names a cause that was known before this log.
   public var isAnswer: Bool { self == .knownProblem || self == .misconfiguration }
+
+  /// Those that forbid an all-clear, the decisive one first.
+  public static let reservations: [FindingCode] = [.partialView, .atRisk, .openQuestion]
 }

@@ -47,7 +47,7 @@ extension MemberOutlook {
   /// `typed` is where the commands in the log were run.
   init(_ name: String, in observations: Observations, typed: Runtime.Kind?) {
     let end = MemberAtEnd(name, in: observations)
-    let (condition, login) = (observations.condition(of: name), end.refusedLogin)
+    let (condition, login) = (observations.end(of: name).condition, end.refusedLogin)
     self.init(
       name: name,
       condition: condition,

@@ -49,8 +49,10 @@ public struct NotableLines {
   }
 
   private static func evidence(of incidents: [Incident], _ findings: [Finding]) -> [Evidence] {
-    // A missing log is no explanation of the line that mentions it.
-    var cited = (findings + incidents.flatMap(\.findings)).filter { $0.code != .missingSource }.flatMap(\.evidence)
+    // Neither a missing log nor a reservation explains the line that it cites.
+    var cited = (findings + incidents.flatMap(\.findings)).filter {
+      $0.code != .missingSource && !FindingCode.reservations.contains($0.code)
+    }.flatMap(\.evidence)
     for incident in incidents {
       cited += incident.rootCause.evidence + incident.impact.lostWrites.evidence
       cited += incident.phases.flatMap(\.evidence) + incident.timeline.map(\.evidence)

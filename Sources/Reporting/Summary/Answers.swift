@@ -186,8 +186,10 @@ enum Answers {
     } else if parts.isEmpty {
       parts.append("The symptoms have ended.")
     }
-    let isServing = report.cluster.members.contains { $0.roleAtEnd == .leader && $0.stateAtEnd.isFine }
-    if isLast, isServing, incident.impact.writeOutage == nil { parts.insert("Writes work.", at: 0) }
+    if isLast, report.cluster.primaryAtEnd != nil, incident.impact.writeOutage == nil {
+      parts.insert("Writes work.", at: 0)
+    }
+    if isLast, let presumption = report.verdict.presumption { parts.append(presumption) }
     // Small writes fit on a disk that is still almost full.
     if let full = incident.findings.first(where: { $0.code == .diskFull }) {
       parts.append("The log does not show whether \(full.member ?? "the server") has enough disk space again.")

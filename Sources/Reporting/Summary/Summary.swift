@@ -61,7 +61,12 @@ struct Summary {
     guard report.incidents.count > 1 else { return main.title }
     let worst = report.incidents.last(where: \.impact.isDataHarmed)
     if report.verdict.status == .recovered, worst == nil { return report.verdict.headline }
-    return "The log shows \(report.incidents.count) incidents, among them: \((worst ?? main.incident).title)."
+    // What is still broken comes before past harm.
+    let named = main.incident.status == .ongoing ? main.incident : worst ?? main.incident
+    let losses = report.incidents.filter { $0.impact.lostWrites.verdict == .confirmed }
+    let count = losses.reduce(0) { $0 + min($1.impact.lostWrites.lower ?? 1, .max - $0) }
+    let lost = losses.allSatisfy { $0.id == named.id } ? "" : " In all, at least \(countText(count, "write")) lost."
+    return "The log shows \(report.incidents.count) incidents, among them: \(named.title).\(lost)"
   }
 
   /// In place of the status, where that is unknown and the lines still tell something.
@@ -151,7 +156,8 @@ extension Report {
   /// The first findings outside the incidents, unless a step covers the same finding and member.
   fileprivate func others(besides steps: [Remedy]) -> [Finding] {
     let serious = findings.filter { finding in
-      finding.severity != .info && !finding.code.isAnswer
+      (finding.severity != .info || finding.code == .openQuestion && finding.member != nil) && !finding.code.isAnswer
+        && !(FindingCode.reservations.contains(finding.code) && verdict.headline.contains(finding.summary.dropFirst()))
         && !steps.contains { step in
           step.answers.contains(finding.code) && step.member != nil && step.member == finding.member
         }

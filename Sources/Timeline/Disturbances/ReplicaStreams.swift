@@ -83,11 +83,30 @@ extension ReplicaTrouble {
       guard let leader = observations.leadership.leader(at: failure.at), isWorking(leader, after: failure)
       else { continue }
       let end = recovery(after: failure.at)
-      guard (end ?? observations.lastAt).seconds(since: failure.at) > Self.patience, !isBeingBuilt(at: failure.at)
-      else { continue }
+      // A stream that times out had been dead for long before.
+      let isLong =
+        (end ?? observations.lastAt).seconds(since: failure.at) > Self.patience || hasTimedOut(failure, on: leader)
+      guard isLong, !isBeingBuilt(at: failure.at) else { continue }
       result.append(trouble(from: failure.at, to: end, by: failure))
     }
     return result
+  }
+
+  private func hasTimedOut(_ failure: Occurrence, on leader: String) -> Bool {
+    let around = Window(from: failure.at, to: failure.at).widened(bySeconds: ServerTime.streamTrial)
+    return failure.kind != .replicationConnectFailed && failure.reason == .timeout
+      && observations.episode(.lostStandby, of: leader, in: around)?.because(.timeout) != nil
+  }
+
+  /// A stream that broke while the leader was in trouble, and stays broken although a primary has long been back.
+  var leftBehind: [Disturbance] {
+    guard let broken = MemberAtEnd(member, in: observations).replication, broken.state == .broken,
+      let leader = observations.leadership.terms.last?.member, leader != member,
+      let primary = observations.servers[leader]?.writableSpans.last, primary.to == nil, primary.from > broken.from,
+      observations.agents[member]?.lastSign(upTo: observations.lastAt)?.at ?? primary.from > primary.from
+        + observations.timing.ttl
+    else { return [] }
+    return [trouble(from: primary.from, to: nil, by: broken.began)]
   }
 
   /// A lag of up to one WAL segment is normal, in MB.

@@ -10,7 +10,7 @@ struct ReplicaTrouble {
   /// All of it; what overlaps is one trouble.
   var all: [Disturbance] {
     var merged: [Disturbance] = []
-    let found = [downs, silences, longStarts, deadEnds, failures, breaks, standstills].joined()
+    let found = [downs, silences, longStarts, deadEnds, failures, breaks, leftBehind, standstills].joined()
     for next in found.sorted(by: { $0.start < $1.start }) {
       if let last = merged.indices.last, merged[last].window.overlaps(next.window) {
         merged[last].evidence += next.evidence

@@ -28,7 +28,11 @@ struct ClusterReader {
       !observations.isSilent(member)
     else { return nil }
     guard let history = observations.servers[member], history.hasServerLog else {
-      return term.ended == nil && (observations.isHeard(member) || !observations.isLockFree) ? member : nil
+      guard term.ended == nil, observations.end(of: member).state != .stopped else { return nil }
+      // What others last read in the lock expires with it.
+      let age = observations.lock.shown.last?.to.map { observations.lastAt.seconds(since: $0) } ?? 0
+      let isCurrent = age <= observations.timing.failover || observations.listing?.leader == member
+      return observations.isHeard(member) || !observations.isLockFree && isCurrent ? member : nil
     }
     return history.finalState.isWritable ? member : nil
   }
@@ -62,7 +66,7 @@ struct ClusterReader {
       aliases: observations.directory.aliases(of: name),
       roleAtStart: roleAtStart(of: name),
       roleAtEnd: roleAtEnd(of: name),
-      stateAtEnd: observations.memberState(of: name),
+      stateAtEnd: observations.end(of: name).state,
       timelineAtEnd: timelineAtEnd(of: name)
     )
   }

@@ -16,7 +16,7 @@ public struct LeaderHealth {
   public init(observations: Observations) {
     let evidence = observations.leadership.terms.last.map { LeaderEvidence(term: $0, observations: observations) }
     let isDoubted =
-      observations.directory.members.contains { observations.condition(of: $0) == .primary }
+      observations.directory.members.contains { observations.end(of: $0).condition == .primary }
       || evidence.map { $0.hasGivenUp || $0.isDamaged } ?? false
     holdsLock = evidence.map { !$0.hasGivenUp && ($0.isSeenWell || $0.isFollowed) } ?? false
     isShown = !isDoubted && holdsLock

@@ -69,4 +69,44 @@ extension Observations {
     guard outage.firstGood == nil, let last = outage.failures.last else { return false }
     return coverage.silence(after: last) < Slack.stamp && lastAt.seconds(since: last.at) > ClientTime.timeout
   }
+
+  /// Whether the member was last seen at work so long before the log ends that it is gone.
+  ///
+  /// PostgreSQL alone may log nothing for days.
+  public func isSilent(_ name: String) -> Bool {
+    guard let pace = agents[name]?.pace, pace.isObserved, let seen = lastSeen(name) else { return false }
+    let last = max(seen, occurrences.last(.clusterMemberListed, member: name)?.at ?? seen)
+    // Others that still read its name as the leader's after a lock's lifetime know more than its own log.
+    let isRead = lastRenewal(by: name, upTo: lastAt) == last
+    return lastAt.seconds(since: last) > pace.absence + (isRead ? timing.ttl : 0)
+  }
+
+  /// When a member last logged something, or must have renewed the lock that others still read as its own.
+  func lastSeen(_ name: String) -> Instant? {
+    let own = occurrences.last(of: name, where: \.isWrittenByMember)?.at
+    return [own, lastRenewal(by: name, upTo: lastAt)].compactMap { $0 }.max()
+  }
+
+  /// Whether others still read long after an instant that the member leads.
+  public func leads(_ name: String, after instant: Instant) -> Bool {
+    // A DCS that regains its quorum keeps a dead leader's lock for longer, so the member's own log counts first.
+    servers[name]?.track.shown(at: lastAt) != .down && leadership.terms.last?.member == name
+      && lastRenewal(by: name, upTo: lastAt).map { $0 > instant } ?? false
+  }
+
+  /// When a member must have renewed the leader lock at the latest, as others read its name there.
+  public func lastRenewal(by name: String, upTo end: Instant) -> Instant? {
+    // Searching a long log for each of its failovers would take too long.
+    let recent = Window(from: end - Horizon.memory, to: end)
+    let named = directory.members.lazy.filter { $0 != name }.compactMap { other in
+      self.agents[other]?.heartbeats.within(recent).last {
+        $0[.leader].flatMap { self.directory.canonical($0) } == name
+      }?.at
+    }
+    // Old releases name the leader only in the line before their heartbeat.
+    let owner = occurrences.of(.agentLockOwner, in: recent).last {
+      $0.member != name && $0[.leader].flatMap { directory.canonical($0) } == name
+    }
+    return [named.max(), owner?.at].compactMap { $0 }.max()?.advanced(bySeconds: -timing.ttl)
+  }
 }

@@ -71,8 +71,10 @@ extension Observations {
       if cited[name(of: line.source)]?.contains(line.lineNumber) == true { remark.isCited = true }
       remarks[key] = remark
     }
-    return remarks.values.filter { !$0.isCited && !isOutdated($0.first) }.sorted { $0.first.index < $1.first.index }
-      .map(dated)
+    return remarks.values.filter { !$0.isCited && !isOutdated($0.first) && !isRefuted($0.last) }.sorted {
+      $0.first.index < $1.first.index
+    }
+    .map(dated)
   }
 
   private func dated(_ remark: Remark) -> Remark {
@@ -91,8 +93,37 @@ extension Observations {
       && line.member.flatMap { servers[$0]?.finalState } == .primary
   }
 
+  /// Whether the server or the stream that a line misses has worked since, and still does.
+  private func isRefuted(_ line: Occurrence) -> Bool {
+    switch line.kind {
+    case .bootstrapFailed, .bootstrapWaiting, .cloneFailed, .serverStartFailed:
+      guard let run = line.member.flatMap({ servers[$0]?.spans.last }) else { return false }
+      return [.primary, .recovery].contains(run.state) && run.began?.index ?? -1 > line.index
+    case .replicationSlotChanged where line.reason == .missing:
+      let standby = line.isStreamRefused ? line.member : line[.slot].flatMap(directory.canonical)
+      return standby.flatMap { replication[$0] }.map { $0.isStreamingAtEnd && $0.lastingStream(after: line.at) != nil }
+        ?? false
+    case .dcsPeerLost:
+      return line[.peer] != nil
+        && occurrences.of(.dcsPeerRestored).after(index: line.index).contains {
+          $0[.peer] == line[.peer] && $0.source == line.source
+        }
+    default: return false
+    }
+  }
+
+  /// Whether a proxy leaves out a member that answered its check, and has had the other backend's role all along.
+  private func isOfOtherRole(_ line: Occurrence) -> Bool {
+    guard line.kind == .proxyServerDown, line[.code] == "503", !line.emptiesBackend, let backend = line[.backend],
+      let span = line[.server].flatMap(directory.canonical).flatMap({ servers[$0]?.spans.last }), span.from <= line.at
+    else { return false }
+    return span.state
+      == (proxies.readBackends.contains(backend) || ProxyHistory.isForReads(backend) ? .primary : .recovery)
+  }
+
   /// Whether the trouble is over: a start succeeded, a standby streams, a pause ended or a server is UP.
   private func isOver(_ line: Occurrence) -> Bool {
+    if isOfOtherRole(line) { return true }
     if line.kind == .proxySessionEnded { return proxies.isReopened(after: line) }
     if line.kind == .poolerPaused { return openPause == nil }
     if line.kind == .replicationAhead || line.kind == .replicationWALMissing {

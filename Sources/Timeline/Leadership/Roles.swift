@@ -9,13 +9,6 @@ extension Observations {
     return occurrences.contains(signs, member: nil, in: Window(from: instant + Slack.stamp, to: nil))
   }
 
-  /// Whether a standby's last attempt to replicate failed shortly before the log ends.
-  public func isCutOff(_ member: String) -> Bool {
-    guard member != leadership.terms.last?.member, servers[member]?.finalState != .primary else { return false }
-    let last = occurrences.last(.replicationStreaming, .replicationConnectFailed, member: member)
-    return last.map { $0.kind == .replicationConnectFailed && lastAt.seconds(since: $0.at) < Horizon.trouble } ?? false
-  }
-
   /// What members say at the end of the log that cannot be true of one cluster: two of them lead, or one follows another
   /// leader.
   public var disagreement: String? {
@@ -101,4 +94,23 @@ extension Observations {
     }
     return isAtWork(term.member, as: .recovery) && upstream.map { $0.kind == .replicationStreaming } ?? true
   }
+
+  /// The leader at an instant, if its server accepted writes then.
+  public func writableLeader(at instant: Instant) -> String? {
+    leadership.leader(at: instant).flatMap { serverState(of: $0, at: instant).isWritable ? $0 : nil }
+  }
+
+  /// Whether this member, and no other one, refused writes as read-only.
+  public func isAloneInRefusingWrites(_ member: String, in window: Window) -> Bool {
+    Set(occurrences.of(.serverRefusedWrite, in: window).compactMap(\.member)) == [member]
+  }
+
+  /// The line in which the last leader promotes its server although it had the lock already, in the given role.
+  package func promotion(after role: StatedRole) -> Occurrence? {
+    guard let term = leadership.terms.last, let lock = term.began, lock.reason == .held,
+      !term.isStandbyLeader
+    else { return nil }
+    return agents[term.member]?.role(before: lock) == role ? lock : nil
+  }
+
 }

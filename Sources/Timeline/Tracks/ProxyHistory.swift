@@ -19,7 +19,7 @@ public struct ProxyHistory: Sendable {
   /// Spans in which a write backend had no server, with the first line that shows it.
   public let withoutServer: [(window: Window, backend: String, by: Occurrence)]
   /// The line in which one proxy lost its last server for good, although another proxy has one.
-  let stranded: Occurrence?
+  package let stranded: Occurrence?
   /// Whether the log has lines of a proxy.
   public let isHeard: Bool
   /// The single health checks, which HAProxy prints with `option log-health-checks`.

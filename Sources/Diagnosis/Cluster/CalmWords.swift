@@ -1,0 +1,31 @@
+import Model
+
+extension Observations {
+  /// What a log without an incident shows of its leader, and where it has holes, as a clause.
+  var calm: String {
+    let leader = Unnamed.name(leadership.terms.last?.member)
+    if let gap = (coverage.gaps + clients.gaps).max(by: { $0.seconds < $1.seconds }) {
+      let span = "from \(gap.lowerBound.timeOfDay) to \(gap.upperBound.timeOfDay)"
+      return "The log shows no incident, and the primary is working; there are no lines \(span)"
+    }
+    let isMoment = lastAt.seconds(since: firstAt) < Slack.stamp
+    if isMoment, let leader {
+      return "\(leader) was working as the leader at this moment; the log shows no other time"
+    }
+    let since = leadership.terms.last.flatMap { $0.beginning == .acquired ? $0.from.timeOfDay : nil }
+    let span = since.map { "has been the leader since \($0)" } ?? "was the leader throughout"
+    let promoted = promotion(after: .standbyLeader).map {
+      "has been a primary since its standby cluster was promoted at \($0.at.timeOfDay)"
+    }
+    let proof = leader.map { "\($0) \(promoted ?? span)" } ?? "writes work at the end of the log"
+    let early = directory.members.first(where: endsEarly).flatMap { member in
+      lastLine(of: member).map { "; the log of \(member) ends at \($0.timeOfDay)" }
+    }
+    let idle = clients.writesSucceeded.last.flatMap { last in
+      let isSilent =
+        coverage.silence(after: last) > max(clients.longestPause, Horizon.trouble)
+      return isSilent ? "; no client has logged a write since \(last.at.timeOfDay)" : nil
+    }
+    return "No incident: \(proof)\(early ?? idle ?? "")\(pastBackOff ?? "")"
+  }
+}

@@ -1,0 +1,138 @@
+import Model
+
+extension Reservations {
+  /// A member that is not seen with data after one method of copying it failed.
+  var unfinishedCopy: Finding? {
+    let failures = observations.episode(.failedCopyMethod)
+    let open = failures?.members.compactMap { failures?.on($0) }.last(where: observations.isOpen)
+    return open.flatMap {
+      finding(
+        .partialView,
+        by: $0.last,
+        "no line shows that \(Unnamed.name($0.member) ?? "a member") got its data after a copy failed"
+      )
+    }
+  }
+
+  /// Three crashes of one server within an hour, if the log ends too soon after them to show that they are over.
+  var crashLoop: Finding? {
+    guard let last = observations.episode(.sessionReset)?.last else { return nil }
+    let hour = Window(from: last.at - Horizon.memory, to: nil)
+    let crashes = observations.episode(.sessionReset, of: last.member, in: hour)
+    guard let crashes, let run = crashes.burst(of: 3, within: .infinity),
+      observations.lastAt.seconds(since: last.at) <= run.seconds
+    else { return nil }
+    let place = Unnamed.name(last.member).map { " on \($0)" } ?? ""
+    return finding(
+      .atRisk,
+      by: last,
+      "PostgreSQL\(place) keeps crashing: \(crashes.count) times, last at \(last.at.timeOfDay)"
+    )
+  }
+
+  var stuckArchiving: Finding? {
+    guard let first = observations.stuckArchiving else { return nil }
+    let name = Unnamed.name(first.member) ?? "the server"
+    return finding(
+      .atRisk,
+      by: first,
+      "WAL archiving on \(name) has failed since \(first.at.timeOfDay): pg_wal grows, and backups lack that WAL"
+    )
+  }
+
+  /// A pod that is named like the members and kept failing, unless its agent is at work.
+  var failingPod: Finding? {
+    (observations.episode(.failingPod)?.named(.name) ?? []).first { pod in
+      guard observations.isNamedLikeMember(pod) else { return false }
+      let beat = observations.agents[observations.directory.canonical(pod) ?? pod]?.lastRound()
+      return beat.map { observations.lastAt.seconds(since: $0.at) > observations.timing.failover } ?? true
+    }.flatMap {
+      finding(
+        .partialView,
+        by: observations.episode(.failingPod)?.last,
+        "the pod \($0) kept failing, and no line of \(observations.agentName) shows that it is back"
+      )
+    }
+  }
+
+  var nearWraparound: Finding? {
+    observations.wraparoundWarnings.flatMap {
+      finding(
+        .atRisk,
+        by: $0.first,
+        "\(Unnamed.name($0.last.member) ?? "the primary") will soon refuse them: its transaction IDs run out"
+      )
+    }
+  }
+
+  /// Replication connections that are refused for half a minute and up to the end of the log.
+  ///
+  /// An upstream does not say whether they come from a standby or from a backup.
+  var refusedReplication: Finding? {
+    let end = Window(from: observations.lastAt - Horizon.recent, to: nil)
+    guard let refusals = observations.episode(.refusedReplication, in: end), refusals.seconds >= Horizon.trouble,
+      observations.isOpen(refusals)
+    else { return nil }
+    return
+      finding(
+        .openQuestion,
+        by: refusals.last,
+        "replication connections keep being refused, last at \(refusals.last.at.timeOfDay): a standby may not be streaming"
+      )
+  }
+
+  /// The last time of half a minute or more in which a primary in strict mode confirmed no commit.
+  var pastStall: Finding? {
+    let stalls = observations.synchrony.values.flatMap(\.spans).filter { span in
+      // A new cluster waits for its first standby.
+      span.state == .waiting && span.window.seconds ?? 0 >= Horizon.trouble
+        && observations.first(.founding, in: Window(from: span.from - ServerTime.start, to: span.from)) == nil
+    }
+    guard let last = stalls.max(by: { $0.from < $1.from }), let end = last.to else { return nil }
+    return finding(
+      .openQuestion,
+      by: last.began,
+      "commits waited for a synchronous standby from \(last.from.timeOfDay) to \(end.timeOfDay)"
+    )
+  }
+
+  /// The last time at which three sessions in two minutes gave up their wait; a single one may have its own reason.
+  var givenUpWaits: Finding? {
+    observations.episode(.abandonedCommit)?.burst(of: 3, within: Horizon.recent).flatMap {
+      finding(
+        .openQuestion,
+        by: $0.last,
+        "sessions kept giving up their wait for a synchronous standby until \($0.last.at.timeOfDay)"
+      )
+    }
+  }
+
+  /// In synchronous mode, Patroni promotes only a synchronous standby; naming another one takes it a few seconds.
+  var lostSynchrony: Finding? {
+    guard let leader, let term = observations.leadership.terms.last,
+      let span = observations.synchrony[leader]?.spans.last,
+      span.state == .dropped, let drop = span.latest, drop.at >= term.from
+    else { return nil }
+    let time = drop.at.timeOfDay
+    return observations.lastAt.seconds(since: drop.at) > observations.timing.lateRound
+      ? finding(
+        .atRisk,
+        by: drop,
+        "\(leader) has had no synchronous standby since \(time): no standby takes over automatically"
+      )
+      : finding(
+        .openQuestion,
+        by: drop,
+        "\(leader) dropped its last synchronous standby at \(time), and the log ends before it has another"
+      )
+  }
+}
+
+extension Observations {
+  /// Every write gets the warning, so that later ones without it prove that it is over.
+  var wraparoundWarnings: Episode? {
+    guard let warnings = episode(.nearWraparound), !has(.wraparound) else { return nil }
+    return clients.writesSucceeded.last.map { $0.at.seconds(since: warnings.last.at) < Horizon.series } ?? true
+      ? warnings : nil
+  }
+}

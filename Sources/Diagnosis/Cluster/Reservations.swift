@@ -1,0 +1,146 @@
+import Algorithms
+import Model
+
+/// The findings that keep a cluster from an all-clear, besides those on single members, which its end state has.
+struct Reservations {
+  static let meanings: Glossary = """
+    at_risk: Writes work, but the next fault may stop them
+      Something that a failover needs is missing at the end of the log, or an outage is near.
+      Why it happens: A standby is cut off, a member of the DCS is lost, the cluster is paused, or archiving is stuck.
+      In the logs: The finding cites the line since which it has been so.
+      What to do next: Repair what it names, and check with `patronictl list` that every standby streams.
+      See degraded, inspect_cluster
+    open_question: The log shows trouble, but not its end or its harm
+      No incident explains it, and no later line shows that all is well.
+      Why it happens: The log ends too early, a member has fallen silent, or the deciding log is missing.
+      In the logs: The finding cites the last line about it.
+      What to do next: Look at the cluster as it is now, or analyze later lines.
+      See inspect_cluster, collect_more_logs
+    partial_view: The log may not show the whole cluster
+      What it shows may be true of one part only.
+      Why it happens: An input could not be read, a member logs nothing, or the members disagree about who leads.
+      In the logs: The finding says which of these it is.
+      What to do next: Analyze the logs of all members of one cluster, for the same minutes.
+      See collect_more_logs, missing_source
+    """
+
+  let observations: Observations
+  let end: EndState
+  let hasIncidents: Bool
+  /// Why the input as a whole proves nothing.
+  let doubt: String?
+
+  var leader: String? { Unnamed.name(observations.leadership.terms.last?.member) }
+
+  var all: [Finding] {
+    guard end.isAtWork else { return hasIncidents ? [] : listed }
+    let present = [
+      finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,
+      finding(.partialView, by: observations.lock.spans.last?.latest, observations.disagreement),
+      unmanagedLeader, weakDCS, lostSynchrony,
+      finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
+      crashLoop, stuckArchiving, nearWraparound, refusedReplication,
+    ].compactMap(\.self)
+    // Past trouble matters only if no incident tells it.
+    return hasIncidents
+      ? present
+      : listed + present + [regainedLock, secondPromotion, pastStall, givenUpWaits, expiredLock].compactMap(\.self)
+  }
+
+  func finding(_ code: FindingCode, by line: Occurrence?, _ clause: String?) -> Finding? {
+    clause.map {
+      Finding(code, member: Unnamed.name(line?.member), by: line.map { [observations.evidence($0)] } ?? [], $0)
+    }
+  }
+
+  /// What holds whether or not writes are shown to work.
+  private var listed: [Finding] {
+    let listing = observations.listing
+    guard end.doWritesWork || listing?.lacksLeader != true && listing?.outage == nil else { return [] }
+    var found = [
+      finding(.atRisk, by: listing?.troubles.first?.by ?? listing?.pause ?? listing?.lastRow, listing?.weakness)
+    ]
+    if let listing, let listed = listing.leader, let leader, listed != leader,
+      listing.isOfOneCluster || listing.has(leader)
+    {
+      let clause = "\(leader) leads in the log, and \(listed) in the listing: the change is not in the log"
+      found.append(finding(.partialView, by: listing.lastRow, clause))
+    }
+    if !end.isAtWork, let out = end.members.first(where: { [.diverged, .startFailed].contains($0.state) }) {
+      let lines = out.start?.evidence ?? out.replication?.evidence ?? []
+      found.append(
+        Finding(.openQuestion, member: Unnamed.name(out.name), by: lines, "\(out.name) is out of service at its end")
+      )
+    }
+    return found.compactMap(\.self)
+  }
+
+  // MARK: - The lead
+
+  private var unmanagedLeader: Finding? {
+    guard let last = observations.primaryWithoutLock else {
+      let pause = observations.maintenance.spans.last?.began
+      return observations.isPaused
+        ? finding(.atRisk, by: pause, "the cluster is paused: no standby takes over automatically") : nil
+    }
+    if last.reason == .paused, let member = last.member, let leader, leader != member {
+      return finding(
+        .atRisk,
+        by: last,
+        "\(member) runs as primary without the leader lock, and \(leader) may be a primary, too"
+      )
+    }
+    return finding(.atRisk, by: last, "\(last.member ?? "the primary") stays primary without a renewed leader lock")
+  }
+
+  private var regainedLock: Finding? {
+    guard let lock = observations.leadership.terms.last?.began, lock.reason == .alreadyPrimary, let name = lock.member
+    else { return nil }
+    return finding(
+      .openQuestion,
+      by: lock,
+      "\(name) had no leader lock before \(lock.at.timeOfDay), and the log does not show why"
+    )
+  }
+
+  private var secondPromotion: Finding? {
+    guard let lock = observations.promotion(after: .leader), let name = lock.member else { return nil }
+    return finding(
+      .openQuestion,
+      by: lock,
+      "\(name) had to be promoted again at \(lock.at.timeOfDay), and the log does not show why"
+    )
+  }
+
+  /// A time longer than `ttl` in which nobody showed the lock, and after which the leader had to take it anew.
+  private var expiredLock: Finding? {
+    let pauses = observations.lock.shown.adjacentPairs().filter {
+      $0.state != .free && $1.began?.marks(.lockTaken) == true
+    }
+    guard let (before, after) = pauses.last, let end = before.to, after.from > end + observations.timing.ttl else {
+      return nil
+    }
+    return finding(
+      .openQuestion,
+      by: after.began,
+      "no line shows who led from \(end.timeOfDay) to \(after.from.timeOfDay)"
+    )
+  }
+
+  /// If the log ends soon after the loss of a member, the whole cluster may have been stopped.
+  private var weakDCS: Finding? {
+    guard let end = observations.edges().last?.at else { return nil }
+    if let loss = observations.store.withoutQuorum.last, loss.window.to == nil,
+      !observations.isLockKept(after: loss.window.from)
+    {
+      return finding(.atRisk, by: loss.by, "the DCS has lost its quorum: until it is back, no member can become leader")
+    }
+    let lost = observations.store.lostMembers.filter { end.seconds(since: $0.by.at) >= StoreTime.lossNoticed }
+    guard let first = lost.first else { return nil }
+    let clause =
+      lost.count > 1 && !observations.hasStoreMajority
+      ? "\(listText(lost.map(\.name))), members of the DCS, are missing: without a majority of them, nobody can lead"
+      : "\(first.name), a member of the DCS, is missing: losing another one may stop the cluster"
+    return finding(.atRisk, by: first.by, clause)
+  }
+}

@@ -1,0 +1,41 @@
+package import Model
+
+/// What the last lines of one cluster give a verdict to rest on.
+package struct Grounds: Sendable {
+  /// Nil without an event of a cluster.
+  package var end: EndState?
+  /// Without advice.
+  package var incidents: [Incident] = []
+  /// Findings with the codes of `FindingCode.reservations`, besides the members' weaknesses.
+  package var reservations: [Finding] = []
+  /// What a log without an incident shows, as a clause.
+  package var calm = ""
+  /// The containers or hosts whose lines were left out as those of other services.
+  package var foreignServices: [String] = []
+  /// Nil if the lines are all of one period, and were all held at once.
+  package var past: Past?
+  /// Why lines are missing, as a clause.
+  package var whyIncomplete: String?
+  /// The number of separate logs of which this is the worst.
+  package var logs = 1
+
+  package init() {}
+
+  /// What came before the last lines.
+  package struct Past: Sendable {
+    /// The number of resolved incidents that the report no longer lists.
+    package var retired = 0
+    /// The last incident that lost a member which is not back.
+    package var unhealed: Incident?
+    /// The longest time without a line.
+    package var silence: ClosedRange<Instant>?
+
+    package init() {}
+  }
+
+  /// All that forbids an all-clear, the decisive one first.
+  package var objections: [Finding] {
+    let all = (end.flatMap { $0.isAtWork ? $0.weaknesses : nil } ?? []) + reservations
+    return FindingCode.reservations.flatMap { code in all.filter { $0.code == code } }
+  }
+}

@@ -1,0 +1,231 @@
+import Algorithms
+import Model
+
+/// The last span of each of a member's tracks, which reaches the end of the log; lanes and end state both take it.
+extension MemberAtEnd {
+  private var history: ServerHistory? { observations.servers[member] }
+  private var term: LeaderTerm? { observations.leadership.terms.last }
+  private var isLeader: Bool { term?.member == member }
+  private var lastLine: Occurrence? { occurrences.last(of: member, where: \.isWrittenByMember) }
+
+  /// Its row in the last listing, if nothing happened to it after that.
+  private var row: Occurrence? {
+    let later = [history?.spans.last?.began, occurrences.last(.runtimeExited, member: member)]
+    return occurrences.last(.clusterMemberListed, member: member).flatMap { row in
+      later.allSatisfy { row.index > $0?.index ?? -1 } ? row : nil
+    }
+  }
+
+  /// A diverged member is listed as `running`, too, so that word decides nothing.
+  private var listed: StateSpan<MemberEnd.Server>? {
+    guard let row else { return nil }
+    return switch row.state {
+    case .streaming: StateSpan(.standby, .shown, since: row)
+    case .startFailed, .restartFailed, .stopped, .crashed, .stopFailed: StateSpan(.down, .shown, since: row)
+    default: nil
+    }
+  }
+
+  // MARK: - Server
+
+  var server: StateSpan<MemberEnd.Server>? {
+    if let listed { return listed }
+    let own = ownServer
+    guard let row, row.state == .running else { return own }
+    guard let own, [.primary, .standby].contains(own.state) else { return StateSpan(.running, .shown, since: row) }
+    return own.meaning(own.state, .presumed(.lastLine))
+  }
+
+  private var ownServer: StateSpan<MemberEnd.Server>? {
+    func presumed(_ state: MemberEnd.Server, _ inference: Basis.Inference) -> StateSpan<MemberEnd.Server> {
+      let line = lastLine ?? history?.spans.last?.latest
+      return StateSpan(state: state, from: line?.at ?? observations.lastAt, began: line, basis: .presumed(inference))
+    }
+    let silence =
+      observations.isSilent(member)
+      ? presumed(.unresponsive, observations.endsEarly(member) ? .outdated : .silence) : nil
+    guard let span = history?.spans.last, span.state != .unknown else {
+      if hasGivenUp { return presumed(.down, .outdated) }
+      return silence ?? (isReplicating ? presumed(.standby, .outdated) : nil)
+    }
+    switch span.state {
+    case .down, .unknown:
+      return observations.leads(member, after: span.from)
+        ? presumed(.primary, .others) : span.meaning(.down, .presumed(.lastLine))
+    case .starting, .resetting, .stopping:
+      return silence == nil
+        ? presumed(span.state == .stopping ? .stopping : .starting, .lastLine) : presumed(.down, .outdated)
+    case .primary where !isLeader && term?.isStandbyLeader != true:
+      guard outlivesItsTerm else { return silence ?? presumed(.unresponsive, .outdated) }
+      return presumed(.primary, silence != nil || isOutdated(span) ? .outdated : .lastLine)
+    case .primary, .recovery, .promoting:
+      return silence ?? presumed(span.state == .primary ? .primary : .standby, isOutdated(span) ? .outdated : .lastLine)
+    }
+  }
+
+  /// Whether the lead has moved, or its agent has been away, since the server was last seen.
+  private func isOutdated(_ span: ServerSpan) -> Bool {
+    let seen = history?.track.shown.last?.to ?? observations.firstAt
+    if let term, span.state == .primary, !isLeader, seen < term.from { return true }
+    if let term, span.state == .recovery, isLeader, term.beginning == .implied, lastLine?.at ?? term.from < term.from {
+      return true
+    }
+    guard let agent = observations.agents[member], agent.isRegular, let lastLine else { return false }
+    if observations.coverage.silence(after: lastLine) > agent.pace.expiry,
+      !observations.leads(member, after: lastLine.at)
+    {
+      return true
+    }
+    // An agent that is heard again after a silence may have been started without its server.
+    return history?.hasServerLog == true && agent.track.shown.last?.from ?? seen > seen
+  }
+
+  /// Whether a primary has logged since another member took over, or was left running by its agent.
+  private var outlivesItsTerm: Bool {
+    guard let term else { return false }
+    let isFormer = observations.leadership.terms.dropLast().last?.member == member
+    // Its server may log until the next heartbeat is due.
+    let late = isFormer ? term.lateBeat?.advanced(bySeconds: observations.timing.round) : nil
+    return lastLine?.at.seconds(since: late ?? term.from) ?? 0 > Slack.step && !observations.isSilent(member)
+      || observations.isLeftRunning(member, at: term.from)
+  }
+
+  /// Only a server in recovery asks another one for WAL.
+  private var isReplicating: Bool {
+    let last = occurrences.of(.replicationStreaming, .replicationWALMissing, .timelineDiverged, member: member).last
+    return last.map { $0.statedRole != .upstream && $0.role == .server } ?? false
+  }
+
+  // MARK: - Start
+
+  var start: StateSpan<MemberEnd.Start>? {
+    if let listed {
+      return [.startFailed, .restartFailed].contains(row?.state) ? listed.meaning(.failing, .shown) : nil
+    }
+    guard let span = history?.spans.last, ![.primary, .running, .unresponsive, nil].contains(server?.state) else {
+      return nil
+    }
+    if server?.state == .standby {
+      return !isLeader && divergence == nil && observations.keepsFailingInRedo(member)
+        ? span.meaning(.failing, .presumed(.lastLine)) : nil
+    }
+    let lately = Window(from: span.from - observations.timing.lateRound, to: nil)
+    let failure =
+      occurrences.first(.serverStartFailed, member: member, in: lately)
+      ?? (server?.state == .starting && divergence == nil ? lackOfWAL(in: span) : nil)
+    return failure.map { StateSpan(.failing, .shown, since: $0) }
+  }
+
+  /// A server cannot become consistent if neither its upstream nor an archive has the WAL for that.
+  private func lackOfWAL(in start: ServerSpan) -> Occurrence? {
+    guard let last = occurrences.last(.replicationWALMissing, .recoveryRestored, member: member, in: start.window),
+      last.kind == .replicationWALMissing, observations.replication[member]?.lastingStream(after: last.at) == nil
+    else { return nil }
+    return last
+  }
+
+  // MARK: - Replication
+
+  var replication: StateSpan<MemberEnd.Replication>? {
+    if let listed { return listed.state == .standby ? listed.meaning(.streaming, .shown) : nil }
+    let server = server?.state
+    guard history?.finalState != .primary, server != .primary, let own = observations.replication[member] else {
+      return nil
+    }
+    if let divergence { return StateSpan(.diverged, .presumed(.lastLine), since: divergence) }
+    guard [.standby, .running, nil].contains(server) else { return nil }
+    guard let last = own.track.spans.last else { return followingAllAlong }
+    if own.isStreamingAtEnd { return last.meaning(.streaming, .presumed(.lastLine)) }
+    // Without a stream, a standby may live on the archive.
+    if let file = occurrences.last(.recoveryRestored, member: member), file.index >= last.latest?.index ?? 0 {
+      return StateSpan(.restoring, .presumed(.lastLine), since: file)
+    }
+    return last.state == .broken ? last.meaning(.broken, .presumed(.lastLine)) : nil
+  }
+
+  /// A stream that began before the log; Patroni follows a new leader in the same words whether or not its server can.
+  private var followingAllAlong: StateSpan<MemberEnd.Replication>? {
+    guard let beats = observations.agents[member]?.heartbeats, let first = beats.first, let last = beats.last,
+      last.index > occurrences.last(.candidateRefused, member: member)?.index ?? -1,
+      term.map({ $0.ended == nil && $0.from <= first.at }) ?? true, history?.spans.map(\.state) == [.recovery],
+      !observations.followsWithoutProof(member), row?.state != .running
+    else { return nil }
+    return StateSpan(.streaming, .presumed(.heartbeats), since: first)
+  }
+
+  /// The line in which the server reports that it cannot follow, if no rewind, copy or lasting stream came after that.
+  private var divergence: Occurrence? {
+    let relevant: Set<Reason> = [.forkedBefore, .minRecovery, .notChild, .notInHistory, .behind]
+    let reported = occurrences.of(.timelineDiverged, .rewindFailed, .rewindImpossible, member: member).last { line in
+      switch line.kind {
+      case .timelineDiverged: relevant.contains(line.reason ?? .other) && !observations.isOvercome(line)
+      case .rewindImpossible: line.isRewindRuledOut
+      default: true
+      }
+    }
+    guard let reported else { return nil }
+    let healed = occurrences.last(.rewindSucceeded, .cloneSucceeded, member: member)
+    let stream = observations.replication[member]?.lastingStream(after: reported.at)
+    return (healed?.index ?? -1) < reported.index && stream == nil ? reported : nil
+  }
+
+  // MARK: - Agent
+
+  var agent: StateSpan<MemberEnd.Agent>? {
+    guard listed == nil, let own = observations.agents[member] else { return nil }
+    let exit = occurrences.of(.runtimeExited, .agentStopping, member: member).last { !$0.isAgentKilled }
+    if let exit, own.signs.last(where: { $0.kind != .agentStopping })?.index ?? -1 < exit.index {
+      return StateSpan(.stopped, .presumed(.lastLine), since: exit)
+    }
+    if let kill = observations.lastingKill(of: member) {
+      return StateSpan(.detached, .presumed(.lastLine), since: kill)
+    }
+    guard let last = own.signs.last else { return nil }
+    if hasGivenUp, history?.finalState == .unknown { return StateSpan(.stopped, .presumed(.lastLine), since: last) }
+    if let round = observations.failingRounds(of: member) { return StateSpan(.failing, .shown, since: round) }
+    // The server may go on logging beside a frozen agent.
+    let isSilent =
+      observations.isOverdue(member)
+      || own.pace.isObserved && observations.coverage.silence(after: last) > own.pace.expiry
+    return isSilent ? StateSpan(.silent, .presumed(.silence), since: last) : nil
+  }
+
+  /// Whether the agent's last line is the reason for its exit.
+  private var hasGivenUp: Bool {
+    let last = observations.agents[member]?.signs.last
+    return last?.kind == .faultSystemIDMismatch || last?.kind == .agentStartFailed
+  }
+
+  /// A single request may fail, and the next one succeed.
+  private var contact: StateSpan<MemberEnd.Contact>? {
+    guard let cut = observations.store.unreachable.last(where: { $0.member == member }), cut.window.to == nil,
+      observations.lastAt.seconds(since: cut.window.from) > observations.timing.retryTimeout,
+      observations.isAgentAlive(member), observations.storeAtEnd.cutOff.contains(member)
+    else { return nil }
+    return StateSpan(.unreachable, .shown, since: cut.by)
+  }
+
+  fileprivate var end: MemberEnd {
+    let isSource = term?.isStandbyLeader == true && history?.finalState == .primary
+    var end = MemberEnd(name: member, part: isLeader ? .leader : isSource ? .source : .follower)
+    end.server = server.map(observations.belief)
+    end.start = start.map(observations.belief)
+    end.replication = replication.map(observations.belief)
+    end.agent = agent.map(observations.belief)
+    end.dcs = contact.map(observations.belief)
+    return end
+  }
+}
+
+extension Observations {
+  package func end(of member: String) -> MemberEnd { MemberAtEnd(member, in: self).end }
+
+  /// Whether a standby's last two runs ended in a failure of replay, and the present one has not outlasted them yet.
+  public func keepsFailingInRedo(_ name: String) -> Bool {
+    guard let spans = servers[name]?.spans, let run = spans.last, run.state == .recovery else { return false }
+    let recent = spans.within(Window(from: run.from - Horizon.recent, to: nil))
+    let failed = recent.adjacentPairs().filter { $0.0.state == .recovery }.suffix(2)
+    guard failed.count == 2, failed.allSatisfy({ $0.1.began?.kind == .serverStartFailed }) else { return false }
+    return lastAt.seconds(since: run.from) < (failed.last?.0.window.seconds ?? 0) + Slack.report
+  }
+}

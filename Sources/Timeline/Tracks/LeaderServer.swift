@@ -1,0 +1,24 @@
+import Model
+
+extension Observations {
+  /// The one state of a leader's server throughout a time; without its own log, its standbys' streams stand in.
+  package func server(ofLeader leader: String, throughout window: Window) -> MemberEnd.Server? {
+    if isLogging(leader), let history = servers[leader] {
+      guard history.state(at: window.from).isWritable, history.spans.within(window).allSatisfy(\.state.isWritable)
+      else { return nil }
+      let sides = [Window.upTo(window.from - Slack.tick), Window(from: window.from + Slack.tick, to: nil)]
+      if sides.allSatisfy({ agents[leader]?.lastLead(in: $0) != nil }) { return .primary }
+    }
+    let around = window.widened(bySeconds: Slack.client)
+    let standbys = directory.members.filter { $0 != leader }.map {
+      (name: $0, breaks: replication[$0]?.breaks.within(around) ?? [])
+    }
+    let isMissed = standbys.flatMap(\.breaks).contains { line in
+      [.replicationBroken, .replicationConnectFailed].contains(line.kind)
+        && line[.host].map { directory.canonical($0) == leader } ?? true
+    }
+    if isMissed, !isLogging(leader) { return .unresponsive }
+    let isFollowed = standbys.contains { $0.breaks.isEmpty && servers[$0.name]?.hasServerLog == true }
+    return isFollowed && lastFollowing(of: leader, in: Window(from: window.from, to: nil)) != nil ? .primary : nil
+  }
+}
