@@ -149,6 +149,16 @@ traits:
     pattern: '(?i)(?<!\S)(?!/api/)(?!\S{0,200}(?:://|host=))\S{0,80}kubernetes'
     examples: ['Kubernetes API is not responding properly']
     near_misses: ['Request to server http://kubernetes:2379 failed']
+  - trait: dcs_own_id
+    events: [dcs.peer_lost, dcs.peer_restored, dcs.ready, dcs.member_changed]
+    pattern: '"local-member-id": ?"(?<value>[0-9a-f]{1,16})"'
+    examples: ['{"local-member-id":"bd388e7810915853"}']
+    near_misses: ['{"remote-member-id":"bd388e7810915853"}']
+  - trait: dcs_unknown_host
+    events: [dcs.peer_lost]
+    pattern: 'lookup (?<value>[A-Za-z0-9][\w.-]{0,252})(?: on \S{1,60})?: no such host'
+    examples: ['dial tcp: lookup etcd3 on 10.89.0.1:53: no such host']
+    near_misses: ['dial tcp: lookup etcd3 on 10.89.0.1:53: i/o timeout']
   - trait: store_message
     events: [fault.other]
     pattern: ' [CEW] \| (?<value>.{1,200})'

@@ -93,9 +93,15 @@ public struct CorrelatedLog: Sendable {
     members: [String]
   ) -> [Finding] {
     guard !incidents.contains(where: { $0.status == .ongoing }) else { return [] }
-    let cited = Set(findings.filter { $0.code != .missingSource }.flatMap(\.evidence))
+    let open = incidents.filter { $0.status == .degraded }
+    let withHosts = open.compactMap { facts in
+      facts.subject.flatMap { facts.observations.lostDCSMember(beside: $0, at: facts.start) }.map {
+        facts.observations.evidence($0.by)
+      }
+    }
+    let cited = Set(withHosts + findings.filter { $0.code != .missingSource }.flatMap(\.evidence))
     let lost = Set(
-      incidents.filter { $0.status == .degraded }.flatMap { $0.draft.lostMembers + [$0.subject].compactMap(\.self) }
+      open.flatMap { $0.draft.lostMembers + [$0.subject].compactMap(\.self) }
     )
     return objections.filter { cited.isDisjoint(with: $0.evidence) && !lost.contains($0.member ?? "") }.map {
       objection in

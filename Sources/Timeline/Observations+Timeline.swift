@@ -19,9 +19,16 @@ extension Observations {
       Lane(.pooler, stops.over(broken(.pooler, "failing"))),
       Lane(.route, closed.over(broken(.route, "no_server"))),
       Lane(.lock, spans(of: manager.hasLock ? lock : nil, but: .held(by: Unnamed.successor), named: \.holder)),
-      Lane(.dcs, store.withoutQuorum.flatMap { spans("no_quorum", in: $0.window, by: [$0.by]) }),
+      Lane(
+        .dcs,
+        store.withoutQuorum.flatMap { span in
+          let isSaid = [.dcsQuorumLost, .dcsLeaderLost, .dcsTimedOut].contains(span.by.kind)
+          return spans("no_quorum", in: span.window, by: [span.by], isSaid ? .shown : .presumed(.others))
+        }
+      ),
     ]
-    return ClusterTimeline(name: name, lanes: ofCluster + directory.members.flatMap(lanes))
+    let ofDCS = store.members.tracks.map { Lane(.dcsMember, of: $0, $1.flatMap { spans(of: $0, named: \.rawValue) }) }
+    return ClusterTimeline(name: name, lanes: ofCluster + ofDCS + directory.members.flatMap(lanes))
   }
 
   private func lanes(of member: String) -> [Lane] {

@@ -51,6 +51,10 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   case storeFileMissing = "store_file_missing"
   /// The value is what follows the time and the level of etcd 3.4 and older.
   case storeMessage = "store_message"
+  /// The value is the ID of the member of the DCS that wrote the line.
+  case dcsOwnID = "dcs_own_id"
+  /// The value is the name of a peer's host that does not resolve.
+  case dcsUnknownHost = "dcs_unknown_host"
   /// The line names etcd, its port or its API; the name of a host does not count.
   case mentionsEtcd = "mentions_etcd"
   /// The same for Consul.

@@ -151,6 +151,10 @@ extension LossSigns {
     cause.support(0.6, from: host?.because(.machinePaused)) { _ in
       "The machine of \(member) had been paused, as its clock shows."
     }
+    let neighbour = facts.observations.lostDCSMember(beside: member, at: loss.change?.faultAt ?? facts.start)?.by
+    cause.support(0.5, by: [neighbour].filter { $0?[.peer] != nil }) {
+      "The member of the DCS on that host was lost at the same time."
+    }
     cause.support(0.6, by: [loss.boot]) { "The host of \(member) was rebooted." }
     let freeze = loss.change.flatMap { facts.observations.hostFreeze(of: member, around: $0.acquiredAt) }
     cause.support(0.75, by: [freeze.flatMap { facts.agents[member]?.lastSign(upTo: $0.from) }]) {

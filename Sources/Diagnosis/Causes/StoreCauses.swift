@@ -152,7 +152,7 @@ private struct StoreSigns {
     cause.support(0.75, by: [quorum]) { "The DCS had no leader." }
     explainLoss(in: &cause)
     cause.support(0.6, if: losses.count > 1, by: losses) {
-      "\(losses.count) members of the DCS stopped or became unreachable."
+      facts.store.lossText(losses) + "."
     }
     cause.support(0.55, if: isEverybody, by: [own]) {
       "Every member whose log was given lost contact with the DCS."

@@ -194,7 +194,7 @@ struct LogFindings {
       lost.map { loss in
         let lines = [observations.storeFailure(at: loss), loss].distinct
         return observations.finding(.dcsMemberLost, .warning, by: lines) {
-          "A member of the DCS stopped or became unreachable" + (keepsQuorum(loss) ? "; the DCS kept its quorum." : ".")
+          store.lossText([loss]) + (keepsQuorum(loss) ? "; the DCS kept its quorum." : ".")
             + (observations.lastWords(at: loss).map { " " + $0 } ?? "")
         }
       },

@@ -128,13 +128,22 @@ extension FindingDetectors {
     guard let first = losses.first else { return nil }
     let lines = [facts.observations.storeFailure(at: first)].compactMap(\.self) + losses.prefix(3)
     return facts.finding(.dcsMemberLost, .warning, by: lines.distinct) {
-      let (name, error) = (first[.name], facts.observations.lastWords(at: first).map { " " + $0 } ?? "")
-      if losses.count == 1 {
-        return (name.map { "\($0), a member of the DCS," } ?? "A member of the DCS") + " stopped or became unreachable."
-          + error
+      let error = facts.observations.lastWords(at: first).map { " " + $0 } ?? ""
+      if losses.count == 1, let member = facts.subject,
+        facts.observations.lostDCSMember(beside: member, at: facts.start) != nil
+      {
+        return "\(member) also carries a member of the DCS, which was lost with it." + error
       }
-      return "\(losses.count) members of the DCS stopped or became unreachable\(name.map { ", first \($0)" } ?? "")."
-        + error
+      return facts.store.lossText(losses) + "." + error
     }
+  }
+}
+
+extension StoreHistory {
+  /// Which members these lines show lost, as a sentence without its full stop.
+  func lossText(_ losses: [Occurrence]) -> String {
+    let named = names(lostBy: losses).map { "\(listText($0)), \($0.count == 1 ? "a member" : "members") of the DCS," }
+    return (named ?? (losses.count == 1 ? "A member of the DCS" : "\(losses.count) members of the DCS"))
+      + " stopped or became unreachable"
   }
 }

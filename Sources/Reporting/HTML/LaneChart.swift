@@ -36,15 +36,13 @@ struct LaneChart {
       min(ends.min() ?? span.from, home.from).advanced(bySeconds: -margin),
       max(ends.max() ?? span.to, home.to).advanced(bySeconds: margin)
     )
-    lanes = (members + ["DCS", "proxy", "pooler", "clients"]).map { Lane(name: $0) }
+    lanes = (members + ["lock", "DCS", "proxy", "pooler", "clients"]).map { Lane(name: $0) }
     let names = [incident.oldPrimary, incident.newPrimary, incident.rootCause.member]
     let own = timelines.map { [full] in $0.clamped(from: full.from, to: full.to) }.first {
       timelines.count == 1 || $0.members.contains { names.contains($0) }
     }
     for track in own?.lanes ?? [] where track.spans.count <= Self.maxOperations {
-      if let name = track.subject == .server ? track.member : Self.laneOfSubject[track.subject] {
-        lanes[index(of: name)].track = track
-      }
+      if let name = Self.laneName(of: track) { lanes[index(of: name)].track = track }
     }
     for phase in incident.phases { add(phase) }
     for entry in incident.timeline { lanes[index(of: Self.laneName(of: entry))].marks.append(entry) }
@@ -97,8 +95,14 @@ struct LaneChart {
     return entry.kind.hasPrefix("dcs.") ? "DCS" : entry.source
   }
 
+  private static func laneName(of track: ClusterTimeline.Lane) -> String? {
+    guard let member = track.member else { return laneOfSubject[track.subject] }
+    if track.subject == .dcsMember, track.spans.contains(where: { $0.value == "down" }) { return "DCS \(member)" }
+    return track.subject == .server ? member : nil
+  }
+
   private static let laneOfSubject: [ClusterTimeline.Subject: String] = [
-    .lock: "DCS", .route: "proxy", .pooler: "pooler", .writes: "clients",
+    .lock: "lock", .dcs: "DCS", .route: "proxy", .pooler: "pooler", .writes: "clients",
   ]
   private static let laneOfTopic = ["proxy": "proxy", "pooler": "pooler", "client": "clients"]
 

@@ -164,7 +164,7 @@ struct LaneDrawing {
     return track.spans.map { span in
       let value = span.value ?? "free"
       let text =
-        (track.subject == .server ? value : "\(track.subject.rawValue): \(value)")
+        (track.member != nil ? value : "\(track.subject.rawValue): \(value)")
         + (span.basis == .shown ? "" : " (presumed)")
       let tone =
         ["fail", "down", "free", "no_server", "failing", "unresponsive", "no_quorum"].contains(value)

@@ -1,48 +1,64 @@
 public import Model
 
-/// A member of the DCS that stopped or became unreachable and did not come back.
+/// One time in which a member of the DCS was stopped or unreachable.
 public struct LostStoreMember: Sendable {
-  /// The name of its source or its container, or the host by which others reach it.
+  /// The name of its source or its container, or the host by which others reach it; else its ID.
   public let name: String
-  /// Its own log, if that shows its end.
+  /// False if only its ID is known, which no command can use.
+  let isNamed: Bool
+  /// Its own log, if that is there.
   public let source: SourceID?
   /// The line that shows the loss.
   public let by: Occurrence
   /// The error with which it ended, if its own log shows one.
   public let failure: Event?
+  /// The line that shows it back.
+  let back: Occurrence?
 
-  /// Nil if the member came back, or if no line names it.
-  init?(_ loss: Occurrence, _ occurrences: Occurrences, sources: [Source]) {
+  /// `logs` are the members' own lines by their names, and `names` those names by their IDs.
+  init(
+    _ loss: Occurrence,
+    _ occurrences: Occurrences,
+    sources: [Source],
+    logs: [String: [Occurrence]],
+    names: [String: String]
+  ) {
     let peer = loss[.peer]
-    source = loss.isEndOfStore || loss.event.unit != nil ? loss.source : nil
+    let writer = loss.isEndOfStore || loss.role == .runtime && loss.event.unit != nil ? loss.source : nil
+    let found = writer.flatMap { sources[$0]?.name } ?? loss[.name] ?? peer.flatMap { names[$0] }
+    let own = logs.keys.sorted().first {
+      found?.isContainer(ofSource: $0) == true || writer != nil && loss.event.unit == $0
+    }
+    let lines = own.flatMap { logs[$0] } ?? []
+    name = own ?? found ?? peer ?? loss.component.name
+    isNamed = found != nil
+    source = writer ?? lines.first?.source
     by = loss
     failure = occurrences.storeFailure(at: loss)?.event
-    guard let found = source.flatMap({ sources[$0]?.name }) ?? loss[.name] ?? Self.host(ofPeer: peer, occurrences)
-    else {
-      return nil
+    // A member may still report a leader while it shuts down, and one that is cut off goes on calling elections.
+    let signs: [EventKind] = peer == nil ? [.dcsLeaderElected, .dcsElectionStarted] : [.dcsLeaderElected]
+    let life = lines.after(index: loss.index).first {
+      [.dcsStarting, .dcsReady].contains($0.kind) || signs.contains($0.kind) && $0.at > loss.at + RuntimeTime.stopGrace
     }
-    self.name = found
-    let signs = occurrences.of(.dcsStarting, .dcsReady, .dcsLeaderElected, .dcsElectionStarted, .dcsPeerRestored)
-    let isBack = signs.contains { sign in
-      guard sign.index > loss.index else { return false }
-      if sign.kind == .dcsPeerRestored { return peer != nil && sign[.peer] == peer }
-      guard let own = sources[sign.source]?.name, found.isContainer(ofSource: own) || loss.event.unit == own else {
-        return false
-      }
-      // A member may still report a leader while it shuts down.
-      return sign.kind == .dcsStarting || sign.kind == .dcsReady
-        || sign.at.seconds(since: loss.at) > RuntimeTime.stopGrace
-    }
-    if isBack { return nil }
+    let later = Window(from: loss.at, to: life?.at)
+    let met = occurrences.first(
+      Sign(.dcsPeerRestored) { $0.index > loss.index && peer != nil && $0[.peer] == peer },
+      member: nil,
+      in: later
+    )
+    back = met ?? life ?? Self.lastingStart(after: loss, occurrences)
   }
 
-  /// The host of a member that others identify by number, from the addresses at which they tried to reach it.
-  private static func host(ofPeer peer: String?, _ occurrences: Occurrences) -> String? {
-    guard let peer else { return nil }
-    let addresses = occurrences.of(.dcsPeerLost).lazy.filter { $0[.peer] == peer }.compactMap { $0[.address] }
-    let parts = addresses.first?.split(separator: "/") ?? []
-    return parts.count > 1 ? parts[1].split(separator: ":").first.map(String.init) : nil
+  /// The start of its unit, if that has not ended in the ten or more seconds since.
+  private static func lastingStart(after loss: Occurrence, _ occurrences: Occurrences) -> Occurrence? {
+    guard let unit = loss.event.unit, let end = occurrences.all.last?.at else { return nil }
+    let last = occurrences.last([.runtimeStateChanged, .runtimeExited], upTo: end) {
+      $0.source == loss.source && $0.event.unit == unit
+    }
+    return last.flatMap { $0.state == .started && $0.index > loss.index && $0.at + Horizon.calm <= end ? $0 : nil }
   }
+
+  package var window: Window { Window(from: by.at, to: back?.at) }
 }
 
 extension String {

@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 /// The state of the DCS over time, as its clients and its own members saw it.
@@ -10,11 +11,9 @@ public struct StoreHistory: Sendable {
   public let withoutQuorum: [(window: Window, by: Occurrence)]
   /// Sources with the logs of DCS members.
   public let storeSources: Set<SourceID>
-  /// Stopped members of the DCS, each once; if no line shows the stop, the first line in which another member misses
-  /// it.
-  public let memberLosses: [Occurrence]
-  /// The members that were lost and did not come back.
-  public let lostMembers: [LostStoreMember]
+  /// In time order.
+  package let absences: [LostStoreMember]
+  let members: DCSMembers
   /// The line that shows that the DCS has only one member, if no later line says otherwise.
   public let singleMember: Occurrence?
   /// The names in the DCS's own lines, such as `etcd` or `consul`; empty without such lines.
@@ -27,19 +26,25 @@ public struct StoreHistory: Sendable {
   init(_ occurrences: Occurrences, contents: [SourceContent], sources: [Source], timing: Timing) {
     storeSources = Set(contents.indices.filter { !contents[$0].stores.isEmpty }.map { SourceID($0) })
     unreachable = Self.unreachableSpans(occurrences, timing)
-    withoutQuorum = Self.spansWithoutQuorum(occurrences)
-    let reported = Self.losses(occurrences, storeSources: storeSources, sources: sources)
-    let witnessed = StoreWitnesses(occurrences: occurrences).losses.filter { loss in
-      !reported.contains { abs($0.at.seconds(since: loss.at)) <= StoreTime.lossNoticed }
+    let lines = storeSources.isEmpty ? [] : occurrences.all.filter { $0.role == .dcs }
+    let logs = Dictionary(grouping: lines) { sources[$0.source]?.name ?? "" }
+    let witnesses = StoreWitnesses(occurrences, logs: logs)
+    func loss(_ line: Occurrence) -> LostStoreMember {
+      LostStoreMember(line, occurrences, sources: sources, logs: logs, names: witnesses.names)
     }
-    memberLosses = (reported + witnessed).sorted { $0.index < $1.index }
-    let running = Self.runningUnits(occurrences)
-    lostMembers = memberLosses.reduce(into: []) { lost, loss in
-      if let unit = loss.event.unit, running[loss.source]?.contains(unit) == true { return }
-      let member = LostStoreMember(loss, occurrences, sources: sources)
-      if let member, !lost.contains(where: { $0.name == member.name }) { lost.append(member) }
+    let reported = Self.losses(occurrences, storeSources: storeSources, sources: sources).map(loss)
+    let witnessed = witnesses.losses.map(loss).filter { loss in
+      !reported.contains { other in
+        let isOther = other.name != loss.name && logs[loss.name] != nil && logs[other.name] != nil
+        return !isOther && abs(other.by.at.seconds(since: loss.by.at)) <= StoreTime.lossNoticed
+          || other.name == loss.name && other.window.contains(loss.by.at)
+      }
     }
+    absences = (reported + witnessed).sorted { $0.by.index < $1.by.index }
+    members = DCSMembers(logs: logs, losses: absences)
     singleMember = Self.singleMember(occurrences, storeSources: storeSources)
+    let size = singleMember == nil ? max(3, logs.count, witnesses.peers) : 1
+    withoutQuorum = Self.withoutQuorum(occurrences, lacking: members.withoutMajority(of: size), unreachable)
     names = contents.reduce(into: Set()) { $0.formUnion($1.stores) }
     name = names.isEmpty ? nil : occurrences.all.first { $0.role == .dcs }?.component.name
     nameByAgents = Self.name(in: occurrences.of(.dcsUnreachable, .dcsReconnected, .dcsLeaseLost))
@@ -59,6 +64,18 @@ public struct StoreHistory: Sendable {
     // The Kubernetes API passes on the errors of its own etcd, so these count last.
     return mentioned.only?.value ?? byPort
       ?? (mentioned.isEmpty && first.contains { $0.shows(.storeAnswered) } ? "etcd" : nil)
+  }
+
+  /// The first line about each loss of a member.
+  public var memberLosses: [Occurrence] { absences.map(\.by) }
+
+  /// The members that were lost and did not come back.
+  public var lostMembers: [LostStoreMember] { absences.filter { $0.back == nil && $0.isNamed }.uniqued(on: \.name) }
+
+  /// The names of the members that these lines show lost; nil unless each has one.
+  package func names(lostBy lines: [Occurrence]) -> [String]? {
+    let lost = absences.filter { lines.contains($0.by) }
+    return lost.allSatisfy(\.isNamed) ? lost.map(\.name).distinct : nil
   }
 
   /// Members of the DCS that were lost during a window or up to a minute before it.
@@ -81,19 +98,6 @@ public struct StoreHistory: Sendable {
       let key = storePrograms.contains(name) ? host : name
       defer { last[key] = loss.at }
       return last[key].map { loss.at.seconds(since: $0) > StoreTime.lossNoticed } ?? true
-    }
-  }
-
-  /// The units of each host that were started, and have not ended in the ten or more seconds since.
-  private static func runningUnits(_ occurrences: Occurrences) -> [SourceID: Set<String>] {
-    let end = occurrences.all.last?.at ?? .undated
-    return occurrences.of(.runtimeStateChanged, .runtimeExited).reduce(into: [:]) { running, line in
-      guard let unit = line.event.unit else { return }
-      if line.state == .started, line.at + Horizon.calm <= end {
-        running[line.source, default: []].insert(unit)
-      } else {
-        running[line.source]?.remove(unit)
-      }
     }
   }
 
@@ -166,6 +170,23 @@ public struct StoreHistory: Sendable {
     return lines.contains { $0.source == span.by.source && $0.at.seconds(since: failure) > timing.ttl }
   }
 
+  /// What the DCS says itself, and the times without a majority in which agents that had been at work could not use it.
+  private static func withoutQuorum(
+    _ occurrences: Occurrences,
+    lacking: [(window: Window, by: Occurrence)],
+    _ unreachable: [Unreachable]
+  ) -> [(window: Window, by: Occurrence)] {
+    let said = spansWithoutQuorum(occurrences)
+    let counted = lacking.filter { span in
+      // The log may not name all members, and a round that succeeds shows that enough of them run.
+      !occurrences.contains(.agentHeartbeat, in: span.window.widened(bySeconds: -StoreTime.lossNoticed))
+        && occurrences.contains(.agentHeartbeat, in: .upTo(span.window.from))
+        && unreachable.contains { $0.window.overlaps(span.window) }
+        && !said.contains { $0.window.overlaps(span.window) }
+    }
+    return (said + counted).sorted { $0.window.from < $1.window.from }
+  }
+
   private static func spansWithoutQuorum(_ occurrences: Occurrences) -> [(window: Window, by: Occurrence)] {
     var spans: [(window: Window, by: Occurrence)] = []
     for occurrence in occurrences.of(.dcsQuorumLost, .dcsLeaderLost, .dcsTimedOut, .dcsLeaderElected) {
@@ -184,7 +205,15 @@ extension Observations {
   /// The member's own time without the DCS; if its log is missing, what another member saw.
   public func storeOutage(of member: String, in span: Window) -> (member: String, window: Window, by: Occurrence)? {
     let own = store.unreachable(for: member, in: span).first
-    return own ?? (isHeard(member) ? nil : store.unreachable.first { $0.window.overlaps(span) })
+    guard own == nil, !isHeard(member) else { return own }
+    // A member that had been cut off for long says nothing about the leader's contact.
+    return store.unreachable.first { $0.window.overlaps(span) && $0.window.from > span.from - timing.ttl }
+  }
+
+  /// The loss of the DCS member on a database member's host at about an instant: both went with that host.
+  package func lostDCSMember(beside member: String, at instant: Instant) -> LostStoreMember? {
+    let near = Window(from: instant - Slack.report, to: instant + timing.round + StoreTime.lossNoticed)
+    return store.absences.first { near.contains($0.by.at) && directory.canonical($0.name) == member }
   }
 
   /// Whether the log of the DCS covers a span and shows that it kept its leader and its members.

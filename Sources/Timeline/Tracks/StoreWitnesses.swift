@@ -1,18 +1,45 @@
+import Algorithms
 import Model
 
-/// Finds lost members of the DCS that only other members report.
+/// Finds lost members of the DCS that only other members report, who know each other by IDs.
 struct StoreWitnesses {
   /// Two members must report the loss within this time, in seconds.
   private static let agreement = 10.0
 
-  let occurrences: Occurrences
+  private let occurrences: Occurrences
+  private let reports: [String: [Occurrence]]
+  /// The lines of each member whose log is there.
+  private let logs: [String: [Occurrence]]
+  /// By their IDs.
+  private(set) var names: [String: String] = [:]
 
-  /// The first line about each loss, in no order.
-  ///
-  /// A single member that loses another one may be cut off itself, so two have to report it.
-  var losses: [Occurrence] {
-    let lines = occurrences.of(.dcsPeerLost, .dcsPeerRestored).filter { $0[.peer] != nil }
-    return Dictionary(grouping: lines) { $0[.peer] ?? "" }.values.flatMap(losses(in:))
+  init(_ occurrences: Occurrences, logs: [String: [Occurrence]]) {
+    self.occurrences = occurrences
+    self.logs = logs
+    reports = Dictionary(grouping: occurrences.of(.dcsPeerLost, .dcsPeerRestored).filter { $0[.peer] != nil }) {
+      $0[.peer] ?? ""
+    }
+    for (name, lines) in logs.sorted(by: { $0.key < $1.key }) {
+      if let id = Set(lines.compactMap { $0.value(of: .dcsOwnID) }).only { names[id] = name }
+    }
+    let unnamed = logs.filter { !names.values.contains($0.key) }
+    for (id, lines) in reports where names[id] == nil {
+      let host = lines.firstNonNil { $0.value(of: .dcsUnknownHost) ?? Self.host(in: $0[.address]) }
+      // If every member's log is there, the one that never speaks of an ID has it.
+      let silent = unnamed.filter { !$0.value.contains { $0[.peer] == id } }.keys
+      let own = logs.keys.sorted().first { MemberPlace.service($0) == host || $0 == host }
+      names[id] = own ?? (logs.count >= max(3, reports.count) ? silent.only : nil) ?? host
+    }
+  }
+
+  /// The number of members that others speak of.
+  var peers: Int { reports.count }
+
+  /// The first line about each loss, in time order.
+  var losses: [Occurrence] { reports.values.flatMap(losses(in:)).sorted { $0.index < $1.index } }
+
+  private static func host(in address: String?) -> String? {
+    address?.split(separator: "/").dropFirst().first?.split(separator: ":").first.map(String.init)
   }
 
   /// The losses of one member, from all lines about it in time order.
@@ -30,12 +57,15 @@ struct StoreWitnesses {
     return losses
   }
 
+  /// A single witness may be cut off itself, unless the other one's name is gone, or its log has fallen silent.
   private func isLoss(_ line: Occurrence, followedBy later: ArraySlice<Occurrence>) -> Bool {
     guard let end = occurrences.all.last?.at, end.seconds(since: line.at) >= StoreTime.lossNoticed else { return false }
     let soon = later.prefix { $0.at.seconds(since: line.at) <= StoreTime.lossNoticed }
-    let isWitnessed = soon.contains {
-      $0.kind == .dcsPeerLost && $0.source != line.source && $0.at.seconds(since: line.at) <= Self.agreement
+    guard !soon.contains(where: { $0.kind == .dcsPeerRestored }) else { return false }
+    if soon.contains(where: { $0.source != line.source && $0.at <= line.at + Self.agreement }) { return true }
+    guard let own = line[.peer].flatMap({ names[$0] }).flatMap({ logs[$0] }) else {
+      return soon.contains { $0.shows(.dcsUnknownHost) }
     }
-    return isWitnessed && !soon.contains { $0.kind == .dcsPeerRestored }
+    return own.first(after: line.at + Slack.stamp).map { $0.kind == .dcsStarting } ?? !soon.isEmpty
   }
 }
