@@ -15,7 +15,7 @@ extension RootCauseReader {
 
   /// The causes of the changes of the leader that the first fault does not explain.
   private var laterLosses: [ContributingCause] {
-    facts.draft.changes.dropFirst(facts.beginsAtEntrance ? 0 : 1).filter { !$0.isPlanned }.prefix(4).compactMap {
+    facts.draft.changes.dropFirst().filter { !$0.isPlanned }.prefix(4).compactMap {
       change in
       let causes = LossSigns(of: change.oldPrimary, facts: facts, in: change).causes
       guard let best = causes.max(by: { $0.confidence < $1.confidence }), best.confidence >= 0.5 else { return nil }

@@ -40,6 +40,9 @@ struct Hypothesis {
     return ((1 - doubt) * kept * 100).rounded() / 100
   }
 
+  /// The earliest line of its strongest reason.
+  var firstSign: Occurrence? { support.max { $0.weight < $1.weight }?.by.min { $0.index < $1.index } }
+
   var evidence: [Occurrence] { support.sorted { $0.weight > $1.weight }.flatMap(\.by).distinct }
 
   /// The strongest first.
@@ -50,4 +53,14 @@ struct Hypothesis {
   var explanation: String { reasons.joined(separator: " ") }
 
   var rejection: String { refutation.max { $0.weight < $1.weight }?.text ?? "Less evidence supports it." }
+}
+
+extension RootCauseCode {
+  /// Whether no round of the member's agent can end as usual once it has happened.
+  var stopsRounds: Bool {
+    [
+      .containerStopped, .hostLost, .postmasterCrash, .backendCrash, .patroniStalled, .patroniStopped, .postgresStalled,
+      .dcsQuorumLost, .dcsUnreachable, .operatorSwitchover, .operatorFailover, .operatorRestart,
+    ].contains(self)
+  }
 }

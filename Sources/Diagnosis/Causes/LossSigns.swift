@@ -10,8 +10,11 @@ struct LossSigns {
 
   init(of member: String, facts: IncidentFacts, in further: LeadershipChange? = nil) {
     let change = further ?? facts.draft.changes.first
+    // A pooler or a proxy may have gone down long before the member did.
+    let ownFault = facts.draft.disturbances.first { $0.isTrigger && ![.poolerDown, .proxyRestart].contains($0.kind) }?
+      .start
     let outage = Window(
-      from: further?.faultAt ?? facts.milestones.faultAt ?? facts.start,
+      from: further?.faultAt ?? ownFault ?? facts.milestones.faultAt ?? facts.start,
       to: change?.acquiredAt ?? facts.milestones.writableAt
     )
     self.facts = facts

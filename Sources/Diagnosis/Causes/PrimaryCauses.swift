@@ -85,6 +85,18 @@ extension LossSigns {
 
   private var hasServerLog: Bool { facts.servers[member]?.hasServerLog == true }
 
+  /// A write that the server confirmed when its silent agent was long overdue.
+  private var lateWrite: Occurrence? {
+    guard let agent = facts.agents[member], agent.pace.isObserved, member == facts.oldPrimary,
+      let last = agent.lastSign(upTo: loss.change?.acquiredAt ?? facts.lastAt), loss.wentSilent
+    else { return nil }
+    let overdue = Window(
+      from: last.at + agent.pace.round + Slack.step,
+      to: loss.change?.acquiredAt ?? facts.draft.outages.first?.at ?? last.at
+    )
+    return facts.clients.writesSucceeded.within(overdue).first
+  }
+
   /// Why Kubernetes deletes a pod.
   private static let removals: [Reason: String] = [
     .drained: "somebody drained its node", .evicted: "its node was short of memory or disk space",
@@ -110,7 +122,8 @@ extension LossSigns {
           + (end == nil ? ", which happens when its container or service is stopped." : ".")
     }
     cause.support(
-      loss.cameBackUnclean ? 0.4 : 0.3,
+      // A frozen or lost host is as silent.
+      loss.cameBackUnclean ? 0.4 : 0.25,
       if: loss.wentSilent,
       by: loss.cameBackUnclean ? loss.restartLines : [loss.lastLine]
     ) {
@@ -167,6 +180,7 @@ extension LossSigns {
     cause.refute(0.8, if: loss.agentExit != nil) {
       "The host's service manager still reported that \(facts.agentName) stopped."
     }
+    cause.refute(0.6, if: lateWrite != nil) { "PostgreSQL on \(member) went on confirming writes." }
     cause.refute(0.7, if: loss.unorderedShutdown != nil) { "PostgreSQL received a regular shutdown request." }
     cause.refute(0.9, if: loss.isAlive) { "\(agentOnMember) kept logging." }
     cause.refute(0.8, if: loss.agentOutlivedServer) {
@@ -262,6 +276,13 @@ extension LossSigns {
       by: [loss.lastLine, loss.unanswered]
     ) {
       "\(agentOnMember) fell silent and did not answer, although its host accepted connections."
+    }
+    cause.support(
+      0.4,
+      if: loss.agentStall == nil && loss.exit == nil && lateWrite != nil,
+      by: [loss.lastLine, lateWrite]
+    ) {
+      "\(agentOnMember) fell silent while PostgreSQL went on confirming writes."
     }
     guard let stall = loss.agentStall else { return cause }
     cause.earliest = stall.silence.from

@@ -29,7 +29,7 @@ extension RootCauseReader {
       See no_promotable_member, replica_lagging
     """
 
-  var replicaCauses: [Hypothesis] { [walRemoved, divergence, systemID, authentication, network, lag] }
+  var replicaCauses: [Hypothesis] { [walRemoved, divergence, systemID, authentication, network, cutOff, lag] }
 
   private var name: String { facts.subject ?? "a standby" }
 
@@ -103,6 +103,22 @@ extension RootCauseReader {
     }
     cause.support(0.3, by: [facts.subject.flatMap { facts.episode(.storeFailure, of: $0)?.first }]) {
       "\(name) could not reach the DCS either."
+    }
+    return cause
+  }
+
+  /// Without the DCS, a standby does not learn of a new leader, and Patroni drops its slot.
+  private var cutOff: Hypothesis {
+    var cause = hypothesis(.dcsUnreachable, facts.storeComponent)
+    let cut = facts.subject.flatMap {
+      facts.store.unreachable(for: $0, in: Window(from: facts.start, to: facts.start)).first
+    }
+    let isStreamLost = facts.observations.shows(.brokenStream, facts.draft.disturbances.first?.evidence.first)
+    cause.support(
+      0.55,
+      by: [cut?.by].filter { isStreamLost && $0?.at ?? facts.start < facts.start - facts.timing.slowRound }
+    ) {
+      "\(name) could not reach the DCS, which tells it whom to follow."
     }
     return cause
   }

@@ -19,7 +19,14 @@ struct RootCauseReader {
     if facts.kind == .primaryOutage, hypotheses.allSatisfy({ $0.confidence < Self.threshold }) {
       hypotheses += startCauses
     }
-    let late = hypotheses.indices.filter { hypotheses[$0].earliest.map(facts.isAfterOnset) == true }
+    // The link that broke first holds the cause, unless it only broke with the primary behind it.
+    if let first = facts.draft.outages.first?.breaks.first, [.pooler, .route].contains(first.link),
+      ![.routingOutage, .poolerOutage].contains(facts.kind),
+      hypotheses.max(by: { $0.confidence < $1.confidence }).map(isLate) == true
+    {
+      hypotheses += routingCauses
+    }
+    let late = hypotheses.indices.filter { isLate(hypotheses[$0]) }
     let further = late.map { hypotheses[$0] }.filter { $0.confidence >= 0.5 }
     for index in late { hypotheses[index].refute(0.75, if: true) { "The trouble had begun before that." } }
     let ranked = hypotheses.filter { $0.confidence > 0 }.sorted { $0.confidence > $1.confidence }
@@ -31,7 +38,10 @@ struct RootCauseReader {
       member: Unnamed.name(best.member),
       component: best.component,
       confidence: best.confidence,
-      explanation: best.explanation,
+      explanation: best.explanation
+        + (further.first { $0.code.stopsRounds && !best.code.stopsRounds }?.reasons.first.map {
+          " Later in this outage: \($0)"
+        } ?? ""),
       evidence: facts.observations.evidence(best.evidence, limit: 5),
       contributing: contributing(to: best.code, further),
       alternatives: ranked.dropFirst().filter { $0.code != best.code }.prefix(4).map { other in
@@ -39,6 +49,17 @@ struct RootCauseReader {
       }
     )
     return (withHostEvents(cause), best.reasons.first)
+  }
+
+  /// Whether its subject still worked when the trouble had begun.
+  private func isLate(_ cause: Hypothesis) -> Bool {
+    guard let sign = cause.firstSign, cause.code.stopsRounds || !facts.draft.isReplicaOnly else {
+      return cause.earliest.map(facts.isAfterOnset) ?? false
+    }
+    // Other faults let the rounds go on, but are logged within a timeout.
+    let before = Window.upTo(sign.earliest - (cause.code.stopsRounds ? 0 : ServerTime.lossNoticed))
+    let round = (cause.member ?? facts.subject).flatMap { facts.agents[$0]?.lastRound(in: before) }
+    return [cause.earliest, round?.at].contains { $0.map(facts.isAfterOnset) == true }
   }
 
   static let unknown: Glossary = """
@@ -124,7 +145,6 @@ struct RootCauseReader {
 
   private var hypotheses: [Hypothesis] {
     if let cause = facts.refusal?.hypothesis(about: facts.subject) { return [cause] }
-    if facts.beginsAtEntrance { return programCauses }
     return switch facts.kind {
     case .failover, .switchover, .splitBrain, .primaryOutage, .dcsOutage:
       operatorCauses + primaryCauses + storeCauses + resourceCauses + [networkDegraded, missingWatchdog]

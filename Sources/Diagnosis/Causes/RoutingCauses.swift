@@ -49,6 +49,7 @@ extension RootCauseReader {
     var cause = Hypothesis(.proxyRestart, component: "haproxy")
     let restarts = facts.draft.all(.proxyRestart)
     let exit = exit(of: .proxy)
+    cause.earliest = restarts.first?.start
     let isBack =
       restarts.contains { $0.window.to != nil } || facts.proxies.starts.last?.index ?? -1 > exit?.index ?? .max
     cause.support(0.85, by: (restarts.first?.evidence ?? []).filter { $0 != exit } + [exit]) {
@@ -66,6 +67,7 @@ extension RootCauseReader {
   private var poolerRestart: Hypothesis {
     var cause = Hypothesis(.poolerRestart, component: "pgbouncer")
     let downs = facts.draft.all(.poolerDown)
+    cause.earliest = downs.first?.start
     cause.support(0.85, by: downs.first?.evidence ?? []) {
       downs.allSatisfy { $0.window.to != nil } ? "The pooler stopped and was started again." : "The pooler stopped."
     }
@@ -101,7 +103,7 @@ extension RootCauseReader {
     let last = failedChecks.first { $0.integer(.active) == 0 } ?? failedChecks.first
     if let last {
       let down = own.flatMap { $0.reason == .check ? $0 : nil } ?? last
-      cause.earliest = down.earliest
+      cause.earliest = down.earliest - ProxyTime.checks
       let server = down[.server] ?? "the server"
       let member = facts.directory.canonical(server)
       let isKnownGood = member.map { facts.observations.serverState(of: $0, at: down.at).isWritable } ?? false
@@ -186,6 +188,11 @@ extension RootCauseReader {
     stalled.support(0.75, if: stall.map { $0.silence.from < down.at } ?? false, by: [down, stall?.lifeSign]) {
       "\(facts.agentName) on \(leader), which answers the proxy's health check, logged nothing while PostgreSQL kept "
         + "running."
+    }
+    let pause = facts.observations.standstills(of: leader).first { $0.silence.contains(down.at) }
+    stalled.support(0.6, if: stall == nil && pause != nil, by: [pause?.last, down]) {
+      "\(facts.agentName) on \(leader), which answers the proxy's health check, logged nothing\(pause?.silence.lengthText ?? ""): "
+        + "it stood still, or its whole host did."
     }
     return stalled
   }

@@ -49,7 +49,7 @@ extension RootCauseReader {
     let lines = timeouts.values.joined().flatMap(\.evidence).sorted { $0.index < $1.index }
     cause.support(
       timeouts.count >= 3 ? 0.7 : 0.55,
-      if: timeouts.count >= 2 && lines.count > 2 && recoveries >= 2,
+      if: timeouts.count >= 2 && lines.count > 2 && isIntermittent,
       by: lines.ends
     ) {
       "\(timeouts.values.joined().reduce(0) { $0 + $1.count }) timeouts hit \(timeouts.keys.sorted().joined(separator: ", ")), with recoveries in between."
@@ -76,12 +76,25 @@ extension RootCauseReader {
     return found.mapValues { $0.compactMap(\.self) }.filter { !$0.value.isEmpty }
   }
 
-  /// How often a connection worked again in between.
-  private var recoveries: Int {
-    let streams = facts.observations.reconnections(in: span)
-    let checks = facts.proxies.transitions.within(span).count(where: \.isUp)
-    let spans = facts.store.unreachable.count { span.contains($0.window.from) && $0.window.to != nil }
-    return streams + checks + max(0, spans - 1)
+  /// Whether one connection timed out, worked, and timed out again; a host that is lost only times out.
+  private var isIntermittent: Bool {
+    func between(_ timeouts: Episode?) -> Window? {
+      timeouts.map { Window(from: $0.first.at + Slack.tick, to: $0.last.at - Slack.tick) }
+    }
+    let checks = Dictionary(grouping: facts.proxies.transitions.within(span)) { [$0.backend, $0.server] }
+    if checks.values.contains(where: {
+      $0.drop { !$0.by.shows(.timedOut) }.drop { !$0.isUp }.contains { $0.by.shows(.timedOut) }
+    }) {
+      return true
+    }
+    return facts.directory.members.contains { member in
+      let stream = between(facts.episode(.brokenStream, of: member, in: span)?.because(.timeout))
+      // Patroni tries a lost member of the DCS again and again, and works with the others in between.
+      let requests =
+        facts.store.losses(around: span).isEmpty ? between(facts.episode(.storeTimeout, of: member, in: span)) : nil
+      return stream.map { facts.observations.hasStartedStream(on: member, in: $0) } == true
+        || requests.flatMap { facts.agents[member]?.lastRound(in: $0) } != nil
+    }
   }
 }
 

@@ -16,6 +16,12 @@ struct LogFindings {
       In the logs: `promoted self to a standby leader`, role Standby Leader in patronictl list.
       What to do next: Nothing, unless this cluster should accept writes. To promote it, remove that section.
       See read_only_writes
+    standby_stalled: A standby stood still for a while
+      Its Patroni missed several rounds and then went on, so it could not have taken over in that time.
+      Why it happens: An overloaded or suspended machine, a hanging disk, or a paused container.
+      In the logs: A gap between its heartbeats that is longer than ttl, and then `Loop time exceeded`.
+      What to do next: Check CPU steal, I/O wait and suspensions of that host.
+      See patroni_stalled
     clock_skew: A clock is wrong
       The clock of one log differs from the others by more than the measurement error. The times in the report are
       corrected.
@@ -78,7 +84,7 @@ struct LogFindings {
   }
 
   func findings() -> [Finding] {
-    skewedClocks + missingSources + truncatedLogs + store + killedAgents
+    skewedClocks + missingSources + truncatedLogs + store + killedAgents + frozenStandbys
       + [standbyLeader, nearWraparound].compactMap { $0 }
       + rebuiltMembers + listedTroubles
   }
@@ -248,6 +254,20 @@ struct LogFindings {
       guard let kills = observations.episode(.orphanedServer, of: member)?.outside(outages) else { return nil }
       return observations.finding(.patroniKilled, .warning, member: member, by: kills.evidence) {
         "\(observations.agentName) on \(member) was killed while PostgreSQL kept running; no other member took over."
+      }
+    }
+  }
+
+  /// The last time at which each standby stood still for so long that its key in the DCS expired.
+  private var frozenStandbys: [Finding] {
+    observations.directory.members.compactMap { member in
+      let pause = observations.standstills(of: member).last {
+        $0.last.statedRole == .replica && $0.silence.seconds ?? 0 > observations.timing.pace(of: member).expiry
+      }
+      return pause.map { pause in
+        observations.finding(.standbyStalled, .warning, member: member, by: [pause.last]) {
+          "\(observations.agentName) on \(member), or its whole host, stood still\(pause.silence.lengthText) and could not have taken over."
+        }
       }
     }
   }

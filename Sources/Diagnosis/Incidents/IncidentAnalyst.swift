@@ -11,7 +11,8 @@ struct IncidentAnalyst {
   func incident() -> Incident {
     let impact = ImpactReader(facts: facts).impact()
     let findings = FindingDetectors(facts: facts, lostWrites: impact.lostWrites).findings()
-    let (rootCause, reason) = RootCauseReader(facts: facts, findings: findings).rootCause()
+    let accounts = OutageAccounts(facts: facts, findings: findings, values: values, longest: impact.writeOutage)
+    let (rootCause, reason) = accounts.rootCause
     let words = IncidentWords(
       facts: facts,
       impact: impact,
@@ -22,10 +23,10 @@ struct IncidentAnalyst {
     )
     let timelines = facts.timelineIDs
     let end = facts.end.flatMap { $0.isDated ? $0 : nil }
-    let path = CriticalPath(facts: facts, outage: impact.writeOutage, values: values)
+    let path = accounts.path
     var milestones = facts.milestones
     if facts.staleReturn != nil || facts.isRestoredWithoutTime { milestones.redundancyRestoredAt = nil }
-    return Incident(
+    var incident = Incident(
       id: Incident.identifier(cluster: clusterName, kind: facts.kind, startedAt: facts.start),
       kind: facts.kind,
       status: facts.status,
@@ -49,6 +50,8 @@ struct IncidentAnalyst {
       timeline: facts.observations.story(of: facts.window, serviceEnd: facts.draft.serviceEnd),
       findings: findings
     )
+    incident.otherOutages = accounts.others.isEmpty ? nil : accounts.others
+    return incident
   }
 
   private func severity(_ impact: Impact, _ cause: RootCauseCode) -> Severity {

@@ -9,13 +9,10 @@ extension IncidentFacts {
     return !observations.showsCluster(before: start)
   }
 
-  /// Whether clients, or without them a replica, had been failing for some time by then: a cause precedes its effect.
+  /// Whether writes, or else a replica, had been failing for some time by then: a cause precedes its effect.
   func isAfterOnset(_ instant: Instant) -> Bool {
-    guard !draft.isReplicaOnly else { return instant > start + Slack.report }
-    guard let outage = writeOutages.first, let failure = outage.failures.first, outage.window.contains(instant) else {
-      return false
-    }
-    return instant > failure.latest + Slack.report
+    guard let onset = draft.isReplicaOnly ? start : draft.outages.first?.onset else { return false }
+    return instant > onset + Slack.report
   }
 
   /// Whether it was not over when the log ended.

@@ -57,12 +57,29 @@ public struct IncidentFacts: Sendable {
 
   public subscript<Value>(dynamicMember fact: KeyPath<Observations, Value>) -> Value { observations[keyPath: fact] }
 
-  /// Whether a stopped pooler or proxy had been keeping clients out before the primary was lost.
-  var beginsAtEntrance: Bool {
-    guard let first = draft.disturbances.first, [.poolerDown, .proxyRestart].contains(first.kind),
-      let loss = draft.disturbances.first(where: \.stopsWrites)?.start
-    else { return false }
-    return first.window.contains(loss) && loss > first.start + observations.timing.ttl
+  /// The incident as far as it bears on one outage: without what broke only others, or came after it.
+  func narrowed(to outage: WriteOutage) -> IncidentFacts {
+    guard draft.outages.count > 1 else { return self }
+    let own = Set(outage.breaks.map(\.disturbance))
+    let others = Set(draft.outages.flatMap(\.breaks).map(\.disturbance))
+    let earlier = draft.outages.last { $0.at < outage.at }?.window.to ?? Window.always.from
+    let parts = draft.disturbances.filter { part in
+      if own.contains(part.number) { return true }
+      guard !others.contains(part.number), part.start < outage.window.to ?? observations.lastAt + Slack.tick else {
+        return false
+      }
+      return part.start >= earlier || part.isTrigger && !part.isReplicas && part.window.to ?? outage.at >= outage.at
+    }
+    guard let first = parts.first else { return self }
+    var narrow = IncidentDraft(first, serviceEnd: outage.window.to)
+    for part in parts.dropFirst() { narrow.add(part) }
+    narrow.outages = [outage]
+    return IncidentFacts(
+      draft: narrow,
+      observations: observations,
+      writesAtEnd: writesAtEnd,
+      until: draft.outages.first(after: outage.at)?.at ?? window.to
+    )
   }
 
   /// Whether there are client lines for this time.

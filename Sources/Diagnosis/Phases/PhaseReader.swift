@@ -51,6 +51,7 @@ extension PhaseReader {
     let end = to.map { max($0.at, from.at) }
     let isMeasured = [from.by, to?.by].allSatisfy { $0.map(facts.coverage.hasTime) ?? true }
     let duration = isMeasured ? end?.seconds(since: from.at) : nil
+    let isOfOtherOutage = facts.draft.outages.count > 1 && wait.flatMap { path.graph?.wait($0)?.end } != end
     return Phase(
       name: name,
       member: Unnamed.name(member),
@@ -59,7 +60,7 @@ extension PhaseReader {
       duration: duration,
       minimum: duration == nil ? max(0, (to?.by?.earliest ?? end ?? facts.lastAt).seconds(since: from.at)) : nil,
       uncertainty: max(from.by?.uncertainty ?? 0, to?.by?.uncertainty ?? 0),
-      slack: wait.flatMap { path.graph?.slack(of: $0) },
+      slack: isOfOtherOutage ? nil : wait.flatMap { path.graph?.slack(of: $0) },
       explanation: explanation(),
       evidence: [from.by, to?.by].compactMap { $0 }.map(facts.observations.evidence)
     )

@@ -131,6 +131,7 @@ public enum FindingCode: String, Codable, CaseIterable, Hashable, Sendable {
   case knownProblem = "known_problem"
   case harmlessMessage = "harmless_message"
   case misconfiguration
+  case standbyStalled = "standby_stalled"
   case partialView = "partial_view"
   case atRisk = "at_risk"
   case openQuestion = "open_question"

@@ -61,7 +61,11 @@ enum Answers {
     if incident.rootCause.evidence.isEmpty, incident.findings.contains(where: { $0.code == .knownProblem }) {
       return ""
     }
-    let start = incident.rootCause.explanation
+    let accounts = incident.outageAccounts
+    let start =
+      Set(accounts.map(\.cause.explanation)).count > 1 && accounts.count <= 3
+      ? accounts.map { "At \(incident.timeText($0.from)): \($0.cause.explanation)" }.joined(separator: " ")
+      : incident.rootCause.explanation
     guard let new = incident.newPrimary, let old = incident.oldPrimary, new != old,
       incident.milestones.leaderElectedAt == nil
     else { return start }
@@ -264,6 +268,12 @@ extension RootCause {
 }
 
 extension Incident {
+  /// In time order.
+  var outageAccounts: [OutageAccount] {
+    let own = impact.writeOutage.map { [OutageAccount(from: $0.from, cause: rootCause, downtime: downtime)] } ?? []
+    return (own + (otherOutages ?? [])).sorted { $0.from < $1.from }
+  }
+
   /// False for the trouble of a replica that no client noticed.
   fileprivate var concernsClients: Bool {
     ![.replicaOutage, .bootstrapFailure].contains(kind) || impact.writeOutage != nil || !impact.errors.isEmpty

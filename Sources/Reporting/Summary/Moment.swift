@@ -32,7 +32,8 @@ struct MomentFinder {
   /// In time order.
   var moments: [Moment] {
     let fault = fault
-    var all = incident.phases.filter { $0 != fault.phase }.compactMap(beginning) + takeovers + service + repair
+    var all =
+      incident.phases.filter { $0 != fault.phase }.compactMap(beginning) + takeovers + service + otherOutages + repair
     // Where the log begins with the takeover, no line shows a fault before it.
     if fault.phase != nil || incident.rootCause.code != .unknown || !all.contains(where: { $0.at == fault.at }) {
       all.insert(fault, at: 0)
@@ -67,8 +68,9 @@ struct MomentFinder {
 
   /// The cause in a few words; its explanation follows the timeline.
   private var firstSign: String {
-    let member = incident.rootCause.member ?? "a server"
-    return switch incident.rootCause.code {
+    let cause = incident.outageAccounts.first?.cause ?? incident.rootCause
+    let member = cause.member ?? "a server"
+    return switch cause.code {
     case .containerStopped: "\(member)'s container stops"
     case .hostLost: "\(member) is lost"
     case .postmasterCrash, .backendCrash: "PostgreSQL crashes on \(member)"
@@ -83,7 +85,7 @@ struct MomentFinder {
     case .proxyRestart: "\(proxy) goes down"
     case .poolerRestart: "the pooler goes down"
     case .connectionsExhausted: "connections run out"
-    default: "trouble begins" + (incident.rootCause.member.map { " on \($0)" } ?? "")
+    default: "trouble begins" + (cause.member.map { " on \($0)" } ?? "")
     }
   }
 
@@ -151,7 +153,7 @@ struct MomentFinder {
         Moment(
           at: outage.from,
           text: outage.observedBy == .client ? "the last write works" : "writes stop",
-          weight: .step
+          weight: outage == incident.impact.writeOutages.first ? .step : .turn
         )
       )
     }
@@ -172,6 +174,16 @@ struct MomentFinder {
     }
     let words = outage.observedBy == .client ? "writes work again\(failed ?? "")" : "writes are possible again"
     return moments + [Moment(at: end, text: outage.isEndVague ? "the logs break off" : words)]
+  }
+
+  /// A single further outage; more would crowd the rest out.
+  private var otherOutages: [Moment] {
+    guard let outage = incident.impact.otherWriteOutages.first, incident.impact.otherWriteOutages.count == 1,
+      let end = outage.to
+    else { return [] }
+    let isSecond = outage != incident.impact.writeOutages.first
+    let back = Moment(at: end, text: outage.observedBy == .client ? "writes work again" : "writes are possible again")
+    return (isSecond ? [Moment(at: outage.from, text: "writes stop again")] : []) + [back]
   }
 
   // MARK: - The way back

@@ -75,8 +75,13 @@ public struct MemberLoss {
     let demoted = observations.servers[member]?.spans.within(Window(from: fault, to: loss)).first {
       $0.state == .recovery
     }
-    let around = Window(from: fault - Slack.report, to: max(demoted?.from ?? loss, fault + RuntimeTime.stopGrace))
-    let wider = around.widened(bySeconds: Slack.report)
+    var around = Window(from: fault - Slack.report, to: max(demoted?.from ?? loss, fault + RuntimeTime.stopGrace))
+    var wider = around.widened(bySeconds: Slack.report)
+    // Nor has what hits a primary that has worked again.
+    if change == nil, let back = outage.to, let round = observations.agents[member]?.firstRound(after: back) {
+      around.to = around.to.map { min($0, round.at) }
+      wider.to = wider.to.map { min($0, round.at) }
+    }
     let occurrences = observations.occurrences
     func states(in window: Window) -> [Occurrence] { occurrences.of(.runtimeStateChanged, member: member, in: window) }
     removal = states(in: Window(from: fault - ServerTime.shutdown, to: around.to)).last { $0.reason != nil }

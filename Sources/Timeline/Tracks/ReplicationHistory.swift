@@ -49,3 +49,9 @@ public struct ReplicationHistory: Sendable {
   /// The last complaint of its server.
   public var lastBreak: Occurrence? { breaks.last { $0.kind != .runtimeExited } }
 }
+
+extension Observations {
+  package func hasStartedStream(on member: String, in window: Window) -> Bool {
+    occurrences.contains(.replicationStreaming, member: member, in: window)
+  }
+}

@@ -1,7 +1,7 @@
 import Algorithms
 import Model
 
-/// A silence of a leader's agent that was long enough for its lock to expire, and after which it failed to renew it.
+/// A silence of an agent after which the same process went on.
 public struct Standstill {
   /// The agent's last line before the silence.
   public let last: Occurrence
@@ -10,7 +10,12 @@ public struct Standstill {
   /// A longer silence is more likely to be lines that were left out, in seconds.
   private static let longest = 600.0
 
-  /// Nil if any line shows trouble with the DCS.
+  fileprivate init(after last: Occurrence, until end: Instant) {
+    self.last = last
+    silence = Window(from: last.at, to: end)
+  }
+
+  /// One that let a leader's lock expire; nil if any line shows trouble with the DCS.
   init?(before failure: Occurrence, in occurrences: Occurrences, timing: Timing) {
     guard let member = failure.member, !occurrences.hasStoreTrouble(around: failure.at),
       let beat = occurrences.last(.agentHeartbeat, member: member, in: .upTo(failure.at))
@@ -28,6 +33,19 @@ public struct Standstill {
 }
 
 extension Observations {
+  /// The pauses after a heartbeat at whose end the agent itself notices that its round is late.
+  package func standstills(of member: String) -> [Standstill] {
+    guard let agent = agents[member], agent.isRegular else { return [] }
+    return occurrences.of(.agentSlow, member: member).compactMap { late in
+      let waking = agent.signs.within(Window(from: late.at - Slack.peer, to: late.at))
+      guard let last = agent.signs[..<waking.startIndex].last(where: \.hasOwnTime), last.kind == .agentHeartbeat,
+        late.at > last.at + Slack.peer + agent.pace.overdue,
+        waking.allSatisfy({ $0.folded == nil && $0.kind != .dcsUnreachable })
+      else { return nil }
+      return Standstill(after: last, until: late.at)
+    }
+  }
+
   /// Whether the old primary's agent or its whole host stood still.
   public func wasFrozen(before change: LeadershipChange, in window: Window) -> Bool {
     let member = change.oldPrimary

@@ -222,11 +222,6 @@ extension Observations {
       && store.storeSources.contains { source in coverage.times(of: source).contains { span.contains($0) } }
   }
 
-  /// How often a stream or a connection to the DCS was opened anew.
-  public func reconnections(in window: Window) -> Int {
-    occurrences.of(.replicationStreaming, .dcsReconnected, in: window).count
-  }
-
   public func storeFailure(at loss: Occurrence) -> Occurrence? { occurrences.storeFailure(at: loss) }
 
   /// That error as a sentence.

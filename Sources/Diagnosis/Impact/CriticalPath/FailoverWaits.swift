@@ -15,7 +15,10 @@ extension WaitList {
         "\(earlier.newPrimary) took over first, and was replaced in turn."
       }
     }
-    if facts.beginsAtEntrance {
+    if let change = facts.change, let fault = milestones.faultAt, facts.isAfterOnset(change.faultAt),
+      !facts.isAfterOnset(fault),
+      [.pooler, .route].contains(facts.draft.outages.first?.breaks.first?.link)
+    {
       return wait("the pooler or proxy, and then also for a new leader") {
         "Clients were locked out before the primary was lost."
       }

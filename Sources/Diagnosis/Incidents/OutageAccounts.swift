@@ -1,0 +1,54 @@
+import Algorithms
+import Model
+
+/// Cause and waits of each outage of an incident; those of the longest are the incident's own.
+struct OutageAccounts {
+  private(set) var rootCause: (cause: RootCause, strongestReason: String?)
+  private(set) var path: CriticalPath
+  /// In time order.
+  private(set) var others: [OutageAccount] = []
+
+  /// Each takes a pass over the incident, and a crash loop may have thousands.
+  private static let most = 8
+
+  init(facts: IncidentFacts, findings: [Finding], values: SettingValues, longest: ImpactWindow?) {
+    let whole = RootCauseReader(facts: facts, findings: findings).rootCause()
+    rootCause = whole
+    path = CriticalPath(facts: facts, outage: longest, values: values)
+    guard facts.draft.outages.count > 1, let longest else { return }
+    let told = facts.draft.outages.filter(\.at.isDated).max(count: Self.most) {
+      ($0.window.seconds ?? .infinity, $1.at) < ($1.window.seconds ?? .infinity, $0.at)
+    }
+    for outage in told.sorted(by: { $0.at < $1.at }) {
+      let narrow = facts.narrowed(to: outage)
+      let own = RootCauseReader(facts: narrow, findings: []).rootCause()
+      // All outages together say more about a cause that they share.
+      let isShared =
+        own.cause.code == whole.cause.code && own.cause.member == whole.cause.member
+        || own.cause.code == .unknown && Self.isEcho(outage, narrow, in: facts)
+      let waits = CriticalPath(facts: narrow, outage: ImpactReader(facts: facts).window(of: outage), values: values)
+      if outage.at == longest.from {
+        rootCause = isShared ? whole : own
+        path = waits
+      } else {
+        others.append(OutageAccount(from: outage.at, cause: (isShared ? whole : own).cause, downtime: waits.segments()))
+      }
+    }
+    let causes = ([whole.cause] + others.map(\.cause)).filter { $0.code != .unknown }
+    let further =
+      causes.map { ContributingCause(code: .cause($0.code), explanation: $0.explanation) } + whole.cause.contributing
+    let main = rootCause.cause
+    rootCause.cause.contributing = (main.contributing + further).uniqued(on: \.code).filter {
+      $0.code != .cause(main.code)
+    }
+  }
+
+  /// Whether it has no fault of its own, and follows an earlier one as closely as a pooler's next attempt.
+  private static func isEcho(_ outage: WriteOutage, _ narrow: IncidentFacts, in facts: IncidentFacts) -> Bool {
+    guard outage.at != facts.draft.outages.first?.at else { return true }
+    let faults = facts.draft.disturbances.filter { $0.isTrigger && !$0.isReplicas }
+    return !narrow.draft.disturbances.contains(where: \.stopsWrites)
+      && (faults.isEmpty
+        || faults.contains { $0.window.overlaps(Window(from: outage.at - ProxyTime.poolerAttempt, to: outage.at)) })
+  }
+}
