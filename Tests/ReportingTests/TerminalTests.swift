@@ -314,13 +314,13 @@ struct TerminalTests {
   @Test("A client's counts alone do not rule out a loss while the old primary is away or writes fail")
   func doubtfulLoss() {
     var report = Report.failover
-    #expect(Answers.loss(in: report.incidents[0], of: report).hasPrefix("No. "))
+    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("No. "))
     report.incidents[0].impact.lostWrites.evidence = [SampleLines.lastWrite]
-    #expect(Answers.loss(in: report.incidents[0], of: report).hasPrefix("The log shows no loss. "))
+    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("The log shows no loss. "))
     report.incidents[0].status = .resolved
-    #expect(Answers.loss(in: report.incidents[0], of: report).hasPrefix("No. "))
+    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("No. "))
     report.incidents[0].status = .ongoing
-    #expect(Answers.loss(in: report.incidents[0], of: report).hasPrefix("Not so far. "))
+    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("Not so far. "))
   }
 
   @Test("What was found apart from the incidents has its time")

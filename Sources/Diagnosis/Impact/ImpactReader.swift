@@ -10,6 +10,10 @@ struct ImpactReader {
     let reads = windows(facts.readOutages)
     let (failedWrites, failedReads) = (failures(facts.writeOutages), failures(facts.readOutages))
     let errors = failedWrites.merging(failedReads, uniquingKeysWith: +).map { ErrorCount(text: $0, count: $1) }
+    let dualPrimary = dualPrimary
+    var lostWrites = LostWritesReader.worst(in: facts)
+    // Other clients may have written to the second primary.
+    if lostWrites.scope != nil, [.proven, .possible].contains(dualPrimary) { lostWrites.scope = .loggedClients }
     return Impact(
       writeOutage: longest(writes),
       otherWriteOutages: allButLongest(writes),
@@ -20,7 +24,7 @@ struct ImpactReader {
       failedWrites: facts.hasClients ? failedWrites.values.reduce(0, +) : nil,
       failedReads: facts.hasClients ? failedReads.values.reduce(0, +) : nil,
       errors: errors.sorted { ($1.count, $0.text) < ($0.count, $1.text) },
-      lostWrites: LostWritesReader.worst(in: facts),
+      lostWrites: lostWrites,
       dualPrimary: dualPrimary
     )
   }

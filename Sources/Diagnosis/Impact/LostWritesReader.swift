@@ -17,7 +17,7 @@ struct LostWritesReader {
   static func worst(in facts: IncidentFacts) -> LostWrites {
     let last = Self(facts: facts, change: facts.change).lostWrites()
     let order: [LostWritesVerdict] = [.none, .unknown, .possible, .confirmed]
-    func gravity(_ lost: LostWrites) -> Int { order.firstIndex(of: lost.verdict) ?? 0 }
+    func gravity(_ lost: LostWrites) -> Int { lost.scope == .allClients ? -1 : order.firstIndex(of: lost.verdict) ?? 0 }
     let earlier = facts.draft.changes.dropLast()
     let start = earlier.count > mostChanges && last.verdict == .none ? Self(facts: facts, change: nil).unknown : last
     return earlier.prefix(mostChanges).reduce(start) { worst, change in
@@ -33,9 +33,12 @@ struct LostWritesReader {
         "\(anew.member ?? "A member") created a new cluster: what was written before is only in the old data or a backup."
       }
     }
-    guard let change else { return withoutChange }
     let counted = countedRows()
     if let counted, counted.verdict == .confirmed { return counted }
+    guard let change else {
+      let judged = withoutChange
+      return judged.verdict == .none || isUndecided ? judged : counted ?? judged
+    }
     if let proven = takenBack(change) ?? cleanHandover(change) ?? synchronous(change) { return proven }
     let judged = counted ?? byLastTransaction(change)
     return judged.verdict == .none ? doubted(judged, change) : judged
@@ -64,7 +67,6 @@ struct LostWritesReader {
   /// Without a visible failover, nothing is lost only if the leader is known, no new timeline began, and no other member
   /// had been a primary before.
   private var withoutChange: LostWrites {
-    if let counted = countedRows(), counted.verdict == .confirmed || !isUndecided { return counted }
     let leader = Unnamed.name(facts.leadership.terms.last?.member)
     let forks = facts.observations.tracesOfChange(in: facts.window)
     if let ahead = facts.episode(.standbyAhead)?.last {
@@ -73,7 +75,7 @@ struct LostWritesReader {
           + "confirmed writes."
       }
     }
-    guard let leader, forks.isEmpty, facts.showsNoTakeover, facts.kind != .dcsOutage || !hasHole && !missesPeer else {
+    guard let leader, forks.isEmpty, facts.showsNoTakeover, facts.kind != .dcsOutage || !hasHole else {
       return found(.unknown, by: forks) {
         if facts.kind == .bootstrapFailure { return "The log does not show whether there had been a cluster before." }
         return facts.has(.divergence)
@@ -91,22 +93,12 @@ struct LostWritesReader {
         "The newest writes may exist only on \(facts.oldPrimary ?? leader); promoting another member could lose them."
       }
     }
-    return found(.none, from: 0, to: 0) { "The primary did not change, so no writes were discarded." }
+    return noLoss(for: .allClients) { "The primary did not change, so no writes were discarded." }
   }
 
   /// Whether nobody wrote a line for a part of the incident.
   private var hasHole: Bool {
     facts.coverage.gaps.contains { facts.start <= $0.upperBound && $0.lowerBound <= facts.end ?? facts.lastAt }
-  }
-
-  /// Whether a member without a log did not answer when the leader came back to an expired lock: it may have led since.
-  private var missesPeer: Bool {
-    guard facts.observations.store.storeSources.isEmpty, let lock = facts.last(.lockTaken),
-      lock.reason == .lock, lock.at.seconds(since: facts.start) > facts.timing.failover
-    else { return false }
-    let peers =
-      facts.episode(.silentPeer, in: Window(from: lock.at - facts.timing.lateRound, to: lock.at))?.named(.member) ?? []
-    return !peers.allSatisfy(facts.observations.isHeard)
   }
 
   private var fork: TimelineFork? { change.map { facts.fork(of: $0.oldPrimary) } }
@@ -132,6 +124,12 @@ struct LostWritesReader {
 
   // MARK: - Proofs
 
+  private func noLoss(for scope: LostWrites.Scope, by lines: [Occurrence] = [], _ proof: () -> String) -> LostWrites {
+    var lost = found(.none, from: 0, to: 0, by: lines, proof)
+    lost.scope = scope
+    return lost
+  }
+
   /// A replaced primary that takes the lock back without having been a standby has received nothing from its successor.
   private func takenBack(_ change: LeadershipChange) -> LostWrites? {
     guard let lock = change.acquired, lock.reason == .alreadyPrimary,
@@ -150,7 +148,7 @@ struct LostWritesReader {
     guard let proof = facts.observations.cleanHandover(in: change),
       walBytes ?? 0 <= TimelineFork.shutdownCheckpointBytes
     else { return nil }
-    return found(.none, from: 0, to: 0, by: proof) {
+    return noLoss(for: .allClients, by: proof) {
       "\(change.oldPrimary) shut down cleanly, and \(change.newPrimary) had received all its WAL before it was promoted."
     }
   }
@@ -161,7 +159,7 @@ struct LostWritesReader {
     guard facts.overlap?.isProven != true, let line = facts.observations.synchronousProof(of: change) else {
       return nil
     }
-    return found(.none, from: 0, to: 0, by: [line]) {
+    return noLoss(for: .allClients, by: [line]) {
       "\(change.newPrimary) was a synchronous standby, so every confirmed commit had reached it."
     }
   }
@@ -196,7 +194,7 @@ struct LostWritesReader {
       }
     }
     guard counts.count == outages.count, let last = counts.last else { return nil }
-    return found(.none, from: 0, to: 0, by: last.lines) {
+    return noLoss(for: .loggedClients, by: last.lines) {
       "A client's row count after the outage includes its confirmed writes."
     }
   }
@@ -274,7 +272,7 @@ struct LostWritesReader {
         "\(replayed). The clocks are not precise enough to show whether the last confirmed write came before that."
       }
     }
-    return found(.none, from: 0, to: 0, by: lines) {
+    return noLoss(for: .loggedClients, by: lines) {
       "The last confirmed write is on \(member), which had replayed everything up to \(last.timeOfDay)."
     }
   }

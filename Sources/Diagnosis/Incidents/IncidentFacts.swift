@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 /// One incident with all facts from which its phases, causes and findings are derived; `servers`, `lastAt` and the other
@@ -170,8 +171,22 @@ struct PrimaryRoles {
 }
 
 extension IncidentFacts {
+  /// Whether nobody read the lock for longer than it lives, while a member without a log could have taken it.
+  private var mayHaveMissedLeader: Bool {
+    let members = observations.directory.members
+    guard members.count < 2 || !members.allSatisfy(observations.isHeard), let back = last(.lockTaken),
+      back.reason != .held,
+      !observations.store.withoutQuorum.contains(where: { $0.window.overlaps(window) })
+    else { return false }
+    let readings = observations.lock.shown.upTo(back.at)
+    return readings.suffix(readings.after(start).count + 1).adjacentPairs().contains {
+      $1.from > ($0.to ?? $0.from) + observations.timing.ttl
+    }
+  }
+
   /// Whether the log continues long enough after the loss to prove that no other member took over.
   var showsNoTakeover: Bool {
+    guard !mayHaveMissedLeader else { return false }
     // A leader without a log that others first name after the loss may be the one that took over.
     if let term = observations.leadership.terms.first, term.beginning == .found, !observations.isHeard(term.member),
       term.began?.at ?? start > start

@@ -47,7 +47,7 @@ enum Answers {
       Answer(.now, lasts ? "" : state(of: incident, in: report) + failedRewind(in: incident), style: style),
       Answer(
         .loss,
-        incident.concernsData ? loss(in: incident, of: report) + (lossStep.map { hasStep ? "" : " " + $0 } ?? "") : "",
+        incident.concernsData ? loss(in: incident) + (lossStep.map { hasStep ? "" : " " + $0 } ?? "") : "",
         style: incident.impact.lostWrites.verdict.style
       ),
       Answer(.waits, waits(of: incident)),
@@ -204,12 +204,15 @@ enum Answers {
   // MARK: - Was data lost
 
   /// Whether confirmed writes are missing, and what else may be wrong with the data.
-  static func loss(in incident: Incident, of report: Report) -> String {
+  static func loss(in incident: Incident) -> String {
     let impact = incident.impact
     let lost = impact.lostWrites
     let verdict =
       switch lost.verdict {
-      case .none: withoutLoss(in: incident, of: report)
+      case .none where incident.status == .ongoing: "Not so far."
+      case .none where lost.scope == .allClients: "No, for all clients."
+      case .none where lost.scope == .loggedClients: "No for the clients in the log; possibly for others."
+      case .none: "The log shows no loss."
       case .unknown: lost.lower == 0 ? "Not so far." : "Not known."
       case .possible: lost.upper.map { "Possibly, up to \(countText($0, "confirmed write"))." } ?? "Possibly."
       case .confirmed: "YES, \(range(of: lost))."
@@ -225,22 +228,6 @@ enum Answers {
     case .excluded, .unknown: break
     }
     return parts.filter { !$0.isEmpty }.joined(separator: " ")
-  }
-
-  /// "No" only if nothing can be lost later, and no other client can have lost anything.
-  private static func withoutLoss(in incident: Incident, of report: Report) -> String {
-    if incident.status == .ongoing { return "Not so far." }
-    if let old = incident.oldPrimary, incident.remediation.contains(where: { $0.code == .salvageDivergedWrites }) {
-      return "None that the log shows; other clients' last writes may be on \(old) only."
-    }
-    let servers = report.input.sources.filter { $0.member != nil || $0.components.contains("postgresql") }.map(\.name)
-    let evidence = incident.impact.lostWrites.evidence
-    let isSeenByClientOnly = !evidence.isEmpty && !evidence.contains { servers.contains($0.source) }
-    let isFailover = ![nil, incident.oldPrimary].contains(incident.newPrimary) && incident.kind != .switchover
-    // Until the old primary is back, other clients' last writes may exist only there.
-    let isOldPrimaryOut = incident.status == .degraded && isFailover || report.cluster.primaryAtEnd == nil
-    let isDoubtful = [.proven, .possible].contains(incident.impact.dualPrimary)
-    return isDoubtful || isSeenByClientOnly && isOldPrimaryOut ? "The log shows no loss." : "No."
   }
 
   private static func range(of lost: LostWrites) -> String {
