@@ -77,7 +77,7 @@ public struct CorrelatedLog: Sendable {
     grounds.incidents = incidents
     grounds.reservations =
       grounds.end.map {
-        Reservations(observations: observations, end: $0, hasIncidents: !incidents.isEmpty, doubt: whole.doubt).all
+        Reservations(observations: observations, end: $0, incidents: facts, doubt: whole.doubt).all
       } ?? []
     grounds.calm = observations.calm
     grounds.foreignServices = observations.foreignServices

@@ -52,8 +52,16 @@ extension Observations {
 
   /// Shown beats presumed, and of two shown values the later one.
   private func ending<Value: RawRepresentable<String>>(_ lane: Lane, in last: StateSpan<Value>?) -> Lane {
-    let end = spans(of: last, named: \.rawValue)
-    return Lane(lane.subject, of: lane.member, last?.basis == .shown ? end.over(lane.spans) : lane.spans.over(end))
+    guard let last, last.basis != .presumed(.outdated), lastAt.isDated,
+      lane.spans.last.map({ $0.value != last.state.rawValue || $0.to < lastAt }) ?? true
+    else { return lane }
+    var end = spans(of: last, named: \.rawValue)
+    // Pasted text has no time, but stands for the end.
+    if end.isEmpty {
+      end = [Span(from: lastAt, to: lastAt, value: last.state.rawValue, evidence: places(of: [last.began]))]
+      end[0].basis = .presumed(.lastLine)
+    }
+    return Lane(lane.subject, of: lane.member, last.basis == .shown ? end.over(lane.spans) : lane.spans.over(end))
   }
 
   private func failures(in writes: WritesTrack) -> [Span] {

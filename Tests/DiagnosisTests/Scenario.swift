@@ -24,11 +24,13 @@ struct Scenario: Sendable, CustomTestStringConvertible {
   func value(_ key: String) -> String? { expectations.first { $0.key == key }?.value }
 
   /// What failscope reports on the scenario's log.
-  func report(_ options: AnalysisOptions = AnalysisOptions()) throws -> Report {
+  func report(_ options: AnalysisOptions = AnalysisOptions()) throws -> Report { try result(options).report }
+
+  func result(_ options: AnalysisOptions) throws -> AnalysisResult {
     let scratch = try ScratchDirectory()
     let log = ScenarioLog(scenario: self)
     let paths = try log.files().sorted { $0.key < $1.key }.map { try scratch.write($0.value, to: $0.key) }
-    return BatchAnalysis(options: options).run(paths: paths).report
+    return BatchAnalysis(options: options).run(paths: paths)
   }
 }
 

@@ -21,7 +21,7 @@ struct ScenarioExpectation {
   /// What does not hold, in words; empty if all is right.
   func complaints(about report: Report) -> [String] {
     switch key {
-    case "framing": return []
+    case "framing", "misleads_without": return []
     case "kind", "kinds": return kinds(report.incidents.map(\.kind.rawValue))
     case "verdict": return one(of: report.verdict.status.rawValue)
     case "headline", "no_headline":
@@ -85,6 +85,13 @@ struct ScenarioExpectation {
       let waits = incident.downtime.map(\.waitingFor)
       return waits.contains(value) ? [] : ["\(key): \(value) not among \(waits)"]
     case "lost_writes": return one(of: incident.impact.lostWrites.verdict.rawValue)
+    case "loss_scope": return one(of: incident.impact.lostWrites.scope?.rawValue ?? "null")
+    case "outages":
+      let ends = incident.impact.writeOutages.map {
+        [$0.from, $0.to].map { $0.map { "\(Int($0.seconds(since: ScenarioLog.start)))" } ?? "" }
+      }
+      return all(of: ends.map { $0.joined(separator: "..") })
+    case "other_causes": return all(of: (incident.otherOutages ?? []).map(\.cause.code.rawValue))
     case "wal_bytes": return one(of: incident.impact.lostWrites.walBytes.map(String.init) ?? "null")
     case "says", "no_says":
       let said = [incident.title, incident.summary, cause.explanation] + incident.findings.map(\.summary)

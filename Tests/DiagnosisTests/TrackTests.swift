@@ -8,7 +8,7 @@ import Testing
 struct TrackTests {
   /// The spans of pg1's server as `value from-to`, in seconds of the minute.
   private func server(_ text: String) -> [String] {
-    let lanes = Transcript(text).observations.timeline(named: nil).lanes
+    let lanes = Transcript(text).timeline.lanes
     return (lanes.first { $0.subject == .server && $0.member == "pg1" }?.spans ?? []).map {
       "\($0.value ?? "") \($0.from.milliseconds / 1000 % 60)-\($0.to.milliseconds / 1000 % 60)"
     }
@@ -61,7 +61,7 @@ struct TrackTests {
     let lines = (0..<60).map { _ in
       "10:0\(Int.random(in: 0..<3, using: &random)):\(Int.random(in: 0..<60, using: &random).digits(2)) pg1 \(events.randomElement(using: &random) ?? "")"
     }
-    let lanes = Transcript(lines.joined(separator: "\n")).observations.timeline(named: nil).lanes
+    let lanes = Transcript(lines.joined(separator: "\n")).timeline.lanes
     #expect(lanes.count >= 3)
     for lane in lanes {
       let edges = lane.spans.flatMap { [$0.from, $0.to] }

@@ -69,6 +69,8 @@ struct Transcript {
 
   var log: CorrelatedLog { log(whatIf: "") }
 
+  var timeline: ClusterTimeline { observations.timeline(named: nil, writes: log.writes) }
+
   /// The log with settings that are asked about, as they are typed.
   func log(whatIf settings: String) -> CorrelatedLog {
     let hypotheses = settings.isEmpty ? [] : (try? HypotheticalSetting.list(settings)) ?? []

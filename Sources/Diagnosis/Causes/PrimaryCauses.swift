@@ -166,7 +166,7 @@ extension LossSigns {
     }
     let neighbour = facts.observations.lostDCSMember(beside: member, at: loss.change?.faultAt ?? facts.start)?.by
     cause.support(0.5, by: [neighbour].filter { $0?[.peer] != nil }) {
-      "The member of the DCS on that host was lost at the same time."
+      "\(member) and the member of the DCS on its host were lost at the same time."
     }
     cause.support(0.6, by: [loss.boot]) { "The host of \(member) was rebooted." }
     let freeze = loss.change.flatMap { facts.observations.hostFreeze(of: member, around: $0.acquiredAt) }

@@ -78,6 +78,8 @@ extension RootCauseReader {
 
   /// Whether one connection timed out, worked, and timed out again; a host that is lost only times out.
   private var isIntermittent: Bool {
+    // Earlier timeouts may be those of another fault.
+    let span = Window(from: facts.start - facts.timing.slowRound, to: span.to)
     func between(_ timeouts: Episode?) -> Window? {
       timeouts.map { Window(from: $0.first.at + Slack.tick, to: $0.last.at - Slack.tick) }
     }
@@ -90,10 +92,11 @@ extension RootCauseReader {
     return facts.directory.members.contains { member in
       let stream = between(facts.episode(.brokenStream, of: member, in: span)?.because(.timeout))
       // Patroni tries a lost member of the DCS again and again, and works with the others in between.
-      let requests =
-        facts.store.losses(around: span).isEmpty ? between(facts.episode(.storeTimeout, of: member, in: span)) : nil
+      let cuts =
+        facts.store.losses(around: span).isEmpty
+        ? facts.store.unreachable(for: member, in: span).filter { $0.by.shows(.timedOut) } : []
       return stream.map { facts.observations.hasStartedStream(on: member, in: $0) } == true
-        || requests.flatMap { facts.agents[member]?.lastRound(in: $0) } != nil
+        || cuts.count > 2
     }
   }
 }
@@ -167,11 +170,15 @@ private struct StoreSigns {
     cause.support(0.6, if: losses.count > 1, by: losses) {
       facts.store.lossText(losses) + "."
     }
+    let starts = facts.store.memberStarts(in: facts.draft.trouble)
+    cause.support(0.3, if: quorum != nil && losses.isEmpty && !starts.isEmpty, by: starts.map(\.by)) {
+      "\(listText(starts.map(\.name))) had to start again."
+    }
     cause.support(0.55, if: isEverybody, by: [own]) {
       "Every member whose log was given lost contact with the DCS."
     }
     cause.refute(0.6, if: isStoreWell) { "The log of the DCS shows that it kept its leader." }
-    cause.refute(0.8, if: affected.isEmpty && !others.isEmpty) {
+    cause.refute(0.8, if: affected.isEmpty && !others.isEmpty && (isStoreUsed || quorum == nil)) {
       "\(others.joined(separator: ", ")) could still use the DCS."
     }
     cause.refute(0.6, if: isUsedByNext) {

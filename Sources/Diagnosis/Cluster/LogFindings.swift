@@ -174,8 +174,6 @@ struct LogFindings {
 
   private func isInsideIncident(_ window: Window) -> Bool { outages.contains { $0.overlaps(window) } }
 
-  private func isInsideIncident(_ line: Occurrence) -> Bool { isInsideIncident(Window(from: line.at, to: line.at)) }
-
   /// Trouble of the DCS in which no leader stepped down or needed failsafe mode, and its lack of redundancy.
   private var store: [Finding] {
     let store = observations.store
@@ -184,7 +182,7 @@ struct LogFindings {
     let leaderless = store.withoutQuorum.first { span in
       !isInsideIncident(span.window) && (span.window.seconds ?? .infinity) > Slack.burst
     }
-    let lost = store.memberLosses.first { !isInsideIncident($0) }
+    let lost = store.memberLosses.first { !isInsideIncident(Window(from: $0.at, to: $0.at + StoreTime.lossNoticed)) }
     func keepsQuorum(_ loss: Occurrence) -> Bool {
       store.storeSources.count > 1
         && !store.withoutQuorum.contains { $0.window.widened(bySeconds: StoreTime.aftermath).contains(loss.at) }

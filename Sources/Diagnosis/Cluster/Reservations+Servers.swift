@@ -55,6 +55,19 @@ extension Reservations {
     }
   }
 
+  var recreation: Finding? {
+    incidents.compactMap(\.recreation).last.flatMap {
+      finding(.atRisk, by: $0, "\($0.member ?? "the primary") serves a newly created cluster")
+    }
+  }
+
+  /// That the server has started again does not show its disk mended.
+  var failingDisk: Finding? {
+    incidents.compactMap { $0.episode(.failingDisk)?.last }.last.flatMap {
+      finding(.atRisk, by: $0, "the disk of \($0.member ?? "the server") reported an error at \($0.at.timeOfDay)")
+    }
+  }
+
   var nearWraparound: Finding? {
     observations.wraparoundWarnings.flatMap {
       finding(

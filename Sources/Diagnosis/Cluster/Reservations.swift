@@ -26,23 +26,23 @@ struct Reservations {
 
   let observations: Observations
   let end: EndState
-  let hasIncidents: Bool
+  let incidents: [IncidentFacts]
   /// Why the input as a whole proves nothing.
   let doubt: String?
 
   var leader: String? { Unnamed.name(observations.leadership.terms.last?.member) }
 
   var all: [Finding] {
-    guard end.isAtWork else { return hasIncidents ? [] : listed }
+    guard end.isAtWork else { return incidents.isEmpty ? listed : [] }
     let present = [
       finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,
       finding(.partialView, by: observations.lock.spans.last?.latest, observations.disagreement),
       unmanagedLeader, weakDCS, lostSynchrony,
       finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
-      crashLoop, stuckArchiving, nearWraparound, refusedReplication,
+      recreation, failingDisk, crashLoop, stuckArchiving, nearWraparound, refusedReplication,
     ].compactMap(\.self)
     // Past trouble matters only if no incident tells it.
-    return hasIncidents
+    return !incidents.isEmpty
       ? present
       : listed + present + [regainedLock, secondPromotion, pastStall, givenUpWaits, expiredLock].compactMap(\.self)
   }

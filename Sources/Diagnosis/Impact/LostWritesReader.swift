@@ -46,7 +46,13 @@ struct LostWritesReader {
 
   /// The client in the log lost nothing, but WAL that was discarded may contain writes of other clients.
   private func doubted(_ judged: LostWrites, _ change: LeadershipChange) -> LostWrites {
-    guard let bytes = walBytes, bytes > TimelineFork.shutdownCheckpointBytes else { return judged }
+    guard let bytes = walBytes, bytes > TimelineFork.shutdownCheckpointBytes else {
+      var judged = judged
+      if fork?.isSplit == true, walBytes == nil {
+        judged.explanation += " Others' last writes may have reached only \(change.oldPrimary)."
+      }
+      return judged
+    }
     var doubted = found(.possible, from: 0, by: fork?.evidence ?? []) {
       "\(judged.explanation) But \(bytesText(bytes)) of \(change.oldPrimary)'s WAL are not part of the new timeline, and "
         + "they may contain writes of other clients."

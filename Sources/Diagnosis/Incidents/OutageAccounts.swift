@@ -47,7 +47,7 @@ struct OutageAccounts {
   private static func isEcho(_ outage: WriteOutage, _ narrow: IncidentFacts, in facts: IncidentFacts) -> Bool {
     guard outage.at != facts.draft.outages.first?.at else { return true }
     let faults = facts.draft.disturbances.filter { $0.isTrigger && !$0.isReplicas }
-    return !narrow.draft.disturbances.contains(where: \.stopsWrites)
+    return narrow.refusal == nil && !narrow.draft.disturbances.contains(where: \.stopsWrites)
       && (faults.isEmpty
         || faults.contains { $0.window.overlaps(Window(from: outage.at - ProxyTime.poolerAttempt, to: outage.at)) })
   }

@@ -35,7 +35,7 @@ struct Segmentation {
     return withOutages(drafts.filter(isIncident).sorted { $0.start < $1.start })
   }
 
-  /// Gives each outage to one incident: that of its client's failures, of its first broken link, or of its time.
+  /// Gives each outage to one incident: that of its lost primary, its client's failures, another link, or its time.
   private func withOutages(_ drafts: [IncidentDraft]) -> [IncidentDraft] {
     var byNumber: [Int?: Int] = [:]
     var byClient: [Occurrence?: Int] = [:]
@@ -47,10 +47,11 @@ struct Segmentation {
     }
     var drafts = drafts
     for outage in writes.outages {
+      let broken = outage.breaks.filter { $0.link == .server } + outage.breaks
+      let client = outage.client.flatMap { byClient[$0.lastGood ?? $0.failures.first] }
+      let owners = broken.compactMap { byNumber[$0.disturbance] }
       let owner =
-        outage.client.flatMap { byClient[$0.lastGood ?? $0.failures.first] } ?? outage.breaks.firstNonNil {
-          byNumber[$0.disturbance]
-        }
+        (broken.first?.link == .server ? owners.first : client) ?? owners.first
         ?? drafts.lastIndex { $0.trouble.overlaps(outage.window) && (outage.client == nil || !$0.isReplicaOnly) }
       if let owner { drafts[owner].outages.append(outage) }
     }

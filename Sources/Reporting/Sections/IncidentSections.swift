@@ -63,7 +63,15 @@ extension Incident {
     let least = impact.writeOutage?.isLowerBound != false ? "at least " : ""
     let open = isFailing(in: report) ? "writes are still failing" : "no line shows writes working again"
     let note = isOver ? "\(least)\(total) without writes" : open
-    return Section(title: "Where the time went", note: note, importance: .causes, blocks: [.entries(waits)])
+    let others = (otherOutages ?? []).map { other in
+      let parts = other.downtime.map { "\(durationText($0.duration, atLeast: nil)) waiting for \($0.waitingFor)" }
+      return Entry(
+        lead: "also",
+        title: "the outage from \(other.from.timeOfDay)",
+        text: "\(other.cause.explanation) \(parts.list(separator: "; "))."
+      )
+    }
+    return Section(title: "Where the time went", note: note, importance: .causes, blocks: [.entries(waits + others)])
   }
 
   private func phaseSection(_ store: StoreName) -> Section {

@@ -211,7 +211,7 @@ enum Answers {
       switch lost.verdict {
       case .none where incident.status == .ongoing: "Not so far."
       case .none where lost.scope == .allClients: "No, for all clients."
-      case .none where lost.scope == .loggedClients: "No for the clients in the log; possibly for others."
+      case .none where lost.scope == .loggedClients: "No for the clients in the log; not known for others."
       case .none: "The log shows no loss."
       case .unknown: lost.lower == 0 ? "Not so far." : "Not known."
       case .possible: lost.upper.map { "Possibly, up to \(countText($0, "confirmed write"))." } ?? "Possibly."

@@ -72,7 +72,7 @@ extension MemberAtEnd {
     }
     guard let agent = observations.agents[member], agent.isRegular, let lastLine else { return false }
     if observations.coverage.silence(after: lastLine) > agent.pace.expiry,
-      !observations.leads(member, after: lastLine.at)
+      !observations.leads(member, after: lastLine.at) || observations.isMissed(member)
     {
       return true
     }

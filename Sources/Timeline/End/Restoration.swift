@@ -37,6 +37,10 @@ extension Observations {
       return agents[member]?.heartbeats.first { $0.at > end.at && $0.statedRole == .replica }?.at
     }
     guard !showsReplication(of: member, in: later) else { return nil }
+    if replication[member]?.track.last == .broken, occurrences.last(.recoveryRestored, member: member, in: later) == nil
+    {
+      return nil
+    }
     if let beat = agents[member]?.heartbeats.within(later).first(where: { $0.at > instant && $0.statedRole == .replica }
     ) {
       let isUnproven = isDoubted ? !canFollow(member, since: instant) : mayHaveDiverged(member, since: instant)

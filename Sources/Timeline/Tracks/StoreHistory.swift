@@ -72,6 +72,13 @@ public struct StoreHistory: Sendable {
   /// The members that were lost and did not come back.
   public var lostMembers: [LostStoreMember] { absences.filter { $0.back == nil && $0.isNamed }.uniqued(on: \.name) }
 
+  /// The first start of each member in a time.
+  package func memberStarts(in window: Window) -> [(name: String, by: Occurrence?)] {
+    members.tracks.sorted { $0.key < $1.key }.compactMap { name, spans in
+      spans.within(window).first { $0.state == .starting }.map { (name, $0.began) }
+    }
+  }
+
   /// The names of the members that these lines show lost; nil unless each has one.
   package func names(lostBy lines: [Occurrence]) -> [String]? {
     let lost = absences.filter { lines.contains($0.by) }

@@ -46,8 +46,11 @@ extension BreakFinder {
     {
       return nil
     }
-    if let read = disturbance.evidence.last, let taken = window.to, taken > read.at + observations.timing.ttl {
-      window.to = read.at
+    if let old = disturbance.member, !observations.isHeard(old), !observations.pause(in: window).isEmpty { return nil }
+    if let first = disturbance.evidence.first, let read = observations.lock.shown.last(upTo: first.at)?.to,
+      window.to ?? read > read + observations.timing.ttl
+    {
+      window.to = read
     }
     return LinkBreak(link: .lock, window: window, basis: .presumed(.links), by: disturbance.evidence.first)
   }
@@ -72,7 +75,9 @@ extension BreakFinder {
   /// Whether only the old primary's agent is known to have failed.
   private func mayHaveWorkedOn(during change: LeadershipChange) -> Bool {
     let old = change.oldPrimary
-    guard observations.serverState(of: old, at: change.acquiredAt).isWritable, !change.endedStream else { return false }
+    guard observations.serverState(of: old, at: change.acquiredAt).isWritable, !change.endedStream,
+      observations.hostFreeze(of: old, around: change.acquiredAt) == nil
+    else { return false }
     return observations.unansweredRequest(to: old, in: Window(from: change.faultAt, to: change.acquiredAt)) != nil
       || observations.isLeftRunning(old, at: change.acquiredAt)
       || observations.agentStall(of: old, around: change.acquiredAt) != nil
@@ -82,31 +87,61 @@ extension BreakFinder {
   /// A server's trouble from its own line about the end of its work; else from the first sign that it did not outlive.
   private func end(of member: String?, in trouble: Window, by sign: Occurrence?, certainAt: Instant) -> LinkBreak {
     var loss = LinkBreak(link: .server, window: trouble, basis: .presumed(.others), by: sign)
-    guard let member, let server = observations.servers[member] else { return loss }
-    let work = server.writableSpans.last(upTo: max(trouble.from, certainAt) - Slack.tick)
-    if let end = work?.to, end >= trouble.from,
-      let next = server.spans.within(Window(from: end, to: end)).first(where: { !$0.state.isWritable }),
-      [.stopping, .recovery, .resetting].contains(next.state) && (end <= certainAt + observations.timing.failover)
-        || next.began?.kind == .runtimeExited && end <= certainAt && end > trouble.from + Slack.report
-    {
-      let isWatched = server.hasServerLog && observations.directory.members.allSatisfy(observations.isHeard)
-      loss.window.from = end
-      loss.by = next.began
-      loss.basis = isWatched ? .shown : .presumed(.links)
+    if let sign, !sign.hasOwnTime, sign.at == trouble.from {
+      loss.doubt = min(sign.latest, certainAt).seconds(since: sign.at)
+    }
+    guard let member, let server = observations.servers[member], let agent = observations.agents[member] else {
       return loss
     }
+    let work = server.writableSpans.last(upTo: max(trouble.from, certainAt) - Slack.tick)
     let alive = Window(from: trouble.from, to: min(certainAt, work?.to ?? certainAt))
-    let step = observations.occurrences.first(.leaderDemoting, .leaderDemoted, member: member, in: alive)
-    let life = observations.occurrences.last(.dcsUnreachable, .dcsFailsafe, .leaderKept, member: member, in: alive)
-    if let life, sign?.member == member, sign?.kind == .dcsUnreachable {
+    if let stop = ownStop(of: member, after: work, from: trouble.from, certainAt: certainAt) {
+      let isWatched = server.hasServerLog && observations.directory.members.allSatisfy(observations.isHeard)
+      loss = LinkBreak(
+        link: .server,
+        window: Window(from: stop.from, to: trouble.to),
+        basis: isWatched ? .shown : .presumed(.links),
+        by: stop.began
+      )
+    } else if sign?.member == member, sign?.kind == .dcsUnreachable,
+      let life = observations.occurrences.last(.dcsUnreachable, .dcsFailsafe, .leaderKept, member: member, in: alive)
+    {
+      let step = observations.occurrences.first(.leaderDemoting, .leaderDemoted, member: member, in: alive)
       loss.by = step ?? life
       loss.window.from = (step ?? life).at
-      loss.doubt = step == nil ? observations.timing.round : 0
+      loss.doubt = step == nil ? agent.pace.round : 0
     } else if isLastRound(of: member, at: trouble.from) {
+      let isWatched = agent.track.shown.last(upTo: trouble.from)?.window.contains(certainAt) == true
       loss.basis = .presumed(.silence)
-      loss.doubt = observations.timing.pace(of: member).round
+      loss.doubt = isWatched ? certainAt.seconds(since: trouble.from) : agent.pace.round
+    }
+    // While the only member with a log was away, another one may have taken over as soon as the lock expired.
+    let expiry = loss.window.from + observations.timing.ttl
+    if observations.directory.members.filter(observations.isHeard) == [member],
+      agent.silence(reaching: expiry)?.to != nil
+    {
+      loss.basis = .presumed(.silence)
+      loss.doubt += max(0, (trouble.to ?? observations.lastAt).seconds(since: expiry))
     }
     return loss
+  }
+
+  /// The state that followed a primary's work, if its line dates the end of that work better than the trouble does.
+  private func ownStop(of member: String, after work: ServerSpan?, from trouble: Instant, certainAt: Instant)
+    -> ServerSpan?
+  {
+    guard let end = work?.to, end >= observations.leadership.terms.last(upTo: trouble)?.from ?? end,
+      nextPrimary(after: end)?.at ?? trouble >= trouble,
+      let next = observations.servers[member]?.spans.within(Window(from: end, to: end)).first(where: {
+        !$0.state.isWritable
+      })
+    else { return nil }
+    guard end <= certainAt else {
+      let wasRunning = next.state == .stopping || next.began?.kind == .leaderDemoted
+      return wasRunning && observations.hostFreeze(of: member, around: certainAt) == nil ? next : nil
+    }
+    let isLateExit = next.began?.kind == .runtimeExited && end > trouble + Slack.report
+    return [.stopping, .recovery, .resetting].contains(next.state) || isLateExit ? next : nil
   }
 
   /// Whether a loss is dated by the primary's last heartbeat, or by the last renewal of its lock.

@@ -7,7 +7,7 @@ package struct LinkBreak: Hashable, Sendable {
   package var window: Window
   var basis: Basis
   var by: Occurrence?
-  /// For how many seconds the link may still have worked.
+  /// For how many of these seconds the link may have worked.
   var doubt = 0.0
   /// The number of the disturbance that it is part of.
   package var disturbance: Int?
@@ -44,11 +44,23 @@ struct BreakFinder {
     case .poolerFailing: failedLogins(in: disturbance)
     case .descriptorsExhausted where writer == .pooler: whole(.pooler, .presumed(.links))
     case .descriptorsExhausted where writer == .proxy: whole(.route, .presumed(.links))
-    // The last refusal is not the end of it.
-    case .transactionIDsExhausted where disturbance.window.to == nil: whole(.server, .shown)
+    case .transactionIDsExhausted where disturbance.window.to == nil: [refusals(in: disturbance)]
     // The sessions that fill a pool or a server can still write, as can a leader without the DCS until it steps down.
     default: []
     }
+  }
+
+  /// The last refusal is not the end of it, but the last proof.
+  private func refusals(in disturbance: Disturbance) -> LinkBreak {
+    let last = observations.goesOn(disturbance.evidence) ? nil : disturbance.evidence.last
+    let doubt = last.map { observations.lastAt.seconds(since: $0.at) } ?? 0
+    return LinkBreak(
+      link: .server,
+      window: disturbance.window,
+      basis: .presumed(.lastLine),
+      by: disturbance.evidence.first,
+      doubt: doubt
+    )
   }
 
   /// Without a line about its end, a program may have run until just before its next start.

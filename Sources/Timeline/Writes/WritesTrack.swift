@@ -93,7 +93,9 @@ package struct WritesTrack: Sendable {
     }
     guard claim?.state != .fail else { return }
     let line = open.client.flatMap { $0.failures.last ?? $0.lastGood } ?? open.breaks.first?.by
-    if let client = open.client, observations.isCut(client), open.breaks.allSatisfy({ $0.window.to != nil }) {
+    if claim?.basis == .shown, open.breaks.isEmpty, open.client?.failures.allSatisfy(\.isStatementError) == true {
+      outages.removeLast()
+    } else if let client = open.client, observations.isCut(client), open.breaks.allSatisfy({ $0.window.to != nil }) {
       outages[outages.count - 1].window.to = (open.breaks.map(\.window.to) + [line?.at]).compactMap(\.self).max()
     } else {
       let from = open.client == nil ? open.at : line?.at ?? open.at
