@@ -62,6 +62,8 @@ extension CausalPairs {
     var lastBad: Int?
     /// The first success after it.
     var firstGood: Int
+    /// The outage after it, if that one never ends.
+    var unfinished: (lastGood: Int, lastBad: Int)?
   }
 
   private func clientInterruptions() -> [Int: [Interruption]] {
@@ -125,6 +127,7 @@ extension CausalPairs {
           bad = (bad?.first ?? line, line)
         }
       }
+      if let bad, let lastGood, let last = result.indices.last { result[last].unfinished = (lastGood, bad.last) }
       return result
     }
   }
@@ -137,11 +140,23 @@ extension CausalPairs {
 
   // MARK: Pairs
 
+  /// Whether a return lies in another outage than its partner as the clocks stand, so that the counts agree by chance.
+  private func fitsOtherwise(_ returns: [Return], _ outages: [Interruption]) -> Bool {
+    let ended: [(Int, Int)] = outages.map { ($0.lastGood ?? $0.firstBad ?? $0.firstGood, $0.firstGood) }
+    let open: [(Int, Int)] = outages.last?.unfinished.map { [($0.lastGood, $0.lastBad)] } ?? []
+    let spans = (ended + open).map { (from: time($0) ?? 0, to: time($1) ?? 0) }
+    return returns.enumerated().contains { place, back in
+      guard let ready = time(back.ready) else { return false }
+      let home = spans.partitioningIndex { $0.to >= ready }
+      return home != place && home < spans.count && spans[home].from < ready
+    }
+  }
+
   private func pairs(of interruptions: [Int: [Interruption]], with returns: [Return]) -> [CausalPair] {
     interruptions.sorted { $0.key < $1.key }.flatMap { witness, seen -> [CausalPair] in
       let restarts = returns.filter { source($0.ready) != witness }.sorted { time($0.ready) ?? 0 < time($1.ready) ?? 0 }
       let suffered = seen.sorted { time($0.firstGood) ?? 0 < time($1.firstGood) ?? 0 }
-      guard restarts.count == suffered.count else { return [] }
+      guard restarts.count == suffered.count, !fitsOtherwise(restarts, suffered) else { return [] }
       let delays = zip(restarts, suffered).map { (time($1.firstGood) ?? 0) - (time($0.ready) ?? 0) }
       // If they were paired in the wrong order, the delays would differ.
       guard let least = delays.min(), let most = delays.max(), most - least <= 60_000 else { return [] }

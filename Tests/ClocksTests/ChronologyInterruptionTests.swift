@@ -107,6 +107,21 @@ import Testing
     #expect(clocks.allSatisfy { ($0.offset ?? 0) == 0 })
   }
 
+  @Test func aReturnDuringALaterOutageMovesNoClock() {
+    var log = LogWriter()
+    let primary = log.source("pg1", framing: .plain)
+    let client = log.source("monitor", input: 1, framing: .plain)
+    log.line(primary, 0, fields: Fields([.name: "pg1", .role: "leader"]))
+    log.line(primary, 40_000, event: .serverBackendCrashed, role: .server)
+    log.line(primary, 45_000, event: .serverReady, role: .server)
+    for second in Int64(0)..<50 {
+      let fails = (20..<30).contains(second) || second >= 40
+      log.line(client, second * 1000, event: fails ? .clientWriteFailed : .clientWriteSucceeded, role: .client)
+    }
+    let clocks = log.chronology().clocks
+    #expect(clocks.allSatisfy { ($0.offset ?? 0) == 0 })
+  }
+
   /// The standby loses its connection just before the primary is down.
   @Test(arguments: [0, 7000, -7000, 90_000])
   func anEndOfStreamBindsBothMembers(skew: Int64) throws {
