@@ -264,7 +264,8 @@ struct AdviceContextTests {
   }
 
   @Test(arguments: [
-    ("shop-db2", "docker start shop-db1"), ("db2-1", "docker compose up --detach db1"), ("blue", "docker start db1"),
+    ("shop-db2", "docker start shop-db1"), ("db2-1", "docker compose up --detach --no-deps db1"),
+    ("blue", "docker start db1"),
     ("mariadb2", "docker start db1"),
   ])
   func memberWithoutLogIsNamedLikeTheOthers(container: String, command: String) {
@@ -288,7 +289,7 @@ struct AdviceContextTests {
 
   @Test(arguments: [
     (Framing.dockerJSON, "patroni-db2", "docker start patroni-db1"), (.dockerJSON, "haproxy", "docker start db1"),
-    (.compose, "db2", "docker compose up --detach db1"),
+    (.compose, "db2", "docker compose up --detach --no-deps db1"),
   ])
   func commandAboveTheLines(framing: Framing, target: String, command: String) {
     var log = WrittenLog(framing: .plain)

@@ -51,7 +51,7 @@ struct RemedyTests {
       Place(
         runtime: Runtime(kind: .composeService, name: "pg1"),
         reinit: "docker compose exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
-        start: "docker compose up --detach pg1"
+        start: "docker compose up --detach --no-deps pg1"
       ),
       Place(
         runtime: Runtime(kind: .pod, name: "pg1"),

@@ -79,7 +79,8 @@ struct Runtime: Hashable, Sendable {
     switch kind {
     case .host: runningHere("sudo systemctl start \(unit)")
     case .container: "docker start \(word)"
-    case .composeService: "\(compose) up --detach \(word)"
+    // Compose may otherwise replace the running services that this one depends on, such as all of etcd.
+    case .composeService: "\(compose) up --detach --no-deps \(word)"
     case .pod: "kubectl describe pod \(word)"
     }
   }
