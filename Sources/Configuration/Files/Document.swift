@@ -64,7 +64,8 @@ public struct Document: Sendable {
       return isEnvironment || lines.contains { $0.contains("sed ") } && lines.contains { $0.contains("patroni") }
         ? .script : nil
     }
-    if yaml.contains("apiVersion") { return nil }
+    // Manifests and saved reports share keys with Patroni's file.
+    if yaml.contains("apiVersion") || has("schema generator", in: yaml, atLeast: 2) { return nil }
     if yaml.contains("services"), has("image build", in: yaml) { return .compose }
     if has("scope restapi bootstrap watchdog etcd etcd3 consul data_dir nofailover", in: yaml), yaml.count > 1 {
       return .patroni
