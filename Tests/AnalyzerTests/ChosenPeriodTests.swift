@@ -54,7 +54,8 @@ struct ChosenPeriodTests {
     options.clocks.zones = ["*": zone]
     let report = BatchAnalysis(options: options).run(paths: [log]).report
     #expect(
-      report.verdict.status == .healthy && report.verdict.headline == "No incident: pg1 was the leader throughout."
+      report.verdict.status == .healthy
+        && report.verdict.headline.hasPrefix("No incident: pg1 was the leader throughout. Presumed")
     )
   }
 

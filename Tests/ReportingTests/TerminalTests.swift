@@ -30,7 +30,8 @@ struct TerminalTests {
     let screen = terminal(.failover).split(separator: "\n", omittingEmptySubsequences: false).prefix(40)
       .joined(separator: "\n")
     for text in [
-      "Cause", "read-only window", "36.3 s without writes", "5 had failed", "Now", "Data lost?", "No.", "Next",
+      "Cause", "read-only window", "36.3 s without writes", "5 had failed", "Now", "Data lost?",
+      "The log shows no loss.", "Next",
       "docker start pg1",
     ] {
       #expect(screen.contains(text), "\(text)")
@@ -311,14 +312,16 @@ struct TerminalTests {
     #expect(report.incidentTable.rows[0][3] == "not known")
   }
 
-  @Test("A client's counts alone do not rule out a loss while the old primary is away or writes fail")
+  @Test("A No says for which clients it holds, whatever was repaired since, and not while writes fail")
   func doubtfulLoss() {
     var report = Report.failover
-    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("No. "))
-    report.incidents[0].impact.lostWrites.evidence = [SampleLines.lastWrite]
     #expect(Answers.loss(in: report.incidents[0]).hasPrefix("The log shows no loss. "))
+    report.incidents[0].impact.lostWrites.scope = .loggedClients
     report.incidents[0].status = .resolved
-    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("No. "))
+    report.incidents[0].remediation = []
+    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("No for the clients in the log; not known for others. "))
+    report.incidents[0].impact.lostWrites.scope = .allClients
+    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("No, for all clients. "))
     report.incidents[0].status = .ongoing
     #expect(Answers.loss(in: report.incidents[0]).hasPrefix("Not so far. "))
   }

@@ -29,7 +29,9 @@ extension RootCauseReader {
       See no_promotable_member, replica_lagging
     """
 
-  var replicaCauses: [Hypothesis] { [walRemoved, divergence, systemID, authentication, network, cutOff, lag] }
+  var replicaCauses: [Hypothesis] {
+    [walRemoved, divergence, systemID, authentication, network, cutOff, standstill, lag]
+  }
 
   private var name: String { facts.subject ?? "a standby" }
 
@@ -119,6 +121,30 @@ extension RootCauseReader {
       by: [cut?.by].filter { isStreamLost && $0?.at ?? facts.start < facts.start - facts.timing.slowRound }
     ) {
       "\(name) could not reach the DCS, which tells it whom to follow."
+    }
+    return cause
+  }
+
+  /// Commits wait for a standby until both ends of its stream give up; nil if they did not.
+  var cutStream: Hypothesis? {
+    guard let own = facts.episode(.brokenStream)?.because(.timeout)?.first,
+      let upstream = facts.episode(.lostStandby)?.because(.timeout)?.first
+    else { return nil }
+    var cause = Hypothesis(.networkPartition, member: own.member, component: "network")
+    cause.support(0.5, by: [own, upstream]) {
+      "The stream to \(own.member ?? "a standby") timed out while both servers kept running."
+    }
+    return cause
+  }
+
+  /// A standby that wakes up finds its stream dead, or its slot dropped.
+  private var standstill: Hypothesis {
+    var cause = hypothesis(.patroniStalled, facts.manager.component)
+    let pause = facts.subject.flatMap {
+      facts.observations.standstills(of: $0).last { $0.silence.widened(bySeconds: Slack.report).contains(facts.start) }
+    }
+    cause.support(0.55, by: [pause?.last]) {
+      "\(facts.agentName) on \(name) had logged nothing\(pause?.silence.lengthText ?? ""): it stood still, or its whole host did."
     }
     return cause
   }

@@ -33,13 +33,15 @@ struct RootCauseReader {
     guard let best = ranked.first, best.confidence >= Self.threshold else {
       return (withHostEvents(unknown(ranked, further)), nil)
     }
+    // A change of the primary needs its own reason where a pooler or a proxy began the outage.
+    let loss = facts.change == nil || best.member != nil ? nil : further.max { $0.confidence < $1.confidence }
     let cause = RootCause(
       code: best.code,
       member: Unnamed.name(best.member),
       component: best.component,
       confidence: best.confidence,
       explanation: best.explanation
-        + (further.first { $0.code.stopsRounds && !best.code.stopsRounds }?.reasons.first.map {
+        + (loss?.reasons.first.map {
           " Later in this outage: \($0)"
         } ?? ""),
       evidence: facts.observations.evidence(best.evidence, limit: 5),
@@ -57,7 +59,8 @@ struct RootCauseReader {
       return cause.earliest.map(facts.isAfterOnset) ?? false
     }
     // Other faults let the rounds go on, but are logged within a timeout.
-    let before = Window.upTo(sign.earliest - (cause.code.stopsRounds ? 0 : ServerTime.lossNoticed))
+    let stopsRounds = cause.code.stopsRounds || facts.observations.shows(.storeFailure, sign)
+    let before = Window.upTo(sign.earliest - (stopsRounds ? 0 : ServerTime.lossNoticed))
     let round = (cause.member ?? facts.subject).flatMap { facts.agents[$0]?.lastRound(in: before) }
     return [cause.earliest, round?.at].contains { $0.map(facts.isAfterOnset) == true }
   }
@@ -145,6 +148,7 @@ struct RootCauseReader {
 
   private var hypotheses: [Hypothesis] {
     if let cause = facts.refusal?.hypothesis(about: facts.subject) { return [cause] }
+    if facts.refusal?.reason == .synchronousStandby, let cut = cutStream { return [cut] }
     return switch facts.kind {
     case .failover, .switchover, .splitBrain, .primaryOutage, .dcsOutage:
       operatorCauses + primaryCauses + storeCauses + resourceCauses + [networkDegraded, missingWatchdog]

@@ -79,7 +79,7 @@ extension RootCauseReader {
   /// Whether one connection timed out, worked, and timed out again; a host that is lost only times out.
   private var isIntermittent: Bool {
     // Earlier timeouts may be those of another fault.
-    let span = Window(from: facts.start - facts.timing.slowRound, to: span.to)
+    let span = Window(from: facts.start - facts.timing.ttl, to: span.to)
     func between(_ timeouts: Episode?) -> Window? {
       timeouts.map { Window(from: $0.first.at + Slack.tick, to: $0.last.at - Slack.tick) }
     }
@@ -139,7 +139,9 @@ private struct StoreSigns {
     // In a stream without names, a standby's failures are not known to be its own.
     let unclear = others.filter { facts.observations.directory.isMixed($0) && $0 != facts.change?.newPrimary }
     let affected = others.filter {
-      !facts.store.unreachable(for: $0, in: span).isEmpty || quorum != nil && unclear.contains($0)
+      // One that had been cut off long before has trouble of its own.
+      facts.store.unreachable(for: $0, in: span).contains { $0.window.from > min(fault, loss.at) - facts.timing.ttl }
+        || quorum != nil && unclear.contains($0)
     }
     self.quorum = quorum
     self.others = others

@@ -56,7 +56,11 @@ struct IncidentAnalyst {
 
   private func severity(_ impact: Impact, _ cause: RootCauseCode) -> Severity {
     let isFailing = facts.status == .ongoing && facts.draft.has(.routing) && facts.writesAtEnd == .fail
-    let failed = (impact.failedWrites ?? 0) > 0 || impact.writeOutage != nil || isFailing
+    // Where clients log, their next attempt decides.
+    let isAwaited = facts.draft.outages.only.map {
+      $0.client == nil && facts.observations.clients.areThere(in: $0.window)
+    }
+    let failed = (impact.failedWrites ?? 0) > 0 || impact.writeOutage != nil && isAwaited != true || isFailing
     if facts.kind == .bootstrapFailure { return .critical }
     if facts.kind == .switchover || cause == .operatorRestart {
       return (impact.failedWrites ?? 0) > 0 ? .critical : .info

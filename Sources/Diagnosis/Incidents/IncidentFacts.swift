@@ -64,12 +64,18 @@ public struct IncidentFacts: Sendable {
     let own = Set(outage.breaks.map(\.disturbance))
     let others = Set(draft.outages.flatMap(\.breaks).map(\.disturbance))
     let earlier = draft.outages.last { $0.at < outage.at }?.window.to ?? Window.always.from
+    let hit = Set(
+      draft.disturbances.filter { own.contains($0.number) }.map(\.member) + [
+        observations.leadership.leader(at: outage.at)
+      ]
+    )
     let parts = draft.disturbances.filter { part in
       if own.contains(part.number) { return true }
       guard !others.contains(part.number), part.start < outage.window.to ?? observations.lastAt + Slack.tick else {
         return false
       }
-      return part.start >= earlier || part.isTrigger && !part.isReplicas && part.window.to ?? outage.at >= outage.at
+      return part.start >= earlier
+        || part.isTrigger && hit.contains(part.member) && part.window.to ?? outage.at >= outage.at
     }
     guard let first = parts.first else { return self }
     var narrow = IncidentDraft(first, serviceEnd: outage.window.to)

@@ -82,7 +82,8 @@ struct Segmentation {
         // Trouble that lasts longer than both the quiet period and the incident is no after-effect.
         let isEcho =
           symptom.window.seconds.map { $0 <= max(quietPeriod, end.seconds(since: drafts[index].start)) }
-          ?? (symptom.start <= end + Horizon.calm || !drafts[index].disturbances.contains(where: \.isTrigger))
+          ?? (symptom.kind != .client && symptom.start <= end + Horizon.calm
+            || !drafts[index].disturbances.contains(where: \.isTrigger))
         return isEcho && symptom.start >= end && symptom.start <= end + quietPeriod && mayHold(drafts[index], symptom)
       }
   }

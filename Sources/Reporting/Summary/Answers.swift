@@ -98,7 +98,7 @@ enum Answers {
     }
     let failed = impact.failedWrites.map { $0 > 0 ? "; \(countText($0, "write")) failed" : "" } ?? ""
     let others = impact.otherWriteOutages.map(\.from)
-    let which = others.count == 1 ? "a shorter outage" : "\(others.count) shorter outages, the first"
+    let which = others.count == 1 ? "another outage" : "\(others.count) other outages, the first"
     let more = others.min().map { " The log also shows \(which) at \(incident.timeText($0))." } ?? ""
     let soFar = window.minimum.flatMap { $0 >= 1 ? ", \(durationText($0)) so far" : nil } ?? ""
     let since = window.isStartVague(inLogUpTo: report.input.lastAt) ? "since some time after" : "since"

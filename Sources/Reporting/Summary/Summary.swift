@@ -60,7 +60,8 @@ struct Summary {
     guard let main else { return report.verdict.headline }
     guard report.incidents.count > 1 else { return main.title }
     let worst = report.incidents.last(where: \.impact.isDataHarmed)
-    if report.verdict.status == .recovered, worst == nil { return report.verdict.headline }
+    let isOver = report.verdict.status == .recovered || report.incidents.allSatisfy { $0.status == .resolved }
+    if isOver, worst == nil { return report.verdict.headline }
     // What is still broken comes before past harm.
     let named = main.incident.status == .ongoing ? main.incident : worst ?? main.incident
     let losses = report.incidents.filter { $0.impact.lostWrites.verdict == .confirmed }

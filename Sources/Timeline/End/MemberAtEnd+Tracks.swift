@@ -185,9 +185,19 @@ extension MemberAtEnd {
     if let round = observations.failingRounds(of: member) { return StateSpan(.failing, .shown, since: round) }
     // The server may go on logging beside a frozen agent.
     let isSilent =
-      observations.isOverdue(member)
+      observations.isOverdue(member) || isDropped
       || own.pace.isObserved && observations.coverage.silence(after: last) > own.pace.expiry
-    return isSilent ? StateSpan(.silent, .presumed(.silence), since: last) : nil
+    return isSilent && !observations.leads(member, after: last.at + own.pace.expiry)
+      ? StateSpan(.silent, .presumed(.silence), since: last) : nil
+  }
+
+  /// Whether its primary lost a stream after its last line, which a standby that lives would have logged at once.
+  private var isDropped: Bool {
+    guard !isLeader, history?.hasServerLog == true, let lastLine,
+      let loss = occurrences.of(.replicationSenderStopped).after(index: lastLine.index).first,
+      loss.member == term?.member, observations.isAbout(loss, member)
+    else { return false }
+    return observations.coverage.silence(after: lastLine) > loss.at.seconds(since: lastLine.at) + Slack.step
   }
 
   /// Whether the agent's last line is the reason for its exit.

@@ -60,7 +60,7 @@ extension Observations {
   }
 
   /// Whether a line names the member, or nobody.
-  private func isAbout(_ line: Occurrence, _ member: String) -> Bool {
+  func isAbout(_ line: Occurrence, _ member: String) -> Bool {
     line[.member].map { directory.canonical($0) == member } ?? true
   }
 

@@ -42,14 +42,16 @@ struct StoreWitnesses {
     address?.split(separator: "/").dropFirst().first?.split(separator: ":").first.map(String.init)
   }
 
-  /// The losses of one member, from all lines about it in time order.
+  /// The losses of one member, from all lines about it in time order; probes still fail for a moment after its return.
   private func losses(in lines: [Occurrence]) -> [Occurrence] {
     var losses: [Occurrence] = []
     var isGone = false
+    var restored = Window.always.from
     for (position, line) in lines.enumerated() {
       if line.kind == .dcsPeerRestored {
         isGone = false
-      } else if !isGone, isLoss(line, followedBy: lines[(position + 1)...]) {
+        restored = line.at
+      } else if !isGone, line.at > restored + Horizon.calm, isLoss(line, followedBy: lines[(position + 1)...]) {
         losses.append(line)
         isGone = true
       }

@@ -20,10 +20,18 @@ extension BreakFinder {
     ]
   }
 
-  func nextPrimary(after instant: Instant) -> (member: String, at: Instant)? {
-    observations.directory.members.filter { !observations.leadership.outsiders.contains($0) }.compactMap { member in
+  /// The first member that becomes a primary, or takes the lock as one that had never stopped.
+  func nextPrimary(after instant: Instant, besides other: String? = nil) -> (member: String, at: Instant)? {
+    let members = observations.directory.members.filter {
+      $0 != other && !observations.leadership.outsiders.contains($0)
+    }
+    let promoted = members.compactMap { member in
       observations.servers[member]?.writableSpans.first(after: instant).map { (member: member, at: $0.from) }
-    }.min { $0.at < $1.at }
+    }
+    let stale = observations.leadership.terms.after(instant).prefix(1).filter {
+      $0.member != other && observations.serverState(of: $0.member, at: $0.from).isWritable
+    }
+    return (promoted + stale.map { (member: $0.member, at: $0.from) }).min { $0.at < $1.at }
   }
 
   private func interruption(_ disturbance: Disturbance) -> LinkBreak? {
@@ -103,7 +111,7 @@ extension BreakFinder {
         basis: isWatched ? .shown : .presumed(.links),
         by: stop.began
       )
-    } else if sign?.member == member, sign?.kind == .dcsUnreachable,
+    } else if observations.occurrences.first(.dcsUnreachable, member: member, in: alive)?.at == trouble.from,
       let life = observations.occurrences.last(.dcsUnreachable, .dcsFailsafe, .leaderKept, member: member, in: alive)
     {
       let step = observations.occurrences.first(.leaderDemoting, .leaderDemoted, member: member, in: alive)

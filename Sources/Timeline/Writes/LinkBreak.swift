@@ -100,7 +100,12 @@ struct BreakFinder {
       guard let server = observations.servers[member], server.hasServerLog else { return [] }
       return (observations.synchrony[member]?.spans.within(reach) ?? []).compactMap { wait in
         guard wait.state == .waiting, let primary = server.writableSpans.last(upTo: wait.from) else { return nil }
-        let end = [wait.to, primary.to, nextPrimary(after: wait.from)?.at].compactMap(\.self).min()
+        // In strict mode any standby ends the wait, up to a round before Patroni names it.
+        let isStrict = wait.began.map { observations.shows(.noSynchronousStandby, $0) } ?? false
+        let stream =
+          observations.occurrences.first(.replicationStreaming, in: wait.window)?.at
+          ?? (isStrict ? wait.to.map { max(wait.from, $0 - observations.timing.round) } : nil)
+        let end = [wait.to, stream, primary.to, nextPrimary(after: wait.from)?.at].compactMap(\.self).min()
         let window = Window(from: wait.from, to: end)
         return LinkBreak(link: .synchrony, window: window, basis: .presumed(.links), by: wait.began)
       }

@@ -8,19 +8,24 @@ package struct WritesTrack: Sendable {
   /// The span that reaches the end of the log.
   package private(set) var last: StateSpan<Writes>?
   let breaks: [LinkBreak]
-  let observations: Observations
+  private let observations: Observations
+  /// By the number of a disturbance, the last outage that it took part in.
+  private var lastOutage: [Int?: Int] = [:]
 
   package init(_ observations: Observations, disturbances: [Disturbance]) {
     self.observations = observations
     breaks = BreakFinder(observations: observations).breaks(in: disturbances)
     outages = seenByClients(during: disturbances)
+    let crashes = Set<Int?>(disturbances.filter(\.isCrash).map(\.number))
     var unseen: [WriteOutage] = []
     for part in breaks {
       let seen = outages(overlapping: part.window).indices
       for index in seen { outages[index].breaks.append(part) }
       guard seen.isEmpty, !observations.clients.areThere(in: part.window) else { continue }
-      if let open = unseen.last, open.window.widened(bySeconds: Slack.stamp).overlaps(part.window) {
-        unseen[unseen.count - 1].window = open.window.around([part.window])
+      // Between the rounds of a crash loop a primary is hardly reached; those moments are left out of "at least".
+      let gap = crashes.contains(part.disturbance) ? Horizon.delay - Slack.tick : Slack.stamp
+      if let open = unseen.last?.window, open.widened(bySeconds: gap).overlaps(part.window) {
+        unseen[unseen.count - 1].window = open.around([part.window])
         unseen[unseen.count - 1].breaks.append(part)
       } else {
         unseen.append(WriteOutage(window: part.window, breaks: [part]))
@@ -28,6 +33,9 @@ package struct WritesTrack: Sendable {
     }
     outages = (outages + unseen).sorted { $0.at < $1.at }
     end(with: observations.lastWrites)
+    for (index, outage) in outages.enumerated() {
+      for part in outage.breaks { lastOutage[part.disturbance] = index }
+    }
   }
 
   /// Nil if nothing near the end of the log shows whether writes work.
@@ -45,12 +53,12 @@ package struct WritesTrack: Sendable {
     let isCutOff = disturbance.kind == .leaderWithoutStore
     let over =
       disturbance.window.to
-      ?? (isCutOff ? BreakFinder(observations: observations).nextPrimary(after: disturbance.start)?.at : nil)
-    let own = outages(overlapping: reach).last { outage in
-      outage.client?.isCertain == true || outage.breaks.contains { $0.disturbance == disturbance.number }
-    }
-    if let own {
-      return own.window.to.map { own.client?.firstGood == nil ? max($0, over ?? $0) : own.client?.firstGood?.at ?? $0 }
+      ?? (isCutOff
+        ? BreakFinder(observations: observations).nextPrimary(after: disturbance.start, besides: disturbance.member)?.at
+        : nil)
+    let seen = outages(overlapping: reach).lastIndex { $0.client?.isCertain == true }
+    if let index = [seen, lastOutage[disturbance.number]].compactMap(\.self).max() {
+      return outages[index].client?.firstGood?.at ?? outages[index].window.to.map { max($0, over ?? $0) }
     }
     // Trouble that goes on spares some clients.
     let last = max(disturbance.evidence.last?.at ?? disturbance.start, disturbance.start)
@@ -99,7 +107,8 @@ package struct WritesTrack: Sendable {
       outages[outages.count - 1].window.to = (open.breaks.map(\.window.to) + [line?.at]).compactMap(\.self).max()
     } else {
       let from = open.client == nil ? open.at : line?.at ?? open.at
-      last = StateSpan(state: .fail, from: from, began: line, basis: .presumed(.outdated))
+      let isWaiting = claim == nil && open.breaks.contains { $0.link == .synchrony && $0.window.to == nil }
+      last = StateSpan(state: .fail, from: from, began: line, basis: .presumed(isWaiting ? .links : .outdated))
     }
   }
 }
