@@ -1,6 +1,7 @@
 """Compares what failscope says about a recording of `lab/lab chaos` with what the observer saw."""
 import gzip
 import json
+import re
 import subprocess
 from collections.abc import Iterator
 from datetime import datetime
@@ -74,10 +75,18 @@ def false_impact(incident: dict, observed: dict) -> Iterator[str]:
         yield f"{new} never became the primary"
     if outage := impact["write_outage"]:
         last = epoch(outage["to"]) if outage["to"] else observed["to"]
-        real = overlap(observed["outages"], epoch(outage["from"]) - SLACK, last + SLACK)
         # The monitor and the observer's probe have pools of their own, which reconnect at different times.
+        real = max(overlap(gaps, epoch(outage["from"]) - SLACK, last + SLACK) for gaps in (observed["outages"], observed.get("client_gaps", [])))
         if outage["observed_by"] != "client" and (outage["min_s"] or 0) > real + 2 * SLACK:
             yield f"at least {outage['min_s']:.0f} s without writes, but it were {real:.0f} s"
+
+
+def client_gaps(log: bytes, start: float) -> list[tuple[float, float]]:
+    """The pauses between the monitor's confirmed writes, whose lines have only a time of day."""
+    clocks = re.findall(rb"\[(\d\d):(\d\d):(\d\d)\] WRITE: ID=", log)
+    early = start - SLACK
+    times = [early + (int(hours) * 3600 + int(minutes) * 60 + int(seconds) - early) % 86400 for hours, minutes, seconds in clocks]
+    return [(before, after) for before, after in zip(times, times[1:]) if after - before > SLACK]
 
 
 def views(log: bytes, observed: dict) -> dict[str, bytes]:
@@ -94,7 +103,9 @@ def compare(failscope: str, folder: Path) -> int:
     verdicts = []
     for path in sorted(folder.glob("*/observed.json")):
         observed = json.loads(path.read_text())
-        for name, log in views(gzip.decompress(path.with_name("compose.log.gz").read_bytes()), observed).items():
+        whole = gzip.decompress(path.with_name("compose.log.gz").read_bytes())
+        observed["client_gaps"] = client_gaps(whole, observed["from"])
+        for name, log in views(whole, observed).items():
             seconds = list(judged_seconds(ask("timeline", log), observed))
             claims = list(false_claims(ask("analyze", log), observed))
             known = len(seconds) / ((observed["to"] - observed["from"]) * len(observed["servers"]))
