@@ -160,7 +160,7 @@ struct PieceTests {
       """
     let text = try failscope(["analyze", "--width", "300"], input: .text(log)).output
     #expect(
-      text.contains("A member of etcd stopped") && text.ranges(of: "The last error of etcd").count == 1,
+      text.contains("db1, a member of etcd, stopped") && text.ranges(of: "The last error of etcd").count == 1,
       "\(text)"
     )
   }
@@ -367,7 +367,10 @@ struct PieceTests {
   @Test("One heartbeat speaks for its moment alone")
   func oneHeartbeat() throws {
     let found = try report([], input: "2026-05-12 10:00:00,100 INFO: no action. I am (pg1), the leader with the lock\n")
-    #expect(found.verdict.headline == "pg1 was working as the leader at this moment; the log shows no other time.")
+    #expect(
+      found.verdict.headline
+        == "pg1 was working as the leader at this moment; the log shows no other time. Presumed, not shown: clients can write."
+    )
   }
 
   @Test("A night without log lines is no outage")

@@ -223,7 +223,7 @@ private struct StoreSigns {
   private func explainLoss(in cause: inout Hypothesis) {
     guard let loss = losses.first(where: { facts.observations.storeFailure(at: $0) != nil }) else { return }
     cause.support(0, by: [facts.observations.storeFailure(at: loss)]) {
-      facts.observations.lastWords(at: loss) ?? ""
+      (losses.count == 1 ? facts.store.lossText(losses) + ". " : "") + (facts.observations.lastWords(at: loss) ?? "")
     }
   }
 
