@@ -33,7 +33,7 @@ test: build-tests ## run all tests (ONLY='DiagnosisTests' for some modules)
 	$(if $(ONLY),,FAILSCOPE="$(DEBUG_FOLDER)/failscope" lab/lab chaos -o Tests/Chaos)
 
 build-tests:
-	@echo "Building and running the tests: 8 to 15 minutes on two cores, and 3 to 6 more before a first 'make demo'."
+	@echo "Building and running the tests: 15 to 25 minutes on two cores, and 3 to 6 more before a first 'make demo'."
 	@scripts/setup build test
 	swift build --build-tests $(DEBUG_OPTIONS)
 
