@@ -79,12 +79,20 @@ class Cluster:
         elif service == self.options.proxy:
             self.folder(service, "haproxy")
             (etc / "haproxy").mkdir()
-            (etc / "haproxy/haproxy.cfg").write_text(configuration.haproxy(self.conf("haproxy.cfg"), self.settings, self.options))
+            (etc / "haproxy/haproxy.cfg").write_text(self.proxy_configuration())
         elif service == self.options.pooler:
-            (etc / "pgbouncer").mkdir()
-            (etc / "pgbouncer/pgbouncer.ini").write_text(
-                configuration.pgbouncer(self.conf("pgbouncer.ini"), self.settings, self.options))
-            (etc / "pgbouncer/userlist.txt").write_text(self.conf("userlist.txt") + f'"probe" "{PROBE_PASSWORD}"\n')
+            self.prepare_pooler(etc)
+
+    def proxy_configuration(self) -> str:
+        return configuration.haproxy(self.conf("haproxy.cfg"), self.settings, self.options)
+
+    def pooler_configuration(self) -> str:
+        return configuration.pgbouncer(self.conf("pgbouncer.ini"), self.settings, self.options)
+
+    def prepare_pooler(self, etc: Path) -> None:
+        (etc / "pgbouncer").mkdir()
+        (etc / "pgbouncer/pgbouncer.ini").write_text(self.pooler_configuration())
+        (etc / "pgbouncer/userlist.txt").write_text(self.conf("userlist.txt") + f'"probe" "{PROBE_PASSWORD}"\n')
 
     def prepare_member(self, member, etc):
         data = self.folder(member, "database")
@@ -121,8 +129,12 @@ class Cluster:
                              environment={}, mounts=mounts, user="root", **common)
         if service == self.options.pooler:
             return boxes.Box(command=["/usr/sbin/pgbouncer", "/etc/pgbouncer/pgbouncer.ini"], environment={}, mounts=mounts, **common)
+        command, environment = self.client_program(service)
+        return boxes.Box(command=command, environment=environment, mounts=mounts, **common)
+
+    def client_program(self, service: str) -> tuple[list[str], dict[str, str]]:
         command = [self.failscope_copy(service), "monitor", "--dsn", "env:MONITOR_DSN", "--table", "test_data", "--new-connections"]
-        return boxes.Box(command=command, environment={"MONITOR_DSN": self.monitor_dsn()}, mounts=mounts, **common)
+        return command, {"MONITOR_DSN": self.monitor_dsn()}
 
     def member_environment(self, member):
         environment = {

@@ -13,9 +13,9 @@ READY_PATIENCE = 120.0
 
 
 class Lab:
-    def __init__(self, options, echo=True):
+    def __init__(self, options, echo=True, cluster=None):
         self.options = options
-        self.cluster = clusters.Cluster(options, echo)
+        self.cluster = cluster or clusters.Cluster(options, echo)
         self.view = views.View(self.cluster)
         self.waits = waits.Waits(self)
         self.performed = {"faults": [], "actions": []}

@@ -50,7 +50,9 @@ class Output:
 
 
 class Watcher(threading.Thread):
-    """Calls `look` each PERIOD, however long a look took."""
+    """Calls `look` each `period`, however long a look took."""
+
+    period = PERIOD
 
     def __init__(self, output):
         super().__init__(daemon=True)
@@ -58,7 +60,7 @@ class Watcher(threading.Thread):
 
     def run(self):
         while True:
-            due = time.monotonic() + PERIOD
+            due = time.monotonic() + self.period
             self.look()
             time.sleep(max(0.0, due - time.monotonic()))
 
@@ -104,6 +106,29 @@ class MemberWatcher(Watcher):
                  "checkpoint_tli": int(row[2]), "receiver": row[5], "upstream": row[6]}
         self.output.change("member", self.member, value, {"lsn": row[3], "replay_lsn": row[4]})
         self.output.change("replication", self.member, {"streaming": row[7]})
+
+
+class RowWatcher(Watcher):
+    """The times of a client's new rows on one member, because a rewind may remove them before the run ends."""
+
+    period = 0.5
+
+    def __init__(self, output: Output, member: str, path: str, query: str) -> None:
+        super().__init__(output)
+        self.member, self.path, self.query = member, path, query
+        self.connection: wire.Connection | None = None
+        self.latest = "0"
+
+    def look(self) -> None:
+        try:
+            self.connection = self.connection or wire.connect_unix(self.path)
+            rows = self.connection.query(f"SELECT at FROM ({self.query}) AS times WHERE at > {self.latest} ORDER BY at")
+        except (OSError, wire.ServerError):
+            self.connection = None
+            return
+        if rows:
+            self.latest = rows[-1][0]
+            self.output.event("rows", self.member, [row[0] for row in rows])
 
 
 class DcsWatcher(Watcher):
@@ -156,7 +181,7 @@ class ProxyWatcher(Watcher):
 
 
 class ProbeClient(Watcher):
-    """Writes or reads through the pooler; a stall is a gap between its lines."""
+    """Writes or reads where the clients do; a stall is a gap between its lines."""
 
     def __init__(self, output, what, address, password):
         super().__init__(output)
@@ -168,7 +193,7 @@ class ProbeClient(Watcher):
         self.number += 1
         try:
             if self.connection is None:
-                handle = socket.create_connection((self.address, 6432), timeout=60)
+                handle = socket.create_connection(self.address, timeout=60)
                 self.connection = wire.Connection(handle, "probe", password=self.password, timeout=60)
             rows = self.connection.query(self.statement())
         except (OSError, wire.ServerError) as error:
@@ -190,13 +215,16 @@ def main():
     output = Output()
     watchers = [MemberWatcher(output, name, path) for name, path in plan["members"].items()]
     watchers += [DcsWatcher(output, name, address, plan["leader_key"]) for name, address in plan["dcs"].items()]
-    watchers.append(ProxyWatcher(output, plan["proxy_socket"]))
+    if plan["proxy_socket"]:
+        watchers.append(ProxyWatcher(output, plan["proxy_socket"]))
+    if plan["rows"]:
+        watchers += [RowWatcher(output, name, path, plan["rows"]) for name, path in plan["members"].items()]
     for watcher in watchers:
         watcher.start()
     for command in sys.stdin:
         if command.strip() == "clients":
-            for what in ("write", "read"):
-                ProbeClient(output, what, plan["pooler"], plan["password"]).start()
+            for what in plan["probes"]:
+                ProbeClient(output, what, tuple(plan["entrance"]), plan["password"]).start()
     os._exit(0)
 
 

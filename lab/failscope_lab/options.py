@@ -40,11 +40,11 @@ class Options:
 
     @property
     def services(self):
-        """Every service in start order."""
-        return [*self.dcs, *self.members, self.proxy, self.pooler, self.client]
+        """Every service in start order; a pooler or client without a name is left out."""
+        return [*self.dcs, *self.members, self.proxy, *filter(None, [self.pooler, self.client])]
 
     def address(self, service):
-        return f"{self.subnet}.{self.first_address + self.services.index(service)}"
+        return f"{self.subnet}.{self.first_address + [*self.services, 'observer'].index(service)}"
 
     def scope_of(self, member):
         return dict(entry.split("=", 1) for entry in self.scopes).get(member, self.scope)

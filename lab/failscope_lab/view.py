@@ -18,17 +18,19 @@ class View:
         self.now = {}
         self.process = None
 
-    def start(self):
+    def start(self, **changes):
         plan = {
             "members": {m: str(self.cluster.socket_folder(m) / ".s.PGSQL.5432") for m in self.options.members},
             "dcs": {name: self.options.address(name) for name in self.options.dcs},
             "leader_key": f"/service/{self.options.scope}/leader",
             "proxy_socket": str(self.cluster.state / self.options.proxy / "haproxy/admin.sock"),
-            "pooler": self.options.address(self.options.pooler),
+            "entrance": [self.options.address(self.options.pooler), 6432] if self.options.pooler else None,
+            "probes": ["write", "read"],
+            "rows": None,
             "password": clusters.PROBE_PASSWORD,
         }
         path = self.cluster.state / "observer.json"
-        path.write_text(json.dumps(plan))
+        path.write_text(json.dumps(plan | changes))
         command = ["setpriv", "--pdeathsig", "KILL", "nsenter", f"--net={self.cluster.network.path('observer')}",
                    sys.executable, "-m", "failscope_lab.observer", str(path)]
         self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
