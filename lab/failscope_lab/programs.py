@@ -10,6 +10,7 @@ SYSTEM_PYTHON = "/usr/bin/python3"
 FAKETIME = "/usr/lib/*/faketime/libfaketimeMT.so.1"
 DEBIAN_PACKAGES = ["etcd-server", "haproxy", "pgbouncer", "postgresql-15", "iproute2", "nftables", "faketime",
                    "python3-venv", "procps", "util-linux", "libpq5"]
+JARS = [f"/usr/share/java/{name}.jar" for name in ("postgresql", "HikariCP", "slf4j-api", "slf4j-simple")]
 
 
 class Missing(Exception):

@@ -1,0 +1,113 @@
+"""A running lab with the stack of a seed in place of that of docker-compose.yml."""
+import re
+import shlex
+import shutil
+import time
+from pathlib import Path
+
+from . import configuration, stacks
+from .box import Box
+from .cluster import LAB, PASSWORDS, Cluster
+from .lab import Lab
+
+# PostgreSQL marks each session's lines, so that those of the observer can be left out; no recording keeps the mark.
+MARKED_PREFIX = "'%m [%p] %q<<%u@%h>>'"
+MARK = re.compile(r"<<\S*?@\S*?>>")
+
+
+def without_observer(text: str, address: str) -> str | None:
+    """The line as it would be without the observer at that address; None if there would be none."""
+    if re.search(rf"[</]probe@|@\[local\]>>|\b{re.escape(address)}:", text):
+        return None
+    return MARK.sub("", text)
+
+
+class StackCluster(Cluster):
+    def __init__(self, stack: stacks.Stack) -> None:
+        super().__init__(stack.options, echo=False)
+        self.stack = stack
+        parameters = [f"log_line_prefix={MARKED_PREFIX}", "checkpoint_timeout=5min"]
+        if stack.server_log == "files":
+            parameters += ["logging_collector='on'", "log_directory=../pg_log"]
+        self.settings = configuration.Settings(stack.options.settings + [f"postgresql.parameters.{text}" for text in parameters])
+
+    def proxy_configuration(self) -> str:
+        return stacks.haproxy_configuration(self.stack)
+
+    def pooler_configuration(self) -> str:
+        target = "127.0.0.1 port=5432" if self.stack.pooler == "members" else f"{self.options.proxy} port={stacks.WRITE_PORT}"
+        return self.conf("pgbouncer.ini").replace("haproxy port=5432", target)
+
+    def prepare_member(self, member: str, etc: Path) -> None:
+        super().prepare_member(member, etc)
+        if self.stack.pooler == "members":
+            self.prepare_pooler(etc)
+
+    def member_environment(self, member: str) -> dict[str, str]:
+        return super().member_environment(member) | {"PATRONI_NAME": self.stack.names[member]}
+
+    def make_box(self, service: str) -> Box:
+        box = super().make_box(service)
+        if service in self.options.members and self.stack.pooler == "members":
+            box.command = ["sh", "-c", f"/usr/sbin/pgbouncer /etc/pgbouncer/pgbouncer.ini & exec {shlex.join(box.command)}"]
+        if service == self.options.proxy and self.stack.proxy.log == "none":
+            # As a daemon HAProxy would be silent too, but its box would end.
+            box.command = ["sh", "-c", f"exec {shlex.join(box.command)} >/dev/null 2>&1"]
+        return box
+
+    def client_program(self, service: str) -> tuple[list[str], dict[str, str]]:
+        shutil.copytree(LAB / "clients", self.state / service / "etc/clients")
+        host, port = self.stack.entrance
+        read_host, read_port = (self.options.proxy, stacks.READ_PORT) if self.stack.proxy.read_backend else (host, port)
+        # One pipe keeps the order of a client's output and its errors, as `> file 2>&1` does.
+        return ["sh", "-c", f"cd /etc/clients && exec {stacks.CLIENTS[self.stack.client].command} 2>&1"], {
+            "PGHOST": host, "PGPORT": str(port), "READ_HOST": read_host, "READ_PORT": str(read_port),
+            "PGUSER": "postgres", "PGPASSWORD": PASSWORDS["LAB_SUPERUSER_PASSWORD"],
+            "JDBC_URL": f"jdbc:postgresql://{host}:{port}/postgres", "TZ": self.stack.client_zone, "LC_ALL": "C.UTF-8", "HOME": "/tmp"}
+
+
+class StackLab(Lab):
+    def __init__(self, stack: stacks.Stack) -> None:
+        super().__init__(stack.options, cluster=StackCluster(stack))
+        self.stack = stack
+        self.client = client = stacks.CLIENTS.get(stack.client)
+        self.rows_query = f"SELECT extract(epoch FROM {client.column}) AS at FROM {client.table}" if client and client.table else None
+
+    def up(self, wait: bool = True) -> None:
+        """Starts everything at once, as Compose does without health checks, so that any member may become the first primary."""
+        self.started = time.time()
+        self.cluster.create()
+        host, port = self.stack.entrance
+        # Asking etcd and HAProxy costs much CPU time, and nothing is scored by their answers.
+        self.view.start(dcs={}, proxy_socket=None, probes=["write"], entrance=[self.options.address(host), port], rows=self.rows_query)
+        for service in self.options.services:
+            if service != self.options.client or not self.stack.client_waits:
+                self.cluster.start(service)
+        self.until(self.primaries, "primary")
+        self.prepare_database(self.primaries()[0])
+        self.until(self.is_whole, "streaming replicas")
+        self.view.start_clients()
+        self.until(self.view.last_write_ok, "write of the observer")
+        if self.client and self.stack.client_waits:
+            self.cluster.start(self.options.client)
+        if self.rows_query:
+            self.until(self.seen_rows, "write of the client")
+        self.ready = time.time()
+
+    def prepare_database(self, member: str) -> None:
+        super().prepare_database(member)
+        if self.client and self.client.table and not self.client.table.startswith("pgbench"):
+            self.sql(member, f"CREATE TABLE {self.client.table} (id serial, note text, created_at timestamptz DEFAULT clock_timestamp())")
+
+    def primaries(self) -> list[str]:
+        return [member for member in self.options.members if self.view.is_primary(member)]
+
+    def is_whole(self) -> bool:
+        return [member for member in self.options.members if not self.view.is_streaming(member)] == self.primaries()[:1]
+
+    def seen_rows(self) -> list[float]:
+        """When the client wrote, by the rows that any member had at any time."""
+        return sorted({float(at) for event in self.view.select("rows") for at in event["value"]})
+
+    def server_logs(self, member: str) -> list[Path]:
+        return sorted((self.cluster.data_folder(member) / "pg_log").glob("*"))

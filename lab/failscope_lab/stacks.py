@@ -1,0 +1,152 @@
+"""The stack that a seed chooses; weights that add up to 20, 21 or 24 are counts among 24 public Compose projects."""
+import random
+from dataclasses import dataclass
+from typing import TypeVar
+
+from . import printing, programs
+from .options import Options
+
+Choice = TypeVar("Choice")
+
+
+@dataclass(frozen=True)
+class Client:
+    """A program of lab/clients; without a table it only reads."""
+
+    command: str
+    table: str | None
+    column: str = "created_at"
+    logs_successes: bool = True
+    is_dated: bool = True
+
+
+JAVA = f"java -Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp {':'.join(programs.JARS)}"
+CLIENTS = {
+    "psql-ok-failed": Client("bash heartbeat.sh", "heartbeat"),
+    "psql-below-date": Client("bash loop.sh", "test"),
+    "psql-ticks": Client("bash ticks.sh", "ha_test"),
+    "pgbench": Client("bash bench.sh", "pgbench_history", "mtime", is_dated=False),
+    "pgbench-epoch": Client("bash bench.sh --progress-timestamp", "pgbench_history", "mtime"),
+    "pgbench-reads": Client("bash bench.sh --select-only", None, is_dated=False),
+    "psycopg-logging": Client(f"{programs.SYSTEM_PYTHON} -u writer.py", "events"),
+    "psycopg-json": Client(f"{programs.SYSTEM_PYTHON} -u canary.py", "canary"),
+    "psycopg-csv": Client(f"{programs.SYSTEM_PYTHON} -u canary.py --csv", "canary"),
+    "jdbc-hikari": Client(f"{JAVA} OrderService.java", "orders", logs_successes=False),
+    "jdbc-plain": Client(f"{JAVA} BillingJob.java", "invoices", logs_successes=False),
+}
+CLIENT_WEIGHTS = {"": 8, "psql-ok-failed": 2, "psql-below-date": 1.5, "psql-ticks": 1.5, "pgbench": 1.5, "pgbench-epoch": 1.5,
+                  "pgbench-reads": 2, "psycopg-logging": 2, "psycopg-json": 0.5, "psycopg-csv": 0.5, "jdbc-hikari": 2, "jdbc-plain": 1}
+SERVICES = {"patroni{}": 10, "patroni-{}": 3, "patroni-node{}": 2, "pg{}": 2, "pg-{}": 1, "pgnode0{}": 2, "db{}": 2, "postgres-{}": 2}
+BACKENDS = {("primary", "replicas"): 5, ("master", "replica"): 3, ("postgres_write", "postgres_read"): 4, ("pg_rw", "pg_ro"): 2,
+            ("postgres", "standbys"): 4, ("production", "standby"): 2, ("pg_5000", "pg_5001"): 1}
+# ttl, loop_wait and retry_timeout, within Patroni's rule.
+TIMINGS = {(30, 10, 10): 4, (20, 4, 7): 1, (40, 10, 10): 1}
+WRITE_PORT, READ_PORT, POOLER_PORT = 5000, 5001, 6432
+
+
+@dataclass(frozen=True)
+class Proxy:
+    log: str
+    write_backend: str
+    read_backend: str | None
+    servers: dict[str, str]
+    method: str
+    resolves: bool
+    logs_sessions: bool
+
+
+@dataclass(frozen=True)
+class Stack:
+    """`names` are Patroni's and `prefixes` are Compose's, both by service."""
+
+    options: Options
+    ttl: int
+    names: dict[str, str]
+    prefixes: dict[str, str]
+    server_log: str
+    proxy: Proxy
+    pooler: str
+    client: str
+    client_file: str | None
+    client_zone: str
+    client_waits: bool
+    order: str
+
+    @property
+    def entrance(self) -> tuple[str, int]:
+        return (self.options.pooler, POOLER_PORT) if self.options.pooler else (self.options.proxy, WRITE_PORT)
+
+    def __str__(self) -> str:
+        first = self.options.members[0]
+        client = f"{self.client} in {self.client_file or 'the stream'} ({self.client_zone})" if self.client else "no client"
+        return (f"{len(self.names)} members ({self.names[first]} as {self.prefixes[first]}), {len(self.options.dcs)} etcd, "
+                f"server log {self.server_log}, proxy log {self.proxy.log}{', read backend' if self.proxy.read_backend else ''}, "
+                f"pooler {self.pooler}, {client}, {self.order}")
+
+
+def weighted(dice: random.Random, weights: dict[Choice, int] | dict[Choice, float]) -> Choice:
+    return dice.choices(list(weights), list(weights.values()))[0]
+
+
+def numbered(pattern: str, services: list[str]) -> dict[str, str]:
+    return {service: pattern.format(number, service=service) for number, service in enumerate(services, 1)}
+
+
+def choose(seed: int) -> Stack:
+    dice = random.Random(f"stack {seed}")
+    pattern, client = weighted(dice, SERVICES), weighted(dice, CLIENT_WEIGHTS)
+    pooler = weighted(dice, {"none": 20, "before": 3, "members": 1})
+    ttl, loop_wait, retry_timeout = weighted(dice, TIMINGS)
+    options = Options(
+        name=f"chaos{seed}", scope=dice.choice(["postgres", "pg-cluster", "demo", "main"]),
+        members=[pattern.format(number + 1) for number in range(dice.choice([2, 3, 3]))],
+        dcs=weighted(dice, {"etcd": 6, "etcd1 etcd2 etcd3": 11, "etcd-0 etcd-1 etcd-2": 3}).split(),
+        proxy=weighted(dice, {"haproxy": 4, "lb": 1}), pooler="pgbouncer" if pooler == "before" else "",
+        client=dice.choice(["app", "client", "tester", "worker", "pg-client"]) if client else "",
+        settings=[f"ttl={ttl}", f"loop_wait={loop_wait}", f"retry_timeout={retry_timeout}"])
+    names, prefixes = choose_names(dice, options)
+    is_file = bool(client) and dice.random() < 0.4
+    return Stack(
+        options, ttl, names, prefixes, server_log=weighted(dice, {"stdout": 16, "files": 8}),
+        proxy=choose_proxy(dice, options.members), pooler=pooler, client=client,
+        client_file=dice.choice(["failover-test.log", "output.txt", "run1.log"]) if is_file else None,
+        client_zone=weighted(dice, {"UTC": 2 if is_file else 12, "Europe/Berlin": 1, "America/New_York": 1, "Asia/Kolkata": 1}),
+        client_waits=is_file or dice.random() < 0.5, order=weighted(dice, printing.ORDERS))
+
+
+def choose_names(dice: random.Random, options: Options) -> tuple[dict[str, str], dict[str, str]]:
+    prefix = weighted(dice, {"{service}": 12, "{service}-1": 5, "demo-{service}": 4, "shop-{service}": 3})
+    prefixes = numbered(prefix, options.services)
+    if prefix == "shop-{service}":
+        prefixes |= numbered("shop-pg-{}", options.members)
+    name = "{service}" if prefix == "{service}" else weighted(dice, {"{service}": 4, "node{}": 1, "postgresql{}": 1})
+    return numbered(name, options.members), prefixes
+
+
+def choose_proxy(dice: random.Random, members: list[str]) -> Proxy:
+    write, read = weighted(dice, BACKENDS)
+    return Proxy(log=weighted(dice, {"stderr": 13, "raw": 6, "none": 2, "dated": 1}),
+                 write_backend=write, read_backend=read if dice.random() < 13 / 21 else None,
+                 servers=numbered(weighted(dice, {"{service}": 16, "postgresql_{service}_5432": 2, "srv{}": 3}), members),
+                 method=weighted(dice, {"OPTIONS": 2, "GET": 1}), resolves=dice.random() < 0.3, logs_sessions=dice.random() < 0.5)
+
+
+def haproxy_configuration(stack: Stack) -> str:
+    proxy = stack.proxy
+    # Without a `log` line, HAProxy in the foreground still warns on stderr.
+    log = {"stderr": "", "none": "", "raw": "log stdout format raw local0", "dated": "log stdout format local local0"}[proxy.log]
+    sections = {"global": ["maxconn 100", log],
+                "defaults": ["mode tcp", "retries 2", "timeout connect 4s", "timeout check 5s", "timeout client 30m", "timeout server 30m"]}
+    if proxy.log in ("raw", "dated"):
+        sections["defaults"] += ["log global", "option tcplog" if proxy.logs_sessions else ""]
+    if proxy.resolves:
+        sections["resolvers docker"] = ["parse-resolv-conf"]
+    target = POOLER_PORT if stack.pooler == "members" else 5432
+    for backend, port, role in ((proxy.write_backend, WRITE_PORT, "primary"), (proxy.read_backend, READ_PORT, "replica")):
+        if backend:
+            sections[f"listen {backend}"] = [
+                f"bind *:{port}", f"option httpchk {proxy.method} /{role}", "http-check expect status 200",
+                "default-server inter 3s fall 3 rise 2 on-marked-down shutdown-sessions init-addr libc,none"
+                + (" resolvers docker" if proxy.resolves else ""),
+                *(f"server {name} {service}:{target} check port 8008" for service, name in proxy.servers.items())]
+    return "".join(f"{title}\n" + "".join(f"    {line}\n" for line in lines if line) for title, lines in sections.items())
