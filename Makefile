@@ -121,8 +121,9 @@ lab: build       ## run the cluster in network namespaces and print its log as c
 containers: build ## start docker-compose.yml with Docker or podman, run the steps of docs/lab.md and check them (ROUNDS=2)
 	lab/lab tour --rounds $(or $(ROUNDS),2)
 
-chaos: build     ## play random faults that overlap, and compare timeline and report with the observer (root; SEEDS='1 2 3', 3 minutes each)
-	lab/lab chaos -o .build/chaos $(or $(SEEDS),$(shell shuf -i 1-99999 -n 3))
+chaos: build     ## play random faults on random stacks, four side by side, and compare with the observer (root; SEEDS='1 2 3 4', ONE_FAULT=1)
+	@scripts/setup chaos
+	lab/lab chaos -o .build/chaos $(if $(ONE_FAULT),--one-fault) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 4))
 
 e2e: build       ## break the lab's cluster in ten ways, analyze it live and afterwards, compare with what was seen; then the tour, and all advice as it is printed (root; RUNS=FOLDER)
 	lab/lab drill -o $(or $(RUNS),.build/drills)

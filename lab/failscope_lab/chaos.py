@@ -1,14 +1,18 @@
-"""`lab/lab chaos`: plays seeded random faults that overlap, and keeps the log with what the observer saw."""
+"""`lab/lab chaos`: plays a seed's faults on its stack, and keeps the log with what the observer saw."""
 import gzip
 import json
+import multiprocessing
 import random
+import signal
+import sys
 import time
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass, replace
+from functools import partial
 from pathlib import Path
 
-from . import journal, recorder, truth
-from .lab import Lab
-from .options import Options
+from . import printing, stacks, truth, wire
+from .journal import Line
+from .stack_lab import StackLab, without_observer
 
 # How something breaks and is mended, and where; `heal` mends the whole network at once.
 FAULTS = [
@@ -20,15 +24,15 @@ FAULTS = [
     ("kill-process {} backend", None, "primary"),
     ("partition {} dcs", "heal", "primary"),
     ("partition {} dcs members", "heal", "primary"),
+    ("ctl {} switchover --force", None, "primary"),
     ("kill {}", "start {}", "standby"),
     ("partition {} members", "heal", "standby"),
     ("kill {}", "start {}", "dcs"),
     ("stop {}", "start {}", "entrance"),
 ]
-NAMES = [["pg1", "pg2", "pg3"], ["oak", "elm", "ash"], ["db-0", "db-1", "db-2"], ["primary", "standby", "witness"]]
-# ttl, loop_wait and retry_timeout, within Patroni's rule.
-TIMINGS = [(20, 4, 7), (30, 10, 10), (40, 10, 10)]
-CALM_END = 45.0
+CALM_START, CALM_END = 20.0, 45.0
+# The slowest clients pause for a second between two writes.
+CLIENT_GAP = 2.0
 
 
 @dataclass(frozen=True)
@@ -40,26 +44,28 @@ class Fault:
     place: str
 
 
-def plan(seed: int) -> tuple[Options, list[Fault]]:
+def plan(seed: int, ttl: int, one_fault: bool) -> list[Fault]:
     dice = random.Random(seed)
-    ttl, loop_wait, retry_timeout = dice.choice(TIMINGS)
-    options = Options(name=f"chaos{seed}", members=dice.choice(NAMES)[:dice.choice([2, 3])],
-                      settings=[f"ttl={ttl}", f"loop_wait={loop_wait}", f"retry_timeout={retry_timeout}"])
-    faults, at = [], 25.0
+    faults, at = [], CALM_START
     for _ in range(dice.randint(2, 4)):
         faults.append(Fault(at, dice.uniform(5, 2 * ttl), *dice.choice(FAULTS)))
         at += dice.uniform(3, 1.5 * ttl)
-    return options, faults
+    if not one_fault:
+        return faults
+    if not faults[0].cure:
+        return [replace(faults[0], seconds=0)]
+    # Some faults stay, or the right verdict would nearly always be "recovered".
+    return [replace(faults[0], seconds=ttl, cure=None) if dice.random() < 0.25 else faults[0]]
 
 
-def candidates(lab: Lab, place: str) -> list[str]:
+def candidates(lab: StackLab, place: str) -> list[str]:
     options = lab.options
-    services = {"primary": [member for member in options.members if lab.view.is_primary(member)], "standby": lab.replicas(),
-                "dcs": options.dcs, "entrance": [options.proxy, options.pooler]}[place]
+    services = {"primary": lab.primaries(), "standby": lab.replicas(), "dcs": options.dcs,
+                "entrance": [service for service in (options.proxy, options.pooler) if service]}[place]
     return [service for service in services if lab.cluster.boxes[service].running]
 
 
-def play(lab: Lab, faults: list[Fault], dice: random.Random) -> None:
+def play(lab: StackLab, faults: list[Fault], dice: random.Random) -> None:
     """A fault hits whoever has its role at that moment and is not broken yet; without one it is left out."""
     agenda = sorted([(fault.at, index, False) for index, fault in enumerate(faults)]
                     + [(fault.at + fault.seconds, index, True) for index, fault in enumerate(faults)])
@@ -78,31 +84,95 @@ def play(lab: Lab, faults: list[Fault], dice: random.Random) -> None:
     lab.idle(CALM_END)
 
 
-def record(seed: int, folder: Path) -> None:
-    """Writes compose.log.gz and observed.json."""
-    options, faults = plan(seed)
-    lab = Lab(options, echo=False)
+def record_all(seeds: list[int], folder: Path, one_fault: bool, jobs: int) -> bool:
+    """Whether every seed was recorded."""
+    # Ctrl-C reaches a worker only as the pool's SIGTERM, since a second signal would interrupt its clearing up.
+    with multiprocessing.get_context("fork").Pool(jobs, signal.signal, (signal.SIGINT, lambda *_: None), maxtasksperchild=1) as pool:
+        return all(pool.map(partial(record, folder=folder, one_fault=one_fault), dict.fromkeys(seeds), chunksize=1))
+
+
+def record(seed: int, folder: Path, one_fault: bool) -> bool:
+    stack = stacks.choose(seed)
+    lab = StackLab(stack)
     try:
         lab.up()
-        play(lab, faults, random.Random(seed))
-        ended = time.time()
-        lines = [line for line in lab.cluster.journal.snapshot() if lab.ready <= line.at <= ended]
-        observed = {
-            "seed": seed, "from": lab.ready, "to": ended, "client": options.client,
-            "steps": sorted([entry["t"], entry["step"]] for entries in lab.performed.values() for entry in entries),
-            "servers": {member: [[event["t"], state(event["value"])] for event in lab.view.select("member", member)]
-                        for member in options.members},
-            "outages": [[gap["last_ok_before"], gap["first_ok_after"] or ended]
-                        for gap in truth.client_summary(lab.view.select("write"), ended)["outages"]],
-            "two_primaries": [[span["from"], span["to"] or ended] for span in truth.dual_primary(lab)],
-            "lost_rows": truth.lost_writes(truth.table_contents(lab), lab).get("monitor_lost_ids"),
-        }
+        play(lab, plan(seed, stack.ttl, one_fault), random.Random(seed))
+        save(lab, observe(lab, seed), folder / str(seed))
+    except (OSError, RuntimeError, wire.ServerError) as error:
+        log = folder / f"{seed}-failed.log"
+        write(log, printing.compose_log(lab.cluster.journal.snapshot(), stack.prefixes, "follow-timestamps", seed))
+        print(f"lab: seed {seed} was not recorded: {error}; see {log}", file=sys.stderr)
+        return False
     finally:
         lab.down()
-    text = "".join(journal.compose_form(line, lab.cluster.journal.width) + "\n" for line in recorder.without_probe(lines))
-    folder.mkdir(parents=True, exist_ok=True)
-    (folder / "compose.log.gz").write_bytes(gzip.compress(text.encode(), mtime=0))
-    (folder / "observed.json").write_text(json.dumps(observed) + "\n")
+    print(f"recorded {seed}: {stack}", file=sys.stderr)
+    return True
+
+
+def observe(lab: StackLab, seed: int) -> dict:
+    stack, ended, rows = lab.stack, time.time(), lab.seen_rows()
+    steps = sorted([entry["t"], entry["step"]] for entries in lab.performed.values() for entry in entries)
+    outages = [[gap["last_ok_before"], gap["first_ok_after"] or ended]
+               for gap in truth.client_summary(lab.view.select("write"), ended)["outages"]]
+    if not steps or any(min(last, steps[0][0]) - first > CLIENT_GAP for first, last in outages):
+        raise RuntimeError("the cluster was not well before the first fault")
+    if lab.client and not lab.cluster.boxes[lab.options.client].running:
+        raise RuntimeError("the client ended")
+    looks = {name: lab.view.select("member", service) for service, name in stack.names.items()}
+    return {
+        "seed": seed, "summary": str(stack), "steps": steps, "up": lab.started, "from": lab.ready, "to": ended,
+        "client": stack.prefixes.get(lab.options.client), "stack": asdict(stack),
+        "servers": {name: [[event["t"], state(event["value"])] for event in events] for name, events in looks.items()},
+        "receivers": {name: [[event["t"], event["value"].get("receiver")] for event in events] for name, events in looks.items()},
+        "unmended": bool(lab.frozen or lab.cluster.network.filters or not all(box.running for box in lab.cluster.boxes.values())),
+        "outages": outages,
+        "client_gaps": [[before, after] for before, after in zip(rows, [*rows[1:], ended]) if after - before > CLIENT_GAP],
+        "two_primaries": [[span["from"], span["to"] or ended] for span in truth.dual_primary(lab)],
+        "lost_rows": lost_rows(lab),
+    }
+
+
+def lost_rows(lab: StackLab) -> list[float] | None:
+    """The client's rows that the primary lacks, or the observer's if no client writes; None if neither answer would be false."""
+    primaries = lab.primaries()
+    if len(primaries) != 1:
+        return None
+
+    def missing(rows: list[float], query: str) -> list[float]:
+        return sorted(set(rows) - {float(row[0]) for row in lab.sql(primaries[0], query)})
+
+    own = missing([event["value"]["n"] for event in lab.view.select("write", "ok")], "SELECT n FROM probe_writes")
+    if not lab.rows_query:
+        return own
+    return missing(lab.seen_rows(), lab.rows_query) or (None if own else [])
+
+
+def save(lab: StackLab, observed: dict, folder: Path) -> None:
+    address = lab.options.address("observer")
+    lines = [line._replace(text=text) for line in lab.cluster.journal.snapshot()
+             if line.at <= observed["to"] and (text := without_observer(line.text, address)) is not None]
+    save_logs(lines, lab.stack, observed["seed"], folder)
+    save_logs([line for line in lines if line.at < observed["steps"][0][0]], lab.stack, observed["seed"], folder / "start")
+    for service, name in lab.stack.names.items():
+        if paths := lab.server_logs(service):
+            texts = [without_observer(text, address) for path in paths for text in path.read_text().splitlines(keepends=True)]
+            write(folder / "postgresql" / f"{name}.log", "".join(filter(None, texts)))
+    write(folder / "haproxy.cfg", stacks.haproxy_configuration(lab.stack))
+    write(folder / "observed.json", json.dumps(observed) + "\n")
+
+
+def save_logs(lines: list[Line], stack: stacks.Stack, seed: int, folder: Path) -> None:
+    if stack.client_file:
+        write(folder / stack.client_file, "".join(line.text + "\n" for line in lines if line.service == stack.options.client))
+        lines = [line for line in lines if line.service != stack.options.client]
+    for order in printing.ORDERS:
+        name = "compose" if order == stack.order else f"orders/{order}"
+        write(folder / f"{name}.log.gz", printing.compose_log(lines, stack.prefixes, order, seed))
+
+
+def write(path: Path, text: str) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(gzip.compress(text.encode(), mtime=0) if path.suffix == ".gz" else text.encode())
 
 
 def state(seen: dict) -> str:

@@ -1,11 +1,8 @@
 """Compares what failscope says about a recording of `lab/lab chaos` with what the observer saw."""
-import gzip
-import json
 import re
-import subprocess
 from collections.abc import Iterator
 from datetime import datetime
-from pathlib import Path
+from itertools import groupby
 
 # Lines and looks are not of the same instant, in seconds.
 SLACK = 3.0
@@ -13,6 +10,12 @@ SLACK = 3.0
 LONGEST_TTL = 40.0
 # A server that is frozen for less than two of Patroni's rounds leaves no trace in its own log.
 MOST_FALSE_SECONDS = 0.02
+# A client writes once a second, and may print whole seconds.
+TOLERANCE = 2.5
+# Without a client's successes, a shorter outage can pass between two health checks.
+NOTICEABLE, NOTICEABLE_BY_CLIENT = 10.0, 5.0
+# Patroni tells of a change in its next round.
+GRACE = 10.0 + SLACK
 
 
 def epoch(instant: str) -> float:
@@ -89,27 +92,134 @@ def client_gaps(log: bytes, start: float) -> list[tuple[float, float]]:
     return [(before, after) for before, after in zip(times, times[1:]) if after - before > SLACK]
 
 
-def views(log: bytes, observed: dict) -> dict[str, bytes]:
-    lines = [(line.split(b"|")[0].strip().decode(), line) for line in log.splitlines(keepends=True)]
-    return {"whole": log, "no client": b"".join(line for service, line in lines if service != observed["client"]),
-            "members": b"".join(line for service, line in lines if service in observed["servers"])}
+def false_tracks(timeline: dict, observed: dict) -> Iterator[str]:
+    seconds = list(judged_seconds(timeline, observed))
+    if not seconds or seconds.count(False) > MOST_FALSE_SECONDS * len(seconds):
+        yield f"{seconds.count(False)} of the servers' {len(seconds)} known seconds are false"
 
 
-def compare(failscope: str, folder: Path) -> int:
-    """Prints a row for each view of each recording below the folder; 1 if anything is false, or if there is none."""
-    def ask(command: str, log: bytes) -> dict:
-        return json.loads(subprocess.run([failscope, command, "--format", "json", "-"], input=log, capture_output=True, check=True).stdout)
+def false_members(report: dict, observed: dict) -> Iterator[str]:
+    named = {member["name"] for member in report["cluster"]["members"]}
+    yield from (f"{name} is no member's name" for name in sorted(named - set(observed["servers"])))
+    yield from (f"{name} is missing" for name in sorted(set(observed["servers"]) - named))
+    file = observed.get("stack", {}).get("client_file")
+    for source in report["input"]["sources"]:
+        if source["member"] and (source["name"] == observed["client"] or file and (source["path"] or "").endswith(file)):
+            yield f"the client is taken for the member {source['member']}"
 
-    verdicts = []
-    for path in sorted(folder.glob("*/observed.json")):
-        observed = json.loads(path.read_text())
-        whole = gzip.decompress(path.with_name("compose.log.gz").read_bytes())
-        observed["client_gaps"] = client_gaps(whole, observed["from"])
-        for name, log in views(whole, observed).items():
-            seconds = list(judged_seconds(ask("timeline", log), observed))
-            claims = list(false_claims(ask("analyze", log), observed))
-            known = len(seconds) / ((observed["to"] - observed["from"]) * len(observed["servers"]))
-            verdicts.append(bool(seconds) and seconds.count(False) <= MOST_FALSE_SECONDS * len(seconds) and not claims)
-            print(f"{'ok   ' if verdicts[-1] else 'FALSE'} {path.parent.name}, {name}: {known:.0%} of the servers' seconds known, "
-                  f"{seconds.count(False)} false" + "".join(f"\n      {claim}" for claim in claims))
-    return 0 if verdicts and all(verdicts) else 1
+
+def false_clocks(report: dict) -> Iterator[str]:
+    """All services have one clock; another zone is no correction."""
+    for source in report["input"]["sources"]:
+        if offset := source["clock"]["offset_s"]:
+            yield f"the clock of {source['name']} is corrected by {offset:g} s"
+
+
+def problems_of_start(report: dict) -> Iterator[str]:
+    if report["verdict"]["status"] != "healthy":
+        yield f"{report['verdict']['status']}: {report['verdict']['headline']}"
+    yield from (f"an incident: {incident['title']}" for incident in report["incidents"])
+    yield from (f"a finding: {finding['summary']}" for finding in report["findings"] if finding["severity"] == "critical")
+    yield from (f"an urgent step: {remedy['summary']}" for remedy in report["remediation"] if remedy["urgency"] == "now")
+
+
+def leaders(observed: dict) -> list[str]:
+    """The primaries in the order of their promotions, which a frozen one that wakes does not change."""
+    promotions = []
+    for member, changes in observed["servers"].items():
+        roles = [(at, state) for at, state in changes if state in ("primary", "standby")]
+        promotions += [(at, member) for (_, before), (at, role) in zip([(0, ""), *roles], roles) if role == "primary" != before]
+    return [member for member, _ in groupby(member for _, member in sorted(promotions))]
+
+
+def wrong_changes(report: dict, observed: dict) -> Iterator[str]:
+    """An incident names only its first and last primary, however many changes it holds."""
+    real, position = leaders(observed), 0
+    for incident in sorted(report["incidents"], key=lambda incident: incident["started_at"]):
+        old, new = incident["old_primary"], incident["new_primary"]
+        if old == real[position] and new in real[position + 1:]:
+            position = real.index(new, position + 1)
+        elif new not in (None, old):
+            yield f"{old} → {new} is told, but the primaries were {' → '.join(real)}"
+    if position < len(real) - 1 and (position == 0 or real[position] != real[-1]):
+        yield f"{' → '.join(real[position:])} is not told"
+
+
+def windows(incidents: list[dict]) -> list[dict]:
+    impacts = [incident["impact"] for incident in incidents]
+    return [window for impact in impacts for window in [impact["write_outage"], *impact["other_write_outages"]] if window]
+
+
+def ends(window: dict, observed: dict) -> tuple[float, float]:
+    return epoch(window["from"]), epoch(window["to"]) if window["to"] else observed["to"]
+
+
+def touches(window: dict, gap: list[float], observed: dict) -> bool:
+    return overlap([ends(window, observed)], gap[0] - SLACK, gap[1] + SLACK) > 0
+
+
+def invented_incidents(report: dict, observed: dict) -> Iterator[str]:
+    first_fault = observed["steps"][0][0]
+    settled = max([observed["steps"][-1][0], *(last for _, last in observed["outages"] + observed["client_gaps"]),
+                   *(changes[-1][0] for changes in observed["servers"].values())])
+    for incident in report["incidents"]:
+        start = epoch(incident["started_at"])
+        if start < first_fault - GRACE or incident["ended_at"] and epoch(incident["ended_at"]) < first_fault:
+            yield f"{incident['title']}: begins {first_fault - start:.0f} s before the first fault"
+        elif start > settled + GRACE and not observed["unmended"]:
+            yield f"{incident['title']}: begins {start - settled:.0f} s after the last change"
+    if len(report["incidents"]) > len(observed["steps"]):
+        yield f"{len(report['incidents'])} incidents for {len(observed['steps'])} steps"
+    for gap in observed["outages"]:
+        if sum(any(touches(window, gap, observed) for window in windows([incident])) for incident in report["incidents"]) > 1:
+            yield f"one outage of {gap[1] - gap[0]:.1f} s is told in several incidents"
+
+
+def missed_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[str]:
+    for gap in observed["outages"]:
+        is_noticeable = gap[1] - gap[0] >= NOTICEABLE or is_timed and overlap(observed["client_gaps"], *gap) >= NOTICEABLE_BY_CLIENT
+        if is_noticeable and not any(touches(window, gap, observed) for window in windows(report["incidents"])):
+            yield f"{gap[1] - gap[0]:.1f} s without writes are not told"
+
+
+def wrong_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[str]:
+    """A window may follow the observer's probe or the client's rows, because each reconnects at its own time."""
+    for window in windows(report["incidents"]):
+        probe, client = ([gap for gap in observed[key] if touches(window, gap, observed)] for key in ("outages", "client_gaps"))
+        readings = [gaps for gaps in (probe, client) if gaps] + [[gap] for gap in probe + client]
+        if not any(fits(window, gaps, observed, is_timed) for gaps in readings or [[]]):
+            yield (f"told {after_fault([ends(window, observed)], observed)} ({window['min_s']} to {window['max_s']} s"
+                   f"{'' if window['to'] else ', not over'}); the observer had {after_fault(probe, observed)}, "
+                   f"the client {after_fault(client, observed)}")
+
+
+def fits(window: dict, gaps: list[list[float]], observed: dict, is_timed: bool) -> bool:
+    first, last = ends(window, observed)
+    if not gaps:
+        return (last - first if is_timed or window["min_s"] is None else window["min_s"]) <= TOLERANCE
+    if is_timed:
+        return abs(first - gaps[0][0]) <= TOLERANCE and abs(last - gaps[-1][1]) <= TOLERANCE
+    if not window["to"] and gaps[-1][1] < observed["to"] - GRACE:
+        return False
+    real = sum(end - start for start, end in gaps)
+    return (window["min_s"] or 0) <= real + TOLERANCE and (window["max_s"] is None or window["max_s"] >= real - TOLERANCE)
+
+
+def after_fault(spans: list, observed: dict) -> str:
+    zero = observed["steps"][0][0]
+    return " and ".join(f"{first - zero:+.1f}…{last - zero:+.1f}" for first, last in spans) or "none"
+
+
+def true_verdicts(observed: dict, at: float) -> set[str]:
+    if any(first < at <= last for first, last in observed["outages"]):
+        return {"outage"}
+    if sum(states(changes, at, at) == {"streaming"} for changes in observed["receivers"].values()) < len(observed["servers"]) - 1:
+        return {"degraded"}
+    # One of three etcd members, or a cut that no server has noticed, may count as a weakness or not.
+    return {"healthy", "recovered"} | ({"degraded"} if observed["unmended"] else set())
+
+
+def wrong_verdict(report: dict, observed: dict) -> Iterator[str]:
+    right = {verdict for back in range(int(GRACE) + 1) for verdict in true_verdicts(observed, observed["to"] - back)}
+    if report["verdict"]["status"] not in right:
+        yield f"{report['verdict']['status']} instead of {' or '.join(sorted(right))}: {report['verdict']['headline']}"

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from . import cluster as clusters
-from . import chaos, claims, control, cures, drill, faults, forms, managers, programs, recorder, scenario, tour
+from . import chaos, control, cures, drill, faults, forms, managers, programs, recorder, scenario, scoring, tour
 from .containers import Compose
 from .lab import Lab
 from .options import Options
@@ -55,9 +55,12 @@ def parser():
     drills.add_argument("-o", "--output", required=True, metavar="FOLDER")
     drills.add_argument("--compare-only", action="store_true", help="compare what FOLDER already holds")
     drills.set_defaults(run=run_drill)
-    storm = commands.add_parser("chaos", help="play seeded random faults, and compare timeline and report with the observer")
+    storm = commands.add_parser("chaos", help="play random faults on random stacks, and compare timeline and report with the observer")
     storm.add_argument("seeds", nargs="*", type=int, metavar="SEED", help="without any, compare what FOLDER already holds")
     storm.add_argument("-o", "--output", required=True, type=Path, metavar="FOLDER")
+    storm.add_argument("--one-fault", action="store_true", help="give each run exactly one fault")
+    storm.add_argument("--jobs", type=int, default=4, help="how many runs go side by side; default: %(default)s")
+    storm.add_argument("--all-orders", action="store_true", help="score the log in every order of Compose, not only in the seed's")
     storm.set_defaults(run=run_chaos)
     play = commands.add_parser("tour", help="run the steps of docs/lab.md with Docker or podman, and check them")
     play.add_argument("--rounds", type=int, default=2, help="how often the steps are played, without `down` between")
@@ -170,11 +173,16 @@ def run_drill(arguments):
 
 
 def run_chaos(arguments: argparse.Namespace) -> int:
-    for seed in arguments.seeds:
+    if arguments.jobs < 1:
+        sys.exit("lab: --jobs must be at least 1")
+    failscope, is_recorded = programs.failscope(), True
+    if arguments.seeds:
         require_root()
         install_what_is_missing({Options().patroni})
-        chaos.record(seed, arguments.output / f"seed-{seed}")
-    return claims.compare(programs.failscope(), arguments.output)
+        for jar in programs.JARS:
+            programs.existing(jar, "scripts/setup chaos")
+        is_recorded = chaos.record_all(arguments.seeds, arguments.output, arguments.one_fault, arguments.jobs)
+    return 0 if scoring.compare(failscope, arguments.output, arguments.all_orders) and is_recorded else 1
 
 
 def run_form(arguments):

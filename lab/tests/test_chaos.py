@@ -12,8 +12,11 @@ def at(second):
 
 class ChaosTest(unittest.TestCase):
     def test_a_seed_decides_the_plan(self):
-        self.assertEqual(chaos.plan(1), chaos.plan(1))
-        self.assertNotEqual(chaos.plan(1)[1], chaos.plan(2)[1])
+        self.assertEqual(chaos.plan(1, 30, False), chaos.plan(1, 30, False))
+        self.assertNotEqual(chaos.plan(1, 30, False), chaos.plan(2, 30, False))
+
+    def test_a_plan_can_have_exactly_one_fault(self) -> None:
+        self.assertEqual({len(chaos.plan(seed, 30, one_fault=True)) for seed in range(100)}, {1})
 
     def test_a_span_that_outlasts_its_server_is_false(self):
         track = {"subject": "server", "member": "a", "spans": [{"from": at(0), "to": at(30), "value": "primary"}]}
@@ -29,3 +32,51 @@ class ChaosTest(unittest.TestCase):
             "an outage at the end, while writes worked", "a is not the primary at the end", "no loss, but 1 rows are missing",
             "T: two primaries are proven, but there was one", "T: at least 30 s without writes, but it were 10 s",
             "reinit_member for the only primary"])
+
+
+class Checks(unittest.TestCase):
+    RUN = OBSERVED | {"steps": [[20, "kill a"]], "client": "app", "client_gaps": [[20, 36]], "unmended": True,
+                      "receivers": {"a": [[0, None]], "b": [[0, "streaming"], [20, None]]}}
+
+    def report(self, first: int = 20, last: int | None = 30, least: int = 9, most: int | None = None, new: str | None = "b") -> dict:
+        window = {"from": at(first), "to": last and at(last), "min_s": least, "max_s": most}
+        return {"incidents": [{"title": "T", "started_at": window["from"], "ended_at": window["to"], "old_primary": "a", "new_primary": new,
+                               "impact": {"write_outage": window, "other_write_outages": []}}]}
+
+    def test_a_timed_outage_has_the_ends_of_probe_or_client(self) -> None:
+        self.assertEqual([any(claims.wrong_outages(self.report(last=last), self.RUN, True)) for last in (30, 36, 33, None)],
+                         [False, False, True, True])
+
+    def test_other_outages_need_bounds_that_hold(self) -> None:
+        self.assertFalse(any(claims.wrong_outages(self.report(10, 40, least=2, most=30), self.RUN, False)))
+        for report in (self.report(least=20), self.report(least=1, most=5), self.report(last=None), self.report(45, 55)):
+            self.assertTrue(any(claims.wrong_outages(report, self.RUN, False)), report)
+
+    def test_an_outage_must_be_told(self) -> None:
+        self.assertEqual([any(claims.missed_outages(report, self.RUN, False)) for report in (self.report(), self.report(45, 55))], [False, True])
+
+    def test_a_change_of_primary_must_be_told(self) -> None:
+        self.assertEqual([any(claims.wrong_changes(self.report(new=new), self.RUN)) for new in ("b", "c", None)], [False, True, True])
+
+    def test_a_primary_that_wakes_is_not_promoted(self) -> None:
+        servers = {"a": [[0, "primary"], [20, "unresponsive"], [40, "primary"]], "b": [[0, "standby"], [30, "primary"]]}
+        self.assertEqual(claims.leaders({"servers": servers}), ["a", "b"])
+
+    def test_an_incident_before_the_fault_or_told_twice_is_invented(self) -> None:
+        reports = [self.report(), self.report(2, 8), {"incidents": self.report()["incidents"] * 2}]
+        self.assertEqual([any(claims.invented_incidents(report, self.RUN)) for report in reports], [False, True, True])
+
+    def test_a_cluster_without_its_standby_is_degraded(self) -> None:
+        for status in ("healthy", "recovered", "degraded", "outage", "unknown"):
+            self.assertEqual(any(claims.wrong_verdict({"verdict": {"status": status, "headline": ""}}, self.RUN)), status != "degraded")
+
+    def test_a_client_is_no_member_and_no_clock_is_off(self) -> None:
+        report = {"cluster": {"members": [{"name": name} for name in ("a", "b", "app")]},
+                  "input": {"sources": [{"name": "app", "member": "app", "clock": {"offset_s": 7}}]}}
+        self.assertEqual([*claims.false_members(report, self.RUN), *claims.false_clocks(report)],
+                         ["app is no member's name", "the client is taken for the member app", "the clock of app is corrected by 7 s"])
+
+    def test_a_start_is_healthy_and_has_no_incident(self) -> None:
+        calm = {"verdict": {"status": "healthy"}, "incidents": [], "findings": [], "remediation": []}
+        reports = [calm, calm | self.report(), calm | {"verdict": {"status": "unknown", "headline": ""}}]
+        self.assertEqual([any(claims.problems_of_start(report)) for report in reports], [False, True, True])

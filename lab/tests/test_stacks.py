@@ -1,0 +1,80 @@
+import tempfile
+import unittest
+from dataclasses import asdict, replace
+from pathlib import Path
+
+from failscope_lab import chaos, printing, scoring, stacks
+from failscope_lab.cluster import LAB
+from failscope_lab.journal import LIFECYCLE, Line
+from failscope_lab.stack_lab import without_observer
+
+STACKS = [stacks.choose(seed) for seed in range(1000)]
+
+
+class Stacks(unittest.TestCase):
+    def test_a_seed_decides_the_stack(self) -> None:
+        self.assertEqual(stacks.choose(7), STACKS[7])
+
+    def test_shares_are_those_of_public_stacks(self) -> None:
+        for share, has in [(20 / 24, lambda stack: stack.pooler == "none"), (8 / 24, lambda stack: stack.server_log == "files"),
+                           (13 / 21, lambda stack: stack.proxy.read_backend), (8 / 24, lambda stack: not stack.client)]:
+            self.assertAlmostEqual(len(list(filter(has, STACKS))) / len(STACKS), share, delta=0.05)
+
+    def test_every_client_is_chosen_and_has_its_program(self) -> None:
+        self.assertEqual({stack.client for stack in STACKS}, {"", *stacks.CLIENTS})
+        files = {path.name for path in (LAB / "clients").iterdir()}
+        for client in stacks.CLIENTS.values():
+            self.assertTrue(files & set(client.command.split()), client)
+
+    def test_every_service_has_a_prefix_of_its_own(self) -> None:
+        for stack in STACKS:
+            self.assertEqual(len(set(stack.prefixes.values())), len(stack.options.services))
+
+    def test_the_proxy_leads_to_each_member_or_its_pooler(self) -> None:
+        for stack in STACKS:
+            servers = stacks.haproxy_configuration(stack).count(":6432 check" if stack.pooler == "members" else ":5432 check")
+            self.assertEqual(servers, len(stack.names) * (2 if stack.proxy.read_backend else 1))
+
+
+class Printing(unittest.TestCase):
+    def printed(self, order: str) -> list[str]:
+        lines = [Line(at, service, "stdout", str(at)) for at in range(50) for service in ("a", "bb")]
+        lines.append(Line(50, "a", LIFECYCLE, "a exited with code 137"))
+        return printing.compose_log(lines, {"a": "a-1", "bb": "bb-1"}, order, 1).splitlines()
+
+    def test_every_order_keeps_that_of_a_service(self) -> None:
+        for order in printing.ORDERS:
+            self.assertEqual([int(line.split()[-1]) for line in self.printed(order) if line.startswith("bb-1  | ")], list(range(50)))
+
+    def test_only_grouped_lines_come_service_by_service(self) -> None:
+        self.assertEqual([len({line[0] for line in self.printed(order)[:50]}) for order in ("grouped", "mixed")], [1, 2])
+
+    def test_an_exit_is_told_only_while_following(self) -> None:
+        self.assertEqual(["a-1 exited with code 137" in self.printed(order) for order in ("follow", "mixed")], [True, False])
+
+    def test_a_timestamp_follows_the_prefix(self) -> None:
+        self.assertEqual(self.printed("follow-timestamps")[0], "a-1   | 1970-01-01T00:00:00.000000000Z 0")
+
+
+class Recording(unittest.TestCase):
+    def test_only_the_lines_of_the_observer_go(self) -> None:
+        for text in ("[7] <<probe@10.0.0.9>>ERROR:  x", "[7] <<postgres@[local]>>FATAL:  x", "Connect from 10.0.0.1:4711", "db/probe@host"):
+            self.assertIsNone(without_observer(text, "10.0.0.1"))
+        self.assertEqual(without_observer("[7] <<postgres@10.0.0.9>>ERROR:  x", "10.0.0.1"), "[7] ERROR:  x")
+        self.assertIsNotNone(without_observer("Connect from 10.0.0.12:4711", "10.0.0.1"))
+
+    def test_a_client_in_a_file_is_in_no_stream(self) -> None:
+        stack = next(stack for stack in STACKS if stack.client_file)
+        lines = [Line(0, stack.options.client, "stdout", "wrote"), Line(0, stack.options.proxy, "stdout", "UP")]
+        with tempfile.TemporaryDirectory() as folder:
+            chaos.save_logs(lines, stack, 1, Path(folder))
+            for order in printing.ORDERS:
+                logs = scoring.load(Path(folder), asdict(stack), order)
+                self.assertEqual((logs.stream.count(b"\n"), logs.beside.read_text()), (1, "wrote\n"))
+
+    def test_only_dated_successes_of_writes_time_an_outage(self) -> None:
+        for client, file, order, expected in [
+                ("psql-ticks", "f", "mixed", True), ("pgbench", None, "mixed", False), ("pgbench", None, "mixed-timestamps", True),
+                ("pgbench", "f", "mixed-timestamps", False), ("pgbench-reads", None, "mixed-timestamps", False),
+                ("jdbc-plain", None, "follow", False), ("", None, "follow", False)]:
+            self.assertEqual(scoring.is_timed(asdict(replace(STACKS[0], client=client, client_file=file)), order), expected, client)
