@@ -7,17 +7,25 @@ public struct HostFacts: Codable, Hashable, Sendable {
   /// The texts of its configuration files by their paths, without passwords.
   public var files: [String: String] = [:]
   public var patroniVersion: String?
+  /// Set if it stands for a Compose project, whose sources are named after these.
+  public var containers: [ContainerFacts]?
 
   public init(name: String, address: String?) { (self.name, self.address) = (name, address) }
 
   /// Nil for the source of another host; syslog leaves out the domain.
   public func origin(of source: Source) -> Origin? {
+    if let containers {
+      guard let own = containers.first(where: { $0.source == source.name }) else { return nil }
+      var origin = Origin([.name: source.name, .container: own.name, .project: name, .time: "written"])
+      origin.containers = containers
+      return origin
+    }
     guard source.name == name || name.hasPrefix(source.name + ".") else { return nil }
     return Origin([.name: source.name, .host: address ?? name, .time: "written"])
   }
 
   private enum CodingKeys: String, CodingKey {
-    case name, address, files
+    case name, address, files, containers
     case patroniVersion = "patroni_version"
   }
 }

@@ -23,6 +23,11 @@ final class LogAccess {
     let place = name.map { placeName($0, found) } ?? "NAME"
     let since = observations.firstAt.hasDay ? seconds(from - Horizon.lately) : "SINCE"
     let until = observations.firstAt.hasDay ? seconds(to + Horizon.lately) : "UNTIL"
+    if let container = observations.knownContainer(of: name ?? component)?.name
+      ?? name.flatMap(observations.numberedContainer), Self.isPlainWord(container)
+    {
+      return "docker logs --timestamps --since \(since) --until \(until) \(container)"
+    }
     switch found.framing ?? observations.sources.first?.framing ?? .plain {
     case .compose, .composeTimestamps:
       // Compose prints the names of containers, but takes those of services.

@@ -16,7 +16,11 @@ struct CommandWriter {
   }
 
   /// A `patronictl` command, run on a working member, preferably the leader.
-  func patronictl(_ arguments: String) -> String { anywhere("patronictl -c \(configurationFile) \(arguments)") }
+  func patronictl(_ arguments: String) -> String {
+    let arguments = "-c \(configurationFile) \(arguments)"
+    if let place = host?.runtime, place.isHalted { return place.runningBeside("patronictl", arguments) }
+    return anywhere("patronictl \(arguments)")
+  }
 
   /// A command that any working member can run, preferably the leader.
   func anywhere(_ command: String) -> String { host.map { $0.runtime.running(command) } ?? command }
@@ -34,7 +38,8 @@ struct CommandWriter {
 
   /// A query on one member, run as the superuser.
   func psql(_ query: String, on member: MemberOutlook) -> String {
-    member.runtime.runningHere("psql -U postgres -c \(ShellWord.quoted(query))")
+    let superuser = ShellWord.word(member.runtime.container?.superuser, or: "postgres")
+    return member.runtime.runningHere("psql -U \(superuser) -c \(ShellWord.quoted(query))")
   }
 
   /// Commands that validate HAProxy's changed configuration and load it.
@@ -51,10 +56,12 @@ struct CommandWriter {
   var leader: MemberOutlook? { context.leader.map { context.member($0) } }
 
   private var host: MemberOutlook? {
-    if context.isLeaderHealthy, let leader { return leader }
+    if context.isLeaderHealthy, let leader, !leader.runtime.isHalted { return leader }
+    let reachable = context.members.filter { !$0.runtime.isHalted }
     // A second primary is fenced by the first step.
-    let running = context.members.filter { !$0.condition.isStopped }
+    let running = reachable.filter { !$0.condition.isStopped }
     let staying = running.filter { $0.condition != .primary }
-    return staying.first(where: \.isAgentAlive) ?? staying.first ?? running.first ?? context.members.first
+    return staying.first(where: \.isAgentAlive) ?? staying.first ?? running.first ?? reachable.first
+      ?? context.members.first
   }
 }

@@ -74,12 +74,14 @@ enum Placeholder {
   /// Replaces the placeholders whose values are known.
   static func fill(_ remedy: inout Remedy, with values: [String: String]) {
     guard !values.isEmpty else { return }
-    func filled(_ text: String) -> String {
-      text.chunked { $0.isLetter || $0.isNumber || $0 == "_" }.map { values[String($1)] ?? String($1) }.joined()
-    }
+    func filled(_ text: String) -> String { Self.filled(text, with: values) }
     (remedy.commands, remedy.preconditions, remedy.verify) = (
       remedy.commands.map(filled), remedy.preconditions.map(filled), remedy.verify.map(filled)
     )
+  }
+
+  static func filled(_ text: String, with values: [String: String]) -> String {
+    text.chunked { $0.isLetter || $0.isNumber || $0 == "_" }.map { values[String($1)] ?? String($1) }.joined()
   }
 
   /// Explains the placeholders of commands and conditions in comments after the commands, and others in their check.

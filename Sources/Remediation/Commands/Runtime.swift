@@ -18,6 +18,11 @@ struct Runtime: Hashable, Sendable {
   /// The name of the pod, of which `name` may be only the beginning.
   var pod: String?
   var origin = Origin()
+  /// Set if Docker was asked.
+  var container: ContainerFacts?
+
+  /// Whether Docker has said that nothing can be run in it.
+  var isHalted: Bool { container?.state ?? "running" != "running" }
 
   private var compose: String { "docker compose" + origin.composeOptions }
 
@@ -31,7 +36,7 @@ struct Runtime: Hashable, Sendable {
   func running(_ command: String) -> String {
     switch kind {
     case .host: command
-    case .container: "docker exec \(word) \(command)"
+    case .container: "docker exec\(container?.userOption ?? "") \(word) \(container?.filling(command) ?? command)"
     case .composeService: "\(compose) exec \(word) \(command)"
     case .pod: "kubectl exec \(word) -- \(command)"
     }
@@ -58,6 +63,12 @@ struct Runtime: Hashable, Sendable {
     case .composeService:
       return "\(compose) run --rm -T --no-deps --user root --entrypoint \(program) \(word) \(arguments)"
     case .container:
+      let (program, arguments) = (container?.filling(program) ?? program, container?.filling(arguments) ?? arguments)
+      // Only Compose gives a new container the variables, which are a part of Patroni's configuration.
+      if let container, program.hasPrefix("patroni") {
+        return "\(container.compose) run --rm --no-deps\(container.userOption) --entrypoint \(program) "
+          + "\(ShellWord.word(container.service, or: "SERVICE")) \(arguments)"
+      }
       func asked(_ field: String) -> String { "$(docker inspect --format '{{\(field)}}' \(word))" }
       // patronictl asks before it removes anything.
       let options = program == "patronictl" ? " --interactive --tty" : ""
@@ -78,7 +89,7 @@ struct Runtime: Hashable, Sendable {
   func starting(_ unit: String = "patroni") -> String {
     switch kind {
     case .host: runningHere("sudo systemctl start \(unit)")
-    case .container: "docker start \(word)"
+    case .container: "docker \(container?.state == "paused" ? "unpause" : "start") \(word)"
     // Compose may otherwise replace the running services that this one depends on, such as all of etcd.
     case .composeService: "\(compose) up --detach --no-deps \(word)"
     case .pod: "kubectl describe pod \(word)"

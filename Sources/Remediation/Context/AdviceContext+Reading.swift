@@ -33,6 +33,8 @@ extension AdviceContext {
     store = StoreOutlook(observations: observations)
     if let source = observations.proxySource {
       proxy = Runtime(of: source, "haproxy", unknown: "PROXY_HOST", in: observations, typed: typed.runtime)
+    } else if let silent = origin.containers.first(where: { $0.paths["HAPROXY_CFG"] != nil }) {
+      proxy = Runtime(kind: .container, name: silent.name, container: silent)
     }
     stoppedProxy = Self.stoppedProxy(in: observations)
     proxiedMembers = Set(observations.proxies.transitions.compactMap(\.member))
@@ -50,7 +52,8 @@ extension AdviceContext {
     let framing = observations.framing(of: exit.source)
     // Compose itself reports the end of a container.
     let isContainer = framing == .plain && observations.shows(.exit, exit)
-    return Runtime(source: name, framing: isContainer ? .compose : framing, member: name)
+    return Runtime(containerOf: name, in: observations)
+      ?? Runtime(source: name, framing: isContainer ? .compose : framing, member: name)
   }
 
 }
@@ -76,7 +79,7 @@ extension StoreOutlook {
       members: members,
       lostMembers: observations.store.lostMembers.map { lost in
         lost.source.map { Runtime(of: $0, "etcd", unknown: "LOST_HOST", in: observations) }
-          ?? members.first { $0.name == lost.name }
+          ?? members.first { $0.name == lost.name } ?? Runtime(containerOf: lost.name, in: observations)
           // All members of the DCS are assumed to run in the same kind of environment.
           ?? members.first.map { Runtime(kind: $0.kind, name: lost.name, origin: $0.origin) }
           ?? Runtime(source: lost.name, framing: observations.framing(of: lost.by.source), member: lost.name)

@@ -67,8 +67,8 @@ extension MemberOutlook {
   }
 
   private static func runtime(of member: String, in observations: Observations, typed: Runtime.Kind?) -> Runtime {
+    if let container = Runtime(containerOf: member, in: observations) { return container }
     let place = observations.place(of: member)
-
     var runtime =
       observations.manager == .cloudNativePG
       ? Runtime(kind: .pod, name: member)

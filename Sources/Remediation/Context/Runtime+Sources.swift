@@ -34,6 +34,7 @@ extension Runtime {
       guard let source = observations.directory.source(of: member) else { return false }
       let container = observations.name(of: source)
       return container != member && MemberPlace.service(container) != container
+        && observations.numberedContainer(of: member) == nil
     }
     self.init(
       source: name,
@@ -44,6 +45,14 @@ extension Runtime {
     )
     if kind == .host, !observations.namesHost(source) { self.name = unknown }
     locate(source, in: observations)
+    self = Runtime(containerOf: observations.name(of: source), in: observations) ?? self
+  }
+
+  /// The container of a member, a source or a host, if Docker or the other prefixes show its name.
+  init?(containerOf name: String, in observations: Observations) {
+    let known = observations.knownContainer(of: name)
+    guard let container = known?.name ?? observations.numberedContainer(of: name) else { return nil }
+    self.init(kind: .container, name: container, container: known)
   }
 
   /// What a fetcher knows of a source overrides what its name suggests.
