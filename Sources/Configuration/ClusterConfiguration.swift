@@ -101,9 +101,7 @@ struct ClusterConfiguration: Sendable {
       documents.of(.etcd).map(\.settings)
       + documents.of(.environment).filter { !taken.contains($0.path) }.map { $0.settings.below("etcd") }
     let containers = services.map { service in
-      let version = service.settings["image"].map {
-        $0.with(key: "version", text: String($0.text.suffix { $0 != ":" }.trimmingPrefix("v")))
-      }
+      let version = service.settings["image"].map { $0.with(key: "version", text: $0.text.imageVersion) }
       return service.environment.below("etcd") + Settings([version].compactMap(\.self))
     }
     return (files + containers).filter {
@@ -129,6 +127,8 @@ extension [Document] {
 }
 
 extension String {
+  var imageVersion: String { String(suffix { $0 != ":" }.trimmingPrefix("v")) }
+
   /// The length of the common beginning of two paths.
   func nearness(to other: String) -> Int { zip(utf8, other.utf8).prefix { $0 == $1 }.count }
 }

@@ -13,11 +13,12 @@ extension ConfiguredCluster {
       Set(values.compactMap(\.self)).count == 1 ? values.firstNonNil(\.self) : nil
     }
     func own(_ key: String) -> String? { agreed(cluster.members.map { $0.own[key]?.value }) }
-    // A copy of a host's /etc shows where a file is on that host.
+    // A copy of a host's /etc shows where a file is on that host, and a mount where it is in a container.
     func origin(_ kind: Document.Kind) -> String? {
       agreed(
         cluster.documents.of(kind).map { file in
-          file.path.firstRange(of: "/etc/").map { String(file.path[$0.lowerBound...]) }
+          agreed(file.hasPlaceholders ? [] : cluster.services.map { $0.place(of: file.path) })
+            ?? file.path.firstRange(of: "/etc/").map { String(file.path[$0.lowerBound...]) }
         }
       )
     }

@@ -127,7 +127,7 @@ extension Backend {
     }
   }
 
-  private static let sectionKinds =
+  static let sectionKinds =
     "global defaults listen frontend backend resolvers peers userlist mailers cache ring program http-errors".words
   /// Each section copies its defaults, so a forged file would cost the square of its length.
   private static let mostSections = 500

@@ -18,7 +18,7 @@ public struct Document: Sendable {
   /// Why it could not be read, with `path:line`.
   public private(set) var problem: String?
   /// Whether some values are filled in later.
-  public let hasPlaceholders: Bool
+  public internal(set) var hasPlaceholders = false
   private(set) var settings = Settings()
   /// Without comments and empty lines.
   let lines: [Setting]
@@ -28,9 +28,17 @@ public struct Document: Sendable {
   /// Aliases in YAML can multiply without bound.
   private static let mostValues = 20_000
 
+  init(_ kind: Kind, path: String, settings: Settings, lines: [Setting] = []) {
+    (self.kind, self.path, self.settings, self.lines) = (kind, path, settings, lines)
+  }
+
   /// Nil if the text is no configuration; `firstLine` is its place in a longer file.
   public init?(_ text: String, path: String, firstLine: Int = 1) {
     guard text.utf8.count <= Self.largest else { return nil }
+    if let extracted = Document(extract: text, path: path) {
+      self = extracted
+      return
+    }
     let masked = Template.masked(text)
     let lines = masked.enumerated().compactMap { index, line -> Setting? in
       let bare =
@@ -40,7 +48,7 @@ public struct Document: Sendable {
         ? nil : Setting("", bare, path: path, line: firstLine + index)
     }
     guard let kind = Self.kind(of: lines.map(\.text), isScript: text.hasPrefix("#!"), path: path) else { return nil }
-    (self.path, self.kind, self.lines) = (path, kind, lines)
+    self.init(kind, path: path, settings: Settings(), lines: lines)
     hasPlaceholders = kind != .script && lines.contains { $0.value == nil }
     switch kind {
     case .patroni, .cluster, .compose, .etcd: readYAML(masked.joined(separator: "\n"), firstLine)

@@ -77,6 +77,15 @@ struct Service: Sendable {
   var hosts: [String] { [name] + ["hostname", "container_name"].compactMap { settings[$0]?.value } }
   var hasFixedAddress: Bool { settings.has("network_mode") || settings.all.contains { $0.name == "ipv4_address" } }
 
+  /// Where it mounts a file, alone or with its folder.
+  func place(of file: String) -> String? {
+    settings.list("volumes").lazy.compactMap { volume -> String? in
+      guard let parts = volume.value?.split(separator: ":"), parts.count > 1 else { return nil }
+      let source = path.folder + parts[0].trimmingPrefix("./")
+      return file == source || file.hasPrefix(source + "/") ? String(parts[1] + file.dropFirst(source.count)) : nil
+    }.first
+  }
+
   /// Whether it mounts a file, or is built from its folder.
   func uses(_ file: String) -> Bool {
     let sources = settings.list("volumes") + settings.list("build") + settings.list("build.context")
