@@ -1,9 +1,18 @@
+import Model
+
 /// `ssh://[user@]host[:port]`; all else is left to the user's configuration of ssh.
 public struct HostAddress: Hashable, Sendable {
   public let text: String
   public let host: String
-  /// For `ssh`, up to the command.
+  /// For `ssh` or `docker`, up to the command.
   let arguments: [String]
+  private(set) var isContainer = false
+
+  /// A container, which `docker exec` reaches as `ssh` does a host.
+  init(_ container: ContainerFacts) {
+    (text, host, isContainer) = ("docker://\(container.source)", container.source, true)
+    arguments = ["exec", "--interactive"] + (container.user.map { ["--user=\($0)"] } ?? []) + [container.name]
+  }
 
   public static func isAddress(_ text: String) -> Bool { text.hasPrefix("ssh://") }
 

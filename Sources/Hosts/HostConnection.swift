@@ -2,7 +2,7 @@ import Platform
 import SystemPackage
 import WebClient
 
-/// One run of the script through the user's `ssh`.
+/// One run of the script through the user's `ssh` or `docker`.
 final class HostConnection {
   private let child: ChildProcess
   private let host: String
@@ -14,8 +14,8 @@ final class HostConnection {
     defer { try? input.close() }
     guard
       let child = ChildProcess(
-        program: "ssh",
-        arguments: address.arguments + [usesSudo ? "sudo -n sh -s" : "sh -s"],
+        program: address.isContainer ? "docker" : "ssh",
+        arguments: address.arguments + (address.isContainer ? ["sh", "-s"] : [usesSudo ? "sudo -n sh -s" : "sh -s"]),
         input: input.rawValue
       )
     else { return nil }
@@ -35,12 +35,17 @@ final class HostConnection {
 
   private func readErrors() { errors = (errors + (child.errors.read(upTo: 65536) ?? [])).suffix(300) }
 
-  /// Why it has ended early, and the cure.
-  func failure() -> String {
+  /// Why it has ended early.
+  func reason() -> String {
     child.finish()
     if System.isReadable([child.errors.number]) { readErrors() }
+    return child.end?.reason(errors) ?? "no answer"
+  }
+
+  /// The same with the cure for `ssh`.
+  func failure() -> String {
+    let reason = reason()
     if case .notStarted? = child.end { return "ssh cannot be started; install OpenSSH's client" }
-    let reason = child.end?.reason(errors) ?? "no answer"
     let cures = [
       ("sudo", "allow sudo without a password, or leave out --sudo"), ("Host key", "check its key with 'ssh \(host)'"),
       ("Permission denied", "load your key with ssh-add, or name the account as in ssh://USER@\(host)"),

@@ -19,8 +19,10 @@ public final class HostFollower {
   private var open: (kind: LogKind, bytes: [UInt8])?
   private var (nextStart, lastHeard) = (-Double.infinity, 0.0)
   private var (refused, broken): (Set<String>, String?) = ([], nil)
+  /// Whether the connection has delivered anything, and whether none has since the last one ended.
+  private var (hasAnswered, hasEnded) = (false, false)
   /// Whether the lines that were there at the start are still arriving.
-  public var isBehind: Bool { variables["at_round"] == nil && broken == nil }
+  public var isBehind: Bool { variables["at_round"] == nil && !hasEnded }
 
   /// The script prints a mark each second.
   private static let patience = 30.0
@@ -30,6 +32,15 @@ public final class HostFollower {
     (self.address, self.usesSudo, name, variables) = (
       address, usesSudo, address.host, ["since": "\(since.milliseconds / 1000)"]
     )
+  }
+
+  /// Follows only the logs in `folders`, whose names, like that of the data directory, must need no escapes.
+  public convenience init(_ container: ContainerFacts, folders: [String], since: Instant) {
+    self.init(HostAddress(container), since: since, usesSudo: false)
+    variables["only"] = folders.joined(separator: "\n")
+    variables["pgdata"] = container.paths["DATA_DIRECTORY"]
+    // Docker lets a program run on when its client is gone.
+    variables["rounds"] = "60"
   }
 
   public var descriptors: [Int32] { connection?.descriptors ?? [] }
@@ -49,19 +60,31 @@ public final class HostFollower {
       return []
     }
     let parts = connection.read(ready: ready)
-    if parts?.isEmpty == false { lastHeard = uptime }
+    if parts?.isEmpty == false { (lastHeard, hasAnswered) = (uptime, true) }
     guard let parts, uptime - lastHeard < Self.patience, open?.bytes.count ?? 0 < Self.mostBytes else {
-      broken = parts == nil ? connection.failure() : "it hangs, or sends too much at once"
-      (self.connection, open, refused, nextStart) = (nil, nil, [], uptime + 2)
+      broken = failure(of: connection, isClosed: parts == nil)
+      nextStart = uptime + (broken == nil && hasAnswered ? 0.2 : 2)
+      (self.connection, open, refused, hasAnswered, hasEnded) = (nil, nil, [], false, true)
       return []
     }
     return parts.compactMap(take)
   }
 
+  /// Nil for a container that does not run, since that writes no lines.
+  private func failure(of connection: HostConnection, isClosed: Bool) -> String? {
+    guard address.isContainer else { return isClosed ? connection.failure() : "it hangs, or sends too much at once" }
+    guard isClosed, !hasAnswered else { return nil }
+    let reason = connection.reason()
+    let isAtRest = ["is not running", "paused", "is restarting", "state improper", "no such container"].contains {
+      reason.lowercased().contains($0)
+    }
+    return isAtRest ? nil : "its log files are not read: \(reason)"
+  }
+
   private func take(_ part: HostReply.Part) -> Block? {
     switch part {
     case .bytes(let bytes): open?.bytes += bytes
-    case .mark("host", let value): name = value.asHostName ?? name
+    case .mark("host", let value) where !address.isContainer: name = value.asHostName ?? name
     case .mark("refused", let path) where refused.count < 100: refused.insert(String(path.prefix(300)))
     case .mark("log", let path):
       open = (LogKind(path: path), [])
@@ -74,7 +97,7 @@ public final class HostFollower {
       guard isPlain, words.count == 2, !words[0].contains(where: "=;".contains), variables.count < Self.mostFiles else {
         return nil
       }
-      (variables["at_\(words[0])"], broken) = (String(words[1]), nil)
+      (variables["at_\(words[0])"], broken, hasEnded) = (String(words[1]), nil, false)
       return open.take().map {
         Block(path: "\(address.text)/\($0.program).\($0.ending)", host: name, program: $0.program, bytes: $1)
       }

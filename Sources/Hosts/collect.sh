@@ -158,6 +158,25 @@ collect() {
   version
 }
 
+# A clone or a rewind copies another member's logs with the data directory; this goes to the first line after that.
+skip_inherited() {
+  case $file in "$pgdata"/*) ;; *) return 0 ;; esac
+  ! grep -qsxE 'pg_rewind|pg_basebackup' /proc/[0-9]*/comm || [ -e "$pgdata/postmaster.pid" ] || return 1
+  copied=$(stat -c %Y "$pgdata"/backup_label* "$pgdata/backup_manifest" 2> /dev/null | sort -n | tail -n 1)
+  eval "seen=\${at_copy$inode:-}"
+  [ -n "$copied" ] && [ "$copied" != "$seen" ] || return 0
+  own=$size last=$(tail -c 65536 "$file" | sed 's/^{"timestamp":"//' | { echo; cat; } | stamp last)
+  if [ "$changed" -gt "$copied" ] || [ -n "$(find "$file" -newer "$pgdata/postmaster.opts" 2> /dev/null)" ] && [ -n "$last" ]; then
+    own=$(head -c "$size" "$file" | awk -v limit="$(date -u -d "@$((copied + (last - changed + 86850) / 900 * 900 - 86400))" '+%F %T')" '
+      match(substr($0, 1, 40), /2[0-9][0-9][0-9]-..-.. ..:..:../) && substr($0, RSTART, 19) >= limit { exit }
+      { bytes += length($0) + 1 } END { printf "%.0f\n", bytes }')
+  fi
+  if [ -n "${at_round:-}" ] || [ "$own" -gt "$at" ]; then at=$own; fi
+  eval "at_$inode=$at at_copy$inode=$copied"
+  mark at "$inode $at"
+  mark at "copy$inode $copied"
+}
+
 # Each second, prints what is new and how far it has read; a later connection sets these positions before it begins.
 follow() {
   while :; do
@@ -174,6 +193,7 @@ follow() {
         mark at "$inode $at"
       fi
       case $file in *.gz | *.zst | *.xz | *.bz2 | */@*) continue ;; esac
+      if [ -n "${pgdata:-}" ] && { [ "$size" != "$at" ] || [ -z "${at_round:-}" ]; }; then skip_inherited || continue; fi
       [ "$size" != "$at" ] || continue
       [ -r "$file" ] || { mark refused "$file"; continue; }
       [ "$size" -gt "$at" ] || at=0
@@ -200,6 +220,7 @@ follow() {
     fi
     at_round=1
     mark at round 1 || exit
+    [ -z "${rounds:-}" ] || [ $((rounds -= 1)) -gt 0 ] || return 0
     sleep 1
   done
 }
@@ -211,6 +232,12 @@ main() {
   if [ -n "$root" ]; then mark host "$(cat "$root/etc/hostname")"; else mark host "$(uname -n)"; fi
   mark zone "$(date +%z)" "$(readlink "$root/etc/localtime" | sed 's#.*zoneinfo/##')"
   mark clock "$(date +%s)"
+  # In a container, the caller knows the folders.
+  if [ -n "${only:-}" ]; then
+    places=$only poolers= syslogs= reads_journal=
+    "$1"
+    return
+  fi
   find_places
   places=$(folders)
   for folder in $places $data $(existing "$root"/etc/patroni "$root"/var/lib/pgsql "$root"/var/log/gitlab); do

@@ -45,8 +45,13 @@ public struct FollowedInputs: ~Copyable {
     self.pipe = pipe
   }
 
-  /// Follows `docker compose logs` or `kubectl logs`.
-  public init(compose command: ComposeFollower.Command, checkpoints: [InputCheckpoint] = []) {
+  /// Follows `docker compose logs` or `kubectl logs`, and the log files in `containers`.
+  public init(
+    compose command: ComposeFollower.Command,
+    containers: [HostFollower] = [],
+    checkpoints: [InputCheckpoint] = []
+  ) {
+    hosts.followers = containers
     files = FollowedFiles([], start: .beginning, checkpoints: checkpoints)
     let name = command.isKubernetes ? "kubernetes" : "compose"
     stream = files.addStream(InputIdentity(path: command.name, index: 0, name: name))
@@ -99,7 +104,9 @@ public struct FollowedInputs: ~Copyable {
     let arrivals =
       events.map { Arrival(input: stream, event: $0) } + files.read(uptime: uptime, skipping: skipping)
       + hosts.read(ready: ready, uptime: uptime, register: files.addStream)
-    if arrivals.contains(where: { $0.event == .finished }) { isFinished = files.isEmpty && hosts.followers.isEmpty }
+    if arrivals.contains(where: { $0.event == .finished }) {
+      isFinished = compose != nil || files.isEmpty && hosts.followers.isEmpty
+    }
     return arrivals
   }
 

@@ -13,7 +13,7 @@ public struct ComposeFollower {
     /// Whether the program is `kubectl`, which does not follow pods that are created later.
     var isKubernetes = false
     /// Options between `docker compose` and `logs`, such as `-p NAME` or `-f FILE`; for `kubectl`, those that choose pods.
-    var projectOptions: [String] = []
+    public internal(set) var projectOptions: [String] = []
     /// The value of `--since` for the first start: a time or a duration.
     var since: String?
 
