@@ -138,6 +138,11 @@ let package = Package(
       swiftSettings: settings
     ),
     .target(
+      name: "Containers",
+      dependencies: ["Platform", "Model", "Configuration", "Reporting", "Hosts"],
+      swiftSettings: settings
+    ),
+    .target(
       name: "Live",
       dependencies: [
         .product(name: "NIOCore", package: "swift-nio"), .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -178,8 +183,7 @@ let package = Package(
       dependencies: [
         "FailscopeKit", "Hashing", "Platform", "Model", "Reading",
         "BundledParsers", "Configuration", "Diagnosis", "Remediation", "Reporting", "Analyzer", "Hosts", "Live",
-        "Stores",
-        "Servers", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        "Containers", "Stores", "Servers", .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings
     ),

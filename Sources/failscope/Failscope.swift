@@ -13,10 +13,12 @@ struct Failscope: ParsableCommand {
     discussion: """
       failscope reads the logs of Patroni, PostgreSQL, etcd, HAProxy and PgBouncer. It says what failed and why, how long \
       writes failed, whether data was lost, and what to do next. It never changes the cluster: only 'check' and \
-      'monitor' connect to it, and 'monitor' writes to a table of its own. 'kube' reads its logs with kubectl.
+      'monitor' connect to it, and 'monitor' writes to a table of its own. 'kube' reads its logs with kubectl, and \
+      --compose with docker.
 
       EXAMPLES:
         docker compose logs | failscope
+        failscope --compose
         failscope incident.log
         failscope pg1.log pg2.log haproxy.log --timezone Europe/Berlin
         failscope /var/log/patroni --since 1h
@@ -68,6 +70,7 @@ struct Failscope: ParsableCommand {
     failscope explains from logs what happened to a PostgreSQL cluster.
 
       docker compose logs | failscope        read logs from a pipe
+      failscope --compose                    ask Docker about the project here
       failscope pg1.log pg2.log haproxy.log  read files and directories
       docker compose logs -f | failscope     watch a running cluster
       failscope timeline incident.log        show who was primary and when

@@ -24,7 +24,7 @@ struct TailHardshipTests {
 
   /// Replaces the `docker` program, which failscope finds on the PATH.
   private static func client(_ script: String, in scratch: borrowing ScratchDirectory) throws -> [String: String] {
-    _ = try scratch.writeProgram("#!/usr/bin/env bash\n" + script, to: "docker")
+    _ = try scratch.writeProgram("#!/usr/bin/env bash\n[[ $* == *--follow* ]] || exit 1\n" + script, to: "docker")
     return ["PATH": "\(scratch.url.path):/usr/bin:/bin"]
   }
 

@@ -284,6 +284,7 @@ struct TailRunTests {
     let scratch = try ScratchDirectory()
     let script = """
       #!/usr/bin/env bash
+      [[ $* == *--follow* ]] || exit 1
       echo "$@" >> '\(scratch.path("calls"))'
       echo 'pg1  | 2025-08-10T21:57:21.333Z 2025-08-10 21:57:21,333 INFO: no action. I am (pg1), the leader with the lock'
       if [ "$(wc -l < '\(scratch.path("calls"))')" -gt 1 ]; then

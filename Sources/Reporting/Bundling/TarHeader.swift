@@ -1,15 +1,17 @@
 import Model
 
 /// The 512 bytes before each file in a tar archive.
-struct TarHeader {
-  var name: String
-  var size: Int
-  var type = UInt8(ascii: "0")
+public struct TarHeader {
+  public var name: String
+  public var size: Int
+  public var type = UInt8(ascii: "0")
+  /// The id of its user, and seconds since 1970; both are read, but not written.
+  public var owner = 0, changedAt = 0
 
   /// The type of a header whose content describes the next file.
-  static let extendedType = UInt8(ascii: "x")
+  public static let extendedType = UInt8(ascii: "x")
 
-  var isRegularFile: Bool { [0, UInt8(ascii: "0")].contains(type) }
+  public var isRegularFile: Bool { [0, UInt8(ascii: "0")].contains(type) }
 
   func bytes() throws(CaseError) -> [UInt8] {
     guard Self.isSafe(name) else { throw .name(name) }
@@ -39,7 +41,7 @@ struct TarHeader {
   }
 
   /// The name in pax records, each of which is `LENGTH KEY=VALUE` and a line feed.
-  static func path(inRecords records: ArraySlice<UInt8>) -> String? {
+  public static func path(inRecords records: ArraySlice<UInt8>) -> String? {
     var rest = records
     while case let digits = rest.prefix(20).prefix(while: { $0 != 0x20 }), let length = Int(text(digits)),
       length > digits.count
@@ -87,7 +89,7 @@ struct TarHeader {
 }
 
 extension TarHeader {
-  init(block: ArraySlice<UInt8>) throws(CaseError) {
+  public init(block: ArraySlice<UInt8>) throws(CaseError) {
     let bytes = Array(block)
     guard bytes[257..<262].elementsEqual("ustar".utf8) else { throw .damaged }
     guard Self.number(bytes[148..<156]) == Self.checksum(of: bytes) else { throw .damaged }
@@ -96,5 +98,6 @@ extension TarHeader {
     name = prefix.isEmpty ? rest : "\(prefix)/\(rest)"
     self.size = size
     type = bytes[156]
+    (owner, changedAt) = (Self.number(bytes[108..<116]) ?? 0, Self.number(bytes[136..<148]) ?? 0)
   }
 }

@@ -18,6 +18,8 @@ struct AnalyzeCommand: ParsableCommand {
       of leader and outages of the last 24 hours, or since --since.
 
       EXAMPLES:
+        failscope --compose
+        failscope --compose -- -p shop
         docker compose logs | failscope
         docker compose logs -f | failscope
         failscope analyze pg1.log pg2.log.gz etcd/ --timezone pg1=Europe/Berlin
@@ -93,7 +95,8 @@ struct AnalyzeCommand: ParsableCommand {
 
   /// Whether a person at a terminal waits for the report on a pipe.
   private var isWatchedPipe: Bool {
-    (input.paths.isEmpty || input.paths == ["-"]) && report.chosenFormat == nil && report.output == nil
+    !input.compose && (input.paths.isEmpty || input.paths == ["-"]) && report.chosenFormat == nil
+      && report.output == nil
       && System.canRedraw(System.standardOutput) && System.isPipe("/dev/stdin")
       && !System.isTerminal(System.standardInput)
   }
@@ -117,6 +120,7 @@ struct AnalyzeCommand: ParsableCommand {
     (tail.paths, tail.since, tail.reading, tail.sudo) = (input.paths, input.since, input.reading, input.sudo)
     (tail.output.color, tail.output.showSecrets) = (report.color, report.redaction.showSecrets)
     (tail.output.format, tail.output.report) = (report.chosenFormat == .summary ? .summary : nil, report.output)
+    tail.compose = input.compose
     try tail.validate()
     return tail
   }

@@ -1,6 +1,7 @@
 import Analyzer
 import ArgumentParser
 import Configuration
+import Containers
 import Model
 import Reporting
 
@@ -12,13 +13,17 @@ struct AuditCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: name,
     abstract: "Find mistakes in a cluster's configuration before they cause an outage.",
-    usage: "failscope audit [<options>] <path> ...",
+    usage: """
+      failscope audit [<options>] <path> ...
+      failscope audit --compose [<options>] [-- <docker compose options> ...]
+      """,
     discussion: """
       Reads the files of Patroni, PostgreSQL, etcd, HAProxy, PgBouncer and repmgr, Compose files, units and the output of \
       'patronictl show-config'. The content tells them apart. A value that is not known gives no finding.
 
       EXAMPLES:
         failscope audit /etc/patroni /etc/haproxy /etc/default/etcd
+        failscope audit --compose
         patronictl show-config | failscope audit - patroni.yml
         failscope audit deploy/ --format json --fail-on mistake
 
@@ -27,7 +32,12 @@ struct AuditCommand: ParsableCommand {
   )
 
   @Argument(help: ArgumentHelp("Files and folders; - is standard input.", valueName: "path"), completion: .file())
-  var paths: [String]
+  var paths: [String] = []
+
+  @Flag(
+    help: "Ask Docker for the configuration in the containers of a Compose project. Give Compose's options after --."
+  )
+  var compose = false
 
   @Option(help: "terminal: for people. json: for scripts.")
   var format = Format.terminal
@@ -38,24 +48,31 @@ struct AuditCommand: ParsableCommand {
   @Option(help: "Whether to use colours. auto follows NO_COLOR and TERM=dumb.")
   var color = ColorChoice.auto
 
+  func validate() throws {
+    if paths.isEmpty, !compose { throw ValidationError("Name files or folders, or use --compose.") }
+  }
+
   func run() throws {
-    let (files, display) = (ConfigurationFiles(paths: paths), Display.standardOutput)
-    let audit = Audit(files.documents)
-    for complaint in files.complaints { Complaint.write(complaint) }
-    guard files.documents.contains(where: { $0.problem == nil }) else {
+    let arguments = compose ? ComposeArguments(paths) : nil
+    let project = try arguments?.project()
+    let (files, display) = (ConfigurationFiles(paths: arguments?.paths ?? paths), Display.standardOutput)
+    let audit = Audit((project?.documents ?? []) + files.documents)
+    let complaints = (project?.problems ?? []) + files.complaints
+    for complaint in complaints { Complaint.write(complaint) }
+    guard audit.documents.contains(where: { $0.problem == nil }) else {
       throw Failure("there is no configuration that could be judged")
     }
     let options = TerminalOptions(width: display.width(nil), color: display.isColored(color))
     try StandardOutput.whileRead {
       try StandardOutput.write(
         format == .json
-          ? audit.json(complaints: files.complaints).text
-          : audit.terminalText(options, isComplete: files.complaints.isEmpty)
+          ? audit.json(complaints: complaints).text
+          : audit.terminalText(options, isComplete: complaints.isEmpty)
       )
     }
     if let failOn, audit.findings.contains(where: { failOn == .choice || !$0.rule.isChoice }) {
       throw ExitStatus.thresholdMet
     }
-    if !files.complaints.isEmpty { throw ExitStatus.notAnalyzed }
+    if !complaints.isEmpty { throw ExitStatus.notAnalyzed }
   }
 }

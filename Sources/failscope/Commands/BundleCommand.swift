@@ -15,6 +15,7 @@ struct BundleCommand: ParsableCommand {
 
       EXAMPLES:
         failscope bundle incident/ --redact all -o case.tar.zst
+        failscope bundle --compose -o case.tar.zst
         docker compose logs --timestamps | failscope bundle -o case.tar.zst
         failscope analyze case.tar.zst -o case.html
 

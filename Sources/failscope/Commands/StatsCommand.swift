@@ -34,13 +34,13 @@ struct StatsCommand: ParsableCommand {
   @OptionGroup(title: "Input") var input: InputOptions
 
   func run() throws {
-    var paths = try input.resolvedPaths()
+    var paths = try input.compose ? input.paths : input.resolvedPaths()
     var saved: ScratchFolder? = paths.contains("-") ? try ScratchFolder() : nil
     try saved?.keepStandardInput()
     if let copy = saved?.standardInput { paths.replace(["-"], with: [copy]) }
-    let (stored, logs) = Self.sorted(paths)
+    let (stored, logs) = input.compose ? ([], paths) : Self.sorted(paths)
     var (reports, records, isComplete) = ([Report](), [ClusterRecord](), true)
-    for paths in stored.map({ [$0] }) + (logs.isEmpty ? [] : [logs]) {
+    for paths in stored.map({ [$0] }) + (logs.isEmpty && !input.compose ? [] : [logs]) {
       do {
         var own = input
         own.paths = paths

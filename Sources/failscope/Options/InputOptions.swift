@@ -16,10 +16,15 @@ struct InputOptions: ParsableArguments {
   )
   var paths: [String] = []
 
+  @Flag(
+    help: "Ask Docker for the logs, states and configuration of a Compose project. Give Compose's options after --."
+  )
+  var compose = false
+
   @Option(
     help: ArgumentHelp(
       "Leave out everything before TIME: 21:57, yesterday, 1h, '10 min ago' or '2026-11-23 01:54'. 1h counts back "
-        + "from the end of the log, and for a host or a log store from now.",
+        + "from the end of the log, and for Docker, a host or a log store from now.",
       valueName: "time"
     ),
     transform: OptionValues.time

@@ -1,3 +1,4 @@
+import Containers
 import Hosts
 import Diagnosis
 import Analyzer
@@ -8,12 +9,13 @@ import Stores
 import Synchronization
 import SystemPackage
 
-/// Logs fetched from stores and hosts into temporary files.
+/// Logs fetched from stores, hosts and Docker into temporary files.
 struct FetchedLogs: ~Copyable {
   /// The input options, with each store's URL replaced by its file.
   private(set) var input: InputOptions
   private var logs: [(path: String, name: String, file: FileDescriptor)] = []
   private var hosts: HostFetcher?
+  private var containers: ComposeLogs?
   private var notes: [String] = []
   /// What could not be fetched from which store.
   private var losses: [(store: String, text: String)] = []
@@ -28,19 +30,23 @@ struct FetchedLogs: ~Copyable {
   ///
   /// Throws `Failure` if the arguments are wrong, and `ExitStatus` if nothing is left to analyse.
   init(_ input: InputOptions) throws {
+    var input = input
+    let compose = input.compose ? ComposeArguments(input.paths) : nil
+    input.paths = compose?.paths ?? input.paths
     self.input = input
     if input.readsAll, !input.paths.contains(where: StoreAddress.isAddress) {
       throw Failure("--all is only for log stores, such as loki://host.", status: .usage)
     }
     let (addresses, replies) = (try HostAddress.all(in: input.paths), input.paths.filter(HostFetcher.isReply))
     self.input.paths.removeAll { HostAddress.isAddress($0) || StoreAddress.isAddress($0) || replies.contains($0) }
-    guard self.input.paths.count < input.paths.count else { return }
-    if self.input.paths.count + replies.count < input.paths.count {
+    guard self.input.paths.count < input.paths.count || input.compose else { return }
+    if self.input.paths.count + replies.count < input.paths.count || input.compose {
       let range = try Self.range(of: input)
       if input.since != nil { self.input.since = .exact(range.start) }
       if input.until != nil { self.input.until = .exact(range.end) }
     }
     if !addresses.isEmpty || !replies.isEmpty { try add(addresses, replies) }
+    if let compose { try add(compose.project()) }
     for path in input.paths where StoreAddress.isAddress(path) {
       let range = try Self.range(of: self.input)
       guard let address = StoreAddress(path) else {
@@ -117,6 +123,27 @@ struct FetchedLogs: ~Copyable {
     hosts = fetcher
   }
 
+  private mutating func add(_ project: ComposeProject) throws {
+    let (since, until) = (input.since?.exactInstant, input.until?.exactInstant)
+    var progress = ProgressLine()
+    let logs = try System.catchingInterrupt {
+      defer { progress.erase() }
+      return Result {
+        try ComposeLogs(of: project, since: since, until: until) {
+          progress.update(AnalysisProgress(bytes: $0, lines: 0))
+        }
+      }
+    }.get()
+    let missing =
+      logs.files.isEmpty && logs.losses.isEmpty ? ["the containers have no lines; check --since"] : logs.losses
+    for text in project.problems + missing { Complaint.write("--compose: \(text).") }
+    notes += logs.notes + (project.problems + missing).map { "Docker: \($0)." }
+    losses += missing.map { ("docker", $0) }
+    input.paths += logs.files.map { "\(logs.path)/\($0.local.prefix { $0 != "/" })" }.distinct
+    input.reading.hosts = (input.reading.hosts ?? []) + [project.facts(isLive: false)]
+    containers = logs
+  }
+
   // MARK: - Reading
 
   static func range(of input: InputOptions) throws -> (start: Instant, end: Instant) {
@@ -154,9 +181,16 @@ struct FetchedLogs: ~Copyable {
 
   // MARK: - The report
 
+  private var hasCopies: Bool { hosts != nil || containers != nil }
+
+  private borrowing func rename(_ text: inout String) {
+    hosts?.rename(&text)
+    containers?.rename(&text)
+  }
+
   /// Replaces temporary file paths by the stores' names, and adds notes on the queries.
   borrowing func named(_ result: AnalysisResult) -> AnalysisResult {
-    guard !logs.isEmpty || !losses.isEmpty || hosts != nil else { return result }
+    guard !logs.isEmpty || !losses.isEmpty || hasCopies else { return result }
     var result = result
     for log in logs {
       for index in result.sources.indices where result.sources[index].path == log.path {
@@ -165,12 +199,9 @@ struct FetchedLogs: ~Copyable {
       result.report.input.warnings = result.report.input.warnings.map { $0.replacing(log.path, with: log.name) }
       result.complaints = result.complaints.map { $0.replacing(log.path, with: log.name) }
     }
-    if let hosts {
-      for index in result.sources.indices { hosts.rename(&result.sources[index].path) }
-
-      for index in result.complaints.indices { hosts.rename(&result.complaints[index]) }
-      if let hint = hosts.hint(for: result.report) { result.complaints.append(hint) }
-    }
+    for index in result.sources.indices { rename(&result.sources[index].path) }
+    for index in result.complaints.indices { rename(&result.complaints[index]) }
+    if let hint = hosts?.hint(for: result.report) { result.complaints.append(hint) }
     annotate(&result.report)
     return result
   }
@@ -201,10 +232,7 @@ struct FetchedLogs: ~Copyable {
         report.input.sources[index].path = log.name
       }
     }
-    if let hosts {
-
-      report.changeTexts { text, _ in hosts.rename(&text) }
-    }
+    if hasCopies { report.changeTexts { text, _ in rename(&text) } }
     report.input.warnings += notes
     for loss in losses {
       let what = "\(loss.text.capitalised) (\(loss.store))."

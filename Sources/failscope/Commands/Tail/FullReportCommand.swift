@@ -14,7 +14,9 @@ struct FullReportCommand {
     // A file name must not be taken for an option.
     let files = inputs.paths.map { $0.hasPrefix("-") ? "./" + $0 : $0 }
     let paths = files + (needsPipe && !files.isEmpty ? ["-"] : [])
-    let commands = [inputs.printingCommand, ["failscope", "analyze", "--full"] + options + paths].compactMap(\.self)
+    let analyze = ["failscope", "analyze", "--full"] + options
+    let commands =
+      options.contains("--compose") ? [analyze] : [inputs.printingCommand, analyze + paths].compactMap(\.self)
     text = commands.map { $0.map(Self.quoted).joined(separator: " ") }.joined(separator: " | ")
   }
 

@@ -1,4 +1,5 @@
 import Configuration
+import Containers
 import Diagnosis
 import Hosts
 import Analyzer
@@ -45,7 +46,7 @@ struct TailCommand: ParsableCommand {
   )
   var paths: [String] = []
 
-  @Flag(help: "Follow 'docker compose logs', and start it again if it ends. Give its project options after --.")
+  @Flag(help: "Follow 'docker compose logs' and the members' log files. Give Compose's options after --.")
   var compose = false
 
   @Flag(help: "Follow 'kubectl logs' for the pods that the options after -- choose, also those that are created later.")
@@ -85,7 +86,9 @@ struct TailCommand: ParsableCommand {
 
   mutating func validate() throws {
     if compose, kubernetes { throw ValidationError("Give either --compose or --kubernetes.") }
-    if follow, compose, !paths.isEmpty { throw ValidationError("Give the options of Compose after --.") }
+    if compose, !ComposeArguments(paths).paths.isEmpty {
+      throw ValidationError("Give the options of Compose after --.")
+    }
     since = since.map { .exact($0.instant(before: System.now)) }
   }
 
@@ -97,13 +100,18 @@ struct TailCommand: ParsableCommand {
       fetcher.fetch(addresses, script: HostScript.describing, usesSudo: sudo, timeout: 10) { _ in }
       informed.reading.learn(from: fetcher.copies)
     }
-    try informed.watch()
+    // What fails here is named when the logs are followed, which also works with version 1 of Compose.
+    let project = compose ? try? ComposeArguments(paths).project(patience: 10) : nil
+    if System.isInterrupted { return }
+    if let project { informed.reading.hosts = [project.facts(isLive: true)] }
+    try informed.watch(project)
   }
 
-  private func watch() throws {
+  private func watch(_ project: ComposeProject?) throws {
     System.keepMemorySmall()
     SignalQueue.begin()
     let warnings = WarningQueue()
+    for problem in project?.problems ?? [] { warnings.add(problem + ".") }
     let isCommand = compose || kubernetes
     let words = try isCommand ? [] : namedPaths().filter { !HostAddress.isAddress($0) }
     let live = liveOptions
@@ -113,7 +121,7 @@ struct TailCommand: ParsableCommand {
       needsAllLines: words.contains("-"),
       analysis: readingOptions
     ) { warnings.add($0) }
-    let inputs = try followedInputs(words, storage.previousRun?.inputs ?? [])
+    let inputs = try followedInputs(words, project, storage.previousRun?.inputs ?? [])
     let diagnostics = isCommand ? [] : InputPlan(paths: words, awaitsMissing: true).diagnostics
     for diagnostic in diagnostics { Complaint.write(diagnostic) }
     if inputs.isEmpty, diagnostics.isEmpty {
@@ -127,7 +135,8 @@ struct TailCommand: ParsableCommand {
       resolveDelay: reading.quietPeriod
     )
     var run = try TailRun(inputs: inputs, options: live, output: output, actions: actions, storage: storage)
-    try run.run(analyzeOptions: readingOptions + timeOptions)
+    let source = project == nil ? [] : ["--compose"] + (paths.isEmpty ? [] : ["--"] + paths)
+    try run.run(analyzeOptions: readingOptions + timeOptions + source)
     if diagnostics.contains(where: \.isLoss) { throw ExitStatus.notAnalyzed }
   }
 
@@ -152,17 +161,23 @@ struct TailCommand: ParsableCommand {
     return paths.isEmpty ? ["-"] : paths
   }
 
-  private func followedInputs(_ words: [String], _ checkpoints: [InputCheckpoint]) throws -> FollowedInputs {
+  private func followedInputs(_ words: [String], _ project: ComposeProject?, _ checkpoints: [InputCheckpoint]) throws
+    -> FollowedInputs
+  {
     let time = since?.exactInstant?.rfc3339
     if kubernetes {
       return FollowedInputs(compose: .kubernetes(options: paths, since: time), checkpoints: checkpoints)
     }
+    let start = since?.exactInstant ?? System.now.advanced(bySeconds: from == .end ? 0 : -3600)
     guard compose else {
-      let start = since?.exactInstant ?? System.now.advanced(bySeconds: from == .end ? 0 : -3600)
       let hosts = try HostAddress.all(in: paths).map { HostFollower($0, since: start, usesSudo: sudo) }
       return FollowedInputs(paths: words, hosts: hosts, start: from.fileStart, checkpoints: checkpoints)
     }
-    return FollowedInputs(compose: .here(projectOptions: paths, since: time), checkpoints: checkpoints)
+    return FollowedInputs(
+      compose: .here(projectOptions: paths, since: time),
+      containers: project?.followers(since: start) ?? [],
+      checkpoints: checkpoints
+    )
   }
 
   /// The options with which `bundle` and `analyze` read the same lines in the same way.
