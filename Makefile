@@ -95,7 +95,8 @@ integration: build ## fetch from real sshd, journald, Patroni, OpenSearch, Kuber
 	@scripts/setup test integration
 	test -d .build/integration || micromamba create --quiet --yes --prefix $(CURDIR)/.build/integration --channel conda-forge \
 	  opensearch kubernetes-server kubernetes-client docker-compose
-	unshare --net sh -c 'ip link set lo up && python3 -B -m unittest discover --verbose --start-directory Tests/Integration'
+	docker info > /dev/null 2>&1 || eval "$$(scripts/podman-without-registry)"; \
+	  unshare --net sh -c 'ip link set lo up && python3 -B -m unittest discover --verbose --start-directory Tests/Integration'
 
 check-reports: build ## read the reports on the samples in every format as their consumers would, and the page in Chromium
 	@scripts/setup reports

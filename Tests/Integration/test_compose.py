@@ -1,0 +1,69 @@
+"""Compose, the engine behind it, Patroni, PostgreSQL and etcd are real."""
+import json
+import os
+import re
+import subprocess
+
+from support import BINARY, TOOLS, TOP, Case
+
+IMAGE = "failscope-lab/member:4.0.5"
+
+
+class Project(Case):
+    def setUp(self):
+        super().setUp()
+        self.name = f"shop{os.getpid()}"
+        self.environment |= {"COMPOSE_FILE": str(TOP / "Tests/Integration/shop/compose.yaml"), "COMPOSE_PROJECT_NAME": self.name,
+                             "DOCKER_HOST": os.environ.get("DOCKER_HOST", ""), "PATH": os.environ["PATH"]}
+        plugins = [str(path.parent) for path in TOOLS.rglob("docker-compose")] + [os.path.expanduser("~/.docker/cli-plugins")]
+        self.write(".docker/config.json", json.dumps({"cliPluginsExtraDirs": plugins}))
+        self.shell(f"docker image inspect {IMAGE} || DOCKER_BUILDKIT=0 docker build --network host --target member --tag {IMAGE} '{TOP}/lab'")
+        self.addCleanup(self.shell, "docker compose down --volumes --timeout 0")
+        self.shell("docker compose create")
+
+    def printed(self, line):
+        return subprocess.run(line, shell=True, cwd=self.folder, env=self.environment, capture_output=True, text=True).stdout
+
+    def logged(self, text):
+        self.until(lambda: text in self.printed("docker compose logs"))
+
+    def test_killed_member(self):
+        self.shell("docker compose start etcd db-a")
+        self.logged("(alpha), the leader")
+        self.shell("docker compose start db-b")
+        self.logged("(beta), a secondary")
+        tail = self.start("tail", f"{BINARY} tail --compose --format ndjson --events all")
+        self.until(lambda: "started streaming WAL" in self.output("tail"))
+        self.shell("docker compose kill db-a")
+        self.logged("(beta), the leader")
+        report = self.report("--compose")
+        incident, = report["incidents"]
+        start = incident["remediation"][0]
+
+        with self.subTest("the story, with the exit code and the stopped member's files"):
+            self.assertIn("Failover alpha → beta", incident["title"])
+            self.assertIn("exitCode=137", json.dumps(incident["root_cause"]))
+            self.assertIn(f"docker://{self.name}-db-a-1/var/lib/postgresql/orders/log/", json.dumps(report["input"]["sources"]))
+        with self.subTest("the clone's copy of the first primary's log is not its own"):
+            lines = self.failscope("events", "--compose").stdout.splitlines()
+            self.assertEqual([line.split()[1][:4] for line in lines if "ready to accept connections" in line], ["db-a", "db-b"])
+        with self.subTest("tail"):
+            self.until(lambda: "selected new timeline" in self.output("tail") and start["commands"][0] in self.output("tail"), seconds=30)
+            tail.terminate()
+        with self.subTest("bundle and audit, without passwords"):
+            self.failscope("bundle", "--compose", "-o", f"{self.folder}/case.tar.zst")
+            self.assertEqual(self.report(f"{self.folder}/case.tar.zst")["incidents"][0]["remediation"][0], start)
+            texts = self.printed("tar -xOf case.tar.zst") + self.failscope("audit", "--compose").stdout + json.dumps(report)
+            self.assertEqual([word for word in ("failscope.settings", "dcs_too_few_members", "swordfish") if word in texts],
+                             ["failscope.settings", "dcs_too_few_members"])
+        with self.subTest("the commands work as printed"):
+            self.shell(" && ".join(start["commands"]))
+            self.until(lambda: re.search("alpha .* streaming", self.printed(start["verify"][0].split(" shows ")[0])))
+        with self.subTest("a paused member"):
+            self.shell("docker compose pause db-a")
+            self.addCleanup(self.shell, f"docker unpause {self.name}-db-a-1")
+            text = json.dumps(self.report("--compose")["input"])
+            self.assertIn(f"docker unpause {self.name}-db-a-1", text)
+            self.assertIn(f"docker://{self.name}-db-a-1/var/lib/postgresql/orders/log/", text)
+        with self.subTest("no such project"):
+            self.assertIn("has no containers", self.failscope("--compose", "--", "-p", f"{self.name}x", status=1).stderr)
