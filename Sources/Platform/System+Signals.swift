@@ -15,13 +15,16 @@ extension System {
   public static var isInterrupted: Bool { interrupted.load(ordering: .relaxed) }
 
   /// Runs work that the first Ctrl-C only asks to stop; the second one ends the program.
-  public static func catchingInterrupt<Value>(_ work: () -> Value) -> Value {
-    let previous = signal(SIGINT) { number in
-      guard System.interrupted.exchange(true, ordering: .relaxed) else { return }
-      _ = signal(number, SIG_DFL)
-      raise(number)
+  public static func catchingInterrupt<Value>(orTermination: Bool = false, _ work: () -> Value) -> Value {
+    let numbers = orTermination ? [SIGINT, SIGTERM] : [SIGINT]
+    let previous = numbers.map {
+      signal($0) { number in
+        guard System.interrupted.exchange(true, ordering: .relaxed) else { return }
+        _ = signal(number, SIG_DFL)
+        raise(number)
+      }
     }
-    defer { _ = signal(SIGINT, previous) }
+    defer { for (number, handler) in zip(numbers, previous) { _ = signal(number, handler) } }
     return work()
   }
 }

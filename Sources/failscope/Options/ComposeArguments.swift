@@ -16,7 +16,9 @@ struct ComposeArguments {
   func project(patience: Double = 60) throws -> ComposeProject {
     let options = ComposeFollower.Command.here(projectOptions: options, since: nil).projectOptions
     do {
-      return try System.catchingInterrupt { Result { try ComposeProject(options: options, patience: patience) } }.get()
+      return try System.catchingInterrupt(orTermination: true) {
+        Result { try ComposeProject(options: options, patience: patience) }
+      }.get()
     } catch let error as DockerError {
       throw Failure("--compose: \(error.reason).")
     }
