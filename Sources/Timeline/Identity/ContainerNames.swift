@@ -24,7 +24,9 @@ extension Observations {
     }
     guard !series.isEmpty else { return nil }
     // The replicas of a scaled service are named after their hosts, and Docker names those after the containers' ids.
-    if let own = prefix(of: name) { return name.count == 12 && name.allSatisfy(\.isHexDigit) ? name : own }
+    if let own = prefix(of: name) {
+      return name.count == 12 && name.allSatisfy(\.isHexDigit) ? name : directory.members.contains(own) ? nil : own
+    }
     guard directory.source(of: name) == nil else { return nil }
     return directory.members.lazy.compactMap { other -> String? in
       guard let model = prefix(of: other), let number = model.replica, other.hasSuffix(number),
