@@ -121,7 +121,9 @@ struct HardWraps: Sendable {
       } else if isOfTool {
         self = .indented
       } else {
-        self = MonthNames.month(bytes.text(cursor.word(bytes))) == nil ? .rest : .record
+        let word = bytes.text(cursor.word(bytes))
+        let isWeekday = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"].contains(word)
+        self = isWeekday || MonthNames.month(word) != nil ? .record : .rest
       }
     }
   }
