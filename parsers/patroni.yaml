@@ -2386,10 +2386,11 @@ messages:
     meaning: pg_basebackup failed.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/bootstrap.py
-    pattern: 'Error when fetching backup: pg_basebackup exited with code=(?<code>-?\d+)$'
+    pattern: 'Error when fetching backup: pg_basebackup exited with code=(?:(?<code>-?\d+)|None)$'
     event: clone.failed
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Error when fetching backup: pg_basebackup exited with code=1', fields: {code: "1"}}
+      - {line: '2025-08-10 21:57:43,740 ERROR: Error when fetching backup: pg_basebackup exited with code=None'}
   - id: basebackup_exception
     meaning: Patroni could not run pg_basebackup or WAL-E to fetch a backup.
     versions: "all (>=1.6)"
