@@ -50,7 +50,10 @@ public struct Timing: Sendable {
     let pauses = heartbeats.adjacentPairs().filter { $1.folded == nil }.map { $1.at.seconds(since: $0.at) }.filter {
       $0 > Slack.burst
     }
-    return pauses.count >= 2 ? pauses.median : nil
+    guard pauses.count >= 2 else { return nil }
+    // A change in the DCS wakes Patroni early, and a stall late, so the default decides between two middle values.
+    let middle = pauses.sorted()[(pauses.count - 1) / 2...pauses.count / 2]
+    return middle.first { abs($0 - PatroniDefaults.loopWait) < Slack.stamp } ?? middle.first
   }
 
   public func pace(of member: String) -> Pace {
