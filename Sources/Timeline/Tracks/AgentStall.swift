@@ -27,7 +27,9 @@ extension Observations {
     let ends = occurrences.of(.runtimeExited, member: member, in: silence)
     guard ends.allSatisfy(\.isAgentKilled), hostFreeze(of: member, around: instant) == nil else { return nil }
     let lifeSign = lifeSign(of: member, through: silence, since: ends.first, agent)
-    guard lifeSign != nil || wokeBesideServer(member, after: silence) || isServerHeard(member, in: silence, agent)
+    guard
+      lifeSign != nil || wokeBesideServer(member, after: silence) || isServerHeard(member, in: silence, agent)
+        || isServerUsed(member, in: silence, until: instant, agent)
     else { return nil }
     let isDead = ends.isEmpty ? isAgentDead(member, in: silence, agent) : true
     return AgentStall(silence: silence, killed: ends.first, lifeSign: lifeSign, isDead: isDead)
@@ -39,6 +41,13 @@ extension Observations {
       return span.from <= instant
     }
     return agentStall(of: member, around: instant).map { $0.silence.to == nil } ?? false
+  }
+
+  /// Whether clients wrote up to a takeover although the agent was overdue, and its host still accepted connections.
+  private func isServerUsed(_ member: String, in silence: Window, until end: Instant, _ agent: AgentHistory) -> Bool {
+    let from = max(silence.from + agent.pace.overdue, end - Slack.report)
+    return from < end && clients.writesSucceeded.within(Window(from: from, to: end)).count > 1
+      && unansweredRequest(to: member, in: Window(from: silence.from, to: end)) != nil
   }
 
   /// Whether the server's own file went on while its agent was overdue; any line there shows that it lives.
