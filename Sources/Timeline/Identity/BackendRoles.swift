@@ -13,7 +13,7 @@ struct BackendRoles {
     let named = Set(lines.keys.filter(ProxyHistory.isForReads))
     let neutral = Dictionary(grouping: transitions, by: \.backend).filter { ProxyHistory.lastRole(in: $0.key) == nil }
     return named.union(wide(among: lines.filter { !named.contains($0.key) }))
-      .union(neutral.filter { heldOnlyStandbys($0.value) }.keys)
+      .union(neutral.filter { heldOnlyStandbys($0.value) || admitsOnlyStandbys($0.value) }.keys)
   }
 
   /// Only one server passes the check for the primary, so a backend that keeps several while another one with the same
@@ -27,6 +27,20 @@ struct BackendRoles {
     let narrow = backends.filter { wide[$0.key] == nil }.values.joined().filter(leavesOne)
     let servers = Set(narrow.map { $0[.server] })
     return wide.filter { $0.value.contains { servers.contains($0[.server]) } }.keys
+  }
+
+  /// Whether standbys pass a backend's check and the leader does not, beside another backend.
+  private func admitsOnlyStandbys(_ changes: [ProxyTransition]) -> Bool {
+    func staysLeader(_ change: ProxyTransition) -> Bool { leads(change.member, at: change.at + timing.slowRound) }
+    func staysStandby(_ change: ProxyTransition) -> Bool {
+      let soon = Window(from: change.at - timing.round, to: change.at + timing.slowRound)
+      let beats = occurrences.of(.agentHeartbeat, member: change.member, in: soon)
+      return change.member != nil && !beats.isEmpty && beats.allSatisfy { $0.statedRole == .replica }
+    }
+    let passed = changes.filter { $0.isUp && $0.by.reason == .check }
+    return changes.count < transitions.count && passed.contains(where: staysStandby)
+      && changes.contains { !$0.isUp && staysLeader($0) }
+      && !passed.contains { leads($0.member, at: $0.at) && staysLeader($0) }
   }
 
   /// Whether a backend's last server was always a standby, and no line shows that the leader was in it.
