@@ -77,14 +77,11 @@ struct IncidentClassifier {
 
   /// The primary worked, so the problem lies between the clients and it.
   ///
-  /// A pooler that loses its servers is not at fault. If the log has no pooler but a proxy without complaints, a pooler
-  /// is the more likely cause.
+  /// A pooler that loses its servers is not at fault.
   private var kindBeforePrimary: IncidentKind {
     let closed = observations.poolers.serverClosed.within(draft.trouble.widened(bySeconds: Slack.stamp))
     let isCutOff = closed.contains { [.crashed, .connectFailed, .connectTimeout].contains($0.reason) }
-    if isCutOff { return .routingOutage }
-    if isPoolerComplaining { return .poolerOutage }
-    return observations.proxies.isHeard && !observations.poolers.isHeard ? .poolerOutage : .routingOutage
+    return isPoolerComplaining && !isCutOff ? .poolerOutage : .routingOutage
   }
 
   private var primary: MemberEnd.Server? {
