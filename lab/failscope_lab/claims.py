@@ -184,9 +184,14 @@ def missed_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[str
 
 def wrong_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[str]:
     """A window may follow the observer's probe or the client's rows, because each reconnects at its own time."""
-    for window in windows(report["incidents"]):
+    last_end = 0.0
+    for window in sorted(windows(report["incidents"]), key=lambda window: window["from"]):
         probe, client = ([gap for gap in observed[key] if touches(window, gap, observed)] for key in ("outages", "client_gaps"))
         readings = [gaps for gaps in (probe, client) if gaps] + [[gap] for gap in probe + client]
+        first, last = ends(window, observed)
+        # While a proxy has two servers, single attempts fail after an outage; the observer records no gap so short.
+        readings += [[]] if first - last_end < TOLERANCE else []
+        last_end = last
         if not any(fits(window, gaps, observed, is_timed) for gaps in readings or [[]]):
             yield (f"told {after_fault([ends(window, observed)], observed)} ({window['min_s']} to {window['max_s']} s"
                    f"{'' if window['to'] else ', not over'}); the observer had {after_fault(probe, observed)}, "
