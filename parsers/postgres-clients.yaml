@@ -1,6 +1,7 @@
 # Whoever uses the database: psql in a loop, pgbench, and applications, whose own logs hold the words of their libraries.
 #
-# Its heads are those of any logger. They fit no default line of a server, an agent, a proxy or a pooler.
+# Its heads are those of any logger. They fit no default line of a server, an agent, a proxy or a pooler. In a source that
+# is no part of the cluster, its messages are also found behind any other head, or none.
 # A lost connection is told as a failed connection, since an application's line rarely says whether it was writing.
 component: client
 name: Database clients
@@ -67,7 +68,7 @@ messages:
   - id: write_refused
     meaning: A write reached a read-only server, such as a standby or a primary that has just been demoted.
     versions: all
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>cannot execute [^\n]{2,40}? in a read-only transaction|cannot set transaction read-write mode during recovery|session is read-only|server is in hot standby mode)'
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>cannot execute [^\n]{2,40}? in a read-only transaction|cannot set transaction read-write mode during recovery|session is read-only|server is in hot standby mode)'
     contains:
       - ' in a read-only transaction'
       - 'cannot set transaction read-write mode during '
@@ -123,7 +124,7 @@ messages:
     meaning: The server at this address answered a client's statement.
     versions: all
     pattern: '(?<address>(?:10\.0|10\.1|10\.2|10\.3|10\.4|10\.5|10\.6|10\.7|10\.8|10\.9|172\.|192\.168)[\d.]{3,11}|(?:24|25)\d(?:\.\d{1,3}){3})(?:/32)?(?: *\| *f)?$'
-    event: client.write_succeeded
+    event: client.succeeded
     examples:
       - {line: '21:57:22.119 192.168.100.10', fields: {address: 192.168.100.10}}
       - {line: '21:57:22.119 10.0.3.12/32 | f', fields: {address: 10.0.3.12}}
@@ -135,7 +136,7 @@ messages:
   - id: pool_empty
     meaning: 'An application timed out waiting for a connection from its own pool: the database is slow or unreachable, or the pool is too small.'
     versions: HikariCP, Npgsql, SQLAlchemy
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>Connection is not available, request timed out after \d+ ?ms|The connection pool has been exhausted|QueuePool limit of size \d+ overflow \d+ reached, connection timed out)'
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>Connection is not available, request timed out after \d+ ?ms|The connection pool has been exhausted|QueuePool limit of size \d+ overflow \d+ reached, connection timed out)'
     contains:
       - 'Connection is not available, request timed out '
       - 'The connection pool has been exhausted'
@@ -147,14 +148,14 @@ messages:
   - id: pool_check_failed
     meaning: An application's pool found one of its idle connections closed and replaces it; no statement failed.
     versions: HikariCP
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?Failed to validate connection '
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?Failed to validate connection '
     contains: 'Failed to validate connection '
     examples:
       - {line: '2025-08-10 21:57:31.204 [exec-1] WARN com.zaxxer.hikari.pool.PoolBase - HikariPool-1 - Failed to validate connection org.postgresql.jdbc.PgConnection@1f2e (This connection has been closed.). Possibly consider using a shorter maxLifetime value.'}
   - id: not_ready
     meaning: PostgreSQL rejected a client because it is starting, shutting down or recovering.
     versions: all
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>the database system is (?:starting up|shutting down|in recovery mode|not (?:yet )?accepting connections))'
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>the database system is (?:starting up|shutting down|in recovery mode|not (?:yet )?accepting connections))'
     contains: 'the database system is '
     event: client.connect_failed
     examples:
@@ -166,7 +167,7 @@ messages:
   - id: too_many
     meaning: PostgreSQL or PgBouncer has no connection left for this client.
     versions: all
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>sorry, too many clients already|remaining connection slots are reserved for [\w -]{1,60}|no more connections allowed \(max_client_conn\)|query_wait_timeout)'
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>sorry, too many clients already|remaining connection slots are reserved for [\w -]{1,60}|no more connections allowed \(max_client_conn\)|query_wait_timeout)'
     contains:
       - 'sorry, too many clients already'
       - 'remaining connection slots are reserved for '
@@ -192,12 +193,12 @@ messages:
   - id: connect_failed
     meaning: A client could not connect to the database.
     versions: libpq
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>connection to server (?:at|on) [^\n]{1,120}? failed: [^\n]{1,200}|could not connect to server: [^\n]{1,120}|could not translate host name "[^"\n]{1,255}" to address: [^\n]{1,80})'
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>connection to server (?:at|on) [^\n]{1,120}? failed: [^\n]{1,200}|could not connect to server: [^\n]{1,120}|could not translate host name [\\"]{1,3}[^"\n]{1,255}"{1,2} to address: [^\n"]{1,80})'
     contains:
       - 'connection to server at '
       - 'connection to server on '
       - 'could not connect to server: '
-      - 'could not translate host name "'
+      - 'could not translate host name '
     event: client.connect_failed
     examples:
       - {line: '2025-08-10 21:57:31,204 - shop.orders - ERROR - (psycopg2.OperationalError) could not connect to server: Connection refused', fields: {error: 'could not connect to server: Connection refused'}}
@@ -207,7 +208,7 @@ messages:
   - id: connect_failed_library
     meaning: An application could not connect to the database.
     versions: JDBC, pgx, Npgsql, node-postgres
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>Connection to [\w.:\[\]-]{1,255}:\d+ refused(?=\. Check that the hostname)|(?<=PSQLException: )Connection to [\w.:\[\]-]{1,255}:\d+ refused|Connection to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432) refused|The connection attempt failed|failed to connect to `[^`\n]{1,300}`: [^\n"]{1,200}|(?<=0x80004005\): |NpgsqlException: )Failed to connect to [\w.:\[\]-]{1,255}:\d+|Failed to connect to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432)(?!\d)|connect (?:ECONNREFUSED|ETIMEDOUT|EHOSTUNREACH) [\w.:]{1,45}:(?!567[12]|5601)(?:5\d\d\d|6432)(?!\d)|dial tcp [\w.:\[\]-]{1,255}:(?:5432|5433|5000|6432): [^\n"]{1,120})'
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>Connection to [\w.:\[\]-]{1,255}:\d+ refused(?=\. Check that the hostname)|(?<=PSQLException: )Connection to [\w.:\[\]-]{1,255}:\d+ refused|Connection to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432) refused|The connection attempt failed|failed to connect to `[^`\n]{1,300}`: [^\n"]{1,200}|(?<=0x80004005\): |NpgsqlException: )Failed to connect to [\w.:\[\]-]{1,255}:\d+|Failed to connect to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432)(?!\d)|connect (?:ECONNREFUSED|ETIMEDOUT|EHOSTUNREACH) [\w.:]{1,45}:(?!567[12]|5601)(?:5\d\d\d|6432)(?!\d)|dial tcp [\w.:\[\]-]{1,255}:(?:5432|5433|5000|6432): [^\n"]{1,120})'
     contains:
       - 'Connection to '
       - 'The connection attempt failed'
@@ -234,7 +235,7 @@ messages:
   - id: no_primary
     meaning: An application found no primary among the hosts that it knows, or its pooler reached no server.
     versions: JDBC, Npgsql, PgBouncer
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>Could not find a server with specified targetServerType: (?:primary|master)|No suitable host was found|pgbouncer cannot connect to server|server login has been failing)'
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>Could not find a server with specified targetServerType: (?:primary|master)|No suitable host was found|pgbouncer cannot connect to server|server login has been failing)'
     contains:
       - 'a server with specified targetServerType: '
       - 'No suitable host was found'
@@ -249,7 +250,7 @@ messages:
   - id: connection_lost
     meaning: 'A client lost its database connection: PostgreSQL stopped, crashed or was demoted, or a proxy or the network dropped it.'
     versions: all
-    pattern: '(?:[^\n]{0,300}?[^\w\n])?(?<error>server closed the connection unexpectedly|terminating connection (?:due|because)[^\n"(]{1,80}[^\n"( ]|SSL connection has been closed unexpectedly|SSL SYSCALL error: [^\n"]{1,80}|could not receive data from server: [^\n"]{1,80}|connection to server was lost|no connection to the server|This connection has been closed|An I/O error occurred while sending to the backend|Exception while reading from stream|Connection terminated unexpectedly|connection was closed in the middle of operation|driver: bad connection|conn closed$|InterfaceError: connection already closed|OperationalError: the connection is closed)'
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>server closed the connection unexpectedly|terminating connection (?:due|because)[^\n"(]{1,80}[^\n"( ]|SSL connection has been closed unexpectedly|SSL SYSCALL error: [^\n"]{1,80}|could not receive data from server: [^\n"]{1,80}|connection to server was lost|no connection to the server|This connection has been closed|An I/O error occurred while sending to the backend|Exception while reading from stream|Connection terminated unexpectedly|connection was closed in the middle of operation|driver: bad connection|conn closed$|InterfaceError: connection already closed|OperationalError: the connection is closed)'
     contains:
       - 'server closed the connection unexpectedly'
       - 'terminating connection due'
@@ -280,6 +281,56 @@ messages:
       - '2025-08-10 21:57:24,871 - shop.cache - ERROR - redis: connection already closed'
       - '2025-08-10 21:57:24.871 UTC [33] FATAL:  terminating connection due to administrator command'
       - '2025-08-10 21:57:24.871 UTC [1] WARNING S-0x562e437d94f0: postgres/app@192.168.100.7:5432 server closed the connection unexpectedly'
+
+  - id: driver_failed
+    meaning: An application's driver could not reach PostgreSQL, or lost its connection.
+    versions: psycopg 3, asyncpg, pg8000, pgx, ruby-pg, PDO, Prisma, Postgrex, sysbench
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>connection timeout expired|consuming input failed|the connection is (?:lost|closed)|unexpected connection_lost\(\) call|Connect call failed \(.[\w.:]{1,45}., (?:5[04]\d\d|6432)\)|failed to receive message: [\w /]{1,40}|PG::(?:ConnectionBad|UnableToSend)|SQLSTATE\[0800\d\]|SQLSTATE 57P0[123]|Can.t reach database server|Postgrex\.Protocol [^\n]{1,60}(?:failed to connect|disconnected)|PQexec\w*\(\) failed|pg8000\.exceptions\.InterfaceError|psycopg2?\.OperationalError|Connection terminated due to connection timeout|server conn crashed\?|Connection attempt timed out)'
+    contains:
+      - 'connection timeout expired'
+      - 'consuming input failed'
+      - 'the connection is '
+      - 'unexpected connection_lost'
+      - 'Connect call failed '
+      - 'failed to receive message: '
+      - 'PG::ConnectionBad'
+      - 'PG::UnableToSend'
+      - 'SQLSTATE[0800'
+      - 'SQLSTATE 57P0'
+      - 't reach database server'
+      - 'Postgrex.Protocol '
+      - '() failed'
+      - 'pg8000.exceptions'
+      - '.OperationalError'
+      - 'Connection terminated due to'
+      - 'server conn crashed'
+      - 'Connection attempt timed out'
+    event: client.connect_failed
+    examples:
+      - {line: '21:57:31 psycopg.errors.ConnectionTimeout: connection timeout expired', fields: {error: connection timeout expired}}
+      - {line: '21:57:31 PG::ConnectionBad: PQsocket() can not get socket descriptor', fields: {error: 'PG::ConnectionBad'}}
+      - {line: '21:57:31 FATAL: PQexecPrepared() failed: 7', fields: {error: PQexecPrepared() failed}}
+    near_misses:
+      - '21:57:31 sqlite3.OperationalError: database is locked'
+      - "21:57:31 Connect call failed ('10.0.0.4', 6379)"
+
+  # --- Attempts in a client's own words, which client-words.yaml finds in longer lines, too -----------------------------
+  - id: succeeded
+    meaning: An attempt of a client worked.
+    versions: all
+    heads: [clock]
+    pattern: 'SUCCESS$'
+    event: client.succeeded
+    examples:
+      - {line: '21:57:22 SUCCESS'}
+  - id: failed
+    meaning: An attempt of a client failed, or none worked since its last report.
+    versions: all
+    heads: [clock]
+    pattern: 'FAIL$'
+    event: client.failed
+    examples:
+      - {line: '21:57:31 FAIL'}
 
   # --- Lines of their own, below the record of an application ----------------------------------------------------------
   - id: exception_refused
@@ -316,12 +367,12 @@ messages:
     examples:
       - {line: 'progress: 12.0 s, 0.0 tps, lat 0.000 ms stddev 0.000, 0 failed'}
   - id: pgbench_progress
-    meaning: pgbench is committing transactions.
+    meaning: pgbench is completing transactions, which may only read.
     versions: '12-18'
     origin: pgbench.c
     headless: true
     pattern: 'progress: \d+\.\d+ s, (?<text>\d+\.\d tps), lat '
-    event: client.write_succeeded
+    event: client.succeeded
     examples:
       - {line: 'progress: 12.0 s, 345.1 tps, lat 2.894 ms stddev 0.512, 0 failed', fields: {text: 345.1 tps}}
     near_misses:

@@ -235,67 +235,66 @@ traits:
 
   # What a client was answered
   - trait: out_of_transaction_ids
-    events: [client.write_failed]
+    events: [client.write_failed, client.connect_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *database is not accepting commands'
     examples: ['database is not accepting commands to avoid wraparound data loss']
     near_misses: ['the database system is not yet accepting connections']
   - trait: out_of_memory
-    events: [client.write_failed]
+    events: [client.write_failed, client.connect_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *(?:out of memory|could not (?:open file|read |write |extend file|fsync |fork ).{0,250}: cannot allocate memory)'
     examples: ['ERROR:  out of memory', 'could not fork new process for connection: Cannot allocate memory']
     near_misses: ['invalid input syntax: "out of memory"']
   - trait: out_of_descriptors
-    events: [client.write_failed]
+    events: [client.write_failed, client.connect_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *could not (?:open file|read |write |extend file|fsync |fork ).{0,250}: too many open files'
     examples: ['could not open file "base/5/1": Too many open files']
     near_misses: ['could not create socket: Too many open files']
   - trait: out_of_connections
-    events: [client.write_failed]
+    events: [client.write_failed, client.connect_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *(?:sorry, too many clients|remaining connection slots)'
     examples: ['connection to server at "a", port 5432 failed: FATAL:  sorry, too many clients already']
     near_misses: ['no more connections allowed (max_client_conn)']
   - trait: out_of_space
-    events: [client.write_failed]
+    events: [client.write_failed, client.connect_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *could not (?:open file|read |write |extend file|fsync |fork ).{0,250}: no space left on device'
     examples: ['could not extend file "base/5/1": No space left on device']
     near_misses: ['[Errno 28] No space left on device']
   - trait: storage_failed
-    events: [client.write_failed]
+    events: [client.write_failed, client.connect_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *could not (?:open file|read |write |extend file|fsync |fork ).{0,250}: (?:read-only file system|input/output error)'
     examples: ['could not read block 3 in file "base/5/1": Input/output error']
     near_misses: ['cannot execute INSERT in a read-only transaction']
   - trait: data_damaged
-    events: [client.write_failed]
+    events: [client.write_failed, client.connect_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *(?:invalid page in block|missing chunk number|could not read block)'
     examples: ['invalid page in block 7 of relation base/5/1']
     near_misses: ['invalid input syntax for type integer']
   - trait: login_refused
-    events: [client.write_failed, pooler.login_failed]
+    events: [client.write_failed, client.connect_failed, pooler.login_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *(?:\w+ authentication failed|role "[^"]*" (?:does not exist|is not permitted)|no pg_hba\.conf entry)'
     examples: ['FATAL:  password authentication failed for user "shop"']
     near_misses: ['server login has been failing']
   - trait: statement_canceled
-    events: [client.write_failed]
+    events: [client.write_failed, client.connect_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *canceling statement'
     examples: ['canceling statement due to statement timeout']
     near_misses: ['query_wait_timeout']
   - trait: statement_error
-    events: [client.write_failed, client.read_failed]
-    field: error
+    events: [client.write_failed, client.read_failed, client.failed]
     pattern: 'deadlock detected|could not serialize access|duplicate key value|violates |syntax error at|due to lock timeout|value too long for|invalid input syntax|division by zero'
     examples: ['deadlock detected']
     near_misses: ['server closed the connection unexpectedly']
   - trait: connection_error
-    events: [client.write_failed]
+    events: [client.write_failed, client.connect_failed]
     field: error
     pattern: '(?i)connect|closed|terminat|timeout|timed out|login|eof|reset|pipe|socket|ssl|host|route|conn crashed|server|database system|i/o'
     examples: ['SSL SYSCALL error: EOF detected']

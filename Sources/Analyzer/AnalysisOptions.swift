@@ -9,6 +9,8 @@ public struct AnalysisOptions: Sendable {
   /// The user's parser files, which are tried before the bundled ones.
   public var parserDirectories: [String]
   public var version: String
+  /// What the user says of clients without a parser, by the names of their sources.
+  public var clients: [String: ClientUse] = [:]
   /// The hosts from which logs were fetched.
   public var hosts: [HostFacts] = []
   /// Why lines are missing that the reader cannot know of, as a clause; it is asked when they have been read.

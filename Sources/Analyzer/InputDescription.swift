@@ -6,7 +6,7 @@ struct InputDescription {
   let material: ReportMaterial
   let components: [Component]
   let chronology: Chronology
-  let directory: MemberDirectory
+  let observations: Observations
 
   /// More unrecognised error lines than this are only counted.
   private static let shownErrors = 10
@@ -33,12 +33,12 @@ struct InputDescription {
     let (source, tally) = (material.sources[index], tallies[index])
     let sightings = index < chronology.sightings.count ? chronology.sightings[index] : []
     let clock = index < chronology.clocks.count ? chronology.clocks[index] : nil
-    return InputSource(
+    var described = InputSource(
       name: source.name,
       path: source.path,
       framing: source.framing.rawValue,
       components: tally.components.map { components[$0].name },
-      member: directory.member(lookedForIn: SourceID(index)),
+      member: observations.directory.member(lookedForIn: SourceID(index)),
       lines: tally.lines,
       recognisedLines: tally.recognizedLines,
       events: tally.events,
@@ -46,6 +46,8 @@ struct InputDescription {
       lastAt: sightings.last,
       clock: clock ?? SourceClock(zone: "UTC", zoneFrom: .assumed, offsetFrom: .assumed)
     )
+    described.client = observations.client(SourceID(index))
+    return described
   }
 
   /// What was left out to keep the memory bounded.

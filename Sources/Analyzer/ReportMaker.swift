@@ -14,6 +14,7 @@ public struct ReportMaterial: Sendable {
   public var unread = 0
   /// Whether that is known from more lines than these.
   var isOneCluster = false
+  var areOutsidersJudged = false
   /// Nil for a long or a live input.
   var post: Post?
   var documents: [Document] = []
@@ -39,6 +40,7 @@ public struct ReportMaker: Sendable {
   }
 
   public func result(of material: ReportMaterial, after history: History = History(window: nil)) -> AnalysisResult {
+    let material = withOutsidersJudged(material)
     var result = part(of: material, after: history)
     result = history.completed(by: result)
     let before = (result.report.findings, result.report.notable)
@@ -57,7 +59,7 @@ public struct ReportMaker: Sendable {
       (result.report.input.proseLines, result.report.input.configurationLines) = (prose, settings)
       result.report.input.recognisedLines = max(0, result.report.input.recognisedLines - prose - settings)
     }
-    result.report.input.warnings += material.documents.compactMap(\.problem)
+    result.report.input.warnings += material.documents.compactMap(\.problem) + idleCorrections(in: result.report.input)
 
     result.timelines = history.timelines(continuedBy: result)
     result.sources = material.sources
@@ -89,6 +91,7 @@ public struct ReportMaker: Sendable {
 
   /// Analyses the lines after those in `history`; `goesOn` says that more lines follow.
   func part(of material: ReportMaterial, after history: History, goesOn: Bool = false) -> AnalysisResult {
+    let material = withOutsidersJudged(material)
     let groups = material.isOneCluster ? [] : SeparateLogs(material.classified, sources: material.sources).groups
     if groups.count > 1 {
       var parts = material.split(into: groups).map { group in
@@ -140,11 +143,32 @@ public struct ReportMaker: Sendable {
     return result
   }
 
+  private func idleCorrections(in input: Input) -> [String] {
+    options.clients.sorted { $0.key < $1.key }.compactMap { name, use in
+      guard let source = input.sources.first(where: { $0.name == name }) else {
+        return "--client names \(name), but no source is called so."
+      }
+      return use == .unrelated || source.client != nil
+        ? nil : "--client changes nothing for \(name): it has a parser, or no attempts were found in it."
+    }
+  }
+
+  private func withOutsidersJudged(_ material: ReportMaterial) -> ReportMaterial {
+    guard !material.areOutsidersJudged else { return material }
+    var judged = material
+    judged.classified.judgeOutsiders(among: &judged.sources, given: options.clients, catalogue)
+    judged.areOutsidersJudged = true
+    return judged
+  }
+
   private func cluster(in chronology: Chronology, _ heard: ReportMaterial, _ correlation: CorrelationOptions)
     -> AnalysisResult
   {
     var correlation = correlation
-    let whole = LogSummary(summaries(of: heard.classified.tallies), unread: heard.unread)
+    let whole = LogSummary(
+      summaries(of: heard.classified.tallies).filter { heard.sources[$0.source]?.outsider == nil },
+      unread: heard.unread
+    )
     let parts = chronology.stretches(silence: Self.longSilence).map { stretch in
       // A member may have been repaired during a silence.
       defer { correlation.earlier?.doubted = [:] }
@@ -186,12 +210,15 @@ public struct ReportMaker: Sendable {
       material: material,
       components: components,
       chronology: chronology,
-      directory: log.observations.directory
+      observations: log.observations
     )
     let notable = NotableLines(observations: log.observations) { catalogue.meaning(ofMessage: $0) }
     let unexplained = notable.notable(besides: log.incidents, log.findings)
     var input = description.input
     input.warnings += [log.observations.gapWarning, log.observations.directory.limitWarning].compactMap(\.self)
+    if log.needsTimes, let hint = log.observations.timesWarning {
+      input.warnings.insert(hint, at: material.complaints.count)
+    }
     var report = Report(
       schema: "failscope.report/1",
       generator: Generator(name: "failscope", version: options.version),

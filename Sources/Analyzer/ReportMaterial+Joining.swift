@@ -37,6 +37,7 @@ extension ReportMaterial {
 extension SourceTally {
   /// Adds the counts of the same source in another input.
   fileprivate mutating func add(_ other: SourceTally) {
+    if lines == 0 || shape != nil && other.shape?.isClient != false { shape = other.shape }
     lines += other.lines
     recognizedLines += other.recognizedLines
     events += other.events

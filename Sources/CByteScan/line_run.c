@@ -205,6 +205,7 @@ __attribute__((noinline)) static size_t absorb(
   const struct line_text line = {run->bytes + record->start, run->bytes + record->start + record->length};
   const bool is_head_sure = compiled == HEAD_MISMATCH;
   if (compiled == HEAD_MISMATCH) {
+    if (source->is_watched) return 0;
     const int32_t named = named_component(run, record);
     fit->time = (struct line_time){0};
     if (is_blank(*line.start) && absorb_continuation(&run->parsers, source, line, named)) return 1;

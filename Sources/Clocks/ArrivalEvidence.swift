@@ -11,7 +11,7 @@ struct ArrivalEvidence {
   /// With more sources, each is compared only with the busiest ones.
   private static let sourceLimit = 16
   /// Milliseconds by which lines may overtake each other on their way.
-  private static let overtaking: Int64 = 5000
+  static let overtaking: Int64 = 5000
   /// Compose prints a container's past in a few pieces.
   private static let openingRuns = 8
 
@@ -42,6 +42,7 @@ struct ArrivalEvidence {
         sources.sorted { (-marksOfSource[$0].count, $0) < (-marksOfSource[$1].count, $1) }.prefix(Self.sourceLimit)
       )
       var agreement = Agreement()
+      var isShuffled = false
       for (position, first) in sources.enumerated() {
         for second in sources[(position + 1)...] where busiest.contains(first) || busiest.contains(second) {
           let found = compare(marksOfSource[first], marksOfSource[second])
@@ -49,10 +50,26 @@ struct ArrivalEvidence {
           intervals[OffsetEvidence.Pair(first: first, second: second)] = found
           modes[OffsetEvidence.Pair(first: first, second: second)] = foundModes.first
           agreement.add(found, foundModes)
+          if !hasCollector[input], table.sources[first].framing == .compose, let mode = foundModes.first {
+            isShuffled = isShuffled || isByChance(mode, marksOfSource[first], marksOfSource[second])
+          }
         }
       }
-      isOrdered.append(sources.count < 2 || agreement.isConvincing ?? !runsBack(range) { $0.ownTime ?? $0.outerTime })
+      let isOneHost = !hasCollector[input] && sources.contains { table.sources[$0].framing == .compose }
+      let isConvincing = isShuffled ? false : agreement.isConvincing(percent: isOneHost ? 90 : 70)
+      isOrdered.append(sources.count < 2 || isConvincing ?? !runsBack(range) { $0.ownTime ?? $0.outerTime })
     }
+  }
+
+  /// Whether two logs end together by their own clocks, but not with the offset that their order suggests.
+  ///
+  /// Compose mixes saved logs as it gets them, so that two with the same pace seem to have a constant offset.
+  private func isByChance(_ mode: OffsetMode, _ first: [Int], _ second: [Int]) -> Bool {
+    guard mode.lower > 0 || mode.upper < 0, let one = first.last.flatMap({ table.marks[$0].ownTime }),
+      let other = second.last.flatMap({ table.marks[$0].ownTime })
+    else { return false }
+    let round = Int64(PatroniDefaults.lateRound * 1000)
+    return abs(other - one) <= round && abs(other - one - mode.estimate) > round
   }
 
   /// Compares a sample of each source's lines with their neighbours from the other source.
@@ -130,5 +147,5 @@ private struct Agreement {
   }
 
   /// Nil if there are too few lines.
-  var isConvincing: Bool? { all == 0 ? nil : agreeing * 10 >= all * 7 }
+  func isConvincing(percent: Int) -> Bool? { all == 0 ? nil : agreeing * 100 >= all * percent }
 }

@@ -31,7 +31,13 @@ extension CausalPairs {
     }
     return pairs.filter { pair in
       let (first, second) = (table.marks[pair.earlier], table.marks[pair.later])
-      guard first.input != second.input, let one = first.ownTime, let other = second.ownTime else { return true }
+      guard let one = first.ownTime, let other = second.ownTime else { return true }
+      guard first.input != second.input else {
+        // Containers that end together by their own clocks are no farther apart than that.
+        let round = Int64(PatroniDefaults.lateRound * 1000)
+        return areSeenByAll || table.sources[first.source].framing != .compose || abs(other - one) <= round
+          || abs(span(of: first.source).upper - span(of: second.source).upper) > round
+      }
       let distance = abs(other - one)
       if distance < Self.usualError { return true }
       let (own, others) = (span(of: first.source), span(of: second.source))

@@ -71,7 +71,8 @@ extension CausalPairs {
     for (client, writes) in bySource(marks(of: .clientWriteSucceeded)) where found[client, default: []].isEmpty {
       found[client] = pauses(between: writes)
     }
-    return found
+    // A script may print the time before it waits, or fail while the cluster is first started.
+    return found.filter { table.sources[$0.key].outsider == nil }
   }
 
   private func poolerInterruptions() -> [Int: [Interruption]] {
@@ -89,7 +90,7 @@ extension CausalPairs {
     func hasWaited(_ outage: Interruption) -> Bool {
       promotions[source(outage.firstGood)]?.before(outage.firstGood).last ?? -1 < outage.firstBad ?? 0
     }
-    return interruptions(good: .replicationStreaming, bad: marks(of: .replicationBroken, .replicationTerminated))
+    return interruptions(good: .replicationStreaming, bad: lostStreams)
       .mapValues { $0.filter(hasWaited) }
       .mapValues { $0.map { Interruption(lastGood: $0.firstBad ?? $0.lastGood, firstGood: $0.firstGood) } }
   }

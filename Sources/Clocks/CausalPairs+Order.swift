@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension CausalPairs {
@@ -126,9 +127,19 @@ extension CausalPairs {
     }
   }
 
+  /// Without the streams that only ended with their timeline, and went on at once with the next one.
+  var lostStreams: [Int] {
+    let lines = bySource(marks(of: .replicationTerminated, .timelineFetching, .replicationStreaming)).values
+    let switches = lines.flatMap { $0.adjacentPairs() }.filter { end, next in
+      event(next).kind != .replicationTerminated && (time(next) ?? 0) - (time(end) ?? 0) < 500
+    }
+    let switched = Set(switches.map(\.0))
+    return marks(of: .replicationTerminated, .replicationBroken).filter { !switched.contains($0) }
+  }
+
   /// A standby's stream ends after its primary was told to stop.
   private func shutdowns() -> [CausalPair] {
-    matched(marks(of: .serverShutdownRequested), marks(of: .replicationTerminated, .replicationBroken)) { _ in "" }
+    matched(marks(of: .serverShutdownRequested), lostStreams) { _ in "" }
       .map { CausalPair(earlier: $0.left, later: $0.right, minimumDelay: -20) }
   }
 
@@ -136,7 +147,7 @@ extension CausalPairs {
   ///
   /// If both sides report the same number, they belong together in order.
   private func endsOfStream() -> [CausalPair] {
-    let ends = bySource(marks(of: .replicationTerminated)).sorted { $0.key < $1.key }
+    let ends = bySource(lostStreams.filter { event($0).kind == .replicationTerminated }).sorted { $0.key < $1.key }
     let beats = bySource(marks(of: .agentHeartbeat))
     let ofPrimaries = marks(of: .serverShutDown).filter { stop in
       // The source last called itself the leader.

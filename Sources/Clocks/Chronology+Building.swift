@@ -46,7 +46,7 @@ public func chronology(
     sightings: sightings,
     spoken: spoken,
     clockWarnings: (strays.warnings + resolver.warnings).map { ClockWarning($0) }
-      + summary.warnings(isOrdered: evidence.isOrdered)
+      + summary.warnings
   )
 }
 
@@ -91,7 +91,8 @@ extension Placement {
         event: events[table.marks[index].event ?? 0],
         at: Instant(milliseconds: time.at),
         earliest: Instant(milliseconds: time.earliest),
-        latest: Instant(milliseconds: time.latest)
+        latest: Instant(milliseconds: time.latest),
+        isPlaced: !unplaced.contains(index)
       )
     }
   }

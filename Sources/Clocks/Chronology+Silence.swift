@@ -59,7 +59,8 @@ extension Chronology {
     let times = sightings.joined().sorted()
     let pauses = times.adjacentPairs().filter { $1.seconds(since: $0) >= silence }
     let regular = events.lazy.filter {
-      [.agentHeartbeat, .agentLockOwner, .clientWriteSucceeded].contains($0.event.kind)
+      [.agentHeartbeat, .agentLockOwner].contains($0.event.kind)
+        || $0.event.kind == .clientWriteSucceeded && $0.event[.rowID] != nil
     }
     // In a log with many such gaps, they are normal.
     guard !pauses.isEmpty, pauses.count * 4 < times.count, let first = regular.first, let last = regular.last else {

@@ -46,9 +46,8 @@ struct ClockSummary {
 
   // MARK: Warnings
 
-  func warnings(isOrdered: [Bool]) -> [ClockWarning] {
+  var warnings: [ClockWarning] {
     [contradictedZones(), assumedZones(), skippedHours(), guessedDates()].compactMap(\.self) + skews()
-      + disorder(isOrdered).map { ClockWarning($0) }
   }
 
   /// The given zone stays in force, as the other logs that it applies to may really be in it.
@@ -141,14 +140,6 @@ struct ClockSummary {
       return "runs too \(drift.rate > 0 ? "fast" : "slow") (by \(text(drift.largestGain * 2)) s in this log)"
     }
     return "is \(text(clock.estimate)) s \(clock.estimate > 0 ? "ahead of" : "behind") the others"
-  }
-
-  private func disorder(_ isOrdered: [Bool]) -> [String] {
-    isOrdered.indices.filter { !isOrdered[$0] }.compactMap { input in
-      guard let source = table.inputOfSource.firstIndex(of: input) else { return nil }
-      return "The lines in \(table.sources[source].path) are grouped by source instead of sorted by time, so only "
-        + "their own time stamps are used."
-    }
   }
 
   /// The absolute value in seconds, with one decimal.

@@ -9,6 +9,8 @@ extension Placement {
   mutating func placeUntimed() {
     let untimed = times.indices.filter { times[$0] == nil }
     guard !untimed.isEmpty else { return }
+    let whole = markUnplaced(among: untimed)
+    defer { for index in unplaced { times[index] = whole } }
     let ofInput = Neighbours(of: table, bySource: { _ in false }, isKnown: { times[$0] != nil })
     let ofSource = Neighbours(of: table, bySource: { _ in true }, isKnown: { times[$0] != nil })
     for index in untimed where ofInput.before(index) != nil || ofInput.after(index) != nil {
@@ -37,6 +39,34 @@ extension Placement {
       let previous = ends[..<ends.partitioningIndex { $0.input >= input }].last
       placeWholeInput(input, after: isLast ? latest : previous, before: isLast ? nil : ends[next...].first)
     }
+  }
+
+  /// Finds the lines of proxies and clients whose place among other sources' lines says nothing; returns their range.
+  private mutating func markUnplaced(among untimed: [Int]) -> Time? {
+    let lines = untimed.filter { index in
+      table.marks[index].event.map { events[$0].role == .proxy || events[$0].kind.isOfClient } ?? false
+    }
+    guard !lines.isEmpty else { return nil }
+    let ofCluster = zip(times, table.marks).compactMap { table.sources[$1.source].outsider == nil ? $0?.at : nil }
+    guard let (first, last) = ofCluster.minAndMax() else { return nil }
+    var isTimed = [Bool](repeating: false, count: table.sources.count)
+    for index in times.indices where times[index] != nil { isTimed[table.marks[index].source] = true }
+    var isSorted: [Int: Bool] = [:]
+    for (source, own) in Dictionary(grouping: lines, by: { table.marks[$0].source }) where !isTimed[source] {
+      let input = table.inputOfSource[source]
+      let isInOrder = isSorted[input] ?? (isOrdered[input] && runsForward(table.inputs[input]))
+      isSorted[input] = isInOrder
+      let takesTurns = (own[0]...own[own.count - 1]).contains { times[$0] != nil }
+      if !isInOrder || !takesTurns && own.count > 2 { unplaced.formUnion(own) }
+    }
+    return Time(at: last, earliest: first, latest: last)
+  }
+
+  /// Whether an input has times, and hardly any of them is older than the line before it.
+  private func runsForward(_ input: Range<Int>) -> Bool {
+    let known = input.compactMap { times[$0]?.at }
+    let late = zip(known, known.reductions(max)).count { $0 < $1 - ArrivalEvidence.overtaking }
+    return !known.isEmpty && late * 50 <= known.count
   }
 
   private func time(of index: Int, _ ofSource: Neighbours, _ ofInput: Neighbours) -> Time {

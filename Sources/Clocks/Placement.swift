@@ -11,6 +11,8 @@ struct Placement {
   let events: [Event]
   let isOrdered: [Bool]
   var times: [Time?]
+  /// The marks that have an order within their source, and no time.
+  var unplaced: Set<Int> = []
 
   init(_ corrected: CorrectedTimes, events: [Event], partners: [Int?]) {
     table = corrected.evidence.table

@@ -107,12 +107,46 @@ extension TimeResolver {
     // Logs from different hours lie within each other in many zones, which shows none of them.
     let other = placings.max { $0.fit < $1.fit } ?? best
     if other.fit > best.fit + 0.3, isTold(other) { best = other }
-    let found: ZoneOrigin = isTold(best) && !(isAnchorAssumed && best.offset == 0) ? .inferred : .assumed
+    let meeting = placings.filter(meetsPromotion(group))
+    let met = meeting.first { $0.offset == best.offset } ?? meeting.min { abs($0.offset) < abs($1.offset) }
+    let isMet =
+      Set(meeting.map { ($0.offset + CivilTime.millisecondsPerDay) % CivilTime.millisecondsPerDay }).count == 1
+    if let met, isMet, best.fit < 1 { best = met }
+    let isShown = isTold(best) || isMet && met?.offset == best.offset
+    let found: ZoneOrigin = isShown && !(isAnchorAssumed && best.offset == 0) ? .inferred : .assumed
     let origin = piece.flatMap { groups[$0].origin } ?? found
     if group.missing == .date, group.skipsDays || best.fit == 0 || span.upper - span.lower > 36 * 3_600_000 {
       groups[index].isDateGuessed = true
     }
     settle(index, offsets: [best.offset], origin: origin, startingPoint: best.start)
+  }
+
+  /// Whether a client's longest interruption holds a promotion; its short log lies within a long one in many zones.
+  private func meetsPromotion(_ group: StampGroup) -> (Placing) -> Bool {
+    guard table.sources[group.source].outsider != nil, let wait = longestInterruption(of: group) else {
+      return { _ in false }
+    }
+    let promotions = table.marks.compactMap { $0.event.map { kinds[$0] } == .leaderAcquired ? $0.time : nil }
+    return { placing in
+      let start = extent(of: group, offset: placing.offset, from: placing.start, lasting: 0).lower
+      return promotions.contains { (wait.lower - 5000...wait.upper + 5000).contains($0 - start) }
+    }
+  }
+
+  /// In milliseconds from the group's first line; one of many minutes would hold a promotion by chance.
+  private func longestInterruption(of group: StampGroup) -> TimeBracket? {
+    var wall = group.first.milliseconds
+    let lines = group.marks.compactMap { mark -> (time: Int64, isFailure: Bool)? in
+      guard let stamp = stamp(mark, group), let event = table.marks[mark].event else { return nil }
+      wall = stamp.wallTime(following: wall, skipsDays: group.skipsDays)
+      return (wall - group.first.milliseconds, kinds[event].isClientFailure)
+    }
+    let good = lines.filter { !$0.isFailure }.map(\.time)
+    let waits =
+      good.isEmpty
+      ? lines.map(\.time).chunked { $1 - $0 <= 30_000 }.map { TimeBracket($0.first ?? 0, $0.last ?? 0) }
+      : good.adjacentPairs().map { TimeBracket($0, $1) }
+    return waits.filter { 2500...300_000 ~= $0.upper - $0.lower }.max { $0.upper - $0.lower < $1.upper - $1.lower }
   }
 
   /// The date at which the group covers the span best; of several, the last or that on which the others say most.

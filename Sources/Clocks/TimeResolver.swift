@@ -14,6 +14,8 @@ struct TimeResolver {
   let options: ClockOptions
   /// For each group, the member whose agent printed its times.
   let writers: [String?]
+  /// Of each event.
+  let kinds: [EventKind]
   /// Known clock offsets, numbered as in `ClockTable`.
   var corrections: [Int64]
   /// Whether everything so far rests on an assumed time zone.
@@ -23,6 +25,7 @@ struct TimeResolver {
     self.table = table
     partners = table.partners(by: sameInstants)
     self.sameInstants = sameInstants
+    kinds = events.map(\.kind)
     corrections = Array(repeating: 0, count: table.clockCount)
     self.options = options
     groups = table.groups()

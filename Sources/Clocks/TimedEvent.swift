@@ -8,6 +8,8 @@ public struct TimedEvent: Hashable, Sendable {
   /// The true time is between `earliest` and `latest`.
   public var earliest: Instant
   public var latest: Instant
+  /// False if only its order within its source is known; it then stands at the end of the log.
+  public var isPlaced = true
 
   /// In seconds.
   public var uncertainty: Double {

@@ -77,7 +77,7 @@ public struct CorrelatedLog: Sendable {
     grounds.incidents = incidents
     grounds.reservations =
       grounds.end.map {
-        Reservations(observations: observations, end: $0, incidents: facts, doubt: whole.doubt).all
+        Reservations(observations: observations, end: $0, writes: writes, incidents: facts, doubt: whole.doubt).all
       } ?? []
     grounds.calm = observations.calm
     grounds.foreignServices = observations.foreignServices
@@ -113,5 +113,17 @@ public struct CorrelatedLog: Sendable {
       }
       return finding
     }
+  }
+}
+
+extension CorrelatedLog {
+  /// Whether writes may have failed for longer than the lines with times show.
+  public var needsTimes: Bool {
+    let isVague = incidents.contains { incident in
+      let outages = incident.impact.writeOutages
+      return outages.isEmpty ? incident.newPrimary != nil : outages.contains { $0.observedBy != .client }
+    }
+    return isVague || observations.untimedClientFailure != nil || observations.lostEntrance != nil
+      || incidents.isEmpty && observations.untimedRouteLoss != nil
   }
 }

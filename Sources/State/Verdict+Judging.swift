@@ -128,7 +128,9 @@ private struct Judge {
   }
 
   private func verdict(but objection: Finding) -> Verdict {
-    let work = end.doWritesWork ? "Writes work" : "The standby cluster is replicating"
+    let isOfClient = report.input.sources.contains { $0.client != nil && $0.name == objection.evidence.first?.source }
+    let work =
+      end.doWritesWork ? (isOfClient ? "A primary is running" : "Writes work") : "The standby cluster is replicating"
     let quiet = objection.code == .partialView || !end.isAtWork ? "The log shows no incident" : work
     let opening = grounds.incidents.isEmpty ? quiet : "\(work) after \(count)"
     return Verdict(objection.code == .atRisk ? .degraded : .unknown, "\(opening), but \(objection.summary)")

@@ -10,7 +10,7 @@ extension Observations {
     func broken(_ link: Link, _ value: String) -> [Span] {
       writes.breaks.filter { $0.link == link }.flatMap { spans(value, in: $0.window, by: [$0.by], $0.basis) }
     }
-    let stops = poolers.downs.flatMap {
+    let stops = poolers.downs.filter { poolers.members[$0.by.source] == nil }.flatMap {
       spans("down", in: $0.window, by: [$0.by], $0.by.kind == .poolerStopping ? .shown : .presumed(.silence))
     }
     let closed = proxies.withoutServer.flatMap { spans("no_server", in: $0.window, by: [$0.by]) }

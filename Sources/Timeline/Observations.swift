@@ -31,6 +31,8 @@ public final class Observations: Sendable {
   public let store: StoreHistory
   public let firstAt: Instant
   public let lastAt: Instant
+  /// Until the cluster first works, if the log begins with its start.
+  let startup: Window?
   /// Where the members run, as given or as the log shows it.
   public let origin: Origin
   /// The containers or hosts whose lines were left out as those of other services.
@@ -42,16 +44,18 @@ public final class Observations: Sendable {
     origin: Origin = Origin(),
     configured: [ConfiguredCluster] = []
   ) {
-    let (events, others) = ForeignServices.removed(from: chronology.events, sources: sources)
-    foreignServices = others
+    var events: [TimedEvent]
+    (events, foreignServices) = ForeignServices.removed(from: chronology.events, sources: sources)
+    let outsiders = ClientSources(judging: &events, sources: sources, besides: foreignServices)
     let contents = SourceContent.all(in: events, sources: sources.count)
     directory = MemberDirectory(events: events, contents: contents, sources: sources, configured: configured)
     configuration = directory.configuration
+    let untimed = UntimedRoutes(taking: &events, directory: directory)
     let occurrences = Occurrences(events, directory: directory)
     // Files without events of the cluster do not extend its log.
     let sightings = zip(chronology.sightings, contents).filter { !$1.isSilent }.map(\.0)
     let first = sightings.compactMap { $0.first }.min() ?? chronology.events.first?.at ?? Instant(milliseconds: 0)
-    lastAt = max(sightings.compactMap { $0.last }.max() ?? first, chronology.events.last?.at ?? first)
+    lastAt = max(sightings.compactMap { $0.last }.max() ?? first, events.last(where: \.isPlaced)?.at ?? first)
     self.sources = sources
     self.chronology = chronology
     self.occurrences = occurrences
@@ -63,7 +67,8 @@ public final class Observations: Sendable {
     firstAt = first
     let timing = Timing(occurrences, configured: configuration)
     self.timing = timing
-    proxies = ProxyHistory(occurrences, directory: directory, timing: timing)
+    startup = Window(firstStartIn: occurrences, sources: sources)
+    proxies = ProxyHistory(occurrences, directory: directory, timing: timing, untimed: untimed)
     leadership = Leadership(LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing), from: first)
     let coverage = LogCoverage(chronology, contents, sources: sources, whole: first...max(first, lastAt))
     self.coverage = coverage
@@ -86,8 +91,8 @@ public final class Observations: Sendable {
     let hasStore = contents.contains { !$0.stores.isEmpty }
     isManagerShown = hasStore || managers.contains { ClusterManager.agents[$0] != nil || $0 == "cnpg" }
     replication = Observations.each(directory) { ReplicationHistory(of: $0, in: occurrences, coverage: coverage) }
-    clients = ClientHistory(occurrences, logEnd: lastAt, coverage: coverage)
-    poolers = PoolerHistory(occurrences, coverage: coverage, contents: contents)
+    clients = ClientHistory(occurrences, outsiders: outsiders, startup: startup, logEnd: lastAt, coverage: coverage)
+    poolers = PoolerHistory(occurrences, coverage: coverage, contents: contents, directory: directory)
     store = StoreHistory(occurrences, contents: contents, sources: sources, timing: timing)
   }
 
@@ -119,6 +124,15 @@ public final class Observations: Sendable {
       + "\(others); silence alone is not counted as an outage."
   }
 
+  /// Which lines would give a better figure if they had times, and how to get them; nil if there are none.
+  public var timesWarning: String? {
+    let untimed = clients.outsiders.clients.filter { $0.value.use == .untimed }.keys.sorted()
+    let all = (untimed + [proxies.untimed.source].compactMap(\.self)).compactMap { sources[$0] }
+    guard !all.isEmpty, firstAt.isDated else { return nil }
+    let cure = all.contains { $0.framing == .compose } ? "`docker compose logs --timestamps`" : "a log with times"
+    return "The lines of \(all.prefix(4).map(\.name).list()) have no times; \(cure) gives a better figure."
+  }
+
   public var clocks: [SourceClock] { chronology.clocks }
 
   public func name(of source: SourceID) -> String { sources[source]?.name ?? "?" }
@@ -145,6 +159,17 @@ public final class Observations: Sendable {
   public func evidence(_ occurrences: [Occurrence], limit: Int = 4) -> [Evidence] {
     guard occurrences.count > limit, let last = occurrences.last else { return occurrences.map(evidence) }
     return occurrences.prefix(limit - 1).map(evidence) + [evidence(last)]
+  }
+
+  /// Nil unless the source was read as a client without a parser.
+  public func client(_ source: SourceID) -> SourceClient? {
+    clients.outsiders.clients[source].map { client in
+      let (line, at) = (client.by.event, client.use == .untimed ? nil : client.by.at)
+      return SourceClient(
+        shows: client.use,
+        evidence: Evidence(source: name(of: source), line: line.line, at: at, text: line.text)
+      )
+    }
   }
 
   /// Whether any line here was written on the member's node.

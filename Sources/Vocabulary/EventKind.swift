@@ -367,6 +367,10 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case clientConnected = "client.connected"
   /// A client works again after failures. `count`.
   case clientRestored = "client.restored"
+  /// An attempt of a client worked; the line alone does not prove that it wrote to this database.
+  case clientSucceeded = "client.succeeded"
+  /// An attempt of a client failed; the line alone does not prove that the database is the reason.
+  case clientFailed = "client.failed"
 
   // MARK: Proxy
   /// The proxy process or a worker started. `version`, `pid`.

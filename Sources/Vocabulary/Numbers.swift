@@ -146,36 +146,38 @@ extension EventKind {
     case .clientConnectFailed: 139
     case .clientConnected: 140
     case .clientRestored: 141
-    case .proxyStarting: 142
-    case .proxyStopping: 143
-    case .proxyWorkerDied: 144
-    case .proxyServerDown: 145
-    case .proxyServerUp: 146
-    case .proxyNoServer: 147
-    case .proxyCheckFailed: 148
-    case .proxyCheckSucceeded: 149
-    case .proxyConnected: 150
-    case .proxySessionEnded: 151
-    case .proxyAddressChanged: 152
-    case .poolerStarting: 153
-    case .poolerStopping: 154
-    case .poolerServerConnected: 155
-    case .poolerServerClosed: 156
-    case .poolerLoginFailed: 157
-    case .poolerClientFailed: 158
-    case .poolerPaused: 159
-    case .poolerResumed: 160
-    case .runtimeExited: 161
-    case .runtimeStateChanged: 162
-    case .runtimeFailedEarlier: 163
-    case .runtimeAddress: 164
-    case .runtimeAttached: 165
-    case .runtimeStoppingAll: 166
-    case .clusterListed: 167
-    case .clusterMemberListed: 168
-    case .clusterHistoryListed: 169
-    case .clusterMaintenanceListed: 170
-    case .clusterChangeScheduled: 171
+    case .clientSucceeded: 142
+    case .clientFailed: 143
+    case .proxyStarting: 144
+    case .proxyStopping: 145
+    case .proxyWorkerDied: 146
+    case .proxyServerDown: 147
+    case .proxyServerUp: 148
+    case .proxyNoServer: 149
+    case .proxyCheckFailed: 150
+    case .proxyCheckSucceeded: 151
+    case .proxyConnected: 152
+    case .proxySessionEnded: 153
+    case .proxyAddressChanged: 154
+    case .poolerStarting: 155
+    case .poolerStopping: 156
+    case .poolerServerConnected: 157
+    case .poolerServerClosed: 158
+    case .poolerLoginFailed: 159
+    case .poolerClientFailed: 160
+    case .poolerPaused: 161
+    case .poolerResumed: 162
+    case .runtimeExited: 163
+    case .runtimeStateChanged: 164
+    case .runtimeFailedEarlier: 165
+    case .runtimeAddress: 166
+    case .runtimeAttached: 167
+    case .runtimeStoppingAll: 168
+    case .clusterListed: 169
+    case .clusterMemberListed: 170
+    case .clusterHistoryListed: 171
+    case .clusterMaintenanceListed: 172
+    case .clusterChangeScheduled: 173
     }
   }
 }

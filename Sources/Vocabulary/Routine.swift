@@ -16,7 +16,7 @@ extension EventKind {
   /// Kinds default to `never`, so that a new kind is not dropped by accident.
   public var routine: Routine {
     switch self {
-    case .clientWriteSucceeded, .clientReadSucceeded: .rhythmic
+    case .clientWriteSucceeded, .clientReadSucceeded, .clientSucceeded: .rhythmic
     case .agentHeartbeat, .agentLockOwner: .repeating
     case .proxyConnected, .proxySessionEnded, .proxyCheckSucceeded, .poolerServerConnected, .serverCheckpoint,
       .recoveryRestored, .replicationDecoding, .runtimeAddress:
@@ -33,5 +33,13 @@ extension EventKind {
     case (.proxySessionEnded, .some): .sporadic
     default: routine
     }
+  }
+}
+
+extension EventKind {
+  public var isOfClient: Bool { EventKind.clientWriteSucceeded.number...EventKind.clientFailed.number ~= number }
+
+  public var isClientFailure: Bool {
+    self == .clientWriteFailed || self == .clientReadFailed || self == .clientConnectFailed || self == .clientFailed
   }
 }

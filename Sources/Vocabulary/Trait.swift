@@ -112,6 +112,27 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   /// The error may have arisen on the way, or because the server was not ready.
   case connectionError = "connection_error"
 
+  // MARK: What a client without a parser says
+
+  /// The value is the words that say so.
+  case saysFailure = "says_failure"
+  case saysSuccess = "says_success"
+  case saysWrite = "says_write"
+  case saysRead = "says_read"
+  /// A write worked, whatever else failed in the same line.
+  case writeWorked = "write_worked"
+  /// The line sums up many attempts; the value is the number or the rate of those that worked.
+  case goodTotal = "good_total"
+  case namesPostgres = "names_postgres"
+  /// The line is about a cache, a queue, another database, monitoring or a mistake in a statement.
+  case namesOtherMatter = "names_other_matter"
+  /// The line names a driver or psql, so the server's words in it are a client's error.
+  case namesDriver = "names_driver"
+  /// The line is from an agent's traceback, whose errors are no client's.
+  case namesAgent = "names_agent"
+  /// The line is from a report of failscope, which only quotes errors.
+  case ownReport = "own_report"
+
   // MARK: Proxy and pooler
 
   /// The health check got no connection.

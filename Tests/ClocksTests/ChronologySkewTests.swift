@@ -252,7 +252,7 @@ import Testing
     let result = log.chronology()
     #expect(result.clocks.allSatisfy { $0.offset ?? 0 == 0 })
     #expect(log.misplaced(result).isEmpty)
-    #expect(result.warnings.filter { $0.contains("grouped") }.count == 1)
+    #expect(result.warnings.isEmpty)
   }
 
   @Test func chunksOfSourcesSayNothingByTheirOrder() {

@@ -40,7 +40,7 @@ import Testing
     let result = grouped.chronology()
     #expect(result.clocks[1].zone == ClockZoneText.text(zone))
     #expect(grouped.misplaced(result).isEmpty)
-    #expect(result.warnings.contains { $0.contains("grouped by source") })
+    #expect(!result.warnings.contains { $0.contains("grouped") })
   }
 
   @Test func otherLinesOfTheSourceTellTheZone() {

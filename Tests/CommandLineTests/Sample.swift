@@ -6,6 +6,7 @@ enum Sample: String, CaseIterable {
   case etcdQuorumLoss = "etcd-quorum-loss"
   case healthy
   case longRecovery = "long-recovery"
+  case ordinaryStack = "ordinary-stack"
   case pausedCluster = "paused-cluster"
   case pausedReset = "paused-reset"
   case postmasterKilled = "postmaster-killed"

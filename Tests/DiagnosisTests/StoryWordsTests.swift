@@ -12,7 +12,7 @@ struct StoryWordsTests {
     .clientWriteSucceeded, .clusterListed, .dcsPeerRestored, .dcsReconnected, .poolerResumed, .proxyCheckSucceeded,
     .proxyConnected, .proxySessionEnded, .recoveryEndOfWAL, .recoveryProgress, .replicationSlotChanged,
     .runtimeAttached, .serverCheckpoint, .serverLaunched, .serverParameterChanged, .serverProbed, .timelineFetching,
-    .timelineHistory, .recoveryRestored, .runtimeAddress, .runtimeFailedEarlier, .replicationDecoding,
+    .timelineHistory, .recoveryRestored, .runtimeAddress, .runtimeFailedEarlier, .replicationDecoding, .clientSucceeded,
   ]
 
   @Test("Every kind of event has words or is left out on purpose", arguments: EventKind.allCases)

@@ -84,7 +84,8 @@ struct SchemaWalk {
 
   /// Reports of 0.1.0 lack them and stay valid.
   static let laterKeys: Set = [
-    "incident.short_title", "remedy.member", "input.prose_lines", "input.configuration_lines", "notable.detail",
+    "sources.client", "incident.short_title", "remedy.member", "input.prose_lines", "input.configuration_lines",
+    "notable.detail",
     "verdict.state", "verdict.presumption", "incident.other_outages", "lost_writes.scope",
   ]
 

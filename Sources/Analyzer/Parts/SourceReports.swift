@@ -20,6 +20,7 @@ struct SourceReports: Sendable {
       source.firstAt = old.source.firstAt ?? source.firstAt
       source.lastAt = source.lastAt ?? old.source.lastAt
       source.member = source.member ?? old.source.member
+      source.client = source.client ?? old.source.client
       return Entry(source: source, coverage: Self.merged(old.coverage, new.coverage))
     }
   }

@@ -25,7 +25,9 @@ struct KnownAnswers {
     if let post = material.post, !isWindowed {
       lines = post.lines.map {
         (
-          $0.source, $0.number, $0.part == .configuration || $0.part == .prose && !$0.text.contains(":") ? "" : $0.text,
+          $0.source, $0.number,
+          $0.part == .configuration || material.sources.count > 1 && material.sources[$0.source]?.outsider != nil
+            || $0.part == .prose && !$0.text.contains(":") ? "" : $0.text,
           time($0.source, $0.number)
         )
       }

@@ -74,9 +74,14 @@ struct Post {
       let key = run.firstNonNil { lines[$0].topKey }
       for part in run.chunked(by: { key == nil || lines[$1].topKey != key }) { take(part) }
     }
+    // A person does not repeat a sentence as a client does.
+    let sentences = file.filter { lines[$0].part == .other && lines[$0].isSentence }
+    let single = Set(
+      Dictionary(grouping: sentences) { lines[$0].text.filter(\.isLetter) }.values.filter { $0.count < 8 }.joined()
+    )
     var followsLog = false
     for index in file {
-      if lines[index].part == .other, lines[index].isMarkup || !followsLog && lines[index].isSentence {
+      if lines[index].part == .other, lines[index].isMarkup || !followsLog && single.contains(index) {
         lines[index].part = .prose
       }
       followsLog = lines[index].part == .record || lines[index].part == .other && followsLog

@@ -40,6 +40,8 @@ struct line_source {
   /* Continuation lines count as recognised if their record was. */
   bool is_record_recognized;
   bool has_open_record;
+  /* Whether it may be a client without a parser, all of whose lines Swift must see. */
+  bool is_watched;
 };
 
 /* Whether a recent head of another component is tried with those of the named one. */

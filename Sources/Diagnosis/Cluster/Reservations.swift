@@ -26,6 +26,7 @@ struct Reservations {
 
   let observations: Observations
   let end: EndState
+  let writes: WritesTrack
   let incidents: [IncidentFacts]
   /// Why the input as a whole proves nothing.
   let doubt: String?
@@ -39,12 +40,14 @@ struct Reservations {
       finding(.partialView, by: observations.lock.spans.last?.latest, observations.disagreement),
       unmanagedLeader, weakDCS, lostSynchrony,
       finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
-      recreation, failingDisk, crashLoop, stuckArchiving, nearWraparound, refusedReplication,
+      recreation, failingDisk, crashLoop, stuckArchiving, nearWraparound, refusedReplication, clientErrors,
+      untimedClientErrors,
     ].compactMap(\.self)
     // Past trouble matters only if no incident tells it.
     return !incidents.isEmpty
       ? present
-      : listed + present + [regainedLock, secondPromotion, pastStall, givenUpWaits, expiredLock].compactMap(\.self)
+      : listed + present
+        + [regainedLock, secondPromotion, pastStall, givenUpWaits, expiredLock, untimedRouteLoss].compactMap(\.self)
   }
 
   func finding(_ code: FindingCode, by line: Occurrence?, _ clause: String?) -> Finding? {
@@ -73,6 +76,38 @@ struct Reservations {
       )
     }
     return found.compactMap(\.self)
+  }
+
+  // MARK: - The way of clients
+
+  private var clientErrors: Finding? {
+    let open = writes.unexplained.last { run in
+      run.last.map { last in !incidents.contains { $0.window.widened(bySeconds: ProxyTime.checks).contains(last.at) } }
+        == true || observations.goesOn(run)
+        || run.last == writes.outages.last?.client?.failures.last
+    }
+    guard let first = open?.first, let last = open?.last else { return nil }
+    let when = first.at == last.at ? "at" : "from \(first.at.timeOfDay) to"
+    let clause =
+      "the client \(observations.name(of: last.source)) failed \(when) \(last.at.timeOfDay), and no line of the cluster "
+      + "explains all of that"
+    return finding(.openQuestion, by: last, clause)
+  }
+
+  private var untimedClientErrors: Finding? {
+    observations.untimedClientFailure.map {
+      Finding(.openQuestion, by: [$0], "the log of the client \($0.source) ends in failures, and does not say when")
+    }
+  }
+
+  private var untimedRouteLoss: Finding? {
+    observations.untimedRouteLoss.map {
+      Finding(
+        .openQuestion,
+        by: [$0],
+        "the proxy once had no server for writes, and its lines do not say when"
+      )
+    }
   }
 
   // MARK: - The lead

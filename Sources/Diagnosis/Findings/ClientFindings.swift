@@ -105,10 +105,14 @@ extension FindingDetectors {
   }
 
   var noServerAvailable: Finding? {
-    guard let first = facts.draft.all(.routing).first else { return nil }
-    return facts.finding(.noServerAvailable, facts.kind == .switchover ? .warning : .critical, by: first.evidence) {
-      "The proxy had no server for writes\(first.window.lengthText)."
+    let (first, untimed) = (facts.draft.all(.routing).first, facts.observations.untimedRouteLoss(endedIn: facts.window))
+    guard first != nil || untimed != nil else { return nil }
+    let severity: Severity = facts.kind == .switchover ? .warning : .critical
+    var finding = facts.finding(.noServerAvailable, severity, by: first?.evidence ?? []) {
+      "The proxy had no server for writes\(first?.window.lengthText ?? " for a while")."
     }
+    if first == nil, let untimed { finding.evidence = [untimed] }
+    return finding
   }
 
   /// A primary that accepts writes but that the proxy does not mark UP.

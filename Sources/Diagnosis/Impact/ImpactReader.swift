@@ -9,7 +9,12 @@ struct ImpactReader {
     let writes = facts.draft.outages.filter(\.at.isDated).map(window)
     let reads = windows(facts.readOutages)
     let (failedWrites, failedReads) = (failures(facts.writeOutages), failures(facts.readOutages))
-    let errors = failedWrites.merging(failedReads, uniquingKeysWith: +).map { ErrorCount(text: $0, count: $1) }
+    let others = failures(facts.draft.outages.flatMap(\.errors), since: facts.start)
+    // A total does not say how many attempts failed.
+    let isCounted = facts.hasClients && !facts.writeOutages.contains { $0.failures.first?.shows(.goodTotal) == true }
+    let errors = failedWrites.merging(failedReads, uniquingKeysWith: +).merging(others, uniquingKeysWith: +).map {
+      ErrorCount(text: $0, count: $1)
+    }
     let dualPrimary = dualPrimary
     var lostWrites = LostWritesReader.worst(in: facts)
     // Other clients may have written to the second primary.
@@ -21,7 +26,7 @@ struct ImpactReader {
       otherReadOutages: allButLongest(reads),
       readOnlyWindow: readOnlyWindow,
       routingOutage: routingOutage,
-      failedWrites: facts.hasClients ? failedWrites.values.reduce(0, +) : nil,
+      failedWrites: isCounted ? failedWrites.values.reduce(0, +) : nil,
       failedReads: facts.hasClients ? failedReads.values.reduce(0, +) : nil,
       errors: errors.sorted { ($1.count, $0.text) < ($0.count, $1.text) },
       lostWrites: lostWrites,
@@ -41,8 +46,11 @@ struct ImpactReader {
         isOpen
         ? outage.window.seconds
         : (outage.heardUntil ?? outage.firstGood?.earliest).map { max(0, $0.seconds(since: latest) - outage.rhythm) }
-      let maximum = isOpen ? nil : outage.firstGood?.latest.seconds(since: earliest)
-      return window(outage.window, minimum ?? facts.lastAt.seconds(since: latest), maximum, by: .client)
+      let maximum =
+        isOpen ? nil : outage.firstGood?.latest.seconds(since: earliest - (outage.isByShape ? outage.rhythm : 0))
+      let proven =
+        outage.failures.last.flatMap { outage.isByShape && !$0.hasTime ? max(latest, $0.at) : nil } ?? facts.lastAt
+      return window(outage.window, minimum ?? proven.seconds(since: latest), maximum, by: .client)
     }
   }
 
@@ -68,7 +76,7 @@ struct ImpactReader {
 
   func window(of outage: WriteOutage) -> ImpactWindow {
     if let client = outage.client, client.window == outage.window, let seen = windows([client]).first { return seen }
-    guard let client = outage.client else {
+    guard let client = outage.client, !client.isByShape else {
       return window(outage.window, outage.certainSeconds(in: facts.observations), nil, by: observer(of: outage))
     }
     return window(outage.window, max(0, (outage.window.seconds ?? 0) - client.rhythm), nil, by: .client)
@@ -76,6 +84,7 @@ struct ImpactReader {
 
   /// Whose lines show an outage if no client's do.
   private func observer(of outage: WriteOutage) -> Observer {
+    if outage.breaks.isEmpty, !outage.errors.isEmpty || outage.client != nil { return .client }
     if outage.breaks.allSatisfy({ [.route, .pooler].contains($0.link) }) { return .proxy }
     if facts.refusal != nil || facts.newPrimary.flatMap({ facts.servers[$0] })?.hasServerLog == true { return .server }
     if facts.hasAgents { return .cluster }
@@ -102,11 +111,14 @@ struct ImpactReader {
 
   /// The number of failed operations by error, with the lines that were folded into others.
   private func failures(_ outages: [ClientOutage]) -> [String: Int] {
-    guard let start = outages.map(\.window.from).min() else { return [:] }
+    outages.map(\.window.from).min().map { failures(outages.flatMap(\.failures), since: $0) } ?? [:]
+  }
+
+  private func failures(_ lines: [Occurrence], since start: Instant) -> [String: Int] {
     var counts: [String: Int] = [:]
     var previous: [SourceID: String] = [:]
-    for line in outages.flatMap(\.failures) where !facts.observations.shows(.failedConnection, line) {
-      let error = line[.error] ?? "unknown"
+    for line in lines where !facts.observations.shows(.failedConnection, line) && !line.shows(.goodTotal) {
+      let error = line[.error] ?? line.value(of: .saysFailure) ?? "unknown"
       let before = previous.updateValue(error, forKey: line.source)
       counts[error, default: 0] += 1
       // A run that began earlier holds failures of other incidents.

@@ -214,7 +214,9 @@ struct LostWritesReader {
     guard let before = earlier.last, let rowsBefore = before.integer(.total), areOwn(earlier.suffix(6)),
       let after = later.first, let rowsAfter = after.integer(.total), areOwn(later.prefix(6))
     else { return nil }
-    let confirmed = facts.clients.writesSucceeded.after(index: before.index).before(index: after.index).count
+    let confirmed = facts.clients.writesSucceeded.after(index: before.index).before(index: after.index).count {
+      !facts.clients.isByShape($0)
+    }
     let missing = rowsBefore + confirmed - rowsAfter
     // More rows than this client wrote: others write too, and the counts prove nothing.
     return missing >= 0 ? (missing, [before, after]) : nil
@@ -234,6 +236,8 @@ struct LostWritesReader {
     let confirmed = facts.clients.writesSucceeded.before(index: firstLaterWrite(after: change)).within(
       Window(from: last.earliest - ClientTime.longestWait, to: until)
     )
+    // Only a parser knows that a line tells of a row that was committed just then.
+    .filter { !facts.clients.isByShape($0) }
     guard let newest = confirmed.last else { return unknown }
     let maybe = confirmed.filter { $0.latest.seconds(since: last.earliest) > Slack.answer }
     let surely = maybe.filter { write in
@@ -324,7 +328,7 @@ struct LostWritesReader {
       && reads.adjacentPairs().allSatisfy { earlier, later in
         guard let before = earlier.integer(.total), let after = later.integer(.total) else { return false }
         let written = facts.clients.writesSucceeded.after(index: earlier.index).before(index: later.index)
-        return after - before == written.count
+        return after - before == written.count { !facts.clients.isByShape($0) }
       }
   }
 }

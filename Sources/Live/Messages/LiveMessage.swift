@@ -21,7 +21,8 @@ public struct LiveEvent: Hashable, Sendable {
   public var isRoutine: Bool {
     switch event.kind {
     case .agentHeartbeat, .agentLockOwner, .leaderRenewed, .serverCheckpoint, .clientWriteSucceeded,
-      .clientReadSucceeded, .clientConnected, .proxyConnected, .proxyCheckSucceeded, .poolerServerConnected,
+      .clientReadSucceeded, .clientSucceeded, .clientConnected, .proxyConnected, .proxyCheckSucceeded,
+      .poolerServerConnected,
       .recoveryProgress, .recoveryRestored:
       true
     case .proxySessionEnded: event[.reason] == nil

@@ -41,7 +41,8 @@ struct ClusterActivity: Sendable, Hashable {
   /// `now` is in log time.
   mutating func note(_ event: Event, at instant: Instant, now: Instant) {
     switch event.kind {
-    case .clientWriteSucceeded: count(instant, now, isGood: true)
+    case .clientSucceeded where event.shows(.saysWrite) && event.shows(.saysSuccess), .clientWriteSucceeded:
+      count(instant, now, isGood: true)
     case .clientWriteFailed, .clientConnectFailed: count(instant, now, isGood: false)
     case .proxyServerUp, .proxyServerDown: noteServer(event)
     case .poolerServerConnected:

@@ -4,7 +4,7 @@
 /// inline or inlinable, because a call would retain the box and wait for its cache miss.
 public struct Event: Hashable, Sendable {
   public private(set) var kind: EventKind
-  public let role: ComponentRole
+  public private(set) var role: ComponentRole
   public let reason: Reason?
   public let statedRole: StatedRole?
   public let state: StatedState?
@@ -105,6 +105,13 @@ public struct Event: Hashable, Sendable {
   public func meaning(_ kind: EventKind) -> Event {
     var event = self
     event.kind = kind
+    return event
+  }
+
+  /// A copy that counts as a client's line, although a server's tool may print the same.
+  public var ofClient: Event {
+    var event = self
+    event.role = .client
     return event
   }
 

@@ -24,6 +24,8 @@ public struct Source: Hashable, Sendable {
   public var viewer: LogViewer?
   /// Known for lines that failscope has fetched.
   public var origin: Origin?
+  /// Set once its own lines have been judged, if it is no part of the cluster.
+  public var outsider: Outsider?
 
   public init(name: String, path: String, input: Int, framing: Framing, isNamedByPrefix: Bool, pod: String? = nil) {
     self.name = name
@@ -32,6 +34,18 @@ public struct Source: Hashable, Sendable {
     self.framing = framing
     self.isNamedByPrefix = isNamedByPrefix
     self.pod = pod
+  }
+}
+
+/// What a source that is no part of the cluster says of itself.
+public struct Outsider: Hashable, Sendable {
+  public var use: ClientUse
+  /// Whether its words, or the user, tie it to the database.
+  public var isTied: Bool
+
+  public init(_ use: ClientUse, isTied: Bool) {
+    self.use = use
+    self.isTied = isTied
   }
 }
 

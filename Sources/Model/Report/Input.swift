@@ -63,6 +63,8 @@ public struct InputSource: Codable, Hashable, Sendable {
   public var firstAt: Instant?
   public var lastAt: Instant?
   public var clock: SourceClock
+  /// Nil unless it was read as a client without a parser.
+  public var client: SourceClient?
 
   public init(
     name: String,
@@ -96,7 +98,7 @@ public struct InputSource: Codable, Hashable, Sendable {
     case events
     case firstAt = "first_at"
     case lastAt = "last_at"
-    case clock
+    case clock, client
   }
 }
 

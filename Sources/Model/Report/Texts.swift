@@ -64,6 +64,9 @@ private struct TextChange {
     change(&source.components)
     change(&source.member)
     change(&source.clock.zone)
+    guard var client = source.client else { return }
+    change(&client.evidence)
+    source.client = client
   }
 
   func change(_ cluster: inout Cluster) {

@@ -184,9 +184,15 @@ struct StampReader: Sendable {
 extension PrintedTime {
   /// The time of day after a date: `, 11:57:59.788 PM`, ` @ 23:57`.
   fileprivate init?(on date: CivilTime, _ bytes: Span<UInt8>, _ end: LineCursor, missing: Stamp.Missing = .nothing) {
-    var (cursor, civil) = (end, date)
+    var cursor = end
     _ = cursor.skip(UInt8(ascii: ","), bytes) || cursor.skip(" @", bytes)
-    guard cursor.skipBlanks(bytes) > 0 || cursor.skip(.colon, bytes), let hour = cursor.number(upTo: 2, bytes),
+    guard cursor.skipBlanks(bytes) > 0 || cursor.skip(.colon, bytes) else { return nil }
+    self.init(at: cursor, on: date, bytes, missing: missing)
+  }
+
+  init?(at start: LineCursor, on date: CivilTime, _ bytes: Span<UInt8>, missing: Stamp.Missing) {
+    var (cursor, civil) = (start, date)
+    guard let hour = cursor.number(upTo: 2, bytes),
       cursor.skip(.colon, bytes), let minute = cursor.number(digits: 2, bytes)
     else { return nil }
     let hasSecond = cursor.skip(.colon, bytes)

@@ -29,6 +29,8 @@ public struct SourceTally: Sendable {
   /// The first and last line with a time, or without one if none has any.
   public var first: ClockReading?
   public var last: ClockReading?
+  /// Nil if a line shows a program that has a parser.
+  public var shape: SourceShape?
 
   public init() {}
 
@@ -50,6 +52,17 @@ public struct SourceTally: Sendable {
     guard samples.count < Self.maximumSamples else { return }
     samples.append(UnrecognizedLine(line: Int(line.reading.number), text: line.text.string(limit: 1024)))
   }
+}
+
+/// What is known of a source that no parser has claimed.
+public struct SourceShape: Sendable {
+  /// Whether it behaved like a client, so that its attempts have become events.
+  public var isClient = false
+  /// Whether most of it was searched only for errors.
+  var isSkimmed = false
+  var timedLines = 0
+  /// What its lines other than failures say.
+  var words: Set<Trait> = []
 }
 
 /// An error line that no message matched.

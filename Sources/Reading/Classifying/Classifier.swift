@@ -10,10 +10,14 @@ public struct Classifier: ~Copyable {
   private var pending: [PendingRecord?] = []
   /// The component of each program, or -1.
   private var namedComponents: [Int32] = []
+  /// Nil for a source whose program has a parser.
+  private var outside: [OutsideLog?] = []
+  private var words: ClientWords?
 
   public init(catalogue: ParserCatalogue, folding: RoutineFolding = .none) {
     recognizer = Recognizer(catalogue)
     events = EventBuffer(catalogue.tables, folding)
+    words = ClientWords(catalogue)
   }
 
   public mutating func consume(_ batch: borrowing LineBatch, into output: inout Classified) {
@@ -81,6 +85,7 @@ public struct Classifier: ~Copyable {
     while events.output.tallies.count < tallies.count { events.output.tallies.append(SourceTally()) }
     for source in sources where tallies.indices.contains(source) {
       tallies[source].update(from: events.sources[source])
+      tallies[source].shape = outside[source]?.shape
       events.output.tallies[source] = tallies[source]
     }
   }
@@ -92,6 +97,8 @@ public struct Classifier: ~Copyable {
       events.sources.append(line_source_new())
       tallies.append(SourceTally())
       pending.append(nil)
+      outside.append(words == nil ? nil : OutsideLog())
+      events.sources[outside.count - 1].is_watched = words != nil
     }
     events.sources[source].lines += 1
     if pending[source] != nil, extend(line) { return }
@@ -110,7 +117,7 @@ public struct Classifier: ~Copyable {
       for start in ServerPrefix.ends(in: line.text.bytes.span) {
         let rest = LineContext(text: line.text.part(start..<line.text.count), reading: line.reading)
         let record = recognizer.recognize(rest.text, &events.sources[source], named: named)
-        if record.head >= 0, !record.isOpen { return finishLine(record, rest) }
+        if record.head >= 0, !record.isOpen { return finishLine(record, rest, whole: line) }
       }
     }
     guard found.isOpen else { return finishLine(found, line) }
@@ -150,7 +157,9 @@ public struct Classifier: ~Copyable {
   }
 
   /// Updates the source's counts and clock, and emits the line's events.
-  private mutating func finishLine(_ found: Recognition, _ line: LineContext, lines: Int = 1) {
+  private mutating func finishLine(_ found: Recognition, _ line: LineContext, whole: LineContext? = nil, lines: Int = 1)
+  {
+    if let log = outside[line.source], readAsClient(found, line, whole: whole ?? line, log) { return }
     var line = line
     line.reading.own = line_time(found.stamp)
     let source = line.source
@@ -171,6 +180,48 @@ public struct Classifier: ~Copyable {
     } else if !isRecognized, found.head < 0, ErrorWords.occur(in: line.text.bytes.span) {
       tallies[source].keepUnrecognized(line)
     }
+  }
+
+  /// False if the line is left to its parser.
+  private mutating func readAsClient(_ found: Recognition, _ line: LineContext, whole: LineContext, _ log: OutsideLog)
+    -> Bool
+  {
+    let source = line.source
+    guard !recognizer.showsKnownProgram(found, line.text), !log.shape.words.contains(.namesAgent) else {
+      (outside[source], events.sources[source].is_watched) = (nil, false)
+      return false
+    }
+    let role = found.component < 0 ? nil : recognizer.catalogue.components[found.component].component.role
+    guard !recognizer.hasEvent(found) || role != .runtime && role != .operation, var words = words.take() else {
+      return false
+    }
+    if !events.sources[source].is_watched { log.resume(after: events.sources[source].clock.latest) }
+    let attempts = log.read(whole, found, &words, &recognizer)
+    self.words = words
+    // C code finds the errors of drivers only behind the heads of their own component.
+    let isMissed = role == .client && found.component != words.component
+    events.sources[source].is_watched = !log.shape.isSkimmed || isMissed
+    guard log.shape.isClient else { return false }
+
+    var reading = line.reading
+    reading.own = line_time(found.stamp)
+    clock_sampler_add(&events.sources[source].clock, &events.retention, &reading)
+    events.sources[source].recognized_lines += 1
+    // The recognizer still has the parts of the current line.
+    if let current = attempts.last, current.text == nil {
+      var found = found
+      found.stamp = Stamp(current.reading.own)
+      emit(found, LineContext(text: line.text, reading: current.reading))
+    }
+    for attempt in attempts {
+      guard let text = attempt.text?.text, case let line = LineContext(text: text, reading: attempt.reading) else {
+        continue
+      }
+      var found = recognizer.headless(line, slot: attempt.slot)
+      found.series = attempt.series
+      withExtendedLifetime(attempt) { emit(found, line) }
+    }
+    return true
   }
 
   /// A record with several messages is never routine.
@@ -199,7 +250,8 @@ public struct Classifier: ~Copyable {
       let (buffered, text) = (lines[index], lines[index].line.text)
       let found =
         buffered.head < 0
-        ? recognizer.headless(text) : recognizer.fitted(buffered.head, text, &source, slot: buffered.slot)
+        ? recognizer.headless(buffered.line, slot: buffered.slot)
+        : recognizer.fitted(buffered.head, text, &source, slot: buffered.slot)
       guard let found, let event = recognizer.event(found, buffered.line, folded: buffered.folded) else { continue }
       events.output.events.append(event)
     }

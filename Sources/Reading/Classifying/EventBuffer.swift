@@ -57,18 +57,11 @@ struct EventBuffer: ~Copyable {
       if counts[slot] == folding.limit &+ 1 { output.thinned.append(dispatcher.rule(of: found.slot).message.id) }
     }
     // Only a line with a time can be evicted by its age.
-    let mayBuffer = found.head >= 0 || Stamp(reading.outer) != nil
+    let mayBuffer = found.head >= 0 || found.stamp != nil || Stamp(reading.outer) != nil
     let hasAllowance = retention.allowance > 0
     if hasAllowance { retention.allowance -= 1 }
     guard !hasAllowance, mayBuffer, line.text.count <= Int(LONGEST_BUFFERED_LINE),
-      let buffer = routine_buffer_find(
-        &retention,
-        &sources[line.source].buffers,
-        reading.source,
-        routine,
-        found.slot,
-        found.text
-      )
+      let buffer = buffer(for: found, routine, of: line.source)
     else { return Decision() }
     if routine_buffer_add(&retention, buffer, line.text, Int32(found.head), &reading) { return nil }
     let isDisturbing = routine_buffer_bypass(&retention, buffer, &reading)
@@ -76,6 +69,15 @@ struct EventBuffer: ~Copyable {
       isDisturbing: isDisturbing,
       folded: isDisturbing ? nil : takeFolded(buffer, until: buffer.pointee.last)
     )
+  }
+
+  private mutating func buffer(for found: Recognition, _ routine: line_routine, of source: Int)
+    -> UnsafeMutablePointer<routine_buffer>?
+  {
+    let series = found.series.map { withUnsafeBytes(of: $0) { PaddedText($0) } }
+    let (routine, text) = series.map { (ROUTINE_REPEATING, $0.text) } ?? (routine, found.text)
+    defer { withExtendedLifetime(series) {} }
+    return routine_buffer_find(&retention, &sources[source].buffers, Int32(source), routine, found.slot, text)
   }
 
   /// Returns and resets the buffer's count of evicted lines.

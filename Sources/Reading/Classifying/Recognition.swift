@@ -14,6 +14,8 @@ struct Recognition {
   var stamp: Stamp?
   /// Whether the record continues in the source's next line.
   var isOpen = false
+  /// Tells apart the lines of one message that have rhythms of their own.
+  var series: UInt64?
 
   var isClaimed: Bool { slot != Dispatcher.none }
 }

@@ -77,6 +77,12 @@ struct Recognizer: ~Copyable {
     return nil
   }
 
+  /// A line whose message is known without a head.
+  mutating func headless(_ line: LineContext, slot: Int32) -> Recognition {
+    if !extras.isEmpty { extras = [] }
+    return Recognition(text: line.text, slot: slot, stamp: Stamp(line.reading.own))
+  }
+
   mutating func headless(_ line: LineText) -> Recognition {
     if !extras.isEmpty { extras = [] }
     var result = Recognition(text: line)

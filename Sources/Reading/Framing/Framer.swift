@@ -16,6 +16,8 @@ struct Framer: Sendable {
   private(set) var hasLineFeeds = false
   private var stamps = StampReader()
 
+  private static let mostEqualRows = 12
+
   mutating func dropUnprovenNames() { names = names.filter { $0.value > 1 } }
 
   /// Limited, so that hostile input cannot fill the memory.
@@ -103,7 +105,15 @@ struct Framer: Sendable {
       let hasLevel = (["INFO: ", "WARNING: ", "ERROR: ", "LOG: ", "FATAL: "] as [StaticString]).contains {
         bytes.has($0, at: payload.at, end: payload.end)
       }
-      guard isRecord || hasLevel && isAlike || isAlike && (current == .compose || current == .composeTimestamps) else {
+      // A client's lines may look like nothing, and come first.
+      let name = bytes.key(found.name, kind: 2)
+      let seen =
+        current == .plain && isAlike && found.name.contains { bytes[$0].isLetter } ? names[name, default: 0] + 1 : 0
+      if seen > 0 { note(name, as: seen) }
+      guard
+        isRecord || (hasLevel || seen > Self.mostEqualRows) && isAlike
+          || isAlike && (current == .compose || current == .composeTimestamps)
+      else {
         return false
       }
       self.width = width

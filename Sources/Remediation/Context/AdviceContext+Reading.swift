@@ -46,7 +46,7 @@ extension AdviceContext {
   }
 
   private static func stoppedProxy(in observations: Observations) -> Runtime? {
-    guard let exit = observations.lostEntrance, exit.isOfProxy else { return nil }
+    guard let exit = observations.lostEntrance, observations.entrance(endedBy: exit) == .proxy else { return nil }
     if exit.reason == .unit { return Runtime(of: exit.source, "haproxy", unknown: "PROXY_HOST", in: observations) }
     let name = exit[.name] ?? observations.name(of: exit.source)
     let framing = observations.framing(of: exit.source)

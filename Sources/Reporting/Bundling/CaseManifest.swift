@@ -63,6 +63,7 @@ public struct CaseOptions: Codable, Hashable, Sendable {
   public var year: Int?
   public var quietPeriod: Double
   public var namespace: String?
+  public var clients: [String: ClientUse]?
   /// Nil if no host was asked, or names are hidden.
   public var hosts: [HostFacts]?
 
@@ -73,6 +74,7 @@ public struct CaseOptions: Codable, Hashable, Sendable {
     year: Int?,
     quietPeriod: Double,
     namespace: String? = nil,
+    clients: [String: ClientUse]? = nil,
     hosts: [HostFacts]? = nil
   ) {
     self.since = since
@@ -81,11 +83,12 @@ public struct CaseOptions: Codable, Hashable, Sendable {
     self.year = year
     self.quietPeriod = quietPeriod
     self.namespace = namespace
+    self.clients = clients
     self.hosts = hosts
   }
 
   private enum CodingKeys: String, CodingKey {
-    case since, until, zones, year, namespace, hosts
+    case since, until, zones, year, namespace, clients, hosts
     case quietPeriod = "quiet_period_s"
   }
 }

@@ -120,6 +120,7 @@ private struct SchemaBuilder {
     "LostWritesVerdict": words(LostWritesVerdict.self), "DualPrimaryVerdict": words(DualPrimaryVerdict.self),
     "ZoneOrigin": words(ZoneOrigin.self), "OffsetOrigin": words(OffsetOrigin.self),
     "SettingOrigin": words(SettingOrigin.self), "LostWritesScope": words(LostWrites.Scope.self),
+    "ClientUse": words(ClientUse.self),
   ]
 
   private static func words<Words>(_ type: Words.Type) -> [String]
@@ -329,6 +330,10 @@ private let contract = """
     first_at instant?
     last_at instant?
     clock clock
+    client client?+: null unless it was read as a client that has no parser
+  client: What a client's lines were taken to show
+    shows ClientUse
+    evidence evidence: Its first success, or else its first failure
   clock: How the source's clock stands to the others
     zone text
     zone_from ZoneOrigin

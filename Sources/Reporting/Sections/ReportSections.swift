@@ -109,10 +109,13 @@ extension Report {
     let clocks = input.sources.filter { $0.firstAt != nil }.compactMap { source in
       source.clock.note.map { Entry(lead: "clock", title: source.name, text: $0) }
     }
+    let clients = input.sources.compactMap(\.client).map {
+      Entry(lead: "client", text: "\($0.text): \($0.evidence.text.prefix(160))")
+    }
     let warnings = input.warnings.prefix(20).map { Entry(lead: "warning", style: .warning, text: $0) }
     let whole = "\(countText(coverage.count - incomplete.count, "other log")) without gaps."
     let blocks: [Block] = [
-      .entries(incomplete.map(\.entry) + clocks + warnings),
+      .entries(incomplete.map(\.entry) + clients + clocks + warnings),
       .text(restText(input.warnings.count - warnings.count, "more warning")),
       .text(incomplete.isEmpty ? "No log is missing, and none has a gap." : whole),
     ]

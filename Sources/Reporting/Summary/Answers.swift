@@ -9,6 +9,7 @@ struct Answer {
     case loss = "Data lost?"
     case waits = "Why so long:"
     case next = "Next:"
+    case witness = "Client log:"
     case known = "Known:"
     case line = "Line:"
     case also = "Also:"
@@ -80,7 +81,8 @@ enum Answers {
       if impact.failedWrites != nil { return proxy + withoutOutage(incident) }
       if !impact.errors.isEmpty { return proxy + "A client got an error; the log does not show for how long." }
       let doubt = incident.isFailing(in: report) ? "" : ", so it is not known whether writes failed"
-      return proxy + "No client's log was given\(doubt)."
+      let isGiven = report.input.sources.contains { $0.client != nil }
+      return proxy + "No client's log \(isGiven ? "shows writes at that time" : "was given")\(doubt)."
     }
     let start = incident.timeText(window.from)
     let span = window.to.map(incident.timeText).map { end in

@@ -47,9 +47,8 @@ struct Summary {
     steps = remedies.map { Step(remedy: $0) }
     let also = findings.map { report.remark(on: $0.withoutEnding(saidIn: main?.answers ?? [])) }
     remarks =
-      main == nil
-      ? report.knownAnswers(nil) + report.missingParts + also
-      : also + report.graveLines
+      (main == nil ? report.knownAnswers(nil) + report.missingParts + also : also + report.graveLines)
+      + [report.input.clientsText].compactMap { $0.map { Answer(.witness, $0, style: .faint) } }
     notable = report.notable.prefix(main != nil ? 0 : report.findings.contains(where: \.code.isAnswer) ? 1 : 3)
     let warnings = report.input.warnings.filter { warning in !findings.contains { $0.isRepeated(by: warning) } }
     note = warnings.first.map { $0 + (warnings.count > 1 ? " (\(restText(warnings.count - 1, "more note")))" : "") }
@@ -76,7 +75,9 @@ struct Summary {
     let hasTrouble =
       report.notable.contains { $0.severity != .info }
       || report.findings.contains { $0.severity != .info && !$0.concernsWholeLog }
-    return hasTrouble ? "PROBLEM" : report.findings.contains { $0.code == .harmlessMessage } ? "HARMLESS" : nil
+    let codes = report.findings.map(\.code)
+    return hasTrouble
+      ? "PROBLEM" : codes.contains(.harmlessMessage) && !codes.contains(.openQuestion) ? "HARMLESS" : nil
   }
 
   var stepsTitle: String {

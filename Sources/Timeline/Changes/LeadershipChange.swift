@@ -30,6 +30,8 @@ extension DisturbanceFinder {
     let terms = leadership.terms
     return terms.adjacentPairs().compactMap { old, new in
       guard old.member != new.member, new.beginning != .bootstrap else { return nil }
+      // All members of a stack start as standbys, so that its first leader is promoted, too.
+      if Unnamed.name(old.member) == nil, observations.startup?.contains(new.from) == true { return nil }
       return change(from: old, to: new)
     }
   }

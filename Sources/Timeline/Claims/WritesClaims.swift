@@ -25,13 +25,15 @@ extension Observations {
     guard let bad, good != nil || !hasPrimary, isRecent(bad), coverage.silence(after: bad) > 0 || hasClients else {
       return nil
     }
-    return StateSpan(.fail, .shown, since: bad)
+    let open = clients.outages.of(.write, overlapping: Window(from: lastAt, to: nil))
+    return clients.isByShape(bad) && open.allSatisfy(\.isBeforeFirstUse) ? nil : StateSpan(.fail, .shown, since: bad)
   }
 
   /// Writes on the old primary prove nothing about the new one, nor does a client that has fallen silent.
   private func writingClient(after loss: Instant?) -> StateSpan<Writes>? {
     let moved = leadership.terms.last.flatMap { $0.beginning == .found ? nil : $0.from }
-    guard let good = clients.writesSucceeded.last, isRecent(good), hasClients,
+    let good = clients.writesSucceeded.last { clients.outsiders.clients[$0.source]?.isPresumed != true }
+    guard let good, isRecent(good), hasClients,
       coverage.silence(after: good) <= clients.longestPause,
       [loss, moved, closedRoute?.from].compactMap(\.self).allSatisfy({ good.at > $0 })
     else { return nil }
@@ -62,7 +64,7 @@ extension Observations {
 
   /// Whether a client that wrote until the primary was lost has not written since another one, or the same, is there.
   private var isClientWaiting: Bool {
-    guard let last = clients.writesSucceeded.last, let term = leadership.terms.last,
+    guard let last = clients.writesSucceeded.last, !clients.isByShape(last), let term = leadership.terms.last,
       coverage.silence(after: last) > ClientTime.timeout
     else { return false }
     let ready = servers[term.member]?.writableSpans.last { $0.began != nil }?.from

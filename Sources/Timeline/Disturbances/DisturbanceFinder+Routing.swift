@@ -36,7 +36,9 @@ extension DisturbanceFinder {
       // A reload stops only single listeners of the old worker, while a real stop ends the whole process.
       let hasEnded = stops.contains { $0[.frontend] == nil } || exit != nil
       guard hurtsClients(from: stops.first?.at ?? earlier, to: start.at) ?? hasEnded else { continue }
-      let from = [stops.last?.at, exit?.at].compactMap { $0 }.min() ?? earlier
+      let used = observations.clients.outages.of(.write, overlapping: Window(from: start.at, to: start.at)).first?
+        .lastGood?.at
+      let from = [stops.last?.at, exit?.at].compactMap { $0 }.min() ?? max(earlier, used ?? earlier)
       result.append(Disturbance(.proxyRestart, in: Window(from: from, to: start.at), by: [stops.last, start]))
     }
     return result
@@ -60,7 +62,14 @@ extension DisturbanceFinder {
   }
 
   func poolerDowns() -> [Disturbance] {
-    observations.poolers.downs.map { Disturbance(.poolerDown, in: $0.window, by: [$0.by]) }
+    observations.poolers.downs.filter { down in
+      guard let member = observations.poolers.members[down.by.source] else { return true }
+      let around = down.window.widened(bySeconds: Slack.report)
+      return [down.window.from, down.window.to ?? observations.lastAt].allSatisfy {
+        leadership.leader(at: $0) == member
+      }
+        && !occurrences.contains(.serverStarting, member: member, in: around)
+    }.map { Disturbance(.poolerDown, in: $0.window, by: [$0.by]) }
   }
 
   /// A proxy or a pooler that ended for good, and that clients miss.
@@ -68,7 +77,13 @@ extension DisturbanceFinder {
     guard let end = observations.lostEntrance, hurtsClients(from: end.at, to: observations.lastAt) == true else {
       return []
     }
-    return [Disturbance(end.isOfProxy ? .proxyRestart : .poolerDown, in: Window(from: end.at, to: nil), by: [end])]
+    return [
+      Disturbance(
+        observations.entrance(endedBy: end) == .proxy ? .proxyRestart : .poolerDown,
+        in: Window(from: end.at, to: nil),
+        by: [end]
+      )
+    ]
   }
 
   /// A pooler that rejects many clients in a short time; wrong passwords and database names are the clients' own
@@ -79,6 +94,7 @@ extension DisturbanceFinder {
       let earlier = exhausted[..<exhausted.partitioningIndex { $0.start > line.at }].last
       return own.contains(line.reason ?? .other) && earlier?.window.contains(line.at) != true
         && !observations.poolers.lacksDatabase(line)
+        && observations.poolers.members[line.source].map { leadership.leader(at: line.at) == $0 } ?? true
     }
     return groups(.poolerFailing, of: complaints).filter { $0.evidence.count >= 5 }
   }

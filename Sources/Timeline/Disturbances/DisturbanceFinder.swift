@@ -22,11 +22,33 @@ struct DisturbanceFinder {
       + groups(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
       + (bootstrapFailure.map { [$0] } ?? []) + clientOutages()
-    var all = (leaderless(besides: found) + found).sorted {
+    var all = (leaderless(besides: found) + found).filter { !isOfStartup($0) }.sorted {
       ($0.start, $0.isTrigger ? 0 : 1) < ($1.start, $1.isTrigger ? 0 : 1)
     }
     for index in all.indices { all[index].number = index }
     return all
+  }
+
+  /// Whether members or a route were only missing because the stack was being started.
+  private func isOfStartup(_ found: Disturbance) -> Bool {
+    let end = found.window.to ?? observations.lastAt
+    guard let startup = observations.startup, startup.contains(end),
+      [.replicaTrouble, .primaryInterruption, .routing].contains(found.kind)
+    else { return false }
+    let before = Window.upTo(found.start - Slack.tick)
+    return !occurrences.contains(
+      found.kind == .routing ? .proxyServerUp : .agentHeartbeat,
+      member: found.member,
+      in: before
+    )
+      && !occurrences.contains(
+        .serverStartFailed,
+        .timelineDiverged,
+        .runtimeExited,
+        member: found.member,
+        in: .upTo(end)
+      )
+      && (found.kind != .routing || found.window.to != nil)
   }
 
   // MARK: - Replicas
@@ -103,8 +125,8 @@ struct DisturbanceFinder {
 
   /// Failed operations of clients; a mere pause counts only as a part of another problem.
   private func clientOutages() -> [Disturbance] {
-    observations.clients.outages.all.filter { !$0.isBeforeFirstUse }.compactMap { outage in
-      guard outage.operation == .write || outage.failures.count > 1 else { return nil }
+    observations.clients.outages.all.filter { !$0.isBeforeFirstUse && !$0.isAbandoned }.compactMap { outage in
+      guard outage.operation == .write || outage.failures.count > 1 && !outage.isByShape else { return nil }
       let evidence = [outage.lastGood] + outage.failures.prefix(4).map(Optional.some) + [outage.firstGood]
       var window = outage.window
       if observations.isCut(outage) { window.to = outage.failures.last?.at }

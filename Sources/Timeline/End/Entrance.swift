@@ -4,7 +4,7 @@ public import Model
 extension Observations {
   /// What keeps clients from a primary that works; nil if no line shows it.
   public var closedEntrance: String? {
-    if let end = lostEntrance ?? lost(occurrences.of(.runtimeExited), where: { entrance(endedBy: $0) != nil }) {
+    if let end = lostEntrance {
       return "\(end[.name] ?? name(of: end.source)) has ended, and no line shows that it started again"
     }
     if let pause = openPause { return "\(name(of: pause.source)) has been paused since \(pause.at.timeOfDay)" }
@@ -17,13 +17,32 @@ extension Observations {
     proxies.stranded.map { "the proxy \(name(of: $0.source)) has had no server for writes since \($0.at.timeOfDay)" }
   }
 
+  /// A line without a time in which a proxy lost its server for writes, although no member's line tells why.
+  package var untimedRouteLoss: Evidence? {
+    proxies.untimed.unexplained.map(untimedEvidence)
+  }
+
+  /// The same for a loss that a new leader ended within a window.
+  package func untimedRouteLoss(endedIn window: Window) -> Evidence? {
+    proxies.untimed.explained.last { window.contains($0.ledAt) }.map { untimedEvidence($0.loss) }
+  }
+
+  /// The last line of a client without times whose log ends in failures.
+  package var untimedClientFailure: Evidence? {
+    clients.outsiders.clients.values.compactMap(\.lastingFailure).min { $0.arrival < $1.arrival }.map(untimedEvidence)
+  }
+
+  private func untimedEvidence(_ line: Event) -> Evidence {
+    Evidence(source: name(of: line.source), line: line.line, at: nil, text: line.text)
+  }
+
   /// The end of a proxy or a pooler that did not start again, unless the whole cluster was stopped.
   public var lostEntrance: Occurrence? {
     // After a failed reload, the master process complains, and the old workers go on.
     let reload = occurrences.of(.faultConfiguration).last { $0.role == .proxy }?.index ?? -1
     let failedStarts = occurrences.of(.faultOther).after(index: reload).filter { $0.reason == .noListener }
     return lost(proxies.stops + failedStarts) { $0[.frontend] == nil }
-      ?? lost(occurrences.of(.runtimeExited)) { $0.entrance != nil }
+      ?? lost(occurrences.of(.runtimeExited)) { entrance(endedBy: $0) != nil }
   }
 
   /// The last of some ends that nothing followed: no start, no further line and no client that works.
@@ -33,9 +52,10 @@ extension Observations {
   }
 
   /// Whether a proxy or a pooler ended, also in a container whose name does not tell; nil for other programs.
-  func entrance(endedBy end: Occurrence) -> ComponentRole? {
+  public func entrance(endedBy end: Occurrence) -> ComponentRole? {
     if let role = end.entrance { return role }
     guard end.member == nil, let source = sources.firstIndex(where: { $0.name == end[.name] }) else { return nil }
+    if proxies.untimed.source?.index == source { return .proxy }
     let first = occurrences.all.first { $0.source.index == source && $0.role != .runtime }
     return first.flatMap { [.proxy, .pooler].contains($0.role) ? $0.role : nil }
   }
@@ -46,7 +66,9 @@ extension Observations {
   }
 
   /// The log in which a proxy last showed its work.
-  public var proxySource: SourceID? { occurrences.last(.proxyServerUp, .proxyServerDown)?.source }
+  public var proxySource: SourceID? {
+    occurrences.last(.proxyServerUp, .proxyServerDown)?.source ?? proxies.untimed.source
+  }
 
   public var poolerSource: SourceID? {
     occurrences.last(.poolerLoginFailed, .poolerServerClosed, .poolerServerConnected, .poolerStopping)?.source
@@ -90,9 +112,6 @@ extension Observations {
 }
 
 extension Occurrence {
-  /// Whether the end of a proxy or a pooler is that of a proxy.
-  public var isOfProxy: Bool { entrance == .proxy }
-
   /// Whether a proxy or a pooler ended, as far as the line or a container's name tells; nil for other programs.
   fileprivate var entrance: ComponentRole? {
     let name = self[.name]?.lowercased() ?? ""

@@ -66,7 +66,9 @@ extension Observations {
 
   /// Whether the client's file, which was copied earlier than the others, ends in the outage.
   public func isCut(_ outage: ClientOutage) -> Bool {
-    guard outage.firstGood == nil, let last = outage.failures.last else { return false }
+    guard outage.firstGood == nil, let last = outage.failures.last, last.hasTime || !outage.isByShape else {
+      return false
+    }
     return coverage.silence(after: last) < Slack.stamp && lastAt.seconds(since: last.at) > ClientTime.timeout
   }
 

@@ -52,7 +52,9 @@ extension Observations {
     var remarks: [Remark.Key: Remark] = [:]
     let kinds = EventKind.allCases.filter { $0.routine.isRelevant || $0.routine(reason: "").isRelevant }
     for line in occurrences.of(kinds) where line.kind.routine(reason: line[.reason]).isRelevant {
-      guard !isOfNewData(line), !isOvercome(line), !proxies.isForeign(line), !line.isForeignKill else { continue }
+      guard !isOfNewData(line), !isOvercome(line), !proxies.isForeign(line), !line.isForeignKill, !isOfStartup(line),
+        !isEndOfJob(line)
+      else { continue }
       let details = [line.emptiedBackend ?? line[.reason], line[.state], line.value(of: .storeDiskFull)]
       let key = Remark.Key(
         message: line.event.message,
@@ -121,9 +123,45 @@ extension Observations {
       == (proxies.readBackends.contains(backend) || ProxyHistory.isForReads(backend) ? .primary : .recovery)
   }
 
+  /// Whether a program missed another one that had not started yet.
+  private func isOfStartup(_ line: Occurrence) -> Bool {
+    guard let startup, startup.contains(line.at) else { return false }
+    let waits: [EventKind] = [
+      .dcsUnreachable, .cloneFailed, .cloneDataRemoved, .serverRefusedSession, .agentServerDown, .agentException,
+      .candidateRefused,
+    ]
+    if waits.contains(line.kind), let first = line.member.flatMap({ agents[$0]?.heartbeats.first }) {
+      return first.index > line.index && (line.kind != .cloneDataRemoved || occurrences.contains(.bootstrapSucceeded))
+    }
+    return [.proxy, .pooler, .client].contains(line.role) && !line.kind.rawValue.hasPrefix("fault.")
+      && ![lostEntrance, openPause, proxies.stranded].contains(line)
+      && !(line.emptiesBackend && proxies.withoutServer.contains { $0.window.to == nil && $0.window.from <= line.at })
+  }
+
+  /// Whether a client ended, or a container without lines of the cluster ended well, as a migration does.
+  private func isEndOfJob(_ line: Occurrence) -> Bool {
+    guard line.kind == .runtimeExited, line.member == nil,
+      let source = sources.firstIndex(where: { $0.name == line[.name] }), entrance(endedBy: line) == nil
+    else { return false }
+    return sources[source].outsider != nil
+      || line[.code] == "0" && !occurrences.all.contains { $0.source.index == source && $0.role == .dcs }
+  }
+
+  /// Whether a backend for reads only waited for the first standby.
+  private func awaitedStandby(_ line: Occurrence) -> Bool {
+    guard line.kind == .proxyNoServer || line.kind == .proxyServerDown, let backend = line[.backend],
+      proxies.readBackends.contains(backend), !showsStandby(before: line.at)
+    else { return false }
+    return proxies.transitions.first { $0.backend == backend && $0.isUp }?.by.index ?? -1 > line.index
+  }
+
+  private func showsStandby(before instant: Instant) -> Bool {
+    occurrences.last([.agentHeartbeat], upTo: instant - Slack.stamp) { $0.statedRole == .replica } != nil
+  }
+
   /// Whether the trouble is over: a start succeeded, a standby streams, a pause ended or a server is UP.
   private func isOver(_ line: Occurrence) -> Bool {
-    if isOfOtherRole(line) { return true }
+    if isOfOtherRole(line) || awaitedStandby(line) { return true }
     if line.kind == .proxySessionEnded { return proxies.isReopened(after: line) }
     if line.kind == .poolerPaused { return openPause == nil }
     if line.kind == .replicationAhead || line.kind == .replicationWALMissing {

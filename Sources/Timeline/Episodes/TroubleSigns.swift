@@ -95,7 +95,7 @@ extension Observations {
     case .noSynchronousStandby: Sign(.replicationSyncMissing) { $0.reason == nil }
     case .abandonedCommit: Sign(.replicationSyncMissing) { $0.reason != nil }
     case .readOnlyWrite: Sign(.serverRefusedWrite)
-    case .failedWrite: Sign(.clientWriteFailed)
+    case .failedWrite: Sign(.clientWriteFailed, .clientFailed)
     case .failedConnection: Sign(.clientConnectFailed)
     case .checkTimeout: Sign(.proxyCheckFailed, .proxyServerDown) { $0.shows(.timedOut) }
     case .poolerPause: Sign(.poolerPaused)

@@ -301,6 +301,7 @@ extension MemberDirectory {
 
   private mutating func collectAliases(from events: [TimedEvent]) {
     let naming: [EventKind] = [.candidatePeerAnswered, .candidatePeerUnreachable, .clusterMemberListed]
+    let numbered = membersByNumber(in: events)
     for event in events.of(naming + [.replicationConnectFailed, .proxyServerUp, .proxyServerDown]) {
       switch event.kind {
       case .replicationConnectFailed:
@@ -309,7 +310,7 @@ extension MemberDirectory {
         }
       case .proxyServerUp, .proxyServerDown:
         guard let backend = event[.backend], let server = event[.server] else { continue }
-        if let member = canonical(server) ?? memberNamed(within: server) {
+        if let member = canonical(server) ?? memberNamed(within: server) ?? numbered["\(backend)/\(server)"] {
           add(alias: "\(backend)/\(server)", of: member)
           add(alias: server, of: member)
         }
@@ -319,6 +320,27 @@ extension MemberDirectory {
         }
       }
     }
+  }
+
+  /// A backend whose servers have just the members' numbers, such as `db1` and `db2` beside `pg1` and `pg2`, is theirs.
+  private func membersByNumber(in events: [TimedEvent]) -> [String: String] {
+    func number(_ name: String) -> Int? { name.split { !$0.isNumber }.last { $0.count < 4 }.flatMap { Int($0) } }
+    let byNumber = Dictionary(grouping: members, by: number)
+    guard members.count > 1, byNumber.count == members.count, byNumber[nil] == nil else { return [:] }
+    let backends = Dictionary(grouping: events.of([.proxyServerUp, .proxyServerDown])) { $0[.backend] ?? "" }
+      .mapValues { Set($0.compactMap { $0[.server] }) }
+    // Beside a backend with the members' own names, it leads to another cluster.
+    guard backends.values.joined().allSatisfy({ canonical($0) ?? memberNamed(within: $0) == nil }) else { return [:] }
+    let own = backends.filter { backend, servers in
+      Set(servers.map(number)) == Set(byNumber.keys) && servers.count == members.count
+        && !servers.contains { ProxyHistory.isOfOtherProgram(backend, server: $0) }
+    }
+    guard let servers = Set(own.values).only else { return [:] }
+    var found: [String: String] = [:]
+    for (backend, server) in product(own.keys, servers) {
+      found["\(backend)/\(server)"] = byNumber[number(server)]?.first
+    }
+    return found
   }
 
   /// The only member whose name is a part of a server's name, such as `pg1` in `srv-pg1`.

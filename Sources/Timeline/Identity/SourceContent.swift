@@ -15,7 +15,7 @@ struct SourceContent {
   private(set) var isClients = false
   /// The arrival of the pooler's first line, if other programs have logged here before it.
   private(set) var poolersFirstLine: Int?
-  private var hasPooler = false
+  private(set) var hasPooler = false
   private var hasServersTime = false
   private var hasFailedStart = false
   private var isOperated = false

@@ -132,8 +132,9 @@ enum StoryWords {
     .faultConfiguration: "{who} has a wrong setting[: {error}]",
     .faultOther: "{who} reports an error[: {error}]",
     // What clients met.
-    .clientWriteFailed: "write fails: {error}",
-    .clientReadFailed: "read fails: {error}",
+    .clientWriteFailed: "write fails[: {error}]",
+    .clientFailed: "client fails[: {error}]",
+    .clientReadFailed: "read fails[: {error}]",
     .clientRestored: "client works again[ after {count} failures]",
     // Proxy and pooler.
     .proxyServerDown: "proxy marks {backend}/{server} DOWN[ ({status})]",

@@ -26,6 +26,10 @@ public struct ClientOutage: Hashable, Sendable {
   var heardFrom: Instant?
   /// Where the logs break off before a gap that hides the end.
   public var heardUntil: Instant?
+  /// Whether the client has no parser, so that nothing is known of how it behaves when it fails.
+  public var isByShape = false
+  /// Whether the client gave up, and no line shows that anything was repaired afterwards.
+  var isAbandoned = false
 
   /// After this time without a line, a client has stopped working or its log has ended, in seconds.
   public static func patience(_ rhythm: Double) -> Double { rhythm * 3 + Slack.report }
@@ -36,6 +40,10 @@ public struct ClientOutage: Hashable, Sendable {
   /// ends.
   public func mayBelong(to stop: Window) -> Bool {
     guard window.overlaps(stop) else { return false }
+    if isByShape {
+      let reach = stop.widened(bySeconds: Horizon.series)
+      return firstGood.map { reach.contains(window.from) && reach.contains($0.at) } ?? false
+    }
     guard firstGood == nil, failures.isEmpty, let lastGood else { return true }
     return stop.from.seconds(since: lastGood.at) < Self.patience(rhythm)
   }
@@ -75,7 +83,15 @@ public struct ClientHistory: Sendable {
   /// The longest usual time between two writes, in seconds.
   public let longestPause: Double
 
-  init(_ occurrences: Occurrences, logEnd: Instant, coverage: LogCoverage) {
+  /// The runs of failures of clients that log no writes, which have no ends of their own.
+  let errorRuns: [[Occurrence]]
+  let outsiders: ClientSources
+
+  init(_ occurrences: Occurrences, outsiders: ClientSources, startup: Window?, logEnd: Instant, coverage: LogCoverage) {
+    self.outsiders = outsiders
+    errorRuns = Dictionary(grouping: occurrences.of(.clientFailed), by: \.source).values.flatMap(\.runs).sorted {
+      $0[0].index < $1[0].index
+    }
     writesSucceeded = occurrences.of(.clientWriteSucceeded)
     writesFailed = occurrences.of(.clientWriteFailed)
     readsSucceeded = occurrences.of(.clientReadSucceeded)
@@ -89,9 +105,13 @@ public struct ClientHistory: Sendable {
     )
     let failedWrites = occurrences.of(.clientWriteFailed, .clientConnectFailed)
     let failedReads = occurrences.of(.clientReadFailed, .clientConnectFailed)
-    let found =
+    var found =
       finder.outages(of: .write, good: writesSucceeded, writes, bad: failedWrites)
       + finder.outages(of: .read, good: readsSucceeded, ClientRhythm(of: readsSucceeded), bad: failedReads)
+    if !outsiders.clients.isEmpty {
+      let back = occurrences.last(.leaderAcquired, .serverReady, .proxyStarting, .poolerStarting)?.at
+      found = found.compactMap { $0.limited(by: outsiders, startup: startup, lastReturn: back, logEnd: logEnd) }
+    }
     outages = ClientOutages(found.filter(\.isCertain))
     hesitations = ClientOutages(found.filter { !$0.isCertain })
     gaps = found.filter { $0.operation == .write }.compactMap(\.unwitnessed)
@@ -105,6 +125,17 @@ public struct ClientHistory: Sendable {
     let times = (writesSucceeded.ends + writesFailed.ends).map(\.at)
     guard let first = times.min(), let last = times.max() else { return false }
     return last + patience >= span.from && span.to.map { first <= $0 } ?? true
+  }
+
+  /// Whether a line is of a client without a parser.
+  public func isByShape(_ line: Occurrence?) -> Bool { line.flatMap { outsiders.clients[$0.source] } != nil }
+
+  /// Whether clients would have shown an outage in a span; one without a parser may be slow, or have been stopped.
+  func wouldShow(_ span: Window) -> Bool {
+    guard areThere(in: span) else { return false }
+    guard isByShape(writesSucceeded.last(upTo: span.from) ?? writesSucceeded.first) else { return true }
+    let isShort = span.seconds ?? .infinity < Slack.report
+    return writesSucceeded.within(span.widened(bySeconds: isShort ? Slack.stamp : -Slack.stamp)).count > 1
   }
 
   /// The position at which a client writes the first row of its table, if nothing succeeded before: earlier failures
@@ -211,8 +242,11 @@ private struct ClientRhythm {
       folds.append((from, line.at))
     }
     var gaps: [Double] = []
-    for (last, next) in good.adjacentPairs() where next.at > last.at && !isFolded(from: last.at, to: next.at) {
-      gaps.append(next.at.seconds(since: last.at))
+    var latest: [Instant?] = []
+    for next in good {
+      while latest.count <= next.source.index { latest.append(nil) }
+      guard let last = exchange(&latest[next.source.index], with: next.at), next.at > last else { continue }
+      if !isFolded(from: last, to: next.at) { gaps.append(next.at.seconds(since: last)) }
     }
     seconds = gaps.median ?? seconds
   }

@@ -12,9 +12,15 @@ public struct PoolerHistory: Sendable {
   public let clientsFailed: [Occurrence]
   /// Failed connection attempts to the server in time order.
   public let failedAttempts: [FailedAttempt]
+  /// The member of each pooler, if several have their own; writes then pass only the leader's.
+  let members: [SourceID: String]
   private let loginsFailed: [Occurrence]
 
-  init(_ occurrences: Occurrences, coverage: LogCoverage, contents: [SourceContent]) {
+  init(_ occurrences: Occurrences, coverage: LogCoverage, contents: [SourceContent], directory: MemberDirectory) {
+    let hosts = directory.members.compactMap { member in
+      directory.source(of: member).flatMap { contents[$0]?.hasPooler == true ? ($0, member) : nil }
+    }
+    members = Set(hosts.map(\.0)).count > 1 ? Dictionary(hosts) { first, _ in first } : [:]
     serverConnected = occurrences.of(.poolerServerConnected)
     serverClosed = occurrences.of(.poolerServerClosed)
     clientsFailed = occurrences.of(.poolerClientFailed)

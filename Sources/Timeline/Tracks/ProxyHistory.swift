@@ -20,6 +20,7 @@ public struct ProxyHistory: Sendable {
   public let withoutServer: [(window: Window, backend: String, by: Occurrence)]
   /// The line in which one proxy lost its last server for good, although another proxy has one.
   package let stranded: Occurrence?
+  let untimed: UntimedRoutes
   /// Whether the log has lines of a proxy.
   public let isHeard: Bool
   /// The single health checks, which HAProxy prints with `option log-health-checks`.
@@ -36,7 +37,8 @@ public struct ProxyHistory: Sendable {
   /// The last line in which each backend marks a server UP.
   private let lastUps: [String: Occurrence]
 
-  init(_ occurrences: Occurrences, directory: MemberDirectory, timing: Timing) {
+  init(_ occurrences: Occurrences, directory: MemberDirectory, timing: Timing, untimed: UntimedRoutes) {
+    self.untimed = untimed
     let all = Self.transitions(occurrences, directory)
     let own = Set(all.filter { $0.member != nil }.map(\.backend))
     foreignBackends = own.isEmpty ? [] : Set(all.map(\.backend)).subtracting(own)
@@ -50,6 +52,7 @@ public struct ProxyHistory: Sendable {
     transitions = all.filter { !others.contains($0.backend) }
     lastUps = Dictionary(transitions.filter(\.isUp).map { ($0.backend, $0.by) }) { _, later in later }
     readBackends = BackendRoles(occurrences: occurrences, transitions: transitions, timing: timing).forReads
+      .union(untimed.readBackends)
       .subtracting(directory.configuration.backends.keys).union(
         directory.configuration.backends.filter { !$0.value }.keys
       )
@@ -217,7 +220,7 @@ public struct ProxyHistory: Sendable {
     let inside = span.widened(bySeconds: -Slack.step)
     return others.contains { $0.isServed && inside.contains($0.sessionStart) }
       && !others.contains { $0.emptiesBackend || $0.reason != nil }
-      && !occurrences.contains(.clientWriteFailed, .clientConnectFailed, in: span)
+      && !occurrences.contains(.clientWriteFailed, .clientConnectFailed, .clientFailed, in: span)
   }
 
   /// The last loss of a proxy after which it neither started nor marked a server UP.
@@ -242,11 +245,16 @@ public struct ProxyHistory: Sendable {
   }
 }
 
-extension Occurrence {
+extension Event {
   /// Whether a proxy has no server left in the line's backend.
   var emptiesBackend: Bool {
-    kind == .proxyNoServer || kind == .proxyServerDown && integer(.active) == 0 && (integer(.backup) ?? 0) == 0
+    kind == .proxyNoServer
+      || kind == .proxyServerDown && fields.integer(.active) == 0 && (fields.integer(.backup) ?? 0) == 0
   }
+}
+
+extension Occurrence {
+  var emptiesBackend: Bool { event.emptiesBackend }
 
   /// Whether data had begun to flow in a session, as the second letter of its termination state shows.
   var isServed: Bool { ["-", "D", "L"].contains(self[.termination]?.last) }

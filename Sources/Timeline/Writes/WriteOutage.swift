@@ -7,6 +7,8 @@ package struct WriteOutage: Hashable, Sendable, Timed {
   package var client: ClientOutage?
   /// In the order in which they broke; empty if no line shows why a client failed.
   package var breaks: [LinkBreak]
+  /// The failures in it of clients that log no writes.
+  package var errors: [Occurrence] = []
 
   package var at: Instant { window.from }
 
@@ -17,12 +19,16 @@ package struct WriteOutage: Hashable, Sendable, Timed {
       .min() ?? at
   }
 
-  /// The seconds for which some link was certainly broken.
+  /// The seconds for which some link was certainly broken, or clients failed.
   package func certainSeconds(in observations: Observations) -> Double {
     let end = window.to ?? observations.lastAt
-    let parts = breaks.map { part in
+    var parts = breaks.map { part in
       let to = min(part.window.to ?? end, end)
       return min(max(at, part.window.from + part.doubt), to).milliseconds..<to.milliseconds
+    }
+    for seen in [errors, client?.failures ?? []] {
+      guard let first = seen.first, let last = seen.last else { continue }
+      parts.append(min(first.latest, last.earliest).milliseconds..<last.earliest.milliseconds)
     }
     let certain = Double(RangeSet(parts).ranges.reduce(0) { $0 + $1.count }) / 1000
     // An edge in the log may be off by a second, but the log's own edges are not.

@@ -7,6 +7,8 @@ package struct WritesTrack: Sendable {
   package private(set) var outages: [WriteOutage] = []
   /// The span that reaches the end of the log.
   package private(set) var last: StateSpan<Writes>?
+  /// Runs of clients' errors that no outage accounts for.
+  package private(set) var unexplained: [[Occurrence]] = []
   let breaks: [LinkBreak]
   private let observations: Observations
   /// By the number of a disturbance, the last outage that it took part in.
@@ -21,7 +23,7 @@ package struct WritesTrack: Sendable {
     for part in breaks {
       let seen = outages(overlapping: part.window).indices
       for index in seen { outages[index].breaks.append(part) }
-      guard seen.isEmpty, !observations.clients.areThere(in: part.window) else { continue }
+      guard seen.isEmpty, !observations.clients.wouldShow(part.window) else { continue }
       // Between the rounds of a crash loop a primary is hardly reached; those moments are left out of "at least".
       let gap = crashes.contains(part.disturbance) ? Horizon.delay - Slack.tick : Slack.stamp
       if let open = unseen.last?.window, open.widened(bySeconds: gap).overlaps(part.window) {
@@ -32,6 +34,7 @@ package struct WritesTrack: Sendable {
       }
     }
     outages = (outages + unseen).sorted { $0.at < $1.at }
+    if !observations.clients.outsiders.clients.isEmpty { completeByLinks() }
     end(with: observations.lastWrites)
     for (index, outage) in outages.enumerated() {
       for part in outage.breaks { lastOutage[part.disturbance] = index }
@@ -58,7 +61,8 @@ package struct WritesTrack: Sendable {
         : nil)
     let seen = outages(overlapping: reach).lastIndex { $0.client?.isCertain == true }
     if let index = [seen, lastOutage[disturbance.number]].compactMap(\.self).max() {
-      return outages[index].client?.firstGood?.at ?? outages[index].window.to.map { max($0, over ?? $0) }
+      let client = outages[index].client.flatMap { $0.isByShape && $0.heardUntil != nil ? nil : $0 }
+      return client?.firstGood?.at ?? outages[index].window.to.map { max($0, over ?? $0) }
     }
     // Trouble that goes on spares some clients.
     let last = max(disturbance.evidence.last?.at ?? disturbance.start, disturbance.start)
@@ -81,6 +85,86 @@ package struct WritesTrack: Sendable {
     }
     let waits = stops.map { $0.caused(by: $1) }.filter { $0.window.seconds != 0 }
     return (certain + waits).map { WriteOutage(window: $0.window, client: $0, breaks: []) }.sorted { $0.at < $1.at }
+  }
+
+  /// Where a client shows failures but not their end, the links say when it came.
+  private mutating func completeByLinks() {
+    for (index, outage) in outages.enumerated() {
+      guard let client = outage.client, client.isByShape, let end = client.heardUntil else { continue }
+      let ends = Window(from: outage.at, to: end).around(outage.breaks.map(\.window))
+      outages[index].window.to = ends.to
+    }
+    merge()
+    if let last = outages.last, last.client?.isByShape == true, last.client?.firstGood == nil, last.breaks.isEmpty {
+      unexplained.append(last.client?.failures ?? [])
+    }
+    let reads = observations.clients.outages.of(.read, overlapping: Window(from: observations.lastAt, to: nil))
+    unexplained += reads.filter { $0.isByShape && !$0.isBeforeFirstUse && observations.goesOn($0.failures) }.map(
+      \.failures
+    )
+    for run in observations.clients.errorRuns.flatMap(parts) { add(run) }
+    merge()
+  }
+
+  /// A client may wait long for a dead server, but a pause in its errors while all links are whole is one of work.
+  private func parts(of run: [Occurrence]) -> [[Occurrence]] {
+    let pace = run.adjacentPairs().map { $1.at.seconds(since: $0.at) }.filter { $0 > Slack.burst }.median ?? 0
+    let longest = min(pace * 2 + Slack.step, ClientTime.timeout + Slack.step)
+    guard !outages(overlapping: Window(from: run[0].at, to: run.last?.at)).isEmpty else { return [run] }
+    return run.chunked { earlier, later in
+      let broken = outages(overlapping: Window(from: earlier.at, to: later.at)).map {
+        min($0.window.to ?? later.at, later.at).seconds(since: max($0.at, earlier.at))
+      }
+      return later.folded != nil || later.at.seconds(since: earlier.at) - broken.reduce(0, +) <= longest
+    }.map(Array.init)
+  }
+
+  private mutating func add(_ run: [Occurrence]) {
+    let span = Window(from: run[0].at, to: run[run.count - 1].at)
+    let isUnclear = observations.clients.outsiders.clients[run[0].source]?.use == .unclear
+    let isStarting = observations.startup?.contains(span.to ?? span.from) ?? false
+    let takeover = observations.occurrences.first(.leaderAcquired, in: span.widened(bySeconds: Slack.step))
+    // Without the logs of servers and proxies, no link is seen to break in a quick change of the leader.
+    if let takeover, !isUnclear, run.count > 1,
+      observations.occurrences.contains(.agentHeartbeat, in: .upTo(span.from)),
+      outages(overlapping: span.widened(bySeconds: Slack.report)).isEmpty, !observations.clients.wouldShow(span),
+      span.seconds ?? 0 < Horizon.series
+    {
+      let window = span.around([Window(from: takeover.at, to: takeover.at)])
+      outages.insert(WriteOutage(window: window, breaks: []), at: outages.partitioningIndex { $0.at > span.from })
+    }
+    let near = outages(overlapping: span.widened(bySeconds: Slack.report)).indices
+    // Errors that outlast a proxy's checks and a pooler's retries have another reason, such as a dead standby.
+    let delay = ProxyTime.checks + ProxyTime.poolerAttempt
+    let reach = near.first.map { outages[$0].window.around(outages[near].map(\.window)).widened(bySeconds: delay) }
+    let isWithin = run.ends.allSatisfy { reach?.contains($0.at) == true }
+    for index in near where !isUnclear {
+      let next = index + 1 < near.upperBound ? outages[index + 1].at - Slack.step : nil
+      let share = Window(from: index == near.first ? span.from : outages[index].at - Slack.step + Slack.tick, to: next)
+      let own = run.within(isWithin ? share : outages[index].window)
+      outages[index].errors = (outages[index].errors + own).sorted { $0.index < $1.index }
+      guard outages[index].client?.firstGood == nil, let first = own.first, let last = own.last else { continue }
+      outages[index].window = outages[index].window.around([Window(from: first.at, to: last.at)])
+    }
+    let isOver = isWithin && (reach?.to == nil || !observations.goesOn(run))
+    if !isOver, !isStarting, run.count > 2, !observations.clients.wouldShow(span) { unexplained.append(run) }
+  }
+
+  /// Joins outages that have grown into each other, and a client's last failures with the loss that others noticed next.
+  private mutating func merge() {
+    outages = outages.sorted { $0.at < $1.at }.reduce(into: []) { all, next in
+      guard let last = all.last, last.client == nil || next.client == nil else { return all.append(next) }
+      let isCut = last.breaks.isEmpty && last.client?.isByShape == true && last.client?.heardUntil != nil
+      guard last.window.widened(bySeconds: isCut ? ClientTime.timeout : 0).overlaps(next.window) else {
+        return all.append(next)
+      }
+      all[all.count - 1] = WriteOutage(
+        window: last.window.around([next.window]),
+        client: last.client ?? next.client,
+        breaks: last.breaks + next.breaks,
+        errors: last.errors + next.errors
+      )
+    }
   }
 
   /// Makes the last outage agree with what the last lines claim.

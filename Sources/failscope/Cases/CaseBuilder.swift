@@ -244,12 +244,14 @@ struct CaseBuilder {
       }
       return masked
     }
+    let clients = input.reading.clients.map { (redactor.renamed($0.source), $0.use) }
     return CaseOptions(
       since: input.since?.exactInstant,
       until: input.until?.exactInstant,
       zones: input.reading.timezones.map { "\(redactor.renamed($0.source))=\($0.zone)" },
       year: input.year,
       quietPeriod: input.reading.quietPeriod,
+      clients: clients.isEmpty ? nil : Dictionary(clients) { $1 },
       hosts: redaction.plan.hidden.isEmpty ? hosts : nil
     )
   }

@@ -62,7 +62,7 @@ struct AnalysisRun {
       found.report.input.warnings.append("Not every given file could be read.")
 
     }
-    let zones = Self.complaints(aboutZones: input.reading.timezones, sources: found.sources)
+    let zones = Self.complaints(about: input.reading, sources: found.sources)
     for complaint in found.complaints + zones { Complaint.write(complaint) }
     self.isIncomplete = isIncomplete || found.isPartlyUnread
     self.result = found
@@ -160,12 +160,14 @@ struct AnalysisRun {
   }
 
   /// Warnings about time zones for sources that do not exist, which are most likely typing errors.
-  static func complaints(aboutZones zones: [SourceZone], sources: [Source]) -> [String] {
-    guard !zones.isEmpty else { return [] }
+  static func complaints(about reading: ReadingOptions, sources: [Source]) -> [String] {
+    let given =
+      reading.timezones.filter { $0.source != "*" }.map { ("--timezone", $0.source) }
+      + reading.clients.map { ("--client", $0.source) }
+    guard !given.isEmpty else { return [] }
     let names = sources.map(\.name).distinct
-    return zones.filter { $0.source != "*" && !names.contains($0.source) }.map { zone in
-      let known = names.prefix(12).joined(separator: ", ")
-      return "--timezone: there is no source '\(zone.source)'. The sources are \(known)."
+    return given.filter { !names.contains($1) }.map { option, source in
+      "\(option): there is no source '\(source)'. The sources are \(names.prefix(12).joined(separator: ", "))."
     }
   }
 }

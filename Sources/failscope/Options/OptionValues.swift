@@ -9,6 +9,12 @@ struct SourceZone: Hashable {
   var zone: String
 }
 
+/// What the user says of a source that is no part of the cluster.
+struct SourceUse: Hashable {
+  var source: String
+  var use: ClientUse
+}
+
 /// Parses option values; each error shows an example of a correct one.
 enum OptionValues {
   static func time(_ text: String) throws -> TimeBound {
@@ -28,6 +34,16 @@ enum OptionValues {
       )
     }
     return SourceZone(source: source, zone: zone)
+  }
+
+  static func client(_ text: String) throws -> SourceUse {
+    let equals = text.lastIndex(of: "=")
+    let source = String(text[..<(equals ?? text.endIndex)])
+    let word = equals.map { String(text[text.index(after: $0)...]) } ?? ClientUse.writes.rawValue
+    guard !source.isEmpty, let use = ClientUse(rawValue: word), [.writes, .reads, .unrelated].contains(use) else {
+      throw ValidationError("Write a client as probe=writes, probe=reads or probe=unrelated")
+    }
+    return SourceUse(source: source, use: use)
   }
 
   static let year = number(in: 1990...9999, "Write a year with four digits, such as 2026")

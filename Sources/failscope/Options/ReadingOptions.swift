@@ -16,6 +16,16 @@ struct ReadingOptions: ParsableArguments {
   )
   var timezones: [SourceZone] = []
 
+  @Option(
+    name: .customLong("client"),
+    help: ArgumentHelp(
+      "Corrects what a source is taken for: probe=writes, probe=reads or probe=unrelated. Can be repeated.",
+      valueName: "source=use"
+    ),
+    transform: OptionValues.client
+  )
+  var clients: [SourceUse] = []
+
   @OptionGroup var zone: ZoneOption
 
   @OptionGroup var parsers: ParserOptions
@@ -36,11 +46,13 @@ struct ReadingOptions: ParsableArguments {
 
   func analysisOptions(year: Int? = nil, hypotheses: [HypotheticalSetting] = []) -> AnalysisOptions {
     let zones = Dictionary(timezones.map { ($0.source, $0.zone) }, uniquingKeysWith: { _, last in last })
-    return AnalysisOptions(
+    var options = AnalysisOptions(
       clocks: ClockOptions(zones: zones, year: year),
       correlation: CorrelationOptions(quietPeriod: quietPeriod, hypotheses: hypotheses),
       parserDirectories: parsers.directories,
       version: Version.current
     )
+    for client in clients { options.clients[client.source] = client.use }
+    return options
   }
 }

@@ -27,7 +27,7 @@ struct LogLoader {
     let run = try AnalysisRun(FetchedLogs(input), hypotheses: hypotheses, selection: selection)
     var result = run.result
     if !result.isRecognised { try run.requireRecognition() }
-    result.report.input.warnings += AnalysisRun.complaints(aboutZones: input.reading.timezones, sources: result.sources)
+    result.report.input.warnings += AnalysisRun.complaints(about: input.reading, sources: result.sources)
     return result
   }
 

@@ -1,0 +1,75 @@
+import Algorithms
+public import Model
+
+extension Classified {
+  /// Reduces each client without a parser to its attempts, and each other service to nothing.
+  ///
+  /// `given` is what the user says of sources by their names.
+  public mutating func judgeOutsiders(
+    among sources: inout [Source],
+    given: [String: ClientUse],
+    _ catalogue: ParserCatalogue
+  ) {
+    let counted = sources.indices.prefix(tallies.count)
+    let open = counted.filter {
+      sources[$0].outsider == nil && (tallies[$0].shape != nil || given[sources[$0].name] == .unrelated)
+    }
+    guard !open.isEmpty else { return }
+    let stems = Set(counted.filter { tallies[$0].shape == nil && tallies[$0].lines > 0 }.map { sources[$0].stem })
+    var lines = [[Event]?](repeating: nil, count: sources.count)
+    for index in open { lines[index] = [] }
+    for index in events.indices { lines[events[index].source.index]?.append(events[index]) }
+
+    var finder = TraitFinder(catalogue.traits)
+    let component = ClientWords(catalogue)?.component ?? 0
+    var kept: [Event] = []
+    for index in open {
+      let (source, shape) = (sources[index], tallies[index].shape ?? SourceShape())
+      // A line that was held back may have had an event from a parser before.
+      let own = (lines[index] ?? []).sorted { $0.arrival < $1.arrival }.chunked(on: \.arrival).compactMap { _, same in
+        same.last(where: \.kind.isOfClient) ?? same.last
+      }
+      let commands = own.filter { $0.role == .runtime || $0.role == .operation }
+      let said = given[source.name]
+      let isAside = !stems.isEmpty && commands.isEmpty && source.isOtherService(besides: stems, shape)
+      let isReport = !stems.isEmpty && shape.words.contains(.ownReport)
+      guard shape.isClient || isAside || isReport || said == .unrelated else { continue }
+      let name = Set(finder.clientTraits(of: source.name).keys)
+      var outsider = Outsider(.unrelated, isTied: false)
+      if said != .unrelated, !isReport, said != nil || !name.contains(.namesOtherMatter) {
+        let attempts = ClientAttempts(own, shape: shape, name: name, given: said, &finder)
+        guard let found = attempts.outsider, found.use != .unrelated || isAside else { continue }
+        outsider = found
+        kept += commands + (outsider.use == .unrelated ? [] : attempts.kept.map(\.ofClient))
+      }
+      sources[index].outsider = outsider
+      tallies[index].componentBits = outsider.use == .unrelated ? 0 : 1 << UInt64(min(component, 63))
+      (tallies[index].unrecognizedErrors, tallies[index].samples) = (0, [])
+      if outsider.use != .unrelated { tallies[index].recognizedLines = tallies[index].lines }
+    }
+    let judged = Set(open.filter { sources[$0].outsider != nil })
+    guard !judged.isEmpty else { return }
+    var waiting = Dictionary(kept.map { ($0.arrival, $0) }) { first, _ in first }
+    events = events.compactMap { judged.contains($0.source.index) ? waiting.removeValue(forKey: $0.arrival) : $0 }
+    readings.removeAll { judged.contains($0.source.index) }
+  }
+}
+
+extension Source {
+  /// What the members of one cluster have in common: the name without its numbers and single letters.
+  fileprivate var stem: [Substring] { name.lowercased().split { !$0.isLetter }.filter { $0.count > 1 } }
+
+  private static let clusterWords = [
+    "pg", "postgres", "patroni", "spilo", "db", "node", "primary", "master", "replica", "standby", "etcd", "consul",
+    "zoo", "proxy", "bouncer", "pool", "lb", "keepalived", "vip", "syslog", "messages", "kern", "dmesg", "journal",
+  ]
+
+  /// A member that dies at its start has no line that a parser knows, so a name like the cluster's keeps its errors.
+  fileprivate func isOtherService(besides stems: Set<[Substring]>, _ shape: SourceShape) -> Bool {
+    let isContainer = isNamedByPrefix && [.compose, .composeTimestamps].contains(framing)
+    let isOwnFile = !isNamedByPrefix && path != "-" && shape.timedLines >= 20
+    return (isContainer || isOwnFile) && !stems.contains(stem)
+      && (["admin", "exporter"].contains(where: name.contains)
+        || !stem.contains { Self.clusterWords.contains(where: $0.contains) })
+  }
+}

@@ -1,0 +1,141 @@
+import Algorithms
+import Model
+
+/// The successes and failures among the events of one client, judged by its own lines alone.
+struct ClientAttempts {
+  private(set) var kept: [Event] = []
+  /// Nil for a monitor that never succeeded, which is left to its parser.
+  private(set) var outsider: Outsider?
+
+  /// A load with random pauses has a few empty totals in a row.
+  private static let shortestStall = 8
+
+  /// `name` is what the source's name says; `given` is the user's word, which overrules the lines.
+  init(_ lines: [Event], shape: SourceShape, name: Set<Trait>, given: ClientUse?, _ finder: inout TraitFinder) {
+    let all = Dictionary(grouping: lines.filter { $0.isSuccess && (!shape.isSkimmed || $0.kind != .clientSucceeded) }) {
+      line in
+      line.kind == .clientSucceeded
+        ? LineTemplate.series(saying: line.traits, or: LineTemplate(of: line)) : UInt64(line.kind.number)
+    }
+    let series = all.values.compactMap(Successes.init).sorted { $0.lines[0].arrival < $1.lines[0].arrival }
+    let hasBoth = series.contains(where: \.isRead) && series.contains(where: \.isWrite)
+    let failed = lines.filter { line in
+      guard line.kind.isClientFailure else { return false }
+      let said = hasBoth ? finder.clientTraits(of: line.text) : [:]
+      return line.kind != .clientReadFailed && (said[.saysRead] == nil || said[.saysWrite] != nil)
+    }
+    let errors = failed.filter { $0.kind != .clientFailed }
+    let own = failed.filter { $0.kind == .clientFailed && !$0.shows(.namesOtherMatter) }
+    let best = series.filter { $0.stops(during: errors.isEmpty ? own : errors) }.max { $0.rank < $1.rank }
+
+    let isTied = given != nil || !errors.isEmpty || lines.contains { $0.kind == .clientWriteSucceeded }
+    guard let best else {
+      let isTimed = errors.count { $0.time != nil } * 2 > errors.count
+      let untimed = lines.filter { line in
+        guard line.isSuccess, line.time == nil else { return false }
+        let isWorded = line.shows(.goodTotal) || line.shows(.saysSuccess)
+        return line.kind != .clientSucceeded || isWorded && (!errors.isEmpty || line.shows(.namesPostgres))
+      }
+      kept = isTimed ? errors + lines.filter { $0.kind != .clientSucceeded && $0.isSuccess } : errors + untimed
+      let isReader = given.map { $0 == .reads } ?? name.contains(.saysRead)
+      let isMonitor = errors.contains { $0.kind == .clientWriteFailed && $0.component.name == "monitor" }
+      let use: ClientUse = !isTimed ? .untimed : isReader ? .reads : .errors
+      outsider = isMonitor && given == nil ? nil : Outsider(kept.isEmpty ? .unrelated : use, isTied: true)
+      return
+    }
+    let failures = Self.failures(errors, own, beside: best)
+    kept = best.lines + failures
+    let hints = [Set(best.lines[0].traits.keys), best.isTotal ? shape.words : [], name].first {
+      $0.contains(.saysWrite) || $0.contains(.saysRead)
+    }
+    let isRefused = errors.contains { $0.reason == .readOnly }
+    let use: ClientUse =
+      best.isWrite
+      ? .writes
+      : best.isRead
+        ? .reads : isRefused ? .writes : hints.map { $0.contains(.saysWrite) ? .writes : .reads } ?? .unclear
+    // A probe that says no more than FAIL, or that a write failed, blames nothing else.
+    let mostWords = use == .writes ? 3 : 1
+    let isBare = failures.count > 2 && failures.prefix(20).allSatisfy { LineTemplate(of: $0).wordCount <= mostWords }
+    let isNamed = best.lines[0].shows(.namesPostgres)
+    let isOthers = !isTied && failed.count > errors.count + own.count * 2
+    outsider = Outsider(given ?? (isOthers ? .unrelated : use), isTied: isTied || isNamed || isBare)
+  }
+
+  /// One line for each failed attempt; a failure in the client's own words counts only where a success is missing.
+  private static func failures(_ errors: [Event], _ own: [Event], beside good: Successes) -> [Event] {
+    let runs = (errors + own).sorted { $0.arrival < $1.arrival }.chunked(on: good.place)
+    return runs.flatMap { place, run -> [Event] in
+      let errors = run.filter { $0.kind != .clientFailed }
+      guard !good.isTotal else {
+        let stalls = run.filter { $0.shows(.goodTotal) }
+        return errors.isEmpty && stalls.count >= shortestStall ? stalls : errors
+      }
+      let isEdge = place == 0 || place == good.lines.count
+      guard good.isMissing(at: place), run.count > 2 || !isEdge else { return errors }
+      let times = errors.compactMap(\.time).sorted()
+      return errors
+        + run.filter { line in
+          guard line.kind == .clientFailed, let time = line.time else { return errors.isEmpty }
+          let near = times[times.partitioningIndex { $0 >= time - AttemptCounter.moment }...].first
+          return near.map { $0 > time + AttemptCounter.moment } ?? true
+        }
+    }
+  }
+}
+
+/// Lines of one template that come at a steady pace.
+private struct Successes {
+  let lines: [Event]
+  private let rhythm: Int64
+
+  init?(_ all: [Event]) {
+    lines = all.filter { $0.time != nil }
+    let steps = lines.adjacentPairs().filter { $1.folded == nil }.map(Self.step).sorted()
+    guard lines.count * 2 > all.count, lines.count >= 3 || lines[0].kind != .clientSucceeded else { return nil }
+    let rhythm = steps.isEmpty ? 1000 : steps[(steps.count - 1) / 2]
+    self.rhythm = rhythm
+    let pauses = steps.count { $0 > max(rhythm * 3, rhythm + 2000) }
+    guard lines[0].kind != .clientSucceeded || pauses <= 2 + steps.count / 16 else { return nil }
+  }
+
+  private static func step(_ earlier: Event, _ later: Event) -> Int64 { abs((later.time ?? 0) - (earlier.time ?? 0)) }
+
+  var isWrite: Bool { lines[0].kind == .clientWriteSucceeded || lines[0].shows(.saysWrite) }
+  var isRead: Bool { !isWrite && (lines[0].kind == .clientReadSucceeded || lines[0].shows(.saysRead)) }
+  var isTotal: Bool { lines[0].shows(.goodTotal) }
+  private var isWorded: Bool { lines[0].kind != .clientSucceeded || isTotal || lines[0].shows(.saysSuccess) }
+
+  var rank: (Int, Int, Int, Int) {
+    (
+      lines[0].kind == .clientWriteSucceeded ? 1 : 0, isWorded ? 1 : 0, isWrite && !isTotal ? 2 : isRead ? 0 : 1,
+      lines.count
+    )
+  }
+
+  /// The number of successes before a line.
+  func place(of line: Event) -> Int { lines.partitioningIndex { $0.arrival > line.arrival } }
+
+  func isMissing(at place: Int) -> Bool {
+    place == 0 || place == lines.count || Self.step(lines[place - 1], lines[place]) * 2 > rhythm * 3
+  }
+
+  /// A heartbeat goes on while attempts fail, and so does a line that announces each of them.
+  func stops(during failures: [Event]) -> Bool {
+    guard lines[0].kind == .clientSucceeded, !isTotal else { return true }
+    let places = failures.map(place)
+    guard places.count(where: isMissing) * 2 >= places.count else { return false }
+    let inner = Set(places).count { $0 > 0 && $0 < lines.count }
+    return isWorded
+      || (inner > 0 || places.last == lines.count && lines.count > 8) && inner <= max(1, places.count / 3)
+        && inner * 2 < lines.count
+  }
+}
+
+extension Event {
+  fileprivate var time: Int64? { (stamp ?? outer)?.milliseconds }
+
+  fileprivate var isSuccess: Bool {
+    kind == .clientSucceeded || kind == .clientWriteSucceeded || kind == .clientReadSucceeded
+  }
+}

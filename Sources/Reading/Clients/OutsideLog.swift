@@ -1,0 +1,207 @@
+import CByteScan
+import Model
+
+/// Reads a source that no parser has claimed by its shape: a record begins at a time, a failure has the words of a
+/// driver or of failure, and a line that repeats may be a success.
+///
+/// Its lines are held back until it behaves like a client, so that other services give no events.
+final class OutsideLog {
+  /// A line that becomes an event.
+  struct Line {
+    /// Nil for the current line as its parser has read it.
+    var text: PaddedText?
+    var slot: Int32
+    var reading: clock_reading
+    var series: UInt64?
+  }
+
+  private struct Record {
+    var number = 0
+    /// Nil once its attempt is over, as later lines without a time are of other attempts.
+    var stamp: Stamp?
+    /// The role of the program whose head it has.
+    var role: ComponentRole?
+    /// Its first line if that tells of a failure, which shows who logs it.
+    var opening: LineTemplate?
+    var firstError: UInt64?
+    var hasFailed = false
+    var isIgnored = false
+  }
+
+  private(set) var shape = SourceShape()
+  private var held: ArraySlice<Line> = []
+  private var record = Record()
+  private var series: [UInt64: LineSeries] = [:]
+  private var (errors, failures) = (AttemptCounter(), AttemptCounter())
+  /// Lines in the words of a driver or of psql.
+  private var answers = 0
+  private var isFailing = false
+  private var lastResumed: Int64 = 0
+  private var review: (lines: Int, words: Int, since: Int64?) = (0, 0, nil)
+
+  /// After so many lines, a source that is no steady probe is searched only for errors.
+  static let trial = 5000
+  private static let mostSeries = 16
+  /// Fewer lines may be a quotation.
+  private static let proof = 3
+
+  /// The lines that become events now, the current one last.
+  func read(_ line: LineContext, _ found: Recognition, _ words: inout ClientWords, _ recognizer: inout Recognizer)
+    -> ArraySlice<Line>
+  {
+    let role = found.component < 0 ? nil : recognizer.catalogue.components[found.component].component.role
+    let isIndented = line.text.bytes[0].isBlank
+    let time = isIndented && record.hasFailed ? nil : LooseTime(in: line.text.bytes.span, &words.stamps)
+    var line = line
+    line.reading.own = line_time(found.stamp ?? time?.stamp)
+    if let stamp = Stamp(line.reading.own) {
+      record = Record(number: record.number + 1, stamp: stamp, role: role)
+      shape.timedLines += 1
+    }
+
+    let parsed = recognizer.clientMessage(of: found)
+    let slot = parsed ?? words.message(in: line.text, recognizer.dispatcher)
+    guard slot != nil || !shape.isSkimmed else { return [] }
+    let template = LineTemplate(line.text.bytes.span, without: time?.range)
+    let traits = words.traits(of: line.text, template, &recognizer.traitFinder)
+    if Stamp(line.reading.own) != nil, traits[.saysFailure] != nil { record.opening = template }
+    if traits[.saysFailure] == nil { shape.words.formUnion(traits.keys) }
+    if traits[.namesAgent] != nil { shape.words.insert(.namesAgent) }
+
+    var next: Line?
+    if let slot, traits[.writeWorked] == nil {
+      let message = recognizer.dispatcher.rule(of: slot).message
+      let isQuoted = role == .server && traits[.namesDriver] == nil && !series.values.contains(where: \.isSteady)
+      next = answer(line, message, template, isQuoted: isQuoted).map { Line(slot: slot, reading: $0) }
+    } else if case let (kind, reading, key)? = attempt(line, template, traits, isIndented: isIndented) {
+      next = Line(slot: words.slot(for: kind, recognizer), reading: reading, series: key)
+    }
+    if next != nil, next?.slot != parsed { next?.text = PaddedText(line.text.bytes.prefix(2048)) }
+    if let next, next.text != nil || shape.isClient { held.append(next) }
+    if held.count > Self.trial / 2 { held.removeFirst() }
+    if !shape.isSkimmed { count(template, at: line.reading.time) }
+    return shape.isClient ? exchange(&held, with: []) : []
+  }
+
+  /// For records that C code has read while the source was only skimmed.
+  func resume(after latest: clock_reading) {
+    guard let stamp = Stamp(latest.own), latest.number > lastResumed else { return }
+    lastResumed = latest.number
+    if stamp != record.stamp { record = Record(number: record.number + 1, stamp: stamp) }
+  }
+
+  /// A collector's time is nearer to the truth than that of the record's first line.
+  private func dated(_ line: LineContext) -> clock_reading {
+    var reading = line.reading
+    if reading.time == nil { reading.own = line_time(record.stamp) }
+    return reading
+  }
+
+  /// A line in the words of a driver or of psql; nil if it belongs to an attempt that has its event.
+  private func answer(_ line: LineContext, _ message: MessageDefinition, _ template: LineTemplate, isQuoted: Bool)
+    -> clock_reading?
+  {
+    guard let kind = message.event else {
+      record.isIgnored = true
+      return nil
+    }
+    guard kind.isClientFailure else {
+      guard kind == .clientWriteSucceeded || kind == .clientReadSucceeded else { return line.reading }
+      defer { endAttempt() }
+      answers += 1
+      shape.isClient = shape.isClient || answers >= Self.proof
+      return dated(line)
+    }
+    if record.firstError == template.words { record = Record(number: record.number) }
+    if record.stamp != nil {
+      guard record.firstError == nil, !record.isIgnored else { return nil }
+      (record.firstError, record.hasFailed) = (template.words, true)
+    }
+    let reading = dated(line)
+    let isRefusal = message.set.contains { $0.field == .reason && Reason($0.value) == .readOnly }
+    guard kind == .clientReadFailed || errors.begins(record.opening ?? template, at: reading.time, isRefusal: isRefusal)
+    else {
+      return nil
+    }
+    // A server's or an agent's own log has these words, too.
+    if !isQuoted { answers += 1 }
+    isFailing = true
+    let isOwn = !isQuoted && record.stamp != nil && [nil, .client].contains(record.role)
+    shape.isClient = shape.isClient || isOwn || answers >= Self.proof
+    return reading
+  }
+
+  /// A line in the client's own words.
+  private func attempt(_ line: LineContext, _ template: LineTemplate, _ traits: [Trait: String], isIndented: Bool)
+    -> (EventKind, clock_reading, series: UInt64?)?
+  {
+    let total = traits[.goodTotal].flatMap { Double($0) }
+    guard total == nil, traits[.saysFailure] != nil, traits[.writeWorked] == nil else {
+      let isAside = template.isEmpty || traits[.namesOtherMatter] != nil || record.hasFailed && total == nil
+      return isAside ? nil : repetition(line, template, traits, total: total)
+    }
+    guard !record.hasFailed, !isIndented, case let reading = dated(line) else { return nil }
+    record.hasFailed = record.stamp != nil
+    if let time = reading.time, series.values.contains(where: { $0.isOverdue(at: time) }) { shape.isClient = true }
+    return failures.begins(template, at: reading.time) ? (.clientFailed, reading, nil) : nil
+  }
+
+  private func repetition(_ line: LineContext, _ template: LineTemplate, _ traits: [Trait: String], total: Double?)
+    -> (EventKind, clock_reading, series: UInt64?)?
+  {
+    // The shares of reads and writes in a total are all zero while nothing works.
+    let key = total == nil ? LineTemplate.series(saying: traits, or: template) : 0
+    if series[key] == nil, series.count >= Self.mostSeries { series = series.filter { $0.value.count >= Self.proof } }
+    let isWorded = traits[.saysSuccess] != nil || total != nil
+    guard var own = series[key] ?? (isWorded || series.count < Self.mostSeries ? LineSeries(isWorded: isWorded) : nil)
+    else { return nil }
+    defer { series[key] = own }
+    if exchange(&own.record, with: record.number) == record.number { record = Record(number: record.number) }
+    let reading = dated(line)
+    let isReturn = isWorded && total != 0 && exchange(&isFailing, with: false)
+    if isWorded { endAttempt() }
+    let isTelling = isWorded && own.count >= Self.proof && traits[.saysWrite] ?? traits[.namesPostgres] != nil
+    shape.isClient = shape.isClient || isTelling || isWorded && reading.time.map(own.isOverdue) == true
+    if let total, !own.advances(to: total) { return (.clientFailed, reading, nil) }
+    let isKept = own.add(at: reading.time)
+    return isKept && (reading.time != nil || isReturn || own.count <= Self.proof * 2)
+      ? (.clientSucceeded, reading, key) : nil
+  }
+
+  private func endAttempt() {
+    record = Record(number: record.number)
+    (errors, failures) = (AttemptCounter(), AttemptCounter())
+  }
+
+  private func count(_ template: LineTemplate, at time: Int64?) {
+    review = (review.lines + 1, review.words + template.wordCount, review.since ?? time)
+    guard review.lines >= Self.trial, time != nil || review.lines >= Self.trial * 2 else { return }
+    // An application's requests are as steady as a probe's attempts, but more and wordier.
+    let pause: Int64 = shape.isClient || review.words <= review.lines * 4 ? 8 : 200
+    let isSlow = abs((time ?? 0) - (review.since ?? 0)) > Int64(review.lines) * pause
+    let isProbe = series.values.contains {
+      ($0.isWorded || shape.isClient) && $0.recent.lines * 10 >= review.lines
+        && $0.recent.pauses * 20 <= $0.recent.lines
+    }
+    // During a long outage a probe has no successes.
+    shape.isSkimmed = !(isSlow && isProbe) && answers * 50 < review.lines
+    if shape.isSkimmed { held = [] }
+    for key in series.keys { series[key]?.recent = (0, 0) }
+    (review, answers) = ((0, 0, nil), 0)
+  }
+}
+
+extension clock_reading {
+  fileprivate var time: Int64? { (Stamp(own) ?? Stamp(outer))?.milliseconds }
+}
+
+extension Recognizer {
+  /// The message of a record that a parser knows as a client's, unless only its words say what it is.
+  fileprivate func clientMessage(of found: Recognition) -> Int32? {
+    guard hasEvent(found) || !extras.isEmpty else { return nil }
+    return ([found] + extras).first { part in
+      guard hasEvent(part), let kind = dispatcher.rule(of: part.slot).message.event else { return false }
+      return kind.isOfClient && kind != .clientSucceeded && kind != .clientFailed
+    }?.slot
+  }
+}

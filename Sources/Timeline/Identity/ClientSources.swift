@@ -1,0 +1,130 @@
+import Algorithms
+import Model
+
+/// Decides what each client without a parser proves, now that its times can be compared with the cluster's.
+struct ClientSources: Sendable {
+  struct Client {
+    var use: ClientUse
+    var by: TimedEvent
+    /// Whether only its stopping with the primary suggests that it writes.
+    var isPresumed = false
+    /// Its last line, if it has no times, had worked, and ends in attempts that keep failing.
+    var lastingFailure: Event?
+  }
+
+  private(set) var clients: [SourceID: Client] = [:]
+
+  /// After so many failed connections, a client is one that tries again.
+  static let fewestRetries = 5
+
+  /// Gives the attempts of those that write their kinds, and removes the lines that prove nothing.
+  init(judging events: inout [TimedEvent], sources: [Source], besides foreign: [String]) {
+    func isLoose(_ kind: EventKind) -> Bool { kind == .clientSucceeded || kind == .clientFailed }
+    let isOutside = sources.map { $0.outsider != nil }
+    let own = events.indices.filter {
+      let kind = events[$0].event.kind
+      return isLoose(kind) || kind.isOfClient && isOutside[events[$0].event.source] == true
+    }
+    guard !own.isEmpty else { return }
+    let service = Service(events)
+    let isAlone = own.count == events.count
+    var removed = Set<Int>()
+    for (source, places) in Dictionary(grouping: own, by: { events[$0].event.source }) {
+      let lines = places.map { events[$0] }
+      let isOthers = lines.prefix(100).contains { line in
+        foreign.contains { line.event[.error]?.contains("\"\($0.withoutReplicaNumber)\"") == true }
+      }
+      let client = sources[source]?.outsider.flatMap { isOthers ? nil : service.client(lines, saying: $0) }
+      clients[source] = client
+      for place in places {
+        guard let kind = client?.use.kind(of: events[place].event, isAlone: isAlone) else {
+          removed.insert(place)
+          continue
+        }
+        events[place].event = events[place].event.meaning(kind).ofClient
+      }
+    }
+    if !removed.isEmpty { events = events.indices.filter { !removed.contains($0) }.map { events[$0] } }
+  }
+}
+
+/// When the cluster began to take writes again.
+private struct Service {
+  private let promotions: [Instant]
+  private let returns: [Instant]
+
+  init(_ events: [TimedEvent]) {
+    let kinds: [EventKind] = [.leaderAcquired, .serverReady, .proxyStarting, .proxyServerUp, .poolerStarting]
+    let lines = events.lazy.filter { kinds.contains($0.event.kind) && $0.isPlaced }
+    promotions = lines.filter { $0.event.kind == .leaderAcquired && $0.event.reason == .lock }.map(\.at)
+    returns = lines.filter { $0.event[.backend].map(ProxyHistory.isForReads) != true }.map(\.at)
+  }
+
+  /// Nil for another service.
+  func client(_ lines: [TimedEvent], saying outsider: Outsider) -> ClientSources.Client? {
+    let good = lines.filter { !$0.event.kind.isClientFailure }
+    var client = ClientSources.Client(use: outsider.use, by: good.first ?? lines[0])
+    if outsider.use == .untimed, let worked = good.map(\.event.arrival).max() {
+      // The sessions that a failover ends do not try again.
+      let later = lines.map(\.event).filter {
+        $0.arrival > worked && ($0.kind == .clientConnectFailed || $0.reason == .readOnly)
+      }
+      client.lastingFailure = later.count >= ClientSources.fewestRetries ? later.last : nil
+    }
+    let isOpen = outsider.use == .unclear || outsider.use == .writes && !outsider.isTied
+    guard isOpen, isFollowed(by: good, outsider, endsInError: lines.last != good.last) else {
+      return outsider.isTied ? client : nil
+    }
+    // One pause at the right time is too weak a tie to say that writes fail now.
+    let isDoubtful = !outsider.isTied && lines.last != good.last
+    (client.use, client.isPresumed) = (isDoubtful ? .unclear : .writes, outsider.use == .unclear)
+    return client
+  }
+
+  /// Whether successes paused until the service returned.
+  ///
+  /// A reader's go on through a promotion, and another service's also pause at other times.
+  private func isFollowed(by good: [TimedEvent], _ outsider: Outsider, endsInError: Bool) -> Bool {
+    guard let first = good.first?.at, let last = good.last?.at else { return false }
+    let rhythm = good.adjacentPairs().map { $1.at.seconds(since: $0.at) }.median ?? Slack.stamp
+    let pauses = good.adjacentPairs().compactMap { before, after -> Window? in
+      let isLong = after.event.folded == nil && after.at > before.at + max(rhythm * 2, rhythm + Slack.printedAge)
+      return isLong ? Window(from: before.at, to: after.at + Slack.stamp) : nil
+    }
+    let waits = pauses + (endsInError ? [Window(from: last, to: last + Horizon.series)] : [])
+    let awaited = waits.count { wait in
+      let end = wait.to ?? last
+      return !returns.within(
+        Window(
+          from: wait.from == last ? last : max(wait.from, end - ProxyTime.checks - ProxyTime.poolerAttempt),
+          to: end
+        )
+      ).isEmpty
+    }
+    guard awaited > 0, outsider.isTied || awaited >= pauses.count && !pauses.isEmpty else { return false }
+    return outsider.use == .writes
+      || promotions.within(Window(from: first + Slack.stamp, to: last)).allSatisfy { promotion in
+        waits[..<waits.partitioningIndex { $0.from > promotion }].last?.contains(promotion) == true
+      }
+  }
+}
+
+extension ClientUse {
+  /// Nil if the line is left out; `isAlone` says that there is no log of a cluster.
+  fileprivate func kind(of line: Event, isAlone: Bool) -> EventKind? {
+    let hasFailed = line.kind.isClientFailure
+    switch self {
+    case .writes: return hasFailed ? .clientWriteFailed : .clientWriteSucceeded
+    case .reads: return hasFailed ? .clientReadFailed : .clientReadSucceeded
+    case .unclear, .errors:
+      return !hasFailed ? .clientSucceeded : isAlone && self == .errors ? line.kind : .clientFailed
+    case .untimed: return isAlone ? line.kind : nil
+    case .unrelated: return nil
+    }
+  }
+}
+
+extension String {
+  /// The service `db` for Compose's prefix `db-1`.
+  fileprivate var withoutReplicaNumber: Substring { hasSuffix("-1") || hasSuffix("_1") ? dropLast(2) : self[...] }
+}

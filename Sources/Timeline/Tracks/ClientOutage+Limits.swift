@@ -1,0 +1,49 @@
+import Algorithms
+import Model
+
+extension ClientOutage {
+  /// As much as a client without a parser proves: it may be stopped, give up after an error, or keep a dead connection.
+  ///
+  /// `lastReturn` is when a primary, a proxy or a pooler last began to work.
+  func limited(by outsiders: ClientSources, startup: Window?, lastReturn: Instant?, logEnd: Instant) -> ClientOutage? {
+    let lines = failures.isEmpty ? [lastGood, firstGood].compactMap(\.self) : failures
+    guard lines.allSatisfy({ [.writes, .reads].contains(outsiders.clients[$0.source]?.use) }) else { return self }
+    var outage = self
+    (outage.isByShape, outage.isCertain) = (true, !failures.isEmpty)
+    guard let first = failures.first, let last = failures.last else { return outage }
+    guard let firstGood else {
+      let isRepaired = lastReturn.map { $0 > window.from } ?? false
+      let retries = failures.count { !$0.hasTime && $0.shows(.connectionError) }
+      if last.shows(.goodTotal), isRepaired {
+        outage.heardUntil = first.at
+      } else if logEnd > last.at + failures.lull, isRepaired || retries < ClientSources.fewestRetries {
+        (outage.heardUntil, outage.isAbandoned) = (last.at, !isRepaired)
+      }
+      outage.isBeforeFirstUse = lastGood == nil && startup?.contains(logEnd) == true
+      return outage
+    }
+    // One client's trouble is no outage while another one works.
+    let hasOthers = outsiders.clients.values.count { $0.use == .writes } > 1 || firstGood.source != last.source
+    if hasOthers, window.seconds ?? 0 <= rhythm * 2 + Slack.stamp { return nil }
+    // A new proxy takes standbys for primaries until it has checked them.
+    let isSettling = lastGood == nil || window.seconds ?? 0 < Slack.report
+    outage.isBeforeFirstUse = isSettling && startup?.contains(first.at) == true
+    if last.hasTime, firstGood.at > last.at + Horizon.series { outage.heardUntil = last.at }
+    return outage
+  }
+}
+
+extension [Occurrence] {
+  /// After a longer pause, failures have stopped, in seconds.
+  var lull: Double {
+    let pauses = adjacentPairs().map { $1.at.seconds(since: $0.at) }.filter { $0 > Slack.echo }
+    return Swift.min(Swift.max((pauses.median ?? 0) * 3, ClientTime.timeout + Slack.step), Horizon.series)
+  }
+
+  var runs: [[Occurrence]] { chunked { [lull] in $1.at <= $0.at + lull || $1.folded != nil }.map(Array.init) }
+}
+
+extension Occurrence {
+  /// Whether the line or its collector has printed a time.
+  public var hasTime: Bool { hasOwnTime || event.outer != nil }
+}

@@ -1,0 +1,30 @@
+import Model
+
+extension Window {
+  /// The time until the primary of a stack that starts can have passed the checks of proxies and the retries of poolers.
+  init?(firstStartIn occurrences: Occurrences, sources: [Source]) {
+    guard let led = occurrences.first(.bootstrapSucceeded)?.at ?? occurrences.firstLeadAfterUp(sources),
+      !occurrences.of(.agentHeartbeat, in: .upTo(led - Slack.report)).contains(where: \.namesLeader)
+    else { return nil }
+    self = .upTo(led + ProxyTime.checks + ProxyTime.poolerAttempt)
+  }
+}
+
+extension Occurrences {
+  /// For a Compose log that begins with the start of the DCS and of the servers; that start itself while nobody leads.
+  fileprivate func firstLeadAfterUp(_ sources: [Source]) -> Instant? {
+    guard let begin = first(.dcsStarting), [.compose, .composeTimestamps].contains(sources[begin.source]?.framing),
+      all.upTo(begin.at - Slack.report).allSatisfy({ $0.role == .client })
+    else { return nil }
+    let soon = Window.upTo(begin.at + Horizon.series)
+    let led = of(.leaderAcquired, .agentHeartbeat, in: soon).first {
+      $0.kind == .leaderAcquired || $0.statedRole == .leader
+    }
+    let starts = of(.agentServerDown, .serverStartRequested, .serverStarting, member: led?.member, in: soon)
+    return starts.first?.index ?? .max < led?.index ?? .max ? (led ?? begin).at : nil
+  }
+}
+
+extension Occurrence {
+  fileprivate var namesLeader: Bool { statedRole == .leader || self[.leader] != nil }
+}

@@ -1,0 +1,59 @@
+# The words by which a client's line is understood without a parser of its own.
+#
+# Each is searched in the whole line. They say what a line claims; whether its source uses this database is decided later.
+traits:
+  - trait: says_failure
+    events: [client.failed]
+    pattern: '(?i)(?<value>(?<![a-z])(?<!\d )(?<!no )(?:(?:err(?:ors?)?|fail(?:ed|ures?|s)?|exception|timeouts?)(?![a-z])(?!(?:/s|_\w+)?"?(?:[=:] *| +)(?:0(?:\.0+)?(?![\d.:])|null|<?nil|none|false|""))(?!=-?(?: |$))|fatal|critical|refused|timed out|unavailable|unreachable|could not|cannot|unable|not ok)[a-z ]{0,60}|(?<=\d )(?<![ ,(]0 )(?:fail(?:ed|ure)?|err(?:or)?|fatal|timeout)(?![a-z=])(?!(?:/s)?: *0)|(?-i:\b(?:DOWN|KO|NOK|[A-Z]\w+(?:Error|Exception))\b)|(?<=[=,"])down\b|\b(?:ok|success|up)"?[=:] *false|\b(?:rc|exit(?:[_ ]?code)?)"?[=: ]+[1-9]|^[^,;\t]{8,40}[,;\t]\K(?:0|false)(?=[,;\t]|$)|❌|✗|✘|✖|🔴)'
+    examples: ['21:57:31 FAIL', 'write #3 failed', 'level=error msg=insert', '{"ok":false}', '3,error,2.7', '❌ 4', 'OperationalError', '21:57:31 rc=2', '21:57:31,0,4.2']
+    near_misses: ['340.0 tps, 0 failed', '{"ok":true,"error":null}', 'ok err=<nil>', 'lat 2.1 err/s: 0.00', 'id=4 err= ms=3', 'failover test']
+  - trait: says_success
+    events: [client.succeeded, client.failed]
+    pattern: '(?i)(?<![a-z])(?<!not )(?:ok|succe(?:ss(?:ful(?:ly)?)?|eded)|inserted|updated|committed|wrote|written|saved|stored|acked|created|deleted|done|(?-i:UP|PASS|(?:INSERT|UPDATE|DELETE)(?=[:\]]| +[|-]| id))|(?:rc|exit(?:[_ ]?code)?)"?[=: ]+0)(?![a-z])|^[^,;\t]{8,40}[,;\t]true\b|✅|✓|✔|🟢'
+    examples: ['21:57:22 OK', 'inserted order 7', '✅ 4', 'UPDATE: order 7', 'rc=0']
+    near_misses: ['inserting order 7', 'order not saved', 'token']
+  - trait: says_write
+    events: [client.succeeded, client.failed]
+    pattern: '(?i)(?<![a-z])(?:writ(?:e|es|er|ing|ten)|wrote|insert(?:s|ed|ing|er)?|upsert\w*|update|(?-i:DELETE(?! /)|UPDATED|DELETED)|commit(?:s|ted)?|saved|builtin: (?:TPC-B|simple update)|r/w/o: [\d.]+/(?!0\.00)[\d.]+)(?![a-z])'
+    examples: ['write ok', 'INSERT failed', 'transaction type: <builtin: TPC-B (sort of)>', '(r/w/o: 4760.00/1360.00/680.00)']
+    near_misses: ['overwrite', '(r/w/o: 4760.00/0.00/680.00)']
+  - trait: says_read
+    events: [client.succeeded, client.failed]
+    pattern: '(?i)(?<![a-z])(?<!not )(?:read(?:s|er)?(?![-_ ]?(?:only|write|tcp|timed|econn)|: conn)|select(?:ed)?|fetch(?:ed)?|ping|isready|r/w/o: (?!0\.00)[\d.]+/0\.00)(?![a-z])|\| ?t$|recovery\W{1,3}t(?:rue)?\b'
+    examples: ['read ok', '10.0.0.4|t', 'SELECT failed', 'transaction type: <builtin: select only>', '(r/w/o: 4760.00/0.00/680.00)']
+    near_misses: ['cannot execute INSERT in a read-only transaction', 'read tcp 10.0.0.1:5432', 'ready']
+  - trait: write_worked
+    events: [client.failed]
+    pattern: '(?i)\b(?:write|insert)\W{1,4}(?:ok|true|success)\b(?!"?[=:] *(?:\d|false))'
+    examples: ['write=OK read=FAIL']
+    near_misses: ['write=FAIL read=OK', 'op=write ok=false']
+  - trait: good_total
+    events: [client.succeeded, client.failed]
+    pattern: '(?i)(?|(?<![\d.])(?<value>\d+(?:\.\d+)?) (?:tps(?!:)|(?:ok|writes|inserts|commits)(?=, \d+ (?:fail|err)))|\b(?:tps|ok|success(?:es|ful)?|succeeded|writes(?:_ok)?|inserts|commits)"?[=:] *(?<value>\d+(?:\.\d+)?)(?![\d.]| ?ms))'
+    examples: ['progress: 5.0 s, 340.0 tps', 'thds: 1 tps: 0.00 qps: 0.00', 'ok=120 failed=3', '10 ok, 2 failed']
+    near_misses: ['21:57:22 OK', 'ok: 4 ms']
+  - trait: names_postgres
+    events: [client.succeeded, client.failed]
+    pattern: '(?i)postgres|psql|pgbench|psycopg|npgsql|\b(?:db|database)\b|\[ \d+s \] thds: |progress: [\d.]+ s, |\(every [\d.]+s\)'
+    examples: ['progress: 5.0 s, 340.0 tps', 'write to postgres ok']
+    near_misses: ['write ok']
+  - trait: names_other_matter
+    events: [client.succeeded, client.failed]
+    pattern: '(?i)redis|valkey|memcache|\bcache\b|kafka|rabbit|amqp|mongo|mysql|mariadb|elastic|smtp|\bs3\b|minio|gateway|upstream|https?://|duplicate key|violates |deadlock detected|could not serialize|syntax error|exporter|scrap(?:e|ing)|:(?:6379|3306|9092|5672|27017)\b|(?-i:\b(?:GET|HEAD) /)'
+    examples: ['write failed: redis: connection refused', 'GET /health 200 OK', 'caller=postgres_exporter.go:731']
+    near_misses: ['write failed: timeout expired']
+  - trait: names_driver
+    events: [client.failed]
+    pattern: '^psql:|PG::|PSQLException|psycopg2?\.|Npgsql\.|SQLSTATE\['
+    examples: ['psql: error: connection to server was lost', 'PG::ReadOnlySqlTransaction: ERROR:  cannot execute INSERT']
+    near_misses: ['app=psql ERROR:  cannot execute INSERT']
+  - trait: names_agent
+    events: [client.failed]
+    pattern: '^ *File "[^"]*/patroni(?:(?:/\w+){0,2}\.py)?"'
+    examples: ['  File "/usr/lib/python3/dist-packages/patroni/ha.py", line 12, in run']
+    near_misses: ['  File "/app/shop/views.py", line 18, in create', '  File "/opt/patroni/lib/python3.11/site-packages/psycopg2/__init__.py", line 122']
+  - trait: own_report
+    events: [client.failed]
+    pattern: '^\W{0,6}(?:Data lost\?|All phases, evidence and advice: |schema": ?"failscope\.)'
+    examples: ['Data lost?   No, for all clients.', '  "schema": "failscope.report/1",']
+    near_misses: ['data lost']
