@@ -63,13 +63,21 @@ extension DisturbanceFinder {
 
   func poolerDowns() -> [Disturbance] {
     observations.poolers.downs.filter { down in
-      guard let member = observations.poolers.members[down.by.source] else { return true }
+      guard let member = observations.poolers.members[down.by.source] else { return !startsWithMember(down.by) }
       let around = down.window.widened(bySeconds: Slack.report)
       return [down.window.from, down.window.to ?? observations.lastAt].allSatisfy {
         leadership.leader(at: $0) == member
       }
         && !occurrences.contains(.serverStarting, member: member, in: around)
     }.map { Disturbance(.poolerDown, in: $0.window, by: [$0.by]) }
+  }
+
+  /// In a stream without names, a pooler that starts together with a server is taken for that member's own.
+  private func startsWithMember(_ line: Occurrence) -> Bool {
+    let soon = Window(from: line.at, to: line.at + Slack.report)
+    return line.kind == .poolerStarting
+      && observations.directory.members.contains(where: observations.directory.isMixed)
+      && occurrences.of(.serverStarting, in: soon).contains { $0.source == line.source }
   }
 
   /// A proxy or a pooler that ended for good, and that clients miss.
