@@ -33,6 +33,8 @@ public final class Observations: Sendable {
   public let lastAt: Instant
   /// Until the cluster first works, if the log begins with its start.
   let startup: Window?
+  /// For each source, the role of the first program that logs in it.
+  let firstRoles: [ComponentRole?]
   /// Where the members run, as given or as the log shows it.
   public let origin: Origin
   /// The containers or hosts whose lines were left out as those of other services.
@@ -67,6 +69,11 @@ public final class Observations: Sendable {
     firstAt = first
     let timing = Timing(occurrences, configured: configuration)
     self.timing = timing
+    var roles = [ComponentRole?](repeating: nil, count: sources.count)
+    for line in occurrences.all where roles.indices.contains(line.source.index) && roles[line.source.index] == nil {
+      if line.role != .runtime { roles[line.source.index] = line.role }
+    }
+    firstRoles = roles
     startup = Window(firstStartIn: occurrences, sources: sources)
     proxies = ProxyHistory(occurrences, directory: directory, timing: timing, untimed: untimed)
     leadership = Leadership(LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing), from: first)

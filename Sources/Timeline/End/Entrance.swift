@@ -56,8 +56,7 @@ extension Observations {
     if let role = end.entrance { return role }
     guard end.member == nil, let source = sources.firstIndex(where: { $0.name == end[.name] }) else { return nil }
     if proxies.untimed.source?.index == source { return .proxy }
-    let first = occurrences.all.first { $0.source.index == source && $0.role != .runtime }
-    return first.flatMap { [.proxy, .pooler].contains($0.role) ? $0.role : nil }
+    return firstRoles[source].flatMap { [.proxy, .pooler].contains($0) ? $0 : nil }
   }
 
   /// The last end of a proxy's or a pooler's container or service in a time.

@@ -144,7 +144,7 @@ extension Observations {
       let source = sources.firstIndex(where: { $0.name == line[.name] }), entrance(endedBy: line) == nil
     else { return false }
     return sources[source].outsider != nil
-      || line[.code] == "0" && !occurrences.all.contains { $0.source.index == source && $0.role == .dcs }
+      || line[.code] == "0" && firstRoles[source] != .dcs
   }
 
   /// Whether a backend for reads only waited for the first standby.
