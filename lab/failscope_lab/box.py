@@ -79,6 +79,9 @@ class Box:
     def stop(self, grace=10):
         """As `docker stop`: SIGTERM, after `grace` seconds SIGKILL."""
         self.signal(signal.SIGTERM)
+        self.await_end(grace)
+
+    def await_end(self, grace: float) -> None:
         try:
             self.process.wait(timeout=grace)
         except subprocess.TimeoutExpired:
@@ -101,13 +104,15 @@ class Box:
 
     def execute(self, *command, timeout=60):
         """Runs a command inside the box, as `docker exec` does."""
+        return subprocess.run([*self.entering(self.user), *command], capture_output=True, text=True, timeout=timeout,
+                              env=self.environment | {"PATH": os.environ["PATH"]}, stdin=subprocess.DEVNULL)
+
+    def entering(self, user: str) -> list[str]:
         first = self.first_process
         if first is None:
             raise RuntimeError(f"{self.service} does not run")
-        entered = ["nsenter", f"--target={first}", "--mount", "--net", "--uts", "--ipc", "--pid",
-                   "setpriv", f"--reuid={self.user}", f"--regid={self.user}", "--init-groups"]
-        return subprocess.run([*entered, *command], capture_output=True, text=True, timeout=timeout,
-                              env=self.environment | {"PATH": os.environ["PATH"]}, stdin=subprocess.DEVNULL)
+        return ["nsenter", f"--target={first}", "--mount", "--net", "--uts", "--ipc", "--pid",
+                "setpriv", f"--reuid={user}", f"--regid={user}", "--init-groups"]
 
 
 def all_processes():

@@ -53,7 +53,7 @@ class Cluster:
         self.state.mkdir(parents=True, exist_ok=True)
         subprocess.run(["mount", "-t", "tmpfs", "-o", "size=8g,mode=755", "failscope-lab", self.state], check=True)
         self.network.create()
-        self.names = names.NameService(self.network, self.options.services)
+        self.names = names.NameService(self.network, [*self.options.services, "observer"])
         for service in self.options.services:
             self.prepare(service)
         for service in self.options.services:

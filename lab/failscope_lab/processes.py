@@ -1,6 +1,7 @@
 """Finding programs inside a member's box by what they are."""
 import os
 import re
+from pathlib import Path
 
 BACKEND = re.compile(r"^postgres: (?:[\w-]+: )?(\w+) (\w+) [\d.]+\(\d+\) ")
 
@@ -51,6 +52,13 @@ def select(box, what):
         return everything(box)
     pid = child(box, what)
     return [pid] if pid else []
+
+
+def is_frozen(pid: int) -> bool:
+    try:
+        return "(stopped)" in Path(f"/proc/{pid}/status").read_text()
+    except OSError:
+        return False
 
 
 def send(pids, number):
