@@ -12,7 +12,7 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
 PYTHON = lab Tests/Integration packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build build-tests check-images demo test integration check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e chaos bench bench-live endure stages forms floods instructions lint format golden pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test integration check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e chaos heal bench bench-live endure stages forms floods instructions lint format golden pictures clean
 
 help:
 	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
@@ -125,6 +125,11 @@ containers: build ## start docker-compose.yml with Docker or podman, run the ste
 chaos: build     ## play random faults on random stacks, four side by side, and compare with the observer (root; SEEDS='1 2 3 4', ONE_FAULT=1)
 	@scripts/setup chaos
 	lab/lab chaos -o .build/chaos $(if $(ONE_FAULT),--one-fault) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 4))
+
+heal: build      ## break random stacks for good, do what the first screen says, and fail on harm (root; SEEDS='1 2 3', JOBS=6, CONTAINERS=1)
+	@scripts/setup $(if $(CONTAINERS),compose,chaos)
+	$(if $(CONTAINERS),docker info > /dev/null 2>&1 || eval "$$(scripts/podman-without-registry)";) \
+	  lab/lab heal $(if $(CONTAINERS),--containers) $(if $(JOBS),--jobs $(JOBS)) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 6))
 
 e2e: build       ## break the lab's cluster in ten ways, analyze it live and afterwards, compare with what was seen; then the tour, and all advice as it is printed (root; RUNS=FOLDER)
 	lab/lab drill -o $(or $(RUNS),.build/drills)

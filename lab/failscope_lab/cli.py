@@ -10,6 +10,7 @@ from pathlib import Path
 from . import cluster as clusters
 from . import chaos, control, cures, drill, faults, forms, managers, programs, recorder, scenario, scoring, tour
 from .containers import Compose
+from .heal import trial
 from .lab import Lab
 from .options import Options
 
@@ -62,6 +63,12 @@ def parser():
     storm.add_argument("--jobs", type=int, default=4, help="how many runs go side by side; default: %(default)s")
     storm.add_argument("--all-orders", action="store_true", help="score the log in every order of Compose, not only in the seed's")
     storm.set_defaults(run=run_chaos)
+    heal = commands.add_parser("heal", help="break random stacks for good, do what failscope's first screen says, and judge the result")
+    heal.add_argument("seeds", nargs="+", type=int, metavar="SEED")
+    heal.add_argument("-o", "--output", default=".build/heal", type=Path, metavar="FOLDER", help="default: %(default)s")
+    heal.add_argument("--jobs", type=int, help="how many runs go side by side; default: 6, or 2 in containers")
+    heal.add_argument("--containers", action="store_true", help="use docker-compose.yml with Docker or podman, and Compose 2.18 or later")
+    heal.set_defaults(run=run_heal)
     play = commands.add_parser("tour", help="run the steps of docs/lab.md with Docker or podman, and check them")
     play.add_argument("--rounds", type=int, default=2, help="how often the steps are played, without `down` between")
     play.add_argument("-o", "--output", default=".build/tour", metavar="FOLDER", help="where the log and what was told live are kept")
@@ -178,11 +185,26 @@ def run_chaos(arguments: argparse.Namespace) -> int:
     failscope, is_recorded = programs.failscope(), True
     if arguments.seeds:
         require_root()
-        install_what_is_missing({Options().patroni})
-        for jar in programs.JARS:
-            programs.existing(jar, "scripts/setup chaos")
+        prepare_stacks()
         is_recorded = chaos.record_all(arguments.seeds, arguments.output, arguments.one_fault, arguments.jobs)
     return 0 if scoring.compare(failscope, arguments.output, arguments.all_orders) and is_recorded else 1
+
+
+def run_heal(arguments: argparse.Namespace) -> int:
+    if arguments.jobs is not None and arguments.jobs < 1:
+        sys.exit("lab: --jobs must be at least 1")
+    failscope = programs.failscope()
+    require_root()
+    if not arguments.containers:
+        prepare_stacks()
+    jobs = arguments.jobs or (2 if arguments.containers else 6)
+    return trial.play_all(arguments.seeds, failscope, arguments.output.resolve(), arguments.containers, jobs)
+
+
+def prepare_stacks() -> None:
+    install_what_is_missing({Options().patroni})
+    for jar in programs.JARS:
+        programs.existing(jar, "scripts/setup chaos")
 
 
 def run_form(arguments):
