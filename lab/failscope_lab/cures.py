@@ -1,5 +1,6 @@
 """`lab/lab cure`: breaks the cluster of docker-compose.yml, and types what failscope advises, as it is printed.
 
+It has the faults that `lab/lab heal` lacks, and the advice beyond the first screen.
 For each case the cluster is started anew and broken; failscope reads its log; the commands of its remedies are run in their order, with
 the placeholders filled as their comments say. Afterwards the cluster must be whole, clients must be able to write, and no row that was
 acknowledged may be missing.
@@ -54,10 +55,6 @@ class Outcome:
     faults: list[str] = field(default_factory=list)
 
 
-def kill_leader(compose: Compose) -> None:
-    compose("kill", compose.leader())
-
-
 def lag_behind(compose: Compose) -> None:
     """The leader writes what the replica does not get, and is killed."""
     leader, follower = compose.leader(), compose.follower()
@@ -79,14 +76,6 @@ def diverge(compose: Compose) -> None:
     time.sleep(20)
 
 
-def reset_while_paused(compose: Compose) -> None:
-    leader = compose.leader()
-    compose.patronictl(leader, "pause", "--wait")
-    compose("kill", leader)
-    time.sleep(5)
-    compose("start", leader)
-
-
 def lose_wal(compose: Compose) -> None:
     leader, follower = compose.leader(), compose.follower()
     compose("stop", follower)
@@ -97,14 +86,6 @@ def lose_wal(compose: Compose) -> None:
         compose.sql(leader, "CHECKPOINT")
         compose.sql(leader, "SELECT pg_switch_wal() FROM (SELECT txid_current()) AS t")
     compose("start", follower)
-
-
-def stop_majority(compose: Compose) -> None:
-    compose("stop", "etcd2", "etcd3")
-
-
-def kill_store_member(compose: Compose) -> None:
-    compose("kill", "etcd2")
 
 
 def take_all_connections(compose: Compose) -> None:
@@ -171,20 +152,12 @@ def signal_server(compose: Compose, member: str, signal: str) -> None:
 
 
 CASES = [
-    Case("leader killed", kill_leader, ("restart_member",)),
     Case("leader killed with writes that only it has", lag_behind, ("restart_member",),
          skipped=("promote_manually",)),
     Case("no candidate, and the leader is lost", lag_behind, ("promote_manually",),
          skipped=("restart_member",), loses=True),
-    # What only the old leader has is lost to the cluster, and is in the copy.
-    Case("old leader diverged, pg_rewind off", diverge, ("salvage_diverged_writes", "reinit_member"), skipped=("rewind_member",),
-         settings=("postgresql.use_pg_rewind=false",), loses=True),
     Case("old leader diverged, pg_rewind on by hand", diverge, ("rewind_member",), skipped=("reinit_member", "salvage_diverged_writes"),
          settings=("postgresql.use_pg_rewind=false",), loses=True),
-    Case("leader reset while the cluster is paused", reset_while_paused, ("resume_cluster",)),
-    Case("two of three etcd members stopped", stop_majority, ("restore_dcs",)),
-    Case("one etcd member killed", kill_store_member, ("restore_dcs_member",)),
-    Case("a replica's WAL is gone", lose_wal, ("reinit_member",), settings=("member_slots_ttl=0", "postgresql.parameters.wal_keep_size=0")),
     Case("a replica's WAL is gone, without slots", lose_wal, ("use_replication_slots",),
          settings=("postgresql.use_slots=false", "postgresql.parameters.wal_keep_size=0")),
     Case("all connections taken", take_all_connections, ("add_connection_headroom",)),
@@ -244,7 +217,10 @@ class Cure:
 
     def cure(self, case: Case, since: datetime) -> list[Outcome]:
         report = self.report(since, case)
-        advised = [remedy for part in [*report["incidents"], report] for remedy in part["remediation"]]
+        plan = report.get("plan", [])
+        planned = {(remedy["code"], remedy.get("member")) for remedy in plan}
+        advised = plan + [remedy for part in [*report["incidents"], report] for remedy in part["remediation"]
+                          if (remedy["code"], remedy.get("member")) not in planned]
         remedies = [remedy for remedy in advised if remedy["code"] not in case.skipped]
         absent = [code for code in case.expected if code not in {r["code"] for r in remedies}]
         outcomes = [Outcome(case.name, code, faults=["it is not advised"]) for code in absent]
@@ -262,7 +238,7 @@ class Cure:
                 elif file:
                     write_setting(file, fill(line))
             outcomes.append(outcome)
-            if remedy["code"] == "salvage_diverged_writes" and not list(self.folder.glob("*-diverged.tar")):
+            if remedy["code"] == "salvage_diverged_writes" and not list(self.folder.glob("*-diverged*.tar")):
                 outcome.faults.append("there is no copy")
         return outcomes
 
