@@ -8,6 +8,7 @@ from failscope_lab.heal.docker_words import Unsupported, parse
 from failscope_lab.heal.layout import Layout
 from failscope_lab.heal.screen import Step
 from failscope_lab.heal.site import Site
+from failscope_lab.journal import LIFECYCLE, Line
 from failscope_lab.options import Options
 
 LAYOUT = Layout(Options(members=["pg-1", "pg-2", "pg-3"], dcs=["etcd"], pooler="", client=""), "stack",
@@ -17,7 +18,7 @@ LAYOUT = Layout(Options(members=["pg-1", "pg-2", "pg-3"], dcs=["etcd"], pooler="
 
 class StandInTest(unittest.TestCase):
     def docker(self, line: str) -> Answer:
-        self.engine = Mock(layout=LAYOUT)
+        self.engine = Mock(layout=LAYOUT, status=lambda _: "exited", lines=lambda: [Line(0, "pg-1", LIFECYCLE, "pg-1 exited with code 137")])
         return Command(self.engine, parse(line.split())).answer()
 
     def test_only_real_names_exist(self) -> None:
@@ -36,6 +37,9 @@ class StandInTest(unittest.TestCase):
     def test_options_after_the_container_belong_to_the_program(self) -> None:
         call = parse("compose exec -T -u root pg-1 ls -u".split())
         self.assertEqual((call.value("user"), call.operands), ("root", ["pg-1", "ls", "-u"]))
+
+    def test_inspect_tells_how_a_container_ended(self) -> None:
+        self.assertEqual(self.docker("inspect -f {{.State.Status}},{{.State.ExitCode}} pg-1").output, ["exited,137"])
 
     def test_the_unknown_fails(self) -> None:
         for line in ("rm pg-1", "exec -T pg-1 ls", "compose start --no-deps pg-1", "inspect -f {{.Mounts}} pg-1"):

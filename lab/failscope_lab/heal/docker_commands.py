@@ -139,10 +139,13 @@ class Command:
         answer = Answer()
         for service in self.services():
             status = self.engine.status(service)
+            ends = [line for line in self.engine.lines() if line.service == service and line.stream == LIFECYCLE]
             answer.output.append(filled(self.call.value("format"), {
                 ".Name": "/" + self.layout.container(service), ".State.Status": status, ".State.Paused": str(status == "paused").lower(),
                 ".State.Running": str(status != "exited").lower(), ".Config.Image": self.image(service),
-                ".HostConfig.NetworkMode": self.network}))
+                ".HostConfig.NetworkMode": self.network, ".State.OOMKilled": "false",
+                ".State.ExitCode": ends[-1].text.split()[-1] if ends and status == "exited" else "0",
+                ".State.FinishedAt": stamp(ends[-1].at) if ends else "0001-01-01T00:00:00Z"}))
         return answer
 
     def listing(self) -> Answer:
