@@ -1,3 +1,4 @@
+import time
 import unittest
 from functools import partial
 from unittest.mock import Mock
@@ -40,6 +41,11 @@ class StandInTest(unittest.TestCase):
 
     def test_inspect_tells_how_a_container_ended(self) -> None:
         self.assertEqual(self.docker("inspect -f {{.State.Status}},{{.State.ExitCode}} pg-1").output, ["exited,137"])
+
+    def test_logs_can_be_limited_to_the_last_seconds(self) -> None:
+        engine = Mock(layout=LAYOUT, lines=lambda: [Line(time.time() - age, "pg-1", "stderr", str(age)) for age in (50, 10)])
+        self.assertEqual(Command(engine, parse("logs --since 30s pg-1".split())).answer().output, ["10"])
+        self.assertEqual(Command(engine, parse("compose logs --since 5s pg-1".split())).answer().output, [])
 
     def test_the_unknown_fails(self) -> None:
         for line in ("rm pg-1", "exec -T pg-1 ls", "compose start --no-deps pg-1", "inspect -f {{.Mounts}} pg-1"):

@@ -1,13 +1,14 @@
 """What the stand-in for `docker` does for each command."""
 import re
 import signal
+import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from .. import printing
 from ..forms import stamp
 from ..journal import LIFECYCLE
-from .docker_words import Call, Unsupported
+from .docker_words import Call, Unsupported, seconds
 from .engine import GRACE, Engine, Refusal
 
 
@@ -172,9 +173,10 @@ class Command:
 
     def logs(self) -> Answer:
         has_times, tail, lines = "timestamps" in self.call.options, self.call.value("tail"), []
-        everything = self.engine.lines()
+        since = time.time() - seconds(self.call.value("since")) if "since" in self.call.options else 0
+        recent = [line for line in self.engine.lines() if line.at >= since]
         for service in self.services():
-            own = [line for line in everything if line.service == service and line.stream != LIFECYCLE]
+            own = [line for line in recent if line.service == service and line.stream != LIFECYCLE]
             lines += own[max(0, len(own) - int(tail)):] if tail.isdigit() else own
         if self.call.is_compose:
             return Answer(printing.compose_log(lines, self.layout.prefixes, "follow-timestamps" if has_times else "follow", 0).splitlines())

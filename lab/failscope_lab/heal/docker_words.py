@@ -1,15 +1,17 @@
 """The part of Docker's command line that the stand-in knows."""
 import getopt
+import re
 from dataclasses import dataclass
 
 # Each option as `long/short`, with `=` if it takes a value.
 SHARED = {"start": "", "pause": "", "unpause": "", "stop": "timeout/t=", "restart": "timeout/t=", "kill": "signal/s=", "cp": "archive/a"}
 DOCKER = SHARED | {
-    "exec": "user/u= env/e= interactive/i", "ps": "all/a quiet/q filter/f= format=", "logs": "timestamps/t tail/n=",
+    "exec": "user/u= env/e= interactive/i", "ps": "all/a quiet/q filter/f= format=", "logs": "timestamps/t tail/n= since=",
     "inspect": "format/f=", "run": "rm volumes-from= network= user/u= env/e= entrypoint= interactive/i"}
 COMPOSE = SHARED | {
     "restart": "timeout/t= no-deps", "exec": "user/u= env/e= no-tty/T", "ps": "all/a quiet/q status= format=",
-    "logs": "timestamps/t tail/n= no-color", "up": "detach/d no-deps no-recreate", "run": "rm no-deps no-tty/T user/u= env/e= entrypoint="}
+    "logs": "timestamps/t tail/n= since= no-color",
+    "up": "detach/d no-deps no-recreate", "run": "rm no-deps no-tty/T user/u= env/e= entrypoint="}
 
 
 class Unsupported(Exception):
@@ -25,6 +27,12 @@ class Call:
 
     def value(self, option: str, default: str = "") -> str:
         return self.options.get(option, [default])[-1]
+
+
+def seconds(duration: str) -> float:
+    if not (match := re.fullmatch(r"(\d+(?:\.\d+)?)([smh])", duration)):
+        raise Unsupported(f"duration {duration}")
+    return float(match[1]) * {"s": 1, "m": 60, "h": 3600}[match[2]]
 
 
 def parse(words: list[str]) -> Call:
