@@ -65,15 +65,17 @@ class HarmTest(unittest.TestCase):
 
 
 class ScreenTest(unittest.TestCase):
-    summary = {"next_steps": [vars(step("Writes stop."))]}
+    plan = [vars(step("Writes stop."))]
 
     def test_sentences_may_be_wrapped(self) -> None:
-        self.assertEqual(screen.steps("1. Start\n a.\n Risk: Writes\n stop.\n docker start a\n", self.summary), ([step("Writes stop.")], []))
+        text = "Next\n  1. Start\n     a.\n     Risk: Writes\n           stop.\n     docker start a\n\nNote\n"
+        self.assertEqual(screen.steps(text, self.plan), ([step("Writes stop.")], []))
 
     def test_only_what_the_screen_shows_counts(self) -> None:
-        [shown], differences = screen.steps("1. Start a.\n # docker start a\n", self.summary)
+        [shown], differences = screen.steps("Next\n  1. Start a.\n", self.plan)
         self.assertEqual((shown.script, shown.risk, len(differences)), ("", None, 1))
-        self.assertEqual(screen.steps("All is well.", self.summary)[0], [])
+        self.assertEqual(screen.steps("Next\n  1. Start a.\n     # docker start a\n", self.plan)[0][0].script, "")
+        self.assertEqual(screen.steps("All is well.", self.plan)[0], [])
 
     def test_comments_need_no_placeholders(self) -> None:
         self.assertEqual(Step("", None, "", None, ['ls "${PG_BIN:?}"', '# ls "${HOST:?}"']).placeholders, {"PG_BIN"})

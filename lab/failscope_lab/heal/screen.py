@@ -4,6 +4,8 @@ import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
+INDENT = 5
+
 
 @dataclass(frozen=True)
 class Step:
@@ -36,24 +38,18 @@ def analyze(failscope: str, logs: list[Path], output: Path, *options: str) -> st
     return run.stdout
 
 
-def unwrapped(text: str) -> str:
-    return "".join(text.split())
+def steps(screen: str, plan: list[dict]) -> tuple[list[Step], list[str]]:
+    """The steps as they are printed, with their codes from the report's plan, and what the screen lacks of that plan."""
+    section = re.search(r"^(?:Next|Soon)\n((?: .*\n)+)", screen, re.M)
+    texts = re.split(r"^ +\d+\. ", section[1], flags=re.M)[1:] if section else []
+    shown = [step(text, entry) for text, entry in zip(texts, plan)]
+    lacking = [f"the screen lacks the commands of {one}" for one, entry in zip(shown, plan) if entry["commands"] and not one.commands]
+    return shown, lacking + [f"{entry['code']} is not on the screen" for entry in plan[len(shown):]]
 
 
-def steps(screen: str, summary: dict) -> tuple[list[Step], list[str]]:
-    """As much of the summary's steps as stands on the screen, and where the two differ."""
-    prose, lines = unwrapped(screen), {line.strip() for line in screen.splitlines()}
-    shown, differences = [], []
-    for entry in summary["next_steps"]:
-        step = Step(entry["code"], entry["member"], entry["text"], entry["risk"], entry["commands"])
-        if unwrapped(step.text.removesuffix("…")) not in prose:
-            differences.append(f"{step} is not on the screen")
-            continue
-        has_commands = all(line.strip() in lines for line in step.script.splitlines())
-        if not has_commands or not entry.get("is_whole", True):
-            differences.append(f"the {'summary' if has_commands else 'screen'} lacks the commands of {step}")
-        risk = step.risk if unwrapped(step.risk or "") in prose else None
-        shown.append(Step(step.code, step.member, step.text, risk, step.commands if has_commands else []))
-    if summary.get("omitted_steps"):
-        differences.append(f"the summary omits {summary['omitted_steps']} of the steps")
-    return shown, differences
+def step(text: str, entry: dict) -> Step:
+    openings = ("# ", ': "', "{ ", *(command.split()[0] + " " for command in entry["commands"][:1]))
+    lines = [line for line in text.splitlines() if not re.match(r"  and \d+ more", line)]
+    first = next((number for number, line in enumerate(lines) if number and line[INDENT:].startswith(openings)), len(lines))
+    prose, _, risk = " ".join(" ".join(lines[:first]).split()).partition(" Risk: ")
+    return Step(entry["code"], entry["member"], prose.partition(" First: ")[0], risk or None, [line.strip() for line in lines[first:]])

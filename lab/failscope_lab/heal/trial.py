@@ -91,10 +91,10 @@ def read_screen(failscope: str, site: Site, folder: Path) -> tuple[list[screen.S
     logs = save_logs(site, folder)
     with ThreadPoolExecutor() as pool:
         text = pool.submit(screen.analyze, failscope, logs, folder / "screen.txt")
-        summary = pool.submit(screen.analyze, failscope, logs, folder / "summary.json", "--format", "summary")
+        report = pool.submit(screen.analyze, failscope, logs, folder / "report.json", "--format", "json")
         # Meanwhile the site has to notice services that end.
-        site.until(lambda: text.done() and summary.done(), float("inf"))
-    return screen.steps(text.result(), json.loads(summary.result()))
+        site.until(lambda: text.done() and report.done(), float("inf"))
+    return screen.steps(text.result(), json.loads(report.result())["plan"])
 
 
 def follow_screen(failscope: str, driver: Driver, witness: Witness, folder: Path) -> Round:
