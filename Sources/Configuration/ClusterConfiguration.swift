@@ -13,7 +13,7 @@ struct ClusterConfiguration: Sendable {
 
   /// One for each `scope`.
   static func all(in given: [Document]) -> [ClusterConfiguration] {
-    let documents = given.filter { $0.problem == nil }
+    let documents = given.filter { $0.problem == nil && !$0.isSnippet(among: given) }
     // Further Compose files are more often alternatives than additions.
     let compose = documents.of(.compose).min { $0.path.count < $1.path.count }
     let services = compose.map { Service.all(in: $0, among: documents) } ?? []
@@ -56,7 +56,7 @@ struct ClusterConfiguration: Sendable {
   /// Each file with the variables of each container or unit that runs it.
   private static func members(in documents: [Document], _ services: [Service]) -> [Settings] {
     let files = patroniFiles(in: documents)
-    let taken = Set(services.flatMap(\.environmentFiles))
+    let taken = Set(services.flatMap(\.environmentFiles).map(\.path))
     let units = documents.of(.environment).filter { !taken.contains($0.path) && $0.settings.has("patroni") }
     let containers = services.filter { $0.environment.has("patroni") }
     let computed = documents.of(.script).flatMap { script in
@@ -69,7 +69,10 @@ struct ClusterConfiguration: Sendable {
         files.allSatisfy { $0.path.nearness(to: unit.path) <= path.nearness(to: unit.path) }
       }
       let (common, named) = near.map { $0.settings.below("patroni") }.partitioned { $0.has("name") }
-      let own = containers.filter { files.count == 1 || $0.uses(path) }.map { $0.environment.below("patroni") } + named
+      let own =
+        containers.filter { files.count == 1 || documents.filter { $0.path == path }.contains(where: $0.uses) }.map {
+          $0.environment.below("patroni")
+        } + named
       return (own.isEmpty ? [Settings()] : own).map { common.reduce(file, +) + $0 }
     }
     let all = files.isEmpty ? containers.map { $0.environment.below("patroni") } : variants
@@ -96,7 +99,7 @@ struct ClusterConfiguration: Sendable {
   }
 
   private static func stores(in documents: [Document], _ services: [Service]) -> [Settings] {
-    let taken = Set(services.flatMap(\.environmentFiles))
+    let taken = Set(services.flatMap(\.environmentFiles).map(\.path))
     let files =
       documents.of(.etcd).map(\.settings)
       + documents.of(.environment).filter { !taken.contains($0.path) }.map { $0.settings.below("etcd") }
@@ -122,13 +125,23 @@ struct ClusterConfiguration: Sendable {
   }
 }
 
+extension Document {
+  /// Debian keeps the section for the DCS in a file of its own, and copies it into Patroni's file.
+  func isSnippet(among documents: [Document]) -> Bool {
+    func isOfStore(_ setting: Setting) -> Bool {
+      ["etcd", "consul", "zookeeper"].contains(where: setting.key.hasPrefix)
+    }
+    return kind == .patroni && problem == nil && settings.all.allSatisfy(isOfStore)
+      && documents.of(.patroni).contains {
+        $0.location.folder == location.folder && $0.settings.has("scope") && $0.settings.all.contains(where: isOfStore)
+      }
+  }
+}
+
 extension [Document] {
   func of(_ kind: Document.Kind) -> [Document] { filter { $0.kind == kind } }
 }
 
 extension String {
   var imageVersion: String { String(suffix { $0 != ":" }.trimmingPrefix("v")) }
-
-  /// The length of the common beginning of two paths.
-  func nearness(to other: String) -> Int { zip(utf8, other.utf8).prefix { $0 == $1 }.count }
 }

@@ -13,14 +13,16 @@ extension ConfiguredCluster {
       Set(values.compactMap(\.self)).count == 1 ? values.firstNonNil(\.self) : nil
     }
     func own(_ key: String) -> String? { agreed(cluster.members.map { $0.own[key]?.value }) }
-    // A copy of a host's /etc shows where a file is on that host, and a mount where it is in a container.
-    func origin(_ kind: Document.Kind) -> String? {
-      agreed(
-        cluster.documents.of(kind).map { file in
-          agreed(file.hasPlaceholders ? [] : cluster.services.map { $0.place(of: file.path) })
-            ?? file.path.firstRange(of: "/etc/").map { String(file.path[$0.lowerBound...]) }
-        }
-      )
+    let containers = cluster.services.map { $0.facts(files: cluster.documents.filter($0.uses)) }
+    self.containers = containers
+    // A copy of a host's /etc shows where a file is on that host.
+    func origin(_ placeholder: String, _ kind: Document.Kind) -> String? {
+      let inside = containers.compactMap { $0.paths[placeholder] }
+      let onHosts = cluster.documents.of(kind).map { file in
+        agreed(file.hasPlaceholders ? [] : cluster.services.filter { $0.uses(file) }.map { $0.place(of: file) })
+          ?? file.path.firstRange(of: "/etc/").map { String(file.path[$0.lowerBound...]) }
+      }
+      return agreed(inside.isEmpty ? onHosts : inside)
     }
     scope = own("scope")
     for member in cluster.members {
@@ -42,14 +44,12 @@ extension ConfiguredCluster {
     }
     let values = [
       "CLUSTER": scope, "DATA_DIRECTORY": directory, "PG_BIN": own("postgresql.bin_dir"),
-      "PATRONI_YML": origin(.patroni), "HAPROXY_CFG": origin(.haproxy), "REPMGR_CONF": origin(.repmgr),
+      "PATRONI_YML": origin("PATRONI_YML", .patroni), "HAPROXY_CFG": origin("HAPROXY_CFG", .haproxy),
+      "REPMGR_CONF": origin("REPMGR_CONF", .repmgr),
       "REPLICATION_USER": own("postgresql.authentication.replication.username"), "DCS_HOST": stores.first?.host,
       "DCS_PORT": stores.first?.port.map(String.init), "DCS_HOSTS": urls.isEmpty ? nil : urls.joined(separator: ","),
     ]
-    // They go into commands, so they must mean nothing to a shell, to SQL or as an option.
-    placeholders = values.compactMapValues(\.self).filter {
-      !$1.hasPrefix("-") && $1.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-/:,".contains($0)) }
-    }
+    placeholders = values.compactMapValues(\.self).filter { $1.isPlain && !$1.isEmpty }
     settings = cluster.observedSettings
   }
 }

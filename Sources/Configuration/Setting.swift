@@ -93,6 +93,8 @@ extension StringProtocol {
   var unquoted: String { String(trimmed.trimming { $0 == "\"" || $0 == "'" }) }
   var words: [String] { split(whereSeparator: \.isWhitespace).map(\.unquoted) }
   var known: String? { contains(Template.mark) ? nil : String(self) }
-  var fileName: String { String(split(separator: "/").last ?? "") }
-  var folder: String { String(dropLast(fileName.count)) }
+}
+
+extension Collection {
+  var only: Element? { count == 1 ? first : nil }
 }

@@ -29,7 +29,7 @@ struct ContainerSurvey {
 
   init(_ container: Container, among others: [Container], docker: Docker) {
     (self.container, self.others, self.docker) = (container, others, docker)
-    let named = Launch.all(in: container.command.joined(separator: " "), of: container)
+    let named = Launch.all(in: container.command.joined(separator: " "), variable: container.variable)
     let signs =
       [container["Image"], container.facts.service] + container.mounts.keys
       + container.variables.map { String($0.prefix { $0 != "=" }) }
@@ -93,7 +93,7 @@ struct ContainerSurvey {
     let scripts = container.command.filter { $0.hasSuffix(".sh") || $0.contains("entrypoint") }.prefix(2)
     let paths = scripts.flatMap { $0.contains("/") ? [$0] : [$0, "/usr/local/bin/" + $0] }
     return paths.compactMap { container.resolved($0) }.flatMap { (try? docker.files(at: $0, in: container)) ?? [] }
-      .flatMap { Launch.all(in: $0.text, of: container) }
+      .flatMap { Launch.all(in: $0.text, variable: container.variable) }
   }
 
   private mutating func readStore(_ launch: Launch) {

@@ -8,6 +8,8 @@ public struct ConfiguredCluster: Hashable, Sendable {
   public var backends: [String: Bool] = [:]
   /// The values of placeholders in commands, such as `DATA_DIRECTORY`, where all files agree on them.
   public var placeholders: [String: String] = [:]
+  /// The services of a Compose file, without a state; `name` is empty unless the file gives one.
+  public var containers: [ContainerFacts] = []
 
   public init() {}
 

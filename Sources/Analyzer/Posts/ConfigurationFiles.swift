@@ -67,8 +67,9 @@ public struct ConfigurationFiles {
     looks += 1
     guard !isFull, !System.isPipe(path), !Self.isProse(path) || path.hasSuffix(".txt"),
       let bytes = try? FileContents.decompressed(path, limit: Document.largest + 1), !bytes.contains(0),
-      let document = Document(String(decoding: bytes, as: UTF8.self), path: path)
+      var document = Document(String(decoding: bytes, as: UTF8.self), path: path)
     else { return false }
+    document.locate(in: System.realPath(of: ".") ?? "")
     documents.append(document)
     return true
   }

@@ -14,6 +14,8 @@ public struct Document: Sendable {
   }
 
   public let path: String
+  /// Its path from the root, by which it is compared with others and with mounts.
+  private(set) var location: String
   public let kind: Kind
   /// Why it could not be read, with `path:line`.
   public private(set) var problem: String?
@@ -30,7 +32,11 @@ public struct Document: Sendable {
 
   init(_ kind: Kind, path: String, settings: Settings, lines: [Setting] = []) {
     (self.kind, self.path, self.settings, self.lines) = (kind, path, settings, lines)
+    location = path.resolved(in: "")
   }
+
+  /// Says which folder a relative path starts from.
+  public mutating func locate(in folder: String) { location = path.resolved(in: folder) }
 
   /// Nil if the text is no configuration; `firstLine` is its place in a longer file.
   public init?(_ text: String, path: String, firstLine: Int = 1) {
@@ -127,7 +133,8 @@ public struct Document: Sendable {
       for (key, value) in node.mapping ?? [] where key.scalar != "<<" {
         // A value named `command` would be hidden, but that of a container holds the flags of etcd.
         let name = kind == .compose && key.scalar == "command" ? "arguments" : key.scalar ?? ""
-        visit(value, keys + [name], line: key.location.line)
+        // The name of a service may have dots, but no slashes.
+        visit(value, keys + [keys == ["services"] ? name.replacing(".", with: "/") : name], line: key.location.line)
       }
     }
     do {

@@ -1,9 +1,9 @@
 /// The program of a cluster that a command or a script starts.
-struct Launch {
-  enum Program: String, CaseIterable { case patroni, etcd, haproxy, pgbouncer }
+public struct Launch: Sendable {
+  public enum Program: String, CaseIterable, Sendable { case patroni, etcd, haproxy, pgbouncer }
 
-  let program: Program
-  let arguments: [String]
+  public let program: Program
+  public let arguments: [String]
 
   /// Programs that run their arguments.
   private static let wrappers: Set = [
@@ -11,14 +11,14 @@ struct Launch {
     "dumb-init", "python", "python3",
   ]
 
-  /// In the order of the text, with the container's variables filled in.
-  static func all(in script: String, of container: Container) -> [Launch] {
+  /// In the order of the text, with variables filled in.
+  public static func all(in script: String, variable: (String) -> String?) -> [Launch] {
     var assigned: [Substring: String] = [:]
     let commands = script.replacing("\\\n", with: " ").split { $0.isNewline || ";&|".contains($0) }
     return commands.prefix(2000).compactMap { command in
       let expanded = command.prefix(4096).replacing(#/\$\{(\w+)(?::?-([^}]*))?\}|\$(\w+)/#, maxReplacements: 20) {
         let name = $0.1 ?? $0.3 ?? ""
-        return (assigned[name] ?? container.variable(String(name)) ?? String($0.2 ?? $0.0)).prefix(1024)
+        return (assigned[name] ?? variable(String(name)) ?? String($0.2 ?? $0.0)).prefix(1024)
       }
       let words = expanded.filter { $0 != "\"" && $0 != "'" }.split(whereSeparator: \.isWhitespace).map(String.init)
         .prefix { !$0.hasPrefix("#") && !$0.contains(">") }
@@ -31,7 +31,7 @@ struct Launch {
     // In `sh -c psql -h etcd`, the command is psql.
     let inner = whole.firstIndex { ["-c", "-ec", "-lc", "-exc"].contains($0) }.map { $0 + 1 } ?? 0
     let words = Array(whole[inner...].drop { $0.contains("=") || ["then", "else"].contains($0) })
-    guard let first = words.first?.lastPart else { return nil }
+    guard let first = words.first?.fileName else { return nil }
     let isWrapped = Self.wrappers.contains(first) || first.hasSuffix(".sh") || first.contains("entrypoint")
     // In `gosu patroni patroni /etc/patroni`, the first is a user and the last a folder.
     let found = words.indices.prefix(isWrapped ? .max : 1).compactMap { index -> (Int, Program)? in
@@ -39,14 +39,14 @@ struct Launch {
       guard index == 0 || !word.contains("/") || word.contains("bin/") || word.hasSuffix(".py"),
         index == 0 || !["-u", "-h", "--name", "gosu", "su-exec", "su"].contains(words[index - 1])
       else { return nil }
-      return Program(rawValue: word.lastPart.replacing(".py", with: "")).map { (index, $0) }
+      return Program(rawValue: word.fileName.replacing(".py", with: "")).map { (index, $0) }
     }
     guard let (index, program) = found.last(where: { $0.1 == found.first?.1 }) else { return nil }
     (self.program, arguments) = (program, Array(words[(index + 1)...]))
   }
 
   /// The files and folders of its configuration.
-  var paths: [String] {
+  public var paths: [String] {
     let words = arguments.flatMap { $0.split(separator: "=") }
     return switch program {
     case .patroni: arguments.filter { !$0.hasPrefix("-") }
