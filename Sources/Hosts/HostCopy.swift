@@ -17,6 +17,8 @@ public struct HostCopy {
   public internal(set) var notes: [String] = []
   private(set) var (bytes, isOver) = (0, false)
   private var (refused, failures) = ([String](), [String]())
+  /// The configurations that have not arrived whole.
+  private var cut: [String] = []
   /// The file that the next bytes belong to; it is made with the first of them.
   private var open: (local: String, remote: String)?
 
@@ -30,9 +32,20 @@ public struct HostCopy {
 
   /// What did not arrive, and the cure.
   public var losses: [String] {
-    let all = failures + (refused.isEmpty ? [] : [HostConnection.refusal(of: refused)])
-    return all.isEmpty && files.isEmpty ? ["it has no log of that time; check --since"] : all
+    obstacles.isEmpty && files.isEmpty ? ["it has no log of that time; check --since"] : obstacles
   }
+
+  /// The same for an audit.
+  public var lossesOfConfiguration: [String] {
+    let all =
+      obstacles
+      + cut.map {
+        "\($0) is not read to its end: the limits are \(Self.mostConfigurations) files of \(Self.largestConfiguration >> 10) KiB"
+      }
+    return all.isEmpty && facts.files.isEmpty ? ["no configuration was found on it"] : all
+  }
+
+  private var obstacles: [String] { failures + (refused.isEmpty ? [] : [HostConnection.refusal(of: refused)]) }
 
   mutating func end(because reason: String) {
     if !isOver { failures.append(bytes > 0 ? "only a part arrived: \(reason)" : reason) }
@@ -42,7 +55,7 @@ public struct HostCopy {
   /// `taken` are the names of the other hosts.
   mutating func take(_ part: HostReply.Part, taken: [String], into folder: inout ScratchFolder) {
     guard !isOver else { return }
-    guard bytes < Self.mostBytes, files.count + refused.count + failures.count < Self.mostFiles else {
+    guard bytes < Self.mostBytes, files.count + refused.count + failures.count + cut.count < Self.mostFiles else {
       return end(because: "it sends more than 4 GiB or \(Self.mostFiles) files; choose a shorter time")
     }
     switch part {
@@ -70,6 +83,7 @@ public struct HostCopy {
     case "failed": failures.append("\(value) could not be read to its end")
     case "configuration" where facts.files.count < Self.mostConfigurations:
       configuration = ("\(title)/\(value.trimmingPrefix("/"))", [])
+    case "configuration", "cut": cut.append(value)
     case "log":
       // The oldest file comes first, and rotated files count backwards.
       let kind = LogKind(path: value)

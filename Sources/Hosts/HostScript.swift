@@ -9,6 +9,9 @@ public enum HostScript {
   /// Everything but the logs.
   public static var describing: String { text("describe", [:]) }
 
+  /// The configuration, also the files that only an audit needs.
+  public static var auditing: String { text("audit", [:]) }
+
   /// The values must need no escapes.
   static func text(_ task: String, _ variables: [String: String]) -> String {
     let values = variables.map { "\($0)='\($1)'\n" }.sorted().joined()

@@ -112,14 +112,16 @@ find_journal() {
 }
 
 configuration() {
-  for file in $agents $poolers $(for folder in $data; do existing "$folder/patroni.dynamic.json"; done | grep '/patroni.dynamic.json$') \
+  for file in "$@" $agents $poolers $(for folder in $data; do existing "$folder/patroni.dynamic.json"; done | grep '/patroni.dynamic.json$') \
     $(existing "$root"/etc/haproxy/*.cfg "$root"/etc/haproxy/conf.d/*.cfg "$root"/etc/default/etcd "$root"/etc/etcd/etcd.conf* "$root"/etc/repmgr.conf); do
     [ -r "$file" ] || { mark refused "$file"; continue; }
+    [ "$(wc -c < "$file")" -le 262144 ] || mark cut "$file"
     mark configuration "$file"
     head -c 262144 "$file" | sed -E \
       -e 's#(://[^/:@ ]*:)[^@ ]*@#\1hidden@#g' \
       -e 's/(stats auth|[[:space:]-]password)[[:space:]]+[^=: ].*/\1 hidden/' \
       -e 's/("[^"]*(pass|secret|token|command|conninfo)[^"]*": *)"([^"\\]|\\.)*"/\1"hidden"/g' \
+      -e 's/^([a-z_]*(command|conninfo)[[:space:]]*=).*/\1 hidden/' \
       -e '/^[{]/!s/((pass|PASS|secret|SECRET|token|TOKEN)(word|WORD|wd)?["'\'']?[[:space:]]*:)[[:space:]].*/\1 hidden/' \
       -e 's/((pass|PASS|secret|SECRET|token|TOKEN)[A-Za-z_]*[[:space:]]*=[[:space:]]*)("[^"]*"|'\''[^'\'']*'\''|[^"'\'' ]*)/\1hidden/g'
   done
@@ -137,6 +139,18 @@ version() {
 
 describe() {
   configuration
+  version
+}
+
+# A link must keep its name or its folder: with sudo, one could lead to any file.
+audit() {
+  configuration $(
+    for folder in $data $(setting config_dir $agents | rooted); do existing "$folder/pg_hba.conf" "$folder/postgresql.auto.conf"; done |
+      grep -E '/(pg_hba|postgresql[.]auto)[.]conf$'
+    existing $(sed -n 's/^%include[[:space:]]*//p' $poolers /dev/null 2> /dev/null | sed 's#^[^/]#/etc/pgbouncer/&#' | rooted) |
+      grep '/etc/pgbouncer/'
+    existing "$root"/etc/patroni_env.conf "$root"/etc/repmgr/*/repmgr.conf "$root"/etc/etcd/etcd.y*ml "$root"/etc/systemd/system/etcd.service
+  )
   version
 }
 
@@ -239,11 +253,12 @@ main() {
     return
   fi
   find_places
-  places=$(folders)
+  places=
+  [ "$1" = audit ] || places=$(folders)
   for folder in $places $data $(existing "$root"/etc/patroni "$root"/var/lib/pgsql "$root"/var/log/gitlab); do
     [ -r "$folder" ] || mark refused "$folder"
   done
-  find_journal
+  [ "$1" = audit ] || find_journal
   "$1"
   mark end
 }
