@@ -124,6 +124,7 @@ struct ContainerSurvey {
     documents.append(own)
     if let dynamic, let document = Document(dynamic.text, path: container.title(of: dynamic.path)) {
       stored = (document, dynamic.header.changedAt)
+      problems += [document.flaw].compactMap(\.self)
     }
     let programs =
       own["postgresql.bin_dir"]

@@ -15,7 +15,10 @@ extension Docker {
   func files(at path: String, in container: Container) throws -> [File] {
     var files: [File] = []
     try copy(path, from: container, limit: 4 << 20) { name, header in
-      guard header.size <= Document.largest, files.count < 32 else { return nil }
+      guard header.size <= Document.largest, files.count < 32 else {
+        guard [".yml", ".yaml", ".cfg", ".ini", ".json"].contains(where: (name ?? path).hasSuffix) else { return nil }
+        throw DockerError("it has more than \(Document.largest >> 10) KiB in a file, or more than 32 files")
+      }
       files.append(File(path: name.map { "\(path)/\($0)" } ?? path, header: header))
       return { files[files.count - 1].bytes += $0 }
     }
