@@ -130,7 +130,7 @@ struct AnalysisRun {
       if isEmpty, isIncomplete { throw ExitStatus.notAnalyzed }
       throw Failure(
         isEmpty
-          ? "the input is empty. Give the logs of Patroni, PostgreSQL, etcd, HAProxy or PgBouncer."
+          ? "the input is empty. Give the logs of Patroni, PostgreSQL, etcd, HAProxy or PgBouncer; 'failscope audit' judges their configuration."
           : result.refusal
       )
     }
