@@ -15,7 +15,7 @@ public struct BatchAnalysis: Sendable {
     var files = ConfigurationFiles()
     // A bundle counts the lines of all files.
     let period = options.keepsSightings ? nil : ChosenPeriod(since: options.since, until: options.until)
-    let plan = InputPlan(paths: paths, period: period) { files.add($0) }
+    let plan = InputPlan(paths: paths, period: period) { files.add($0, isNamed: paths.contains($0)) }
     let complaints = mistakes.map(\.description)
     var result = run(
       plan,

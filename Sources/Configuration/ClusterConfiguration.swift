@@ -5,136 +5,80 @@ struct ClusterConfiguration: Sendable {
   let documents: [Document]
   let services: [Service]
   let members: [ConfiguredMember]
+  /// Those of the members, with copies.
+  let sources: [MemberSource]
   /// The settings of each etcd, with `version` if its image shows one.
   let stores: [Settings]
-  let poolers: [Settings]
+  let poolers: [Document]
   /// Those that lead to this cluster.
   let backends: [Backend]
+  let otherBackends: [Backend]
+  /// Whether it comes from a Compose file that stands beside the usual one.
+  let isAlternative: Bool
 
-  /// One for each `scope`.
-  static func all(in given: [Document]) -> [ClusterConfiguration] {
-    let documents = given.filter { $0.problem == nil && !$0.isSnippet(among: given) }
-    // Further Compose files are more often alternatives than additions.
-    let compose = documents.of(.compose).min { $0.path.count < $1.path.count }
-    let services = compose.map { Service.all(in: $0, among: documents) } ?? []
-    let members = members(in: documents, services)
-    let scopes = Array(members.compactMap { $0["scope"]?.value }.uniqued())
-    guard scopes.count > 1 else { return [ClusterConfiguration(members, documents, services, isAlone: true)] }
-    return scopes.map { scope in
-      ClusterConfiguration(members.filter { $0["scope"]?.value == scope }, documents, services, isAlone: false)
-    }
-  }
-
-  private init(_ files: [Settings], _ documents: [Document], _ services: [Service], isAlone: Bool) {
-    (self.documents, self.services) = (documents, services)
-    let stored = isAlone ? documents.of(.cluster).last?.settings : nil
-    let bootstrap = files.first { $0.has("bootstrap") }?.below("bootstrap.dcs")
-    let members = (files.isEmpty && stored != nil ? [Settings()] : files).map {
-      ConfiguredMember(own: $0, stored: stored, bootstrap: bootstrap)
-    }
+  /// `neighbours` are the members of other clusters.
+  init(
+    sources: [MemberSource],
+    documents: [Document],
+    services: [Service],
+    backends: [Backend],
+    neighbours: [MemberSource],
+    isAlternative: Bool
+  ) {
+    (self.sources, self.documents, self.services, self.isAlternative) = (sources, documents, services, isAlternative)
+    let stored = documents.of(.cluster).last?.settings
+    let bootstrap = sources.first { $0.settings.has("bootstrap") }?.settings.below("bootstrap.dcs")
+    let members = (sources.isEmpty && stored != nil ? [MemberSource(settings: Settings(), location: "")] : sources)
+      .uniqued(on: \.identity).map { ConfiguredMember($0, stored: stored, bootstrap: bootstrap) }
     self.members = members
     stores = Self.stores(in: documents, services)
-    poolers = documents.of(.pgbouncer).filter { $0.settings.has("databases") || $0.settings.has("listen_port") }.map {
-      Self.pooler($0, among: documents)
-    }
+    poolers = documents.of(.pgbouncer).filter { $0.settings.has("databases", "listen_port") }
     let known = members.flatMap { [$0.port, $0.address?.port] }.compactMap(\.self)
-    let ports = Set((known.isEmpty ? [5432] : known) + [6432] + poolers.compactMap { $0["listen_port"]?.number })
-    let all = Backend.all(in: documents.of(.haproxy)).filter {
-      $0.servers.contains { $0.address.port.map(ports.contains) ?? false }
+    let ports = Set(
+      (known.isEmpty ? [5432] : known) + [6432] + poolers.compactMap { $0.settings["listen_port"]?.number }
+    )
+    let all = backends.filter { $0.servers.contains { $0.address.port.map(ports.contains) ?? false } }
+    // One that names no member may be of any cluster that lies as near.
+    func isUndisputed(_ backend: Backend) -> Bool {
+      let rivals = neighbours.filter { $0.stack == sources.first?.stack }.map { ($0.location, false) }
+      return (sources.map { ($0.location, true) } + rivals).nearest(to: backend.location, by: \.0).allSatisfy(\.1)
     }
-    let own = all.filter { $0.servers.contains { server in members.contains { $0.isAt(server.address) } } }
-    backends = own.isEmpty && isAlone ? all : own
+    let named = all.filter { $0.servers.contains { server in members.contains { $0.isAt(server.address) } } }
+    let own = named.isEmpty ? all.filter(isUndisputed) : named
+    let headers = Set(own.map(\.header))
+    self.backends = Backend.withPurposes(own, isStandby: members.first?.cluster?.has("standby_cluster"))
+    otherBackends = backends.filter { !headers.contains($0.header) }
   }
 
-  var writeBackends: [Backend] { backends.filter { !$0.isForReads } }
+  var writeBackends: [Backend] { backends.filter { $0.purpose == .writes } }
 
   var areAllMembersKnown: Bool {
     members.count > 1
       && writeBackends.contains { $0.servers.count == members.count && !$0.servers.contains(where: \.isTemplate) }
   }
 
-  /// Each file with the variables of each container or unit that runs it.
-  private static func members(in documents: [Document], _ services: [Service]) -> [Settings] {
-    let files = patroniFiles(in: documents)
-    let taken = Set(services.flatMap(\.environmentFiles).map(\.path))
-    let units = documents.of(.environment).filter { !taken.contains($0.path) && $0.settings.has("patroni") }
-    let containers = services.filter { $0.environment.has("patroni") }
-    let computed = documents.of(.script).flatMap { script in
-      let edit = script.lines.first { $0.text.contains("sed ") }
-      let edited = ["name", "restapi.connect_address", "postgresql.connect_address"].compactMap { edit?.with(key: $0) }
-      return (script.settings.below("patroni").all + edited).map { $0.with(text: String(Template.mark)) }
-    }
-    let variants = files.flatMap { path, file -> [Settings] in
-      let near = units.filter { unit in
-        files.allSatisfy { $0.path.nearness(to: unit.path) <= path.nearness(to: unit.path) }
-      }
-      let (common, named) = near.map { $0.settings.below("patroni") }.partitioned { $0.has("name") }
-      let own =
-        containers.filter { files.count == 1 || documents.filter { $0.path == path }.contains(where: $0.uses) }.map {
-          $0.environment.below("patroni")
-        } + named
-      return (own.isEmpty ? [Settings()] : own).map { common.reduce(file, +) + $0 }
-    }
-    let all = files.isEmpty ? containers.map { $0.environment.below("patroni") } : variants
-    // Copies of one file, also with later changes, are one member.
-    return all.map { $0 + Settings(computed) }.uniqued { member in
-      [
-        member["scope"]?.text, member["name"]?.value ?? member.all.first?.path, member["restapi.connect_address"]?.text,
-        member["postgresql.connect_address"]?.text,
-      ]
-    }
-  }
-
-  /// Patroni merges the files of a folder; they are such parts if no two of them set the same basic key.
-  private static func patroniFiles(in documents: [Document]) -> [(path: String, settings: Settings)] {
-    documents.of(.patroni).sorted { ($0.path.folder, $0.path) < ($1.path.folder, $1.path) }.chunked(on: \.path.folder)
-      .flatMap { _, files in
-        let areParts = ["name", "postgresql.data_dir", "restapi.listen"].allSatisfy { key in
-          files.count { $0.settings[key] != nil } <= 1
-        }
-        return areParts
-          ? files.prefix(1).map { ($0.path, files.map(\.settings).reduce(Settings(), +)) }
-          : files.map { ($0.path, $0.settings) }
-      }
-  }
-
+  /// With a file, etcd ignores its variables and its other flags.
   private static func stores(in documents: [Document], _ services: [Service]) -> [Settings] {
-    let taken = Set(services.flatMap(\.environmentFiles).map(\.path))
+    let taken = Set(services.flatMap { $0.environmentFiles + $0.files }.map(\.id))
+    let free = documents.filter { !taken.contains($0.id) }
+    let hostsWithFile = Set(free.filter { $0.settings.has("etcd.config-file") }.map(\.location.host))
     let files =
-      documents.of(.etcd).map(\.settings)
-      + documents.of(.environment).filter { !taken.contains($0.path) }.map { $0.settings.below("etcd") }
-    let containers = services.map { service in
+      free.of(.etcd).map(\.settings)
+      + free.of(.environment).filter { !hostsWithFile.contains($0.location.host) }.map { $0.settings.below("etcd") }
+    let containers = services.flatMap { service in
       let version = service.settings["image"].map { $0.with(key: "version", text: $0.text.imageVersion) }
-      return service.environment.below("etcd") + Settings([version].compactMap(\.self))
+      let own = service.environment.below("etcd")
+      let scripts = own.isEmpty ? [] : service.files.of(.script)
+      let computed = Settings(scripts.flatMap { $0.settings.below("etcd").all }.map(\.unknown))
+      let usesFile =
+        own.has("config-file") || !own.has("initial-cluster", "advertise-client-urls", "listen-client-urls")
+      return (usesFile ? service.files.of(.etcd).map(\.settings) : [computed + own]).map {
+        $0 + Settings(service.image.contains("etcd") ? [version].compactMap(\.self) : [])
+      }
     }
     return (files + containers).filter {
       $0.has("initial-cluster", "advertise-client-urls", "listen-client-urls") && !$0.has("config-file")
     }
-  }
-
-  /// With what it includes; a file that is not there may set any size.
-  private static func pooler(_ document: Document, among documents: [Document]) -> Settings {
-    document.lines.filter { $0.text.hasPrefix("%include") }.reduce(document.settings) { settings, line in
-      let part = documents.filter { $0.path.fileName == line.text.words.last?.fileName }.max {
-        $0.path.nearness(to: line.path) < $1.path.nearness(to: line.path)
-      }
-      let later = Settings(document.settings.all.filter { $0.line > line.line })
-      return settings
-        + (part?.settings ?? Settings([line.with(key: "max_db_connections", text: String(Template.mark))])) + later
-    }
-  }
-}
-
-extension Document {
-  /// Debian keeps the section for the DCS in a file of its own, and copies it into Patroni's file.
-  func isSnippet(among documents: [Document]) -> Bool {
-    func isOfStore(_ setting: Setting) -> Bool {
-      ["etcd", "consul", "zookeeper"].contains(where: setting.key.hasPrefix)
-    }
-    return kind == .patroni && problem == nil && settings.all.allSatisfy(isOfStore)
-      && documents.of(.patroni).contains {
-        $0.location.folder == location.folder && $0.settings.has("scope") && $0.settings.all.contains(where: isOfStore)
-      }
   }
 }
 
@@ -144,4 +88,10 @@ extension [Document] {
 
 extension String {
   var imageVersion: String { String(suffix { $0 != ":" }.trimmingPrefix("v")) }
+
+  /// Whether it is a version before `other`; nil if it is none.
+  func isVersion(before other: [Int]) -> Bool? {
+    let numbers = split(separator: ".").prefix(2).compactMap { Int($0) }
+    return numbers.count == 2 ? numbers.lexicographicallyPrecedes(other) : nil
+  }
 }

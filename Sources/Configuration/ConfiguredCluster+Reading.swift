@@ -2,9 +2,9 @@ import Algorithms
 public import Model
 
 extension ConfiguredCluster {
-  /// One for each `scope` in the documents.
+  /// One for each cluster in the documents.
   public static func all(in documents: [Document]) -> [ConfiguredCluster] {
-    documents.isEmpty ? [] : ClusterConfiguration.all(in: documents).map(Self.init)
+    documents.isEmpty ? [] : Inventory(documents).clusters.filter { !$0.isAlternative }.map(Self.init)
   }
 
   private init(_ cluster: ClusterConfiguration) {
@@ -13,13 +13,13 @@ extension ConfiguredCluster {
       Set(values.compactMap(\.self)).count == 1 ? values.firstNonNil(\.self) : nil
     }
     func own(_ key: String) -> String? { agreed(cluster.members.map { $0.own[key]?.value }) }
-    let containers = cluster.services.map { $0.facts(files: cluster.documents.filter($0.uses)) }
+    let containers = cluster.services.map(\.facts)
     self.containers = containers
     // A copy of a host's /etc shows where a file is on that host.
     func origin(_ placeholder: String, _ kind: Document.Kind) -> String? {
       let inside = containers.compactMap { $0.paths[placeholder] }
-      let onHosts = cluster.documents.of(kind).map { file in
-        agreed(file.hasPlaceholders ? [] : cluster.services.filter { $0.uses(file) }.map { $0.place(of: file) })
+      let onHosts = cluster.documents.of(kind).filter { !$0.isEmbedded }.map { file in
+        agreed(file.hasPlaceholders ? [] : cluster.services.map { $0.place(of: file) })
           ?? file.path.firstRange(of: "/etc/").map { String(file.path[$0.lowerBound...]) }
       }
       return agreed(inside.isEmpty ? onHosts : inside)
@@ -30,11 +30,10 @@ extension ConfiguredCluster {
       let servers = cluster.backends.flatMap(\.servers).filter { member.isAt($0.address) && !$0.isTemplate }.map(\.name)
       hosts[name] = [member.address.flatMap { $0.isLocal ? nil : $0.host }].compactMap(\.self) + servers
     }
-    backends = Dictionary(cluster.backends.map { ($0.name, !$0.isForReads) }) { $1 }
-    let lists = ["etcd3.hosts", "etcd3.host", "etcd.hosts", "etcd.host", "consul.host", "zookeeper.hosts"].flatMap {
-      cluster.members.first?.own.list($0) ?? []
+    backends = Dictionary(cluster.backends.filter { $0.purpose != .unclear }.map { ($0.name, $0.purpose == .writes) }) {
+      $1
     }
-    let stores = lists.flatMap(\.addresses).filter { $0.host != nil && !$0.isLocal }
+    let stores = (cluster.members.first?.own.storeAddresses ?? []).filter { $0.host != nil && !$0.isLocal }
     let urls = stores.map {
       "\(own("etcd3.protocol") ?? own("etcd.protocol") ?? "http")://\($0.host ?? ""):\($0.port ?? 2379)"
     }
@@ -75,7 +74,7 @@ extension ClusterConfiguration {
     }
     let (member, server) = (members.first, writeBackends.first?.servers.first)
     // Patroni replaces times that break its rule.
-    let times = member?.timing == member?.timing?.adjusted ? "ttl loop_wait retry_timeout " : ""
+    let times = member?.timing == member?.timingInForce ? "ttl loop_wait retry_timeout " : ""
     let patroni = (times + "failsafe_mode synchronous_mode postgresql.use_pg_rewind").words.map {
       stated("patroni", member?[$0])
     }
@@ -83,7 +82,7 @@ extension ClusterConfiguration {
       stated("haproxy", server?.options[$0], unit: $0.hasSuffix("inter") ? 0.001 : 1)
     }
     let pooler = "server_login_retry server_connect_timeout query_wait_timeout".words.map {
-      stated("pgbouncer", poolers.first?[$0])
+      stated("pgbouncer", poolers.first?.settings[$0])
     }
     return (patroni + proxy + pooler).compactMap(\.self)
   }

@@ -1,7 +1,8 @@
 /// One Patroni, with the values that are in force for it.
 struct ConfiguredMember: Sendable {
+  let source: MemberSource
   /// Its file, overridden by its variables; empty if only the cluster's settings are given.
-  let own: Settings
+  var own: Settings { source.settings }
   /// The cluster's settings as they are stored in the DCS, if they are given.
   let stored: Settings?
 
@@ -21,8 +22,9 @@ struct ConfiguredMember: Sendable {
   /// Nil if they are not known.
   let cluster: Settings?
 
-  init(own: Settings, stored: Settings?, bootstrap: Settings?) {
-    (self.own, self.stored) = (own, stored)
+  init(_ source: MemberSource, stored: Settings?, bootstrap: Settings?) {
+    (self.source, self.stored) = (source, stored)
+    let own = source.settings
     cluster = stored ?? (own.has("bootstrap.dcs") ? own.below("bootstrap.dcs") : bootstrap)
   }
 
@@ -48,19 +50,24 @@ struct ConfiguredMember: Sendable {
     return own["tags.failover_priority"].map { $0.number.map { $0 > 0 } } ?? true
   }
 
-  /// Empty if Patroni does not write `pg_hba.conf`.
-  var accessRules: [Setting] {
-    [own.list("postgresql.pg_hba"), cluster?.list("postgresql.pg_hba") ?? [], own.list("bootstrap.pg_hba")].first {
-      !$0.isEmpty
-    } ?? []
-  }
-
   func isAt(_ other: Address) -> Bool {
     // Members on one host differ in their ports.
     if other.isLocal { return address?.isLocal == true && other.port == port }
-    let addresses = ["postgresql.connect_address", "restapi.connect_address", "postgresql.listen", "name"].compactMap {
-      own[$0]?.address
+    return own.isOfMember(at: other)
+  }
+}
+
+/// Of a member.
+extension Settings {
+  func isOfMember(at address: Address) -> Bool {
+    ["postgresql.connect_address", "restapi.connect_address", "postgresql.listen", "name"].contains {
+      self[$0]?.address.hasHost(of: address) == true
     }
-    return addresses.contains { $0.hasHost(of: other) }
+  }
+
+  var storeAddresses: [Address] {
+    ["etcd3.hosts", "etcd3.host", "etcd.hosts", "etcd.host", "consul.host", "zookeeper.hosts"].flatMap(list).flatMap(
+      \.addresses
+    )
   }
 }

@@ -8,6 +8,15 @@ public struct Setting: Hashable, Sendable {
   let text: String
   public let path: String
   public let line: Int
+  var form = Form.key
+  /// Of a hidden command, so that two can be compared.
+  private(set) var fingerprint: Int?
+
+  /// How it is written, which a correction has to follow.
+  enum Form: Hashable {
+    case key, flag
+    case variable(prefix: String)
+  }
 
   /// Commands and connection strings often hold a password, too.
   private static let secrets = ["pass", "secret", "token", "command", "conninfo", "credential", "auth", "key"]
@@ -16,17 +25,28 @@ public struct Setting: Hashable, Sendable {
     let name = key.split(separator: ".").last?.lowercased() ?? ""
     let isSecret = !text.isEmpty && Self.secrets.contains(where: name.contains)
     (self.key, self.text, self.path, self.line) = (key, isSecret ? String(Template.mark) : String(text), path, line)
+    // A host has put that word in place of a secret.
+    if name.hasSuffix("_command"), text.known != nil, !text.contains("hidden") {
+      fingerprint = String(text).filter { $0.isLetter || $0.isNumber }.hashValue
+    }
   }
 
-  func with(key: String? = nil, text: String? = nil) -> Setting {
-    Setting(key ?? self.key, text ?? self.text, path: path, line: line)
+  func with(key: String? = nil, text: String? = nil, form: Form? = nil) -> Setting {
+    var changed = Setting(key ?? self.key, text ?? self.text, path: path, line: line)
+    changed.form = form ?? self.form
+    if text == nil { changed.fingerprint = fingerprint }
+    return changed
   }
 
+  var unknown: Setting { with(text: String(Template.mark)) }
   var name: String { String(key.split(separator: ".").last ?? "") }
   /// Nil if it is not known.
   public var value: String? { text.known }
+  /// The value, unless it may be a connection string with a password.
+  var printable: String? { text.contains(where: "=@".contains) ? nil : value }
   var number: Int? { value.flatMap { Int32($0) }.map(Int.init) }
   var address: Address { Address(text) }
+  var addresses: [Address] { text.split(separator: ",").map { Address($0.unquoted) } }
 
   var isOn: Bool? {
     switch value?.lowercased() {
@@ -47,13 +67,6 @@ public struct Setting: Hashable, Sendable {
     let digits = text.prefix { $0.isNumber || $0 == "." || $0 == "-" }
     guard let number = Double(digits), abs(number) < 1e9 else { return nil }
     return units[text.dropFirst(digits.count).trimmed.lowercased()].map { $0 * number }
-  }
-
-  /// Whether both are known, and are no two spellings of one value.
-  func differs(from other: Setting) -> Bool {
-    guard let value, let others = other.value, value.lowercased() != others.lowercased() else { return false }
-    if let isOn, ![value, others].contains("quorum"), isOn == other.isOn { return false }
-    return !(megabytes != nil && megabytes == other.megabytes || seconds() != nil && seconds() == other.seconds())
   }
 }
 
@@ -97,4 +110,10 @@ extension StringProtocol {
 
 extension Collection {
   var only: Element? { count == 1 ? first : nil }
+
+  /// Those that fit, or all if none does.
+  func preferring(_ fits: (Element) -> Bool) -> [Element] {
+    let fitting = filter(fits)
+    return fitting.isEmpty ? Array(self) : fitting
+  }
 }

@@ -88,6 +88,22 @@ struct HostTests {
     #expect(report.input.sources.contains { $0.path.hasPrefix("ssh://pg2/") && $0.path.hasSuffix(server) })
   }
 
+  @Test func anAuditReadsTheHostsAndNamesWhatWasCut() throws {
+    let hosts = try Hosts()
+    try hosts.fill()
+    _ = try hosts.scratch.write(
+      #"{"ttl": 30, "postgresql": {"parameters": {"work_mem": "4MB"}}}"#,
+      to: "pg1/srv/pg/patroni.dynamic.json"
+    )
+    _ = try hosts.scratch.write("work_mem = '1GB'\n", to: "pg1/srv/pg/postgresql.auto.conf")
+    _ = try hosts.scratch.write(String(repeating: "#", count: 300_000), to: "pg2/etc/haproxy/haproxy.cfg")
+    let outcome = try failscope("audit ssh://pg1 ssh://pg2", environment: hosts.environment)
+    #expect(outcome.output.contains("ssh://pg1/") && outcome.output.contains("setting_overridden"))
+    #expect(
+      outcome.status == 1 && outcome.hasOneComplaint && outcome.errors.contains("haproxy.cfg is not read to its end")
+    )
+  }
+
   @Test func commandsGoToTheAddressAndABundleKeepsTheConfiguration() throws {
     let hosts = try Hosts()
     try hosts.fill()

@@ -4,80 +4,14 @@ import TestSupport
 import Testing
 
 @Suite struct AuditTests {
-  private static func member(_ number: Int) -> String {
-    """
-    scope: shop
-    name: pg\(number)
-    restapi:
-      listen: 0.0.0.0:8008
-      connect_address: 10.0.0.\(number):8008
-    etcd3:
-      hosts: 10.0.1.1:2379,10.0.1.2:2379,10.0.1.3:2379
-    watchdog:
-      mode: required
-    log:
-      level: INFO
-    bootstrap:
-      dcs:
-        ttl: 30
-        loop_wait: 10
-        retry_timeout: 10
-        failsafe_mode: true
-        postgresql:
-          use_pg_rewind: true
-          use_slots: true
-          parameters:
-            wal_log_hints: "on"
-            wal_keep_size: 8GB
-            max_slot_wal_keep_size: 50GB
-            max_connections: 200
-    postgresql:
-      listen: 0.0.0.0:5432
-      connect_address: 10.0.0.\(number):5432
-      data_dir: /data/pg
-      pg_hba:
-        - host replication replicator 10.0.0.0/24 scram-sha-256
-      authentication:
-        replication:
-          username: replicator
-          password: hunter2
-    tags:
-      nofailover: false
-    """
-  }
-
-  private static let files = [
-    "pg1.yml": member(1), "pg2.yml": member(2),
-    "haproxy.cfg": """
-    defaults
-      mode tcp
-      timeout client 12h
-      timeout server 12h
-    listen primary
-      bind *:5000
-      option httpchk GET /primary
-      default-server inter 2s fall 2 rise 1 on-marked-down shutdown-sessions
-      server pg1 10.0.0.1:5432 check port 8008
-      server pg2 10.0.0.2:5432 check port 8008
-    """,
-    "pgbouncer.ini": """
-    [databases]
-    shop = host=proxy port=5000
-    [pgbouncer]
-    listen_port = 6432
-    max_client_conn = 2000
-    default_pool_size = 20
-    """,
-  ]
-
   private func documents(_ change: (String) -> String = { $0 }) -> [Document] {
-    Self.files.sorted { $0.key < $1.key }.compactMap { Document(change($1), path: $0) }
+    SoundCluster.files.sorted { $0.key < $1.key }.compactMap { Document(change($1), path: $0) }
   }
 
   @Test(arguments: ["\n", "\r\n"]) func aSoundClusterHasNoFinding(lineEnd: String) {
     let audit = Audit(documents { $0.replacing("\n", with: lineEnd) })
     #expect(audit.documents.count == 4 && audit.findings.isEmpty)
-    #expect(audit.failover?.lock.lowerBound == 20)
+    #expect(audit.failover?.lock.lowerBound == 20 && audit.failover?.total.upperBound == 47 && audit.isComplete)
   }
 
   @Test(arguments: [
@@ -101,7 +35,7 @@ import Testing
 
   @Test func aTemplatesValueIsNotJudged() {
     let audit = Audit(documents { $0.replacing("ttl: 30", with: "ttl: {{ patroni_ttl }}") })
-    #expect(audit.findings.isEmpty && audit.documents.contains { $0.hasPlaceholders })
+    #expect(audit.findings.isEmpty && audit.documents.contains { $0.hasPlaceholders } && !audit.isComplete)
   }
 
   @Test func givesAnAnalysisItsValues() throws {

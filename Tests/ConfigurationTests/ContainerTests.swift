@@ -20,13 +20,15 @@ import Testing
     #expect(cluster.containers.first { $0.service == "monitor" }?.paths == [:])
   }
 
-  @Test(arguments: [
-    ("command: gosu postgres patroni /srv/a.yml", "/srv/a.yml"), ("command: [patroni]", ""),
-    ("environment: [PATRONICTL_CONFIG_FILE=/srv/b.yml]", "/srv/b.yml"),
-    ("volumes: [{type: bind, source: ./patroni.yml, target: /srv/c.yml}]", "/srv/c.yml"),
-    ("environment: {SPILO_CONFIGURATION: '{}'}", ""), ("volumes: ['./patroni.yml:/template.yml']", nil),
-    ("command: patroni /srv/`id`.yml", nil),
-  ])
+  @Test(
+    arguments: [
+      ("command: gosu postgres patroni /srv/a.yml", "/srv/a.yml"), ("command: [patroni]", ""),
+      ("environment: [PATRONICTL_CONFIG_FILE=/srv/b.yml]", "/srv/b.yml"),
+      ("volumes: [{type: bind, source: ./patroni.yml, target: /srv/c.yml}]", "/srv/c.yml"),
+      ("environment: {SPILO_CONFIGURATION: '{}'}", ""), ("volumes: ['./patroni.yml:/template.yml']", nil),
+      ("command: patroni /srv/`id`.yml", nil),
+    ] as [(String, String?)]
+  )
   func patronisFile(line: String, path: String?) throws {
     let text = "services:\n  db.a:\n    image: own\n    container_name: one\n    \(line)"
     let member = try #require(cluster(["compose.yml": text]).containers.first)

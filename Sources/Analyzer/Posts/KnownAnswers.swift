@@ -113,7 +113,7 @@ struct KnownAnswers {
   /// The audit's findings whose consequence an incident shows, or its mistakes if the log explains nothing.
   private func settings(behind report: Report, isUnclear: Bool) -> [Answer] {
     guard !material.documents.isEmpty else { return [] }
-    let answers = Audit(material.documents).findings.compactMap { found -> Answer? in
+    let answers = Audit(material.documents).findings.filter { $0.kind != .unclear }.compactMap { found -> Answer? in
       let incident = report.incidents.lastIndex { $0.findings.contains { found.rule.consequences.contains($0.code) } }
       guard incident != nil || isUnclear && found.rule.breaksCluster, let place = found.places.first else { return nil }
       let finding = Finding(
@@ -123,9 +123,9 @@ struct KnownAnswers {
         confidence: 0.8,
         evidence: [place.evidence]
       )
-      return (
-        finding, found.rule.breaksCluster ? "Correct \(place.path):\(place.line) with: \(found.instead)" : "", incident
-      )
+      let correction = "\(place.path):\(place.line) with: \(found.instead.replacing("\n", with: "; "))"
+      let advice = (found.question.map { "\($0) If so, correct " } ?? "Correct ") + correction
+      return (finding, found.rule.breaksCluster ? advice : "", incident)
     }
     return Array(answers.prefix(2))
   }

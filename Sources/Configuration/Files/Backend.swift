@@ -1,5 +1,3 @@
-import Algorithms
-
 /// A `listen` or `backend` section of HAProxy, with all that it inherits.
 struct Backend: Sendable {
   struct Server: Sendable {
@@ -9,6 +7,11 @@ struct Backend: Sendable {
     let options: Settings
     /// Whether the line stands for servers whose number or names are not known.
     let isTemplate: Bool
+
+    /// The options that the servers of a backend usually share, without and with a value.
+    static let switches = "check ssl check-ssl no-check-ssl send-proxy send-proxy-v2".words
+    static let valued =
+      "port verify ca-file crt inter fastinter downinter rise fall maxconn on-marked-down resolvers init-addr".words
 
     var isChecked: Bool { options.has("check") || options.has("track") }
 
@@ -29,15 +32,22 @@ struct Backend: Sendable {
 
   let name: String
   let header: Setting
+  /// Of its file.
+  let location: String
   /// By their first word, or their first two for `timeout`, `option` and the steps of a check.
   let directives: Settings
-  /// Those of the sections in which its clients arrive.
-  let entrances: [Settings]
+  /// The sections in which its clients arrive.
+  let entrances: [(title: String, directives: Settings)]
   let servers: [Server]
+  /// The name of a `resolvers` section beside it.
+  let resolvers: String?
+  var purpose = Purpose.unclear
 
-  static let leaderPaths: Set<String> = [
-    "/", "/primary", "/master", "/leader", "/read-write", "/standby-leader", "/standby_leader",
-  ]
+  /// Such as `listen primary`.
+  var title: String { header.text.words.prefix(2).joined(separator: " ") }
+
+  static let leaderPaths: Set<String> = ["/", "/primary", "/master", "/leader", "/read-write"]
+  static let standbyLeaderPaths: Set<String> = ["/standby-leader", "/standby_leader"]
   static let replicaPaths: Set<String> = ["/replica", "/sync", "/synchronous", "/async", "/asynchronous", "/quorum"]
   static let anyRolePaths: Set<String> = [
     "/health", "/read-only", "/read-only-sync", "/read-only-quorum", "/patroni", "/liveness", "/readiness", "/cluster",
@@ -62,9 +72,10 @@ struct Backend: Sendable {
     }
   }
 
-  var isForReads: Bool {
-    if let path = checkPath?.value, Self.replicaPaths.contains(path) { return true }
-    return checkPath?.value.map(Self.leaderPaths.contains) != true && name.namesReads
+  var mayLeadToPostgreSQL: Bool {
+    let asksForRole = checkPath.map { $0.text != "/" && Self.leaderPaths.contains($0.text) } ?? false
+    return directives.has("option pgsql-check") || asksForRole && directives["mode"]?.text != "http"
+      || servers.contains { [5432, 6432].contains($0.address.port) }
   }
 
   func checkPort(of server: Server) -> Int? {
@@ -78,106 +89,10 @@ struct Backend: Sendable {
 
   func checksWithTLS(_ server: Server) -> Bool {
     directives["http-check connect"]?.text.words.contains("ssl") == true || server.options.has("check-ssl")
-      || server.options.has("ssl") && !server.options.has("port")
-  }
-}
-
-extension Backend {
-  private struct Section {
-    let header: Setting
-    var lines: [Setting]
-
-    var kind: String { header.text.words[0] }
-    var name: String { header.text.words.dropFirst().first ?? "" }
-
-    var directives: Settings {
-      var found: [String: Setting] = [:]
-      for line in lines {
-        let words = line.text.words.drop { $0 == "no" }
-        let length = ["timeout", "option", "http-check", "tcp-check"].contains(words.first) ? 2 : 1
-        let key = words.prefix(length).joined(separator: " ")
-        // The last kind of check replaces an inherited one.
-        if ["option pgsql-check", "option tcp-check"].contains(key) { found["option httpchk"] = nil }
-        if key == "tcp-check send", found[key] != nil { continue }
-        found[key] =
-          words.startIndex > 0 ? nil : line.with(key: key, text: words.dropFirst(length).joined(separator: " "))
-      }
-      return Settings(Array(found.values))
-    }
-
-    var servers: [Server] {
-      var defaults: [Setting] = []
-      return lines.compactMap { line in
-        let words = line.text.words
-        func options(from index: Int) -> [Setting] {
-          (words.dropFirst(index) + [""]).adjacentPairs().map { line.with(key: $0, text: $1) }
-        }
-        if words[0] == "default-server" { defaults = Settings(defaults + options(from: 1)).all }
-        guard let place = ["server": 2, "server-template": 3][words[0]], words.count > place else { return nil }
-        let isTemplate =
-          place == 3 || words[1].known == nil || words.last == String(Template.mark) && words[place].known == nil
-        return Server(
-          name: words[1],
-          address: Address(words[place]),
-          line: line,
-          options: Settings(defaults + options(from: place + 1)),
-          isTemplate: isTemplate
-        )
-      }
-    }
-  }
-
-  static let sectionKinds =
-    "global defaults listen frontend backend resolvers peers userlist mailers cache ring program http-errors".words
-  /// Each section copies its defaults, so a forged file would cost the square of its length.
-  private static let mostSections = 500
-
-  /// Files without `defaults` of their own, as in `conf.d`, continue the others.
-  static func all(in documents: [Document]) -> [Backend] {
-    let (parts, mains) = documents.partitioned { $0.lines.contains { $0.text.words.first == "defaults" } }
-    var sections: [Section] = []
-    for line in (mains + parts).flatMap(\.lines) where sections.count <= mostSections {
-      if sectionKinds.contains(line.text.words[0]) {
-        let parent = line.word(after: "from")
-        let inherits = parent != nil || line.text.words[0] != "defaults"
-        let defaults = sections.last { inherits && $0.kind == "defaults" && $0.name == parent ?? $0.name }
-        sections.append(Section(header: line, lines: Array(defaults?.lines.prefix(100) ?? [])))
-      } else if !sections.isEmpty {
-        sections[sections.count - 1].lines.append(line)
-      }
-    }
-    let fronts = sections.filter { $0.kind == "frontend" }.map { front in
-      (
-        targets: front.lines.compactMap { $0.word(after: "default_backend") ?? $0.word(after: "use_backend") },
-        directives: front.directives
-      )
-    }
-    return sections.filter { $0.kind == "listen" || $0.kind == "backend" }.map { section in
-      let entrances =
-        section.kind == "listen"
-        ? [section.directives] : fronts.filter { $0.targets.contains(section.name) }.map(\.directives)
-      return Backend(
-        name: section.name,
-        header: section.header,
-        directives: section.directives,
-        entrances: entrances,
-        servers: section.servers
-      )
-    }
+      || server.options.has("ssl") && !server.options.has("port", "no-check-ssl")
   }
 }
 
 extension Setting {
-  fileprivate func word(after keyword: String) -> String? { text.words.drop { $0 != keyword }.dropFirst().first }
-}
-
-extension String {
-  /// Whether a backend or a database is named as one for reads.
-  var namesReads: Bool {
-    let words = Set(lowercased().split { !$0.isLetter }.map(String.init))
-    let reads =
-      "replica replicas read reads reader readers ro readonly standby standbys slave slaves secondary offline report reports reporting"
-    return !words.isDisjoint(with: reads.words)
-      && words.isDisjoint(with: ["write", "writes", "rw", "primary", "master"])
-  }
+  func word(after keyword: String) -> String? { text.words.drop { $0 != keyword }.dropFirst().first }
 }

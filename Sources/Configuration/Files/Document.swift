@@ -1,9 +1,10 @@
 import Algorithms
+public import Model
 import Parsers
 
 /// A file, or a part of a pasted text, that configures one of the programs; its content tells which.
 public struct Document: Sendable {
-  public enum Kind: String, Sendable {
+  public enum Kind: String, CaseIterable, Sendable {
     case patroni, compose, haproxy, pgbouncer, etcd, postgresql, repmgr
     /// What `patronictl show-config` prints, or `patroni.dynamic.json`.
     case cluster
@@ -11,19 +12,47 @@ public struct Document: Sendable {
     case environment
     /// The same in a script, which may compute them.
     case script
+    /// `pg_hba.conf`.
+    case access
+  }
+
+  public enum Origin: Sendable {
+    /// The user has named it, which says that it is in force.
+    case named
+    case found
+    /// Found under the name of a backup.
+    case copy
   }
 
   public let path: String
   /// Its path from the root, by which it is compared with others and with mounts.
-  private(set) var location: String
+  var location: String
+  var origin = Origin.named
+  /// Its place in a longer file.
+  var firstLine = 1
   public let kind: Kind
   /// Why it could not be read, with `path:line`.
-  public private(set) var problem: String?
+  public internal(set) var problem: String?
   /// Whether some values are filled in later.
   public internal(set) var hasPlaceholders = false
-  private(set) var settings = Settings()
+  /// Whether it has the keys of its kind only at other levels, as the variables of a playbook do.
+  public private(set) var isLookalike = false
+  var settings = Settings()
   /// Without comments and empty lines.
   let lines: [Setting]
+  /// The configurations that it assigns to variables or writes.
+  private(set) var embedded: [Document] = []
+  var isEmbedded = false
+  /// Set if it is the value of one.
+  var variable: String?
+  /// The `id` of each document that it includes.
+  var includedFiles: [String] = []
+  var missingFiles: [Omission] = []
+  /// On the host that it comes from.
+  private(set) var patroniVersion: String?
+
+  var isDockerfile: Bool { path.isDockerfileName }
+  var id: String { "\(location):\(firstLine):\(kind.rawValue)" }
 
   /// No configuration is larger, in bytes.
   public static let largest = 256 << 10
@@ -35,11 +64,36 @@ public struct Document: Sendable {
     location = path.resolved(in: "")
   }
 
-  /// Says which folder a relative path starts from.
-  public mutating func locate(in folder: String) { location = path.resolved(in: folder) }
+  /// A relative path starts from `folder`.
+  public func located(in folder: String, origin: Origin) -> Document {
+    var document = self
+    (document.location, document.origin) = (path.resolved(in: folder), origin)
+    document.embedded = embedded.map { $0.located(in: folder, origin: origin) }
+    return document
+  }
+
+  public static func all(on host: HostFacts) -> [Document] {
+    host.files.sorted { $0.key < $1.key }.compactMap { path, text in
+      var document = Document(text, path: path)
+      // What Docker has shown is in force, whatever its name.
+      if host.containers == nil { document?.origin = Origin(foundAt: path.fileName[...]) }
+      document?.patroniVersion = host.patroniVersion
+      return document
+    }
+  }
+
+  /// A file that is too large; nil unless its beginning or its name is that of a configuration.
+  public init?(beginning text: String, path: String) {
+    let start = Document(String(decoding: text.utf8.prefix(Self.largest / 8), as: UTF8.self), path: path)
+    let isSettings = path.isYAMLName || [".cfg", ".ini", ".conf"].contains(where: path.hasSuffix)
+    let named = Kind.allCases.first { isSettings && path.fileName.contains($0.rawValue) }
+    guard let kind = start.flatMap({ $0.isLookalike ? nil : $0.kind }) ?? named else { return nil }
+    self.init(kind, path: path, settings: Settings())
+    problem = "\(path): it is larger than \(Self.largest >> 10) KiB, and is not read"
+  }
 
   /// Nil if the text is no configuration; `firstLine` is its place in a longer file.
-  public init?(_ text: String, path: String, firstLine: Int = 1) {
+  public init?(_ text: String, path: String, firstLine: Int = 1, isEmbedded: Bool = false) {
     guard text.utf8.count <= Self.largest else { return nil }
     if let extracted = Document(extract: text, path: path) {
       self = extracted
@@ -53,18 +107,44 @@ public struct Document: Sendable {
       return bare.isEmpty || bare.hasPrefix("#") || bare.hasPrefix(";")
         ? nil : Setting("", bare, path: path, line: firstLine + index)
     }
-    guard let kind = Self.kind(of: lines.map(\.text), isScript: text.hasPrefix("#!"), path: path) else { return nil }
+    let isScript = text.hasPrefix("#!") || !isEmbedded && (path.hasSuffix(".sh") || path.isDockerfileName)
+    guard let kind = isScript ? .script : Self.kind(of: lines.map(\.text), path: isEmbedded ? "" : path) else {
+      return nil
+    }
     self.init(kind, path: path, settings: Settings(), lines: lines)
+    (self.firstLine, self.isEmbedded) = (firstLine, isEmbedded)
     hasPlaceholders = kind != .script && lines.contains { $0.value == nil }
     switch kind {
-    case .patroni, .cluster, .compose, .etcd: readYAML(masked.joined(separator: "\n"), firstLine)
+    case .patroni, .cluster, .compose, .etcd:
+      readYAML(masked.joined(separator: "\n"))
+      isLookalike = !Self.topKeys[kind, default: ""].words.contains { key in
+        problem == nil ? settings.has(key) : masked.contains { $0.hasPrefix(key + ":") || $0.hasPrefix("{\"\(key)\"") }
+      }
+      if problem != nil, path.fileName.hasPrefix("patroni.") { isLookalike = false }
     case .pgbouncer, .postgresql, .repmgr: settings = Self.assignments(in: lines)
-    case .environment, .script: settings = Environment.settings(in: lines)
-    case .haproxy: break
+    case .environment, .script:
+      guard !isEmbedded, !text.hasPrefix("#!") || masked[0].contains("sh") else { return nil }
+      settings = Environment.settings(in: lines)
+      embedded = assignedParts(in: masked) + writtenParts(in: masked, line: firstLine)
+      func mentions(_ word: String) -> Bool { lines.contains { $0.text.contains(word) } }
+      let edits = mentions("sed ") && mentions("patroni")
+      let copies =
+        isDockerfile && ["COPY ", "ADD "].contains(where: mentions)
+        && Launch.Program.allCases.map(\.rawValue).contains(where: mentions)
+      if isScript, settings.isEmpty, embedded.isEmpty, !edits, !copies { return nil }
+    case .haproxy, .access: break
     }
   }
 
-  private static func kind(of lines: [String], isScript: Bool, path: String) -> Kind? {
+  private static let topKeys: [Kind: String] = [
+    .patroni:
+      "scope restapi bootstrap watchdog.mode tags.nofailover postgresql.data_dir etcd.host etcd.hosts etcd.url etcd3 consul.host consul.url",
+    .cluster:
+      "ttl loop_wait retry_timeout postgresql.parameters postgresql.use_pg_rewind synchronous_mode failsafe_mode",
+    .compose: "services", .etcd: "initial-cluster advertise-client-urls listen-client-urls",
+  ]
+
+  private static func kind(of lines: [String], path: String) -> Kind? {
     func keys(before separator: Character) -> Set<String> {
       Set(lines.filter { $0.contains(separator) }.map { $0.prefix { $0 != separator }.unquoted })
     }
@@ -73,14 +153,11 @@ public struct Document: Sendable {
     func has(_ words: String, in found: Set<String>, atLeast least: Int = 1) -> Bool {
       words.words.count(where: found.contains) >= least
     }
-    let isEnvironment = lines.contains(where: Environment.isSetting)
-    if isScript {
-      return isEnvironment || lines.contains { $0.contains("sed ") } && lines.contains { $0.contains("patroni") }
-        ? .script : nil
-    }
+    if path.fileName.hasPrefix("pg_hba.conf") { return .access }
     // Manifests and saved reports share keys with Patroni's file.
     if yaml.contains("apiVersion") || has("schema generator", in: yaml, atLeast: 2) { return nil }
-    if yaml.contains("services"), has("image build", in: yaml) { return .compose }
+    if yaml.contains("services"), has("image build", in: yaml) || path.fileName.contains("compose") { return .compose }
+    if lines.contains(where: Environment.assignsYAML) { return .environment }
     if has("scope restapi bootstrap watchdog etcd etcd3 consul data_dir nofailover", in: yaml), yaml.count > 1 {
       return .patroni
     }
@@ -108,14 +185,16 @@ public struct Document: Sendable {
       return .pgbouncer
     }
     if has("node_id node_name conninfo promote_command reconnect_attempts", in: assigned, atLeast: 2) { return .repmgr }
-    if isEnvironment { return .environment }
+    if lines.contains(where: Environment.isSetting) { return .environment }
+    // A file that PgBouncer includes may have nothing but databases.
+    if !lines.isEmpty, lines.allSatisfy({ $0.contains("= host=") || $0.contains("= dbname=") }) { return .pgbouncer }
     let parameters =
       "max_connections wal_level listen_addresses shared_buffers hot_standby max_wal_senders cluster_name primary_conninfo"
     return has(parameters, in: assigned, atLeast: 2)
       || path.fileName.hasPrefix("postgresql.") && path.hasSuffix(".conf") ? .postgresql : nil
   }
 
-  private mutating func readYAML(_ text: String, _ firstLine: Int) {
+  mutating func readYAML(_ text: String) {
     var (found, room) = ([Setting](), Self.mostValues)
     func visit(_ node: YAMLNode, _ keys: [String], line: Int) {
       room -= 1
@@ -145,12 +224,15 @@ public struct Document: Sendable {
         problem = "\(path): there are more than \(Self.mostValues) values"
       }
     } catch {
-      problem = "\(path):\(firstLine - 1 + max(1, error.location.line)): \(error.reason)"
+      let reason =
+        hasPlaceholders && path.isTemplateName
+        ? "this template cannot be read; audit the file that it makes" : error.reason
+      problem = "\(path):\(firstLine - 1 + max(1, error.location.line)): \(reason)"
     }
   }
 
   /// `key = value`; the entries of PgBouncer's `[databases]` are taken apart.
-  private static func assignments(in lines: [Setting]) -> Settings {
+  static func assignments(in lines: [Setting]) -> Settings {
     var section = ""
     return Settings(
       lines.flatMap { line -> [Setting] in

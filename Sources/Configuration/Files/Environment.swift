@@ -1,17 +1,31 @@
 /// Variables and flags, as settings below `patroni` and `etcd` with the keys that these programs' files use.
 enum Environment {
-  private static let sections = ["restapi", "postgresql", "log", "etcd", "etcd3", "consul", "zookeeper", "kubernetes"]
+  private static let sections = [
+    "restapi", "postgresql", "log", "etcd", "etcd3", "consul", "zookeeper", "kubernetes", "citus",
+  ]
   private static let flags = ["-advertise-client-urls", "-listen-client-urls", "-initial-cluster"]
 
   static func isSetting(_ line: String) -> Bool {
-    flags.contains(where: line.contains) || variables(in: line).contains { key(of: $0.key) != nil }
+    hasFlag(line) || variables(in: line).contains { key(of: $0.key) != nil }
+  }
+
+  static func assignsYAML(_ line: String) -> Bool {
+    line.contains("_CONFIGURATION=") && variables(in: line).contains { Document.variableNames.contains($0.key) }
+  }
+
+  private static func hasFlag(_ line: String) -> Bool {
+    flags.contains(where: line.contains) || line.hasPrefix("ExecStart=") && line.contains("etcd --config-file")
   }
 
   static func settings(in lines: [Setting]) -> Settings {
     let set = lines.flatMap { line in
-      variables(in: line.text).compactMap { name, value in key(of: name).map { line.with(key: $0, text: value) } }
+      variables(in: line.text).compactMap { name, value in
+        key(of: name).map {
+          line.with(key: $0, text: value, form: .variable(prefix: String(name.prefix { $0 != "_" })))
+        }
+      }
     }
-    return Settings(set) + (lines.contains { flags.contains(where: $0.text.contains) } ? flags(in: lines) : Settings())
+    return Settings(set) + (lines.contains { hasFlag($0.text) } ? flags(in: lines) : Settings())
   }
 
   /// `--key value`, `--key=value`, or `--key` for true.
@@ -23,7 +37,7 @@ enum Environment {
           $0.text.hasPrefix("-") || words[index].text.hasSuffix("enable-v2") ? nil : $0.text
         }
         let (key, value) = words[index].text.assignment ?? (words[index].text, next ?? "true")
-        return words[index].with(key: "etcd." + key.drop { $0 == "-" }, text: value)
+        return words[index].with(key: "etcd." + key.drop { $0 == "-" }, text: value, form: .flag)
       }
     )
   }
@@ -37,7 +51,10 @@ enum Environment {
     let parts = variable.lowercased().split(separator: "_").map(String.init)
     guard parts.count > 1, variable.allSatisfy({ $0.isUppercase || $0.isNumber || $0 == "_" }) else { return nil }
     if parts[0] == "etcd" { return "etcd." + parts.dropFirst().joined(separator: "-") }
-    guard parts[0] == "patroni" else { return nil }
+    guard parts[0] == "patroni", parts[1] != "configuration" else { return nil }
+    if ["superuser", "replication", "rewind"].contains(parts[1]) {
+      return "patroni.postgresql.authentication." + parts.dropFirst().joined(separator: ".")
+    }
     let depth = sections.contains(parts[1]) && parts.count > 2 ? 2 : 1
     return (parts.prefix(depth) + [parts.dropFirst(depth).joined(separator: "_")]).joined(separator: ".")
   }

@@ -37,7 +37,7 @@ extension Setting {
   )
   /// Parts of the keys of numbers; any other number might be a password.
   private static let numberKeys =
-    "ttl wait timeout retry max size count segments port priority retention pool".words
+    "ttl wait timeout retry max size count segments port priority retention pool group".words
   private static let directives = Set(
     Backend.sectionKinds
       + "mode timeout option http-check tcp-check no server server-template default-server default_backend use_backend"
@@ -47,7 +47,7 @@ extension Setting {
   fileprivate var harmless: Setting {
     let name = key.split(separator: ".").last { Int($0) == nil }.map(String.init) ?? ""
     if isOn != nil || seconds() ?? megabytes != nil && Self.numberKeys.contains(where: name.contains) { return self }
-    guard Self.textKeys.contains(name), !text.contains("@") else { return with(text: String(Template.mark)) }
+    guard Self.textKeys.contains(name), !text.contains("@") else { return unknown }
     // The options of an access rule may have LDAP's password.
     return name == "pg_hba" ? with(text: text.words.prefix { !$0.contains("=") }.joined(separator: " ")) : self
   }

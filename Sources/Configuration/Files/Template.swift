@@ -2,13 +2,15 @@
 enum Template {
   static let mark: Character = "§"
   private static let brackets = [("{{", "}}"), ("${", "}"), ("$(", ")"), ("<%", "%>")]
-  private static let longestLine = 4096
 
   /// As many lines as the text has.
   static func masked(_ text: String) -> [String] {
     var depth = 0
     return text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map { whole in
-      let line = whole.drop { $0 == "\u{FEFF}" }.prefix(longestLine)
+      let line = whole.drop { $0 == "\u{FEFF}" }
+      // These are HAProxy's conditions.
+      if line.trimmed.hasPrefix(".if ") { depth += 1 }
+      if line.trimmed.hasPrefix(".endif") { depth = max(0, depth - 1) }
       if line.trimmed.hasPrefix("{%") || line.trimmed.hasPrefix("{#") {
         let verbs = line.split(separator: "{%").map { $0.drop { !$0.isLetter }.prefix(while: \.isLetter) }
         depth = max(

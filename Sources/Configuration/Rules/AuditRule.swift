@@ -31,9 +31,11 @@ public enum AuditRule: String, CaseIterable, Sendable {
   case poolerPinned = "pooler_pinned"
   case poolExceedsConnections = "pool_exceeds_connections"
 
-  /// Whether it may be intended.
-  public var isChoice: Bool {
-    [.failsafeOff, .watchdogOff, .syncWithoutSpare, .slotWALUnlimited, .patroniLogQuiet].contains(self)
+  /// Whether it may be intended, unless a finding says otherwise.
+  var isChoice: Bool {
+    [.bootstrapDiffers, .failsafeOff, .watchdogOff, .syncWithoutSpare, .slotWALUnlimited, .patroniLogQuiet].contains(
+      self
+    )
   }
 
   /// Whether it keeps a cluster from doing its job, and is not only a risk.
@@ -50,7 +52,8 @@ public enum AuditRule: String, CaseIterable, Sendable {
     case .bootstrapDiffers:
       "bootstrap.dcs counts only when the cluster is created, so editing it later changes nothing. That is harmless if only the file is old."
     case .settingOverridden: "This member differs from the others, so a failover changes how the database behaves."
-    case .timingRuleBroken: "Patroni runs with other values than the written ones."
+    case .timingRuleBroken:
+      "Since 3.2, Patroni runs with other values than the written ones; before, the lock may expire under a working primary."
     case .failsafeOff: "When the DCS is out, a healthy primary steps down."
     case .rewindOff: "A former primary that has diverged stays out until it is copied anew."
     case .watchdogOff: "If Patroni hangs or is killed, its server stays primary beside the next one."
@@ -67,7 +70,8 @@ public enum AuditRule: String, CaseIterable, Sendable {
     case .patroniLogQuiet: "The log will not show promotions, nor why a member was not promoted."
     case .dcsTooFewMembers: "One failure stops failovers, and without failsafe mode writes, too."
     case .dcsNoCompaction: "etcd's database grows until it is full and refuses writes."
-    case .dcsV2API: "Since 3.4, etcd does not serve that API by default, and Patroni waits for it for ever."
+    case .dcsV2API:
+      "Since 3.4, etcd does not serve that API by default, and since 3.6 not at all; Patroni waits for it for ever."
     case .checkIgnoresRole: "Writes also reach replicas, which refuse them."
     case .checkCannotPass: "The server is DOWN for the proxy, however healthy it is."
     case .proxyModeHTTP: "The checks pass, and no client can connect."

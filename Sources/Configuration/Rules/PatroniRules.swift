@@ -28,16 +28,12 @@ extension ConfiguredMember {
     return PatroniTiming(ttl: ttl, loopWait: loop, retryTimeout: retry)
   }
 
-  /// A running cluster takes its settings only this way.
-  ///
-  /// Keys and values come from files, so only plain ones are printed.
-  static func edit(_ pairs: (key: String, value: String)...) -> String {
-    func plain(_ text: String) -> String? {
-      text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-".contains($0)) } ? text : nil
-    }
-    return "patronictl edit-config"
-      + pairs.map { " -s \(plain($0.key) ?? "KEY")=\(plain($0.value) ?? "VALUE")" }.joined()
-  }
+  var timingInForce: PatroniTiming? { adjustsTiming ? timing?.adjusted : timing }
+  private var adjustsTiming: Bool { source.version?.isVersion(before: [3, 2]) != true }
+
+  /// The switches without which a cluster loses writes or members.
+  private static let safeguards =
+    "synchronous_mode synchronous_mode_strict failsafe_mode use_pg_rewind use_slots wal_log_hints".words
 
   private var ignored: [Finding?] {
     let homes = Dictionary(
@@ -46,13 +42,16 @@ extension ConfiguredMember {
     let strays = own.all.filter { "bootstrap.dcs." + (homes[$0.name] ?? "") != $0.key } + (stored?.all ?? [])
     return strays.map { stray in
       guard let home = homes[stray.name], stray != stored?[home], let used = inForce(home),
-        stray.comparable.differs(from: used.comparable)
+        stray.differs(from: used)
       else { return nil }
+      // The cluster may rely on what is in force, and a server may not even start with less.
+      let isLess = stray.isOn == false || home.contains(".parameters.") && stray.size ?? 0 < used.size ?? 0
+      let removal = stray == stored?[stray.key] ? edit([(stray.key, "null")]) : "# remove this line"
       return Finding(
         .settingIgnored,
         at: stray,
         "\(stray.key) is \(stray.text), but \(used.text) is in force.",
-        instead: Self.edit((home, stray.text))
+        instead: stored?[home] != nil || isLess ? removal : tune([(home, stray.yaml)])
       )
     }
   }
@@ -61,30 +60,44 @@ extension ConfiguredMember {
     guard let stored else { return [] }
     return own.below("bootstrap.dcs").all.filter { Int($0.name) == nil }.map { written in
       guard let used = stored[written.key] ?? Self.defaults[written.key].map({ written.with(text: $0) }),
-        written.comparable.differs(from: used.comparable)
+        written.differs(from: used)
       else { return nil }
+      let isLessSafe = Self.safeguards.contains(written.name) && written.isOn == true && used.isOn == false
+      let wasNeverSet = isLessSafe && stored[written.key] == nil
       return Finding(
         .bootstrapDiffers,
         at: written,
-        "bootstrap.dcs has \(written.key) \(written.text), but the cluster has \(used.text).",
-        instead: Self.edit((written.key, written.text))
+        "bootstrap.dcs has \(written.key) \(written.printable ?? "with one value"), but the cluster has \(used.printable ?? "another").",
+        kind: isLessSafe ? .mistake : .choice,
+        question: isLessSafe ? "Is the cluster meant to run \(wasNeverSet ? "with" : "without") it?" : nil,
+        instead: wasNeverSet ? edit([(written.key, written.text)]) : written.rewritten(used.yaml)
       )
     }
   }
 
   private var brokenTiming: Finding? {
-    guard let timing, timing != timing.adjusted else { return nil }
+    guard let timing, adjustsTiming ? timing != timing.adjusted : timing.loopWait + 2 * timing.retryTimeout > timing.ttl
+    else { return nil }
     let (loop, retry) = (max(1, timing.loopWait), max(3, timing.retryTimeout))
+    let values = [("ttl", max(20, timing.ttl, loop + 2 * retry)), ("loop_wait", loop), ("retry_timeout", retry)]
+    let problem =
+      adjustsTiming
+      ? "become \(timing.adjusted.text)\(source.version == nil ? " since Patroni 3.2" : ""): ttl must be at least 20, and"
+      : "are in force, but ttl must be"
     return Finding(
       .timingRuleBroken,
       at: self["ttl"] ?? self["loop_wait"] ?? self["retry_timeout"],
-      "\(timing.text) become \(timing.adjusted.text): ttl must be at least 20, and at least loop_wait + 2 × retry_timeout.",
-      instead: Self.edit(
-        ("ttl", "\(max(20, timing.ttl, loop + 2 * retry))"),
-        ("loop_wait", "\(loop)"),
-        ("retry_timeout", "\(retry)")
-      )
+      "\(timing.text) \(problem) at least loop_wait + 2 × retry_timeout.",
+      instead: tune(values.filter { inForce($0)?.number != $1 }.map { ($0, "\($1)") })
     )
+  }
+
+  /// Since PostgreSQL 18, initdb turns them on unless it is told otherwise.
+  private var mayHaveChecksums: Bool {
+    let options = own.below("bootstrap.initdb").all.map { $0.key + $0.text }
+    let version = own["postgresql.bin_dir"]?.text.split { !$0.isNumber }.first.flatMap { Int($0) }
+    return !options.contains { $0.contains("no-data-checksums") }
+      && (version ?? 0 >= 18 || options.contains { $0.contains("data-checksums") || $0.known == nil })
   }
 
   private var rewind: Finding? {
@@ -97,19 +110,18 @@ extension ConfiguredMember {
         .rewindOff,
         at: use,
         "use_pg_rewind is not on.",
-        instead: own[use.key] == nil ? Self.edit((use.key, "true")) : "use_pg_rewind: true"
+        question: doubt(about: use.key),
+        instead: own[use.key] == nil ? edit([(use.key, "true")]) : "use_pg_rewind: true"
       )
     }
-    let hasChecksums = own.below("bootstrap.initdb").all.contains {
-      ($0.key + $0.text).contains("data-checksums") || $0.value == nil
-    }
-    guard let hints = self["postgresql.parameters.wal_log_hints"], hints.isOn == false, !hasChecksums, !own.isEmpty
+    guard let hints = self["postgresql.parameters.wal_log_hints"], hints.isOn == false, !mayHaveChecksums, !own.isEmpty
     else { return nil }
     return Finding(
       .rewindOff,
       at: hints,
       "pg_rewind needs wal_log_hints or data checksums, and both are off.",
-      instead: Self.edit((hints.key, "on"))
+      question: "Does 'SHOW data_checksums' say off?",
+      instead: edit([(hints.key, "on")])
     )
   }
 
@@ -121,7 +133,8 @@ extension ConfiguredMember {
       .syncUnmanaged,
       at: names,
       "synchronous_standby_names is set, but synchronous_mode is off.",
-      instead: Self.edit(("synchronous_mode", "on"))
+      question: "May Patroni choose the synchronous standby in place of that list?",
+      instead: tune([("synchronous_mode", "true")])
     )
   }
 
@@ -135,7 +148,8 @@ extension ConfiguredMember {
       .walNotKept,
       at: slots,
       "Without slots or a restore_command, only \(Int(kept)) MB of WAL are kept for replicas.",
-      instead: Self.edit((slots.key, "true"))
+      question: "May the primary keep all WAL that a replica has not fetched?",
+      instead: edit([(slots.key, "true")])
     )
   }
 
@@ -151,21 +165,23 @@ extension ConfiguredMember {
         .failsafeOff,
         at: off(inForce("failsafe_mode")),
         "failsafe_mode is not on.",
-        instead: Self.edit(("failsafe_mode", "true"))
+        question: doubt(about: "failsafe_mode"),
+        instead: edit([("failsafe_mode", "true")])
       ),
       Finding(.watchdogOff, at: off(own["watchdog.mode"]), "The watchdog is off.", instead: "mode: automatic"),
       Finding(
         .slotWALUnlimited,
         at: slot,
         "There are permanent slots, and no limit on the WAL that they keep.",
-        instead: Self.edit((limit, "50GB"))
+        question: "May a consumer that is 50 GB behind lose its slot?",
+        instead: own[limit]?.rewritten("50GB") ?? tune([(limit, "50GB")])
       ),
-      Finding(.patroniLogQuiet, at: level, "Patroni logs only warnings and errors.", instead: "level: INFO"),
+      Finding(
+        .patroniLogQuiet,
+        at: level,
+        "Patroni logs only warnings and errors.",
+        instead: level?.rewritten("INFO") ?? ""
+      ),
     ]
   }
-}
-
-extension Setting {
-  /// PostgreSQL takes `hot_standby` for `replica`.
-  fileprivate var comparable: Setting { name == "wal_level" && text == "hot_standby" ? with(text: "replica") : self }
 }

@@ -1,6 +1,6 @@
 import Algorithms
 
-/// The rules for the way of writes through HAProxy and PgBouncer.
+/// The rules for the way of writes through HAProxy.
 extension ClusterConfiguration {
   private typealias Finding = Audit.Finding
 
@@ -8,8 +8,10 @@ extension ClusterConfiguration {
   private static let (slowestRise, shortestTimeout) = (15.0, 300.0)
 
   func findings(in backend: Backend) -> [Audit.Finding?] {
-    let mode = ([backend.directives] + backend.entrances).compactMap { $0["mode"] }.first { $0.text == "http" }
     let blind = blindCheck(in: backend)
+    guard backend.purpose == .writes || blind == nil else {
+      return [httpMode(in: backend), blind, shortTimeout(in: backend)]
+    }
     let ofServers = backend.servers.flatMap { server -> [Finding?] in
       let service = services.first { $0.hosts.contains(server.address.host ?? "") }
       let rise = server.isChecked ? server.riseTime ?? 0 : 0
@@ -19,36 +21,75 @@ extension ClusterConfiguration {
           .sessionsNotClosed,
           at: blind != nil || server.options.has("on-marked-down") ? nil : server.line,
           "\(backend.name) leaves sessions open when their server goes DOWN.",
-          instead: "default-server on-marked-down shutdown-sessions"
+          instead: backend.forEachServer("on-marked-down shutdown-sessions")
         ),
         Finding(
           .proxySlowCheck,
           at: rise > Self.slowestRise ? server.options["downinter"] ?? server.options["inter"] ?? server.line : nil,
           "\(backend.name) needs up to \(Int(rise.rounded(.up))) s to mark a new primary UP.",
-          instead: "inter 3s downinter 3s fastinter 1s rise 2"
+          instead: backend.forEachServer("downinter 3s fastinter 1s rise 2")
         ),
         Finding(
           .proxyResolvesOnce,
           at: service?.hasFixedAddress == false && !server.options.has("resolvers") ? server.line : nil,
           "\(backend.name) looks up the names of its containers only when HAProxy starts.",
-          instead:
-            "default-server resolvers docker init-addr last,libc,none  # and a section: resolvers docker, parse-resolv-conf"
+          instead: backend.resolving
         ),
       ]
     }
-    let http = Finding(.proxyModeHTTP, at: mode, "\(backend.name) is in mode http.", instead: "mode tcp")
-    return [http, blind, wrongAnswer(in: backend), shortTimeout(in: backend)] + missingMembers(in: backend) + ofServers
+    // A new server comes first, so that it gets the corrections for each server, too.
+    return missingMembers(in: backend) + [
+      httpMode(in: backend), blind, wrongAnswer(in: backend), shortTimeout(in: backend),
+    ] + ofServers
+  }
+
+  /// The line may be in `defaults`, on which the backends of other programs rely.
+  private func httpMode(in backend: Backend) -> Finding? {
+    let sections = ([(title: backend.title, directives: backend.directives)] + backend.entrances).uniqued(on: \.title)
+      .filter { $0.directives["mode"]?.text == "http" }
+    return Finding(
+      .proxyModeHTTP,
+      at: sections.first?.directives["mode"],
+      "\(backend.name) is in mode http.",
+      instead: sections.map { "mode tcp  # at the end of \($0.title)" }.joined(separator: "\n")
+    )
+  }
+
+  /// The options with which a check reaches the members' REST API.
+  private var checkOptions: String {
+    let ports = Set(members.compactMap { $0.own["restapi.listen"]?.address.port })
+    let tls = members.contains { $0.own.has("restapi.certfile") } ? " check-ssl ca-file CA_FILE" : ""
+    return "check port \(ports.count > 1 ? "PORT_OF_ITS_API" : String(ports.first ?? 8008))\(tls)"
+  }
+
+  /// A finding that holds only if the backend is for writes.
+  private func ofWrites(_ rule: AuditRule, in backend: Backend, at place: Setting?, _ problem: String, instead: String)
+    -> Finding?
+  {
+    let question = backend.purpose == .writes ? nil : "Do clients write through \(backend.name)?"
+    return Finding(
+      rule,
+      at: place,
+      problem,
+      kind: question == nil ? .mistake : .unclear,
+      question: question,
+      instead: instead
+    )
   }
 
   private func blindCheck(in backend: Backend) -> Finding? {
     func finding(_ place: Setting?, _ what: String) -> Finding? {
-      Finding(
+      let options = backend.forEachServer(checkOptions + " on-marked-down shutdown-sessions")
+      return ofWrites(
         .checkIgnoresRole,
+        in: backend,
         at: place,
         "\(backend.name) \(what).",
-        instead:
-          "option httpchk GET /primary  # and for each server: check port \(members.first?.own["restapi.listen"]?.address.port ?? 8008)"
+        instead: backend.checkOfRole + "\n" + options
       )
+    }
+    if let path = backend.checkPath, Backend.replicaPaths.contains(path.text) {
+      return finding(path, "checks \(path.text), which only replicas pass")
     }
     // One server may be an address that moves, and other programs may know the role.
     guard backend.servers.count > 1 || backend.servers.contains(where: \.isTemplate),
@@ -69,16 +110,29 @@ extension ClusterConfiguration {
   }
 
   private func wrongAnswer(in backend: Backend) -> Finding? {
-    guard !members.isEmpty, let path = backend.checkPath, path.value != nil else { return nil }
-    if !Backend.leaderPaths.union(Backend.anyRolePaths).contains(where: {
-      path.text == $0 || $0 != "/" && path.text.contains($0.dropFirst())
-    }) {
+    guard let path = backend.checkPath, path.value != nil else { return nil }
+    // The lines that go may have said how to connect.
+    let connects = backend.directives.has("http-check connect", "tcp-check connect")
+    let instead = backend.checkOfRole + (connects ? "\n" + backend.forEachServer(checkOptions) : "")
+    if Backend.standbyLeaderPaths.contains(path.text) {
+      let isClear = backend.purpose == .writes
       return Finding(
         .checkCannotPass,
-        at: path,
-        "Patroni does not know the path \(path.text), which \(backend.name) checks.",
-        instead: "option httpchk GET /primary"
+        at: members.first?.cluster?.has("standby_cluster") == true ? nil : path,
+        "\(backend.name) checks \(path.text), which only the leader of a standby cluster passes.",
+        kind: isClear ? .mistake : .unclear,
+        question: isClear && members.first?.stored != nil
+          ? nil : "Does this cluster take writes through \(backend.name)?",
+        instead: instead
       )
+    }
+    guard !members.isEmpty else { return nil }
+    let known = Backend.leaderPaths.union(Backend.anyRolePaths).union(Backend.replicaPaths)
+    if !known.contains(where: {
+      path.text == $0 || $0 != "/" && path.text.contains($0.dropFirst()) && !Backend.replicaPaths.contains($0)
+    }) {
+      let problem = "Patroni does not know the path \(path.text), which \(backend.name) checks."
+      return ofWrites(.checkCannotPass, in: backend, at: path, problem, instead: instead)
     }
     let expectation = backend.directives["http-check expect"].flatMap {
       $0.text.contains("master") && !$0.text.contains("primary") ? $0 : nil
@@ -87,7 +141,7 @@ extension ClusterConfiguration {
       .checkCannotPass,
       at: expectation,
       "\(backend.name) expects the role master, which Patroni 4 calls primary.",
-      instead: "option httpchk GET /primary  # and: http-check expect status 200"
+      instead: instead
     )
   }
 
@@ -98,15 +152,22 @@ extension ClusterConfiguration {
         ?? (Set(backend.servers.map(backend.checkPort)).count == 1 ? members.first : nil),
       let listening = member.own["restapi.listen"]?.address.port
     else { return nil }
+    let hasTLS = member.own.has("restapi.certfile")
+    let connection = (backend.directives["http-check connect"] ?? backend.directives["tcp-check connect"]).flatMap {
+      $0.text.isEmpty ? nil : $0
+    }
+    func instead(_ options: String) -> String {
+      let removal = connection.map { "\n\($0.key) default  # in place of \($0.key) \($0.text)" } ?? ""
+      return "\(options)  # at the end of this line" + removal
+    }
     if port != listening, port != member.own["restapi.connect_address"]?.address.port {
       return Finding(
         .checkCannotPass,
         at: server.line,
         "\(backend.name) checks port \(port), but Patroni listens on \(listening).",
-        instead: "check port \(listening)"
+        instead: instead("port \(listening)" + (hasTLS && backend.checksWithTLS(server) ? " check-ssl" : ""))
       )
     }
-    let hasTLS = member.own.has("restapi.certfile")
     guard hasTLS != backend.checksWithTLS(server), !hasTLS || member.own["restapi.certfile"]?.value != nil else {
       return nil
     }
@@ -114,14 +175,15 @@ extension ClusterConfiguration {
       .checkCannotPass,
       at: server.line,
       "\(backend.name) checks \(hasTLS ? "without" : "with") TLS, but Patroni's REST API \(hasTLS ? "uses" : "does not use") it.",
-      instead: "check port \(port)" + (hasTLS ? " check-ssl ca-file CA_FILE" : "")
+      instead: instead("port \(port) " + (hasTLS ? "check-ssl ca-file CA_FILE" : "no-check-ssl"))
     )
   }
 
   private func shortTimeout(in backend: Backend) -> Finding? {
     let limits =
       backend.directives["timeout tunnel"].map { [$0] }
-      ?? (backend.entrances.map { $0["timeout client"] } + [backend.directives["timeout server"]]).compactMap(\.self)
+      ?? (backend.entrances.map { $0.directives["timeout client"] } + [backend.directives["timeout server"]])
+      .compactMap(\.self)
     let short = limits.compactMap { limit in limit.seconds(unit: 0.001).map { (limit, $0) } }.filter { $0.1 > 0 }.min {
       $0.1 < $1.1
     }
@@ -130,13 +192,16 @@ extension ClusterConfiguration {
       .proxyCutsSessions,
       at: limit,
       "\(backend.name) ends a session after \(Int(seconds)) s without traffic.",
-      instead: "timeout tunnel 12h"
+      instead: "timeout tunnel 12h  # at the end of \(backend.title)"
     )
   }
 
   private func missingMembers(in backend: Backend) -> [Finding?] {
     guard backend.servers.allSatisfy({ !$0.isTemplate && $0.address.host != nil }) else { return [] }
-    return members.map { member in
+    // The groups of Citus share a scope, and each has a leader of its own.
+    let served = members.filter { member in backend.servers.contains { member.isAt($0.address) } }
+    let groups = Set(served.compactMap { $0.own["citus.group"]?.value })
+    return members.filter { $0.own["citus.group"].map { groups.contains($0.text) } ?? true }.map { member in
       // A name cannot be compared with a number.
       guard member.mayLead == true, let address = member.address, let host = address.host, !address.isLocal,
         backend.servers.allSatisfy({
@@ -144,61 +209,42 @@ extension ClusterConfiguration {
         })
       else { return nil }
       let (name, model) = (member.name ?? host, backend.servers[0])
-      return Finding(
+      let label = backend.servers.contains { $0.name == name } ? host : name
+      let line = (["server", label, "\(host):\(model.address.port ?? 5432)"] + model.sharedOptions).joined(
+        separator: " "
+      )
+      let problem = "\(backend.name) has no server at \(host), where \(name) is."
+      return ofWrites(
         .proxyMissesMember,
+        in: backend,
         at: backend.header,
-        "\(backend.name) has no server at \(host), where \(name) is.",
-        instead:
-          "server \(name) \(host):\(model.address.port ?? 5432) check port \(backend.checkPort(of: model) ?? 8008)"
+        problem,
+        instead: "\(line)  # at the end of \(backend.title)"
       )
     }
   }
+}
 
-  func poolFindings(_ pooler: Settings) -> [Audit.Finding?] {
-    let groups = Dictionary(grouping: pooler.below("databases").all) { String($0.key.prefix { $0 != "." }) }
-    let databases = groups.sorted { $0.key < $1.key }.filter { !$0.key.namesReads }.map {
-      Settings($0.value).below($0.key)
+extension Backend {
+  /// The last word counts, so this wins over all defaults.
+  fileprivate func forEachServer(_ options: String) -> String {
+    "\(options)  # at the end of each server line of \(title)"
+  }
+
+  fileprivate var checkOfRole: String { "option httpchk GET /primary  # in \(title), in place of its lines for checks" }
+
+  fileprivate var resolving: String {
+    let section = ["resolvers docker", "  parse-resolv-conf"].map { "\n\($0)  # at the end of the file" }.joined()
+    return forEachServer("resolvers \(resolvers ?? "docker") init-addr last,libc,none")
+      + (resolvers == nil ? section + ", once" : "")
+  }
+}
+
+extension Backend.Server {
+  /// The options in its own line that another server needs, too.
+  fileprivate var sharedOptions: [String] {
+    (Self.switches + Self.valued).compactMap { options[$0] }.filter { $0.line == line.line }.map {
+      Self.switches.contains($0.key) ? $0.key : "\($0.key) \($0.value ?? "VALUE")"
     }
-    let pinned = databases.map { database -> Finding? in
-      guard let host = database["host"], !host.address.isLocal, !host.text.contains(","),
-        let port = database["port"].map(\.number) ?? 5432
-      else { return nil }
-      let isMember =
-        members.contains { $0.isAt(host.address) && $0.port ?? 5432 == port }
-        || writeBackends.flatMap(\.servers).contains { $0.address.hasHost(of: host.address) && $0.address.port == port }
-      let name = database["name"]?.text ?? ""
-      return Finding(
-        .poolerPinned,
-        at: isMember ? host : nil,
-        "PgBouncer's database \(name) leads to the one member \(host.text).",
-        instead: "\(name) = host=PROXY_HOST port=PROXY_PORT"
-      )
-    }
-    let sizes = databases.map { database -> Int? in
-      guard let size = (database["pool_size"] ?? pooler["default_pool_size"]).map(\.number) ?? 20,
-        let reserve = (database["reserve_pool"] ?? database["reserve_pool_size"] ?? pooler["reserve_pool_size"]).map(
-          \.number
-        ) ?? 0,
-        let cap = (database["max_db_connections"] ?? pooler["max_db_connections"]).map(\.number) ?? 0
-      else { return nil }
-      return cap > 0 ? min(cap, size + reserve) : size + reserve
-    }
-    let total = min(
-      sizes.compactMap(\.self).reduce(0, +),
-      pooler["max_user_connections"]?.number.flatMap { $0 > 0 ? $0 : nil } ?? .max
-    )
-    // PostgreSQL keeps three connections for superusers.
-    guard let limit = members.first?.inForce("postgresql.parameters.max_connections")?.number, total > limit - 3,
-      !databases.isEmpty
-    else { return pinned }
-    let place = pooler["default_pool_size"] ?? databases[0]["name"]
-    return pinned + [
-      Finding(
-        .poolExceedsConnections,
-        at: place,
-        "PgBouncer may open \(total) connections for one user, but max_connections is \(limit).",
-        instead: "max_db_connections = \(max(1, (limit - 10) / databases.count))"
-      )
-    ]
   }
 }

@@ -2,7 +2,7 @@ public import Configuration
 public import Model
 
 extension Audit {
-  private var mistakes: [Finding] { findings.filter { !$0.rule.isChoice } }
+  private func findings(_ kind: Finding.Kind) -> [Finding] { findings.filter { $0.kind == kind } }
 
   private var placeholderNotes: [String] {
     documents.filter(\.hasPlaceholders).map {
@@ -10,13 +10,14 @@ extension Audit {
     }.distinct
   }
 
-  public func terminalText(_ options: TerminalOptions, isComplete: Bool) -> String {
+  public func terminalText(_ options: TerminalOptions) -> String {
     var page = TerminalPage(options: options)
-    let choices = findings.filter(\.rule.isChoice)
+    let (mistakes, questions, choices) = (findings(.mistake), findings(.unclear), findings(.choice))
+    let asked = questions.isEmpty ? "" : ", \(countText(questions.count, "question"))"
     let read = documents.filter { $0.problem == nil }
     let counts =
-      "\(countText(mistakes.count, "mistake")) and \(countText(choices.count, "choice")) in \(countText(read.count, "file"))"
-    let word = !mistakes.isEmpty ? "MISTAKES" : isComplete ? "PASSED" : "INCOMPLETE"
+      "\(countText(mistakes.count, "mistake"))\(asked) and \(countText(choices.count, "choice")) in \(countText(read.count, "file"))"
+    let word = !mistakes.isEmpty ? "MISTAKES" : !isComplete ? "INCOMPLETE" : questions.isEmpty ? "PASSED" : "QUESTIONS"
     page.item(
       word + "  ",
       "\(counts) (\(read.map(\.kind.rawValue).distinct.sorted().list())).",
@@ -25,12 +26,15 @@ extension Audit {
     if let failover {
       let proxy =
         failover.proxy.map { "up to \(durationText($0)) for the proxy's checks" } ?? "a proxy's checks are not counted"
+      let pooler = failover.pooler.map { "up to \(durationText($0)) until PgBouncer logs in again, " } ?? ""
       page.blank()
       page.paragraph(
-        "If the primary's host is lost, writes fail for \(Int(failover.total.lowerBound)) to \(Int(failover.total.upperBound)) s and the time of the promotion: up to \(Int(failover.lock.upperBound)) s for the leader lock, and \(proxy)."
+        "If the primary's host is lost, writes fail for \(Int(failover.total.lowerBound)) to \(Int(failover.total.upperBound)) s and the time of the promotion: up to \(Int(failover.lock.upperBound)) s for the leader lock, \(pooler)and \(proxy)."
       )
     }
-    for (title, group) in [("Mistakes", mistakes), ("Choices, which may be intended", choices)] where !group.isEmpty {
+    for (title, group) in [
+      ("Mistakes", mistakes), ("Questions", questions), ("Choices, which may be intended", choices),
+    ] where !group.isEmpty {
       page.blank()
       page.line(Run(title, .strong))
       for (index, finding) in group.enumerated() {
@@ -41,25 +45,32 @@ extension Audit {
         page.paragraph(
           "\(places)  [\(finding.rule.rawValue)]",
           indent: 2,
-          style: finding.rule.isChoice ? .faint : .warning
+          style: finding.kind == .choice ? .faint : .warning
         )
         page.paragraph("\(finding.problem) \(finding.rule.consequence)", indent: 4)
-        page.command(finding.instead, indent: 6)
+        if let question = finding.question { page.paragraph("\(question) If so:", indent: 4) }
+        for line in finding.instead.split(separator: "\n") { page.command(String(line), indent: 6) }
       }
     }
-    if !placeholderNotes.isEmpty { page.blank() }
-    for note in placeholderNotes { page.paragraph(note, style: .faint) }
+    if !isComplete {
+      page.blank()
+      page.line(Run("Not judged", .strong))
+      for omission in omissions where omission.reason != .unused { page.paragraph(omission.text + ".", indent: 2) }
+    }
+    let notes = omissions.filter { $0.reason == .unused }.map { $0.text + "." } + placeholderNotes
+    if !notes.isEmpty { page.blank() }
+    for note in notes { page.paragraph(note, style: .faint) }
     return page.text
   }
 
   /// The format `failscope.audit/1`.
-  public func json(complaints: [String]) -> JSONValue {
+  public var json: JSONValue {
     let found = findings.map { finding -> JSONValue in
       [
-        "code": .string(finding.rule.rawValue), "kind": finding.rule.isChoice ? "choice" : "mistake",
+        "code": .string(finding.rule.rawValue), "kind": finding.kind == .mistake ? "mistake" : "choice",
         "places": .array(finding.places.map { ["path": .string($0.path), "line": .integer($0.line)] }),
         "problem": .string(finding.problem), "consequence": .string(finding.rule.consequence),
-        "instead": .string(finding.instead),
+        "instead": .string(finding.instead), "question": finding.question.map { .string($0) } ?? .null,
       ]
     }
     return [
@@ -68,7 +79,8 @@ extension Audit {
       "findings": .array(found),
       "failover": failover.map { ["min_s": .number($0.total.lowerBound), "max_s": .number($0.total.upperBound)] }
         ?? .null,
-      "warnings": .array((complaints + placeholderNotes).map { .string($0) }),
+      "complete": .boolean(isComplete),
+      "warnings": .array((omissions.map(\.text) + placeholderNotes).map { .string($0) }),
     ]
   }
 }

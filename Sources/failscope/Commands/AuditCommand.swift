@@ -2,7 +2,9 @@ import Analyzer
 import ArgumentParser
 import Configuration
 import Containers
+import Hosts
 import Model
+import Platform
 import Reporting
 
 struct AuditCommand: ParsableCommand {
@@ -23,6 +25,7 @@ struct AuditCommand: ParsableCommand {
 
       EXAMPLES:
         failscope audit /etc/patroni /etc/haproxy /etc/default/etcd
+        failscope audit ssh://db1 ssh://db2 ssh://db3 --sudo
         failscope audit --compose
         patronictl show-config | failscope audit - patroni.yml
         failscope audit deploy/ --format json --fail-on mistake
@@ -31,13 +34,25 @@ struct AuditCommand: ParsableCommand {
       """
   )
 
-  @Argument(help: ArgumentHelp("Files and folders; - is standard input.", valueName: "path"), completion: .file())
+  @Argument(
+    help: ArgumentHelp("Files, folders and ssh://host; - is standard input.", valueName: "path"),
+    completion: .file()
+  )
   var paths: [String] = []
 
   @Flag(
     help: "Ask Docker for the configuration in the containers of a Compose project. Give Compose's options after --."
   )
   var compose = false
+
+  @Flag(help: "Read hosts with 'sudo -n'.")
+  var sudo = false
+
+  @Option(
+    help: ArgumentHelp("How long to wait for hosts.", valueName: "seconds"),
+    transform: OptionValues.number(in: 1...86_400, "Write seconds, such as 300")
+  )
+  var sshTimeout: Int = 60
 
   @Option(help: "terminal: for people. json: for scripts.")
   var format = Format.terminal
@@ -53,26 +68,49 @@ struct AuditCommand: ParsableCommand {
   }
 
   func run() throws {
-    let arguments = compose ? ComposeArguments(paths) : nil
-    let project = try arguments?.project()
-    let (files, display) = (ConfigurationFiles(paths: arguments?.paths ?? paths), Display.standardOutput)
-    let audit = Audit((project?.documents ?? []) + files.documents)
-    let complaints = (project?.problems ?? []) + files.complaints
-    for complaint in complaints { Complaint.write(complaint) }
-    guard audit.documents.contains(where: { $0.problem == nil }) else {
+    let (audit, display) = (try audit(), Display.standardOutput)
+    let isJudged = audit.documents.contains { $0.problem == nil }
+    let complaints = audit.omissions.filter { $0.reason == .unread || !isJudged }
+    for complaint in complaints { Complaint.write(complaint.text) }
+    guard isJudged else {
       throw Failure("there is no configuration that could be judged")
     }
     let options = TerminalOptions(width: display.width(nil), color: display.isColored(color))
     try StandardOutput.whileRead {
-      try StandardOutput.write(
-        format == .json
-          ? audit.json(complaints: complaints).text
-          : audit.terminalText(options, isComplete: complaints.isEmpty)
-      )
+      try StandardOutput.write(format == .json ? audit.json.text : audit.terminalText(options))
     }
-    if let failOn, audit.findings.contains(where: { failOn == .choice || !$0.rule.isChoice }) {
+    if let failOn, audit.findings.contains(where: { failOn == .choice || $0.kind == .mistake }) {
       throw ExitStatus.thresholdMet
     }
     if !complaints.isEmpty { throw ExitStatus.notAnalyzed }
+  }
+
+  private func audit() throws -> Audit {
+    let arguments = compose ? ComposeArguments(paths) : nil
+    let (project, paths) = (try arguments?.project(), arguments?.paths ?? paths)
+    var replies: [String] = []
+    let files = ConfigurationSearch(paths: paths.filter { !HostAddress.isAddress($0) }) { path in
+      if HostFetcher.isReply(path) { replies.append(path) }
+      return replies.last == path
+    }
+    let hosts = try copies(of: HostAddress.all(in: paths), replies)
+    let losses =
+      (project?.problems ?? []) + hosts.flatMap { host in host.lossesOfConfiguration.map { "\(host.title): \($0)" } }
+    // The project names its unreadable files itself.
+    let inContainers = project?.documents.filter { $0.problem == nil } ?? []
+    return Audit(
+      inContainers + hosts.flatMap { Document.all(on: $0.facts) } + files.documents,
+      omissions: losses.map { Omission(.unread, $0) } + files.omissions
+    )
+  }
+
+  private func copies(of addresses: [HostAddress], _ replies: [String]) throws -> [HostCopy] {
+    guard !addresses.isEmpty || !replies.isEmpty else { return [] }
+    let fetcher = try HostFetcher()
+    for path in replies { fetcher.read(replyAt: path) }
+    System.catchingInterrupt {
+      fetcher.fetch(addresses, script: HostScript.auditing, usesSudo: sudo, timeout: sshTimeout) { _ in }
+    }
+    return fetcher.copies
   }
 }
