@@ -11,7 +11,7 @@ public struct ConfigurationSearch {
   private static let mostLooks = 2000
   private static let foreignFolders = ["node_modules", "site-packages", "__pycache__"]
 
-  /// `-` is standard input. `takes` is offered each file first.
+  /// `-` is standard input, and `takes` is offered each file first.
   public init(paths: [String], takes: (String) -> Bool) {
     for path in paths {
       if let obstacle = path == "-" ? nil : System.obstacle(toReading: path) {

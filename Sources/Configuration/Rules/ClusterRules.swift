@@ -114,12 +114,13 @@ extension ClusterConfiguration {
     let size = sizes.contains(nil) ? nil : sizes.compactMap(\.self).max()
     let oldAPI = members.compactMap { $0.own.has("etcd3") ? nil : $0.own.all.first { $0.key.hasPrefix("etcd.") } }
     return stores.flatMap { store -> [Finding?] in
-      let anchor = store["initial-cluster"] ?? store.all.first
+      let anchor = store["initial-cluster"] ?? store["advertise-client-urls"] ?? store["listen-client-urls"]
       let retention = store["auto-compaction-retention"]
       let grows = members.contains { $0.own.has("etcd3") } && (retention == nil || retention?.seconds() == 0)
       let version = store["version"]?.value ?? ""
       let isEnabled = store["enable-v2"].map { $0.isOn != false } ?? (version.isVersion(before: [3, 4]) == true)
       let servesOldAPI = isEnabled ? version.isVersion(before: [3, 6]) : false
+      let place = anchor?.form == .flag ? "among the flags of etcd" : "beside this line"
       let kept = store["auto-compaction-mode"]?.text == "revision" ? "1000" : "1h"
       let compaction = (retention ?? anchor)?.rewritten(kept, key: "auto-compaction-retention") ?? ""
       return [
@@ -134,7 +135,7 @@ extension ClusterConfiguration {
           .dcsNoCompaction,
           at: grows ? retention ?? anchor : nil,
           "etcd keeps every revision.",
-          instead: compaction + (retention == nil ? "  # beside this line" : "")
+          instead: compaction + (retention == nil ? "  # \(place)" : "")
         ),
       ]
         + oldAPI.map { section in

@@ -13,8 +13,10 @@ extension Setting {
   /// The name of a parameter may have dots.
   private var ownKey: String { key.firstRange(of: "parameters.").map { String(key[$0.upperBound...]) } ?? name }
 
+  fileprivate static let withheld = "VALUE"
+
   var yaml: String {
-    guard let text = printable else { return "VALUE" }
+    guard let text = printable else { return Self.withheld }
     return text.isPlain && !text.isEmpty ? text : "'\(text.replacing("'", with: "''"))'"
   }
 }
@@ -24,8 +26,10 @@ extension ConfiguredMember {
   ///
   /// Keys and values come from files, so only plain ones are printed.
   func edit(_ pairs: [(key: String, value: String)]) -> String {
-    "patronictl edit-config"
-      + pairs.map { " -s \($0.isPlain ? $0 : "KEY")=\($1.isPlain || Int($1) != nil ? $1 : "VALUE")" }.joined()
+    guard pairs.allSatisfy({ $0.isPlain && $1 != Setting.withheld && ($1.isPlain || Int($1) != nil) }) else {
+      return "patronictl edit-config  # and copy the cited value into the editor"
+    }
+    return "patronictl edit-config" + pairs.map { " -s \($0)=\($1)" }.joined()
       + (own.has("bootstrap") ? "  # and the same in bootstrap.dcs" : "")
   }
 
