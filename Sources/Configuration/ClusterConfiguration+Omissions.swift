@@ -34,7 +34,11 @@ extension ClusterConfiguration {
     let needed =
       members.flatMap { member in keys.map { member[$0] } }
       + writeBackends.flatMap { [$0.checkPath, $0.directives["mode"]] }
-    return [absent].compactMap(\.self)
+    let pause = members.first?.stored?["pause"].flatMap {
+      $0.isOn == true
+        ? "\($0.path):\($0.line): the cluster is paused, so no failover happens, whatever its settings are" : nil
+    }
+    return [absent, pause].compactMap(\.self)
       + needed.compacted().filter { $0.value == nil }.map {
         "\($0.path):\($0.line): \($0.name) is filled in later, and is not judged"
       }

@@ -25,6 +25,23 @@ import Testing
     #expect(audit.findings.first?.instead == "# remove this line")
   }
 
+  @Test func whatCanHangCommitsIsAskedFirst() {
+    let audit = SoundCluster.audit(["  data_dir:": "  synchronous_mode_strict: true\n  data_dir:"], adding: Self.tuned)
+    #expect(audit.findings.first { $0.instead.contains("strict=true") }?.question?.contains("hang") == true)
+  }
+
+  @Test func twoSynchronousStandbysStayTwo() {
+    let audit = SoundCluster.audit(["wal_keep_size: 8GB": "synchronous_standby_names: 'ANY 2 (*)'"])
+    #expect(audit.findings.contains { $0.instead.contains("synchronous_node_count: 2") })
+  }
+
+  @Test func aPausedClusterDoesNotPass() {
+    #expect(
+      !SoundCluster.audit(adding: Self.tuned.mapValues { $0.replacing("{\"ttl", with: "{\"pause\": true, \"ttl") })
+        .isComplete
+    )
+  }
+
   @Test func withoutTheClustersSettingsNoCommandSetsATime() {
     #expect(
       SoundCluster.audit(["ttl: 30": "ttl: 20"]).findings.first?.instead.hasPrefix("ttl: 30  # in bootstrap.dcs")

@@ -55,7 +55,15 @@ struct Stack: Sendable {
   var omissions: [Omission] {
     let extending = services.filter { $0.settings.has("extends") }.map { "what \($0.name) extends" }
     let included = (files.contains { $0.settings.has("include") } ? ["what it includes"] : []) + extending
-    return included.map { Omission(.unjudged, "\(files[0].path): \($0) is not merged; use --compose") }
+    let variables = services.filter { !$0.programs.isEmpty }.flatMap { service in
+      service.settings.all.filter { named in
+        named.key.hasPrefix("env_file") && !["required", "format"].contains(named.name)
+          && !service.environmentFiles.contains { $0.location == named.text.resolved(in: service.folder) }
+      }.map {
+        Omission(.unjudged, "\(files[0].path): no settings were read from its env_file \($0.text); use --compose")
+      }
+    }
+    return variables + included.map { Omission(.unjudged, "\(files[0].path): \($0) is not merged; use --compose") }
       + product(services, [Launch.Program.patroni, .haproxy, .pgbouncer]).compactMap { service, program in
         guard service.programs.contains(program), service.files.of(program.kind).isEmpty else { return nil }
         if let mount = service.mount(for: program) {

@@ -51,7 +51,7 @@ public enum AuditRule: String, CaseIterable, Sendable {
     case .settingIgnored: "Patroni does not read it there, and logs nothing about that."
     case .bootstrapDiffers:
       "bootstrap.dcs counts only when the cluster is created, so editing it later changes nothing. That is harmless if only the file is old."
-    case .settingOverridden: "This member differs from the others, so a failover changes how the database behaves."
+    case .settingOverridden: "If another member lacks it, a failover changes how the database behaves."
     case .timingRuleBroken:
       "Since 3.2, Patroni runs with other values than the written ones; before, the lock may expire under a working primary."
     case .failsafeOff: "When the DCS is out, a healthy primary steps down."

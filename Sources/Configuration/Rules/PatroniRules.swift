@@ -35,6 +35,14 @@ extension ConfiguredMember {
   private static let safeguards =
     "synchronous_mode synchronous_mode_strict failsafe_mode use_pg_rewind use_slots wal_log_hints".words
 
+  /// The question before a setting is turned on that can make commits wait.
+  private static func price(of name: String) -> String? {
+    if name == "synchronous_mode_strict" {
+      return "Does a standby stream now, and may all commits hang whenever none does?"
+    }
+    return name.hasPrefix("synchronous_") ? "May each commit wait for standbys?" : nil
+  }
+
   private var ignored: [Finding?] {
     let homes = Dictionary(
       uniqueKeysWithValues: Self.defaults.keys.map { (String($0.split(separator: ".").last ?? ""), $0) }
@@ -47,11 +55,13 @@ extension ConfiguredMember {
       // The cluster may rely on what is in force, and a server may not even start with less.
       let isLess = stray.isOn == false || home.contains(".parameters.") && stray.size ?? 0 < used.size ?? 0
       let removal = stray == stored?[stray.key] ? edit([(stray.key, "null")]) : "# remove this line"
+      let isRemoved = stored?[home] != nil || isLess
       return Finding(
         .settingIgnored,
         at: stray,
         "\(stray.key) is \(stray.text), but \(used.text) is in force.",
-        instead: stored?[home] != nil || isLess ? removal : tune([(home, stray.yaml)])
+        question: isRemoved ? nil : Self.price(of: stray.name),
+        instead: isRemoved ? removal : tune([(home, stray.yaml)])
       )
     }
   }
@@ -69,7 +79,9 @@ extension ConfiguredMember {
         at: written,
         "bootstrap.dcs has \(written.key) \(written.printable ?? "with one value"), but the cluster has \(used.printable ?? "another").",
         kind: isLessSafe ? .mistake : .choice,
-        question: isLessSafe ? "Is the cluster meant to run \(wasNeverSet ? "with" : "without") it?" : nil,
+        question: wasNeverSet
+          ? Self.price(of: written.name) ?? "Is the cluster meant to run with it?"
+          : isLessSafe ? "Is the cluster meant to run without it?" : nil,
         instead: wasNeverSet ? edit([(written.key, written.text)]) : written.rewritten(used.yaml)
       )
     }
@@ -129,12 +141,14 @@ extension ConfiguredMember {
     guard let names = self["postgresql.parameters.synchronous_standby_names"], names.value != nil,
       inForce("synchronous_mode")?.isOn == false
     else { return nil }
+    // `ANY 2 (…)` must not become a single standby.
+    let count = names.text.contains("(") ? Int(names.text.prefix { $0 != "(" }.filter(\.isNumber)) ?? 1 : 1
     return Finding(
       .syncUnmanaged,
       at: names,
       "synchronous_standby_names is set, but synchronous_mode is off.",
       question: "May Patroni choose the synchronous standby in place of that list?",
-      instead: tune([("synchronous_mode", "true")])
+      instead: tune([("synchronous_mode", "true")] + (count > 1 ? [("synchronous_node_count", "\(count)")] : []))
     )
   }
 

@@ -49,7 +49,12 @@ extension Audit {
         )
         page.paragraph("\(finding.problem) \(finding.rule.consequence)", indent: 4)
         if let question = finding.question { page.paragraph("\(question) If so:", indent: 4) }
-        for line in finding.instead.split(separator: "\n") { page.command(String(line), indent: 6) }
+        // PgBouncer and systemd take a comment at the end of a line for a part of its value.
+        let lines = finding.instead.split(separator: "\n").flatMap { line -> [String] in
+          guard !line.contains("ctl "), let mark = line.ranges(of: "  # ").last else { return [String(line)] }
+          return ["# \(line[mark.upperBound...]):", String(line[..<mark.lowerBound])]
+        }
+        for line in lines { page.command(line, indent: 6) }
       }
     }
     if !isComplete {
