@@ -11,6 +11,11 @@ extension Classified {
     _ catalogue: ParserCatalogue
   ) {
     let counted = sources.indices.prefix(tallies.count)
+    // failscope's own output quotes the times of other sources, which say nothing about a clock.
+    let echoes = counted.filter {
+      tallies[$0].components.map { catalogue.components[$0].component.name } == ["failscope"]
+    }
+    if !echoes.isEmpty { readings.removeAll { echoes.contains($0.source.index) } }
     let open = counted.filter {
       sources[$0].outsider == nil && (tallies[$0].shape != nil || given[sources[$0].name] == .unrelated)
     }

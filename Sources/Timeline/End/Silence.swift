@@ -94,6 +94,8 @@ extension Observations {
     // A DCS that regains its quorum keeps a dead leader's lock for longer, so the member's own log counts first.
     servers[name]?.track.shown(at: lastAt) != .down && leadership.terms.last?.member == name
       && lastRenewal(by: name, upTo: lastAt).map { $0 > instant } ?? false
+      // Without a quorum no lock runs out.
+      && !store.withoutQuorum.contains { $0.window.to == nil && $0.window.from < instant && isHeard(name) }
   }
 
   /// When a member must have renewed the leader lock at the latest, as others read its name there.

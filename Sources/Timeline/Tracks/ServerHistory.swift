@@ -17,6 +17,7 @@ public struct ServerHistory: Sendable {
     // Nor does a log with nothing but such errors show when the server starts or is promoted.
     let others: Set<EventKind> = [
       .serverProbed, .serverEndedSession, .timelineDiverged, .replicationWALMissing, .recoveryRestored,
+      .faultAuthentication, .replicationAhead, .timelineEnded,
     ]
     let hasServerLog = all.contains { $0.role == .server && $0.event.isRecord && !others.contains($0.kind) }
     let isOwnWitness = hasServerLog || occurrences.contains(.serverReadyReadOnly, member: member)

@@ -16,9 +16,13 @@ struct StoreWitnesses {
   init(_ occurrences: Occurrences, logs: [String: [Occurrence]]) {
     self.occurrences = occurrences
     self.logs = logs
-    reports = Dictionary(grouping: occurrences.of(.dcsPeerLost, .dcsPeerRestored).filter { $0[.peer] != nil }) {
-      $0[.peer] ?? ""
+    var stopping: [SourceID: Instant] = [:]
+    // A member that shuts down reports all others as lost.
+    let witnessed = occurrences.of(.dcsPeerLost, .dcsPeerRestored, .dcsStopping).filter { line in
+      if line.kind != .dcsPeerLost { stopping[line.source] = line.kind == .dcsStopping ? line.at : nil }
+      return line[.peer] != nil && stopping[line.source].map { line.at > $0 + RuntimeTime.stopGrace } ?? true
     }
+    reports = Dictionary(grouping: witnessed) { $0[.peer] ?? "" }
     for (name, lines) in logs.sorted(by: { $0.key < $1.key }) {
       if let id = Set(lines.compactMap { $0.value(of: .dcsOwnID) }).only { names[id] = name }
     }
