@@ -26,6 +26,8 @@ public struct Source: Hashable, Sendable {
   public var origin: Origin?
   /// Set once its own lines have been judged, if it is no part of the cluster.
   public var outsider: Outsider?
+  /// The instances of systemd's templates that wrote its lines, such as `patroni@15-shop`.
+  public var units: Set<String> = []
 
   public init(name: String, path: String, input: Int, framing: Framing, isNamedByPrefix: Bool, pod: String? = nil) {
     self.name = name

@@ -216,7 +216,10 @@ struct LineRouter: Sendable {
   private mutating func origin(_ bytes: Span<UInt8>, _ found: FramedLine, _ table: inout SourceTable) -> LineOrigin {
     let program = table.program(bytes, found.identifier)
     var origin = (isNamed(bytes, found) ? table.origin(bytes, found, input) : nil) ?? inputOrigin(found.framing, &table)
-    if program >= 0 { origin.program = program }
+    if program >= 0 {
+      origin.program = program
+      table.noteUnit(of: origin)
+    }
     return origin
   }
 

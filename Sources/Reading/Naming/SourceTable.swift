@@ -15,6 +15,7 @@ public struct SourceTable: Sendable {
 
   private var named: [UInt64: LineOrigin] = [:]
   private var identifiers: [UInt64: Int32] = [:]
+  private var units: [Int32: String] = [:]
 
   public init() {}
 
@@ -60,6 +61,10 @@ public struct SourceTable: Sendable {
     if let viewer, let source { sources[source.index].viewer = viewer }
   }
 
+  mutating func noteUnit(of origin: LineOrigin) {
+    if let unit = units[origin.program] { sources[origin.source.index].units.insert(unit) }
+  }
+
   /// The index of a syslog identifier; -1 if it is empty or the table is full.
   mutating func program(_ bytes: Span<UInt8>, _ range: Range<Int>) -> Int32 {
     guard !range.isEmpty else { return -1 }
@@ -69,8 +74,11 @@ public struct SourceTable: Sendable {
     identifiers[bytes.key(range)] = index
     // `patroni.service` and `postgresql@15-main` are the programs patroni and postgresql.
     var name = bytes.text(range)
-    if let at = name.firstIndex(of: "@"), at > name.startIndex { name = String(name[..<at]) }
     if name.hasSuffix(".service") { name.removeLast(8) }
+    if let at = name.firstIndex(of: "@"), at > name.startIndex {
+      units[index] = name
+      name = String(name[..<at])
+    }
     programs.append(name)
     return index
   }
