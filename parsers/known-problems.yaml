@@ -193,7 +193,7 @@ problems:
     signs: ['[Errno 5] Input/output error | [Errno 30] Read-only file system', ') is still alive']
     until: 'promoted self to leader'
     says: 'The primary''s storage fails, and the replica does not take over because the primary still answers.'
-    advice: 'Stop {member}, or delete its pod; then a replica is promoted. Repair its volume afterwards.'
+    advice: 'Repair the volume of {member}. No replica is promoted as long as PostgreSQL answers there.'
     example: |
       OSError: [Errno 5] Input/output error: '/data'
       WARNING: Primary (pg1) is still alive
@@ -201,7 +201,7 @@ problems:
     signs: ['[Errno 5] Input/output error | [Errno 30] Read-only file system']
     until: 'no action. | promoted self to leader'
     says: 'Patroni cannot use a file of {member}: its storage fails or is read-only.'
-    advice: 'Check the mount and `dmesg`. If this is the primary, stop it so that a replica takes over.'
+    advice: 'Check the mount and `dmesg`. No replica takes over from a primary that still answers.'
     example: 'OSError: [Errno 30] Read-only file system: ''/data'''
   - id: promotion_postponed
     signs: ['Postponing promotion because synchronous replication state was updated']
@@ -242,7 +242,7 @@ problems:
     signs: ['[Errno 98] Address already in use']
     until: 'no action. | promoted self to leader'
     says: 'Another process, often a second Patroni, listens on the port of Patroni''s REST API.'
-    advice: 'Find it with `ss -ltnp` and stop it, or change restapi.listen.'
+    advice: 'Find it with `ss -ltnp`. Unless it is this member''s own Patroni, free the port or change restapi.listen.'
     example: 'OSError: [Errno 98] Address already in use'
   - id: api_address_foreign
     signs: ['OSError: [Errno 99] Cannot assign requested address']
@@ -306,7 +306,7 @@ problems:
     signs: ['could not bind IPv … Address already in use', 'could not create any TCP/IP sockets']
     until: 'ready to accept | no action.'
     says: 'Another process holds PostgreSQL''s port, often the server that the distribution''s package has started.'
-    advice: 'Find it with `ss -ltnp`. If it is no member, stop and disable it, or choose another port.'
+    advice: 'Find it with `ss -ltnp`. If it is no member, free the port or choose another one.'
     example: |
       LOG:  could not bind IPv4 address "0.0.0.0": Address already in use
       FATAL:  could not create any TCP/IP sockets
@@ -354,13 +354,13 @@ problems:
     signs: ['repmgrd on this node is paused']
     until: 'STANDBY PROMOTE successful | reconnected to'
     says: 'Nobody is promoted because repmgrd is paused.'
-    advice: 'Run `repmgr service unpause` (before repmgr 5: `repmgr daemon unpause`), or `repmgr standby promote` once the old primary is surely down.'
+    advice: 'Run `repmgr service unpause` (before repmgr 5: `repmgr daemon unpause`).'
     example: '[NOTICE] repmgrd on this node is paused'
   - id: repmgrd_manual
     signs: ['is not configured for automatic failover']
     until: 'STANDBY PROMOTE successful | reconnected to'
     says: 'Nobody is promoted because failover is set to manual.'
-    advice: 'Set failover=''automatic'', promote_command and follow_command in repmgr.conf. For now, run `repmgr standby promote` once the old primary is surely down.'
+    advice: 'Set failover=''automatic'', promote_command and follow_command in repmgr.conf. See with `repmgr cluster show` whether there is a primary.'
     example: '[NOTICE] this node is not configured for automatic failover so will not be considered as promotion candidate'
   - id: repmgr_not_preloaded
     signs: ['unable to write to shared memory']

@@ -1957,10 +1957,20 @@ messages:
     meaning: The data directory cannot be read.
     versions: '13-18'
     origin: miscinit.c
-    pattern: 'could not (?:access|read permissions of|open) directory "(?<path>[^"]+)": (?<error>No such file or directory|Permission denied)'
+    pattern: 'could not (?:access|read permissions of|open) directory "(?<path>[^"]+)": (?<error>No such file or directory)'
     event: fault.data_lost
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not open directory "pg_wal": No such file or directory', fields: {path: pg_wal, error: 'No such file or directory'}}
+  - id: directory_forbidden
+    meaning: PostgreSQL cannot start because its user may not read this directory, or one above it.
+    versions: '13-18'
+    origin: miscinit.c
+    pattern: 'could not (?:access|read permissions of|open) directory "(?<path>[^"]+)": (?<error>Permission denied)'
+    event: server.start_failed
+    set: {reason: rights}
+    levels: [FATAL]
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not read permissions of directory "/data": Permission denied', fields: {path: /data, error: Permission denied, reason: rights}}
   - id: data_directory_rights
     meaning: PostgreSQL cannot start because the data directory has the wrong owner or permissions.
     versions: '13-18'

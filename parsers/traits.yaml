@@ -220,6 +220,17 @@ traits:
     pattern: 'role "(?<value>[^"]{1,63})" does not exist'
     examples: ['role "replicator" does not exist']
     near_misses: ['role "replicator" is not permitted to log in']
+  - trait: rewind_refused
+    events: [rewind.failed, rewind.impossible]
+    field: error
+    pattern: 'pg_hba\.conf|authentication failed|no password supplied|[Pp]ermission denied|role "[^"]{1,63}" (?:does not exist|is not permitted)'
+    examples: ['could not fetch file list: ERROR:  permission denied for function pg_ls_dir']
+    near_misses: ['could not find previous WAL record at 0/3000060']
+  - trait: data_directory_mode
+    events: [server.start_failed]
+    pattern: 'data directory "[^"]{1,1024}" has (?:invalid permissions|group or world access)'
+    examples: ['data directory "/data" has invalid permissions']
+    near_misses: ['data directory "/data" has wrong ownership']
   - trait: whole_connection_string
     events: [server.parameter_changed]
     field: value

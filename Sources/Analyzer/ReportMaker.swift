@@ -235,6 +235,7 @@ public struct ReportMaker: Sendable {
     let context = AdviceContext(observations: log.observations)
     report.incidents = incidents(of: log, context)
     report.remediation = remedies(of: log.findings, besides: report.incidents, context)
+    report.plan = plan(for: log, context: context, advised: report)
     let entries = zip(description.sources, log.coverage).map(SourceReports.Entry.init)
     let sources = SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
     let timelines =
@@ -275,7 +276,7 @@ public struct ReportMaker: Sendable {
       whole = next.following(whole)
     }
     whole.incidents = incidents
-    whole.withdrawRepairs(ofFirst: whole.incidents.count - parts[parts.count - 1].report.incidents.count)
+    whole.renewAdvice(ofFirst: whole.incidents.count - parts[parts.count - 1].report.incidents.count)
     let longest = silences.max { $0.to.seconds(since: $0.from) < $1.to.seconds(since: $1.from) }
     var result = AnalysisResult(report: whole, grounds: parts[parts.count - 1].grounds)
     result.judge(silence: longest.map { $0.from...max($0.from, $0.to) })
@@ -311,11 +312,13 @@ public struct ReportMaker: Sendable {
       grounds = part.grounds
       grounds.logs = parts.count
       whole.verdict = Verdict(on: worst, grounds)
+      whole.plan = worst.plan
       // The primary of one cluster does not succeed that of another, so the report names those of its verdict.
       let members = whole.cluster.members
       if !worst.cluster.members.isEmpty, parts.reduce(0, { $0 + $1.report.cluster.members.count }) == members.count {
         whole.cluster = worst.cluster
         whole.cluster.members = members
+        whole.plan = (worst.steps + parts.flatMap(\.report.steps)).distinct
       }
     }
     var result = AnalysisResult(

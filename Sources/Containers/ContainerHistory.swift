@@ -61,7 +61,7 @@ struct ContainerHistory {
       if isOutOfMemory { events.append(Event(time: end - 1, action: "oom", container: container)) }
       guard told.last?.action != "die" else { return }
       events.append(Event(time: end, action: "die", container: container, exitCode: state?["ExitCode"]?.integer))
-    case "paused": notes.append("The container \(name) is paused; 'docker unpause \(name)' lets it go on.")
+    case "paused": notes.append("The container \(name) is paused.")
     case "created": notes.append("The container \(name) has never been started.")
     default: if isOutOfMemory { notes.append("A process in the container \(name) was killed for lack of memory.") }
     }

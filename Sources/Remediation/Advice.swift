@@ -11,14 +11,22 @@ struct Advice {
   let concerned: [MemberOutlook]
   /// What is advised so far.
   var remedies: [Remedy] = []
+  /// For a plan: the last incident of each broken member, which says what only that member has.
+  private let pasts: [String: IncidentOutlook]?
 
-  init(incident: IncidentOutlook, context: AdviceContext) {
+  /// For a plan: whether writes fail at the end of the log.
+  var areClientsShutOut = false
+
+  /// Whether every broken link counts, and not only those that an incident has a finding for.
+  var isPlan: Bool { pasts != nil }
+
+  init(incident: IncidentOutlook, context: AdviceContext, pasts: [String: IncidentOutlook]? = nil) {
+    self.pasts = pasts
     self.incident = incident
     self.context = context
     codes = Set(incident.findings.map(\.code))
     commands = CommandWriter(context: context)
-    let fromFindings = incident.findings.filter { Self.repairable.contains($0.code) }.compactMap(\.member)
-    let members = (incident.lostMembers + fromFindings).distinct.map { context.member($0) }
+    let members = (pasts == nil ? incident.troubledMembers : incident.lostMembers).map(context.member)
     concerned = members.filter { $0.name == context.leader } + members.filter { $0.name != context.leader }
   }
 
@@ -39,11 +47,10 @@ struct Advice {
 // MARK: - Members in trouble
 
 extension Advice {
-  private static let repairable: Set<FindingCode> = RepairState.unusableData.union([
-    .leaderLost, .memberStartFailed, .replicationBroken, .dualPrimary,
-  ])
+  private func past(of member: String) -> IncidentOutlook { pasts?[member] ?? incident }
 
   func state(of member: MemberOutlook) -> RepairState {
+    let incident = past(of: member.name)
     let isLeader = context.leader == member.name
     let wasReplaced =
       incident.oldPrimary == member.name && incident.newPrimary != nil && incident.newPrimary != member.name
@@ -55,7 +62,7 @@ extension Advice {
       isLeaderReported: context.isLeaderReported,
       lostWrites: incident.lostWrites,
       isPaused: context.isPaused,
-      isHealed: isHealed(member),
+      isHealed: isPlan ? !concerned.contains(member) : incident.hasHealed(member),
       isRepairOrdered: member.isRepairOrdered,
       isOldPrimary: wasReplaced && !isLeader,
       startFailure: member.startFailure,
@@ -76,21 +83,35 @@ extension Advice {
   ///
   /// A paused Patroni starts a former primary as it is, which makes it a second primary.
   func waitsForResume(_ member: MemberOutlook) -> Bool {
-    guard context.isPaused, context.manager == .patroni, !member.condition.isAlive else { return false }
+    guard context.isPaused, context.manager == .patroni, !member.condition.isAlive || member.condition == .primary
+    else { return false }
     let state = state(of: member)
-    return !state.isLeader && !state.isHealed && (state.isOldPrimary || state.codes.contains(.dualPrimary))
+    return !state.isLeader && !state.isHealed
+      && (state.isOldPrimary || state.codes.contains(.dualPrimary) || member.condition == .primary)
   }
 
   func codes(about member: String) -> Set<FindingCode> {
+    let incident = past(of: member)
     let unnamed = incident.oldPrimary ?? incident.lostMembers.first
-    return incident.findings.codes(about: member, oldPrimary: incident.oldPrimary, unnamed: unnamed)
+    let found = incident.findings.codes(about: member, oldPrimary: incident.oldPrimary, unnamed: unnamed)
+    return isPlan && context.member(member).isStreamBroken ? found.union([.replicationBroken]) : found
+  }
+}
+
+extension IncidentOutlook {
+  private static let repairable: Set<FindingCode> = RepairState.unusableData.union([
+    .leaderLost, .memberStartFailed, .replicationBroken, .dualPrimary,
+  ])
+
+  var troubledMembers: [String] {
+    (lostMembers + findings.filter { Self.repairable.contains($0.code) }.compactMap(\.member)).distinct
   }
 
   /// Whether the member works at the end of the log, or recovered in this incident and did not fail again.
-  private func isHealed(_ member: MemberOutlook) -> Bool {
+  func hasHealed(_ member: MemberOutlook) -> Bool {
     if member.condition == .streaming { return true }
-    guard incident.healedMembers.contains(member.name) else { return false }
-    return incident.status == .resolved || [.running, .unknown, .leader].contains(member.condition)
+    guard healedMembers.contains(member.name) else { return false }
+    return status == .resolved || [.running, .unknown, .leader].contains(member.condition)
   }
 }
 

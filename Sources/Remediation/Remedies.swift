@@ -11,9 +11,14 @@ public func remedies(for incident: Incident, facts: IncidentFacts, context: Advi
 
 /// The remedies of one incident; a pure function of its arguments.
 func remedies(in incident: IncidentOutlook, context: AdviceContext) -> [Remedy] {
-  var advice = Advice(incident: incident, context: context)
+  remedies(in: Advice(incident: incident, context: context))
+}
+
+func remedies(in advice: Advice) -> [Remedy] {
+  var advice = advice
+  let (incident, context) = (advice.incident, advice.context)
   for definition in remedyDefinitions where context.manager == .patroni || !definition.kind.isForPatroni {
-    advice.remedies += definition.remedies(in: advice)
+    advice.remedies += definition.remedies(in: advice).map(advice.guarded)
   }
   // A fenced pod starts again and may be rewound, so its data is copied before that.
   if advice.concerned.contains(where: { $0.runtime.kind == .pod }) {

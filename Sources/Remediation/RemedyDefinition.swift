@@ -21,12 +21,15 @@ extension RemedyDefinition {
 struct RemedyKind: Sendable {
   let code: RemedyCode
   let effect: RemedyEffect
+  /// Nil if it only looks, starts or reloads.
+  let harm: Harm?
   /// Whether it makes sense only in a cluster that Patroni manages.
   let isForPatroni: Bool
 
-  init(_ code: RemedyCode, _ effect: RemedyEffect, isForPatroni: Bool = false) {
+  init(_ code: RemedyCode, _ effect: RemedyEffect, harm: Harm? = nil, isForPatroni: Bool = false) {
     self.code = code
     self.effect = effect
+    self.harm = harm
     self.isForPatroni = isForPatroni
   }
 }

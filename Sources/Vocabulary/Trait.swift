@@ -82,6 +82,10 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   case replicationLogin = "replication_login"
   /// The value is a role that does not exist.
   case missingRole = "missing_role"
+  /// A login or a right is all that pg_rewind lacks.
+  case rewindRefused = "rewind_refused"
+  /// The data directory is open to other users.
+  case dataDirectoryMode = "data_directory_mode"
   /// The new value is a whole connection string.
   case wholeConnectionString = "whole_connection_string"
   /// The value is its `connect_timeout`.

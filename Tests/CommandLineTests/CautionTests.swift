@@ -15,8 +15,10 @@ struct CautionTests {
     let json = try failscope("analyze samples/\(sample) --format json").output
     let report = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
     let incident = try #require((report["incidents"] as? [[String: Any]])?.last)
-    let remedies = try #require(incident["remediation"] as? [[String: Any]])
+    let own = try #require(incident["remediation"] as? [[String: Any]])
+    let plan = try #require(report["plan"] as? [[String: Any]])
     for form in Self.forms {
+      let remedies = form == "pagerduty" ? own : plan + own.filter { $0["urgency"] as? String != "now" }
       let output = plain(try failscope("analyze samples/\(sample) --format \(form)").output)
       for remedy in remedies where Self.guarded.contains(remedy["code"] as? String ?? "") {
         guard let command = (remedy["commands"] as? [String])?.first.map(plain), let shown = output.range(of: command)
@@ -33,6 +35,6 @@ struct CautionTests {
 
   /// Keeps only letters and digits, because formats escape and wrap the rest differently.
   private func plain(_ text: String) -> String {
-    String(text.replacing(/&#?[a-z0-9]+;/, with: "").filter { $0.isLetter || $0.isNumber })
+    String(text.replacing(/&#?[a-z0-9]+;|<\/?span>/, with: "").filter { $0.isLetter || $0.isNumber })
   }
 }

@@ -116,7 +116,10 @@ struct ComposeTests {
       to: "events"
     )
     let (report, events) = (try docker.run("--compose --full").output, try docker.run("events --compose").output)
-    #expect(report.contains("docker unpause shop-a-1") && !report.contains("docker start"))
+    // Thawed, the former primary would accept writes beside its successor.
+    #expect(
+      report.contains("| grep paused && docker kill shop-a-1; docker start shop-a-1") && !report.contains("unpause")
+    )
     #expect(events.contains("10:00:05.000000000Z container pause"))
   }
 
@@ -248,7 +251,7 @@ struct ComposeTests {
     "in a piped log, a number that Compose has not given belongs to the container's name",
     arguments: [
       ("shop-pg-1", "shop-pg-2", "docker start shop-pg-1"), ("", "shop-pg-2", "docker logs --timestamps shop-pg-1"),
-      ("pg-1-1", "pg-2-1", "docker compose up --detach --no-deps pg-1\""),
+      ("pg-1-1", "pg-2-1", "docker compose up --detach --no-deps --no-recreate pg-1\""),
     ]
   )
   func pipedNames(a: String, b: String, command: String) throws {

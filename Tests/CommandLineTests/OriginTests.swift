@@ -5,7 +5,10 @@ import Testing
 struct OriginTests {
   @Test(arguments: [
     ("host=N", "sudo systemctl start patroni"), ("container=shop-N-1", "docker start shop-pg1-1"),
-    ("container=shop-N-1 service=N project=shop", "docker compose --project-name=shop up --detach --no-deps pg1"),
+    (
+      "container=shop-N-1 service=N project=shop",
+      "docker compose --project-name=shop up --detach --no-deps --no-recreate pg1"
+    ),
     ("pod=N namespace=db context=prod", "kubectl describe pod pg1 --namespace=db --context=prod"),
     ("pod=N namespace=db context=$(reboot)", "--context=CONTEXT"),
     ("pod=N namespace=db resource=postgresql cluster=shop", "kubectl edit postgresql shop --namespace=db"),

@@ -73,9 +73,14 @@ extension Report {
     if let writes = last(.writes), writes.to == end, writes.value == "fail" ? isClear : verdict.status == .outage {
       found.append("\(verdict.status), but writes \(writes.value ?? "")")
     }
-    if isClear, let step = (incidents.flatMap(\.remediation) + remediation).first(where: { $0.urgency == .now }) {
+    if isClear,
+      let step = (incidents.flatMap(\.remediation) + remediation + (plan ?? [])).first(where: { $0.urgency == .now })
+    {
       found.append("an all-clear, but \(step.code) is urgent")
     }
+    let steps = plan ?? []
+    if steps.distinct != steps { found.append("a step stands twice in the plan") }
+    if steps.isEmpty, incidents.last?.status == .ongoing { found.append("an incident goes on, and there is no step") }
     for member in cluster.members {
       let stream = last(.replication, of: member.name)
       if member.stateAtEnd == .streaming, stream?.value != "streaming" {

@@ -11,7 +11,10 @@ struct PastedBlockTests {
   static let blocks: [[String]] = {
     let reports = Scenario.all.compactMap { try? $0.report() }
     var shapes: Set<String> = []
-    return reports.flatMap { $0.remediation + $0.incidents.flatMap(\.remediation) }
+    let advice: [Remedy] = reports.flatMap { $0.remediation + $0.incidents.flatMap(\.remediation) }
+    let steps: [Remedy] = reports.flatMap(\.steps) + advice
+    return
+      steps
       .filter { shapes.insert("\($0.code) \($0.commands.map { $0.prefix(10) })").inserted }
       .map { CommandBlock($0.commands).lines }.filter { $0.contains { !$0.hasPrefix("#") } }
   }()
@@ -37,7 +40,7 @@ struct PastedBlockTests {
 
   @Test(arguments: blocks)
   func stopsAtAFailureAndAtAPlaceholder(block: [String]) throws {
-    let variables = block.joined().matches(of: /\$\{(\w+)/).map { String($0.1) }.distinct
+    let variables = block.filter { !$0.hasPrefix("#") }.joined().matches(of: /\$\{(\w+)/).map { String($0.1) }.distinct
     let steps = block.indices.filter { !block[$0].hasPrefix("#") && !block[$0].hasPrefix(":") }.map { $0 + 1 }
     #expect(try paste(block, set: variables) == (Set(steps), true))
     for step in steps {
@@ -51,7 +54,7 @@ struct PastedBlockTests {
   }
 
   @Test func thereAreBlocksOfSeveralSteps() {
-    #expect(Self.blocks.count > 40 && Self.blocks.contains { $0.joined().contains("diverged.tar &&") })
+    #expect(Self.blocks.count > 40 && Self.blocks.contains { $0.joined().contains("&&docker exec") })
   }
 
   @Test(arguments: ["bash --norc -i", "zsh -f -i", "sh -i"])
@@ -64,9 +67,29 @@ struct PastedBlockTests {
     }
   }
 
+  @Test(arguments: [
+    ("", "kill start"), ("LOG:  checkpoint starting", "kill start"), ("INFO: no action.", "start"),
+    ("Error response from daemon", "start"),
+  ])
+  func aMemberIsKilledOnlyWhileItIsSilent(log: String, calls: String) throws {
+    let block = try #require(Self.blocks.first { $0[0].hasPrefix("docker logs --since") })
+    let docker = "docker() { if [ $1 = logs ]; then echo '\(log)' >&2; else echo called $1; fi; }"
+    let output = try runTool(["bash", "-o", "pipefail", "-c", "\(docker)\n\(block[0])"]).output
+    #expect(output.matches(of: /called (\w+)/).map(\.1).joined(separator: " ") == calls)
+  }
+
+  @Test func checksAndCommentsHaveTheVariablesOfCommands() {
+    let command = #"patronictl -c "${PATRONI_YML:?}" list"#
+    #expect(
+      CommandBlock.withVariables("patronictl -c PATRONI_YML list (CLUSTER: a name)") == command + " (CLUSTER: a name)"
+    )
+    #expect(CommandBlock(["# then:", "patronictl -c PATRONI_YML list"]).lines == ["# then:", "#   " + command])
+  }
+
   @Test func whatNeedsAPersonIsAComment() {
     #expect(CommandBlock(["a  # on pg1", "b  # on pg2"]).lines == ["a  # on pg1", "#   b  # on pg2"])
     #expect(CommandBlock(["# x.ini:", "size = 2", "reload"]).lines == ["# x.ini:", "#   size = 2", "#   reload"])
+    #expect(CommandBlock(["# if so:", "sudo a", "sudo b"]).lines == ["# if so:", "#   sudo a &&", "#   sudo b"])
     #expect(CommandBlock(["docker start DB-HOST-1"]).lines == ["docker start DB-HOST-1"])
   }
 }

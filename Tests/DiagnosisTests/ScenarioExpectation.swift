@@ -1,4 +1,5 @@
 import Model
+import Remediation
 
 /// One expectation of a scenario, checked against a report.
 ///
@@ -21,7 +22,7 @@ struct ScenarioExpectation {
   /// What does not hold, in words; empty if all is right.
   func complaints(about report: Report) -> [String] {
     switch key {
-    case "framing", "misleads_without": return []
+    case "framing", "misleads_without", "unit": return []
     case "kind", "kinds": return kinds(report.incidents.map(\.kind.rawValue))
     case "verdict": return one(of: report.verdict.status.rawValue)
     case "headline", "no_headline":
@@ -42,6 +43,10 @@ struct ScenarioExpectation {
     case "no_top": return absent(from: report.findings.map(\.code.rawValue))
     case "all_top": return all(of: report.findings.map(\.code.rawValue))
     case "top_remedy": return one(of: report.remediation.first?.code.rawValue ?? "none")
+    case "plan": return kinds((report.plan ?? []).map { $0.code.rawValue + ($0.member.map { "=\($0)" } ?? "") })
+    case "pastes", "no_pastes":
+      let lines = (report.plan ?? []).flatMap { CommandBlock($0.commands).lines }.filter { !$0.hasPrefix("#") }
+      return lines.contains { $0.contains(value) } == (key == "pastes") ? [] : ["\(key) \(value): \(lines)"]
     case "members": return present(in: report.cluster.members.map { "\($0.name)=\($0.stateAtEnd.rawValue)" })
     default:
       guard report.incidents.indices.contains(index) else { return ["there is no incident \(index + 1)"] }

@@ -114,7 +114,7 @@ struct ScenarioLog {
 
   private func program(_ component: String) -> String {
     switch component {
-    case "patroni", "postgres": "patroni[812]"
+    case "patroni", "postgres": (scenario.value("unit") ?? "patroni") + "[812]"
     case "haproxy", "haproxy-stderr": "haproxy[8]"
     case "pgbouncer": "pgbouncer[9]"
     case "etcd", "etcd33": "etcd[10]"

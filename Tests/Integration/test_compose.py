@@ -63,7 +63,7 @@ class Project(Case):
             self.shell("docker compose pause db-a")
             self.addCleanup(self.shell, f"docker unpause {self.name}-db-a-1")
             text = json.dumps(self.report("--compose")["input"])
-            self.assertIn(f"docker unpause {self.name}-db-a-1", text)
+            self.assertIn(f"{self.name}-db-a-1 is paused", text)
             self.assertIn(f"docker://{self.name}-db-a-1/var/lib/postgresql/orders/log/", text)
         with self.subTest("no such project"):
             self.assertIn("has no containers", self.failscope("--compose", "--", "-p", f"{self.name}x", status=1).stderr)

@@ -196,7 +196,7 @@ struct AdviceContextTests {
     log.add("shell", .operation, .operatorCommand, [.action: "list"], text: typed.command)
     let context = AdviceContext(observations: log.observations)
     #expect(context.configurationFile == typed.file)
-    #expect(context.member("pg1").runtime == typed.runtime)
+    #expect(context.member("pg1").runtime == typed.runtime.stopped)
   }
 
   @Test("a proxy that was killed is down until it starts again")
@@ -239,7 +239,7 @@ struct AdviceContextTests {
       (.journaldISO, Runtime(kind: .host, name: "pg1")), (.plain, Runtime(kind: .host, name: "pg1")),
     ]
     for (framing, runtime) in expected {
-      #expect(AdviceContext(observations: failover(framing).observations).member("pg1").runtime == runtime)
+      #expect(AdviceContext(observations: failover(framing).observations).member("pg1").runtime == runtime.stopped)
     }
   }
 
@@ -264,7 +264,7 @@ struct AdviceContextTests {
   }
 
   @Test(arguments: [
-    ("shop-db2", "docker start shop-db1"), ("db2-1", "docker compose up --detach --no-deps db1"),
+    ("shop-db2", "docker start shop-db1"), ("db2-1", "docker compose up --detach --no-deps --no-recreate db1"),
     ("blue", "docker start db1"),
     ("mariadb2", "docker start db1"),
   ])
@@ -289,7 +289,7 @@ struct AdviceContextTests {
 
   @Test(arguments: [
     (Framing.dockerJSON, "patroni-db2", "docker start patroni-db1"), (.dockerJSON, "haproxy", "docker start db1"),
-    (.compose, "db2", "docker compose up --detach --no-deps db1"),
+    (.compose, "db2", "docker compose up --detach --no-deps --no-recreate db1"),
   ])
   func commandAboveTheLines(framing: Framing, target: String, command: String) {
     var log = WrittenLog(framing: .plain)
@@ -384,4 +384,8 @@ struct AdviceContextTests {
     let context = AdviceContext(observations: WrittenLog().observations)
     #expect(context == AdviceContext(isManagerShown: false))
   }
+}
+
+extension Runtime {
+  fileprivate var stopped: Runtime { Runtime(kind: kind, name: name, seemsStopped: true) }
 }

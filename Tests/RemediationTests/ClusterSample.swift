@@ -23,7 +23,7 @@ struct ClusterSample {
   var otherCondition = MemberCondition.running
 
   var context: AdviceContext {
-    let lost = MemberOutlook(
+    var lost = MemberOutlook(
       name: name,
       condition: condition,
       runtime: runtime(name),
@@ -31,6 +31,7 @@ struct ClusterSample {
       isAgentAlive: isAgentAlive,
       isRepairOrdered: isRepairOrdered
     )
+    lost.runtime.seemsStopped = condition.isStopped && !isAgentAlive
     let other = MemberOutlook(
       name: "pg2",
       condition: leader == "pg2" ? .leader : otherCondition,

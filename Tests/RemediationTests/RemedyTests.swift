@@ -51,7 +51,7 @@ struct RemedyTests {
       Place(
         runtime: Runtime(kind: .composeService, name: "pg1"),
         reinit: "docker compose exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
-        start: "docker compose up --detach --no-deps pg1"
+        start: "docker compose up --detach --no-deps --no-recreate pg1"
       ),
       Place(
         runtime: Runtime(kind: .pod, name: "pg1"),
@@ -281,6 +281,26 @@ struct RemedyTests {
     }
   }
 
+  @Test("a failed start alone gets no rebuild that a paste would run")
+  func unprovenRebuild() throws {
+    let advice = ClusterSample(condition: .startFailed, startFailure: .unclear).failover(.memberStartFailed)
+    let reinit = try #require(advice.first(.reinitMember))
+    #expect(reinit.urgency == .soon && CommandBlock(reinit.commands).lines.allSatisfy { $0.hasPrefix("#") })
+  }
+
+  @Test("a second primary is not stopped while it may be the only one")
+  func unprovenFence() throws {
+    let sample = ClusterSample(condition: .primary, leader: nil, isLeaderHealthy: false)
+    let fence = try #require(sample.failover(.dualPrimary).first(.fenceOldPrimary))
+    #expect(fence.commands == ["# only if the leader accepts writes:", "docker stop pg1"])
+  }
+
+  @Test("no finding sends a command into a stopped container", arguments: AllFindings.codes)
+  func stoppedContainer(_ code: FindingCode) {
+    let advice = ClusterSample(condition: .down, isAgentAlive: false).failover(code, status: .ongoing)
+    #expect(advice.flatMap { CommandBlock($0.commands).lines }.filter { $0.hasPrefix("docker exec pg1") } == [])
+  }
+
   @Test("a copy comes before whatever overwrites the data, with any finding", arguments: MemberCondition.allCases)
   func copyFirst(_ condition: MemberCondition) {
     let destructive: Set<RemedyCode> = [.reinitMember, .rewindMember, .rebuildDataDirectory]
@@ -314,11 +334,10 @@ struct RemedyTests {
 
   @Test("a placeholder is explained, and a command that a container cannot run is not sent into it")
   func placeholders() throws {
-    let copy = try #require(ClusterSample().failover(.timelineSplit).first(.salvageDivergedWrites))
+    let stopped = ClusterSample(condition: .down, isAgentAlive: false)
+    let copy = try #require(stopped.failover(.timelineSplit).first(.salvageDivergedWrites))
     #expect(copy.commands.contains { $0.hasPrefix("# DATA_DIRECTORY: ") })
-    #expect(
-      copy.commands.contains { $0.contains("docker run --rm --volumes-from pg1") && $0.contains("--dereference") }
-    )
+    #expect(copy.commands.first == "docker cp pg1:DATA_DIRECTORY - > pg1-diverged-$(date +%Y%m%d-%H%M%S).tar")
     #expect(!copy.commands.contains { $0.hasPrefix("docker exec pg1") })
   }
 

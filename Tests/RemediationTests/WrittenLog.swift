@@ -8,7 +8,7 @@ import Reading
 struct WrittenLog {
   private static let traits = ParserCatalogue.bundled.traits
   private var sources: [Source] = []
-  private var events: [TimedEvent] = []
+  private(set) var events: [TimedEvent] = []
   private var second: Int64 = 0
   private let framing: Framing
   /// The pods of sources that are yet to be added.

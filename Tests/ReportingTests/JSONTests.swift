@@ -17,7 +17,8 @@ struct JSONTests {
     let value = try JSONValue(encoding: Report.failover)
     #expect(
       value.keys == [
-        "schema", "generator", "input", "cluster", "incidents", "findings", "remediation", "notable", "coverage",
+        "schema", "generator", "input", "cluster", "incidents", "findings", "remediation", "plan", "notable",
+        "coverage",
         "settings_observed", "verdict",
       ]
     )

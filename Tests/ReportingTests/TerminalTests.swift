@@ -1,4 +1,5 @@
 import Model
+import Remediation
 import Testing
 
 @testable import Diagnosis
@@ -191,23 +192,22 @@ struct TerminalTests {
     #expect(lines.contains { $0.hasPrefix("  1. ") })
   }
 
-  @Test("A step that does not fit has its summary, and the cure after it keeps its command")
+  @Test("Urgent steps keep their commands however many they are; another one that does not fit has its summary")
   func longStep() {
     var report = Report.failover
     report.incidents[0].whatIf = nil
-    var long = report.incidents[0].nextSteps[0]
-    (long.summary, long.risk, long.preconditions) = ("Copy the data.", "It takes space.", ["stop pg1"])
-    long.code = .salvageDivergedWrites
-    long.commands = (1...30).map { "cp part\($0) aside" }
-    report.incidents[0].remediation.insert(long, at: 0)
+    let parts = (1...30).map { "cp part\($0) aside" }
+    report.plan =
+      report.steps + [Remedy(code: .collectMoreLogs, urgency: .soon, summary: "Copy the logs.", commands: parts)]
     let small = terminal(report, options: TerminalOptions(isBrief: true))
     #expect(small.count { $0 == "\n" } <= 40)
-    #expect(small.contains("1. Copy the data. (--full shows how)"))
-    #expect(small.contains("  2. ") && !small.contains("cp part") && small.contains("docker start pg1"))
-    report.incidents[0].remediation[0].commands = ["cp part12 aside"]
+    #expect(small.contains(". Copy the logs. (--full shows how)"))
+    #expect(!small.contains("cp part") && small.contains("docker start pg1"))
+    report.plan = (1...20).map {
+      Remedy(code: .restartMember, urgency: .now, summary: "Start.", commands: ["docker start db\($0)"])
+    }
     let tall = terminal(report, options: TerminalOptions(isBrief: true))
-    #expect(tall.count { $0 == "\n" } <= 40)
-    #expect(tall.contains("Risk: It takes space.") && tall.contains("cp part12 aside"))
+    #expect((1...20).allSatisfy { tall.contains("docker start db\($0)\n") } && !tall.contains("more step"))
   }
 
   @Test func aClosingCommandIsWhole() {
@@ -342,7 +342,7 @@ struct TerminalTests {
     other.commands = ["patronictl failover", "# CLUSTER: its name"]
     report.incidents[0].remediation.append(other)
     let text = terminal(report, options: TerminalOptions(isBrief: true))
-    #expect(text.ranges(of: "# CLUSTER").count == 1)
+    #expect(text.ranges(of: "# export CLUSTER").count == 1)
     let condition = try #require(text.firstRange(of: "see that pg1 stays down"))
     let command = try #require(text.firstRange(of: "patronictl failover"))
     #expect(condition.upperBound < command.lowerBound)

@@ -183,7 +183,7 @@ public struct History: Sendable {
     last.report = report
     last.judge(retired: retired, doubted: Set(last.doubted.keys))
     report = last.report
-    report.withdrawRepairs(ofFirst: earlier.incidents.count)
+    report.renewAdvice(ofFirst: earlier.incidents.count)
     if wasSplit {
       report.input.warnings.append("trouble that went on for very many lines is reported as several incidents in a row")
     }

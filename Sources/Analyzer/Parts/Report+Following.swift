@@ -27,10 +27,29 @@ extension Report {
     return report
   }
 
+  /// Adds to the plan what the first incidents left broken, and the last lines do not show.
+  mutating func renewAdvice(ofFirst count: Int) {
+    withdrawRepairs(ofFirst: count)
+    var steps = steps
+    for incident in incidents.prefix(count).reversed() where incident.status != .resolved {
+      let lost = incident.losses.map(\.member)
+      let cured = steps.filter { $0.code != .inspectCluster }.map(\.member)
+      let left = incident.nextSteps.filter { step in
+        guard let member = step.member, lost.contains(member) else {
+          return incident.status == .ongoing && cured.isEmpty
+        }
+        return !cured.contains(member) || step.code == .salvageDivergedWrites
+      }
+      steps.removeAll { step in step.code == .inspectCluster && left.contains { $0.member == step.member } }
+      steps += left.filter { !steps.covers($0) }
+    }
+    plan = steps.inOrderOfPlan(leader: cluster.primaryAtEnd)
+  }
+
   /// Withdraws the advice of the first incidents to overwrite a member, if writes fail and no primary runs at the end.
   ///
   /// Its data may then be the only copy.
-  mutating func withdrawRepairs(ofFirst count: Int) {
+  private mutating func withdrawRepairs(ofFirst count: Int) {
     guard verdict.status == .outage, cluster.primaryAtEnd == nil else { return }
     for index in 0..<count {
       incidents[index].remediation.removeAll { [.reinitMember, .rewindMember].contains($0.code) }

@@ -3,6 +3,7 @@ import Configuration
 import Diagnosis
 import Model
 import Reading
+import Remediation
 
 /// Adds to a report what is known beside the timeline: known problems, the settings behind an incident, unknown errors.
 struct KnownAnswers {
@@ -161,6 +162,9 @@ extension Report {
       answers: [finding.code]
     )
     let steps = advice.isEmpty ? [] : [step]
+    if step.urgency == .now || incidents.isEmpty {
+      plan = (steps + self.steps).inOrderOfPlan(leader: cluster.primaryAtEnd)
+    }
     guard let incident else {
       return (findings, remediation) = (
         [finding] + findings, (steps + remediation).sorted { $0.urgency == .now && $1.urgency != .now }

@@ -14,6 +14,8 @@ public struct Report: Codable, Hashable, Sendable {
   public var findings: [Finding]
   /// Remedies for those findings, the most urgent first.
   public var remediation: [Remedy]
+  /// What to do about the cluster as the log leaves it, in order; nil in a report that was stored without it.
+  public var plan: [Remedy]?
   /// Lines about problems that are not the evidence of any incident or finding, the most serious first.
   public var notable: [Notable]
   public var coverage: [Coverage]
@@ -52,7 +54,7 @@ public struct Report: Codable, Hashable, Sendable {
   public var isOfFirstRelease: Bool { verdict.state == nil }
 
   private enum CodingKeys: String, CodingKey {
-    case schema, generator, input, cluster, incidents, findings, remediation, notable, coverage
+    case schema, generator, input, cluster, incidents, findings, remediation, plan, notable, coverage
     case settingsObserved = "settings_observed"
     case verdict
   }
@@ -67,6 +69,7 @@ public struct Report: Codable, Hashable, Sendable {
     findings = try values.decode([Finding].self, forKey: .findings)
     // Older stored reports do not have these keys.
     remediation = try values.decodeIfPresent([Remedy].self, forKey: .remediation) ?? []
+    plan = try values.decodeIfPresent([Remedy].self, forKey: .plan)
     notable = try values.decodeIfPresent([Notable].self, forKey: .notable) ?? []
     coverage = try values.decode([Coverage].self, forKey: .coverage)
     settingsObserved = try values.decode([ObservedSetting].self, forKey: .settingsObserved)

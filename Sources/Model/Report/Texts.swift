@@ -48,6 +48,10 @@ private struct TextChange {
     change(&report.cluster)
     each(&report.findings, change)
     each(&report.remediation, change)
+    if var plan = report.plan {
+      each(&plan, change)
+      report.plan = plan
+    }
     each(&report.notable, change)
     each(&report.coverage, change)
     each(&report.settingsObserved, change)

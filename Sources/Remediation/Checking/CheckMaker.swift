@@ -65,8 +65,11 @@ public struct CheckMaker {
 
   private var remedies: [CheckedRemedy] {
     var checked: [CheckedRemedy] = []
+    let listed = report.incidents.flatMap(\.remediation)
+    let unlisted = report.plan?.filter { $0.code != .inspectCluster && !listed.covers($0) } ?? []
     for incident in report.incidents {
-      for remedy in incident.remediation {
+      let isLast = incident.id == report.incidents.last?.id
+      for remedy in incident.remediation + (isLast ? unlisted : []) {
         let question = Question(
           remedy: remedy,
           incident: incident,

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// The commands of one step as lines that are safe to paste into a shell as a whole.
@@ -12,20 +13,40 @@ public struct CommandBlock: Hashable, Sendable {
     let leading = commands.prefix { !$0.hasPrefix("#") }.map(Command.init)
     let place = leading.lazy.compactMap(\.place).first
     let chain = leading.prefix { $0.place == nil || $0.place == place }
-    let variables = chain.flatMap(\.placeholders).distinct
+    let inFiles = commands.dropFirst(leading.count).filter { !$0.hasPrefix("#") && !Self.isShell($0) }
+      .flatMap { Command($0).placeholders }
+    let needed = chain.flatMap(\.placeholders).distinct
+    let variables = Placeholder.words.subtracting(inFiles).union(needed)
     lines =
-      Self.chained(Array(chain), place: place, needing: variables)
-      + commands.dropFirst(chain.count).map { line in
+      Self.chained(Array(chain), place: place, needing: needed)
+      + zip(commands, commands.dropFirst() + ["#"]).dropFirst(chain.count).map { line, next in
         if variables.contains(where: { line.hasPrefix("# \($0): ") }) { return "# export" + line.dropFirst() }
-        return line.hasPrefix("#") ? line : "#   \(line)"
+        guard Self.isShell(line) else { return line.hasPrefix("#") ? line : "#   " + line }
+        // Whoever removes the marks needs the block to stop at a failure, too.
+        let goesOn = Self.isShell(next) && Command(next).place == Command(line).place
+        return "#   " + (goesOn ? Command(line).text { "${\($0):?}" } + " &&" : Command(line).alone)
       }
+  }
+
+  /// A condition or a check, with the variables of the commands in place of its placeholders.
+  package static func withVariables(_ text: String) -> String {
+    let words = text.chunked { $0.isLetter || $0.isNumber || $0 == "_" || $0 == "-" }.map(\.1)
+    return zip(words, words.dropFirst() + [""]).map { word, next in
+      Placeholder.words.contains(String(word)) && !next.hasPrefix(": ") ? "\"${\(word):?}\"" : String(word)
+    }.joined()
+  }
+
+  /// The other lines after a comment are for a file.
+  private static func isShell(_ line: String) -> Bool {
+    ["docker ", "kubectl ", "patronictl ", "pg_autoctl ", "repmgr ", "sudo "].contains(where: line.hasPrefix)
+      || !line.hasPrefix("#") && line.contains("  # on ")
   }
 
   private static func chained(_ commands: [Command], place: String?, needing variables: [String]) -> [String] {
     guard let last = commands.last else { return [] }
     // In a pipe or a subshell, a variable that is not set would stop only a part of the line.
     if commands.count == 1, variables.isEmpty || last.operators.isEmpty {
-      return [last.text { "${\($0):?}" } + (place.map { "  \($0)" } ?? "")]
+      return [last.alone]
     }
     let check = variables.isEmpty ? [] : [": " + variables.map { "\"${\($0):?}\"" }.joined(separator: " ")]
     let links =
@@ -77,6 +98,9 @@ private struct Command {
       rest = rest.dropFirst(length)
     }
   }
+
+  /// As a line of its own, which fails if a variable is not set.
+  var alone: String { text { "${\($0):?}" } + (place.map { "  \($0)" } ?? "") }
 
   var placeholders: [String] {
     pieces.compactMap { if case .placeholder(let name, _) = $0 { name } else { nil } }

@@ -18,7 +18,9 @@ struct CommandWriter {
   /// A `patronictl` command, run on a working member, preferably the leader.
   func patronictl(_ arguments: String) -> String {
     let arguments = "-c \(configurationFile) \(arguments)"
-    if let place = host?.runtime, place.isHalted { return place.runningBeside("patronictl", arguments) }
+    if let place = host?.runtime, place.isHalted, place.container?.state != nil {
+      return place.runningBeside("patronictl", arguments)
+    }
     return anywhere("patronictl \(arguments)")
   }
 
@@ -61,7 +63,8 @@ struct CommandWriter {
     // A second primary is fenced by the first step.
     let running = reachable.filter { !$0.condition.isStopped }
     let staying = running.filter { $0.condition != .primary }
-    return staying.first(where: \.isAgentAlive) ?? staying.first ?? running.first ?? reachable.first
-      ?? context.members.first
+    let connected = (staying + reachable).filter { $0.isAgentAlive && !$0.isCutOff && $0.condition != .primary }
+    return connected.first ?? staying.first(where: \.isAgentAlive) ?? staying.first ?? running.first ?? reachable.first
+      ?? leader ?? context.members.first
   }
 }

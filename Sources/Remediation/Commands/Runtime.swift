@@ -18,11 +18,40 @@ struct Runtime: Hashable, Sendable {
   /// The name of the pod, of which `name` may be only the beginning.
   var pod: String?
   var origin = Origin()
-  /// Set if Docker was asked.
+  /// Set if Docker was asked, or a Compose file was given.
   var container: ContainerFacts?
 
-  /// Whether Docker has said that nothing can be run in it.
-  var isHalted: Bool { container?.state ?? "running" != "running" }
+  /// The instances of systemd's templates on its host.
+  var units: Set<String> = []
+  /// Whether the log shows its program as ended or silent.
+  var seemsStopped = false
+
+  var isDocker: Bool { kind == .container || kind == .composeService }
+
+  /// Whether nothing can be run in it; Docker's word counts more than the log's.
+  var isHalted: Bool { container?.state.map { $0 != "running" } ?? (isDocker && seemsStopped) }
+
+  /// `patroni@15-shop` for `patroni`, if the log shows that.
+  func unit(of program: String) -> String {
+    let instances = units.filter { $0.hasPrefix(program + "@") }
+    return instances.isEmpty ? program : ShellWord.word(instances.only, or: "UNIT")
+  }
+
+  /// Shows from outside whether a component runs.
+  func status(_ program: String = "patroni") -> String {
+    switch kind {
+    case .host: runningHere("systemctl status --no-pager \(unit(of: program))")
+    case .container: "docker inspect --format '{{.State.Status}}' \(word)"
+    case .composeService: "\(compose) ps --all \(word)"
+    case .pod: "kubectl get pod \(word)"
+    }
+  }
+
+  /// `docker`, or `docker compose` for a service.
+  var docker: String { kind == .composeService ? compose : "docker" }
+
+  /// A command with the paths that this container has.
+  func filling(_ command: String) -> String { container?.filling(command) ?? command }
 
   private var compose: String { "docker compose" + origin.composeOptions }
 
@@ -36,8 +65,8 @@ struct Runtime: Hashable, Sendable {
   func running(_ command: String) -> String {
     switch kind {
     case .host: command
-    case .container: "docker exec\(container?.userOption ?? "") \(word) \(container?.filling(command) ?? command)"
-    case .composeService: "\(compose) exec \(word) \(command)"
+    case .container: "docker exec\(container?.userOption ?? "") \(word) \(filling(command))"
+    case .composeService: "\(compose) exec \(word) \(filling(command))"
     case .pod: "kubectl exec \(word) -- \(command)"
     }
   }
@@ -56,6 +85,7 @@ struct Runtime: Hashable, Sendable {
 
   /// Runs a program with the files, settings and network of a stopped container, in which no command can be run.
   func runningBeside(_ program: String, _ arguments: String) -> String {
+    let (program, arguments) = (filling(program), filling(arguments))
     switch kind {
     // Only the server's user may read its data directory.
     case .host where !program.hasPrefix("patroni"): return runningHere("sudo \(program) \(arguments)")
@@ -63,7 +93,6 @@ struct Runtime: Hashable, Sendable {
     case .composeService:
       return "\(compose) run --rm -T --no-deps --user root --entrypoint \(program) \(word) \(arguments)"
     case .container:
-      let (program, arguments) = (container?.filling(program) ?? program, container?.filling(arguments) ?? arguments)
       // Only Compose gives a new container the variables, which are a part of Patroni's configuration.
       if let container, program.hasPrefix("patroni") {
         return "\(container.compose) run --rm --no-deps\(container.userOption) --entrypoint \(program) "
@@ -88,13 +117,22 @@ struct Runtime: Hashable, Sendable {
   /// not.
   func starting(_ unit: String = "patroni") -> String {
     switch kind {
-    case .host: runningHere("sudo systemctl start \(unit)")
+    case .host: runningHere("sudo systemctl start \(self.unit(of: unit))")
     case .container: "docker \(container?.state == "paused" ? "unpause" : "start") \(word)"
-    // Compose may otherwise replace the running services that this one depends on, such as all of etcd.
-    case .composeService: "\(compose) up --detach --no-deps \(word)"
+    // Plain `up` may replace this service and all that it depends on, and `start` starts and awaits those.
+    case .composeService: "\(compose) up --detach --no-deps --no-recreate \(word)"
     case .pod: "kubectl describe pod \(word)"
     }
   }
+
+  /// Starts a component that may be paused instead, and takes no harm from going on where it was.
+  func waking(_ unit: String) -> String {
+    isDocker && container?.state == nil
+      ? "docker unpause \(containerWord) 2>/dev/null || \(starting(unit))" : starting(unit)
+  }
+
+  /// For plain `docker`, as Compose overlooks a paused container on podman.
+  var containerWord: String { kind == .composeService ? "$(\(compose) ps --all --quiet \(word))" : word }
 
   /// Stops a component and keeps it stopped.
   func stopping(_ unit: String = "patroni") -> String { controlling("stop", unit) }
@@ -103,9 +141,9 @@ struct Runtime: Hashable, Sendable {
 
   private func controlling(_ verb: String, _ unit: String) -> String {
     switch kind {
-    case .host: runningHere("sudo systemctl \(verb) \(unit)")
+    case .host: runningHere("sudo systemctl \(verb) \(self.unit(of: unit))")
     case .container: "docker \(verb) \(word)"
-    case .composeService: "\(compose) \(verb) \(word)"
+    case .composeService: "\(compose) \(verb)\(verb == "restart" ? " --no-deps" : "") \(word)"
     case .pod: "kubectl delete pod \(word)"
     }
   }
@@ -113,7 +151,7 @@ struct Runtime: Hashable, Sendable {
   /// Loads a component's configuration; a container is restarted, as it may not see a file that an editor has replaced.
   func reloading(_ unit: String) -> String {
     guard kind == .host else { return restarting(unit) }
-    return runningHere("sudo systemctl reload \(unit)")
+    return runningHere("sudo systemctl reload \(self.unit(of: unit))")
   }
 
   /// The risk of `reloading`, with a leading blank; empty on a host.
@@ -133,7 +171,7 @@ struct Runtime: Hashable, Sendable {
   private func log(of unit: String, into file: String) -> String {
     switch kind {
     case .host:
-      "journalctl --unit \(unit) --output short-iso-precise --since SINCE --until UNTIL > \(file)  # on \(word)"
+      "journalctl --unit \(self.unit(of: unit)) --output short-iso-precise --since SINCE --until UNTIL > \(file)  # on \(word)"
     case .container: "docker logs --timestamps \(word) > \(file) 2>&1"
     case .composeService: "\(compose) logs --timestamps --no-color \(word) > \(file)"
     case .pod:

@@ -11,7 +11,7 @@ enum ShellWord {
   /// characters.
   static func word(_ value: String?, or placeholder: String) -> String {
     guard let value = Unnamed.name(value), isName(value) else { return placeholder }
-    let isHarmless = value.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._/-".contains($0)) }
+    let isHarmless = value.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._/-@".contains($0)) }
     return isHarmless ? value : quoted(value)
   }
 

@@ -28,7 +28,7 @@ enum StoreCommands {
     case "kubernetes": "curl -skS --max-time 3 https://DCS_HOST/readyz"
     case "raft": "nc -vz -w 3 DCS_HOST 2222"
     case nil where store.isUnknown: "nc -vz -w 3 DCS_HOST DCS_PORT"
-    default: "curl -sS --max-time 3 http://DCS_HOST:2379/health"
+    default: "curl -sS --max-time 3 http://\(store.failedAddress ?? "DCS_HOST:2379")/health"
     }
   }
 
@@ -51,10 +51,11 @@ enum StoreCommands {
   }
 
   private static func endpointHealth(of store: StoreOutlook) -> String {
-    let names = store.members.map { ShellWord.word($0.name, or: "DCS_HOST") }
+    let names = store.members.map { ShellWord.word($0.name, or: "DCS_HOST") }.sorted()
     let areNamed = !names.isEmpty && !names.contains("DCS_HOST")
     let endpoints = areNamed ? names.map { "http://\($0):2379" }.joined(separator: ",") : "DCS_HOSTS"
-    let asked = store.members.first { !store.lostMembers.contains($0) }
+    // If all are lost, the step starts them first.
+    let asked = store.members.first { !store.lostMembers.contains($0) } ?? store.members.first
     let command = "etcdctl --endpoints=\(endpoints) endpoint health"
     return asked?.running(command) ?? command
   }

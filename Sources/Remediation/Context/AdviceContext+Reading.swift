@@ -15,11 +15,22 @@ extension AdviceContext {
     configurationFile = typed.configurationFile
     origin = observations.origin
     members = observations.directory.members.map { MemberOutlook($0, in: observations, typed: typed.runtime) }
+    // Debian's unit patroni@15-shop reads /etc/patroni/15-shop.yml.
+    if let unit = Set(members.map { $0.runtime.unit(of: "patroni") }).only, unit.hasPrefix("patroni@"),
+      placeholders["PATRONI_YML"] == nil
+    {
+      placeholders["PATRONI_YML"] = "/etc/patroni/\(unit.trimmingPrefix("patroni@")).yml"
+    }
     leader = observations.leadership.terms.last?.member
     let health = LeaderHealth(observations: observations)
-    isLeaderHealthy = health.isShown
-    isLeaderReported = health.isReported
-    mayLeaderBeGone = leader != nil && !health.holdsLock
+    let isLeaderStopped = leader.map { member($0).runtime.seemsStopped && !observations.endsEarly($0) } ?? false
+    isLeaderHealthy = health.isShown && !isLeaderStopped
+    isLeaderReported = health.isReported && !isLeaderStopped
+    mayLeaderBeGone = leader != nil && (!health.holdsLock || isLeaderStopped)
+    isLeaderNew =
+      observations.leadership.terms.dropFirst().last.map {
+        observations.lastAt < $0.from + observations.timing.lateRound
+      } ?? false
     leaderTimeline = leader.flatMap(observations.timelineID)
     isPaused = observations.isPaused
     hasFailsafe = observations.failsafeSign != nil || isOn("failsafe_mode")
@@ -35,14 +46,20 @@ extension AdviceContext {
       proxy = Runtime(of: source, "haproxy", unknown: "PROXY_HOST", in: observations, typed: typed.runtime)
     } else if let silent = origin.containers.first(where: { $0.paths["HAPROXY_CFG"] != nil }) {
       proxy = Runtime(kind: .container, name: silent.name, container: silent)
+    } else if let silent = observations.configuration.containers.first(where: { $0.paths["HAPROXY_CFG"] != nil }) {
+      proxy = Runtime(containerOf: silent.source, in: observations) ?? proxy
     }
-    stoppedProxy = Self.stoppedProxy(in: observations)
+    stoppedProxy = proxy.isHalted ? proxy : Self.stoppedProxy(in: observations)
     proxiedMembers = Set(observations.proxies.transitions.compactMap(\.member))
     if let source = observations.poolerSource {
       pooler = Runtime(of: source, "pgbouncer", unknown: "POOLER_HOST", in: observations, typed: typed.runtime)
     }
+    isRouteLost =
+      observations.proxies.withoutServer.contains { $0.window.to == nil }
+      && observations.leadership.terms.last.map { observations.lastAt > $0.from + ProxyTime.checks } ?? false
+    ttl = Int(min(observations.timing.ttl, Horizon.memory).rounded(.up))
     isPoolerPaused = observations.openPause != nil
-    isPoolerDown = observations.poolers.downs.last.map { $0.window.to == nil } ?? false
+    isPoolerDown = pooler.isHalted || observations.poolers.downs.last.map { $0.window.to == nil } ?? false
   }
 
   private static func stoppedProxy(in observations: Observations) -> Runtime? {
@@ -61,7 +78,10 @@ extension AdviceContext {
 extension StoreOutlook {
   init(observations: Observations) {
     let (refusal, cutOff, isNetworkBlamed) = observations.storeAtEnd
-    let logging = observations.agents.filter { $0.value.isHeard }.keys
+    let heard = observations.agents.filter { $0.value.isHeard }.keys
+    let logging = heard.filter {
+      cutOff.contains($0) || ![.silent, .stopped].contains(observations.end(of: $0).agent?.value)
+    }
     let isWithoutQuorum = observations.store.withoutQuorum.last.map { $0.window.to == nil } ?? false
     // If only one member is in the log, no line shows a member that still reaches the DCS.
     let isOutForAll = !logging.isEmpty && logging.allSatisfy { cutOff.contains($0) }
@@ -88,7 +108,14 @@ extension StoreOutlook {
       repair: observations.store.lostMembers.lazy.compactMap(\.failure).first.map { LineAdvice.storeRepair($0) },
       refusal: refusal,
       isNetworkBlamed: isNetworkBlamed,
-      cutOff: observations.directory.members.filter { cutOff.contains($0) }
+      cutOff: observations.directory.members.filter { cutOff.contains($0) },
+      failedAddress: observations.failedStoreAddress.flatMap { host, port in
+        ShellWord.word(host, or: "") == host && UInt16(port) != nil ? "\(host):\(port)" : nil
+      },
+      lacksQuorum: isWithoutQuorum,
+      areLossesOnlyWitnessed: observations.store.lostMembers.contains {
+        $0.by[.peer] != nil && !$0.by.shows(.dcsUnknownHost)
+      }
     )
   }
 }

@@ -22,6 +22,9 @@ public struct AdviceContext: Hashable, Sendable {
   var isLeaderReported: Bool = false
   /// Whether no line near the end of the log shows the leader at work with the lock.
   var mayLeaderBeGone = false
+  var isLockHeld: Bool { leader != nil && !mayLeaderBeGone }
+  /// Whether the standbys may not have turned to it yet.
+  var isLeaderNew = false
   var leaderTimeline: Int?
   var isPaused: Bool = false
   /// Whether the log shows that failsafe mode is enabled.
@@ -52,6 +55,10 @@ public struct AdviceContext: Hashable, Sendable {
   var isPoolerPaused: Bool = false
   /// Whether the pooler ended and was not started again.
   var isPoolerDown: Bool = false
+  /// Whether the proxy still has no server for writes, although its checks have had time to find the leader.
+  var isRouteLost = false
+  /// For how many seconds a silent Patroni keeps the leader lock.
+  var ttl = 30
 
   /// The facts about a member; nothing is known about one that the log only mentions.
   func member(_ name: String) -> MemberOutlook {
@@ -84,6 +91,23 @@ struct StoreOutlook: Hashable, Sendable {
   var isNetworkBlamed: Bool = false
   /// Members of the PostgreSQL cluster that still cannot reach it.
   var cutOff: [String] = []
+  /// `host:port` of the last request that failed, if it means nothing to a shell.
+  var failedAddress: String?
+  /// Whether its own lines end without a quorum.
+  var lacksQuorum = false
+  /// Whether a lost member logged no end and has kept its name, so that it may be frozen.
+  var areLossesOnlyWitnessed = false
+
+  func start(_ member: Runtime) -> String {
+    lostMembers.contains(member) && !areLossesOnlyWitnessed ? member.starting(unit) : member.waking(unit)
+  }
+
+  /// Its lost members, for a sentence.
+  var lostNames: String {
+    let names = lostMembers.map(\.name).filter { !Placeholder.words.contains($0) }
+    let members = "the lost \(lostMembers.count == 1 ? "member" : "members") of the DCS"
+    return names.isEmpty ? members : "\(members) (\(listText(names)))"
+  }
 
   /// The systemd unit of its members.
   var unit: String { name == "consul" ? "consul" : name == "zookeeper" || name == "exhibitor" ? "zookeeper" : "etcd" }

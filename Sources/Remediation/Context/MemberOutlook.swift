@@ -27,13 +27,23 @@ struct MemberOutlook: Hashable, Sendable {
   var dataDirectory: String?
   /// The timeline and position after which its WAL differs from the leader's.
   var fork: ForkPoint?
+  var rewindObstacle: RewindObstacle?
+  /// Whether its Patroni runs and cannot reach the DCS.
+  var isCutOff = false
+  /// Whether its lines only stop, as those of a stopped and of a frozen member do alike.
+  var mayBeFrozen = false
+  var beatsInContainerLog = false
+  var hasServerLog = true
+  var lacksSpace = false
+  /// Whether its stream has been broken for longer than a change of leader explains.
+  var isStreamBroken = false
 
   /// The data directory as a word of a command.
   var dataDirectoryWord: String { ShellWord.word(dataDirectory, or: "DATA_DIRECTORY") }
 
   /// Runs a program that reads the data directory, which needs root on a host, and a new container for a stopped one.
   func readingData(_ program: String, _ arguments: String) -> String {
-    runtime.kind == .host || condition.isStopped && !isAgentAlive
+    runtime.kind == .host || runtime.isHalted
       ? runtime.runningBeside(program, arguments) : runtime.runningHere("\(program) \(arguments)")
   }
 }
@@ -47,14 +57,24 @@ extension MemberOutlook {
   /// `typed` is where the commands in the log were run.
   init(_ name: String, in observations: Observations, typed: Runtime.Kind?) {
     let end = MemberAtEnd(name, in: observations)
-    let (condition, login) = (observations.end(of: name).condition, end.refusedLogin)
+    let (tracks, login) = (observations.end(of: name), end.refusedLogin)
+    let agent = observations.manager == .patroni ? tracks.agent?.value : nil
+    let isAgentGone = agent == .silent || agent == .stopped
+    let hasLostLock =
+      agent == .silent && observations.lastAt > (tracks.agent?.since ?? observations.lastAt) + observations.timing.ttl
+    // What a server did last says little once its Patroni is gone, unless it is a second primary.
+    let isOutdated =
+      tracks.condition == .leader
+      ? hasLostLock || agent == .silent && end.isOffNetwork
+      : isAgentGone && [.streaming, .running, .diverged, .unknown].contains(tracks.condition)
+    let condition = isOutdated ? (agent == .silent ? .unreachable : .down) : tracks.condition
     self.init(
       name: name,
       condition: condition,
       runtime: Self.runtime(of: name, in: observations, typed: typed),
       startFailure: end.startFailure(in: condition),
       obstacle: end.obstacle,
-      isAgentAlive: observations.isAgentAlive(name),
+      isAgentAlive: !isAgentGone && observations.isAgentAlive(name),
       isLoginRefused: login != nil,
       missingRole: login?.value(of: .missingRole),
       cannotConnect: end.cannotConnect,
@@ -62,8 +82,19 @@ extension MemberOutlook {
       lackOfUpstream: end.lackOfUpstream,
       isRepairOrdered: end.isRepairOrdered,
       dataDirectory: end.dataDirectory,
-      fork: end.fork
+      fork: end.fork,
+      rewindObstacle: end.rewindObstacle,
+      isCutOff: tracks.dcs != nil && !isAgentGone,
+      mayBeFrozen: agent == .silent && condition != .down && !end.isOffNetwork,
+      beatsInContainerLog: end.beatsInContainerLog,
+      hasServerLog: observations.servers[name]?.hasServerLog ?? false,
+      lacksSpace: !condition.isGood && end.lacksSpace,
+      isStreamBroken: tracks.replication.map {
+        let since = max($0.since, observations.leadership.terms.last?.from ?? $0.since)
+        return $0.value == .broken && observations.lastAt > since + observations.timing.lateRound
+      } ?? false
     )
+    runtime.seemsStopped = isAgentGone || condition.isStopped && !isAgentAlive
   }
 
   private static func runtime(of member: String, in observations: Observations, typed: Runtime.Kind?) -> Runtime {

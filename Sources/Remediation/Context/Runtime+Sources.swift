@@ -48,9 +48,13 @@ extension Runtime {
     self = Runtime(containerOf: observations.name(of: source), in: observations) ?? self
   }
 
-  /// The container of a member, a source or a host, if Docker or the other prefixes show its name.
+  /// The container of a member, a source or a host, if Docker, a Compose file or the other prefixes show its name.
   init?(containerOf name: String, in observations: Observations) {
-    let known = observations.knownContainer(of: name)
+    let known = observations.knownContainer(of: name) ?? observations.configuredService(of: name)
+    if let known, known.name.isEmpty {
+      self.init(kind: .composeService, name: known.service, origin: observations.origin, container: known)
+      return
+    }
     guard let container = known?.name ?? observations.numberedContainer(of: name) else { return nil }
     self.init(kind: .container, name: container, container: known)
   }
@@ -61,6 +65,7 @@ extension Runtime {
       observations.sources.indices.contains($0.index) ? observations.sources[$0.index].origin : nil
     }
     origin = own ?? observations.origin
+    if kind == .host { units = observations.units(on: name) }
     guard let own, own[.pod] == nil, let known = own[.service] ?? own[.container] ?? own[.host] else { return }
     (kind, name) = (own[.service] != nil ? .composeService : own[.container] != nil ? .container : .host, known)
   }

@@ -9,7 +9,7 @@ extension DataReplacement {
     let timeline = advice.context.leaderTimeline.map { " on timeline \($0)" } ?? ""
     let leader = advice.context.leader ?? "one member"
     var conditions = ["check that \(leader) is a running leader\(timeline) (\(advice.commands.list))"]
-    if state.isForeign {
+    if state.isForeign, step == .reinit {
       conditions.append("check that Patroni is running on \(member.name); it exits as long as the identifiers differ")
     }
     if state.isPaused { conditions.append("resume the cluster, or tell everyone that it stays paused") }

@@ -62,8 +62,7 @@ extension RepairState {
   /// If a server does not start because of settings or a full disk, its data is kept.
   private var afterFailedStart: RepairPlan {
     if codes.contains(.diskFull) || startFailure == .environment, !hasDamagedData, !isForeign { return .restart }
-    if hasUnusableData || isOldPrimary || startFailure == .data || codes.contains(.rewindImpossible) { return newData }
-    return newData.union(.restart)
+    return isUnusableShown ? newData : newData.union(.restart)
   }
 
   /// The ways to copy the leader's data; none if there is no working leader, or if the member is the leader itself.

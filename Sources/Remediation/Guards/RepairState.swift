@@ -50,6 +50,11 @@ struct RepairState: Hashable, Sendable {
 
   var hasDamagedData: Bool { !codes.isDisjoint(with: Self.damagedData) }
 
+  /// Whether a line shows that the data has diverged, is damaged or lacks its WAL; a failed start alone does not.
+  var isUnusableShown: Bool {
+    hasUnusableData || condition == .diverged || startFailure == .data || codes.contains(.rewindImpossible)
+  }
+
   /// Whether it already has new data from a rewind or reinit, and has not failed again.
   var isReplaced: Bool {
     !codes.isDisjoint(with: [.reinitRan, .rewindRan]) && condition != .diverged && condition != .startFailed

@@ -93,6 +93,8 @@ public struct LineAdvice: Hashable, Sendable {
     "End old transactions, drop replication slots and prepared transactions that nobody needs, then run VACUUM in the "
     + "database that the line names."
 
+  /// One line does not show a healthy leader to copy from, so the step itself is left to the guarded remedy.
+  private static let newData = "With the leader's log, failscope says whether a rebuild (reinit) is safe."
   private static let reachingLeader = "Check that the leader's PostgreSQL runs and accepts the login for pg_rewind."
 
   private static let byReason: [EventKind: [Reason: LineAdvice]] = [
@@ -116,7 +118,8 @@ public struct LineAdvice: Hashable, Sendable {
     ],
     .replicationAhead: [
       .waiting: warning(
-        "Check which server this standby follows. If it is the primary, copy the standby's data aside, then rebuild it."
+        "Check which server this standby follows. If it is the primary, the standby has WAL that exists nowhere else. "
+          + newData
       )
     ],
     .faultOutOfMemory: [
@@ -226,13 +229,14 @@ public struct LineAdvice: Hashable, Sendable {
     .serverResettingSessions:
       "Find out which process crashed just before: PostgreSQL ended all sessions because of it.",
     .serverReinitializing: "Find out which process crashed just before: PostgreSQL ended all sessions because of it.",
-    .timelineDiverged: "Rewind or rebuild this member: it cannot follow the primary by itself.",
-    .replicationWALMissing: "Rebuild the standby, and keep more WAL or use replication slots.",
+    .timelineDiverged: "This member cannot follow the primary without a rewind or new data. " + newData,
+    .replicationWALMissing: "Look for that WAL in the archive, and keep more WAL or use replication slots. " + newData,
     .replicationConsumerLost:
       "This is logical replication, not a standby: give its consumer a new slot and a new copy of the tables.",
-    .replicationAhead: "Rewind or rebuild the standby: it has WAL that its upstream does not have.",
-    .replicationSlotLost: "Rebuild the standby or the subscriber that used the slot: it cannot go on from there.",
-    .rewindFailed: "Read pg_rewind's own output; if it cannot work, rebuild the member.",
+    .replicationAhead: "Check that the upstream is the right primary: the standby has more WAL. " + newData,
+    .replicationSlotLost: "Find the standby or the subscriber that used the slot: it cannot go on from there. "
+      + newData,
+    .rewindFailed: "Read pg_rewind's own output. " + newData,
     .bootstrapFailed: "Correct the error in this line, then start the member again.",
     .faultDiskFull: "Free space on that volume. Never delete files from pg_wal yourself.",
     .faultConnectionsExhausted:
@@ -241,8 +245,8 @@ public struct LineAdvice: Hashable, Sendable {
     .faultFileDescriptors: "Raise the limit of open files for this service.",
     .faultSystemIDMismatch: "Find out whose data this is before you delete anything: it belongs to another cluster.",
     .faultDataLost: "Check that the data directory is mounted before you initialise anything.",
-    .faultDataCorrupt: "Keep a copy of the data and check the disk. Rebuild this member only from one whose data is "
-      + "known to be sound; if it leads, switch over to that one first.",
+    .faultDataCorrupt: "Keep a copy of the data and check the disk. Copy nothing from this member to another. "
+      + newData,
   ]
 
   private static let warnings: [EventKind: String] = [
@@ -279,7 +283,7 @@ public struct LineAdvice: Hashable, Sendable {
     .replicationSlotChanged:
       "Check the primary's replication slots: without its slot a standby may miss WAL; an unused one fills the disk.",
     .replicationSyncMissing: "Restore a synchronous standby: until then, commits wait or exist only on the primary.",
-    .rewindImpossible: "Make pg_rewind possible (a login, wal_log_hints or checksums), or rebuild the member.",
+    .rewindImpossible: "Make pg_rewind possible (a login, wal_log_hints or checksums). " + newData,
     .cloneFailed: "Check the member that the data is copied from: login, replication slots and free space.",
     .cloneDataRemoved: "The member's old data was removed or renamed: writes that existed only there may be lost.",
     .bootstrapWaiting:

@@ -13,7 +13,7 @@ extension Reason {
     case .notHealthiest:
       "Check with `patronictl list` who leads. If nobody does and no line gives a reason, synchronous mode admits only the last synchronous standby: start that one, or the old leader."
     case .lag:
-      "Start the old leader if you can. Otherwise `patronictl failover --candidate` promotes this member, and loses what it lacks."
+      "Start the old leader if you can. A manual failover to this member would lose what it lacks: see `failscope explain promote_manually`."
     case .timeline:
       "Start a member of the newest timeline in `patronictl history`; promoting this one would lose all that was written on it."
     case .tag: "Remove nofailover, or failover_priority 0, from the member's tags and reload it, if it should lead."
@@ -21,7 +21,7 @@ extension Reason {
     case .peerAhead: "Read the log of the member that is ahead: it should take over, and says why it does not."
     case .priority: "Read the log of the member with the higher failover_priority: it should take over."
     case .primaryAlive:
-      "The named member still runs as primary without the lock. Repair its Patroni, or stop its PostgreSQL, and a standby takes over."
+      "The named member still runs as primary without the lock. Repair its Patroni: no standby takes over while its PostgreSQL answers."
     case .quorum: "Start more members: too few of those that confirmed commits answer."
     case .prePromote: "Run the pre_promote script by hand as Patroni's user, and correct why it fails."
     case .noPosition: "Check that PostgreSQL runs on that member, and that its REST API answers."

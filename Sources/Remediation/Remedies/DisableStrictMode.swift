@@ -1,7 +1,7 @@
 import Model
 
 enum DisableStrictMode: SingleRemedy {
-  static let kind = RemedyKind(.disableStrictMode, .changesCluster, isForPatroni: true)
+  static let kind = RemedyKind(.disableStrictMode, .changesCluster, harm: .lowersSafety, isForPatroni: true)
   static let meanings: Glossary = """
     disable_strict_mode: Let writes go on without a standby
       What it does: Without synchronous_mode_strict, Patroni lets the primary confirm writes while no standby has them.

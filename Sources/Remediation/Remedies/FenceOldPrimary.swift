@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 
 enum FenceOldPrimary: MemberRepair {
-  static let kind = RemedyKind(.fenceOldPrimary, .changesCluster)
+  static let kind = RemedyKind(.fenceOldPrimary, .changesCluster, harm: .stopsPrimary)
   static let step: RepairPlan = .fence
   static let meanings: Glossary = """
     fence_old_primary: Stop the old primary at once
@@ -50,7 +50,7 @@ enum FenceOldPrimary: MemberRepair {
       isPod
       ? "The pod starts again, and a rewind may then overwrite the writes that exist only there."
       : "Its data stays unchanged."
-    let (leader, isUnsure) = (advice.leaderName, advice.context.leader == nil || advice.context.mayLeaderBeGone)
+    let (leader, isUnsure) = (advice.leaderName, !advice.context.isLockHeld)
     let runs = advice.has(.dualPrimary) ? "still runs" : "may still run"
     return Remedy(
       code: code,

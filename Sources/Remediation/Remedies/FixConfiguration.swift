@@ -20,8 +20,9 @@ enum FixConfiguration: RemedyDefinition {
   static func remedies(in advice: Advice) -> [Remedy] {
     [restore(in: advice) ?? patroni(in: advice)].compactMap(\.self)
       + membersWithWrongSettings(in: advice).map { settings(of: $0, in: advice) }
-      .filter { !advice.remedies.contains($0) }
+      .filter { !advice.remedies.covers($0) }
       + advice.concerned.filter { $0.isLoginRefused && !$0.condition.isGood }.map { login(of: $0, in: advice) }
+      + advice.concerned.compactMap { rewind(of: $0, in: advice) }
       + advice.concerned.compactMap { upstream(of: $0, in: advice) }
   }
 
@@ -85,7 +86,8 @@ enum FixConfiguration: RemedyDefinition {
   /// The members whose settings are wrong while their data is fine.
   static func membersWithWrongSettings(in advice: Advice) -> [MemberOutlook] {
     let reported = advice.incident.findings.filter { [.memberStartFailed, .recoveryStuck].contains($0.code) }
-    return reported.compactMap(\.member).distinct.map { advice.context.member($0) }.filter {
+    let failing = advice.concerned.filter { advice.isPlan && $0.condition == .startFailed }.map(\.name)
+    return (reported.compactMap(\.member) + failing).distinct.map { advice.context.member($0) }.filter {
       $0.startFailure == .environment && !$0.condition.isGood
         && !advice.has(.diskFull, .bootstrapFailed, .patroniStartFailed)
     }
@@ -98,6 +100,7 @@ enum FixConfiguration: RemedyDefinition {
     case .lockFile?: return lockFile(of: member, in: advice)
     case .version?: return version(of: member, in: advice)
     case .rights(let path)?: return rights(of: path, on: member, in: advice)
+    case .mode(let path)?: return mode(of: path, on: member, in: advice)
     case .port?: return port(of: member, in: advice)
     case .address(let address)?:
       summary = "Correct postgresql.listen on \(member.name): PostgreSQL cannot listen on \(address.prefix(200))."
@@ -171,9 +174,52 @@ enum FixConfiguration: RemedyDefinition {
       summary: "Correct the owner and the permissions of \(path.prefix(200)) on \(member.name): PostgreSQL's user must "
         + "own the data directory with mode 0700, and a key with 0600."
         + (member.runtime.kind == .pod ? " Kubernetes sets them at each mount: check fsGroup and defaultMode." : ""),
-      commands: [member.readingData("ls", "-ldL \(place)")],
+      commands: [
+        member.readingData("ls", "-ldL \(place)"), "# if it is PostgreSQL's own, and its user is postgres:",
+        member.runtime.runningBeside("chown", "postgres \(place)"),
+        member.runtime.runningBeside("chmod", "u+rwX,go= \(place)"),
+      ],
       verify: ["\(advice.commands.list) shows \(member.name) running"],
       answers: advice.found(.memberStartFailed)
+    )
+  }
+
+  private static func mode(of path: String, on member: MemberOutlook, in advice: Advice) -> Remedy {
+    var remedy = rights(of: path, on: member, in: advice)
+    // A line of the log must not aim chmod at anything but a data directory.
+    let directory = ShellWord.word(path, or: "DATA_DIRECTORY")
+    remedy.commands = [
+      member.readingData("test", "-f \(directory)/PG_VERSION"), member.readingData("chmod", "0700 \(directory)"),
+    ]
+    return remedy
+  }
+
+  /// A rewind that works is much cheaper than a new copy.
+  private static func rewind(of member: MemberOutlook, in advice: Advice) -> Remedy? {
+    guard let obstacle = member.rewindObstacle, !member.condition.isGood, !advice.state(of: member).isHealed else {
+      return nil
+    }
+    let rules = "SELECT line_number, database, user_name, address, auth_method FROM pg_hba_file_rules"
+    var commands = advice.commands.leader.map { [advice.commands.psql(rules, on: $0)] } ?? []
+    var summary =
+      "Let Patroni on \(member.name) log in to \(advice.leaderName): allow its rewind user, or else the superuser, for "
+      + "the database postgres in pg_hba.conf there, check the password, and reload. Patroni then rewinds "
+      + "\(member.name) by itself."
+    if case .error(let error) = obstacle {
+      summary =
+        "Give pg_rewind on \(member.name) the login or the right that it lacks, then restart Patroni there. Its error: "
+        + "\(error.prefix(240))"
+      commands =
+        (error.contains("pg_hba") ? commands : []) + ["# when that is corrected:", member.runtime.restarting()]
+    }
+    return Remedy(
+      code: code,
+      urgency: .now,
+      member: member.name,
+      summary: summary,
+      commands: commands,
+      verify: ["\(advice.commands.list) shows \(member.name) streaming"],
+      answers: advice.found(.rewindFailed, .rewindImpossible, .timelineSplit)
     )
   }
 

@@ -17,7 +17,8 @@ enum FixNetwork: RemedyDefinition {
     """
 
   static func remedies(in advice: Advice) -> [Remedy] {
-    [towardsStore(advice), towardsMembers(advice)].compactMap { $0 } + towardsUpstream(advice)
+    let store = advice.isPlan ? cutOff(advice) : [towardsStore(advice)].compactMap(\.self)
+    return [towardsMembers(advice)].compactMap(\.self) + store + towardsUpstream(advice).filter { !store.covers($0) }
   }
 
   /// Patroni knows its own connection to the DCS, not that of the proxy.
@@ -38,6 +39,37 @@ enum FixNetwork: RemedyDefinition {
         "No source shows whether Patroni on \(question.name) reaches \(question.cluster.store).",
         tell: "Query it: --patroni.",
         look: question.storeCommands
+      )
+    }
+  }
+
+  /// The members that still cannot reach a DCS of which no line says that it is down.
+  private static func cutOff(_ advice: Advice) -> [Remedy] {
+    let store = advice.context.store
+    let seemsWell =
+      !store.members.isEmpty && !store.lacksQuorum && !store.members.contains(where: \.isHalted) && store.refusal == nil
+      && store.lostMembers.count * 2 < store.members.count
+    guard !store.needsRestoring || seemsWell else { return [] }
+    let members = advice.concerned.filter(\.isCutOff)
+    let names = listText(members.map(\.name))
+    // If nobody reaches the DCS, it is the first suspect.
+    return members.prefix(store.needsRestoring ? 1 : .max).map { member in
+      let task =
+        store.needsRestoring
+        ? "If the DCS is healthy, repair the network between it and \(names)."
+        : "Repair the network of \(member.name): it runs, but cannot reach the DCS."
+      let detached =
+        member.runtime.isDocker ? " A container that has left its network needs `docker network connect`." : ""
+      return Remedy(
+        code: code,
+        urgency: .now,
+        member: member.name,
+        summary: store.refusal.map { "\($0.repair), on \(member.name)." }
+          ?? "\(task) Check firewall, routes and name resolution until this answers.\(detached)",
+        commands: StoreCommands.againstRefusal(of: store) + [member.runtime.runningHere(StoreCommands.reach(store))],
+        risk: store.refusal?.risk,
+        verify: ["from \(member.name), every member of the DCS answers within a second"],
+        answers: [.dcsUnreachable]
       )
     }
   }
@@ -75,21 +107,29 @@ enum FixNetwork: RemedyDefinition {
 
   /// A standby that gets no connection although the leader works, which no restart would change.
   private static func towardsUpstream(_ advice: Advice) -> [Remedy] {
-    guard advice.context.isLeaderHealthy || advice.context.isLeaderReported else { return [] }
+    guard
+      advice.context.isLeaderHealthy || advice.context.isLeaderReported || advice.isPlan && advice.context.isLockHeld
+    else { return [] }
+    let host = advice.commands.name(
+      advice.commands.leader.flatMap { $0.runtime.kind == .pod ? nil : $0.runtime.name },
+      or: "PRIMARY_HOST"
+    )
     return advice.concerned.filter { member in
       let state = advice.state(of: member)
       return member.cannotConnect && !member.isLoginRefused && member.condition == .running && !state.isHealed
-        && state.codes.contains(.replicationBroken) && state.plan.isEmpty
+        && (advice.isPlan ? !advice.context.isLeaderNew : state.codes.contains(.replicationBroken))
+        && state.plan.subtracting(.salvage).isEmpty
     }.map { member in
       Remedy(
         code: code,
         urgency: .now,
         member: member.name,
-        summary: "Find out why \(member.name) gets no connection to its upstream: read the error in its log, and check "
-          + "that primary_conninfo names the right server.",
+        summary:
+          "Find out why \(member.name) gets no connection to \(advice.leaderName): check the network and the firewall "
+          + "between them, and that primary_conninfo names the right server. A restart does not help.",
         commands: [
+          member.runtime.runningHere("pg_isready --host=\(host)"),
           advice.commands.psql("SHOW primary_conninfo", on: member),
-          member.runtime.runningHere("pg_isready -h PRIMARY_HOST"),
         ],
         verify: ["\(advice.commands.list) shows \(member.name) streaming"],
         answers: [.replicationBroken]
@@ -99,20 +139,27 @@ enum FixNetwork: RemedyDefinition {
 
   /// A proxy that has no server although the leader works cannot reach Patroni's REST API.
   private static func towardsMembers(_ advice: Advice) -> Remedy? {
-    guard advice.incident.kind == .routingOutage, advice.has(.noServerAvailable), !advice.isOver,
+    let isLost =
+      advice.incident.kind == .routingOutage && advice.has(.noServerAvailable)
+      || advice.isPlan && advice.context.isRouteLost && !advice.context.store.needsRestoring
+    guard isLost, advice.context.stoppedProxy == nil, !advice.isOver,
       advice.context.isLeaderHealthy, let leader = advice.context.leader
     else { return nil }
-    let host = advice.commands.name(leader)
+    let (proxy, place) = (advice.context.proxy, advice.context.member(leader).runtime)
+    let host = advice.commands.name(place.isDocker ? place.name : leader)
+    // HAProxy's image has no curl, and the names of containers resolve only inside them.
+    let probe =
+      proxy.isDocker
+      ? proxy.running("timeout 3 bash -c \(ShellWord.quoted("echo > /dev/tcp/\(host)/8008 && echo reached"))")
+      : "curl -sS --max-time 3 -o /dev/null -w '%{http_code}\\n' http://\(host):8008/primary  # on the proxy's host"
     return Remedy(
       code: code,
       urgency: .now,
       summary:
         "Find out why the proxy's health checks do not reach \(leader), which accepts writes: check the network, "
         + "firewall and Patroni's REST API.",
-      commands: [
-        "curl -sS --max-time 3 -o /dev/null -w '%{http_code}\\n' http://\(host):8008/primary  # on the proxy's host"
-      ],
-      verify: ["the command prints 200", "the proxy marks \(leader) UP"],
+      commands: [probe],
+      verify: ["the command prints \(proxy.isDocker ? "reached" : "200")", "the proxy marks \(leader) UP"],
       answers: [.noServerAvailable]
     )
   }

@@ -1,7 +1,7 @@
 import Diagnosis
 import Model
 
-enum FreeDiskSpace: SingleRemedy {
+enum FreeDiskSpace: RemedyDefinition {
   static let kind = RemedyKind(.freeDiskSpace, .changesCluster)
   static let meanings: Glossary = """
     free_disk_space: Free disk space
@@ -13,15 +13,20 @@ enum FreeDiskSpace: SingleRemedy {
       See disk_full, fix_archiving
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
-    guard let finding = advice.finding(.diskFull) else { return nil }
-    let member = finding.member.map { advice.context.member($0) }
+  static func remedies(in advice: Advice) -> [Remedy] {
+    let found = advice.finding(.diskFull).map { [$0.member] } ?? []
+    let full = advice.concerned.filter { advice.isPlan && $0.lacksSpace }.map { Optional($0.name) }
+    return (found + full).distinct.map { remedy(for: $0, isFull: full.contains($0), in: advice) }
+  }
+
+  private static func remedy(for name: String?, isFull: Bool, in advice: Advice) -> Remedy {
+    let member = name.map(advice.context.member)
     return Remedy(
       code: code,
       // While archiving is stuck, the disk fills up again.
-      urgency: advice.isOver && advice.context.stuckArchiver == nil ? .soon : .now,
-      member: finding.member,
-      summary: "Free space on \(finding.member ?? "the full disk"): delete files that do not belong to PostgreSQL, or "
+      urgency: advice.isOver && !isFull && advice.context.stuckArchiver == nil ? .soon : .now,
+      member: name,
+      summary: "Free space on \(name ?? "the full disk"): delete files that do not belong to PostgreSQL, or "
         + "enlarge the volume.",
       commands: member.map { commands(for: $0, in: advice) } ?? [],
       risk: "Never delete files from pg_wal yourself: PostgreSQL may not start without them. If you drop a "
@@ -44,7 +49,7 @@ enum FreeDiskSpace: SingleRemedy {
       + "ORDER BY restart_lsn"
     return [
       member.readingData("df", "-h \(directory) \(directory)/pg_wal"),
-      member.readingData("du", "-xsh \(directory)/pg_wal \(directory)/base \(directory)/log"),
-    ] + (member.condition.isStopped ? [] : [advice.commands.psql(slots, on: member)])
+      member.readingData("du", "-xsh \(directory)/pg_wal \(directory)/base"),
+    ] + (!member.condition.isAlive ? [] : [advice.commands.psql(slots, on: member)])
   }
 }

@@ -1,7 +1,7 @@
 import Diagnosis
 import Model
 
-enum InspectCluster: SingleRemedy {
+enum InspectCluster: RemedyDefinition {
   static let kind = RemedyKind(.inspectCluster, .findsOut)
   static let meanings: Glossary = """
     inspect_cluster: Check the current state of the cluster
@@ -16,6 +16,59 @@ enum InspectCluster: SingleRemedy {
       would begin the recovery again.
       See collect_more_logs, promote_manually
     """
+
+  static func remedies(in advice: Advice) -> [Remedy] {
+    let general = [remedy(in: advice)].compactMap(\.self)
+    guard advice.isPlan else { return general }
+    return silentEntrances(in: advice) + general + unhelpedMembers(in: advice, besides: general)
+  }
+
+  /// A proxy or a pooler that is stopped may log nothing, and starting one that runs changes nothing.
+  private static func silentEntrances(in advice: Advice) -> [Remedy] {
+    guard advice.context.isLeaderHealthy, advice.areClientsShutOut,
+      advice.incident.refusal == nil, !advice.context.isRouteLost,
+      !advice.has(.commitsWaiting, .connectionsExhausted, .poolExhausted),
+      !advice.remedies.contains(where: { [.startPooler, .restartProxy].contains($0.code) })
+    else { return [] }
+    let entrances = [
+      (RemedyCode.startPooler, "pooler", advice.context.pooler), (.restartProxy, "proxy", advice.context.proxy),
+    ]
+    return entrances.filter { $2.isDocker && $2.container?.state != "running" }.map { code, name, place in
+      Remedy(
+        code: code,
+        urgency: .now,
+        summary:
+          "Start the \(name) if it is stopped or paused: \(advice.leaderName) leads, but clients do not get through.",
+        commands: [place.waking(name)],
+        verify: ["clients can connect through the \(name)"]
+      )
+    }
+  }
+
+  /// A look at each broken member that has no step, unless it only waits for a leader.
+  private static func unhelpedMembers(in advice: Advice, besides looks: [Remedy]) -> [Remedy] {
+    let steps = (advice.remedies + looks).filter { $0.urgency == .now || $0.code == .checkCloneSource }
+    guard advice.context.isLeaderHealthy && !advice.context.store.needsRestoring || steps.isEmpty else { return [] }
+    let helped = steps.filter { $0.code != .salvageDivergedWrites }.map(\.member)
+    return advice.concerned.filter {
+      !helped.contains($0.name) && Unnamed.name($0.name) != nil
+        && ($0.name != advice.context.leader || !advice.context.isLeaderHealthy)
+    }.map { member in
+      Remedy(
+        code: code,
+        urgency: .now,
+        member: member.name,
+        summary: member.isRepairOrdered
+          ? "Wait until \(member.name) has its new data, and check that it replicates."
+          : "Check whether \(member.name) is back: the log shows neither that nor what would help."
+            + (member.hasServerLog
+              ? ""
+              : " If it does not stream, analyze its PostgreSQL log, too\(member.runtime.isDocker ? ": failscope --compose fetches it" : "")."),
+        commands: [advice.commands.list],
+        verify: ["the list shows \(member.name) \(advice.commands.streaming) or as leader"]
+      )
+    }
+  }
 
   /// Only if writes fail, or may go to the wrong server, and no remedy before this one mends that.
   static func remedy(in advice: Advice) -> Remedy? {
@@ -54,14 +107,16 @@ enum InspectCluster: SingleRemedy {
         member: other.name,
         summary: "Check whether \(other.name) still accepts writes beside \(advice.leaderName): no line shows that it "
           + "stopped. If both answer f, there are two primaries.",
-        commands: both.map { advice.commands.psql("SELECT pg_is_in_recovery()", on: $0) } + [advice.commands.list],
+        commands: [advice.commands.list]
+          + both.reversed().map { advice.commands.psql("SELECT pg_is_in_recovery()", on: $0) },
         verify: ["only the leader answers f"],
         answers: [.dualPrimary]
       )
     }
     let isReplaced = advice.incident.newPrimary.map { $0 != advice.incident.oldPrimary } ?? false
     let isHelpless = advice.remedies.allSatisfy { remedy in
-      remedy.urgency == .later || remedy.code.definition.kind.effect == .findsOut || remedy.code == .fixArchiving
+      remedy.urgency == .later || [.fixArchiving, .restoreDCSMember, .salvageDivergedWrites].contains(remedy.code)
+        || remedy.code.definition.kind.effect == .findsOut && !(advice.isPlan && remedy.code == .fixNetwork)
         // What restores redundancy does not help clients, who need the new primary.
         || isReplaced && remedy.code == .restartMember && remedy.member != advice.context.leader
     }
@@ -70,7 +125,9 @@ enum InspectCluster: SingleRemedy {
     if let (summary, command) = advice.incident.refusal.flatMap({ answer(to: $0, in: advice) }) {
       return Remedy(code: code, urgency: .now, summary: summary, commands: [command], verify: ["a write succeeds"])
     }
-    let running = advice.context.members.filter { $0.name == advice.context.leader || !$0.condition.isStopped }
+    let running = advice.context.members.filter {
+      !$0.runtime.isHalted && ($0.name == advice.context.leader || !$0.condition.isStopped)
+    }
     let state = "SELECT pg_is_in_recovery(), pg_last_wal_replay_lsn(), now() - pg_postmaster_start_time() AS up"
     return Remedy(
       code: code,

@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 
 enum PromoteManually: SingleRemedy {
-  static let kind = RemedyKind(.promoteManually, .changesCluster)
+  static let kind = RemedyKind(.promoteManually, .changesCluster, harm: .promotes)
   static let meanings: Glossary = """
     promote_manually: Promote a member by hand
       What it does: patronictl failover promotes the member that you name, even if there is no leader.

@@ -1,7 +1,7 @@
 import Model
 
 enum RebuildDataDirectory: DataReplacement {
-  static let kind = RemedyKind(.rebuildDataDirectory, .changesCluster, isForPatroni: true)
+  static let kind = RemedyKind(.rebuildDataDirectory, .changesCluster, harm: .replacesData, isForPatroni: true)
   static let step: RepairPlan = .rebuild
   static let meanings: Glossary = """
     rebuild_data_directory: Rebuild the data directory by hand
@@ -40,16 +40,26 @@ enum RebuildDataDirectory: DataReplacement {
     let directory = member.dataDirectoryWord
     let links = "\(directory) -type l"
     let move = "\(directory) \(directory).aside"
+    // A second paste would move the new data away from its running server.
+    let isFirst = "! -e \(directory).aside"
     let place = member.runtime
     switch place.kind {
     case .host:
       return [
-        place.stopping(), place.runningHere("sudo find \(links)"), place.runningHere("sudo mv \(move)"),
+        place.runningHere("sudo test \(isFirst)"), place.stopping(), place.runningHere("sudo find \(links)"),
+        place.runningHere("sudo mv \(move)"),
         place.starting(),
       ]
     case .container, .composeService:
-      return [place.runningBeside("find", links), place.runningBeside("mv", move), place.starting()]
-    case .pod: return [place.running("find \(links)"), place.running("mv \(move)"), place.restarting()]
+      return [
+        place.runningBeside("test", isFirst), place.runningBeside("find", links), place.runningBeside("mv", move),
+        place.starting(),
+      ]
+    case .pod:
+      return [
+        place.running("test \(isFirst)"), place.running("find \(links)"), place.running("mv \(move)"),
+        place.restarting(),
+      ]
     }
   }
 }

@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 
 enum ReinitMember: DataReplacement {
-  static let kind = RemedyKind(.reinitMember, .changesCluster)
+  static let kind = RemedyKind(.reinitMember, .changesCluster, harm: .replacesData)
   static let step: RepairPlan = .reinit
   static let meanings: Glossary = """
     reinit_member: Copy the member anew from the leader

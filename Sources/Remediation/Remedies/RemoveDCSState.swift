@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 
 enum RemoveDCSState: SingleRemedy {
-  static let kind = RemedyKind(.removeDCSState, .changesCluster, isForPatroni: true)
+  static let kind = RemedyKind(.removeDCSState, .changesCluster, harm: .forgetsCluster, isForPatroni: true)
   static let meanings: Glossary = """
     remove_dcs_state: Delete the cluster's record in the DCS
       What it does: Deletes all keys of the cluster (patronictl remove), or only the initialize key, so that a member

@@ -22,16 +22,42 @@ enum RestartMember: MemberRepair {
 
   /// What keeps a server from starting is corrected before its restart.
   static func remedies(in advice: Advice) -> [Remedy] {
-    let planned = advice.concerned.filter { advice.plan(for: $0).contains(step) }
+    let planned = advice.concerned.filter { advice.plan(for: $0).contains(step) || rejoinsAfterFence($0, in: advice) }
     // The member that took over may have been lost in turn.
     let successor = advice.context.members.filter { member in
       member.name == advice.context.leader && member.name == advice.incident.newPrimary
         && member.name != advice.incident.oldPrimary && !advice.isOver && member.condition == .down
         && !member.isAgentAlive && !planned.contains(member)
     }
-    return (successor + planned).flatMap { member in
-      [FixConfiguration.obstacle(of: member, in: advice), remedy(for: member, in: advice)].compactMap(\.self)
-    }
+    return unprovenLeader(before: successor + planned, in: advice)
+      + (successor + planned).flatMap { member in
+        [FixConfiguration.obstacle(of: member, in: advice), remedy(for: member, in: advice)].compactMap(\.self)
+      }
+  }
+
+  /// The member that logged last may be gone, too, and a standby that starts without it would take over.
+  private static func unprovenLeader(before others: [MemberOutlook], in advice: Advice) -> [Remedy] {
+    guard advice.isPlan, advice.context.manager == .patroni, advice.context.mayLeaderBeGone,
+      let leader = advice.commands.leader,
+      leader.runtime.isDocker, leader.runtime.container?.state == nil, !others.contains(leader),
+      others.contains(where: \.condition.isStopped)
+    else { return [] }
+    return [
+      Remedy(
+        code: code,
+        urgency: .now,
+        member: leader.name,
+        summary: "Make sure that \(leader.name) runs before you start a standby: it was the last leader.",
+        commands: [advice.commands.start(leader)],
+        verify: ["\(advice.commands.list) shows \(leader.name)"]
+      )
+    ]
+  }
+
+  /// A stop may leave no line, so the next report could not know that the start is due.
+  private static func rejoinsAfterFence(_ member: MemberOutlook, in advice: Advice) -> Bool {
+    advice.isPlan && advice.plan(for: member).contains(.fence) && advice.context.manager == .patroni
+      && advice.context.isManagerShown && advice.commands.canStop(member) && advice.context.isLockHeld
   }
 
   /// After a full disk, Patroni starts the server itself once there is space; a Patroni that exits is started when its
@@ -43,17 +69,22 @@ enum RestartMember: MemberRepair {
     // Patroni itself starts a server that stopped, unless the cluster is paused.
     let isAtWork =
       member.condition.isStopped && member.isAgentAlive && !advice.context.isPaused && advice.context.manager != .repmgr
-      && advice.incident.kind != nil
+      && (advice.incident.kind != nil || advice.isPlan)
     // It also keeps trying to start the server, so a restart would add nothing to the correction.
     let isRetrying =
       member.isAgentAlive && !advice.context.isPaused && FixConfiguration.obstacle(of: member, in: advice) != nil
-    return !(advice.has(.diskFull) && member.isAgentAlive) && !isGivingUp && !isAtWork && !isRetrying
+    // A standby that has nobody to follow, or cannot learn whom, would be the same afterwards.
+    let isWaiting = member.condition == .running && (member.isCutOff || advice.isPlan && advice.context.mayLeaderBeGone)
+    return !(advice.has(.diskFull) && member.isAgentAlive) && !isGivingUp && !isAtWork && !isRetrying && !isWaiting
+      && (member.rewindObstacle == nil || !member.isAgentAlive)
   }
 
   static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
     guard isAdvised(for: member, in: advice) else { return nil }
     let state = advice.state(of: member)
-    let isWhole = advice.context.manager != .patroni || member.condition.isStopped && !member.isAgentAlive
+    let isWhole =
+      advice.context.manager != .patroni || member.condition.isStopped && !member.isAgentAlive
+      || member.condition == .primary || member.runtime.seemsStopped
     let waits = advice.waitsForResume(member)
     guard isWhole || !waits else { return nil }
     // In a paused cluster, Patroni starts without its server.
@@ -61,14 +92,15 @@ enum RestartMember: MemberRepair {
     let restart = advice.commands.patronictl(
       "restart \(advice.commands.scope) \(advice.commands.name(member.name)) --force"
     )
+    let start = MemberStart(member, in: advice)
     return Remedy(
       code: code,
       urgency: .now,
       member: member.name,
-      summary: summary(for: member, in: advice),
+      summary: summary(for: member, in: advice) + start.explanation,
       commands: isWhole
-        ? [advice.commands.start(member)] + (isLeftStopped ? ["# once Patroni runs there:", restart] : []) : [restart],
-      risk: risk(for: member, state: state),
+        ? start.commands + (isLeftStopped ? ["# once Patroni runs there:", restart] : []) : [restart],
+      risk: [risk(for: member, state: state, in: advice), start.risk].compactMap(\.self).sentences,
       preconditions: preconditions(for: member, state: state, in: advice),
       verify: [
         "\(advice.commands.list) shows \(member.name) \(advice.commands.streaming)"
@@ -104,33 +136,37 @@ enum RestartMember: MemberRepair {
         : advice.context.manager == .repmgr
           ? "Let \(member.name) rejoin as a standby to restore redundancy."
           : "Start \(member.name) again" + (advice.context.leader == nil ? "." : " to restore redundancy.")
+    case .primary: return "Start \(member.name) again once it has stopped: Patroni makes it a standby."
     case .startFailed: return "Correct what prevents PostgreSQL on \(member.name) from starting, then restart it."
     default: return "Restart \(member.name): it is running but not replicating."
     }
   }
 
   /// The last leader, if it is down and no member runs that could take over.
-  private static func leaderToWaitFor(_ member: MemberOutlook, in advice: Advice) -> String? {
+  static func leaderToWaitFor(_ member: MemberOutlook, in advice: Advice) -> String? {
     guard let leader = advice.context.leader, leader != member.name, advice.context.member(leader).condition.isStopped,
       !advice.context.members.contains(where: { $0.condition.isAlive })
     else { return nil }
     return leader
   }
 
-  private static func risk(for member: MemberOutlook, state: RepairState) -> String? {
+  private static func risk(for member: MemberOutlook, state: RepairState, in advice: Advice) -> String? {
     if state.holdsUniqueWrites, !state.isLeader {
       return "With use_pg_rewind, Patroni overwrites the writes that exist only on \(member.name) as soon as it starts."
     }
     if state.isOldPrimary, member.condition.isStopped {
       return "If \(member.name) has writes of clients that this log does not show, they are discarded when it rejoins."
     }
+    if state.isLeader, member.condition.isStopped, !state.isPaused, advice.context.members.count > 1 {
+      return "If another member takes over first, writes that only \(member.name) has are discarded."
+    }
     return member.condition == .running ? "Ends all sessions on \(member.name)." : nil
   }
 
   private static func preconditions(for member: MemberOutlook, state: RepairState, in advice: Advice) -> [String] {
     var conditions: [String] = []
-    if state.holdsUniqueWrites && !state.isLeader || state.lostWrites == .confirmed {
-      conditions.append("copy \(member.name)'s data directory aside")
+    if state.holdsUniqueWrites && !state.isLeader || state.isOldPrimary && state.lostWrites == .confirmed {
+      conditions.append("copy \(member.name)'s data directory aside, if you need the writes that exist only there")
     }
     if state.isOldPrimary, advice.context.manager == .repmgr {
       conditions.append(
@@ -145,7 +181,9 @@ enum RestartMember: MemberRepair {
       conditions.append("\(check); if one does, copy \(member.name)'s data aside")
     }
     if state.codes.contains(.diskFull) { conditions.append("free space on its disk") }
-    if member.condition == .unreachable { conditions.append("check that \(member.name)'s host is reachable") }
+    if member.condition == .unreachable, member.runtime.kind == .host {
+      conditions.append("check that \(member.name)'s host is reachable")
+    }
     return conditions
   }
 }
@@ -195,4 +233,8 @@ extension Question {
     }
     return decision
   }
+}
+
+extension [String] {
+  fileprivate var sentences: String? { isEmpty ? nil : joined(separator: " ") }
 }

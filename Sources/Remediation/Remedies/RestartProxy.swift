@@ -15,8 +15,7 @@ enum RestartProxy: SingleRemedy {
     """
 
   static func remedy(in advice: Advice) -> Remedy? {
-    guard !advice.isOver else { return nil }
-    if advice.incident.kind != nil, let stopped = advice.context.stoppedProxy {
+    if advice.isPlan || !advice.isOver, let stopped = advice.context.stoppedProxy {
       return Remedy(
         code: code,
         urgency: .now,
@@ -26,7 +25,7 @@ enum RestartProxy: SingleRemedy {
         answers: advice.found(.proxyMissedPrimary, .noServerAvailable)
       )
     }
-    guard let finding = advice.finding(.proxyMissedPrimary) else { return nil }
+    guard !advice.isOver, let finding = advice.finding(.proxyMissedPrimary) else { return nil }
     let leader = finding.member ?? advice.leaderName
     let proxy = advice.context.proxy
     let isNamed = advice.context.proxiedMembers.contains(leader)

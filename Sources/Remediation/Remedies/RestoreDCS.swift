@@ -18,14 +18,19 @@ enum RestoreDCS: SingleRemedy {
   static func remedy(in advice: Advice) -> Remedy? {
     let answered = advice.found(.dcsQuorumLost, .demotedWithoutDCS, .failsafeActive, .dcsUnreachable)
     let store = advice.context.store
-    guard !answered.isEmpty, store.needsRestoring else { return nil }
+    // A single failed request at the end of the log is no outage.
+    let isShown = advice.isPlan && (!store.lostMembers.isEmpty || advice.concerned.contains(where: \.isCutOff))
+    guard !answered.isEmpty || isShown, store.needsRestoring else { return nil }
     // The Kubernetes API has no members or data directories that a database's operator could reach.
     let isAboutMembers = store.refusal == nil && store.name != "kubernetes"
+    // A member that is killed logs nothing, and starting one that runs changes nothing.
+    let suspects = isAboutMembers ? store.members.filter { $0.isDocker && $0.container?.state != "running" } : []
+    let started = (store.lostMembers + (store.lostMembers.count * 2 > store.members.count ? [] : suspects)).distinct
     return Remedy(
       code: code,
       urgency: .now,
       summary: summary(for: answered, store),
-      commands: store.lostMembers.map { $0.starting(store.unit) } + StoreCommands.againstRefusal(of: store)
+      commands: started.map(store.start) + StoreCommands.againstRefusal(of: store)
         + StoreCommands.health(of: store),
       risk: isAboutMembers
         ? "While a majority of its members can still be started, do not use force-new-cluster and do not remove "
@@ -40,7 +45,7 @@ enum RestoreDCS: SingleRemedy {
 
   private static func summary(for answered: [FindingCode], _ store: StoreOutlook) -> String {
     if !store.lostMembers.isEmpty {
-      return "Start the lost members of the DCS: without a majority of them, no member can become leader."
+      return "Start \(store.lostNames): without a majority, no member can become leader."
         + (store.repair.map { " " + $0 } ?? "")
     }
     if let refusal = store.refusal { return "\(refusal.repair): without the DCS, no member can become leader." }

@@ -14,15 +14,17 @@ enum RestoreDCSMember: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let store = advice.context.store
-    guard advice.has(.dcsMemberLost), !store.lostMembers.isEmpty, !store.needsRestoring else { return nil }
+    guard advice.has(.dcsMemberLost) || advice.isPlan, !store.lostMembers.isEmpty, !store.needsRestoring else {
+      return nil
+    }
     return Remedy(
       code: code,
       urgency: .soon,
       summary: store.isMemberRemoved
         ? "Replace the member of the DCS that was removed: add it as a new one, and start it with an empty data directory."
-        : "Start the lost \(store.lostMembers.count == 1 ? "member" : "members") of the DCS again: "
+        : "Start \(store.lostNames) again: "
           + "if another one fails, the DCS may lose its quorum." + (store.repair.map { " " + $0 } ?? ""),
-      commands: (store.isMemberRemoved ? [] : store.lostMembers.map { $0.starting(store.unit) })
+      commands: (store.isMemberRemoved ? [] : store.lostMembers.map(store.start))
         + StoreCommands.health(of: store),
       verify: ["all members of the DCS are healthy"],
       answers: [.dcsMemberLost]

@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 
 enum ResumeCluster: SingleRemedy {
-  static let kind = RemedyKind(.resumeCluster, .changesCluster)
+  static let kind = RemedyKind(.resumeCluster, .changesCluster, harm: .allowsFailover)
   static let meanings: Glossary = """
     resume_cluster: End maintenance mode
       What it does: patronictl resume turns automatic failover on again.
@@ -17,7 +17,8 @@ enum ResumeCluster: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let waiting = advice.concerned.first(where: advice.waitsForResume)?.name
-    guard advice.has(.clusterPaused) || waiting != nil, advice.context.isPaused, let command = advice.commands.resume
+    guard advice.has(.clusterPaused) || waiting != nil || advice.isPlan && advice.incident.kind != nil,
+      advice.context.isPaused, let command = advice.commands.resume
     else { return nil }
     let agent = advice.context.manager.agent
     var conditions = ["check that the reason for the pause no longer applies"]
@@ -25,9 +26,13 @@ enum ResumeCluster: SingleRemedy {
     let isRivalled =
       advice.commands.leader?.condition == .leader && advice.context.members.contains { $0.condition == .primary }
     if !advice.context.isLeaderHealthy, !isRivalled, let old = advice.context.leader {
-      conditions.append(
-        "start PostgreSQL on \(old) if it can be started, and wait until it is the leader: it has the newest writes"
-      )
+      if !advice.isPlan || !advice.remedies.contains(where: { $0.code == .restartMember && $0.member == old }) {
+        conditions.append(
+          "start PostgreSQL on \(old) if it can be started, and wait until it is the leader: it has the newest writes"
+        )
+      } else if advice.context.member(old).isAgentAlive {
+        conditions.append("wait until \(old) leads: it has the newest writes")
+      }
     }
     if let waiting {
       conditions.append(

@@ -1,7 +1,7 @@
 import Model
 
 enum RewindMember: DataReplacement {
-  static let kind = RemedyKind(.rewindMember, .changesCluster, isForPatroni: true)
+  static let kind = RemedyKind(.rewindMember, .changesCluster, harm: .replacesData, isForPatroni: true)
   static let step: RepairPlan = .rewind
   static let meanings: Glossary = """
     rewind_member: Reset the member with pg_rewind

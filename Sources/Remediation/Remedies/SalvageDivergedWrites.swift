@@ -18,11 +18,11 @@ enum SalvageDivergedWrites: MemberRepair {
       See timeline_split, writes_lost, dual_primary
     """
 
-  /// The member is stopped and its data copied.
   static func check(_ question: Question) -> Decision {
     guard question.target != nil else { return question.withoutTarget }
     switch question.condition {
-    case .settled(.leader): return question.dangerous("\(question.name) is the leader now: this would stop it.")
+    case .settled(.leader):
+      return question.dangerous("\(question.name) is the leader now: a copy of its changing files is of no use.")
     case .settled(.streaming):
       return .unclear(
         "\(question.name) is streaming again, so the transactions that only it had are gone.",
@@ -50,26 +50,25 @@ enum SalvageDivergedWrites: MemberRepair {
   static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
     // These steps may overwrite the data; a start may, as Patroni can rewind the member then.
     let overwriting = RepairPlan.destructive.union([.fence, .restore, .restart])
-    let isPod = !advice.commands.canStop(member)
-    let meanwhile =
-      isPod
-      ? "A pod cannot be stopped: if PostgreSQL runs there, the copy may be inconsistent and lacks later writes."
-      : "\(member.name) is stopped while it is made."
+    let mayWrite = member.condition == .primary
+    let caveat =
+      mayWrite && !advice.commands.canStop(member)
+      ? " A pod cannot be stopped: the copy may be inconsistent and lacks later writes."
+      : isCopiedByDocker(member) ? " It lacks what lies behind links, such as tablespaces." : ""
+    let timeline = member.fork.map { String($0.timeline) } ?? "OLD_TIMELINE"
+    let start = member.fork.map { $0.lsn.description } ?? "FORK_LSN"
     return Remedy(
       code: code,
-      urgency: advice.plan(for: member).isDisjoint(with: overwriting) ? .soon : .now,
+      urgency: advice.plan(for: member).isDisjoint(with: overwriting) && !member.isCutOff ? .soon : .now,
       member: member.name,
-      summary: "Copy \(member.name)'s data directory aside before you start, rewind or rebuild it: it may be the "
+      summary: "Copy \(member.name)'s data directory aside, unless you have a copy or need none: it may be the "
         + "only place with writes that never reached \(advice.leaderName).",
-      commands: stop(member, advice) + [copy(member, as: "diverged")] + start(member, advice) + readBack(member),
-      risk:
-        "None for the data. The copy needs as much space as the data directory\(isPod ? "." : ", and") \(meanwhile)",
-      preconditions: [
-        "check that there is enough space for the copy, and that "
-          + (isPod ? "no client writes to \(member.name)" : "PostgreSQL on \(member.name) is stopped")
-      ],
+      commands: [copy(member, as: "diverged")],
+      risk: "The copy needs as much space as the data directory." + caveat,
+      preconditions: mayWrite ? ["check that no client writes to \(member.name) any more"] : [],
       verify: [
-        "pg_waldump lists the commits after the fork",
+        "in the unpacked copy, PG_BIN/pg_waldump --path=pg_wal --timeline=\(timeline) --start=\(start) lists the "
+          + "commits after the fork",
         "the rows found there are also on \(advice.leaderName), or someone has decided that they are not needed",
       ],
       answers: advice.found(
@@ -78,45 +77,25 @@ enum SalvageDivergedWrites: MemberRepair {
     )
   }
 
-  /// A pod cannot be stopped, as its controller restarts it, so it is copied while it runs.
-  private static func stop(_ member: MemberOutlook, _ advice: Advice) -> [String] {
-    !advice.commands.canStop(member) || member.condition.isStopped && member.runtime.kind != .pod
-      ? [] : [advice.commands.stop(member)]
-  }
-
-  /// A reinit needs a running Patroni, so the member is started again; a second primary is not.
-  private static func start(_ member: MemberOutlook, _ advice: Advice) -> [String] {
-    guard member.runtime.kind != .pod, advice.context.manager == .patroni else { return [] }
-    return member.condition.isStopped || member.condition == .primary ? [] : [member.runtime.starting()]
-  }
-
-  /// Follows links, as `pg_wal` and tablespaces often lie behind one, and a reinit deletes their targets.
+  /// Stops nothing, as a standby that cannot follow changes no data; the time in the name protects an earlier copy.
   static func copy(_ member: MemberOutlook, as state: String) -> String {
-    let archive = "--create --dereference --directory \(member.dataDirectoryWord)"
-    switch member.runtime.kind {
-    case .host:
-      return member.runtime.runningHere("sudo tar \(archive) --file BACKUP_DIRECTORY/\(file(member, state)) .")
-    case .pod, .container, .composeService:
-      return member.runtime.runningBeside("tar", "\(archive) .") + " > \(file(member, state))"
+    let place = member.runtime
+    let name = ShellWord.word(member.name.contains("/") ? nil : member.name, or: "MEMBER")
+    let file = "\(name)-\(state)-$(date +%Y%m%d-%H%M%S).tar"
+    let directory = place.filling(member.dataDirectoryWord)
+    if isCopiedByDocker(member) { return "\(place.docker) cp \(place.word):\(directory) - > \(file)" }
+    // `pg_wal` and tablespaces often lie behind a link, and a reinit deletes its target.
+    let archive = "tar --create --dereference --directory \(directory)"
+    return switch place.kind {
+    case .host: place.runningHere("sudo \(archive) --file BACKUP_DIRECTORY/\(file) .")
+    // A terminal would change the archive's bytes.
+    case .composeService: "\(place.docker) exec -T \(place.word) \(archive) . > \(file)"
+    case .container, .pod: place.running("\(archive) . > \(file)")
     }
   }
 
-  private static func file(_ member: MemberOutlook, _ state: String) -> String { "\(name(member))-\(state).tar" }
-
-  private static func name(_ member: MemberOutlook) -> String {
-    ShellWord.word(member.name.contains("/") ? nil : member.name, or: "MEMBER")
-  }
-
-  /// Reads the commits after the fork from the copy.
-  private static func readBack(_ member: MemberOutlook) -> [String] {
-    var (path, folder) = (file(member, "diverged"), "\(name(member))-diverged")
-    if member.runtime.kind == .host { (path, folder) = ("BACKUP_DIRECTORY/\(path)", "BACKUP_DIRECTORY/\(folder)") }
-    let timeline = member.fork.map { String($0.timeline) } ?? "OLD_TIMELINE"
-    let start = member.fork.map { $0.lsn.description } ?? "FORK_LSN"
-    return [
-      "# to list the commits that only the copy has:",
-      "mkdir \(folder) && tar --extract --file \(path) --directory \(folder) ./pg_wal",
-      "PG_BIN/pg_waldump --path=\(folder)/pg_wal --timeline=\(timeline) --start=\(start)",
-    ]
+  /// Nothing runs in a stopped or fenced container, and a new one would not see data that is on no volume.
+  private static func isCopiedByDocker(_ member: MemberOutlook) -> Bool {
+    member.runtime.isHalted || member.runtime.isDocker && member.condition == .primary
   }
 }

@@ -1,4 +1,5 @@
 public import Model
+import Remediation
 
 /// The report for an AI agent: the facts of the brief report and their evidence.
 ///
@@ -15,13 +16,15 @@ public func agentText(_ report: Report, incident number: Int? = nil) -> String {
   if let number, report.incidents.indices.contains(number - 1) {
     let incident = report.incidents[number - 1]
     page.answers(at: number - 1, in: report)
-    for section in incident.sections(in: report) { page.section(section) }
+    for section in incident.sections(in: report, isMain: true) { page.section(section) }
     page.section(report.coverageSection)
     page.section(.evidence(incident.allEvidence))
   } else if let index = report.mainIncidentIndex {
     let incident = report.incidents[index]
     page.answers(at: index, in: report)
-    for section in incident.sections(in: report) where section.importance == .answers { page.section(section) }
+    for section in incident.sections(in: report, isMain: true) where section.importance == .answers {
+      page.section(section)
+    }
     page.section(.evidence(incident.keyEvidence))
     page.others(in: report, urgencies: [.now])
   } else {
@@ -82,7 +85,7 @@ struct AgentPage {
 
   mutating func answers(at index: Int, in report: Report) {
     let incident = report.incidents[index]
-    let summary = IncidentSummary(at: index, in: report)
+    let summary = IncidentSummary(at: index, in: report, beforeSteps: !report.steps.isEmpty)
     heading(summary.title)
     line("Began: \(startText(incident.startedAt)) \(zoneName)")
     line("Root cause: \(report.store.label(incident.rootCause.headline))")
@@ -95,7 +98,7 @@ struct AgentPage {
     let serious = report.findings.filter { $0.severity != .info }
     let title = "Findings outside the incidents"
     section(.findings(Array(serious.prefix(5)), title: title, importance: .answers, store: report.store))
-    let steps = report.remediation.filter { urgencies.contains($0.urgency) }
+    let steps = report.otherSteps.filter { urgencies.contains($0.urgency) }
     section(.steps(steps, title: "What to do", importance: .answers, store: report.store))
   }
 }

@@ -1,4 +1,5 @@
 import Model
+import Remediation
 
 struct HTMLIncident {
   let incident: Incident
@@ -8,8 +9,11 @@ struct HTMLIncident {
   let timelines: [ClusterTimeline]
 
   var markup: String {
-    let summary = IncidentSummary(at: number - 1, in: report)
-    let sections = (incident.sections(in: report) + [.evidence(incident.allEvidence)]).filter { !$0.isEmpty }
+    let isMain = report.mainIncidentIndex == number - 1
+    let summary = IncidentSummary(at: number - 1, in: report, beforeSteps: isMain && !report.steps.isEmpty)
+    let sections = (incident.sections(in: report, isMain: isMain) + [.evidence(incident.allEvidence)]).filter {
+      !$0.isEmpty
+    }
     let first = sections.filter { $0.importance == .answers }.map { HTMLText.section($0, level: 3) }
     let others = sections.filter { $0.importance != .answers }.map { HTMLText.section($0, level: 3, isOpen: false) }
     return "<article id=\"incident-\(number)\" aria-labelledby=\"title-\(number)\">\n"

@@ -142,6 +142,7 @@ private let contract = """
     incidents [incident]: In time order
     findings [finding]: Those that belong to no incident
     remediation [remedy]: What to do about them, in order of urgency
+    plan [remedy]?+: What to do about the cluster as the log leaves it, in the order of doing it
     notable [notable]: The worst first
     coverage [coverage]
     settings_observed [observed_setting]

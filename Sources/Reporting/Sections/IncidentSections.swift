@@ -1,12 +1,14 @@
 import Model
+import Remediation
 
 extension Incident {
-  /// The sections that follow the summary; `others` are urgent steps that belong to no incident.
-  func sections(in report: Report, others: [Remedy] = []) -> [Section] {
-    let later = remediation.filter { !nextSteps.contains($0) }
+  /// The sections that follow the summary; the main incident has the plan for the cluster.
+  func sections(in report: Report, isMain: Bool) -> [Section] {
+    let steps = report.steps
+    let later = remediation.filter { $0.urgency != .now && !steps.covers($0) }
     let store = report.store
     return [
-      .steps(nextSteps + others, title: "Next", importance: .answers, store: store), whatIfSection, impactSection,
+      .steps(isMain ? steps : [], title: "Next", importance: .answers, store: store), whatIfSection, impactSection,
       downtimeSection(in: report), phaseSection(store), timelineSection(in: report),
       .findings(findings, title: "Findings", importance: .story, store: store),
       .steps(later, title: "What to do later", importance: .advice, store: store), causeSection(store),

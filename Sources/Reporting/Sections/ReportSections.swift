@@ -1,4 +1,5 @@
 import Model
+import Remediation
 
 extension Report {
   var incidentTable: Table {
@@ -55,12 +56,15 @@ extension Report {
     return Section(title: "\(incidents.count) incidents", importance: .answers, blocks: blocks)
   }
 
+  /// The advice that stands with no incident.
+  var otherSteps: [Remedy] { (incidents.isEmpty ? steps : []) + remediation.filter { !steps.covers($0) } }
+
   /// The sections that belong to no incident.
   var sections: [Section] {
     let title = incidents.isEmpty ? "Findings" : "Findings outside the incidents"
     return [
       .notable(notable), .findings(findings, title: title, importance: .answers, store: store),
-      .steps(remediation, title: "What to do", importance: .answers, store: store), sourceSection, memberSection,
+      .steps(otherSteps, title: "What to do", importance: .answers, store: store), sourceSection, memberSection,
       settingSection,
       coverageSection,
     ]

@@ -114,7 +114,7 @@ extension Section {
         text: remedy.summary,
         cautions: remedy.cautions,
         commands: remedy.block,
-        checks: remedy.verify,
+        checks: remedy.checks,
         note: "\(reason)More: failscope explain \(remedy.code.rawValue)"
       )
     }

@@ -1,4 +1,5 @@
 public import Model
+import Remediation
 
 /// One line of an incident's summary.
 struct Answer {
@@ -52,7 +53,7 @@ enum Answers {
         style: incident.impact.lostWrites.verdict.style
       ),
       Answer(.waits, waits(of: incident)),
-      Answer(.next, hasStep || beforeSteps ? "" : withoutStep(in: incident, of: report)),
+      Answer(.next, beforeSteps || hasStep && !report.steps.isEmpty ? "" : withoutStep(in: incident, of: report)),
     ]
     return answers.filter { !$0.text.isEmpty }
   }
@@ -283,9 +284,4 @@ extension Incident {
     status == .resolved && (report.verdict.status == .recovered || id != report.incidents.last?.id)
   }
 
-  /// The urgent steps; if there are none and the incident is not over, those that are due soon.
-  var nextSteps: [Remedy] {
-    let urgent = remediation.filter { $0.urgency == .now }
-    return urgent.isEmpty && status != .resolved ? remediation.filter { $0.urgency == .soon } : urgent
-  }
 }

@@ -10,7 +10,7 @@ struct IncidentSummary {
   let answers: [Answer]
   let store: StoreName
 
-  /// `beforeSteps` says that steps follow which are not the incident's own.
+  /// `beforeSteps` says that the plan follows.
   init(at index: Int, in report: Report, beforeSteps: Bool = false) {
     let (incident, store) = (report.incidents[index], report.store)
     (self.incident, self.store, number) = (incident, store, index + 1)
@@ -26,7 +26,7 @@ struct IncidentSummary {
     }
     // The fault alone is no timeline.
     moments = found.count > 1 || found.first?.phase?.name == .promotion ? found : []
-    let all = Answers.all(to: incident, in: report, beforeSteps: beforeSteps && incident.status == .resolved)
+    let all = Answers.all(to: incident, in: report, beforeSteps: beforeSteps)
       .filter { $0.topic != .clients || !incident.impact.isPlain }
     answers = all.filter { $0.topic == .cause } + report.knownAnswers(incident) + all.filter { $0.topic != .cause }
   }

@@ -8,6 +8,8 @@ struct Summary {
     /// Whether it comes with its cautions and commands; one is never shown without the other.
     var isWhole = true
 
+    var isUrgent: Bool { remedy.urgency == .now || remedy.code == .restoreDCSMember }
+
     var entry: Entry {
       guard !isWhole else {
         return Entry(lead: "", text: remedy.summary, cautions: remedy.cautions, commands: remedy.block)
@@ -19,6 +21,8 @@ struct Summary {
 
   /// The size of the short forms for one incident.
   static let maxBytes = 4_000
+  /// So many urgent steps have room in that size.
+  private static let sureSteps = 8
 
   let report: Report
   /// The incident that is described; nil if there is none.
@@ -35,7 +39,7 @@ struct Summary {
   init(_ whole: Report) {
     let report = whole.withStoreName
     let index = report.mainIncidentIndex
-    let remedies = report.steps(for: index.map { report.incidents[$0] })
+    let remedies = report.steps
     let main = index.map { IncidentSummary(at: $0, in: report, beforeSteps: !remedies.isEmpty) }
     // Without an incident, "Incomplete" names the missing logs.
     let findings =
@@ -81,15 +85,25 @@ struct Summary {
   }
 
   var stepsTitle: String {
-    main?.incident.status == .ongoing || steps.contains { $0.remedy.urgency == .now } ? "Next" : "Soon"
+    main?.incident.status == .ongoing || steps.contains(where: \.isUrgent) ? "Next" : "Soon"
   }
 
-  /// The summary with as much of its steps as fits; the first cure always keeps its commands and its risk.
+  /// The summary with as much of its other steps as fits beside the urgent ones, which stay whole.
   func fitted(_ fits: (Summary) -> Bool) -> Summary {
+    shortened(fits) { $0 == 0 || steps[$0].isUrgent }
+  }
+
+  /// For a form with a fixed size: only the first cure is sure to keep its commands.
+  func squeezed(_ fits: (Summary) -> Bool) -> Summary {
     let cure = steps.firstIndex { $0.remedy.code.isCure && !$0.remedy.commands.isEmpty } ?? 0
+    return shortened(fits) { $0 == cure }
+  }
+
+  private func shortened(_ fits: (Summary) -> Bool, keeping isKept: (Int) -> Bool) -> Summary {
     var short = self
-    for index in steps.indices.reversed() where index != cure && !fits(short) { short.steps[index].isWhole = false }
-    while short.steps.count > cure + 1, !fits(short) {
+    for index in steps.indices.reversed() where !isKept(index) && !fits(short) { short.steps[index].isWhole = false }
+    while let last = short.steps.last, !last.isWhole, !last.isUrgent || short.steps.count > Self.sureSteps, !fits(short)
+    {
       short.steps.removeLast()
       short.omittedSteps += 1
     }
@@ -98,13 +112,6 @@ struct Summary {
 }
 
 extension Report {
-  fileprivate func steps(for incident: Incident?) -> [Remedy] {
-    guard let incident else { return remediation.filter { $0.urgency != .later } }
-    let needsLogs = incident.rootCause.code == .unknown && !incident.nextSteps.isEmpty
-    let logs = (incident.remediation + remediation).first { needsLogs && $0.code == .collectMoreLogs }
-    return (incident.nextSteps + remediation.filter { $0.urgency == .now } + [logs].compactMap(\.self)).distinct
-  }
-
   fileprivate var missingParts: [Answer] {
     let incomplete = coverage.filter(\.isIncomplete)
     let names =

@@ -8,7 +8,7 @@ public func summaryJSON(_ report: Report, isOneLine: Bool = false) -> String {
   // Only names and errors of hundreds of characters call for the lower limits.
   for limit in [600, 200, 80, 30] {
     document = SummaryDocument(
-      summary: summary.fitted { SummaryDocument(summary: $0, textLimit: limit).fits },
+      summary: summary.squeezed { SummaryDocument(summary: $0, textLimit: limit).fits },
       textLimit: limit
     )
     if document.fits { break }

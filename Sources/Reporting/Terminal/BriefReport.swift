@@ -58,8 +58,10 @@ struct BriefReport {
     guard !summary.steps.isEmpty else { return }
     page.blank()
     page.line(Run(summary.stepsTitle, .strong))
+    var explained: Set<String> = []
     for (index, step) in summary.steps.enumerated() {
       var entry = step.entry
+      entry.commands.removeAll { $0.hasPrefix("# export ") && !explained.insert($0).inserted }
       (entry.lead, entry.style) = ("  \(index + 1).", .strong)
       page.entry(entry, column: 5, indent: 5)
     }

@@ -1,4 +1,5 @@
 public import Model
+import Remediation
 
 /// The report for a terminal: the most important answers first, then the evidence unless the options say brief.
 ///
@@ -63,19 +64,19 @@ extension TerminalPage {
   private static let batchSize = 64
 
   fileprivate mutating func incidents(of report: Report) {
-    if let chosen = report.chosenIncident { return incident(at: chosen, in: report) }
-    let count = report.incidents.count
+    if let chosen = report.chosenIncident { return incident(at: chosen, in: report, isMain: true) }
+    let (count, main) = (report.incidents.count, report.mainIncidentIndex)
     for first in stride(from: 0, to: count, by: Self.batchSize) {
       let pages = parallelMap(count: min(count - first, Self.batchSize), threads: options.threads) { [options] index in
         var page = TerminalPage(options: options, isFirst: false)
-        page.incident(at: first + index, in: report)
+        page.incident(at: first + index, in: report, isMain: first + index == main)
         return page
       }
       for page in pages { append(page) }
     }
   }
 
-  private mutating func incident(at index: Int, in report: Report) {
+  private mutating func incident(at index: Int, in report: Report, isMain: Bool) {
     let incident = report.incidents[index]
     blank()
     line(
@@ -85,7 +86,7 @@ extension TerminalPage {
       Run("  \(incident.id)", .faint)
     )
     rule(double: true)
-    summary(IncidentSummary(at: index, in: report))
-    for section in incident.sections(in: report) { self.section(section) }
+    summary(IncidentSummary(at: index, in: report, beforeSteps: isMain && !report.steps.isEmpty))
+    for section in incident.sections(in: report, isMain: isMain) { self.section(section) }
   }
 }

@@ -1,4 +1,5 @@
 public import Model
+import Remediation
 
 /// The report as a ticket for GitHub or GitLab: a short summary, everything else folded, and sections for people to fill in.
 ///
@@ -25,12 +26,11 @@ extension Ticket {
     let level = report.incidents.count == 1 ? 1 : 2
     if level > 1 { head(of: report) }
     var advice: Set<[String]> = []
-    let urgent = report.incidents.isEmpty ? [] : report.remediation.filter { $0.urgency == .now }
     for (rank, (number, incident)) in report.incidentsByImportance.prefix(maxTicketIncidents).enumerated() {
-      let own = incident.withoutRepeated(&advice).sections(in: report, others: rank == 0 ? urgent : [])
+      let own = incident.withoutRepeated(&advice).sections(in: report, isMain: rank == 0)
       let sections = (own + [.evidence(incident.allEvidence)]).filter(isWanted)
       if rank == 0 {
-        add(IncidentSummary(at: number - 1, in: report, beforeSteps: !urgent.isEmpty), level: level)
+        add(IncidentSummary(at: number - 1, in: report, beforeSteps: !report.steps.isEmpty), level: level)
         add(sections, level: level + 1, fold: isComment ? "More advice" : "All phases, evidence and advice")
         if level > 1 { overview(of: report) }
       } else {
@@ -43,9 +43,7 @@ extension Ticket {
       }
     }
     let evidence = report.findings.flatMap(\.evidence) + report.notable.map(\.evidence)
-    var rest = report
-    rest.remediation.removeAll(where: urgent.contains)
-    add((rest.sections + [.evidence(evidence)]).filter(isWanted), level: 2, fold: "Members, settings and logs")
+    add((report.sections + [.evidence(evidence)]).filter(isWanted), level: 2, fold: "Members, settings and logs")
     guard !isComment else { return }
     if !report.incidents.isEmpty { addPrompts() }
     let name = Markup.prose("\(report.generator.name) \(report.generator.version)")
@@ -92,7 +90,7 @@ extension Ticket {
 
   fileprivate static func text(of report: Report, isShort: Bool) -> String {
     guard isShort else { return Ticket(report.withStoreName).text }
-    return Ticket(Summary(report).fitted { Ticket($0).text.utf8.count <= Summary.maxBytes }).text
+    return Ticket(Summary(report).squeezed { Ticket($0).text.utf8.count <= Summary.maxBytes }).text
   }
 
   private mutating func add(_ summary: IncidentSummary, level: Int) {
@@ -122,10 +120,9 @@ extension Ticket {
 extension Incident {
   /// The incident without the later steps that are in `advice`, to which it adds its own steps.
   fileprivate func withoutRepeated(_ advice: inout Set<[String]>) -> Incident {
-    let next = nextSteps
     var incident = self
     incident.remediation = remediation.filter { step in
-      advice.insert([step.summary] + step.cautions + step.commands).inserted || next.contains(step)
+      advice.insert([step.summary] + step.cautions + step.commands).inserted
     }
     return incident
   }

@@ -11,15 +11,11 @@ public struct MemberAtEnd {
     (self.member, self.observations) = (member, observations)
   }
 
-  /// An error about its slot shows that it got a connection.
-  public var cannotConnect: Bool {
-    let attempts = occurrences.of(
-      .replicationStreaming,
-      .replicationConnectFailed,
-      .replicationSlotChanged,
-      member: member
-    )
-    return attempts.last { $0.role == .server }?.kind == .replicationConnectFailed
+  /// Whether its disk was full, and its server has neither led nor replicated since.
+  package var lacksSpace: Bool {
+    guard let full = occurrences.last(.faultDiskFull, member: member) else { return false }
+    return !occurrences.contains(.serverReady, member: member, in: Window(from: full.at, to: nil))
+      && observations.replication[member]?.lastingStream(after: full.at) == nil
   }
 
   public var isStreamRefused: Bool { !streamRefusals.isEmpty }
@@ -69,7 +65,7 @@ public struct MemberAtEnd {
     switch last.reason {
     case .lockFile: return .lockFile
     case .version: return .version
-    case .rights: return last[.path].map { .rights($0) }
+    case .rights: return last[.path].map { last.shows(.dataDirectoryMode) ? .mode($0) : .rights($0) }
     case .memory: return .memory
     case .bind:
       guard let line = attempt.first(where: { $0[.address] != nil }) else { return nil }

@@ -18,6 +18,8 @@ public enum StartObstacle: Hashable, Sendable {
   case version
   /// The owner or the permissions of the data directory or of a key.
   case rights(String)
+  /// The data directory is open to other users.
+  case mode(String)
   /// Another process has its port.
   case port
   /// An address that it cannot listen on for another reason.
@@ -26,6 +28,13 @@ public enum StartObstacle: Hashable, Sendable {
   case file(String)
   case memory
   case setting(String)
+}
+
+/// What stops a rewind, and can be mended.
+package enum RewindObstacle: Hashable, Sendable {
+  /// The leader answers the member's server, but does not let its Patroni in.
+  case login
+  case error(String)
 }
 
 /// What a standby needs from its upstream before it can stream.

@@ -9,6 +9,13 @@ extension Observations {
       ?? all.filter { $0.service == name || $0.aliases.contains(name) }.only
   }
 
+  /// What a Compose file beside the logs says about the service of a member, a source or a host.
+  package func configuredService(of name: String) -> ContainerFacts? {
+    let source = directory.source(of: name).flatMap { sources[$0]?.name } ?? name
+    let all = configuration.containers
+    return all.first { $0.source == source } ?? all.filter { $0.service == name || $0.aliases.contains(name) }.only
+  }
+
   /// The container of a member or a source whose prefix only looks like a service and its number.
   ///
   /// Compose calls the only container of a service `-1`, so `shop-pg-1` beside `shop-pg-2` is not the service `shop-pg`.

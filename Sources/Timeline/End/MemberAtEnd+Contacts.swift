@@ -1,0 +1,84 @@
+import Model
+
+/// What a member's last attempts to reach others, and theirs to reach it, have shown.
+extension MemberAtEnd {
+  /// Whether its last attempt to follow got no connection to the upstream, or no answer on it.
+  package var cannotConnect: Bool {
+    let failures = occurrences.of(
+      [.replicationConnectFailed, .replicationBroken, .replicationReceiverStopped, .rewindImpossible],
+      member: member
+    )
+    let last = failures.last {
+      $0.kind == .rewindImpossible
+        ? $0.reason == .unreachable && !$0.isRewindRuledOut && observations.lastAt < $0.at + observations.timing.ttl
+        : $0.role == .server && ($0.kind == .replicationConnectFailed || $0.reason == .timeout)
+    }
+    return last?.index ?? -1 > lastAnswer?.index ?? -1 && rewindObstacle == nil
+  }
+
+  /// An error about its slot or its history shows a connection, too.
+  private var lastAnswer: Occurrence? {
+    let kinds: [EventKind] = [
+      .replicationStreaming, .replicationSlotChanged, .replicationWALMissing, .replicationAhead, .timelineDiverged,
+      .timelineOfLeader,
+    ]
+    return occurrences.of(kinds, member: member).last { $0.role == .server || $0.kind == .timelineOfLeader }
+  }
+
+  package var rewindObstacle: RewindObstacle? {
+    guard let last = occurrences.last(.rewindFailed, .rewindImpossible, member: member),
+      last.index > occurrences.last(.rewindSucceeded, .cloneStarted, member: member)?.index ?? -1,
+      observations.replication[member]?.lastingStream(after: last.at) == nil
+    else { return nil }
+    let attempt = Window(from: last.at - Slack.step, to: last.at + Slack.stamp)
+    let lines = occurrences.of(.rewindFailed, .rewindImpossible, member: member, in: attempt)
+    if let error = lines.first(where: { $0.shows(.rewindRefused) })?[.error] { return .error(error) }
+    // Patroni tries in every round, and has the reason only in a traceback.
+    let lately = Window(from: observations.lastAt - observations.timing.ttl, to: nil)
+    let failures = occurrences.of(.rewindImpossible, member: member, in: lately).filter { $0.reason == .unreachable }
+    guard let first = failures.first, failures.last == last else { return nil }
+    let isAnswered = occurrences.contains(.timelineDiverged, member: member, in: Window(from: first.at, to: last.at))
+    let isRefused = observations.leadership.terms.last.map {
+      occurrences.contains(.faultAuthentication, member: $0.member, in: attempt)
+    }
+    return isAnswered || isRefused == true ? .login : nil
+  }
+
+  /// Whether others found its name or its address gone after its last line; a frozen host keeps both.
+  package var isOffNetwork: Bool {
+    let own = occurrences.last(of: member, where: \.isWrittenByMember)?.index ?? -1
+    return occurrences.of(.candidatePeerUnreachable, .replicationConnectFailed).after(index: own).contains { line in
+      [.dns, .noRoute].contains(line.reason)
+        && (line[.member] ?? line[.host]).flatMap(observations.directory.canonical) == member
+    }
+  }
+
+  /// Whether `docker logs` has a line for each round of its agent.
+  package var beatsInContainerLog: Bool {
+    guard observations.agents.values.contains(where: \.pace.isObserved),
+      let beat = observations.agents[member]?.heartbeats.last,
+      let source = observations.sources[beat.source]
+    else { return false }
+    // What failscope has fetched may be from a file in the container.
+    return beat.event.level == .info && source.origin == nil && [.compose, .composeTimestamps].contains(source.framing)
+  }
+}
+
+extension Observations {
+  /// The host and the port of the last request to the DCS that failed.
+  package var failedStoreAddress: (host: String, port: String)? {
+    occurrences.of(.dcsUnreachable).reversed().lazy.compactMap { line in
+      line[.host].flatMap { host in line[.port].map { (host, $0) } }
+    }.first
+  }
+
+  /// The instances of systemd's templates on a host; one without any is taken to run those of the others.
+  package func units(on host: String) -> Set<String> {
+    let named = occurrences.of(.runtimeExited, .runtimeStateChanged).suffix(200).compactMap { line in
+      line.event.unit.flatMap { $0.contains("@") ? (name(of: line.source), $0.replacing(".service", with: "")) : nil }
+    }
+    let all = named + sources.flatMap { source in source.units.map { (source.name, $0) } }
+    let own = all.filter { $0.0 == host || directory.canonical($0.0) == host }
+    return Set((own.isEmpty && !isHeard(host) ? all : own).map(\.1))
+  }
+}
