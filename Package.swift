@@ -134,7 +134,7 @@ let package = Package(
         .product(name: "Algorithms", package: "swift-algorithms"), "CByteScan", "Platform", "Model", "Reading",
         "WebClient",
       ],
-      resources: [.embedInCode("collect.sh")],
+      resources: [.embedInCode("collect.sh"), .embedInCode("secrets.sh")],
       swiftSettings: settings
     ),
     .target(

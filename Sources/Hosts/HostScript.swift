@@ -15,7 +15,7 @@ public enum HostScript {
   /// The values must need no escapes.
   static func text(_ task: String, _ variables: [String: String]) -> String {
     let values = variables.map { "\($0)='\($1)'\n" }.sorted().joined()
-    return
-      "#!/bin/sh\n\(values)\(String(decoding: PackageResources.collect_sh, as: UTF8.self))\nmain \(task) < /dev/null\n"
+    let functions = String(decoding: PackageResources.collect_sh + [0x0A] + PackageResources.secrets_sh, as: UTF8.self)
+    return "#!/bin/sh\n\(values)\(functions)\nmain \(task) < /dev/null\n"
   }
 }

@@ -117,13 +117,7 @@ configuration() {
     [ -r "$file" ] || { mark refused "$file"; continue; }
     [ "$(wc -c < "$file")" -le 262144 ] || mark cut "$file"
     mark configuration "$file"
-    head -c 262144 "$file" | sed -E \
-      -e 's#(://[^/:@ ]*:)[^@ ]*@#\1hidden@#g' \
-      -e 's/(stats auth|[[:space:]-]password)[[:space:]]+[^=: ].*/\1 hidden/' \
-      -e 's/("[^"]*(pass|secret|token|command|conninfo)[^"]*": *)"([^"\\]|\\.)*"/\1"hidden"/g' \
-      -e 's/^([a-z_]*(command|conninfo)[[:space:]]*=).*/\1 hidden/' \
-      -e '/^[{]/!s/((pass|PASS|secret|SECRET|token|TOKEN)(word|WORD|wd)?["'\'']?[[:space:]]*:)[[:space:]].*/\1 hidden/' \
-      -e 's/((pass|PASS|secret|SECRET|token|TOKEN)[A-Za-z_]*[[:space:]]*=[[:space:]]*)("[^"]*"|'\''[^'\'']*'\''|[^"'\'' ]*)/\1hidden/g'
+    head -c 262144 "$file" | without_secrets "$file"
   done
 }
 
