@@ -59,7 +59,7 @@ size_t strip_framing(
     // The next line's writer cannot be predicted, so a hash is faster than a search.
     const uint8_t *name = names + lines[done].start;
     __builtin_prefetch(name + 1024), __builtin_prefetch(name + 1088);
-    uint8_t *slot = cache->by_hash + ((load_word(name) + load_word(name + 8) * 5) * 0x9E3779B97F4A7C15 >> 56);
+    uint8_t *slot = cache->by_hash + ((load_word(name) + load_word(name + 8) * 5) * 0x9E3779B97F4A7C15 >> 53);
     size_t entry = *slot;
     if (!LIKELY(try_framing(entries + entry, rows, bytes, lines[done], number, records + done))) {
       for (entry = entry_count; entry > 0 && !try_framing(entries + entry - 1, rows, bytes, lines[done], number, records + done);) entry--;

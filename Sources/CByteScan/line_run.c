@@ -265,7 +265,13 @@ struct line_found line_run(
   run.last = last, run.limit = limit;
   for (int64_t arrival = first_arrival + (int64_t)index; record < last; record++, arrival++) {
     const int64_t end = (int64_t)record->start + record->length;
-    if ((uint32_t)record->source >= counts.sources || record->length - 1 >= LONGEST_LINE || end > limit) break;
+    if ((uint32_t)record->source >= counts.sources) break;
+    if (!LIKELY(record->length - 1 < LONGEST_LINE && end <= limit)) {
+      // A bundle has an empty line for each one that it leaves out.
+      if (record->length > 0 || sources[record->source].has_open_record) break;
+      sources[record->source].lines++, sources[record->source].recognized_lines++;
+      continue;
+    }
     // Compiled heads need a line feed after the line, and no trailing blank.
     if (bytes[end] != '\n' || bytes[end - 1] <= ' ') break;
     __builtin_prefetch(bytes + end + 256);

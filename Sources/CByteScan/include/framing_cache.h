@@ -24,7 +24,7 @@ struct cached_framing {
 
 struct framing_cache {
   /* The entry that last matched, by a hash of the bytes at `name`, which is at most TEXT_PADDING - 16. */
-  uint8_t by_hash[256];
+  uint8_t by_hash[2048];
   uint32_t name;
   uint32_t latest;
 };

@@ -4,7 +4,7 @@ import Model
 /// Caches the framing of each writer's lines, so that C code only has to compare bytes and read a time of day.
 struct FramingCache: Sendable {
   /// More writers than this rarely alternate.
-  private static let most = 64
+  private static let most = 256
 
   private var cache = framing_cache()
   private var entries: [cached_framing] = []

@@ -35,8 +35,12 @@ struct LineBuffer: Sendable {
     let count = bytes.withUnsafeMutableBytes { all in
       read(UnsafeMutableRawBufferPointer(rebasing: all[from..<from + size]))
     }
-    if count == size { blockSize = min(size * 4, Self.blockSize) }
+    let earlier = lines.count
     absorb(min(max(count, 0), size))
+    // The record of a very short line takes far more memory than its text.
+    if count == size {
+      blockSize = (lines.count - earlier) * 16 > size ? Self.firstBlockSize : min(size * 4, Self.blockSize)
+    }
     return count
   }
 

@@ -71,6 +71,22 @@ struct LineRouter: Sendable {
       let line = lines.first
     else { return 0 }
     let number = number + 1
+    if line.start == line.end {
+      let (origin, empty) = (section ?? inputOrigin(.plain, &table), lines.prefix { $0.start == $0.end })
+      return writer.append(empty) { ranges, records in
+        plain_lines(
+          Int32(origin.source.index),
+          origin.program,
+          bytes,
+          ranges,
+          empty.count,
+          Int64(number),
+          "",
+          0,
+          records
+        )
+      }
+    }
     let framed = cache.find(&bytes, lines, number: number, &writer)
     if framed > 0 { (framer.current, last) = (cache.latest.framing, cache.latest.origin) }
     let opening: StaticString? = isTable && number > 1 ? "" : isJSONLog ? Self.jsonOpening : nil
