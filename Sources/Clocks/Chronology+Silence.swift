@@ -57,7 +57,12 @@ extension Chronology {
   /// The first times after the silences.
   private func cuts(silence: Double) -> [Instant] {
     let times = sightings.joined().sorted()
-    let pauses = times.adjacentPairs().filter { $1.seconds(since: $0) >= silence }
+    let heard = RangeSet(
+      spoken.joined().filter { $0.upperBound.seconds(since: $0.lowerBound) >= silence }.map {
+        $0.lowerBound..<$0.upperBound
+      }
+    )
+    let pauses = times.adjacentPairs().filter { $1.seconds(since: $0) >= silence && !heard.contains($0) }
     let regular = events.lazy.filter {
       [.agentHeartbeat, .agentLockOwner].contains($0.event.kind)
         || $0.event.kind == .clientWriteSucceeded && $0.event[.rowID] != nil

@@ -50,6 +50,10 @@ public struct Occurrence: Hashable, Sendable {
     // The upstream logs a missing slot, too, but as an ERROR.
     kind == .replicationSlotChanged ? reason == .missing && event.level == .fatal : reason == .noHistory
   }
+  /// From the first of the lines that were folded into it.
+  var foldedTime: Range<Instant>? {
+    folded.map { Instant(milliseconds: at.milliseconds - max(0, $0.milliseconds))..<at }
+  }
   /// Similar lines just before this one that were folded into it.
   public var folded: FoldedRun? { log.events[index].event.folded }
   /// Whether an agent or a server wrote it, not something that watches them.

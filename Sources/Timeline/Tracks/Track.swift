@@ -34,6 +34,8 @@ public struct Track<State: Hashable & Sendable>: Sendable {
   public private(set) var spans: [StateSpan<State>] = []
   /// What is shown: each span ends with its evidence, and between them the state is unknown.
   public private(set) var shown: [StateSpan<State>] = []
+  /// The times of lines that were only counted.
+  private let folded: RangeSet<Instant>
   private var announced: (state: State, by: Occurrence)?
 
   /// For how long a state holds without a line that bears it out.
@@ -52,6 +54,8 @@ public struct Track<State: Hashable & Sendable>: Sendable {
     claim: (Occurrence) -> Claim<State>?
   ) {
     spans = first.map { [$0] } ?? []
+    // A run is told by the line after it, but bears a state out during the lines of other files, too.
+    folded = RangeSet(lines.compactMap { line in line.foldedTime.flatMap { claim(line) == nil ? nil : $0 } })
     for line in lines {
       guard let claim = claim(line) else { continue }
       apply(claim, of: line, lifetime)
@@ -111,12 +115,25 @@ public struct Track<State: Hashable & Sendable>: Sendable {
     shown.append(StateSpan(state: state, from: line.at, to: line.at, began: line, latest: line))
   }
 
+  /// Whether counted lines fill a time, but for pauses of some seconds.
+  private func isFolded(from start: Instant, to end: Instant, but seconds: Double) -> Bool {
+    var heard = start
+    for run in folded.ranges[folded.ranges.partitioningIndex { $0.upperBound > start }...] {
+      guard heard < end, run.lowerBound.seconds(since: heard) <= seconds else { break }
+      heard = run.upperBound
+    }
+    return end.seconds(since: heard) <= seconds
+  }
+
   /// False if the evidence had expired before the line.
   @discardableResult
   private mutating func extend(to line: Occurrence, _ lifetime: Lifetime) -> Bool {
     guard let end = shown.last?.to else { return false }
-    let folded = Double(line.folded?.milliseconds ?? 0) / 1000
-    if case .bridges(let seconds) = lifetime, line.at.seconds(since: end) > seconds + folded { return false }
+    if case .bridges(let seconds) = lifetime, line.at.seconds(since: end) > seconds,
+      !isFolded(from: end, to: line.at, but: seconds)
+    {
+      return false
+    }
     shown[shown.count - 1].to = line.at
     return true
   }
