@@ -109,7 +109,7 @@ struct Analysis: ~Copyable {
     let cut = compaction.cut.value
     let since = classified.events.count - compaction.count
     if let cut {
-      firstArrival = cut.shorten(&classified, range: 0..<compaction.count)
+      firstArrival = max(firstArrival, cut.shorten(&classified, range: 0..<compaction.count))
       classifier.restart()
     }
     history.add(cut, eventsLeft: classified.events.count - since)

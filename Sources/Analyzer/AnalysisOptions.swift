@@ -1,5 +1,6 @@
 public import Diagnosis
 public import Model
+package import Reading
 
 public struct AnalysisOptions: Sendable {
   public var clocks: ClockOptions
@@ -24,6 +25,10 @@ public struct AnalysisOptions: Sendable {
   public var keepsSightings = false
   /// Whether the result has the timelines, whose memory grows with the number of changes.
   public var keepsTimelines = false
+  /// Whether the lines near the period are analysed, too, as the caller counts only the parts of spans inside it.
+  package var cutsSpans = false
+  /// The paths that the caller has already looked into.
+  package var survey = InputSurvey()
   /// So many inputs are read at once; with a single one, a second thread reads ahead and compacts.
   public var threads: Int
 

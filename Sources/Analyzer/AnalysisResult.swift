@@ -17,11 +17,8 @@ public struct AnalysisResult: Sendable {
   public internal(set) var discarded: [EventPlace] = []
   /// One for each cluster; empty without `AnalysisOptions.keepsTimelines`.
   public internal(set) var timelines: [ClusterTimeline] = []
-  /// When members came back that an earlier part of the log had lost.
-  var returns: [String: Instant] = [:]
-  /// See `CorrelationContext.doubted`.
-  var doubted: [String: MemberState] = [:]
-  var openTroubles: [TroubleEpisode] = []
+  /// What these lines would hand on, for each cluster.
+  var pasts: [Past] = []
   /// Of the last period, in the cluster that is worst off.
   var grounds = Grounds()
   /// For reading the same lines again.
@@ -40,20 +37,6 @@ public struct AnalysisResult: Sendable {
     report.input.isRecognised || !report.findings.isEmpty || report.notable.contains { $0.advice != nil }
   }
 
-  /// Makes the verdict anew after earlier incidents were put before those of the last lines.
-  mutating func judge(retired: Int = 0, silence: ClosedRange<Instant>? = nil, doubted: Set<String> = []) {
-    var past = grounds.past ?? Grounds.Past()
-    (past.retired, past.silence) = (retired, silence ?? past.silence)
-    past.unhealed = report.incidents.last { report.leavesMemberOut($0, doubted) }
-    grounds.past = past
-    report.verdict = Verdict(on: report, grounds)
-  }
-
-  /// Merges in what a later part shows about sources and returns; a member's first return counts.
-  mutating func add(_ part: AnalysisResult) {
-    returns.merge(part.returns) { first, _ in first }
-    sourceReports.add(part.sourceReports)
-  }
 }
 
 public struct AnalysisProgress: Hashable, Sendable {

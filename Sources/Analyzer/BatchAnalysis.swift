@@ -15,16 +15,15 @@ public struct BatchAnalysis: Sendable {
     var files = ConfigurationFiles()
     // A bundle counts the lines of all files.
     let period = options.keepsSightings ? nil : ChosenPeriod(since: options.since, until: options.until)
-    let plan = InputPlan(paths: paths, period: period) { files.add($0, isNamed: paths.contains($0)) }
-    let complaints = mistakes.map(\.description)
-    var result = run(
-      plan,
-      files.documents + options.documentsOfHosts,
-      catalogue,
-      complaints,
-      rereads: plan.isRepeatable,
-      progress
-    )
+    var plan = InputPlan(paths, options.survey, readsHostOutput: options.hosts.isEmpty, period: period) {
+      files.add($0, isNamed: paths.contains($0))
+    }
+    let (documents, complaints) = (files.documents + options.documentsOfHosts, mistakes.map(\.description))
+    var result = run(plan, documents, catalogue, complaints, rereads: plan.isRepeatable, progress)
+    if plan.isRepeatable, plan.inputs.count > 1, result.joinsNamesakes {
+      plan = plan.apart
+      result = run(plan, documents, catalogue, complaints, rereads: true, progress)
+    }
     result.reading = (plan, catalogue)
     return result
   }
@@ -81,7 +80,7 @@ public struct BatchAnalysis: Sendable {
       pasted.consume(batch)
       first.consume(batch)
       analysis.consume(batch, sources: post?.sources ?? reader.sources)
-      if rereads, !isInOrder, let window, analysis.heldEvents > window * 2 {
+      if rereads, !isInOrder, let window, analysis.heldEvents > window * ParallelInputs.windowsHeld {
         analysis.keepSample(of: window / 4)
         isSampled = true
       }

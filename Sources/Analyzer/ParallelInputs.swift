@@ -16,7 +16,8 @@ final class ParallelInputs: Sendable {
   private let catalogue: ParserCatalogue
   private let options: AnalysisOptions
   private let folding: RoutineFolding
-  /// With more than twice as many events, only a sample is kept.
+  /// Beyond so many windows of events only a sample is kept, and the files are read again side by side.
+  static let windowsHeld = 5
   private let window: Int?
   private let state: Mutex<State>
 
@@ -52,14 +53,16 @@ final class ParallelInputs: Sendable {
     for input in plan.inputs {
       guard var part = state.withLock({ $0.read.removeValue(forKey: input.identity.index) }) else { continue }
       if let sample { part.material.classified.keepSample(of: sample) }
-      whole.append(part.material, after: lines) { ($0.name, $0.pod, $0.folder) == ($1.name, $1.pod, $1.folder) }
+      whole.append(part.material, after: lines) {
+        ($0.name, $0.pod) == ($1.name, $1.pod) && plan.sharesNames($0.input, $1.input)
+      }
       lines += part.lines
     }
     return (whole, sample != nil)
   }
 
   private func sampleSize(_ events: Int) -> Int? {
-    window.flatMap { events > $0 * 2 ? $0 / 4 / plan.inputs.count : nil }
+    window.flatMap { events > $0 * Self.windowsHeld ? $0 / 4 / plan.inputs.count : nil }
   }
 
   private func read(_ input: InputPlan.Input) {
@@ -89,8 +92,4 @@ final class ParallelInputs: Sendable {
     let part = (analysis.material(of: reader), reader.linesRead)
     state.withLock { $0.read[input.identity.index] = part }
   }
-}
-
-extension Source {
-  fileprivate var folder: Substring { path[..<(path.lastIndex(of: "/") ?? path.startIndex)] }
 }

@@ -7,6 +7,7 @@ public struct CorrelatedLog: Sendable {
   /// The facts of each incident, in the order of `incidents`.
   public let facts: [IncidentFacts]
   public let incidents: [Incident]
+  private let analysts: [IncidentAnalyst]
   public let cluster: Cluster
   public let findings: [Finding]
   /// For each of the summaries.
@@ -44,15 +45,16 @@ public struct CorrelatedLog: Sendable {
     // Values from earlier parts of the log still hold; the first value of a setting is used.
     let known = settings.filter { $0.value != nil } + (earlier?.settings ?? []) + settings.filter { $0.value == nil }
     let values = SettingValues(observed: earlier == nil ? settings : known, hypotheses: options.hypotheses)
-    let incidents = facts.map { facts in
+    analysts = facts.map { facts in
       IncidentAnalyst(
         facts: facts,
         clusterName: cluster.name ?? earlier?.clusterName,
         values: values,
         options: options
-      ).incident()
+      )
     }
-    let lost = LostMembers(observations, incidents: facts, earlier: earlier)
+    let incidents = analysts.map { $0.incident() }
+    let lost = LostMembers(observations, incidents: facts, earlier: earlier, goesOn: options.goesOn)
     (returns, doubted) = (lost.returns, lost.doubted)
     for (index, member) in cluster.members.enumerated() {
       cluster.members[index].stateAtEnd = lost.doubted[member.name] ?? member.stateAtEnd
@@ -135,6 +137,11 @@ public struct CorrelatedLog: Sendable {
 }
 
 extension CorrelatedLog {
+  /// One of its incidents as it was reported, for later lines; nil if they cannot change it.
+  package func open(_ incident: Incident, at index: Int) -> OpenIncident? {
+    OpenIncident(incident, by: analysts[index])
+  }
+
   /// Whether writes may have failed for longer than the lines with times show.
   public var needsTimes: Bool {
     let isVague = incidents.contains { incident in

@@ -41,6 +41,8 @@ public struct CorrelationContext: Hashable, Sendable {
   public var losses: [String: Instant]
   /// The last states of lost members whose heartbeats prove no return, because they may be unable to replicate.
   public var doubted: [String: MemberState]
+  /// Whether a long silence lies between, in which anything may have begun.
+  package var isBeforeSilence = false
 
   public init(
     clusterName: String?,

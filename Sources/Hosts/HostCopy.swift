@@ -47,6 +47,8 @@ public struct HostCopy {
 
   private var obstacles: [String] { failures + (refused.isEmpty ? [] : [HostConnection.refusal(of: refused)]) }
 
+  mutating func fail(_ reason: String) { failures.append(reason) }
+
   mutating func end(because reason: String) {
     if !isOver { failures.append(bytes > 0 ? "only a part arrived: \(reason)" : reason) }
     isOver = true

@@ -7,23 +7,34 @@ public final class HostFetcher {
   public private(set) var copies: [HostCopy] = []
   private var folder: ScratchFolder
 
+  private static let mostHosts = 256
+
   public init() throws { folder = try ScratchFolder() }
 
   public var path: String { folder.path }
 
-  /// Whether a file has the output of the script, which somebody ran by hand.
-  public static func isReply(_ path: String) -> Bool {
-    guard path != "-", !System.isPipe(path), !System.isDirectory(path),
-      let head = try? FileContents.decompressed(path, limit: 32)
-    else { return false }
-    return head.drop { $0 == 0x0A }.starts(with: HostReply.greeting)
-  }
-
-  public func read(replyAt path: String) {
-    var reply = HostReply()
-    let (place, blocks) = (add(path, host: nil), try? ByteStream(path))
-    while !copies[place].isOver, let block = try? blocks?.next() { take(reply.parts(of: Array(block)), at: place) }
+  /// Reads what the script printed on one host, or on several in turn.
+  public func read(repliesAt path: String) {
+    var (reply, place) = (HostReply(), add(path, host: nil))
+    func read(_ bytes: [UInt8]) {
+      var parts = reply.parts(of: bytes)
+      while !parts.isEmpty {
+        if copies[place].isOver, case .mark("host", _)? = parts.first {
+          place = add("\(path) (\(copies.count + 1))", host: nil)
+        }
+        take(parts, at: place)
+        parts = reply.parts(of: [])
+      }
+    }
+    let blocks = try? ByteStream(path)
+    while copies.count <= Self.mostHosts, let block = try? blocks?.next() { read(Array(block)) }
+    // `$(…)` and Ansible take the last line feed away.
+    read([0x0A])
     copies[place].end(because: "the file is cut off")
+    if copies.count > Self.mostHosts { copies[place].fail("the output of further hosts is not read; give fewer") }
+    if reply.skipsLog {
+      copies[place].fail("log lines behind the script's output are not read; give them in a file of their own")
+    }
   }
 
   /// Asks all at once, for at most `timeout` seconds or until Ctrl-C; `progress` gets the bytes so far.

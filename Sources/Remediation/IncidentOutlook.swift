@@ -84,6 +84,22 @@ extension IncidentOutlook {
     )
   }
 
+  init(_ open: OpenIncident) {
+    let incident = open.incident
+    self =
+      open.facts.map { IncidentOutlook(incident, facts: $0) }
+      ?? IncidentOutlook(
+        kind: incident.kind,
+        status: incident.status,
+        findings: incident.findings,
+        lostWrites: incident.impact.lostWrites.verdict,
+        oldPrimary: incident.oldPrimary,
+        newPrimary: incident.newPrimary,
+        lostMembers: open.losses.keys.sorted()
+      )
+    if incident.status == .degraded { healedMembers.formUnion(lostMembers.filter { open.losses[$0] == nil }) }
+  }
+
   /// A container often ends shortly before the first line that shows the loss.
   private static func exitCodes(_ facts: IncidentFacts) -> [String: Int] {
     let span = Window(from: facts.start.advanced(bySeconds: -facts.timing.ttl), to: facts.window.to)

@@ -5,11 +5,20 @@ package import Model
 ///
 /// Incidents only add what a state cannot say, such as which writes a member alone has. `advised` is the report
 /// with the advice for its incidents and findings.
-package func plan(for log: CorrelatedLog, context: AdviceContext, advised: Report) -> [Remedy] {
+package func plan(for log: CorrelatedLog, after earlier: [OpenIncident], context: AdviceContext, advised: Report)
+  -> [Remedy]
+{
   let last = log.incidents.indices.last
-  let incidents = log.incidents.indices.filter { log.incidents[$0].status != .resolved || $0 == last }.map {
-    IncidentOutlook(log.incidents[$0], facts: log.facts[$0])
+  let left = earlier.filter { $0.incident.status != .resolved }.map { open in
+    var outlook = IncidentOutlook(open)
+    if log.grounds.end?.isAtWork == true { outlook.status = .degraded }
+    return outlook
   }
+  let incidents =
+    left
+    + log.incidents.indices.filter { log.incidents[$0].status != .resolved || $0 == last }.map {
+      IncidentOutlook(log.incidents[$0], facts: log.facts[$0])
+    }
   let weak = log.grounds.end?.weaknesses.compactMap { Unnamed.name($0.member) } ?? []
   let advice = Advice(atEndOf: incidents, weak: weak, doWritesFail: log.grounds.end?.writes?.current == .fail, context)
   let all = remedies(in: advice)

@@ -9,6 +9,11 @@ public func remedies(for incident: Incident, facts: IncidentFacts, context: Advi
   remedies(in: IncidentOutlook(incident, facts: facts), context: context)
 }
 
+/// The same for an incident of earlier lines, with the context of the latest ones.
+package func remedies(for open: OpenIncident, context: AdviceContext) -> [Remedy] {
+  remedies(in: IncidentOutlook(open), context: context)
+}
+
 /// The remedies of one incident; a pure function of its arguments.
 func remedies(in incident: IncidentOutlook, context: AdviceContext) -> [Remedy] {
   remedies(in: Advice(incident: incident, context: context))

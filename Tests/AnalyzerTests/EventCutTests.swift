@@ -67,14 +67,20 @@ struct EventCutTests {
     for round in 1...20 {
       let arrivals = (round - 1) * 10_000..<round * 10_000
       log.readings += arrivals.map {
-        ClockReading(source: SourceID($0 % 2), line: $0, arrival: $0, stamp: nil, outer: nil)
+        ClockReading(
+          source: SourceID($0 % 2),
+          line: $0,
+          arrival: $0,
+          stamp: Stamp(milliseconds: Int64($0) * 500),
+          outer: nil
+        )
       }
-      log.thinReadings(in: 100..<arrivals.upperBound - 100)
+      log.readings.thin(beside: [])
       #expect(log.readings.count < 2300)
     }
     let own = log.readings.filter { $0.source.index == 0 }
     for (before, next) in zip(own, own.dropFirst()) {
-      #expect(next.arrival - before.arrival < 500)
+      #expect(next.arrival - before.arrival <= 200_000 / 256)
       #expect(next.followsOthers == (next.arrival - before.arrival > 2))
     }
   }

@@ -86,7 +86,7 @@ struct SchemaWalk {
   static let laterKeys: Set = [
     "sources.client", "incident.short_title", "remedy.member", "input.prose_lines", "input.configuration_lines",
     "notable.detail", "notable.cause", "notable.open", "notable.deciding", "schema.plan",
-    "verdict.state", "verdict.presumption", "incident.other_outages", "lost_writes.scope",
+    "verdict.state", "verdict.presumption", "incident.other_outages", "lost_writes.scope", "incident.key",
   ]
 
   /// Looks for objects that refuse further keys or have optional keys, in the schema itself.

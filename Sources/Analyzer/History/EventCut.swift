@@ -2,10 +2,10 @@ import Diagnosis
 import Model
 public import Reading
 
-/// Chooses the events of a long log to discard; the rest is analyzed as a log that begins at the cut.
+/// Chooses the events of a long log to discard.
 ///
-/// The cut lies outside incidents, so that it does not change their reports. Of an incident that does not end, only
-/// repeated messages are discarded, unless that changes its outages: then it is cut in two, at best where writes work.
+/// Mostly it is enough to reduce runs to their spans, and the log is still analysed as one. If too much has happened for
+/// that, it is cut outside incidents; only an incident that fills all is cut in two, at best where writes work.
 public struct EventCut: Sendable {
   /// The analysis of all events, or of those before the cut if `isSplit`, without the events.
   private(set) var result: AnalysisResult
@@ -17,16 +17,13 @@ public struct EventCut: Sendable {
   private(set) var beginning = Instant(milliseconds: .min / 2)
   /// Whether the cut goes through an incident, whose rest will be reported as another one.
   private(set) var isSplit = false
-  /// The period whose repeated messages are discarded.
-  private(set) var thinned: ClosedRange<Instant>?
-  /// Without the repeated messages.
   private(set) var discarded: [EventPlace] = []
-  /// By position in the event array.
-  private var isKept: [Bool]
-  /// Whether an event is in the part whose repetitions are discarded.
-  private var isInside: [Bool] = []
-  /// The repetitions that were discarded just before a kept event, by its position.
-  private var folded: [Int: FoldedRun] = [:]
+  private var runs: Runs
+
+  /// The period whose repeated messages are discarded.
+  var thinned: ClosedRange<Instant>? { runs.thinned }
+  /// Whether the log still begins where it did.
+  var isFold: Bool { !runs.folded.isEmpty }
 
   /// The number of events that always stay: fewer do not reliably show the members' roles.
   private static let fewestKept = 500
@@ -55,95 +52,74 @@ public struct EventCut: Sendable {
 
     self.result = result
     self.result.events = []
-    isKept = order.places.map { $0 != nil }
-    let working = order.place(of: incidents.workingInstant(before: order.instant(at: latest)))
-    let opening = min((working < earliest ? max(quiet, working) : quiet) + window / 8, latest)
-    var thin = self
-    if !isWorthwhile, thin.thinOut(events, order, opening..<latest, to: window / 4),
-      incidentsLeft(thin).elementsEqual(incidents, by: { $0.hasTimes(of: $1) })
-    {
-      self = thin
-    } else {
+    runs = Runs(keeping: [])
+    if !fold(events, order, before: latest, incidentsLeft) {
+      let working = order.place(of: incidents.workingInstant(before: order.instant(at: latest)))
       // The first half of the kept events only serves as context for the incidents after it.
       let next = incidents.quietInstant(before: order.instant(at: order.end - (order.end - latest) / 2))
       isSplit = !isWorthwhile && next < order.instant(at: latest)
       let first = isWorthwhile ? quiet : isSplit && working >= earliest ? working : latest
-      for position in isKept.indices where order.places[position].map({ $0 < first }) ?? false {
-        isKept[position] = false
-      }
+      runs = Runs(keeping: order.places.map { $0 ?? -1 >= first })
       beginning = order.instant(at: first)
       boundary = max(beginning, next)
-      discarded = result.events[..<first].map { EventPlace($0.event, at: $0.at) }
       if isSplit {
         self.result = resultBefore(boundary)
         self.result.events = []
       }
     }
     // Events dated in the future are discarded by arrival, or they would stay forever.
-    let last = isKept.lastIndex(of: false) ?? 0
-    for position in 0..<last where order.places[position].map({ $0 >= order.end }) ?? false { isKept[position] = false }
-  }
-
-  // MARK: - Repetitions
-
-  private struct MessageKey: Hashable {
-    let source: SourceID
-    let message: String
-
-    init(_ event: Event) {
-      source = event.source
-      message = event.message
+    for position in 0..<(runs.isKept.lastIndex(of: false) ?? 0) where order.places[position] ?? 0 >= order.end {
+      runs.isKept[position] = false
+    }
+    discarded = zip(order.places, runs.isKept).compactMap { $1 ? nil : $0 }.sorted().map {
+      EventPlace(result.events[$0].event, at: result.events[$0].at)
     }
   }
 
-  /// Discards the repetitions of each message in a span, except the first and last ones; false if too many remain.
-  private mutating func thinOut(_ events: [Event], _ order: TimeOrder, _ span: Range<Int>, to most: Int) -> Bool {
-    isInside = order.places.map { $0.map(span.contains) ?? false }
-    var positions: [MessageKey: [Int]] = [:]
-    for position in events.indices where isInside[position] {
-      positions[MessageKey(events[position]), default: []].append(position)
+  /// False if that would leave too many events, or change an incident.
+  private mutating func fold(
+    _ events: [Event],
+    _ order: TimeOrder,
+    before end: Int,
+    _ incidentsLeft: (EventCut) -> [Incident]
+  ) -> Bool {
+    let incidents = result.report.incidents
+    let moments = incidents.filter { $0.endedAt ?? order.instant(at: 0) >= order.instant(at: 0) }.flatMap(\.moments)
+    for foldsTrouble in [false, true] {
+      runs = Runs(events, order, before: end, around: moments, foldsTrouble: foldsTrouble)
+      guard (events.count - runs.count) * 2 >= end else { continue }
+      return incidentsLeft(self).elementsEqual(incidents) { $0.hasTimes(of: $1) }
     }
-    guard positions.count * 2 <= most else { return false }
-    var enough = most / 2
-    while enough > 1, positions.values.reduce(0, { $0 + min($1.count, enough * 2) }) > most { enough /= 2 }
-    func time(_ event: Event) -> Int64 { (event.stamp ?? event.outer)?.milliseconds ?? 0 }
-    for all in positions.values where all.count > enough * 2 {
-      let (first, next) = (events[all[enough]], all[all.count - enough])
-      let start = time(first) - (first.folded?.milliseconds ?? 0)
-      var count = events[next].folded?.count ?? 0
-      for position in all[enough..<all.count - enough] {
-        isKept[position] = false
-        count += (events[position].folded?.count ?? 0) + 1
-        let at = order.instant(at: order.places[position] ?? span.lowerBound)
-        thinned = min(thinned?.lowerBound ?? at, at)...max(thinned?.upperBound ?? at, at)
-      }
-      folded[next] = FoldedRun(count: count, milliseconds: max(0, time(events[next]) - start))
-    }
-    return true
+    return false
   }
 
   /// Removes the elements of discarded events, which are those at `range`; later elements stay.
   public func shorten<Element>(_ elements: inout [Element], range: Range<Int>) {
     // Swapping avoids the reference counting of a copy.
     var next = 0
-    for position in elements.indices where position >= range.count || isKept[range.lowerBound + position] {
+    for position in elements.indices where position >= range.count || runs.isKept[range.lowerBound + position] {
       elements.swapAt(next, position)
       next += 1
     }
     elements.removeSubrange(next...)
   }
 
+  func shorten(events: inout [Event], range: Range<Int>) {
+    for (position, run) in runs.folded where range.contains(position) {
+      events[position - range.lowerBound] = events[position - range.lowerBound].telling(of: run)
+    }
+    shorten(&events, range: range)
+  }
+
   /// Removes the discarded events and their clock readings, and returns the first arrival that is left.
   @discardableResult
   public func shorten(_ classified: inout Classified, range: Range<Int>) -> Int {
-    let thin = range.filter { !folded.isEmpty && isInside[$0] }.map { classified.events[$0 - range.lowerBound].arrival }
-    if let first = thin.min(), let last = thin.max() { classified.thinReadings(in: first..<last) }
-    for (position, run) in folded where range.contains(position) {
-      let event = classified.events[position - range.lowerBound]
-      classified.events[position - range.lowerBound] = event.telling(of: run)
-    }
     let since = classified.events.count - range.count
-    shorten(&classified.events, range: range)
+    shorten(events: &classified.events, range: range)
+    guard !isFold else {
+      classified.readings.thin(beside: classified.events)
+      return 0
+    }
     let first = classified.events.dropLast(since).lazy.map(\.arrival).min() ?? 0
     classified.dropReadings(before: first)
     return first
@@ -162,20 +138,4 @@ extension Classified {
     }
   }
 
-  /// Keeps about a thousand readings of each source among some lines, evenly spread.
-  mutating func thinReadings(in arrivals: Range<Int>) {
-    let sources = readings.reduce(0) { max($0, $1.source.index + 1) }
-    var latest = [(arrival: Int, isInterrupted: Bool)?](repeating: nil, count: sources)
-    readings = readings.compactMap { reading in
-      var reading = reading
-      let kept = latest[reading.source.index]
-      if let kept, arrivals.contains(reading.arrival), (reading.arrival - kept.arrival) * 1024 < arrivals.count {
-        latest[reading.source.index] = (kept.arrival, true)
-        return nil
-      }
-      if kept?.isInterrupted == true { reading.followsOthers = true }
-      latest[reading.source.index] = (reading.arrival, false)
-      return reading
-    }
-  }
 }

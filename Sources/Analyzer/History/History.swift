@@ -1,24 +1,17 @@
 public import Model
 import Diagnosis
-import Remediation
 
-/// The incidents and the cluster as they were reported before their events were discarded.
+/// What is left of the lines whose events were discarded.
 public struct History: Sendable {
   /// It holds the incidents that began before this instant.
-  public private(set) var boundary = Instant(milliseconds: .min / 2)
-
-  private var incidents: [Incident] = []
-  /// The report on the discarded part, without its incidents; nil if nothing was discarded.
-  private var frame: Report?
+  public private(set) var boundary = Window.always.from
+  /// One for each cluster.
+  private var pasts: [Past] = []
   private var sourceReports = SourceReports()
   /// Up to the boundary.
   private var timelines: [ClusterTimeline] = []
   /// The latest ones, as a live log never ends.
   private var clockWarnings: [ClockWarning] = []
-  /// See `CorrelationContext.doubted`.
-  private var doubted: [String: MemberState] = [:]
-  private(set) var openTroubles: [TroubleEpisode] = []
-
   /// Whether the latest cut went through an incident, and whether any did.
   private var isSplit = false
   private var wasSplit = false
@@ -45,9 +38,6 @@ public struct History: Sendable {
     nextCompaction = window ?? .max
   }
 
-  /// False once events were discarded.
-  var isEmpty: Bool { frame == nil && incidents.isEmpty && retired == 0 }
-
   public func isDue(events count: Int) -> Bool { count >= nextCompaction }
 
   /// `cut` is nil if there was nothing to discard.
@@ -63,22 +53,32 @@ public struct History: Sendable {
       thinned = thinned.dropLast(same.count).suffix(9) + [whole]
     }
     guard let cut, cut.boundary > boundary else { return }
-    var result = cut.result
-    // A return among the kept events is judged later, when it has had time to fail.
-    result.returns = result.returns.filter { $0.value < cut.boundary }
-    settle(by: result)
-    var part = cut.result.report
-    incidents += news(in: part).filter { $0.startedAt < cut.boundary }
-    timelines = timelines(continuedBy: result).map { $0.clamped(to: cut.boundary) }
+    timelines = timelines(continuedBy: cut.result).map { $0.clamped(to: cut.boundary) }
     boundary = cut.boundary
     (isSplit, wasSplit) = (cut.isSplit, wasSplit || cut.isSplit)
-    doubted = cut.result.doubted
-    openTroubles = cut.result.openTroubles
-    part.incidents = []
-    frame = framed(part.withoutOpenTroubles)
-    sourceReports.add(result.sourceReports)
-    keep(result.clockWarnings)
-    for index in 0..<shortened { incidents[index] = incidents[index].shortened }
+    sourceReports.add(cut.result.sourceReports)
+    keep(cut.result.clockWarnings)
+    let done = shortened
+    pasts = cut.result.pasts
+    for place in pasts.indices {
+      pasts[place].end(at: boundary)
+      for index in pasts[place].closed.indices.dropLast(wholeIncidents).dropFirst(pasts.count == 1 ? done : 0) {
+        pasts[place].closed[index].shorten()
+      }
+    }
+  }
+
+  /// The past of each group of sources, which are given by their names.
+  func pasts(of groups: [Set<String>]) -> [Past] {
+    var all = groups.map { _ in Past() }
+    for past in pasts {
+      let shared = groups.map { $0.intersection(past.sources).count }
+      all[shared.indices.max { shared[$0] < shared[$1] } ?? 0].merge(past)
+    }
+    // The rest of an incident that was cut in two may be dated before its first line.
+    for place in all.indices where !isSplit { all[place].boundary = boundary }
+    all[0].retired = retired
+    return all
   }
 
   func timelines(continuedBy later: AnalysisResult) -> [ClusterTimeline] {
@@ -89,22 +89,14 @@ public struct History: Sendable {
     clockWarnings = ClockWarning.merged(clockWarnings + warnings).suffix(100)
   }
 
-  /// The report on a later part with the frame merged in.
-  private func framed(_ later: Report) -> Report {
-    guard let frame else { return later }
-    var report = later.following(frame)
-    // As in a log that is held at once, the first line that names a timeline counts.
-    if frame.cluster.timelineAtEnd == nil { report.cluster.timelineAtStart = later.cluster.timelineAtStart }
-    return report
-  }
-
-  private var shortened: Int { max(0, incidents.count - wholeIncidents) }
+  private var shortened: Int { pasts.reduce(0) { $0 + max(0, $1.closed.count - wholeIncidents) } }
 
   /// Removes the oldest resolved incidents beyond a count, as no later line can change them.
   public mutating func retire(beyond count: Int) -> [Incident] {
-    let first = incidents.prefix(max(0, incidents.count - count))
-    let old = first.filter { $0.status == .resolved }
-    incidents = first.filter { $0.status != .resolved } + incidents.dropFirst(first.count)
+    let all = pasts.flatMap(\.closed).sorted { $0.startedAt < $1.startedAt }
+    let old = all.dropLast(count).filter { $0.status == .resolved }
+    let ids = Set(old.map(\.id))
+    for place in pasts.indices where !old.isEmpty { pasts[place].closed.removeAll { ids.contains($0.id) } }
     retired += old.count
     return old
   }
@@ -115,7 +107,7 @@ public struct History: Sendable {
   public mutating func restore(_ earlier: [Incident], since beginning: Instant?, retired: Int, latest: Instant?) {
     self.retired = retired
     guard let beginning else {
-      incidents = earlier
+      pasts = [Past(stored: earlier)]
       return
     }
     let old = earlier.filter { $0.startedAt < beginning }
@@ -125,83 +117,57 @@ public struct History: Sendable {
       old.isEmpty ? nil : beginning.advanced(bySeconds: isCutInTwo ? 30 : 0), latest?.advanced(bySeconds: 30),
     ]
     boundary = marks.compactMap { $0 }.max() ?? boundary
-    incidents = earlier.filter { $0.startedAt < boundary }
+    pasts = [Past(stored: earlier.filter { $0.startedAt < boundary })]
   }
 
-  /// Ends the incidents that later lines show to be over.
-  private mutating func settle(by result: AnalysisResult) {
-    var later = result
-    // A member that returned and was lost again is still out.
-    for loss in result.report.incidents.filter({ $0.startedAt < boundary }).flatMap(\.losses) {
-      later.returns[loss.member] = nil
-    }
-    let rest = result.report.incidents.last { isSplit && $0.startedAt < boundary.advanced(bySeconds: 60) }
-    for index in incidents.indices where incidents[index].status != .resolved {
-      incidents[index].end(by: later, rest: rest?.endedAt)
-      incidents[index].renewRepairs(by: result.report)
-    }
-  }
-
-  /// The incidents of a later part that are not continuations of known ones.
-  private func news(in report: Report) -> [Incident] {
-    let missing = Set(incidents.flatMap(\.losses).map(\.member))
-    return report.incidents.filter { incident in
-      // The rest of an incident that was cut in two may be dated before its first line.
-      guard isSplit || incident.startedAt >= boundary else { return false }
-      // Further trouble of a lost member belongs to the incident that lost it.
-      return incident.kind != .replicaOutage || !incident.isOnly(about: missing)
-    }
-  }
-
-  /// What the analysis of a later part needs from the earlier ones.
-  var context: CorrelationContext? {
-    guard !isEmpty else { return nil }
-    return CorrelationContext(
-      clusterName: frame?.cluster.name,
-      settings: frame?.settingsObserved ?? [],
-      heardMembers: Set(sourceReports.entries.values.flatMap(\.coverage).compactMap(\.member)),
-      losses: Dictionary(incidents.flatMap(\.losses), uniquingKeysWith: max),
-      doubted: doubted
-    )
-  }
-
-  /// The report on the whole log, given the result for the events in memory.
-  func completed(by last: AnalysisResult) -> AnalysisResult {
-    var last = last
+  /// Describes the whole input, and says what was left out of it.
+  func describeInput(of last: inout AnalysisResult) {
+    var warnings = last.report.input.warnings
     if !clockWarnings.isEmpty {
-      let own = Set(last.clockWarnings.map(\.text))
-      last.report.input.warnings.removeAll(where: own.contains)
-      last.report.input.warnings += ClockWarning.merged(clockWarnings + last.clockWarnings).map(\.text)
+      warnings.removeAll(where: Set(last.clockWarnings.map(\.text)).contains)
+      warnings += ClockWarning.merged(clockWarnings + last.clockWarnings).map(\.text)
     }
-    last.report.input.warnings += thinned.map {
+    warnings += thinned.map {
       "from \($0.lowerBound.rfc3339) to \($0.upperBound.rfc3339), most repeated lines are only counted, because there are so many"
     }
-    guard !isEmpty else { return last }
-    var earlier = self
-    earlier.settle(by: last)
-    earlier.sourceReports.add(last.sourceReports)
-    var report = framed(last.report)
-    report.list(earlier.sourceReports)
-    report.incidents = earlier.incidents + earlier.news(in: last.report)
-    last.report = report
-    last.judge(retired: retired, doubted: Set(last.doubted.keys))
-    report = last.report
-    report.renewAdvice(ofFirst: earlier.incidents.count)
     if wasSplit {
-      report.input.warnings.append("trouble that went on for very many lines is reported as several incidents in a row")
+      warnings.append("trouble that went on for very many lines is reported as several incidents in a row")
     }
-    if frame != nil {
-      report.input.warnings.append(
+    if !sourceReports.entries.isEmpty {
+      var all = sourceReports
+      all.add(last.sourceReports)
+      last.report.list(all)
+      warnings.append(
         "there are more events than are held at once: incidents that began before \(boundary.rfc3339) are reported as they "
           + "were seen then"
       )
     }
     if shortened > 0 {
-      report.input.warnings.append(
-        "the first \(shortened) of \(report.incidents.count) incidents are shortened to one line of evidence for each claim"
+      warnings.append(
+        "the first \(shortened) of \(last.report.incidents.count) incidents are shortened to one line of evidence for each claim"
       )
     }
-    last.report = report
-    return last
+    last.report.input.warnings = warnings
   }
+}
+
+extension Incident {
+  private static let shortTimeline = 8
+
+  /// For the oldest of very many incidents: one line of evidence for each claim, and no commands.
+  fileprivate mutating func shorten() {
+    rootCause.evidence = Array(rootCause.evidence.prefix(1))
+    impact.lostWrites.evidence = Array(impact.lostWrites.evidence.prefix(1))
+    for index in phases.indices { phases[index].evidence = Array(phases[index].evidence.prefix(1)) }
+    for index in findings.indices { findings[index].evidence = Array(findings[index].evidence.prefix(1)) }
+    for index in remediation.indices {
+      remediation[index].commands = []
+      remediation[index].preconditions = []
+      remediation[index].verify = []
+    }
+    if timeline.count > Self.shortTimeline, let last = timeline.last {
+      timeline = timeline.prefix(Self.shortTimeline - 1) + [last]
+    }
+  }
+
 }

@@ -20,7 +20,7 @@ final class OrderedInput {
   private var readingsAhead: ArraySlice<(at: Instant, reading: ClockReading)> = []
   /// The expected times of `events` and `readings`.
   private var times: [Instant] = []
-  private var readingTimes: [Instant] = []
+  private var readingTimes: [(arrival: Int, at: Instant)] = []
   /// The number of events that an earlier analysis had.
   private var analysed = 0
 
@@ -89,7 +89,7 @@ final class OrderedInput {
     }
     while let next = readingsAhead.first, next.at <= instant {
       readings.append(readingsAhead.removeFirst().reading)
-      readingTimes.append(next.at)
+      readingTimes.append((next.reading.arrival, next.at))
     }
     return times.count - count
   }
@@ -104,12 +104,13 @@ final class OrderedInput {
   func discard(by cut: EventCut?, range: Range<Int>) {
     defer { analysed = times.count }
     guard let cut else { return }
-    cut.shorten(&events, range: range)
+    cut.shorten(events: &events, range: range)
     cut.shorten(&times, range: range)
+    if cut.isFold { readings.thin(beside: events) }
     // A source may go on without events, so its readings are discarded by their times.
-    let stale = readingTimes.prefix { $0 < cut.beginning }.count
-    readingTimes.removeFirst(stale)
-    readings.removeFirst(stale)
+    let kept = Set(readingTimes.drop { $0.at < cut.beginning }.map(\.arrival)).intersection(readings.map(\.arrival))
+    readingTimes.removeAll { !kept.contains($0.arrival) }
+    readings.removeAll { !kept.contains($0.arrival) }
     open?.classifier.restart()
   }
 }

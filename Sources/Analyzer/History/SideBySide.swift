@@ -57,7 +57,7 @@ struct SideBySide {
     let result = maker.part(of: material, after: history, goesOn: true)
     guard isAsExpected(result, ranges) else { return nil }
     let cut = maker.cut(of: material, by: result, after: history, present: front)
-    guard cut?.isSplit != true, cut?.thinned == nil else { return nil }
+    guard cut?.isSplit != true else { return nil }
     for (input, range) in zip(inputs, ranges) { input.discard(by: cut, range: range) }
     (material.classified.events, material.classified.readings) = ([], [])
     let count = inputs.reduce(0) { $0 + $1.events.count }

@@ -1,3 +1,4 @@
+import Algorithms
 import Diagnosis
 import Model
 
@@ -27,7 +28,7 @@ struct TimeOrder {
     place < events.count ? events[place].at : Instant(milliseconds: .min / 2)
   }
 
-  func place(of instant: Instant) -> Int { events.firstIndex { $0.at >= instant } ?? events.count }
+  func place(of instant: Instant) -> Int { events.partitioningIndex { $0.at >= instant } }
 
   /// Whether the sources are interleaved and in time order, so that no older part of the log can follow.
   func isSettled(before first: Int) -> Bool {

@@ -20,11 +20,14 @@ struct Capture {
   var hasStandbyLeader = false
   /// Whether a member created the cluster, from nothing or as a clone.
   var isFounded = false
+  /// See `NodeTree.cluster`; nil outside such a folder.
+  var cluster: Int?
 
   var members: Set<String> { writers.union(named) }
 
   /// Whether both are of one cluster in one period.
   func belongs(with other: Capture) -> Bool {
+    if let cluster, cluster != other.cluster ?? cluster { return false }
     let distance = -overlap(with: other)
     if writers.isDisjoint(with: other.writers) {
       let isNamed = !named.isDisjoint(with: other.writers) || !other.named.isDisjoint(with: writers)
@@ -108,7 +111,18 @@ extension Capture {
     }
     let folders = Dictionary(grouping: captures.filter { !$0.isMerged }, by: \.folder)
     let sorted = folders.sorted { $0.key.lexicographicallyPrecedes($1.key) }
-    return captures.filter(\.isMerged) + sorted.flatMap { clusters(in: $0.value) }
+    var all = captures.filter(\.isMerged) + sorted.flatMap { clusters(in: $0.value) }
+    for (cluster, trees) in Dictionary(grouping: NodeTree.all(in: classified, sources), by: \.cluster).sorted(by: {
+      $0.key < $1.key
+    }) {
+      let own = Set(trees.flatMap(\.sources))
+      let inside = all.indices.filter { !all[$0].sources.isDisjoint(with: own) }
+      for place in inside { all[place].cluster = cluster }
+      if inside.isEmpty {
+        all.append(Capture(sources: own, folder: trees[0].folder, isMerged: false, span: trees[0].span))
+      }
+    }
+    return all
   }
 
   /// Logs that were saved together are of one cluster, unless their members fall into groups that never name each other.

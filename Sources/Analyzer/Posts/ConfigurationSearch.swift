@@ -18,6 +18,8 @@ public struct ConfigurationSearch {
         complain("\(path): \(obstacle)")
       } else if System.isDirectory(path) {
         walk(path.hasSuffix("/") ? path : path + "/", takes)
+      } else if path != "-", !System.isPipe(path), InputKind(at: path) == .archive {
+        list(path, takes)
       } else if !takes(path) {
         read(named: path)
       }
@@ -36,6 +38,18 @@ public struct ConfigurationSearch {
       complain("\(path): no configuration of Patroni, PostgreSQL, etcd, HAProxy, PgBouncer or repmgr")
     }
     documents += found.map { $0.located(in: ConfigurationFile.workingFolder, origin: .named) }
+  }
+
+  private mutating func list(_ archive: String, _ takes: (String) -> Bool) {
+    let survey = InputSurvey([archive])
+    let hosts = survey.files(.hostOutput, at: archive).filter(takes)
+    let files = survey.everything(at: archive).filter { ConfigurationFile.mayBe(named: $0) && !hosts.contains($0) }
+      .sorted()
+    for loss in survey.losses(at: archive) { complain(loss.line) }
+    guard files.count <= Self.mostLooks else {
+      return complain("\(archive): there are too many files; give those of one cluster")
+    }
+    for path in files { read(found: path, Document.Origin(foundAt: path.dropFirst(archive.count + 1))) }
   }
 
   /// Level by level, so that a large subfolder cannot hide the files at the top.
@@ -59,8 +73,9 @@ public struct ConfigurationSearch {
         if System.isDirectory(path) {
           looks += 1
           if !isLeaf, !Self.foreignFolders.contains(name) { folders.append(path + "/") }
-        } else if ConfigurationFile.mayBe(named: name), !takes(path) {
+        } else if !System.isPipe(path), !takes(path), ConfigurationFile.mayBe(named: name) {
           looks += 1
+          if let obstacle = System.obstacle(toReading: path) { complain("\(path): \(obstacle)") }
           read(found: path, Document.Origin(foundAt: path.dropFirst(root.count)))
         }
       }
@@ -68,7 +83,6 @@ public struct ConfigurationSearch {
   }
 
   private mutating func read(found path: String, _ origin: Document.Origin) {
-    if let obstacle = System.obstacle(toReading: path) { return complain("\(path): \(obstacle)") }
     guard let file = ConfigurationFile(path) else { return }
     if let document = file.document(origin) {
       documents.append(document)

@@ -153,7 +153,7 @@ struct LogFindings {
     func add(_ member: String?, by line: Occurrence?, _ summary: () -> String) {
       findings.append(observations.finding(.truncatedLog, .info, member: member, confidence: 0.9, by: [line], summary))
     }
-    if options.earlier == nil, incidents.contains(where: \.beginsUnseen) {
+    if options.earlier?.isBeforeSilence != false, incidents.contains(where: \.beginsUnseen) {
       add(nil, by: all.first) { "The log begins during an incident and does not show what led to it." }
     }
     if !options.goesOn, incidents.contains(where: \.endsUnseen) {

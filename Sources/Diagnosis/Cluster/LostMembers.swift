@@ -7,10 +7,12 @@ struct LostMembers {
   /// See `CorrelationContext.doubted`.
   private(set) var doubted: [String: MemberState] = [:]
 
-  init(_ observations: Observations, incidents: [IncidentFacts], earlier: CorrelationContext?) {
+  init(_ observations: Observations, incidents: [IncidentFacts], earlier: CorrelationContext?, goesOn: Bool) {
     for (member, loss) in earlier?.losses ?? [:] {
       let before = earlier?.doubted[member]
       returns[member] = observations.restoration(of: member, after: loss, isDoubted: before != nil)
+      // A return in the last lines is judged with the next ones, when it has had time to fail.
+      if goesOn, let back = returns[member], back + Horizon.calm > observations.lastAt { returns[member] = nil }
       guard returns[member] == nil, before != nil || observations.needsProof(member, since: loss) else { continue }
       let state = observations.end(of: member).state
       // Without the earlier lines, heartbeats look like those of a sound standby.

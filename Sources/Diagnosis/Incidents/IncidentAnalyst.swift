@@ -1,14 +1,14 @@
 import Model
 
 /// Makes the report's description of an incident from its facts, without remedies.
-struct IncidentAnalyst {
+struct IncidentAnalyst: Sendable {
   let facts: IncidentFacts
   let clusterName: String?
   let values: SettingValues
   let options: CorrelationOptions
 
   /// The incident for the report; `remediation` is left empty.
-  func incident() -> Incident {
+  func incident(followedBy sequel: Sequel? = nil) -> Incident {
     let impact = ImpactReader(facts: facts).impact()
     let findings = FindingDetectors(facts: facts, lostWrites: impact.lostWrites).findings()
     let accounts = OutageAccounts(facts: facts, findings: findings, values: values, longest: impact.writeOutage)
@@ -19,17 +19,24 @@ struct IncidentAnalyst {
       rootCause: rootCause,
       reason: reason,
       findings: findings,
-      goesOn: options.goesOn
+      goesOn: options.goesOn,
+      sequel: sequel
     )
     let timelines = facts.timelineIDs
-    let end = facts.end.flatMap { $0.isDated ? $0 : nil }
+    // Nothing but the member's return ends the outage of a replica.
+    let end = (sequel?.end ?? (facts.kind == .replicaOutage ? sequel?.lastAt : nil) ?? facts.end).flatMap {
+      $0.isDated ? $0 : nil
+    }
     let path = accounts.path
     var milestones = facts.milestones
     if facts.staleReturn != nil || facts.isRestoredWithoutTime { milestones.redundancyRestoredAt = nil }
+    if facts.status == .degraded, let back = sequel?.end { milestones.redundancyRestoredAt = back }
+    var (known, downtime) = (impact, path.segments())
+    if let sequel, sequel.hasEndedUnseen, let end = sequel.end { Self.bound(&known, &downtime, by: end) }
     var incident = Incident(
       id: Incident.identifier(cluster: clusterName, kind: facts.kind, startedAt: facts.start),
       kind: facts.kind,
-      status: facts.status,
+      status: sequel?.end == nil ? facts.status : .resolved,
       severity: severity(impact, rootCause.code),
       title: words.title,
       shortTitle: words.shortTitle,
@@ -43,15 +50,32 @@ struct IncidentAnalyst {
       newPrimary: facts.newPrimary,
       timelineFrom: timelines?.from,
       timelineTo: timelines?.to,
-      impact: impact,
-      phases: PhaseReader(facts: facts, path: path).phases(),
-      downtime: path.segments(),
+      impact: known,
+      phases: PhaseReader(facts: facts, path: path, sequel: sequel).phases(),
+      downtime: downtime,
       whatIf: CounterfactualReader(path: path, values: values, hypotheses: options.hypotheses).whatIf(),
       timeline: facts.observations.story(of: facts.window, serviceEnd: facts.draft.serviceEnd),
       findings: findings
     )
     incident.otherOutages = accounts.others.isEmpty ? nil : accounts.others
+    incident.key = facts.draft.changes.first?.key
     return incident
+  }
+
+  /// A silence is part of no outage; it only bounds its length.
+  private static func bound(_ impact: inout Impact, _ downtime: inout [DowntimeSegment], by end: Instant) {
+    guard var outage = impact.writeOutage, outage.to == nil else { return }
+    let heard = max(outage.from + (outage.minimum ?? 0), downtime.last?.from ?? outage.from)
+    (outage.to, outage.duration) = (heard, heard.seconds(since: outage.from))
+    outage.maximum = end.seconds(since: outage.from)
+    impact.writeOutage = outage
+    if let last = downtime.indices.last {
+      (downtime[last].to, downtime[last].duration) = (heard, heard.seconds(since: downtime[last].from))
+    }
+    // Otherwise the explanation warns of promoting another member, which may have happened in the silence.
+    guard impact.lostWrites.verdict == .unknown, impact.lostWrites.lower != nil else { return }
+    impact.lostWrites.lower = nil
+    impact.lostWrites.explanation = "The log does not show whether another member took over."
   }
 
   private func severity(_ impact: Impact, _ cause: RootCauseCode) -> Severity {

@@ -11,6 +11,7 @@ struct IncidentWords {
   let findings: [Finding]
   /// Whether more lines follow than those that are known here.
   let goesOn: Bool
+  let sequel: Sequel?
 
   var title: String {
     if !impact.otherWriteOutages.isEmpty, impact.writeOutage?.to != nil, let total = impact.secondsWithoutWrites {
@@ -56,7 +57,9 @@ struct IncidentWords {
   }
 
   /// Whether a line near the end of the log shows that writes fail; that no line shows them working proves nothing.
-  private var isFailing: Bool { facts.status == .ongoing && facts.writesAtEnd == .fail }
+  private var isFailing: Bool {
+    facts.status == .ongoing && facts.writesAtEnd == .fail && sequel?.doWritesFail != false
+  }
 
   // MARK: - What failed
 
@@ -270,6 +273,11 @@ struct IncidentWords {
 
   private var howItEnded: String {
     if let term = facts.staleReturn { return "\(term.member) took the lock back at \(term.from.timeOfDay)." }
+    if let sequel, let end = sequel.end {
+      return sequel.hasEndedUnseen
+        ? "It was over when the log went on at \(end.dateAndTime)."
+        : "Service and redundancy were restored at \(end.dateAndTime)."
+    }
     return switch facts.status {
     case .resolved where facts.draft.endsAsStandby: "A standby cluster accepts no writes."
     case .resolved where facts.isRestoredWithoutTime: "Service and redundancy were restored; no line says when."
@@ -283,7 +291,9 @@ struct IncidentWords {
     }
   }
 
-  private var atTheEnd: String { goesOn ? "by \(facts.lastAt.dateAndTime)" : "when the log ended" }
+  private var atTheEnd: String {
+    goesOn || sequel != nil ? "by \((sequel?.lastAt ?? facts.lastAt).dateAndTime)" : "when the log ended"
+  }
 
   private var stillOut: String {
     let out = facts.draft.lostMembers.filter {

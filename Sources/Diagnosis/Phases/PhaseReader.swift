@@ -7,6 +7,7 @@ struct PhaseReader {
 
   let facts: IncidentFacts
   let path: CriticalPath
+  let sequel: Sequel?
   var milestones: Milestones { facts.milestones }
 
   /// All phases in time order.
@@ -48,6 +49,8 @@ extension PhaseReader {
     wait: Wait.Name? = nil,
     _ explanation: () -> String
   ) -> Phase {
+    let back = name == .redundancyLost ? nil : member.flatMap { sequel?.returns[$0] }
+    let to = to ?? (back ?? sequel?.end).map { Edge($0) }
     let end = to.map { max($0.at, from.at) }
     let isMeasured = [from.by, to?.by].allSatisfy { $0.map(facts.coverage.hasTime) ?? true }
     let duration = isMeasured ? end?.seconds(since: from.at) : nil
@@ -58,7 +61,8 @@ extension PhaseReader {
       from: from.at,
       to: end,
       duration: duration,
-      minimum: duration == nil ? max(0, (to?.by?.earliest ?? end ?? facts.lastAt).seconds(since: from.at)) : nil,
+      minimum: duration == nil
+        ? max(0, (to?.by?.earliest ?? end ?? sequel?.lastAt ?? facts.lastAt).seconds(since: from.at)) : nil,
       uncertainty: max(from.by?.uncertainty ?? 0, to?.by?.uncertainty ?? 0),
       slack: isOfOtherOutage ? nil : wait.flatMap { path.graph?.slack(of: $0) },
       explanation: explanation(),

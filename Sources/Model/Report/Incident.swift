@@ -1,6 +1,8 @@
 public struct Incident: Codable, Hashable, Sendable {
   /// Derived from cluster, kind and start, so it is the same in every run.
   public var id: String
+  /// Names a change of leader whichever other sources were read; nil for other incidents.
+  public var key: String?
   public var kind: IncidentKind
   public var status: IncidentStatus
   public var severity: Severity
@@ -89,7 +91,7 @@ public struct Incident: Codable, Hashable, Sendable {
   }
 
   private enum CodingKeys: String, CodingKey {
-    case id, kind, status, severity, title
+    case id, key, kind, status, severity, title
     case shortTitle = "short_title"
     case summary
     case startedAt = "started_at"

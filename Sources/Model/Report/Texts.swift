@@ -112,6 +112,7 @@ private struct TextChange {
 
   func change(_ incident: inout Incident) {
     change(&incident.id)
+    change(&incident.key, .step)
     change(&incident.title, .sentence)
     change(&incident.shortTitle, .sentence)
     change(&incident.summary, .sentence)

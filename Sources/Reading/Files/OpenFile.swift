@@ -1,4 +1,5 @@
 import Platform
+import Synchronization
 import SystemPackage
 
 protocol ByteSource: AnyObject {
@@ -13,15 +14,43 @@ final class OpenFile: ByteSource {
   private let file: FileDescriptor
   let expansion = Expansion(read: 0)
 
+  /// What `peek` has taken from a pipe, and whether that was all.
+  private var (ahead, isAtEnd) = (ArraySlice<UInt8>(), false)
+  private var staysOpen = false
+
+  /// A pipe belongs to the whole process, and so does what was read ahead of it.
+  private static let peeked = Mutex<[String: (file: FileDescriptor, ahead: ArraySlice<UInt8>, isAtEnd: Bool)]>([:])
+
+  /// The first bytes of a pipe, decompressed; whoever opens it next gets them again.
+  static func peek(_ path: String) -> [UInt8] {
+    guard let pipe = try? OpenFile(path) else { return [] }
+    let recorder = Recorder(pipe)
+    let head = ByteStream(recorder).bytes(upTo: PlannedFile.headSize)
+    let state = (pipe.file, (recorder.bytes + pipe.ahead)[...], pipe.isAtEnd || recorder.isAtEnd)
+    pipe.staysOpen = true
+    peeked.withLock { $0[path] = state }
+    return head
+  }
+
   init(_ path: String) throws(FileError) {
+    if let state = Self.peeked.withLock({ $0.removeValue(forKey: path) }) {
+      (file, ahead, isAtEnd) = state
+      return
+    }
     file = try FileError.catching { path == "-" ? .standardInput : try .open(path, .readOnly, options: .closeOnExec) }
     if path == "-" { System.enlargePipe(file.rawValue) }
   }
 
-  deinit { if file != .standardInput { try? file.close() } }
+  deinit { if file != .standardInput, !staysOpen { try? file.close() } }
 
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int {
-    let count = try FileError.catching { try file.read(into: buffer) }
+    var count = min(ahead.count, buffer.count)
+    if count > 0 {
+      buffer.copyBytes(from: ahead.prefix(count))
+      ahead = ahead.dropFirst(count)
+    } else if !isAtEnd {
+      count = try FileError.catching { try file.read(into: buffer) }
+    }
     expansion.read += count
     return count
   }
@@ -29,6 +58,26 @@ final class OpenFile: ByteSource {
   /// Returns the new offset; nil for a pipe.
   func seek(to offset: Int64, from origin: Int32) -> Int64? {
     try? file.seek(offset: offset, from: .init(rawValue: origin))
+  }
+}
+
+/// Keeps the first bytes of a source as they are read.
+private final class Recorder: ByteSource {
+  private let source: any ByteSource
+  private(set) var (bytes, isAtEnd) = ([UInt8](), false)
+  /// More than a block of any compression.
+  private static let most = 8 << 20
+
+  var expansion: Expansion { source.expansion }
+
+  init(_ source: any ByteSource) { self.source = source }
+
+  func read(into buffer: UnsafeMutableRawBufferPointer) throws(FileError) -> Int {
+    guard bytes.count < Self.most, !isAtEnd else { return 0 }
+    let count = try source.read(into: buffer)
+    bytes += buffer[..<count]
+    isAtEnd = count == 0
+    return count
   }
 }
 

@@ -114,7 +114,7 @@ public struct InputIdentity: Hashable, Sendable {
   public var index: Int
   public var name: String
   public var program: String?
-  let folder: UInt64
+  var folder: UInt64
 
   public init(path: String, index: Int, name: String, program: String? = nil) {
     self.path = path

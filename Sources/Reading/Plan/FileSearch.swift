@@ -11,19 +11,24 @@ struct FileSearch {
   private static let largestArchive = 1 << 30
   /// The budget for caching short files of archives, which saves reading the archive again for each.
   private var room = 32 << 20
-  private var others: [String] = []
+  /// The files that are no logs.
+  private(set) var others: [String] = []
+  private(set) var stored: [(path: String, kind: InputKind)] = []
   /// The identities of the folders searched, and the links to folders in them.
   private(set) var (folders, links): ([[UInt64]?], [String]) = ([], [])
 
   /// `awaitsMissing` accepts a file that does not exist yet.
-  init(_ path: String, awaitsMissing: Bool, isUsed: (String) -> Bool) {
+  init(_ path: String, awaitsMissing: Bool) {
     do throws(FileError) {
       let status = path == "-" ? nil : try FileStatus(path)
       var file = PlannedFile(path: path, status: status)
       switch status?.kind {
       case .stream, nil: files.append(file)
       case .regular, .insideArchive:
-        switch file.readHead(from: try FileOpener().open(path)) {
+        let obstacle = file.readHead(from: try FileOpener().open(path))
+        note(file)
+        switch obstacle {
+        case nil where file.kind == .report: break
         case nil: files.append(file)
         case FileError.archive?: list(path, depth: 1)
         case let obstacle?: throw obstacle
@@ -38,18 +43,33 @@ struct FileSearch {
     } catch {
       complain(path, error.reason, help: error.help)
     }
-    if files.isEmpty, diagnostics.isEmpty {
-      let place = (try? FileStatus(path))?.kind == .folder ? "folder" : "archive"
-      complain(path, "no log files in this \(place)", help: "give the log files themselves")
-    }
-    others.removeAll(where: isUsed)
-    if !others.isEmpty {
-      let reason = OtherFilesNote.text(others.map { String($0.dropFirst(path.count).drop { $0 == "/" }) })
-      diagnostics.append(InputDiagnostic(path: path, reason: reason, isLoss: false))
-    }
     guard files.count > Self.mostFiles else { return }
     files.removeLast()
     complain(path, "only the first \(Self.mostFiles) logs in it are read", help: "give fewer of them")
+  }
+
+  /// What the analysis leaves out; `isUsed` is offered the files that are no logs.
+  func omissions(at path: String, isUsed: (String) -> Bool) -> [InputDiagnostic] {
+    if files.isEmpty, let report = stored.first(where: { $0.kind == .report }) {
+      let help = "give the logs, or read it with 'failscope stats' or 'failscope diff'"
+      return diagnostics + [InputDiagnostic(path: report.path, reason: "this is a report", help: help)]
+    }
+    var diagnostics = diagnostics
+    if files.isEmpty, diagnostics.isEmpty {
+      let reason = "no log files in this \(folders.isEmpty ? "archive" : "folder")"
+      diagnostics.append(InputDiagnostic(path: path, reason: reason, help: "give the log files themselves"))
+    }
+    let names = others.filter { !isUsed($0) }.map { String($0.dropFirst(path.count).drop { $0 == "/" }) }
+    return diagnostics
+      + (names.isEmpty ? [] : [InputDiagnostic(path: path, reason: OtherFilesNote.text(names), isLoss: false)])
+  }
+
+  private mutating func note(_ file: PlannedFile) {
+    // A bundle's own report counts with the bundle.
+    guard file.kind != .text, file.kind != .archive,
+      !stored.contains(where: { $0.kind == .bundle && file.path.hasPrefix($0.path + "/") })
+    else { return }
+    stored.append((file.path, file.kind))
   }
 
   private mutating func walk(_ folder: String, depth: Int) {
@@ -116,6 +136,7 @@ struct FileSearch {
       let source: any ByteSource = if let reader { reader } else { try OpenFile(file.path) }
       let kept = reader != nil && room > 0 ? PlannedFile.headSize : PlannedFile.leastSize
       let obstacle = file.readHead(from: source, kept: kept)
+      note(file)
       if obstacle == .archive { return obstacle }
       // A runbook or a chart among a ticket's attachments is no lost log.
       let isOther = obstacle == .binary || obstacle?.isDocument == true && !file.mentionsLog

@@ -37,20 +37,40 @@ public struct InputPlan: Sendable {
     period: ChosenPeriod? = nil,
     takes: (String) -> Bool = { _ in false }
   ) {
+    self.init(
+      paths,
+      InputSurvey(),
+      awaitsMissing: awaitsMissing,
+      readsHostOutput: awaitsMissing,
+      period: period,
+      takes: takes
+    )
+  }
+
+  /// `readsHostOutput` takes that for a log, where nobody has unpacked it.
+  package init(
+    _ paths: [String],
+    _ survey: InputSurvey,
+    awaitsMissing: Bool = false,
+    readsHostOutput: Bool,
+    period: ChosenPeriod?,
+    takes: (String) -> Bool
+  ) {
     var files: [PlannedFile] = []
-    var (named, found): (Set<String>, Set<[UInt64]>) = ([], [])
-    let distinct = paths.filter { named.insert($0).inserted }
-    let searches = distinct.filter { distinct.count == 1 || !PlannedFile(path: $0).isOfOtherKind || !takes($0) }.map {
-      path in
-      FileSearch(path, awaitsMissing: awaitsMissing) { named.contains($0) || takes($0) }
-    }
+    var found: Set<[UInt64]> = []
+    let named = Set(paths)
+    // The order in which they were given must change nothing.
+    let distinct = named.sorted().filter { named.count == 1 || !PlannedFile(path: $0).isOfOtherKind || !takes($0) }
+    let searches = distinct.map { survey.searches[$0] ?? FileSearch($0, awaitsMissing: awaitsMissing) }
     let searched = Set(searches.flatMap(\.folders))
-    for search in searches {
+    for (path, search) in zip(distinct, searches) {
       let links = search.links.filter { !searched.contains((try? FileStatus($0))?.identity) }
-      diagnostics += search.diagnostics + links.map(InputDiagnostic.init(linkToFolder:))
+      diagnostics +=
+        search.omissions(at: path) { named.contains($0) || takes($0) } + links.map(InputDiagnostic.init(linkToFolder:))
       // Two paths may lead to the same file.
       files += search.files.filter { file in (file.status?.identity).map { found.insert($0).inserted } ?? true }
     }
+    if !readsHostOutput { files.removeAll { $0.kind == .hostOutput } }
     isRepeatable = files.allSatisfy { $0.path != "-" && $0.status?.kind != .stream }
     for file in files where file.isWhole { texts[file.path] = file.firstBytes }
     let duplicates = DuplicateFiles(files)
@@ -67,6 +87,18 @@ public struct InputPlan: Sendable {
 
   /// An instant before which the log does not end, if a large file shows one without being read.
   public var earliestEnd: Instant? { inputs.compactMap { $0.files.last.flatMap { FileProbes($0)?.earliestEnd } }.max() }
+
+  /// The plan in which a name in a prefix is another source in each input.
+  package var apart: InputPlan {
+    var plan = self
+    for index in inputs.indices { plan.inputs[index].identity.folder &+= UInt64(index) << 8 }
+    return plan
+  }
+
+  /// Whether a name in a prefix is the same source in both inputs.
+  package func sharesNames(_ one: Int, _ other: Int) -> Bool {
+    inputs[one].identity.folder == inputs[other].identity.folder
+  }
 
   /// The plan for one of its inputs, without the diagnostics.
   public func only(_ input: Input) -> InputPlan {

@@ -13,6 +13,7 @@ struct PlannedFile {
   private(set) var showsTime = false
   /// Decides on files that were found in a folder or an archive.
   private(set) var isLog = false
+  private(set) var kind = InputKind.text
   /// The first `kept` bytes, and whether they are the whole file.
   private(set) var firstBytes: [UInt8] = []
   private(set) var isWhole = false
@@ -47,12 +48,19 @@ struct PlannedFile {
   mutating func readHead(from file: any ByteSource, kept: Int = Self.leastSize) -> FileError? {
     let stream = ByteStream(file)
     let bytes = stream.bytes(upTo: Self.headSize)
-    if let obstacle = FileError.obstacle(in: bytes[...]) { return obstacle }
+    let obstacle = FileError.obstacle(in: bytes[...])
+    kind = InputKind(bytes, obstacle: obstacle)
+    // The output of a host may hold compressed logs.
+    if let obstacle, kind != .hostOutput { return obstacle }
     isRead = true
     // `Array(_:)` would keep the whole block of a short file.
     firstBytes = bytes.prefix(kept).map(\.self)
     isWhole = bytes.count <= kept && bytes.count < Self.headSize && stream.fault == nil
     lookForTimes(bytes.span)
+    guard kind == .text else {
+      isLog = kind == .hostOutput
+      return nil
+    }
     switch name.suffix {
     case "" where isOfOtherKind: break
     // Without a log's extension, only times distinguish a log from settings, keys and licences.

@@ -64,6 +64,21 @@ public struct AdviceContext: Hashable, Sendable {
   /// For how many seconds a silent Patroni keeps the leader lock.
   var ttl = 30
 
+  /// Keeps what earlier lines showed of lost members that have since been silent, or are among the `doubted`.
+  package mutating func recall(_ lost: Set<String>, doubted: Set<String>, from earlier: AdviceContext) {
+    for var old in earlier.members where lost.contains(old.name) && !old.condition.isGood {
+      let now = member(old.name)
+      guard
+        now.condition == .unknown
+          || doubted.contains(old.name) && [.running, .streaming].contains(now.condition) && old.condition.isAlive
+      else { continue }
+      old.isAgentAlive = now.isAgentAlive
+      members = members.filter { $0.name != old.name } + [old]
+    }
+    scope = scope ?? earlier.scope
+    configurationFile = configurationFile ?? earlier.configurationFile
+  }
+
   /// The facts about a member; nothing is known about one that the log only mentions.
   func member(_ name: String) -> MemberOutlook {
     members.first { $0.name == name } ?? MemberOutlook(name: name, condition: .unknown, isAgentAlive: false)

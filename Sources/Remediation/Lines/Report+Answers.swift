@@ -25,13 +25,4 @@ extension Report {
     plan = ([step] + steps.filter { $0.summary != step.summary }).inOrderOfPlan(leader: cluster.primaryAtEnd)
   }
 
-  /// For an earlier part of a log: the later one tells again what is still open.
-  package var withoutOpenTroubles: Report {
-    var past = self
-    let open = Set(notable.filter { $0.open == true }.map(\.meaning))
-    past.notable.removeAll { $0.open == true || $0.deciding == true }
-    past.findings.removeAll { $0.code == .harmlessMessage || $0.code == .knownProblem && open.contains($0.summary) }
-    past.remediation.removeAll { $0.code == .fixKnownProblem }
-    return past
-  }
 }

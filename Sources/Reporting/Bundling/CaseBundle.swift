@@ -18,11 +18,6 @@ public struct CaseBundle: Sendable {
   private static let reportName = folder + "report.json"
   private static let logFolder = folder + "logs/"
 
-  /// Whether decompressed bytes are the start of a bundle, not of another archive.
-  public static func begins(with head: [UInt8]) -> Bool {
-    head.count >= 262 && head[257..<262].elementsEqual("ustar".utf8) && head.starts(with: manifestName.utf8)
-  }
-
   /// The compressed archive; equal bundles give equal bytes.
   public func archived() throws -> [UInt8] {
     let entries = [try Self.file(Self.manifestName, of: manifest), try Self.file(Self.reportName, of: report)]

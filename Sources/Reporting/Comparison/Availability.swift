@@ -25,9 +25,9 @@ public struct Availability: Codable, Hashable, Sendable {
       (month.map { times.intersection(RangeSet($0)) } ?? times).seconds
     }
     func outages(planned: Bool) -> RangeSet<Int64> {
-      RangeSet(record.incidents.filter { $0.isPlanned == planned }.flatMap(\.outages.ranges))
+      RangeSet(record.incidents.filter { $0.isPlanned == planned }.flatMap { record.outages(of: $0).ranges })
     }
-    let begun = record.incidents.filter { month?.contains($0.startedAt.milliseconds) ?? true }
+    let begun = record.incidents.filter { month?.contains(record.start(of: $0).milliseconds) ?? true }
     let (failed, switched) = (outages(planned: false), outages(planned: true))
     (cluster, self.month) = (record.name, month.map { Self.month(at: $0.lowerBound) })
     (incidents, planned, unmeasured) = (
@@ -44,7 +44,9 @@ public struct Availability: Codable, Hashable, Sendable {
     let times = record.covered.union(
       RangeSet(
         record.incidents.flatMap {
-          $0.outages.ranges + [ClusterRecord.span($0.startedAt, $0.startedAt.advanced(bySeconds: 0.001))]
+          record.outages(of: $0).ranges + [
+            ClusterRecord.span(record.start(of: $0), record.start(of: $0).advanced(bySeconds: 0.001))
+          ]
         }
       )
     )
@@ -81,7 +83,7 @@ public struct ListedIncident: Codable, Hashable, Sendable {
       incident.id, record.name, incident.title, incident.kind, incident.rootCause.code, incident.isPlanned
     )
     startedAt = incident.startedAt.isDated ? incident.startedAt : nil
-    downtime = incident.isDowntimeOpen && incident.outages.isEmpty ? nil : incident.outages.seconds
+    downtime = incident.isDowntimeOpen && incident.outages.isEmpty ? nil : record.outages(of: incident).seconds
   }
 }
 

@@ -9,6 +9,9 @@ public struct ClusterRecord: Sendable {
   /// In milliseconds since 1970.
   private(set) var covered: RangeSet<Int64>
 
+  /// The chosen time, outside which nothing counts.
+  private var period = Int64.min..<Int64.max
+
   var name: String { scope ?? (members.isEmpty ? "unnamed" : members.sorted().prefix(3).joined(separator: "+")) }
 
   /// Pauses up to this length between known states are covered: a failover leaves one.
@@ -56,6 +59,23 @@ public struct ClusterRecord: Sendable {
       )
     }
   }
+
+  /// Keeps the incidents that began in a period, or that cost writes in it.
+  public func cut(from since: Instant?, to until: Instant?) -> ClusterRecord {
+    var part = self
+    let start = since?.milliseconds ?? .min
+    part.period = start..<max(start, until?.milliseconds ?? .max)
+    part.covered.formIntersection(RangeSet(part.period))
+    part.incidents = incidents.filter {
+      part.period.contains($0.startedAt.milliseconds) || !part.outages(of: $0).isEmpty
+    }
+    return part
+  }
+
+  func outages(of incident: Incident) -> RangeSet<Int64> { incident.outages.intersection(RangeSet(period)) }
+
+  /// One that began before the period counts from its start.
+  func start(of incident: Incident) -> Instant { max(incident.startedAt, Instant(milliseconds: period.lowerBound)) }
 
   /// Without the long times in which neither a client nor a primary is heard.
   private static func witnessed(in logged: RangeSet<Int64>, by timeline: ClusterTimeline) -> RangeSet<Int64> {

@@ -161,6 +161,7 @@ private let contract = """
     evidence [evidence]
   $incident: One chain of cause and effect
     id text: The same in every run over the same incident
+    key text?+: Of a change of leader: the new leader and the minute, whichever other sources were read
     kind IncidentKind
     status IncidentStatus
     severity Severity

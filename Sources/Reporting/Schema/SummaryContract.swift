@@ -14,6 +14,7 @@ let summaryContract = """
     notes [text]: What else the first screen says
   incident: One chain of cause and effect
     id text
+    key text?+: Of a change of leader: the new leader and the minute, whichever other sources were read
     title text
     kind IncidentKind
     severity Severity

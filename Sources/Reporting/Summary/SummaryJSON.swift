@@ -56,7 +56,8 @@ private struct SummaryDocument {
       ]
     }
     return [
-      "id": text(incident.id), "title": text(incident.title), "kind": .string(incident.kind.rawValue),
+      "id": text(incident.id), "key": text(incident.key), "title": text(incident.title),
+      "kind": .string(incident.kind.rawValue),
       "severity": .string(incident.severity.rawValue), "status": .string(incident.status.rawValue),
       "started_at": instant(incident.startedAt), "ended_at": instant(isEndUntimed ? nil : incident.endedAt),
       "old_primary": text(incident.oldPrimary), "new_primary": text(incident.newPrimary),

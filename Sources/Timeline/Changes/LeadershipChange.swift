@@ -18,6 +18,13 @@ public struct LeadershipChange: Hashable, Sendable {
   public var isStandby = false
 
   public var isPlanned: Bool { request != nil }
+
+  /// The new leader and the minute of its takeover as printed, since other sources may correct its zone and clock.
+  package var key: String? {
+    guard let name = Unnamed.name(newPrimary), acquiredAt.isDated else { return nil }
+    let printed = (acquired?.event.stamp ?? acquired?.event.outer)?.wallTime(near: acquiredAt.milliseconds)
+    return "\(name)/\((printed.map { Instant(milliseconds: $0) } ?? acquiredAt).rfc3339.prefix(16))"
+  }
 }
 
 extension LeadershipChange: Timed {

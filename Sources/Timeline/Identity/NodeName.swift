@@ -1,4 +1,4 @@
-import Model
+package import Model
 
 extension Source {
   /// The name of the node in the source's name, for when no agent gives it; nil if that only describes the content.
@@ -6,7 +6,7 @@ extension Source {
   /// `postgresql-16-main.log` is PostgreSQL's own name on every node, but `pg2-postgresql.log` names one. A single file
   /// may have any name (`line.txt`), so it names a node only if there is a number in it. `known` are the names that
   /// lines use for nodes: one that stands in the source's name is the node's.
-  func nodeName(isAlone: Bool, known: Set<String> = []) -> String? {
+  package func nodeName(isAlone: Bool, known: Set<String> = []) -> String? {
     guard !isNamedByPrefix else { return name }
     let parts = name.split(omittingEmptySubsequences: false) { $0 == "-" || $0 == "_" || $0 == "." }
     let places = known.isEmpty || parts.count > 12 ? [] : Array(parts.indices)

@@ -16,7 +16,7 @@ struct CaseFile {
     if let pipe = paths.readable.first(where: System.isPipe) {
       throw Failure("\(pipe) can be read only once. Save the log to a file, and give that.")
     }
-    guard try CaseBundle.at(paths.readable) == nil else {
+    guard fetched.local.onlyBundle == nil else {
       throw Failure("\(paths.readable.joined()) is already a bundle. Give the logs.")
     }
     let unread = InputPlan(paths: paths.readable).diagnostics.filter(\.isLoss)

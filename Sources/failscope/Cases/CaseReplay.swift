@@ -42,19 +42,10 @@ struct CaseReplay {
 }
 
 extension CaseBundle {
-  /// The bundle at `paths`, or nil if they are logs.
-  ///
   /// Throws `Failure` if the bundle is damaged.
-  static func at(_ paths: [String]) throws -> CaseBundle? {
-    guard paths.count == 1, let path = paths.first, path != "-", !System.isDirectory(path), !System.isPipe(path) else {
-      return nil
-    }
+  static func at(_ path: String) throws -> CaseBundle {
     do {
-      guard begins(with: try FileContents.decompressed(path, limit: 512)) else { return nil }
       return try CaseBundle(archive: try FileContents.decompressed(path, limit: maxBytes))
-    } catch is FileError where !path.hasSuffix(".tar.zst") {
-      // The analysis reports damaged logs itself, and reads what comes before the damage.
-      return nil
     } catch {
       throw Failure("\(path): \(error). Copy the bundle again, or create a new one with 'failscope bundle'.")
     }
@@ -75,10 +66,11 @@ extension CaseBundle {
   ) throws
     -> AnalysisResult
   {
-    if input.since != nil || input.until != nil {
-      Complaint.write("--since and --until have no effect on a bundle: its span was chosen when it was packed.")
-    }
+    let hasPeriod = input.since != nil || input.until != nil
     var analysis = try manifest.options.applied(to: input.analysisOptions(hypotheses: hypotheses))
+    let (since, until) = input.period(in: report.input)
+    analysis.since = [analysis.since, since].compactMap(\.self).max()
+    analysis.until = [analysis.until, until].compactMap(\.self).min()
     analysis.keepsTimelines = keepsTimelines
     let replay = CaseReplay(
       names: logs.map(\.name),
@@ -92,11 +84,15 @@ extension CaseBundle {
         try folder.write(to: log.name) { try parts.popFirst().map(log.read)?[...] }
       }
     }
-    result.report = result.report.withTotals(of: report)
+    if hasPeriod {
+      result.report.input.warnings.append("The bundle has \(manifest.keptLines) of the log's \(manifest.lines) lines.")
+    } else {
+      result.report = result.report.withTotals(of: report)
+    }
     for (index, stored) in zip(result.sources.indices, report.input.sources) {
       result.sources[index].path = stored.path
     }
-    if hypotheses.isEmpty, result.report != report {
+    if hypotheses.isEmpty, !hasPeriod, result.report != report {
       let other = manifest.parsers == ParserDigest.text(for: input) ? "" : " with other parsers"
       Complaint.write(
         "this report differs from the one in the bundle, which failscope \(manifest.generator.version) created\(other)."

@@ -11,6 +11,8 @@ struct AnalysisRun {
   static let unreadFiles = "not every file could be read"
 
   let result: AnalysisResult
+  /// As instants.
+  private(set) var period: (since: Instant?, until: Instant?) = (nil, nil)
   /// For the page.
   private var lines: [NearbyLine] = []
   /// Whether an input could not be read, or not to its end.
@@ -31,7 +33,7 @@ struct AnalysisRun {
     let input = fetched.input
     let (readable, isUnreadable) = try Self.readablePaths(input)
     let isIncomplete = isUnreadable || fetched.isIncomplete
-    if let bundle = try CaseBundle.at(readable) {
+    if let bundle = try fetched.local.onlyBundle.map(CaseBundle.at) {
       self.isIncomplete = isIncomplete
       var lines: [NearbyLine] = []
       self.result = try bundle.replayed(
@@ -45,6 +47,8 @@ struct AnalysisRun {
     var options = try Self.dated(input, by: readable).analysisOptions(hypotheses: hypotheses)
     if let selection { (options.keepsRoutine, options.isSelected) = (true, { selection.hasKindAndComponent(of: $0) }) }
     options.keepsTimelines = keepsTimelines || listsEvents
+    (options.survey, options.cutsSpans) = (fetched.local.survey, keepsTimelines)
+    period = (options.since, options.until)
     var saved: ScratchFolder? = listsEvents && readable.contains("-") ? try ScratchFolder() : nil
     try saved?.keepStandardInput()
     options.window = listsEvents || selection != nil ? nil : LogAnalyzer.window
@@ -96,10 +100,8 @@ struct AnalysisRun {
     ending.since = input.since == nil ? nil : InputPlan(paths: paths).earliestEnd
     var log = try paths.contains("-") ? analyzeStandardInput(paths, options) : analyze(paths, ending).report.input
     if log.lastAt == nil, ending.since != nil { log = analyze(paths, options).report.input }
-    guard let first = log.firstAt, let last = log.lastAt else { return dated }
-    let since = input.since?.instant(before: last)
-    dated.since = since.map { TimeBound.exact($0) }
-    dated.until = input.until.map { TimeBound.exact($0.instant(before: last, from: since ?? first)) }
+    let (since, until) = input.period(in: log)
+    (dated.since, dated.until) = (since.map(TimeBound.exact), until.map(TimeBound.exact))
     try dated.validate()
     return dated
   }

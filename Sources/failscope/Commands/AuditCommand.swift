@@ -5,6 +5,7 @@ import Containers
 import Hosts
 import Model
 import Platform
+import Reading
 import Reporting
 
 struct AuditCommand: ParsableCommand {
@@ -90,7 +91,7 @@ struct AuditCommand: ParsableCommand {
     let (project, paths) = (try arguments?.project(), arguments?.paths ?? paths)
     var replies: [String] = []
     let files = ConfigurationSearch(paths: paths.filter { !HostAddress.isAddress($0) }) { path in
-      if HostFetcher.isReply(path) { replies.append(path) }
+      if InputKind(at: path) == .hostOutput { replies.append(path) }
       return replies.last == path
     }
     let hosts = try copies(of: HostAddress.all(in: paths), replies)
@@ -107,7 +108,7 @@ struct AuditCommand: ParsableCommand {
   private func copies(of addresses: [HostAddress], _ replies: [String]) throws -> [HostCopy] {
     guard !addresses.isEmpty || !replies.isEmpty else { return [] }
     let fetcher = try HostFetcher()
-    for path in replies { fetcher.read(replyAt: path) }
+    for path in replies { fetcher.read(repliesAt: path) }
     System.catchingInterrupt {
       fetcher.fetch(addresses, script: HostScript.auditing, usesSudo: sudo, timeout: sshTimeout) { _ in }
     }

@@ -56,9 +56,15 @@ enum ReportInput {
   /// Reads the report at `path`, or from standard input for `-`.
   static func report(_ path: String) throws -> Report {
     do {
-      let blocks = try ByteStream(path)
+      let (isReport, blocks) = (InputKind(at: path) == .report, try ByteStream(path))
       var bytes: [UInt8] = []
-      while let block = try blocks.next() {
+      while var block = try blocks.next() {
+        // Warnings or a login's banner may stand before it.
+        if bytes.isEmpty, isReport,
+          let start = block.split(separator: 0x0A).first(where: { $0.first == UInt8(ascii: "{") })
+        {
+          block = block[start.startIndex...]
+        }
         // A log may be too large for the memory.
         if bytes.isEmpty, isLog(block) { throw ReportFileError.noReport }
         bytes += block
@@ -77,12 +83,6 @@ enum ReportInput {
     return lines.count > 20 && (!lines[0].contains(UInt8(ascii: "{")) || JSONValue(parsing: lines[0]) != nil)
   }
 
-  /// Whether a file begins as a report in JSON does; its first key names the format.
-  static func isReport(_ path: String) -> Bool {
-    guard !System.isDirectory(path), let start = try? FileContents.decompressed(path, limit: 200) else { return false }
-    let words = String(decoding: start, as: UTF8.self).split { " \n\t\r".contains($0) }.joined()
-    return words.hasPrefix("{\"schema\":\"failscope.report/")
-  }
 }
 
 /// Joins lines, with control characters escaped.

@@ -34,32 +34,43 @@ struct StatsCommand: ParsableCommand {
   @OptionGroup(title: "Input") var input: InputOptions
 
   func run() throws {
-    var paths = try input.compose ? input.paths : input.resolvedPaths()
-    var saved: ScratchFolder? = paths.contains("-") ? try ScratchFolder() : nil
-    try saved?.keepStandardInput()
-    if let copy = saved?.standardInput { paths.replace(["-"], with: [copy]) }
-    let (stored, logs) = input.compose ? ([], paths) : Self.sorted(paths)
+    let local = try input.compose ? nil : LocalInputs(input.resolvedPaths())
     var (reports, records, isComplete) = ([Report](), [ClusterRecord](), true)
-    for paths in stored.map({ [$0] }) + (logs.isEmpty && !input.compose ? [] : [logs]) {
-      do {
-        var own = input
-        own.paths = paths
-        let run =
-          paths == logs || paths[0].hasSuffix(".tar.zst")
-          ? try AnalysisRun(FetchedLogs(own), keepsTimelines: true) : nil
-        let report = try run?.result.report ?? ReportInput.report(paths[0])
-        if run?.result.isRecognised != false {
-          reports.append(report)
-          records += ClusterRecord.all(in: report, timelines: run?.result.timelines ?? [])
-        }
-        try run?.requireRecognition()
-      } catch let failure as Failure where failure.status != .usage {
+    func attempt(_ read: () throws -> Void) throws {
+      do { try read() } catch let failure as Failure where failure.status != .usage {
         Complaint.write(failure.message)
         isComplete = false
       } catch is ExitStatus { isComplete = false }
     }
-    guard !reports.isEmpty else { throw ExitStatus.notAnalyzed }
-    try write(ReportStatistics(of: records, reports: reports.count), store: StoreName(ofAll: reports))
+    for path in local?.files(.report) ?? [] { try attempt { reports.append(try ReportInput.report(path)) } }
+    // Its lines are an excerpt, but its report covers the whole log.
+    for path in local?.files(.bundle) ?? [] { try attempt { reports.append(try CaseBundle.at(path).report) } }
+    records = reports.flatMap { ClusterRecord.all(in: $0) }
+    var (logs, period) = (input, (since: Instant?, until: Instant?)?.none)
+    logs.paths = local.map(Self.logs) ?? input.paths
+    for loss in local.map({ all in all.paths.filter { !logs.paths.contains($0) }.flatMap(all.survey.losses) }) ?? [] {
+      Complaint.write(loss)
+      isComplete = false
+    }
+    try attempt {
+      guard !logs.paths.isEmpty || input.compose else { return }
+      let run = try AnalysisRun(
+        FetchedLogs(logs, surveyed: logs.paths == local?.paths ? local : nil),
+        keepsTimelines: true
+      )
+      if run.result.isRecognised {
+        reports.append(run.result.report)
+        records += ClusterRecord.all(in: run.result.report, timelines: run.result.timelines)
+        period = run.period
+      }
+      try run.requireRecognition()
+    }
+    guard let latest = reports.map(\.input).max(by: { $0.lastAt ?? .undated < $1.lastAt ?? .undated }) else {
+      throw ExitStatus.notAnalyzed
+    }
+    let (since, until) = period ?? input.period(in: latest)
+    let statistics = ReportStatistics(of: records.map { $0.cut(from: since, to: until) }, reports: reports.count)
+    try write(statistics, store: StoreName(ofAll: reports))
     if !isComplete { throw ExitStatus.notAnalyzed }
   }
 
@@ -75,32 +86,12 @@ struct StatsCommand: ParsableCommand {
     try StandardOutput.whileRead { try StandardOutput.write(output) }
   }
 
-  /// Reports and bundles, also those directly in a folder, are read one by one, and all logs together.
-  private static func sorted(_ paths: [String]) -> (stored: [String], logs: [String]) {
-    var (stored, logs) = ([String](), [String]())
-    for path in paths {
-      let inside =
-        System.isDirectory(path)
-        ? ((try? FileContents.names(inFolder: path)) ?? []).map { "\(path)/\($0)" }.filter { !System.isPipe($0) }
-        : [path]
-      let found = inside.filter(isStored)
-      stored += found
-      if found.isEmpty {
-        logs.append(path)
-      } else if inside != [path] {
-        logs += InputPlan(paths: [path]).inputs.flatMap(\.files).filter { file in
-          !found.contains { file.contains($0.dropFirst(path.count)) }
-        }
-      }
+  /// The paths without reports and bundles, which count one by one.
+  private static func logs(in inputs: LocalInputs) -> [String] {
+    inputs.paths.flatMap { path in
+      let stored = inputs.files(.report, at: path) + inputs.files(.bundle, at: path)
+      return stored.isEmpty
+        ? [path] : stored == [path] ? [] : inputs.survey.logs(at: path) + inputs.files(.hostOutput, at: path)
     }
-    return (stored, logs)
-  }
-
-  /// A pipe cannot be looked into, and has always been a report here.
-  private static func isStored(_ path: String) -> Bool {
-    if System.isPipe(path) { return true }
-    guard let head = try? FileContents.decompressed(path, limit: 512) else { return false }
-    let keys = ["{\"schema\":", "{\"cluster\":{"]
-    return CaseBundle.begins(with: head) || keys.contains { head.filter { $0 > 0x20 }.starts(with: $0.utf8) }
   }
 }

@@ -78,6 +78,13 @@ struct InputOptions: ParsableArguments {
     return ["-"]
   }
 
+  /// With `21:57` and `1h` counted back from the end of a log.
+  func period(in log: Input) -> (since: Instant?, until: Instant?) {
+    guard let first = log.firstAt, let last = log.lastAt else { return (since?.exactInstant, until?.exactInstant) }
+    let start = since?.instant(before: last)
+    return (start, until?.instant(before: last, from: start ?? first))
+  }
+
   func analysisOptions(hypotheses: [HypotheticalSetting] = []) -> AnalysisOptions {
     var options = reading.analysisOptions(year: year, hypotheses: hypotheses)
     options.since = since?.exactInstant

@@ -3,6 +3,7 @@ import Hosts
 import Diagnosis
 import Analyzer
 import Platform
+import Reading
 import Reporting
 import Model
 import Stores
@@ -13,6 +14,7 @@ import SystemPackage
 struct FetchedLogs: ~Copyable {
   /// The input options, with each store's URL replaced by its file.
   private(set) var input: InputOptions
+  private(set) var local = LocalInputs()
   private var logs: [(path: String, name: String, file: FileDescriptor)] = []
   private var hosts: HostFetcher?
   private var containers: ComposeLogs?
@@ -29,18 +31,21 @@ struct FetchedLogs: ~Copyable {
   /// Reads every store that the input names.
   ///
   /// Throws `Failure` if the arguments are wrong, and `ExitStatus` if nothing is left to analyse.
-  init(_ input: InputOptions) throws {
+  init(_ input: InputOptions, surveyed: LocalInputs? = nil) throws {
+    self.input = input
     var input = input
     let compose = input.compose ? ComposeArguments(input.paths) : nil
-    input.paths = compose?.paths ?? input.paths
+    local = try surveyed ?? LocalInputs(compose?.paths ?? input.resolvedPaths())
+    input.paths = local.paths
     self.input = input
     if input.readsAll, !input.paths.contains(where: StoreAddress.isAddress) {
       throw Failure("--all is only for log stores, such as loki://host.", status: .usage)
     }
-    let (addresses, replies) = (try HostAddress.all(in: input.paths), input.paths.filter(HostFetcher.isReply))
+    let (addresses, replies) = (try HostAddress.all(in: input.paths), local.files(.hostOutput))
     self.input.paths.removeAll { HostAddress.isAddress($0) || StoreAddress.isAddress($0) || replies.contains($0) }
-    guard self.input.paths.count < input.paths.count || input.compose else { return }
-    if self.input.paths.count + replies.count < input.paths.count || input.compose {
+    let isRemote = !addresses.isEmpty || input.paths.contains(where: StoreAddress.isAddress) || input.compose
+    guard isRemote || !replies.isEmpty else { return }
+    if isRemote {
       let range = try Self.range(of: input)
       if input.since != nil { self.input.since = .exact(range.start) }
       if input.until != nil { self.input.until = .exact(range.end) }
@@ -99,7 +104,7 @@ struct FetchedLogs: ~Copyable {
 
   private mutating func add(_ addresses: [HostAddress], _ replies: [String]) throws {
     let (fetcher, options) = (try HostFetcher(), input)
-    for path in replies { fetcher.read(replyAt: path) }
+    for path in replies { fetcher.read(repliesAt: path) }
     if !addresses.isEmpty {
       let range = try Self.range(of: options)
       var progress = ProgressLine()
@@ -181,11 +186,12 @@ struct FetchedLogs: ~Copyable {
 
   // MARK: - The report
 
-  private var hasCopies: Bool { hosts != nil || containers != nil }
+  private var hasCopies: Bool { hosts != nil || containers != nil || local.hasCopies }
 
   private borrowing func rename(_ text: inout String) {
     hosts?.rename(&text)
     containers?.rename(&text)
+    local.rename(&text)
   }
 
   /// Replaces temporary file paths by the stores' names, and adds notes on the queries.

@@ -2,6 +2,7 @@ import Analyzer
 import ArgumentParser
 import Model
 import Diagnosis
+import Reading
 import Reporting
 
 /// Reads logs for the tools, with the options that the user gave to the command.
@@ -34,7 +35,7 @@ struct LogLoader {
   /// The redacted report on logs, or one that was saved as JSON.
   func report(on path: String, _ arguments: ToolArguments) throws -> Report {
     let file = try files.readable(path)
-    let report = try ReportInput.isReport(file) ? ReportInput.report(file) : analysis(of: [path], arguments).report
+    let report = try InputKind(at: file) == .report ? ReportInput.report(file) : analysis(of: [path], arguments).report
     return Redactor(plan: redaction.plan, for: report).redacted(report)
   }
 }

@@ -3,11 +3,11 @@ import Remediation
 
 extension Report {
   /// This report with the cluster and findings of an earlier part merged in, but not its incidents and sources.
-  func following(_ earlier: Report) -> Report {
+  func joined(to earlier: Report) -> Report {
     var report = self
     report.input.firstAt = earlier.input.firstAt ?? input.firstAt
     report.input.lastAt = input.lastAt ?? earlier.input.lastAt
-    report.cluster = cluster.following(earlier.cluster)
+    report.cluster = cluster.joined(to: earlier.cluster)
     let shown = earlier.findings.filter { old in
       !Self.onWholeLog.contains(old.code) && !findings.contains { $0.code == old.code && $0.member == old.member }
     }
@@ -25,45 +25,8 @@ extension Report {
         ($0.deciding == true ? 0 : 1, $0.severity.rank) < ($1.deciding == true ? 0 : 1, $1.severity.rank)
       }.prefix(NotableLines.most)
     )
-    report.settingsObserved = settingsObserved.following(earlier.settingsObserved)
+    report.settingsObserved = settingsObserved.joined(to: earlier.settingsObserved)
     return report
-  }
-
-  /// Adds to the plan what the first incidents left broken, and the last lines do not show.
-  mutating func renewAdvice(ofFirst count: Int) {
-    withdrawRepairs(ofFirst: count)
-    var steps = steps
-    for incident in incidents.prefix(count).reversed() where incident.status != .resolved {
-      let lost = incident.losses.map(\.member)
-      let cured = steps.filter { $0.code != .inspectCluster }.map(\.member)
-      let left = incident.nextSteps.filter { step in
-        guard let member = step.member, lost.contains(member) else {
-          return incident.status == .ongoing && cured.isEmpty
-        }
-        return !cured.contains(member) || step.code == .salvageDivergedWrites
-      }
-      steps.removeAll { step in step.code == .inspectCluster && left.contains { $0.member == step.member } }
-      steps += left.filter { !steps.covers($0) }
-    }
-    plan = steps.inOrderOfPlan(leader: cluster.primaryAtEnd)
-  }
-
-  /// Withdraws the advice of the first incidents to overwrite a member, if writes fail and no primary runs at the end.
-  ///
-  /// Its data may then be the only copy.
-  private mutating func withdrawRepairs(ofFirst count: Int) {
-    guard verdict.status == .outage, cluster.primaryAtEnd == nil else { return }
-    for index in 0..<count {
-      incidents[index].remediation.removeAll { [.reinitMember, .rewindMember].contains($0.code) }
-    }
-  }
-
-  /// Whether a member that the incident lost is not running at the end, or is `doubted`.
-  func leavesMemberOut(_ incident: Incident, _ doubted: Set<String>) -> Bool {
-    incident.losses.contains { name, _ in
-      let state = cluster.members.first { $0.name == name }?.stateAtEnd
-      return doubted.contains(name) || ![.running, .streaming].contains(state)
-    }
   }
 
   /// Only the last part can judge these.
@@ -71,7 +34,7 @@ extension Report {
 }
 
 extension Cluster {
-  fileprivate func following(_ earlier: Cluster) -> Cluster {
+  fileprivate func joined(to earlier: Cluster) -> Cluster {
     var cluster = self
     cluster.name = name ?? earlier.name
     cluster.systemIdentifier = systemIdentifier ?? earlier.systemIdentifier
@@ -101,7 +64,7 @@ extension Cluster {
 }
 
 extension [ObservedSetting] {
-  fileprivate func following(_ earlier: [ObservedSetting]) -> [ObservedSetting] {
+  fileprivate func joined(to earlier: [ObservedSetting]) -> [ObservedSetting] {
     // A value from a line is more exact than bounds inferred from intervals.
     let left = filter { new in
       new.value != nil || !earlier.contains { Self.isSame($0, new) && $0.value != nil }

@@ -1,0 +1,68 @@
+import Diagnosis
+public import Model
+
+extension Incident {
+  /// How long after an outage its consequences may still show, in seconds.
+  private static let aftermath = 900.0
+
+  /// The periods without writes, or without a server in the proxy, in no order.
+  fileprivate var outages: [(from: Instant, to: Instant?)] {
+    let writes = impact.writeOutages
+    let routing = phases.filter { phase in
+      guard phase.name == .routingOutage, let end = phase.to else { return false }
+      return !writes.contains { $0.from <= phase.from && end <= $0.to ?? end }
+    }
+    return writes.map { ($0.from, $0.to) } + routing.map { ($0.from, $0.to) }
+  }
+
+  /// Whether both incidents, and all their outages, begin and end at the same times.
+  func hasTimes(of other: Incident) -> Bool {
+    id == other.id && status == other.status && endedAt == other.endedAt
+      && outages.elementsEqual(other.outages) { $0 == $1 }
+  }
+
+  /// The periods whose lines concern the incident; the last one has no end if writes still fail.
+  ///
+  /// Other incidents may happen while a member stays away for hours, so that time is left out.
+  var busyTimes: [(from: Instant, to: Instant?)] {
+    guard status != .ongoing, let endedAt else { return [(startedAt, nil)] }
+    guard endedAt.seconds(since: startedAt) > Self.aftermath else { return [(startedAt, endedAt)] }
+    return ([(startedAt, startedAt)] + outages).map { ($0, $1?.advanced(bySeconds: Self.aftermath)) }
+      + [(endedAt, endedAt)]
+  }
+
+  /// The instants at which something began or ended.
+  var moments: [Instant] {
+    ([(from: startedAt, to: endedAt)] + outages + phases.map { ($0.from, $0.to) }).flatMap { [$0, $1] }.compactMap(
+      \.self
+    )
+  }
+}
+
+extension [Incident] {
+  /// The latest instant, up to a given one, outside all incidents and the minute before each.
+  public func quietInstant(before instant: Instant) -> Instant {
+    var quiet = instant
+    for time in flatMap(\.busyTimes).sorted(by: { $0.from > $1.from }) {
+      let start = time.from.advanced(bySeconds: -60)
+      let isOver = time.to.map { $0.advanced(bySeconds: 2) < quiet } ?? false
+      if start < quiet, !isOver { quiet = start }
+    }
+    return quiet
+  }
+
+  /// The latest instant, up to a given one, outside all outages.
+  ///
+  /// Between two of them it is at most the middle, so that lines on both sides of it show that writes work.
+  func workingInstant(before instant: Instant) -> Instant {
+    var (working, back) = (Window.always.from, Window.always.from)
+    for (index, outage) in flatMap(\.outages).sorted(by: { $0.from < $1.from }).enumerated() {
+      if index > 0, back < outage.from {
+        working = Swift.min(instant, back.advanced(bySeconds: outage.from.seconds(since: back) / 2))
+      }
+      guard let end = outage.to, end < instant else { return working }
+      back = Swift.max(back, end)
+    }
+    return instant
+  }
+}
