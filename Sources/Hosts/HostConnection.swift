@@ -55,6 +55,16 @@ final class HostConnection {
       "\(reason.hasSuffix(".") ? String(reason.dropLast()) : reason); \(cures.first { reason.contains($0.0) }?.1 ?? "check that the host runs and that 'ssh \(host)' works")"
   }
 
+  /// What a mark says about lines that do not arrive for another reason than a refusal.
+  static func loss(_ word: String, of path: String) -> String? {
+    switch word {
+    case "failed": "\(path) could not be read to its end"
+    case "broken": "the link \(path) leads nowhere; mount the disk that it points to"
+    case "skipped": "\(path) is not read, since it lies behind a link or is not named like a log; give a copy of it"
+    default: nil
+    }
+  }
+
   static func refusal(of paths: [String]) -> String {
     let more = paths.count > 3 ? " and \(paths.count - 3) more" : ""
     return

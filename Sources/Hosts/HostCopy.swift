@@ -14,9 +14,13 @@ public struct HostCopy {
 
   /// Its clock at the start, in seconds since 1970.
   private(set) var clock: Double?
-  public internal(set) var notes: [String] = []
+  var clockNote: String?
   private(set) var (bytes, isOver) = (0, false)
   private var (refused, failures) = ([String](), [String]())
+  /// Settings and data directories that may not be read, which costs no known line.
+  private var closed: [String] = []
+  /// Set if it may reach further back than the journal.
+  private var syslog: String?
   /// The configurations that have not arrived whole.
   private var cut: [String] = []
   /// The file that the next bytes belong to; it is made with the first of them.
@@ -32,20 +36,31 @@ public struct HostCopy {
 
   /// What did not arrive, and the cure.
   public var losses: [String] {
-    obstacles.isEmpty && files.isEmpty ? ["it has no log of that time; check --since"] : obstacles
+    let all = obstacles(refusing: files.isEmpty ? refused + closed : refused)
+    return all.isEmpty && files.isEmpty ? ["it has no log of that time; check --since"] : all
+  }
+
+  public var notes: [String] {
+    let settings = "Some settings of \(name) are unknown: \(HostConnection.refusal(of: closed.distinct))."
+    return [
+      clockNote, closed.isEmpty || !refused.isEmpty || files.isEmpty ? nil : settings,
+      syslog.map { "The journal of \(name) begins within the period; \($0) may have earlier lines, and is not read." },
+    ].compactMap(\.self)
   }
 
   /// The same for an audit.
   public var lossesOfConfiguration: [String] {
     let all =
-      obstacles
+      obstacles(refusing: refused + closed)
       + cut.map {
         "\($0) is not read to its end: the limits are \(Self.mostConfigurations) files of \(Self.largestConfiguration >> 10) KiB"
       }
     return all.isEmpty && facts.files.isEmpty ? ["no configuration was found on it"] : all
   }
 
-  private var obstacles: [String] { failures + (refused.isEmpty ? [] : [HostConnection.refusal(of: refused)]) }
+  private func obstacles(refusing paths: [String]) -> [String] {
+    failures + (paths.isEmpty ? [] : [HostConnection.refusal(of: paths.distinct)])
+  }
 
   mutating func fail(_ reason: String) { failures.append(reason) }
 
@@ -57,7 +72,9 @@ public struct HostCopy {
   /// `taken` are the names of the other hosts.
   mutating func take(_ part: HostReply.Part, taken: [String], into folder: inout ScratchFolder) {
     guard !isOver else { return }
-    guard bytes < Self.mostBytes, files.count + refused.count + failures.count + cut.count < Self.mostFiles else {
+    guard bytes < Self.mostBytes,
+      [files.count, refused.count, closed.count, failures.count, cut.count].reduce(0, +) < Self.mostFiles
+    else {
       return end(because: "it sends more than 4 GiB or \(Self.mostFiles) files; choose a shorter time")
     }
     switch part {
@@ -82,7 +99,8 @@ public struct HostCopy {
     case "version":
       facts.patroniVersion = value.firstMatch(of: #/[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}/#).map { String($0.0) }
     case "refused": refused.append(value)
-    case "failed": failures.append("\(value) could not be read to its end")
+    case "closed": closed.append(value)
+    case "earlier": syslog = value
     case "configuration" where facts.files.count < Self.mostConfigurations:
       configuration = ("\(title)/\(value.trimmingPrefix("/"))", [])
     case "configuration", "cut": cut.append(value)
@@ -91,7 +109,7 @@ public struct HostCopy {
       let kind = LogKind(path: value)
       open = ("\(name)/\(kind.program)/\(kind.program).\(kind.ending).\(2 * Self.mostFiles - files.count)", value)
     case "end": isOver = true
-    default: break
+    default: if let loss = HostConnection.loss(word, of: value) { failures.append(loss) }
     }
   }
 }

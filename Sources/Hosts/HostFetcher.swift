@@ -66,9 +66,8 @@ public final class HostFetcher {
         if !hadClock, let clock = copies[place].clock,
           case let error = max(clock - System.secondsSince1970, began - clock - 1), error > 2
         {
-          copies[place].notes.append(
+          copies[place].clockNote =
             "The clock of \(copies[place].name) is \(Int(error)) s \(clock > began ? "ahead of" : "behind") this machine's."
-          )
         }
         if copies[place].isOver { open[place] = nil }
       }

@@ -19,6 +19,7 @@ public final class HostFollower {
   private var open: (kind: LogKind, bytes: [UInt8])?
   private var (nextStart, lastHeard) = (-Double.infinity, 0.0)
   private var (refused, broken): (Set<String>, String?) = ([], nil)
+  private var loss: String?
   /// Whether the connection has delivered anything, and whether none has since the last one ended.
   private var (hasAnswered, hasEnded) = (false, false)
   /// Whether the lines that were there at the start are still arriving.
@@ -46,7 +47,7 @@ public final class HostFollower {
   public var descriptors: [Int32] { connection?.descriptors ?? [] }
 
   /// Why lines do not arrive, and the cure.
-  public var failure: String? { broken ?? (refused.isEmpty ? nil : HostConnection.refusal(of: refused.sorted())) }
+  public var failure: String? { broken ?? (refused.isEmpty ? loss : HostConnection.refusal(of: refused.sorted())) }
 
   public func stop() { (connection, nextStart) = (nil, .infinity) }
 
@@ -64,7 +65,7 @@ public final class HostFollower {
     guard let parts, uptime - lastHeard < Self.patience, open?.bytes.count ?? 0 < Self.mostBytes else {
       broken = failure(of: connection, isClosed: parts == nil)
       nextStart = uptime + (broken == nil && hasAnswered ? 0.2 : 2)
-      (self.connection, open, refused, hasAnswered, hasEnded) = (nil, nil, [], false, true)
+      (self.connection, open, refused, loss, hasAnswered, hasEnded) = (nil, nil, [], nil, false, true)
       return []
     }
     return parts.compactMap(take)
@@ -101,7 +102,7 @@ public final class HostFollower {
       return open.take().map {
         Block(path: "\(address.text)/\($0.program).\($0.ending)", host: name, program: $0.program, bytes: $1)
       }
-    case .mark: break
+    case .mark(let word, let path): loss = loss ?? HostConnection.loss(word, of: String(path.prefix(300)))
     }
     return nil
   }

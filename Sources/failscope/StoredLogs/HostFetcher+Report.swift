@@ -38,9 +38,9 @@ extension HostFetcher {
 
 extension ReadingOptions {
   /// Takes the hosts' facts, and their zones unless the user has given one.
-  mutating func learn(from copies: [HostCopy]) {
+  mutating func learn(from copies: [HostCopy], areFollowed: Bool = false) {
     hosts = copies.map(\.facts)
-    for copy in copies
+    for copy in copies.filter({ areFollowed || !$0.files.isEmpty })
     where copy.zones.last != "+0000" && !timezones.contains(where: { ["*", copy.name].contains($0.source) }) {
       timezones += copy.zones.compactMap { try? OptionValues.zone("\(copy.name)=\($0)") }.prefix(1)
     }

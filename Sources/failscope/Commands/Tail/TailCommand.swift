@@ -98,7 +98,7 @@ struct TailCommand: ParsableCommand {
       // A host that fails here is named when it is followed.
       let fetcher = try HostFetcher()
       fetcher.fetch(addresses, script: HostScript.describing, usesSudo: sudo, timeout: 10) { _ in }
-      informed.reading.learn(from: fetcher.copies)
+      informed.reading.learn(from: fetcher.copies, areFollowed: true)
     }
     // What fails here is named when the logs are followed, which also works with version 1 of Compose.
     let project = compose ? try? ComposeArguments(paths).project(patience: 10) : nil
