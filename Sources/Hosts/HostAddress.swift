@@ -26,7 +26,7 @@ public struct HostAddress: Hashable, Sendable {
     // Several hosts at once cannot ask for passwords.
     var words = [
       "-T", "-oBatchMode=yes", "-oConnectTimeout=10", "-oServerAliveInterval=5", "-oClearAllForwardings=yes",
-      "-oForwardAgent=no",
+      "-oForwardAgent=no", "-oRemoteCommand=none",
     ]
     if let user = found.1 { words += ["-l", String(user)] }
     if let port = found.4 { words += ["-p", String(port)] }
