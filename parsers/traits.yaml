@@ -154,6 +154,13 @@ traits:
     pattern: '"local-member-id": ?"(?<value>[0-9a-f]{1,16})"'
     examples: ['{"local-member-id":"bd388e7810915853"}']
     near_misses: ['{"remote-member-id":"bd388e7810915853"}']
+  - trait: dcs_silent_host
+    events: [dcs.peer_lost]
+    pattern: '(?:dial tcp |->)\[?(?<value>[0-9a-f.:]{2,45})\]?:\d{1,5}: (?:i/o timeout|\w{1,10}: no route to host)'
+    examples:
+      - 'dial tcp 192.0.2.1:2380: connect: no route to host'
+      - 'read tcp 192.0.2.2:41414->192.0.2.1:2380: i/o timeout'
+    near_misses: ['dial tcp 192.0.2.1:2380: connect: connection refused']
   - trait: dcs_unknown_host
     events: [dcs.peer_lost]
     pattern: 'lookup (?<value>[A-Za-z0-9][\w.-]{0,252})(?: on \S{1,60})?: no such host'

@@ -108,7 +108,7 @@ public final class Observations: Sendable {
     replication = Observations.each(directory) { ReplicationHistory(of: $0, in: occurrences, coverage: coverage) }
     clients = ClientHistory(occurrences, outsiders: outsiders, startup: startup, logEnd: lastAt, coverage: coverage)
     poolers = PoolerHistory(occurrences, coverage: coverage, contents: contents, directory: directory)
-    store = StoreHistory(occurrences, contents: contents, sources: sources, timing: timing)
+    store = StoreHistory(occurrences, contents: contents, sources: sources, directory: directory, timing: timing)
   }
 
   private static func placed(

@@ -55,6 +55,8 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   case dcsOwnID = "dcs_own_id"
   /// The value is the name of a peer's host that does not resolve.
   case dcsUnknownHost = "dcs_unknown_host"
+  /// The value is the address of a peer's host that gives no answer, not even a refusal.
+  case dcsSilentHost = "dcs_silent_host"
   /// The line names etcd, its port or its API; the name of a host does not count.
   case mentionsEtcd = "mentions_etcd"
   /// The same for Consul.

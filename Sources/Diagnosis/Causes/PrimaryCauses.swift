@@ -318,6 +318,9 @@ extension LossSigns {
     cause.support(0.3, by: [loss.unorderedShutdown]) {
       "PostgreSQL received a shutdown request, as it does when \(facts.agentName) is stopped."
     }
+    // A server that was stopped by itself would have been started again, and Patroni logs nothing about its own end.
+    let isOwnEnd = loss.isHost && loss.unorderedShutdown != nil && loss.agentExit ?? loss.agentStopping == nil
+    cause.support(0.4, by: isOwnEnd ? [loss.lastLine] : []) { "\(agentOnMember) fell silent." }
     cause.support(0.3, by: loss.releaseReason == nil ? [loss.released] : []) {
       "\(facts.agentName) released the leader lock, as it does when it is stopped."
     }

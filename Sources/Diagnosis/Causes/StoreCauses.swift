@@ -96,7 +96,7 @@ extension RootCauseReader {
         facts.store.losses(around: span).isEmpty
         ? facts.store.unreachable(for: member, in: span).filter { $0.by.shows(.timedOut) } : []
       return stream.map { facts.observations.hasStartedStream(on: member, in: $0) } == true
-        || cuts.count > 2
+        || cuts.count { !facts.observations.missesOnlyHost(of: facts.subject, $0) } > 2
     }
   }
 }

@@ -57,8 +57,11 @@ public struct MemberLoss {
   public var cameBackUnclean: Bool { uncleanStart != nil }
   public var isPod: Bool { [.kubectl, .stern, .cri].contains(framing) }
 
-  /// Whether the log comes from a host's journal, and so not from a container.
-  public var isHost: Bool { framing?.isOfHost == true }
+  /// Whether the log comes from a host's journal or was fetched from a host, and so not from a container.
+  public var isHost: Bool {
+    let origin = observations.directory.source(of: member).flatMap { observations.sources[$0]?.origin }
+    return framing?.isOfHost == true || framing == .plain && origin?.isOfHost == true
+  }
 
   /// `outage` lasts from the fault until there was a primary again; lines after `end` are about other trouble.
   public init(
@@ -148,6 +151,11 @@ public struct MemberLoss {
     let isReported = onset.map { $0.member == member && reports.contains($0.kind) } ?? false
     lastLine = last.flatMap { !isReported && observations.isEnd(of: member, after: $0, disturbances) ? $0 : nil }
   }
+}
+
+extension Origin {
+  /// Whether a fetcher has named a host, and no container on it.
+  package var isOfHost: Bool { self[.host] != nil && self[.pod] ?? self[.service] ?? self[.container] == nil }
 }
 
 extension Observations {

@@ -53,6 +53,20 @@ extension MemberAtEnd {
     }
   }
 
+  /// The loss of the DCS member on its host, if it was missed then, too, and that host still gives no answer.
+  var lossOfHost: Occurrence? {
+    let lately = Window(from: observations.lastAt - observations.timing.ttl, to: nil)
+    guard let loss = observations.store.lostMembers.first(where: { $0.name == member })?.by,
+      let probe = occurrences.of(.dcsPeerLost, in: lately).last(where: { $0[.peer] == loss[.peer] && $0[.error] != nil }
+      ),
+      probe.shows(.dcsSilentHost)
+    else { return nil }
+    let contact = occurrences.of(.candidatePeerUnreachable, .candidatePeerAnswered).after(index: loss.index).last {
+      $0[.member].flatMap(observations.directory.canonical) == member
+    }
+    return contact?.kind == .candidatePeerUnreachable ? loss : nil
+  }
+
   /// Whether `docker logs` has a line for each round of its agent.
   package var beatsInContainerLog: Bool {
     guard observations.agents.values.contains(where: \.pace.isObserved),

@@ -41,6 +41,9 @@ extension MemberAtEnd {
       let line = lastLine ?? history?.spans.last?.latest
       return StateSpan(state: state, from: line?.at ?? observations.lastAt, began: line, basis: .presumed(inference))
     }
+    if !isLeader, !observations.isHeard(member), let loss = lossOfHost {
+      return StateSpan(.unresponsive, .presumed(.others), since: loss)
+    }
     let silence =
       observations.isSilent(member)
       ? presumed(.unresponsive, observations.endsEarly(member) ? .outdated : .silence) : nil

@@ -23,12 +23,18 @@ public struct StoreHistory: Sendable {
   /// The kind of DCS that the agents' lines show, such as `etcd`, `consul` or `kubernetes`.
   public let nameByAgents: String?
 
-  init(_ occurrences: Occurrences, contents: [SourceContent], sources: [Source], timing: Timing) {
+  init(
+    _ occurrences: Occurrences,
+    contents: [SourceContent],
+    sources: [Source],
+    directory: MemberDirectory,
+    timing: Timing
+  ) {
     storeSources = Set(contents.indices.filter { !contents[$0].stores.isEmpty }.map { SourceID($0) })
     unreachable = Self.unreachableSpans(occurrences, timing)
     let lines = storeSources.isEmpty ? [] : occurrences.all.filter { $0.role == .dcs }
     let logs = Dictionary(grouping: lines) { sources[$0.source]?.name ?? "" }
-    let witnesses = StoreWitnesses(occurrences, logs: logs)
+    let witnesses = StoreWitnesses(occurrences, logs: logs, directory: directory)
     func loss(_ line: Occurrence) -> LostStoreMember {
       LostStoreMember(line, occurrences, sources: sources, logs: logs, names: witnesses.names)
     }
@@ -214,12 +220,23 @@ extension Observations {
     let own = store.unreachable(for: member, in: span).first
     guard own == nil, !isHeard(member) else { return own }
     // A member that had been cut off for long says nothing about the leader's contact.
-    return store.unreachable.first { $0.window.overlaps(span) && $0.window.from > span.from - timing.ttl }
+    return store.unreachable.first {
+      $0.window.overlaps(span) && $0.window.from > span.from - timing.ttl && !missesOnlyHost(of: member, $0)
+    }
+  }
+
+  /// Whether another agent failed only at the DCS member on this member's host, and then went on.
+  package func missesOnlyHost(of member: String?, _ cut: StoreHistory.Unreachable) -> Bool {
+    guard let member, cut.member != member, cut.window.to != nil else { return false }
+    let hosts = occurrences.of(.dcsUnreachable, member: cut.member, in: cut.window).compactMap { $0[.host] }
+    return !hosts.isEmpty && hosts.allSatisfy { directory.canonical($0) == member }
   }
 
   /// The loss of the DCS member on a database member's host at about an instant: both went with that host.
   package func lostDCSMember(beside member: String, at instant: Instant) -> LostStoreMember? {
-    let near = Window(from: instant - Slack.report, to: instant + timing.round + StoreTime.lossNoticed)
+    // Without its own log, a member may be missed only when its lock runs out.
+    let before = Slack.report + (isHeard(member) ? 0 : timing.ttl)
+    let near = Window(from: instant - before, to: instant + timing.round + StoreTime.lossNoticed)
     return store.absences.first { near.contains($0.by.at) && directory.canonical($0.name) == member }
   }
 

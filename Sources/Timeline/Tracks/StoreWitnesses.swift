@@ -13,7 +13,7 @@ struct StoreWitnesses {
   /// By their IDs.
   private(set) var names: [String: String] = [:]
 
-  init(_ occurrences: Occurrences, logs: [String: [Occurrence]]) {
+  init(_ occurrences: Occurrences, logs: [String: [Occurrence]], directory: MemberDirectory) {
     self.occurrences = occurrences
     self.logs = logs
     var stopping: [SourceID: Instant] = [:]
@@ -32,7 +32,8 @@ struct StoreWitnesses {
       // If every member's log is there, the one that never speaks of an ID has it.
       let silent = unnamed.filter { !$0.value.contains { $0[.peer] == id } }.keys
       let own = logs.keys.sorted().first { MemberPlace.service($0) == host || $0 == host }
-      names[id] = own ?? (logs.count >= max(3, reports.count) ? silent.only : nil) ?? host
+      let member = Set(lines.compactMap { $0.value(of: .dcsSilentHost) }).only.flatMap(directory.canonical)
+      names[id] = own ?? (logs.count >= max(3, reports.count) ? silent.only : nil) ?? member ?? host
     }
   }
 
