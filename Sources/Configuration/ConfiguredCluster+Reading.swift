@@ -18,7 +18,15 @@ extension ConfiguredCluster {
     // A copy of a host's /etc shows where a file is on that host.
     func origin(_ placeholder: String, _ kind: Document.Kind) -> String? {
       let inside = containers.compactMap { $0.paths[placeholder] }
-      let onHosts = cluster.documents.of(kind).filter { !$0.isEmbedded }.map { file in
+      let files = cluster.documents.of(kind).filter { !$0.isEmbedded }
+      // Debian keeps dcs.yml beside the files that were made from it; patronictl needs a scope and a DCS.
+      let stores = "etcd etcd3 consul zookeeper exhibitor kubernetes raft".words
+      let isUsable = { (file: Document) in
+        kind != .patroni || file.settings.has("scope") && stores.contains { file.settings.has($0) }
+      }
+      let isFragment = { (file: Document) in file.path.hasSuffix("/patroni/dcs.yml") || files.contains(where: isUsable)
+      }
+      let onHosts = files.filter { isUsable($0) || !isFragment($0) }.map { file in
         agreed(file.hasPlaceholders ? [] : cluster.services.map { $0.place(of: file) })
           ?? file.path.firstRange(of: "/etc/").map { String(file.path[$0.lowerBound...]) }
       }

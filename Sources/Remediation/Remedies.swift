@@ -40,6 +40,7 @@ func remedies(in advice: Advice) -> [Remedy] {
     advice.remedies.insert(advice.remedies.remove(at: look), at: first)
   }
   for index in advice.remedies.indices {
+    advice.remedies[index].commands = advice.commands.placed(advice.remedies[index].commands)
     Placeholder.fill(&advice.remedies[index], with: context.placeholders)
     Placeholder.explain(in: &advice.remedies[index], by: context.manager)
   }

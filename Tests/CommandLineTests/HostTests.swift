@@ -26,6 +26,8 @@ struct HostTests {
           ProxyCommand false
         Host hung
           ProxyCommand sleep 60
+        Host attached
+          RemoteCommand tmux attach
         Host *
           ProxyCommand /usr/sbin/sshd -i -f /dev/null -h \(folder)/key \(options)
           IdentityFile \(folder)/key
@@ -115,6 +117,26 @@ struct HostTests {
       #expect(outcome.errors.isEmpty)
     }
     #expect(try !hosts.run("ssh://east ssh://pg2 --redact all --format json").output.contains(#/\beast\b/#))
+  }
+
+  @Test func aRemoteCommandOfTheUserIsLeftOut() throws {
+    let hosts = try Hosts()
+    try hosts.fill()
+    try runTool(["mv", hosts.scratch.path("pg1"), hosts.scratch.path("attached")])
+    #expect(try hosts.run("ssh://attached ssh://pg2").errors.isEmpty)
+  }
+
+  @Test func commandsGetDebiansFileAndUnitAndAHost() throws {
+    let hosts = try Hosts()
+    try hosts.fill(configuration: "etc/patroni/15-shop.yml")
+    for host in ["pg1", "pg2"] {
+      _ = try hosts.scratch.write("etcd3:\n  host: etcd1:2379\n", to: "\(host)/etc/patroni/dcs.yml")
+      try runTool(["sed", "-i", "s/shop/15-shop/", hosts.scratch.path("\(host)/etc/patroni/15-shop.yml")])
+    }
+    #expect(try hosts.run("ssh://pg1 ssh://pg2").output.contains("systemctl start patroni@15-shop  # on pg1"))
+    let report = try Report(json: hosts.run("ssh://pg2 --format json").output.utf8)
+    let commands = (report.plan ?? []).flatMap(\.commands)
+    #expect(commands.contains { $0.hasPrefix("patronictl -c /etc/patroni/15-shop.yml ") && $0.hasSuffix("  # on pg2") })
   }
 
   @Test func aFollowedHostTellsItsConfiguration() throws {

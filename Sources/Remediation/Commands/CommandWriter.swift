@@ -27,6 +27,16 @@ struct CommandWriter {
   /// A command that any working member can run, preferably the leader.
   func anywhere(_ command: String) -> String { host.map { $0.runtime.running(command) } ?? command }
 
+  /// Says where the manager's tool is to be run, to a user who has read the hosts from elsewhere.
+  func placed(_ commands: [String]) -> [String] {
+    guard let place = host?.runtime, place.kind == .host, place.origin.isOfHost,
+      // Beside a command for another host, the block runs there as a whole.
+      !commands.contains(where: { $0.contains("  # ") })
+    else { return commands }
+    let tools = ["patronictl ", "pg_autoctl ", "sudo -iu postgres repmgr "]
+    return commands.map { tools.contains(where: $0.hasPrefix) ? place.runningHere($0) : $0 }
+  }
+
   var configurationFile: String { ShellWord.word(context.configurationFile, or: "PATRONI_YML") }
 
   /// A change of the whole cluster's configuration; without --quiet, the command would wait in a pager.

@@ -106,6 +106,14 @@ extension MemberOutlook {
       : Runtime(source: place.name, framing: place.framing ?? .plain, member: member, typed: typed, pod: place.pod)
     if place.isService { runtime = Runtime(kind: .composeService, name: place.name) }
     runtime.locate(observations.directory.source(of: member), in: observations)
+    // A log file has no tag, but only Debian's template reads a file that is named after a version and a cluster.
+    if runtime.kind == .host, place.framing ?? .plain == .plain, runtime.unit(of: "patroni") == "patroni",
+      let file = observations.configuration.placeholders["PATRONI_YML"],
+      let instance = file.wholeMatch(of: #//etc/patroni/([0-9.]+-[\w.-]+)\.yml/#)?.1,
+      observations.configuration.placeholders["CLUSTER"] == String(instance)
+    {
+      runtime.units.insert("patroni@\(instance)")
+    }
     return runtime
   }
 
