@@ -1,80 +1,90 @@
-"""Three hosts in namespaces, each with sshd, journald, Patroni and PostgreSQL."""
-import glob
+"""Three Debian hosts in namespaces on a bridge, each with sshd, journald, etcd, Patroni and PostgreSQL."""
 import json
+import os
+import pathlib
 
-from support import BINARY, Case, request
+from support import BINARY, TOP, Case, request
 
-HOST = """set -e
-hostname db$1
-mount -t tmpfs none /run
-mkdir -p /run/sshd /run/upper /run/work
-mount -t overlay none -o lowerdir=/etc,upperdir=/run/upper,workdir=/run/work /etc
-mkdir -p /etc/patroni /etc/systemd
-for folder in /var/log /var/lib/postgresql /etc/patroni /dev/shm; do mount -t tmpfs -o mode=1777 none $folder; done
-printf '%032d\\n' $1 > /etc/machine-id
-printf '[Journal]\\nReadKMsg=no\\nAudit=\\n' > /etc/systemd/journald.conf
-useradd -p '*' -d / guest
-echo 'guest ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers
-echo "127.0.1.$1 db$1" >> /etc/hosts
-install -o postgres -m 600 db$1.yml /etc/patroni/config.yml
-/lib/systemd/systemd-journald &
-until [ -S /run/systemd/journal/stdout ]; do sleep 0.1; done
-/usr/sbin/sshd -f /dev/null -h $PWD/key -o ListenAddress=127.0.1.$1 -o AuthorizedKeysFile=$PWD/key.pub -o StrictModes=no
-systemd-cat -t patroni setpriv --reuid postgres --regid postgres --init-groups /usr/bin/patroni /etc/patroni/config.yml
-"""
-
-PATRONI = """scope: shop
-name: db{n}
-restapi:
-  listen: 127.0.1.{n}:8008
-  connect_address: 127.0.1.{n}:8008
-etcd3:
-  host: 127.0.0.1:2379
-watchdog:
-  mode: "off"
-bootstrap:
-  dcs: {{ttl: 20, loop_wait: 2, retry_timeout: 8}}
-postgresql:
-  listen: 127.0.1.{n}:5432
-  connect_address: 127.0.1.{n}:5432
-  data_dir: /var/lib/postgresql/data
-  bin_dir: {programs}
-  pgpass: /var/lib/postgresql/pgpass
-  pg_hba: [host all all 127.0.0.0/8 trust, host replication all 127.0.0.0/8 trust]
-  parameters: {{logging_collector: "on", log_directory: /var/log/pg, unix_socket_directories: ""}}
-  authentication:
-    superuser: {{username: postgres, password: hunter2}}
-    replication: {{username: replicator, password: hunter2}}
-"""
+VERSION = max(path.parts[4] for path in pathlib.Path("/usr/lib/postgresql").glob("*/bin/postgres"))
+ADDRESSES = ["ssh://db1", "ssh://db2", "ssh://db3", "--since", "1h"]
+START = f"sudo systemctl start patroni@{VERSION}-shop  # on db1"
 
 
 class Hosts(Case):
-    def test_a_host_is_killed(self):
+    def setUp(self):
+        super().setUp()
         self.shell("ssh-keygen -q -t ed25519 -N '' -f key && echo \"* $(cat key.pub)\" > known")
-        self.write("config", "".join(f"Host db{n}\n HostName 127.0.1.{n}\n" for n in (1, 2, 3))
+        self.write("config", "".join(f"Host db{n}\n HostName 192.0.2.{n}\n" for n in (1, 2, 3))
                    + f"Host *\n User guest\n IdentityFile {self.folder}/key\n UserKnownHostsFile {self.folder}/known\n")
         self.write("bin/ssh", f'#!/bin/sh\nexec /usr/bin/ssh -F {self.folder}/config "$@"\n', 0o755)
-        self.write("host", HOST)
-        self.start("etcd", "etcd --data-dir etcd")
-        hosts = []
-        for n in (1, 2, 3):
-            self.write(f"db{n}.yml", PATRONI.format(n=n, programs=glob.glob("/usr/lib/postgresql/*/bin")[0]))
-            hosts.append(self.start(f"db{n}", f"unshare -muipf --mount-proc --kill-child sh host {n}"))
-            self.until(lambda n=n: request(f"http://127.0.1.{n}:8008/{'replica' if n > 1 else 'primary'}"))
-        addresses = ["ssh://db1", "ssh://db2", "ssh://db3", "--since", "1h"]
-        self.assertIn("add --sudo", self.failscope(*addresses, status=1).stderr)
-        self.until(lambda: self.report(*addresses, "--sudo")["verdict"]["status"] == "healthy", seconds=15)
+        self.shell("ip link add hosts up type bridge && ip address add 192.0.2.254/24 dev hosts")
+        self.addCleanup(self.shell, "ip link delete hosts")
+        self.hosts = {n: self.boot(n) for n in (1, 2, 3)}
+        for n in self.hosts:
+            self.until(lambda n=n: request(f"http://192.0.2.{n}:2379/health"))
+        for n in self.hosts:
+            self.write(f"start-patroni{n}", "")
+            self.until(lambda n=n: request(f"http://192.0.2.{n}:8008/{'replica' if n > 1 else 'primary'}"))
+        self.write("start-haproxy", "")
+        self.until(lambda: "primary/db3 is DOWN" in pathlib.Path(f"/proc/{self.hosts[3].pid}/root/var/log/haproxy.log").read_text())
 
-        self.start("tail", f"{BINARY} tail {' '.join(addresses)} --sudo --format text --events all")
+    def boot(self, n):
+        host = self.start(f"db{n}", f"unshare -muinpf --mount-proc --kill-child sh {TOP}/Tests/Integration/debian-host.sh {n} {VERSION}")
+        self.until(lambda: os.readlink(f"/proc/{host.pid}/ns/net") != os.readlink("/proc/self/ns/net"))
+        self.shell(f"ip link add to{host.pid} up master hosts type veth peer name eth0 netns {host.pid}")
+        return host
+
+    def kill(self, n):
+        """The link goes first, since a host without power closes no connection."""
+        self.shell(f"ip link set to{self.hosts[n].pid} down")
+        self.hosts[n].kill()
+
+    def new_leader(self):
+        return self.until(lambda: next((member["name"] for member in json.loads(request("http://192.0.2.2:8008/cluster"))["members"]
+                                        if member["role"] == "leader" and member.get("timeline") == 2), None))
+
+    def steps(self, status):
+        return [command for step in self.report(*ADDRESSES, "--sudo", status=status).get("plan") or [] for command in step["commands"]]
+
+    def test_a_host_is_killed(self):
+        self.until(lambda: self.report(*ADDRESSES, "--sudo")["verdict"]["status"] == "healthy", seconds=15)
+        self.start("tail", f"{BINARY} tail {' '.join(ADDRESSES)} --sudo --format text --events all")
         self.until(lambda: "db3" in self.output("tail"))
-        hosts[0].kill()
-        leader = self.until(lambda: next((member["name"] for member in json.loads(request("http://127.0.1.2:8008/cluster"))["members"]
-                                          if member["role"] == "leader" and member.get("timeline") == 2), None))
+        self.kill(1)
+        leader = self.new_leader()
         self.until(lambda: f"Failover db1 → {leader}" in self.output("tail") and "ssh://db1: " in self.output("tail"))
-        run = self.failscope(*addresses, "--sudo", "--format", "json", status=1)
+        run = self.failscope(*ADDRESSES, "--sudo", "--format", "json", status=1)
         report = json.loads(run.stdout)
         self.assertIn("ssh://db1: ", run.stderr)
-        self.assertNotIn("hunter2", run.stdout)
-        self.assertEqual([(each["old_primary"], each["new_primary"]) for each in report["incidents"]], [("db1", leader)])
+        self.assertNotIn("rep-pass", run.stdout)
+        self.assertNotIn("PATRONI_YML", run.stdout)
+        self.assertEqual([(each["old_primary"], each["new_primary"], each["root_cause"]["code"]) for each in report["incidents"]],
+                         [("db1", leader, "host_lost")])
         self.assertEqual(sorted(member["name"] for member in report["cluster"]["members"]), ["db1", "db2", "db3"])
-        self.assertTrue(any(source["path"].startswith(f"ssh://{leader}/var/log/pg/") for source in report["input"]["sources"]))
+        paths = [source["path"] for source in report["input"]["sources"]]
+        self.assertIn(f"ssh://{leader}/var/log/postgresql/postgresql-{VERSION}-shop.log", paths)
+        self.assertIn("ssh://db3/var/log/haproxy.log", paths)
+        self.assertIn(START, self.steps(status=1))
+
+    def test_patroni_is_stopped(self):
+        # A few rounds show how often it logs.
+        self.until(lambda: self.failscope("events", "ssh://db1", "--sudo").stdout.count("the leader with the lock") > 3)
+        self.shell("ssh db1 'sudo kill $(cat /run/patroni.pid)'")
+        self.new_leader()
+        self.until(lambda: START in self.steps(status=0), seconds=30)
+        self.assertEqual([each["root_cause"]["code"] for each in self.report(*ADDRESSES, "--sudo")["incidents"]], ["patroni_stopped"])
+
+    def test_each_account_gets_what_it_may_read(self):
+        self.until(lambda: self.report(*ADDRESSES, "--sudo")["verdict"]["status"] == "healthy", seconds=15)
+        self.assertNotIn("DOWN", self.failscope(*ADDRESSES, "--sudo").stdout)
+        self.assertIn(f"ssh://db1/etc/patroni/{VERSION}-shop.yml", self.failscope("audit", *ADDRESSES[:3], "--sudo", "--format", "json").stdout)
+        complaints = self.failscope("ssh://db1", "ssh://reader@db2", status=1).stderr
+        self.assertIn("add --sudo", complaints)
+        self.assertNotIn("--timezone", complaints)
+        for n in self.hosts:
+            self.shell(f"ssh db{n} 'cd /var/log/postgresql && sudo chgrp adm *.log && sudo chmod 640 *.log'")
+        self.shell("ssh db3 sudo logger --socket /var/lib/haproxy/dev/log a line for the syslog")
+        report = self.report(*(f"ssh://reader@db{n}" for n in self.hosts))
+        self.assertEqual(report["verdict"]["status"], "healthy")
+        for note in ("Some settings of db1 are unknown", "The journal of db3 begins within the period"):
+            self.assertIn(note, " ".join(report["input"]["warnings"]))
