@@ -63,6 +63,7 @@ let package = Package(
     // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
     .target(name: "Vocabulary", swiftSettings: settings),
     .target(name: "Parsers", dependencies: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: settings),
+    .target(name: "Secrets", swiftSettings: settings),
     .target(name: "JSON", swiftSettings: settings),
     .target(
       name: "Model",
@@ -81,7 +82,7 @@ let package = Package(
     ),
     .target(
       name: "Configuration",
-      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Model", "Parsers"],
+      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Model", "Parsers", "Secrets"],
       swiftSettings: settings
     ),
     .target(
@@ -98,7 +99,7 @@ let package = Package(
     .target(name: "State", dependencies: ["Model"], swiftSettings: settings),
     .target(
       name: "Timeline",
-      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Clocks", "Model", "State"],
+      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Clocks", "Model", "Secrets", "State"],
       swiftSettings: settings
     ),
     .target(
@@ -113,7 +114,7 @@ let package = Package(
     ),
     .target(
       name: "Reporting",
-      dependencies: ["Hashing", "Platform", "Model", "Configuration", "Diagnosis", "Remediation"],
+      dependencies: ["Hashing", "Platform", "Model", "Configuration", "Diagnosis", "Remediation", "Secrets"],
       resources: [.embedInCode("HTML/Assets/report.css"), .embedInCode("HTML/Assets/report.js")],
       swiftSettings: settings
     ),
@@ -132,7 +133,7 @@ let package = Package(
       name: "Hosts",
       dependencies: [
         .product(name: "Algorithms", package: "swift-algorithms"), "CByteScan", "Platform", "Model", "Reading",
-        "WebClient",
+        "Secrets", "WebClient",
       ],
       resources: [.embedInCode("collect.sh"), .embedInCode("secrets.sh")],
       swiftSettings: settings

@@ -15,7 +15,12 @@ extension Setting {
 
   /// Whether both are known, and are no two spellings of one value.
   func differs(from other: Setting) -> Bool {
-    if let fingerprint, let others = other.fingerprint { return fingerprint != others }
+    // A host would have shown the same value in both places.
+    if fingerprint != nil, other.printable != nil { return true }
+    if other.fingerprint != nil, printable != nil { return true }
+    if let fingerprint, let others = other.fingerprint {
+      return fingerprint.series == others.series && fingerprint != others
+    }
     guard let value, let others = other.value, value.lowercased() != others.lowercased() else { return false }
     if let isOn, ![value, others].contains("quorum"), isOn == other.isOn { return false }
     guard let size, let otherSize = other.size else { return true }

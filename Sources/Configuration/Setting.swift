@@ -1,4 +1,5 @@
 import Algorithms
+import Secrets
 
 /// One value in a configuration, with its place.
 public struct Setting: Hashable, Sendable {
@@ -9,8 +10,13 @@ public struct Setting: Hashable, Sendable {
   public let path: String
   public let line: Int
   var form = Form.key
-  /// Of a hidden command, so that two can be compared.
-  private(set) var fingerprint: Int?
+  /// Of a hidden value, so that two can be compared; each host has a series of its own.
+  private(set) var fingerprint: Fingerprint?
+
+  struct Fingerprint: Hashable {
+    var series = ""
+    let number: Int
+  }
 
   /// How it is written, which a correction has to follow.
   enum Form: Hashable {
@@ -18,17 +24,22 @@ public struct Setting: Hashable, Sendable {
     case variable(prefix: String)
   }
 
-  /// Commands and connection strings often hold a password, too.
-  private static let secrets = ["pass", "secret", "token", "command", "conninfo", "credential", "auth", "key"]
-
   init(_ key: String, _ text: some StringProtocol, path: String, line: Int) {
-    let name = key.split(separator: ".").last?.lowercased() ?? ""
-    let isSecret = !text.isEmpty && Self.secrets.contains(where: name.contains)
-    (self.key, self.text, self.path, self.line) = (key, isSecret ? String(Template.mark) : String(text), path, line)
-    // A host has put that word in place of a secret.
-    if name.hasSuffix("_command"), text.known != nil, !text.contains("hidden") {
-      fingerprint = String(text).filter { $0.isLetter || $0.isNumber }.hashValue
+    let (name, text) = (String(key.split(separator: ".").last ?? ""), String(text))
+    var isHidden = false
+    if !name.isEmpty, !text.isEmpty {
+      // A host has put that word in place of a value.
+      let parts = text.hasPrefix("hidden-") ? text.split(separator: "-") : []
+      if parts.count == 3, let number = Int(parts[2]) {
+        fingerprint = Fingerprint(series: String(parts[1]), number: number)
+      } else if name.hasSuffix("_command"), text.known != nil, !text.contains("hidden") {
+        fingerprint = Fingerprint(number: text.filter { $0.isLetter || $0.isNumber }.hashValue)
+      }
+      isHidden =
+        fingerprint != nil || text == "hidden" || text == SecretRule.mark || name.hasSuffix("conninfo")
+        || SecretRule.namesSecret(name) || SecretRule.namesCommand(name)
     }
+    (self.key, self.text, self.path, self.line) = (key, isHidden ? String(Template.mark) : text, path, line)
   }
 
   func with(key: String? = nil, text: String? = nil, form: Form? = nil) -> Setting {
@@ -42,8 +53,8 @@ public struct Setting: Hashable, Sendable {
   var name: String { String(key.split(separator: ".").last ?? "") }
   /// Nil if it is not known.
   public var value: String? { text.known }
-  /// The value, unless it may be a connection string with a password.
-  var printable: String? { text.contains(where: "=@".contains) ? nil : value }
+  /// The value, if it is known to be safe.
+  var printable: String? { SecretRule.isSafe(text, named: writtenName) ? value : nil }
   var number: Int? { value.flatMap { Int32($0) }.map(Int.init) }
   var address: Address { Address(text) }
   var addresses: [Address] { text.split(separator: ",").map { Address($0.unquoted) } }

@@ -1,4 +1,5 @@
 public import Model
+import Secrets
 
 /// The POSIX script that runs on a host.
 public enum HostScript {
@@ -16,6 +17,7 @@ public enum HostScript {
   static func text(_ task: String, _ variables: [String: String]) -> String {
     let values = variables.map { "\($0)='\($1)'\n" }.sorted().joined()
     let functions = String(decoding: PackageResources.collect_sh + [0x0A] + PackageResources.secrets_sh, as: UTF8.self)
-    return "#!/bin/sh\n\(values)\(functions)\nmain \(task) < /dev/null\n"
+    let rule = SecretRule.lists.map { ([$0.name] + $0.words).joined(separator: " ") }.joined(separator: "\n")
+    return "#!/bin/sh\n\(values)secret_rule='\(rule)'\n\(functions)\nmain \(task) < /dev/null\n"
   }
 }

@@ -1,4 +1,5 @@
 public import Model
+import Secrets
 
 /// The settings that lines print or imply.
 extension Observations {
@@ -6,8 +7,6 @@ extension Observations {
 
   /// The limit of reported settings.
   private static let most = 12
-  /// Settings with these words in their names may contain secrets.
-  private static let confidential = ["password", "passphrase", "command", "conninfo", "secret"]
 
   /// The last printed value of each setting, in the order in which they first appear.
   private var changed: [ObservedSetting] {
@@ -15,7 +14,7 @@ extension Observations {
     var last: [String: Occurrence] = [:]
     for line in occurrences.of(.serverParameterChanged) {
       guard let name = line[.setting], let value = line[.value], !value.isEmpty,
-        !Self.confidential.contains(where: { name.lowercased().contains($0) })
+        name != "primary_conninfo", !SecretRule.isSecret(value, ofParameter: name)
       else { continue }
       if last[name] == nil { names.append(name) }
       last[name] = line

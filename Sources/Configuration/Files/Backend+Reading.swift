@@ -1,9 +1,7 @@
 import Algorithms
+import Secrets
 
 extension Backend {
-  static let sectionKinds =
-    "global defaults listen frontend backend resolvers peers userlist mailers cache ring program http-errors".words
-
   /// A file without `defaults` of its own, as in `conf.d`, continues the nearest one that has them.
   static func all(in documents: [Document]) -> [Backend] {
     let (parts, mains) = documents.partitioned { $0.lines.contains { $0.text.words.first == "defaults" } }
@@ -21,7 +19,7 @@ extension Backend {
     var defaults: [String?: Int] = [:]
     for document in documents {
       for line in document.lines {
-        guard sectionKinds.contains(line.text.words[0]) else {
+        guard SecretRule.proxySections.contains(line.text.words[0]) else {
           if !sections.isEmpty { sections[sections.count - 1].take(line) }
           continue
         }

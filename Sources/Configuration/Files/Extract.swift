@@ -1,5 +1,6 @@
 import Algorithms
 import Model
+import Secrets
 
 /// A document as a text that may be shared: all its keys, but only values of kinds that hold no secret.
 extension Document {
@@ -28,39 +29,30 @@ extension Document {
 }
 
 extension Setting {
-  private static let textKeys = Set(
-    """
-    scope name listen connect_address host hosts protocol data_dir bin_dir username mode level wal_level certfile pg_hba
-    initdb synchronous_standby_names initial-cluster advertise-client-urls listen-client-urls version pool_mode hostname
-    container_name
-    """.words
-  )
-  /// Parts of the keys of numbers; any other number might be a password.
-  private static let numberKeys =
-    "ttl wait timeout retry max size count segments port priority retention pool group".words
-  private static let directives = Set(
-    Backend.sectionKinds
-      + "mode timeout option http-check tcp-check no server server-template default-server default_backend use_backend"
-      .words
-  )
-
-  fileprivate var harmless: Setting {
-    let name = key.split(separator: ".").last { Int($0) == nil }.map(String.init) ?? ""
-    if isOn != nil || seconds() ?? megabytes != nil && Self.numberKeys.contains(where: name.contains) { return self }
-    guard Self.textKeys.contains(name), !text.contains("@") else { return unknown }
-    // The options of an access rule may have LDAP's password.
-    return name == "pg_hba" ? with(text: text.words.prefix { !$0.contains("=") }.joined(separator: " ")) : self
+  /// That of a parameter may have dots, and the items of a list have the list's.
+  var writtenName: String {
+    key.firstRange(of: "parameters.").map { String(key[$0.upperBound...]) }
+      ?? String(key.split(separator: ".").last { Int($0) == nil } ?? "")
   }
 
-  /// Without what a check sends after its path, and without conditions, which may compare tokens.
-  fileprivate var harmlessDirective: Setting? {
-    guard let verb = text.words.first, Self.directives.contains(verb) else { return nil }
-    var words = text.words.prefix { !["hdr", "body", "if", "unless", "agent-send", "cookie"].contains($0) }
-    if let sent = words.firstIndex(where: { $0 == "httpchk" || $0.hasPrefix("send") && verb.hasSuffix("-check") }) {
-      let path = text.words.first { $0.hasPrefix("/") || $0.first == Template.mark }
-      let bare = path.map { String($0.prefix { $0 != "?" && $0 != "\\" }) }
-      words = words[...sent] + (bare.map { verb == "http-check" ? ["uri", $0] : [$0] } ?? [])
+  /// For evidence, which has the first word of a value; that is safe in HAProxy's directives and options.
+  var citable: Setting {
+    let isOfProxy = key.isEmpty || key.contains(" ") || Backend.Server.valued.contains(key)
+    return isOfProxy ? self : harmless
+  }
+
+  fileprivate var harmless: Setting {
+    guard writtenName == "pg_hba", case let count = SecretRule.safeCount(ofAccessRule: text.words), count > 0 else {
+      return SecretRule.isSafe(text, named: writtenName) ? self : unknown
     }
-    return with(text: words.joined(separator: " "))
+    return with(text: text.words.prefix(count).joined(separator: " "))
+  }
+
+  fileprivate var harmlessDirective: Setting? {
+    guard case let words = text.words, words.first.map(SecretRule.isProxyVerb) == true else { return nil }
+    let parts = zip(words, SecretRule.safeParts(ofDirective: words)).compactMap {
+      $1 ?? ($0.known == nil ? String(Template.mark) : nil)
+    }
+    return with(text: parts.joined(separator: " "))
   }
 }

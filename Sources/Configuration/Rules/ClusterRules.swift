@@ -59,16 +59,17 @@ extension ClusterConfiguration {
       return file.settings.all.filter { $0.key.allSatisfy { $0.isLetter || $0.isNumber || "._".contains($0) } }.map {
         altered in
         let key = "postgresql.parameters." + altered.key
-        guard let managed = member.inForce(key), altered.differs(from: managed) else { return nil }
+        let parameter = altered.with(key: key)
+        guard let managed = member.inForce(key), parameter.differs(from: managed) else { return nil }
         // Patroni passes these on the command line, which wins.
         let wins = ConfiguredMember.clusterOnly[key] == nil || altered.key == "wal_keep_size"
         let adoption =
           managed == member.own[key]
-          ? managed.rewritten(altered.yaml) + "  # in postgresql.parameters" : member.tune([(key, altered.yaml)])
+          ? managed.rewritten(parameter.yaml) + "  # in postgresql.parameters" : member.tune([(key, parameter.yaml)])
         return Finding(
           wins ? .settingOverridden : .settingIgnored,
           at: altered,
-          "ALTER SYSTEM has set \(altered.key) to \(altered.printable ?? "one value"), and Patroni to \(managed.printable ?? "another").",
+          "ALTER SYSTEM has set \(altered.key) to \(parameter.printable ?? "one value"), and Patroni to \(managed.printable ?? "another").",
           question: wins ? "Is the altered value meant for all members?" : nil,
           instead: (wins ? adoption + "\n# if it was set by mistake: " : "") + "ALTER SYSTEM RESET \(altered.key);"
         )
