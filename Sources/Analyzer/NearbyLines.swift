@@ -10,6 +10,8 @@ public struct NearbyLine: Sendable {
   public let number: Int, arrival: Int
   public let text: String
   public let at: Instant
+  /// The prose and configuration just before it, which show whether it goes on with a secret.
+  public let omitted: [String]
 }
 
 extension AnalysisResult {
@@ -26,10 +28,12 @@ extension AnalysisResult {
     }
     let radius = (0..<Self.mostLines).partitioningIndex { count($0) > Self.mostLines }
     var reader = LineReader(plan: plan)
-    var (first, ahead) = (reader.post(catalogue).batches[...], anchors[...])
+    let (post, batches) = reader.post(catalogue)
+    var (first, ahead, posted, omitted) = (batches[...], anchors[...], post?.lines[...], [String]())
     var (lines, latest, begun) = ([NearbyLine](), [SourceID: Instant](), Set<SourceID>())
     while !ahead.isEmpty, let batch = first.popFirst() ?? reader.next() {
       for (arrival, record) in zip(batch.firstArrival..., batch.lines) {
+        if let line = posted?.popFirst(), record.length == 0 { omitted.append(line.text) }
         ahead = ahead.drop { $0 + radius < arrival }
         guard let anchor = ahead.first, anchor - radius <= arrival else {
           if !begun.isEmpty { (begun, latest) = ([], [:]) }
@@ -51,7 +55,16 @@ extension AnalysisResult {
           .last?.at ?? known?.at ?? report.input.firstAt ?? .undated
         begun.insert(source)
         latest[source] = at
-        lines.append(NearbyLine(source: source, number: Int(record.number), arrival: arrival, text: text, at: at))
+        lines.append(
+          NearbyLine(
+            source: source,
+            number: Int(record.number),
+            arrival: arrival,
+            text: text,
+            at: at,
+            omitted: exchange(&omitted, with: [])
+          )
+        )
       }
     }
     return lines

@@ -135,7 +135,7 @@ public struct LiveAnalysis: ~Copyable {
   }
 
   private func liveEvent(_ event: Event, at: Instant, revision: Int = 0, source: String) -> LiveEvent {
-    let event = event.changingTexts(redactor.redacted)
+    let event = redactor.redacted(event)
     return LiveEvent(event: event, at: at, revision: revision, source: source, member: members[source])
   }
 

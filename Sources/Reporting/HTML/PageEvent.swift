@@ -13,6 +13,8 @@ public struct PageEvent: Hashable, Sendable {
   /// The kind of event, such as `client.write_failed`; empty for other lines.
   public var kind: String
   public var text: String
+  /// The lines before it that only the redactor reads.
+  public var omitted: [String] = []
 
   /// The most that a page has.
   public static let most = 30_000

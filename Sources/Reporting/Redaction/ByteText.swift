@@ -4,6 +4,8 @@ struct ByteText {
 
   init(_ text: String) { bytes = Array(text.utf8) }
 
+  init(_ bytes: ArraySlice<UInt8>) { self.bytes = Array(bytes) }
+
   var text: String { String(decoding: bytes, as: UTF8.self) }
 
   var count: Int { bytes.count }
@@ -59,6 +61,29 @@ struct ByteText {
     return index
   }
 
+  /// The first index whose byte fits, or the end of the range.
+  func first(in range: Range<Int>, where fits: (UInt8) -> Bool) -> Int {
+    var index = range.lowerBound
+    while index < range.upperBound, !fits(bytes[index]) { index += 1 }
+    return index
+  }
+
+  func trimmed(_ range: Range<Int>) -> Range<Int> {
+    var (start, end) = (first(in: range) { $0 > .blank }, range.upperBound)
+    while end > start, bytes[end - 1] <= .blank { end -= 1 }
+    return start..<end
+  }
+
+  func unquoted(_ range: Range<Int>) -> Range<Int> {
+    let isQuoted = range.count > 1 && Self.isQuote(bytes[range.lowerBound])
+    return isQuoted && bytes[range.lowerBound] == bytes[range.upperBound - 1] ? range.dropFirst().dropLast() : range
+  }
+
+  /// Whether a time such as `21:57:03` begins at `index`.
+  func isTime(at index: Int) -> Bool {
+    at(index + 2) == .colon && at(index + 5) == .colon && Self.isDigit(at(index + 1)) && Self.isDigit(at(index + 4))
+  }
+
   /// The word at `start`, or the single byte there if it is not part of a word.
   func firstWord(from start: Int) -> ArraySlice<UInt8> {
     var end = start
@@ -85,6 +110,10 @@ struct ByteText {
   static func isWord(_ byte: UInt8) -> Bool {
     isLetter(byte) || isDigit(byte) || byte == UInt8(ascii: "_") || byte >= 0x80
   }
+
+  static func isName(_ byte: UInt8) -> Bool { isWord(byte) || byte == .hyphen || byte == .dot }
+
+  static func isQuote(_ byte: UInt8) -> Bool { byte == .quote || byte == .apostrophe }
 
   static func isLetter(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(lowercased(byte)) }
 

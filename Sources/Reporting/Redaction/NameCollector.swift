@@ -94,7 +94,9 @@ public struct NameCollector: Sendable {
     switch ByteText.lowercased(text[index]) {
     case UInt8(ascii: "h"): addValue(after: ["hostname", "hostaddr", "host name", "host"], .node, text, index)
     case UInt8(ascii: "n"): addValue(after: ["namespace"], .cluster, text, index)
-    case UInt8(ascii: "p"): addValue(after: ["project-name", "project"], .cluster, text, index)
+    case UInt8(ascii: "p"):
+      addValue(after: ["project-name", "project"], .cluster, text, index)
+      addInstance(text, index)
     case UInt8(ascii: "i"): addValue(after: ["identity"], .user, text, index)
     case UInt8(ascii: "l"): addValue(after: ["ldapserver"], .node, text, index)
     case UInt8(ascii: "u"): addValue(after: ["username", "user"], .user, text, index)
@@ -116,14 +118,14 @@ public struct NameCollector: Sendable {
     guard let key = keys.first(where: { text.has($0, at: index) }) else { return }
     var place = index + key.utf8CodeUnitCount
     guard !ByteText.isWord(text.at(place)) else { return }
-    let isQuotedKey = Self.isQuote(text.at(place))
+    let isQuotedKey = ByteText.isQuote(text.at(place))
     if isQuotedKey { place += 1 }
     place = text.skipping([.blank], from: place)
     let mark = text.at(place)
     let hasMark = mark == .equals || isQuotedKey && mark == .colon
     if hasMark { place = text.skipping([.blank], from: place + 1) }
     let quote = text.at(place)
-    if Self.isQuote(quote), hasMark || !isQuotedKey {
+    if ByteText.isQuote(quote), hasMark || !isQuotedKey {
       let end = text.upTo([quote], from: place + 1, within: Self.maxValueLength)
       if text.at(end) == quote { addList(text.text(place + 1..<end), kind) }
     } else if mark == .equals {
@@ -137,6 +139,17 @@ public struct NameCollector: Sendable {
     where !name.hasPrefix("/") && !name.contains(" ") {
       addName(String(name), kind)
     }
+  }
+
+  /// Debian names folders and units after the cluster: `postgresql/15/shop`, `postgresql@15-shop`.
+  private mutating func addInstance(_ text: ByteText, _ index: Int) {
+    guard text.has("postgresql", at: index), "/@-".utf8.contains(text.at(index + 10)) else { return }
+    let end = text.first(in: (index + 11..<text.count).prefix(3)) { !ByteText.isDigit($0) && $0 != .dot }
+    guard end > index + 11, "/-".utf8.contains(text.at(end)), ByteText.isLetter(text.at(end + 1)) else { return }
+    let rest = (end + 1..<text.count).prefix(Self.maxValueLength)
+    let name = text.text(end + 1..<text.first(in: rest) { !ByteText.isWord($0) && $0 != .hyphen })
+    let isOfPrograms = text.has("usr/lib/", at: index - 8) || text.has("share/", at: index - 6)
+    if !isOfPrograms, name != "bin" { addName(name, .cluster) }
   }
 
   /// PgBouncer's prefix for clients (`C-`) and servers (`S-`): `C-0x55d0: database/user@address:port` (`src/util.c`).
@@ -188,8 +201,6 @@ public struct NameCollector: Sendable {
     guard kind == .address || kind == .number || !GenericWords.contains(name) else { return }
     names[kind, default: []].insert(name)
   }
-
-  private static func isQuote(_ byte: UInt8) -> Bool { byte == .quote || byte == .apostrophe }
 
   /// Limits the search from each position, so that long lines do not take too long.
   private static let maxValueLength = 256

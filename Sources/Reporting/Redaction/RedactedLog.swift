@@ -1,25 +1,45 @@
 /// Redacts the lines of one log in their order, since a statement may have several.
-public struct LogRedactor {
+public struct LogRedactor: Sendable {
   private let redactor: Redactor
   /// By the service of Docker Compose, whose lines are mixed with those of the others.
   private var statements: [ArraySlice<UInt8>: StatementMask.Open] = [:]
   private var openColumn: Int?
+  private var settings = PastedSettings()
 
-  public init(_ redactor: Redactor) { self.redactor = redactor }
+  public init(_ redactor: Redactor = Redactor(plan: RedactionPlan())) { self.redactor = redactor }
 
   public mutating func redacted(_ line: String) -> String {
-    let masked = masked(line)
+    let masked = masked(ByteText(line)) ?? line
     return redactor.unknownWords?.hidden(in: masked, isLog: true) ?? masked
   }
 
-  private mutating func masked(_ line: String) -> String {
-    let text = ByteText(line)
+  /// Nil if the line has nothing to hide.
+  public mutating func changed(_ line: ArraySlice<UInt8>) -> [UInt8]? {
+    masked(ByteText(line)).flatMap { $0 == String(decoding: line, as: UTF8.self) ? nil : Array($0.utf8) }
+  }
+
+  private mutating func masked(_ line: ByteText) -> String? {
+    let wasInColumn = openColumn != nil
+    let masked = maskedMessage(line)
+    // The lines of a statement or of a column only look like settings.
+    guard redactor.hidesSecrets, openColumn == nil, statements.isEmpty || statements[Self.service(of: line)] == nil
+    else {
+      return masked
+    }
+    var text = line
+    let found = settings.replacements(in: text)
+    text.replace(found)
+    return found.isEmpty || wasInColumn ? masked : redactor.redacted(text.text)
+  }
+
+  private mutating func maskedMessage(_ text: ByteText) -> String? {
     // A record that was cut off must not take the lines of other programs for its column.
     if openColumn != nil, text.at(4) == .hyphen, (statements[[]] ?? .init()).isEnded(by: text, from: 0) {
       (openColumn, statements[[]]) = (nil, nil)
     }
     let isCSV = openColumn != nil || QuotedField.isCSVLog(text)
-    guard isCSV || !statements.isEmpty || redactor.mayChange(line) else { return line }
+    guard isCSV || !statements.isEmpty || redactor.hidesNames || KeywordFinder.all.firstIndex(in: text, from: 0) != nil
+    else { return nil }
     let service = isCSV ? [] : Self.service(of: text)
     let redacted = redactor.redacted(text, statement: &statements[service], openColumn: openColumn)
     // Behind a collector's prefix, the next line would not begin within the column.

@@ -1,4 +1,5 @@
 public import Model
+import Secrets
 
 extension Redactor {
   /// Collects the names in a report and in `texts`, in addition to `names`.
@@ -15,21 +16,29 @@ extension Redactor {
 
   /// Redacts all texts of the report, and derives incident ids from the redacted names.
   public func redacted(_ report: Report) -> Report {
-    var cache = RedactionCache()
+    var (cache, lines) = (RedactionCache(), RedactionCache())
     var redacted = report
     if hidesNames {
       // Files that were not read may be named after servers and people that no log line reveals.
       redacted.input.warnings.removeAll(where: OtherFilesNote.isPart)
     }
+    for (index, setting) in report.settingsObserved.enumerated() where setting.problem != nil {
+      if isSecret(setting.value, of: setting.setting) { redacted.settingsObserved[index].value = SecretRule.mark }
+    }
     redacted.changeTexts { text, origin in
-      guard mayChange(text) else { return }
-      // SQL in a command must not be hidden.
-      text = origin == .command || origin == .step ? renamed(text) : cache.text(for: text, self.redacted)
+      switch origin {
+      case .line: text = lines.text(for: text, self.redactedLine)
+      case .command, .step: if mayChange(text) { text = self.redactedAdvice(text) }
+      case .log, .sentence: if mayChange(text) { text = cache.text(for: text, self.redacted) }
+      }
     }
     if let unknownWords {
       redacted.changeTexts { text, origin in if origin == .line { text = unknownWords.hidden(in: text, isLog: true) } }
       redacted.changeTexts { text, origin in
         if origin == .log || origin == .sentence { text = unknownWords.hidden(in: text, isLog: false) }
+      }
+      redacted.changeTexts { text, origin in
+        if origin == .command || origin == .step { text = unknownWords.hidden(inPathsOf: text) }
       }
     }
     let cluster = redacted.cluster.name
@@ -40,6 +49,20 @@ extension Redactor {
     return redacted
   }
 
+  /// The value of a parameter stands in a field of its own, where nothing shows that it is secret.
+  public func redacted(_ event: Event) -> Event {
+    let secrets = [event.fields[.value], event.fields[.oldValue]].filter { isSecret($0, of: event.fields[.setting]) }
+    return event.changingTexts {
+      secrets.contains($0)
+        ? SecretRule.mark : $0 == event.text && event.kind.routine == .never ? redactedLine($0) : redacted($0)
+    }
+  }
+
+  private func isSecret(_ value: String?, of parameter: String?) -> Bool {
+    guard hidesSecrets, let value, let parameter else { return false }
+    return SecretRule.isSecret(value, ofParameter: parameter)
+  }
+
   /// The lines must be in the order of their input.
   public func redacted(_ events: [PageEvent]) -> [PageEvent] {
     var logs: [String: LogRedactor] = [:]
@@ -48,6 +71,7 @@ extension Redactor {
       (hidden.source, hidden.component, hidden.member) = (
         redacted(event.source), redacted(event.component), event.member.map(redacted)
       )
+      for line in event.omitted { _ = logs[event.source, default: LogRedactor(self)].changed(ArraySlice(line.utf8)) }
       hidden.text = logs[event.source, default: LogRedactor(self)].redacted(event.text)
       return hidden
     }

@@ -2,7 +2,7 @@
 public struct Redactor: Sendable {
   private let plan: RedactionPlan
   private let pseudonyms: Pseudonyms
-  let hidesNames: Bool
+  public let hidesNames: Bool
   let unknownWords: UnknownWords?
 
   /// `names` must come from all texts that will be redacted.
@@ -11,6 +11,27 @@ public struct Redactor: Sendable {
     unknownWords = plan.vocabulary.map(UnknownWords.init)
     pseudonyms = Pseudonyms(names, plan: plan)
     hidesNames = plan.hidden.contains { $0 != .sql }
+  }
+
+  var hidesSecrets: Bool { !plan.showsSecrets }
+
+  public static func holdsSecret(_ text: String) -> Bool {
+    var mask = SecretMask()
+    return !mask.replacements(in: ByteText(text)).isEmpty
+  }
+
+  /// For a whole line without those before it.
+  func redactedLine(_ line: String) -> String {
+    var (text, settings) = (ByteText(line), PastedSettings())
+    if hidesSecrets { text.replace(settings.replacements(in: text)) }
+    return redacted(text.text)
+  }
+
+  /// Its SQL and its placeholders stay, so that it can still be pasted.
+  func redactedAdvice(_ advice: String) -> String {
+    var (text, mask) = (ByteText(advice), SecretMask(isAdvice: true))
+    if hidesSecrets { text.replace(mask.replacements(in: text)) }
+    return renamed(text.text)
   }
 
   /// A fast check that lets most texts skip the redaction.

@@ -1,17 +1,35 @@
-/// Finds passwords, password hashes and tokens.
+import Secrets
+
+/// Finds in free text what `SecretRule` calls secret.
 struct SecretMask: Mask {
+  /// Advice speaks of passwords and has placeholders for them, so only what a log can have put there is hidden.
+  var isAdvice = false
+
   func replacements(inWhole field: QuotedField, of text: ByteText) -> [Replacement]? { nil }
 
   func mask(_ text: ByteText, at keyword: Int, into replacements: inout [Replacement]) -> Int? {
-    guard let range = Self.secret(in: text, at: keyword), !range.isEmpty else { return nil }
-    if !text.has("[hidden]", at: range.lowerBound) {
-      replacements.append(Replacement(range: range, replacement: "[hidden]"))
+    let message =
+      isAdvice
+      ? nil : Self.secrets(inMessage: text, at: keyword) ?? Self.arguments(ofCommandIn: text, at: keyword).map { [$0] }
+    guard let ranges = message ?? Self.secret(in: text, at: keyword).map({ [$0] }) else { return nil }
+    for range in ranges where !range.isEmpty && !(isAdvice && Self.isOfAdvice(range, in: text)) {
+      // The mask for statements has been there.
+      if range.count == 1, text.has("?", at: range.lowerBound) { continue }
+      replacements.append(Replacement(range: range, replacement: SecretRule.mark))
     }
-    return range.upperBound
+    return ranges.last?.upperBound
+  }
+
+  private static func isOfAdvice(_ range: Range<Int>, in text: ByteText) -> Bool {
+    text.at(range.lowerBound - 1) == .blank || text[range.lowerBound] == .dollar
+      || !text.bytes[range].prefix { $0 != .comma }.contains { ByteText.isDigit($0) || (0x61...0x7A).contains($0) }
   }
 
   /// Words that precede a secret, or begin it.
-  static let keywords: [StaticString] = keys + leads + conditions + ["-u ", "--user ", "://", "scram-sha-256$", "md5"]
+  static let keywords: [StaticString] = Array(
+    [keys, SecretRule.commandEndings, leads, phrases, conditions, ["-u ", "--user ", "://", "scram-sha-256$", "md5"]]
+      .joined()
+  )
 
   private static func secret(in text: ByteText, at index: Int) -> Range<Int>? {
     if let lead = conditions.first(where: { text.has($0, at: index) }) {
@@ -31,7 +49,8 @@ struct SecretMask: Mask {
     if let lead = leads.first(where: { text.has($0, at: index) }) {
       return extent(in: text, from: index + lead.utf8CodeUnitCount)
     }
-    guard let key = keys.first(where: { text.has($0, at: index) }) else { return nil }
+    let word = SecretRule.secretWords.first { text.has($0, at: index) }
+    guard let key = word ?? ending(in: text, at: index) else { return nil }
     let isHeader = text.has("authorization", at: index)
     var place = index + key.utf8CodeUnitCount
     let longest = place + maxKeyLength
@@ -43,10 +62,15 @@ struct SecretMask: Mask {
     let mark = text.at(place)
     guard mark == .equals || mark == .colon else {
       let isArgument = place == index + key.utf8CodeUnitCount + 1 && text.at(place - 1) == .blank && mark != .hyphen
-      return isArgument && isOption(text, endingAt: index) ? extent(in: text, from: place) : nil
+      let isLiteral = mark == .apostrophe && text.has("password", at: index)
+      return isArgument && (isLiteral || isOption(text, endingAt: index)) ? extent(in: text, from: place) : nil
     }
     place = text.skipping([.blank], from: place + 1)
     guard mark == .equals || isQuotedKey || isHeader || text.at(place - 1) == .blank else { return nil }
+    // A file such as `server.key` stands before the colon of many errors.
+    guard word != nil || mark == .equals || isQuotedKey && (quotes + [.backslash]).contains(text.at(place)) else {
+      return nil
+    }
     let ends = isQuotedKey ? valueEnds : separators[text.at(index - 1)].map { [$0, .blank, .tab, .lineFeed, .quote] }
     var value = extent(in: text, from: place, ends: isHeader ? quotes + [.lineFeed] : ends)
     guard let ends, !isHeader, !isQuotedKey, value.lowerBound == place else { return value }
@@ -57,6 +81,17 @@ struct SecretMask: Mask {
       value = place..<text.upTo(ends, from: next)
     }
     return value
+  }
+
+  /// A bare `key` is one of etcd or of a table.
+  private static func ending(in text: ByteText, at index: Int) -> StaticString? {
+    let ending = SecretRule.secretEndings.first {
+      text.has($0, at: index) && !ByteText.isName(text.at(index + $0.utf8CodeUnitCount))
+    }
+    guard let ending else { return nil }
+    let start = (index - maxKeyLength..<index).last { !ByteText.isName(text.at($0)) }.map { $0 + 1 } ?? index - 1
+    let name = text.text(start..<index + ending.utf8CodeUnitCount)
+    return name.lowercased() != "key" && SecretRule.namesSecret(name) ? ending : nil
   }
 
   /// Whether the key at `index` ends an option that takes a value, such as `--password` or `--db-password`.
@@ -70,26 +105,27 @@ struct SecretMask: Mask {
 
   /// The secret follows these directly; as keys they would match too many other words.
   private static let leads: [StaticString] = [
-    "_key=", "-key=", "_pass=", "-pass=", "sshpass -p ", "?sig=", "&sig=", "signature=",
+    "sshpass -p ", "sshpass -p", "?sig=", "&sig=", "?key=", "&key=", "stats auth ", "insecure-password ", "-pass pass:",
   ]
   /// The plans of auto_explain repeat the literals of a statement.
   private static let conditions: [StaticString] = ["filter: (", "cond: ("]
 
-  private static let keys: [StaticString] = [
-    "password", "passphrase", "passwd", "pwd", "secret", "token", "api_key", "api-key", "apikey", "access_key",
-    "authorization",
-  ]
+  private static let keys = SecretRule.secretWords + SecretRule.secretEndings
 
   /// The value, without its quotes.
-  private static func extent(in text: ByteText, from start: Int, ends: [UInt8]? = nil) -> Range<Int> {
+  static func extent(in text: ByteText, from start: Int, ends: [UInt8]? = nil) -> Range<Int> {
     var place = start
     if text.has("[hidden]", at: place) { return place..<place }
     if text.at(place) == .backslash, quotes.contains(text.at(place + 1)) { place += 1 }
     let quote = text.at(place)
     if quotes.contains(quote) {
+      // Within a quoted connection string, the quotes of a value are doubled.
+      if text.at(place + 1) == quote, ByteText.isWord(text.at(place + 2)) {
+        return place + 2..<text.upTo([quote], from: place + 2)
+      }
       var end = place + 1
-      while end < text.count, text[end] != quote {
-        if text[end] == .backslash, text.at(end + 1) == quote, place == start { end += 1 }
+      while end < text.count, text[end] != quote || quote == .apostrophe && text.at(end + 1) == quote {
+        if text[end] == .backslash || text[end] == quote, text.at(end + 1) == quote, place == start { end += 1 }
         end += 1
       }
       let isEscaped = place > start && end > place + 1 && text.at(end - 1) == .backslash

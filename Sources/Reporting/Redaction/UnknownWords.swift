@@ -50,6 +50,16 @@ final class UnknownWords: Sendable {
     return String(decoding: result, as: UTF8.self)
   }
 
+  /// For advice, whose paths come from logs and configurations while its other words are ours.
+  func hidden(inPathsOf text: String) -> String {
+    text.split(separator: " ", omittingEmptySubsequences: false).map { word in
+      guard let slash = word.firstIndex(of: "/"), word[..<slash].last.map("='\"`(".contains) ?? true else {
+        return String(word)
+      }
+      return word[..<slash] + hidden(in: String(word[slash...]), isLog: true)
+    }.joined(separator: " ")
+  }
+
   private func number(of word: String, isNew: Bool) -> Int? {
     numbers.withLock { numbers in
       // Further words share a number, so that memory is bounded.

@@ -27,7 +27,7 @@ struct EventText {
       Self.place(of: event, sources).padded(to: widths.place),
       visible(event.component.name).padded(to: widths.component),
       event.kind.rawValue.padded(to: widths.kind),
-      visible(redactor.redacted(event.text)),
+      visible(redactor.redacted(event).text),
     ]
     .joined(separator: "  ")
   }
@@ -41,7 +41,8 @@ struct EventText {
 extension TimedEvent {
   /// The event as a JSON object with the same keys for every event; unknown values are null.
   func json(source: String, member: String?, redactor: Redactor) -> JSONValue {
-    let fields = event.fields.all.map { JSONMember($0.field.rawValue, .string(redactor.redacted($0.value))) }
+    let event = redactor.redacted(event)
+    let fields = event.fields.all.map { JSONMember($0.field.rawValue, .string($0.value)) }
     return .object([
       JSONMember("at", .string(at.rfc3339)),
       JSONMember("uncertainty_s", .number(uncertainty)),
@@ -55,7 +56,7 @@ extension TimedEvent {
       JSONMember("level", event.level.map { .string($0.name) } ?? .null),
       JSONMember("pid", event.processID.map(JSONValue.integer) ?? .null),
       JSONMember("fields", .object(fields)),
-      JSONMember("text", .string(redactor.redacted(event.text))),
+      JSONMember("text", .string(event.text)),
     ])
   }
 }

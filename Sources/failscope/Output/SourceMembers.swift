@@ -44,6 +44,7 @@ extension AnalysisResult {
     for line in lines where sources.indices.contains(line.source.index) {
       rows[line.arrival, default: PageEvent(line: line.number, of: sources[line.source.index].name, at: line.at)].text =
         line.text
+      rows[line.arrival]?.omitted = line.omitted
     }
     return rows.sorted { $0.key < $1.key }.map(\.value)
   }

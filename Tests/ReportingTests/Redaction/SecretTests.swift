@@ -110,7 +110,8 @@ struct SecretTests {
     arguments: [
       "://", "token", "invalid input ", "host=", "c-0x", "Key (", "select ", "'", "$a$b", "password='", "update ", "1:",
       "a.",
-      "with recursive ",
+      "with recursive ", "parameter \"a.b\": ", "Changed a from ", "_command \"", "basic ", "key",
+      "-begin private key-----",
     ]
   )
   func hostile(_ piece: String) {
@@ -153,6 +154,36 @@ struct SecretTests {
     var log = LogRedactor(Self.redactor)
     let redacted = lines.map { log.redacted($0) }
     #expect(redacted == expected)
+  }
+
+  @Test(
+    "Lines that only look like settings stay",
+    arguments: [
+      "pg_rewind: Done!", "time=1 level=info msg=ready", "MESSAGE=promoted", "SYSLOG_IDENTIFIER=patroni",
+      "    ret = self.query(sql)", "fe80:1234:0:0:0:0:0:1", "a.log:1234:INFO:root:ready", #"  "key": "k8s.pod.name","#,
+      #"could not load "server.key": no such file"#, #"LOG:  parameter "work_mem" changed to "8MB""#,
+    ]
+  )
+  func lookalikes(_ line: String) { #expect(Self.redactor.redactedLine(line) == line) }
+
+  @Test("Advice loses what a log has put into it, and nothing else")
+  func advice() {
+    for text in [
+      "psql -c \"ALTER ROLE a PASSWORD 'NEW_PASSWORD'\"", "Set the password: see below", "jwt,pub-key=FILE,ttl=5m",
+      "PGPASSWORD=$pw psql",
+    ] {
+      #expect(Self.redactor.redactedAdvice(text) == text)
+    }
+    #expect(Self.redactor.redactedAdvice("curl 'http://a:s3cr3t@pg1/'") == "curl 'http://a:[hidden]@pg1/'")
+  }
+
+  @Test("The name of a cluster is found in Debian's paths")
+  func clusterInPath() {
+    let text = "/usr/lib/postgresql/15/bin/postgres -D /var/lib/postgresql/15/shop"
+    var names = NameCollector()
+    names.take(text)
+    let redactor = Redactor(plan: RedactionPlan(hidden: [.names]), names: names)
+    #expect(redactor.redactedAdvice(text) == text.replacing("shop", with: "cluster-1"))
   }
 
   @Test("--show-secrets shows them")
