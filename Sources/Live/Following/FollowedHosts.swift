@@ -1,5 +1,6 @@
 import Hosts
 import Reading
+import Reporting
 
 /// Makes inputs of the logs that hosts send.
 struct FollowedHosts {
@@ -15,6 +16,15 @@ struct FollowedHosts {
     known[input] = (known[input, default: []] + bytes.suffix(256)).suffix(256)
   }
 
+  /// The journal has a line without its secrets.
+  private static func end(ofMasked last: ArraySlice<UInt8>, in bytes: [UInt8]) -> Int? {
+    var redactor = LogRedactor()
+    let line = bytes.split(separator: 0x0A).first {
+      redactor.changed($0)?.suffix(last.dropLast().count) == last.dropLast()
+    }
+    return line.map { min($0.endIndex + 1, bytes.count) }
+  }
+
   mutating func read(ready: Set<Int32>, uptime: Double, register: (InputIdentity) -> Int) -> [FollowedInputs.Arrival] {
     var arrivals: [FollowedInputs.Arrival] = []
     for host in followers {
@@ -25,7 +35,9 @@ struct FollowedHosts {
         let last = known.removeValue(forKey: input).map {
           $0[($0.dropLast().lastIndex(of: 0x0A).map { $0 + 1 } ?? 0)...]
         }
-        let start = last.flatMap { block.bytes.firstRange(of: $0)?.upperBound }
+        let start = last.flatMap {
+          block.bytes.firstRange(of: $0)?.upperBound ?? Self.end(ofMasked: $0, in: block.bytes)
+        }
         if last != nil, start == nil {
           arrivals.append(.init(input: input, event: .note("\(block.path): lines since the last run may be missing.")))
         }

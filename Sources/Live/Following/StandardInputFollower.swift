@@ -1,4 +1,5 @@
 import Platform
+import Reporting
 
 public struct StandardInputFollower {
   private static let blockSize = 64 * 1024
@@ -48,6 +49,8 @@ struct OverlapFilter {
   /// How often each line of the earlier run is still expected, by its hash.
   private var expected: [Int: Int] = [:]
   private var fragment: [UInt8] = []
+  /// The journal may have the lines without their secrets.
+  private var redactor = LogRedactor()
   private var lastArrival: Double?
 
   /// The overlap ends after this many seconds without a line.
@@ -69,7 +72,10 @@ struct OverlapFilter {
     var newBytes: [UInt8] = []
     var start = 0
     while let feed = all[start...].firstIndex(of: 0x0A) {
-      let hash = Self.hash(all[start..<feed])
+      var hash = Self.hash(all[start..<feed])
+      if feed > start, let masked = redactor.changed(all[start..<feed]), expected[hash] == nil {
+        hash = Self.hash(masked[...])
+      }
       if let count = expected[hash] {
         expected[hash] = count > 1 ? count - 1 : nil
       } else {

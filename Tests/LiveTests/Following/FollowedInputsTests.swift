@@ -230,6 +230,28 @@ struct FollowedInputsTests {
     #expect(inputs.text().isEmpty)
   }
 
+  @Test("a secret that arrives in two pieces is not kept, and the next run goes on after it")
+  func secretInPieces() throws {
+    let scratch = try ScratchDirectory()
+    let state = try ScratchDirectory()
+    let log = try scratch.write(line(0) + "login with password=hun", to: "a.log")
+    for (expected, more) in [
+      (line(0) + "login with password=hun", "ter2222222 failed\n"),
+      ("login with password=hunter2222222 failed\n", line(1)), (line(1), ""),
+    ] {
+      let checkpoints = JournalReader(folder: state.url.path).inputs
+      let journal = LineJournal(folder: state.url.path, limit: 1 << 24, inputs: checkpoints)
+      let inputs = Inputs(paths: [log], start: .beginning, checkpoints: checkpoints)
+      #expect(inputs.text(journal: journal).values.joined() == expected)
+      journal.finish()
+      try append(more, to: log)
+    }
+    let kept = try state.names().map {
+      String(decoding: try Data(contentsOf: state.url.appendingPathComponent($0)), as: UTF8.self)
+    }.joined()
+    #expect(kept.contains("password=[hidden] failed") && !kept.contains("=hun") && !kept.contains("ter2"))
+  }
+
   @Test("a journal that breaks off is read up to there, and one of another version is named")
   func damage() throws {
     let scratch = try ScratchDirectory()

@@ -96,7 +96,7 @@ public struct FileFollower: ~Copyable {
     let found = file?.read(upTo: tail.count)
     file?.seek(to: end)
     // A writer without O_APPEND keeps its offset after a truncation, which leaves zeros before it.
-    return found == tail || found?.allSatisfy { $0 == 0 } ?? true
+    return ReadPosition.begins(found, with: tail) || found?.allSatisfy { $0 == 0 } ?? true
   }
 
   private mutating func rewind() -> [FollowerEvent] {

@@ -9,6 +9,13 @@ struct ReadPosition {
   let place: FileOffset
   let tail: [UInt8]
 
+  /// Stands in a saved tail for each byte of a secret.
+  static let anyByte: UInt8 = 0xFF
+
+  static func begins(_ found: [UInt8]?, with tail: [UInt8]) -> Bool {
+    found?.starts(with: tail) { $0 == $1 || $1 == anyByte } ?? false
+  }
+
   /// The file that contains the position and those after it; nil if none contains it.
   func rest(of files: [String]) -> [String]? {
     // Try the newest first, and compressed files last because they are slow to search.
@@ -27,7 +34,7 @@ struct ReadPosition {
       return false
     }
     file.seek(to: place.offset - tail.count)
-    return tail.isEmpty || file.read(upTo: tail.count) == tail
+    return tail.isEmpty || Self.begins(file.read(upTo: tail.count), with: tail)
   }
 
   private func isInCompressed(_ path: String) -> Bool {
@@ -35,7 +42,7 @@ struct ReadPosition {
     let file = CompressedFile(path: path, offset: place.offset - tail.count)
     var found: [UInt8] = []
     while found.count < tail.count, let bytes = file.read() { found += bytes }
-    return found.starts(with: tail)
+    return Self.begins(found, with: tail)
   }
 
   /// The files of the log that `path` belongs to, the newest last, among its siblings with the same first word.

@@ -6,11 +6,11 @@ public struct InputCheckpoint: Hashable, Sendable {
   public var identity: InputIdentity
   /// How far its file was read; nil for a pipe.
   public private(set) var place: FileOffset?
-  /// The last bytes before `place`.
+  /// The last bytes before `place`, with `ReadPosition.anyByte` for those of a secret.
   private(set) var tail: [UInt8] = []
 
   /// This many bytes identify a file.
-  private static let tailLength = 256
+  static let tailLength = 256
 
   init(identity: InputIdentity) {
     self.identity = identity

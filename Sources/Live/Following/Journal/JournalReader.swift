@@ -58,7 +58,7 @@ public struct JournalReader: Sendable {
       _ = try Self.forEachRecord("\(folder)/\(name)", &known) { _, input, record in
         guard input < inputs.count else { return }
         switch record {
-        case .bytes(_, let bytes):
+        case .bytes(_, let bytes), .masked(_, let bytes, _):
           let isWhole = !begun.insert(input).inserted || !isTruncated
           try take(input, .bytes(isWhole ? bytes : Array(bytes.drop { $0 != 0x0A }.dropFirst())))
         case .place(_, let tail): if tail.last == 0x0A { begun.insert(input) }
@@ -105,10 +105,12 @@ public struct JournalReader: Sendable {
 extension InputCheckpoint {
   /// Advances the checkpoint; `path` is the file of the input's next bytes.
   fileprivate mutating func note(_ record: JournalRecord, path: inout String?) {
+    // Such a record repeats the last bytes.
+    if case .place = record { endFile() }
     switch record {
     case .input: return
     case .file(let file): path = file
-    case .bytes(let offset, let bytes), .place(let offset, let bytes):
+    case .bytes(let offset, let bytes), .place(let offset, let bytes), .masked(let offset, _, let bytes):
       read(bytes, to: offset.flatMap { offset in path.map { FileOffset(path: $0, offset: offset) } })
     case .end: endFile()
     }

@@ -32,8 +32,9 @@ public final class LineJournal: Sendable {
   ///   - folder: an existing folder, which only this journal uses.
   ///   - limit: the most bytes that it may take there.
   ///   - inputs: what an earlier run has read.
-  public init(folder: String, limit: Int, inputs: [InputCheckpoint] = []) {
-    writer = Mutex(SegmentWriter(folder: folder, limit: limit, inputs: inputs))
+  ///   - showsSecrets: whether the lines are kept as they are.
+  public init(folder: String, limit: Int, inputs: [InputCheckpoint] = [], showsSecrets: Bool = false) {
+    writer = Mutex(SegmentWriter(folder: folder, limit: limit, inputs: inputs, showsSecrets: showsSecrets))
   }
 
   /// Queues an arrival for writing.
@@ -60,7 +61,7 @@ public final class LineJournal: Sendable {
   public func finish() {
     queue.wait(seconds: 5) { [self] in
       flush()
-      writer.withLock { $0.close() }
+      writer.withLock { $0.finish() }
     }
   }
 

@@ -1,7 +1,7 @@
 import Model
 import Reading
 
-/// A record in a segment: a line of text with the number of its input, followed by a payload for `bytes` and `place`.
+/// A record in a segment: a line of text with the number of its input, followed by its bytes, if it has any.
 enum JournalRecord {
   /// The input that has this number in the file.
   case input(InputIdentity)
@@ -9,6 +9,8 @@ enum JournalRecord {
   case file(String)
   /// `offset` is the position after the bytes in their file.
   case bytes(offset: Int?, [UInt8])
+  /// Bytes that differ from those in the file, whose last ones are `tail`.
+  case masked(offset: Int?, [UInt8], tail: [UInt8])
   /// A position from an earlier segment, and the last bytes before it.
   case place(offset: Int?, [UInt8])
   /// The input's file has ended, and another one follows.
@@ -21,13 +23,18 @@ enum JournalRecord {
       return Array("input\t\(number)\t\(Self.escaped(identity.path))\t\(Self.escaped(identity.name))\(program)\n".utf8)
     case .file(let path): return Array("file\t\(number)\t\(Self.escaped(path))\n".utf8)
     case .bytes(let offset, let bytes): return Self.encoded("bytes", number, offset, bytes)
+    case .masked(let offset, let bytes, let tail):
+      return Self.encoded("masked", number, offset, bytes + tail, more: "\t\(tail.count)")
     case .place(let offset, let bytes): return Self.encoded("place", number, offset, bytes)
     case .end: return Array("end\t\(number)\n".utf8)
     }
   }
 
-  private static func encoded(_ word: String, _ number: Int, _ offset: Int?, _ bytes: [UInt8]) -> [UInt8] {
-    let head = "\(word)\t\(number)\t\(offset.map(String.init) ?? "-")\t\(bytes.count)\t\(checksum(of: bytes[...]))\n"
+  private static func encoded(_ word: String, _ number: Int, _ offset: Int?, _ bytes: [UInt8], more: String = "")
+    -> [UInt8]
+  {
+    let head =
+      "\(word)\t\(number)\t\(offset.map(String.init) ?? "-")\t\(bytes.count)\t\(checksum(of: bytes[...]))\(more)\n"
     return Array(head.utf8) + bytes + [0x0A]
   }
 
@@ -60,13 +67,18 @@ enum JournalRecord {
       let program = texts.count == 5 ? texts[4] : nil
       return (number, .input(InputIdentity(path: texts[2], index: 0, name: texts[3], program: program)))
     case ("file", 3): return (number, .file(unescaped(words[2])))
-    case ("bytes", 5), ("place", 5):
+    case ("bytes", 5), ("place", 5), ("masked", 6):
       guard let count = Int(words[3]), (0..<all.count - position).contains(count), all[position + count] == 0x0A,
         checksum(of: all[position..<position + count]) == words[4]
       else { return nil }
       let bytes = Array(all[position..<position + count])
       let offset = Int(words[2])
       position += count + 1
+      if words[0] == "masked" {
+        return UInt16(words[5]).map {
+          (number, .masked(offset: offset, bytes.dropLast(Int($0)), tail: bytes.suffix(Int($0))))
+        }
+      }
       return (number, words[0] == "bytes" ? .bytes(offset: offset, bytes) : .place(offset: offset, bytes))
     case ("end", 2): return (number, .end)
     default: return nil

@@ -9,6 +9,8 @@ struct JournalChunk {
   var place: FileOffset?
   /// Whether the file has ended; such a chunk has no bytes.
   var isEnd = false
+  /// What the file has before `place`, if secrets were taken out of the bytes.
+  var tail: [UInt8]?
 }
 
 /// Writes the journal's files, and deletes the oldest ones.
@@ -26,6 +28,8 @@ struct SegmentWriter: Sendable {
   private var inputs: [InputCheckpoint]
   /// The numbers of the inputs in the current file, and the paths that were last written for them.
   private var written: [InputIdentity: (number: Int, path: String?)] = [:]
+  /// Nil if secrets are kept.
+  private var masks: [InputIdentity: MaskedLines]?
   private var hasFailed = false
   /// Why bytes were lost since the last write.
   private var failure: String?
@@ -35,7 +39,8 @@ struct SegmentWriter: Sendable {
   /// The size limit is divided among this many segments.
   private static let files = 16
 
-  init(folder: String, limit: Int, inputs: [InputCheckpoint]) {
+  init(folder: String, limit: Int, inputs: [InputCheckpoint], showsSecrets: Bool) {
+    masks = showsSecrets ? nil : [:]
     self.folder = folder
     self.limit = limit
     self.inputs = inputs
@@ -53,8 +58,10 @@ struct SegmentWriter: Sendable {
       append(.end, of: chunk.input, path: nil)
       inputs[index].endFile()
     } else if !chunk.bytes.isEmpty || chunk.place != inputs[index].place {
-      append(.bytes(offset: chunk.place?.offset, chunk.bytes), of: chunk.input, path: chunk.place?.path)
-      inputs[index].read(chunk.bytes, to: chunk.place)
+      let offset = chunk.place?.offset
+      let record = chunk.tail.map { JournalRecord.masked(offset: offset, chunk.bytes, tail: $0) }
+      append(record ?? .bytes(offset: offset, chunk.bytes), of: chunk.input, path: chunk.place?.path)
+      inputs[index].read(chunk.tail ?? chunk.bytes, to: chunk.place)
     }
   }
 
@@ -69,11 +76,27 @@ struct SegmentWriter: Sendable {
 
   /// Returns the error only for the first of consecutive failures.
   mutating func write(_ chunks: [JournalChunk]) -> String? {
-    for chunk in chunks { add(chunk) }
+    for chunk in chunks {
+      if chunk.isEnd { endLine(of: chunk.input) }
+      add(chunk.isEnd ? chunk : masks?[chunk.input, default: MaskedLines()].masked(chunk) ?? chunk)
+    }
     flush()
     let reason = failure.take()
     defer { hasFailed = reason != nil }
     return hasFailed ? nil : reason
+  }
+
+  private mutating func endLine(of input: InputIdentity) {
+    guard var mask = masks?.removeValue(forKey: input) else { return }
+    let place = inputs.first { $0.identity == input }?.place
+    add(mask.masked(JournalChunk(input: input, bytes: [], place: place), isLast: true))
+  }
+
+  /// The next run reads an unfinished line again, unless it came through a pipe.
+  mutating func finish() {
+    for input in inputs where input.identity.path == "-" { endLine(of: input.identity) }
+    flush()
+    close()
   }
 
   private mutating func flush() {
@@ -87,7 +110,7 @@ struct SegmentWriter: Sendable {
     }
   }
 
-  mutating func close() {
+  private mutating func close() {
     guard let open = try? file.take()?.get() else { return }
     try? open.closeAfter { try System.sync(open) }
   }

@@ -119,6 +119,7 @@ struct TailCommand: ParsableCommand {
       state,
       recent: live.wholeIncidents,
       needsAllLines: words.contains("-"),
+      showsSecrets: output.showSecrets,
       analysis: readingOptions
     ) { warnings.add($0) }
     let inputs = try followedInputs(words, project, storage.previousRun?.inputs ?? [])

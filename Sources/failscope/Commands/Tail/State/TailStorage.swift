@@ -22,6 +22,7 @@ struct TailStorage {
   ///   - options: the folders.
   ///   - recent: how many closed incidents stay uncompressed.
   ///   - needsAllLines: whether the input may repeat lines that the last run has read.
+  ///   - showsSecrets: whether the lines are kept with their secrets.
   ///   - analysis: the options with which `failscope bundle` reads the lines.
   ///   - warn: called with warnings for the user.
   /// - Throws: `Failure` if a folder cannot be used.
@@ -29,6 +30,7 @@ struct TailStorage {
     _ options: TailStateOptions,
     recent: Int,
     needsAllLines: Bool,
+    showsSecrets: Bool,
     analysis: [String],
     warn: @escaping @Sendable (String) -> Void
   ) throws {
@@ -47,12 +49,17 @@ struct TailStorage {
         System.move(path, to: path + ".unreadable")
         warn("\(path) cannot be read, and is set aside.")
       }
-      journal = LineJournal(folder: state.lines, limit: limit, inputs: previousRun?.inputs ?? [])
+      journal = LineJournal(
+        folder: state.lines,
+        limit: limit,
+        inputs: previousRun?.inputs ?? [],
+        showsSecrets: showsSecrets
+      )
     }
     guard let path = options.bundleDir else { return }
     if state != nil { try? System.makeFolder(path) }
     let lines = try state?.lines ?? StateFolder(path, option: "--bundle-dir").lines
-    let journal = journal ?? LineJournal(folder: lines, limit: limit)
+    let journal = journal ?? LineJournal(folder: lines, limit: limit, showsSecrets: showsSecrets)
     self.journal = journal
     bundles = BundleFolder(path: path, lines: lines, journal: journal, options: analysis, warn: warn)
   }
