@@ -1,3 +1,4 @@
+public import Configuration
 public import Diagnosis
 public import Model
 package import Reading
@@ -14,6 +15,8 @@ public struct AnalysisOptions: Sendable {
   public var clients: [String: ClientUse] = [:]
   /// The hosts from which logs were fetched.
   public var hosts: [HostFacts] = []
+  /// From a bundle; it counts in place of all configurations in the input.
+  public var configuration: ConfigurationSummary?
   /// Why lines are missing that the reader cannot know of, as a clause; it is asked when they have been read.
   public var whyIncomplete: @Sendable () -> String? = { nil }
   public var keepsRoutine: Bool

@@ -1,3 +1,4 @@
+public import Configuration
 import Parsers
 import Reading
 public import Diagnosis
@@ -17,6 +18,7 @@ public struct AnalysisResult: Sendable {
   public internal(set) var discarded: [EventPlace] = []
   /// One for each cluster; empty without `AnalysisOptions.keepsTimelines`.
   public internal(set) var timelines: [ClusterTimeline] = []
+  public internal(set) var configuration: ConfigurationSummary?
   /// What these lines would hand on, for each cluster.
   var pasts: [Past] = []
   /// Of the last period, in the cluster that is worst off.

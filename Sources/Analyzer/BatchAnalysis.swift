@@ -38,7 +38,7 @@ public struct BatchAnalysis: Sendable {
     _ progress: (AnalysisProgress) -> Void
   ) -> AnalysisResult {
     var options = options
-    options.correlation.configured = ConfiguredCluster.all(in: files)
+    options.correlation.configured = options.configuration?.configured ?? ConfiguredCluster.all(in: files)
     let window = options.since == nil && options.until == nil && !options.keepsRoutine ? options.window : nil
     // Only a single unfiltered input delivers lines near each other in time together, and the latest ones last.
     let isInOrder = plan.inputs.count == 1 && options.since == nil && options.until == nil
@@ -65,7 +65,7 @@ public struct BatchAnalysis: Sendable {
     beginning.reverse()
     let documents = files + (post?.documents ?? [])
 
-    options.correlation.configured = ConfiguredCluster.all(in: documents)
+    options.correlation.configured = options.configuration?.configured ?? ConfiguredCluster.all(in: documents)
     var analysis = Analysis(
       catalogue: catalogue,
       options: options,

@@ -21,7 +21,9 @@ public struct ReportMaker: Sendable {
     var result = part(of: material, after: history)
     history.describeInput(of: &result)
     let before = result.report.findings
-    SettingAnswers(documents: material.documents).add(to: &result.report)
+    let configuration = options.configuration ?? ConfigurationSummary(material.documents)
+    result.configuration = configuration.isEmpty ? nil : configuration
+    SettingAnswers(faults: configuration.faults).add(to: &result.report)
     result.grounds.whyIncomplete = options.whyIncomplete()
     if before != result.report.findings || result.grounds.whyIncomplete != nil {
       result.report.verdict = Verdict(on: result.report, result.grounds)
@@ -32,7 +34,7 @@ public struct ReportMaker: Sendable {
       (result.report.input.proseLines, result.report.input.configurationLines) = (prose, settings)
       result.report.input.recognisedLines = max(0, result.report.input.recognisedLines - prose - settings)
     }
-    result.report.input.warnings += material.documents.compactMap(\.problem) + idleCorrections(in: result.report.input)
+    result.report.input.warnings += configuration.problems + idleCorrections(in: result.report.input)
 
     result.timelines = history.timelines(continuedBy: result)
     if options.cutsSpans {

@@ -141,7 +141,8 @@ struct ComposeTests {
     #expect(replay.errors.isEmpty && replay.output.contains("--user dba shop-b-1 patronictl -c /srv/node.yml"))
     #expect(audit.contains("timing_rule_broken") && audit.contains("check_ignores_role"))
     let all = try bundle + audit + docker.run("--compose --format json").output
-    #expect(["swordfish", "918273645", "httpchk /health"].filter { all.contains($0) } == ["httpchk /health"])
+    #expect(["swordfish", "918273645", "checks /health,"].filter { all.contains($0) } == ["checks /health,"])
+    #expect(bundle.contains("checks /health,"))
   }
 
   @Test func namesAreRedacted() throws {

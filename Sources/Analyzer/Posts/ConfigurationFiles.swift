@@ -1,7 +1,7 @@
 import CByteScan
 import Model
 public import Configuration
-import Reading
+public import Reading
 
 /// The configurations that lie beside logs.
 struct ConfigurationFiles {
@@ -20,6 +20,14 @@ struct ConfigurationFiles {
     else { return false }
     documents.append(document)
     return true
+  }
+}
+
+extension InputPlan {
+  /// Without the configurations among the paths, as the analysis reads them.
+  public init(logsAt paths: [String]) {
+    var files = ConfigurationFiles()
+    self.init(paths: paths) { files.add($0, isNamed: paths.contains($0)) }
   }
 }
 

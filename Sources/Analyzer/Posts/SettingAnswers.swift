@@ -4,7 +4,7 @@ import Remediation
 
 /// Adds to a report the settings behind its trouble.
 struct SettingAnswers {
-  let documents: [Document]
+  let faults: [ConfigurationSummary.Fault]
 
   private typealias Answer = (finding: Finding, advice: String, incident: Int?)
 
@@ -22,21 +22,22 @@ struct SettingAnswers {
 
   /// The audit's findings whose consequence an incident shows, or its mistakes if the log explains nothing.
   private func settings(behind report: Report) -> [Answer] {
-    guard !documents.isEmpty else { return [] }
     let isUnclear = report.incidents.isEmpty && report.verdict.status == .unknown
-    let answers = Audit(documents).findings.filter { $0.kind != .unclear }.compactMap { found -> Answer? in
-      let incident = report.incidents.lastIndex { $0.findings.contains { found.rule.consequences.contains($0.code) } }
-      guard incident != nil || isUnclear && found.rule.breaksCluster, let place = found.places.first else { return nil }
+    let answers = faults.compactMap { found -> Answer? in
+      guard let rule = found.rule else { return nil }
+      let incident = report.incidents.lastIndex { $0.findings.contains { rule.consequences.contains($0.code) } }
+      guard incident != nil || isUnclear && rule.breaksCluster else { return nil }
       let finding = Finding(
         code: .misconfiguration,
         severity: .warning,
-        summary: "\(found.problem) \(found.rule.consequence)",
+        summary: "\(found.problem) \(rule.consequence)",
         confidence: 0.8,
-        evidence: [place.evidence]
+        evidence: [found.evidence]
       )
-      let correction = "\(place.path):\(place.line) with: \(found.instead.replacing("\n", with: "; "))"
+      let correction =
+        "\(found.evidence.source):\(found.evidence.line) with: \(found.instead.replacing("\n", with: "; "))"
       let advice = (found.question.map { "\($0) If so, correct " } ?? "Correct ") + correction
-      return (finding, found.rule.breaksCluster ? advice : "", incident)
+      return (finding, rule.breaksCluster ? advice : "", incident)
     }
     return Array(answers.prefix(2))
   }

@@ -1,3 +1,4 @@
+public import Configuration
 public import Model
 
 public struct CaseManifest: Codable, Hashable, Sendable {
@@ -66,6 +67,8 @@ public struct CaseOptions: Codable, Hashable, Sendable {
   public var clients: [String: ClientUse]?
   /// Nil if no host was asked, or names are hidden.
   public var hosts: [HostFacts]?
+  /// Nil if there was none, or names are hidden.
+  public var configuration: ConfigurationSummary?
 
   public init(
     since: Instant?,
@@ -75,7 +78,8 @@ public struct CaseOptions: Codable, Hashable, Sendable {
     quietPeriod: Double,
     namespace: String? = nil,
     clients: [String: ClientUse]? = nil,
-    hosts: [HostFacts]? = nil
+    hosts: [HostFacts]? = nil,
+    configuration: ConfigurationSummary? = nil
   ) {
     self.since = since
     self.until = until
@@ -85,10 +89,11 @@ public struct CaseOptions: Codable, Hashable, Sendable {
     self.namespace = namespace
     self.clients = clients
     self.hosts = hosts
+    self.configuration = configuration
   }
 
   private enum CodingKeys: String, CodingKey {
-    case since, until, zones, year, namespace, clients, hosts
+    case since, until, zones, year, namespace, clients, hosts, configuration
     case quietPeriod = "quiet_period_s"
   }
 }

@@ -2,7 +2,8 @@
 public enum CasePaths {
   /// Unique names for paths, all within the bundle's folder.
   ///
-  /// The last three parts of a path are kept, replaced by their pseudonyms. With `hidesUnknown`, parts without a
+  /// The last three parts of a path are kept, or all from the folder of a copied host on, replaced by their pseudonyms.
+  /// With `hidesUnknown`, parts without a
   /// pseudonym are hidden unless they are common words such as `postgresql`.
   public static func names(
     of paths: [String],
@@ -12,8 +13,10 @@ public enum CasePaths {
     var taken: Set<String> = []
     return paths.map { path in
       let parts = path.split(separator: "/").map(String.init).filter { $0 != "." && $0 != ".." }
-      let kept = parts.suffix(3).enumerated().map { index, part in
-        let isFile = index == min(parts.count, 3) - 1
+      let host = parts.indices.dropLast(3).last { parts[$0 + 1] == "var" && ["log", "lib"].contains(parts[$0 + 2]) }
+      let count = host.map { parts.count - $0 } ?? min(parts.count, 3)
+      let kept = parts.suffix(count).enumerated().map { index, part in
+        let isFile = index == count - 1
         let renamed = rename(part)
         guard hidesUnknown else { return renamed }
         return hidingWords(of: part, in: renamed == part ? hidden(part, isFile: isFile) : renamed)
@@ -55,6 +58,6 @@ public enum CasePaths {
   private static let common: Set<String> = [
     "patroni", "postgresql", "postgres", "pgbouncer", "haproxy", "etcd", "monitor", "compose", "journald", "syslog",
     "kubectl", "messages", "log", "logs", "var", "pods", "containers", "current", "stdin", "pg", "consul", "zookeeper",
-    "after", "before",
+    "lib", "after", "before",
   ]
 }

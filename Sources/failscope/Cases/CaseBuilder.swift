@@ -1,4 +1,5 @@
 import Analyzer
+import Configuration
 import Diagnosis
 import FailscopeKit
 import Platform
@@ -68,13 +69,14 @@ struct CaseBuilder {
   /// The bundle's logs are files in `logs`, so that they are never in memory.
   func bundle(of paths: [String], in logs: inout ScratchFolder) throws -> CaseBundle {
     var folder = try ScratchFolder()
-    let inputs = try inputs(of: paths, &folder)
-    let (whole, cuts) = try analyze(paths, inputs)
-    let selection = try select(from: cuts, inputs, whole)
+    let plan = InputPlan(logsAt: paths)
+    let inputs = try inputs(of: plan, &folder)
+    let (whole, configuration, cuts) = try analyze(paths, inputs)
+    let selection = try select(from: cuts, inputs, whole, configuration)
     let (redactor, widths) = try redactor(for: whole, inputs, selection)
     let report = redactor.redacted(whole)
     let names = CasePaths.names(
-      of: InputPlan(paths: paths).inputs.flatMap(\.files),
+      of: plan.inputs.flatMap(\.files),
       hidesUnknown: redaction.plan.hidden.contains(.names),
       rename: redactor.renamed
     )
@@ -85,7 +87,7 @@ struct CaseBuilder {
     let manifest = CaseManifest(
       generator: report.generator,
       parsers: ParserDigest.text(for: input),
-      options: self.options(renamedBy: redactor),
+      options: self.options(renamedBy: redactor, configuration),
       logs: names,
       standardInput: standardInput,
       context: selection.context,
@@ -102,8 +104,8 @@ struct CaseBuilder {
   /// Lists and counts the inputs.
   ///
   /// Standard input is copied to a file, because it is read more than once.
-  private func inputs(of paths: [String], _ folder: inout ScratchFolder) throws -> Inputs {
-    let files = InputPlan(paths: paths).inputs.map(\.files)
+  private func inputs(of plan: InputPlan, _ folder: inout ScratchFolder) throws -> Inputs {
+    let files = plan.inputs.map(\.files)
     var names = CasePaths.names(of: files.flatMap { $0 })[...]
     var inputs = Inputs()
     for (input, parts) in files.enumerated() {
@@ -132,7 +134,7 @@ struct CaseBuilder {
   /// The report on all lines, and the excerpts to try, in order.
   ///
   /// They are all worked out here, so that the events are freed before the next analysis.
-  private func analyze(_ paths: [String], _ inputs: Inputs) throws -> (Report, [Cut]) {
+  private func analyze(_ paths: [String], _ inputs: Inputs) throws -> (Report, ConfigurationSummary?, [Cut]) {
     var options = input.analysisOptions()
     options.window = LogAnalyzer.window
     options.keepsSightings = true
@@ -141,7 +143,7 @@ struct CaseBuilder {
     guard whole.isRecognised else {
       throw Failure(whole.export == nil ? "no line was recognised, so there is nothing to bundle." : whole.refusal)
     }
-    guard inputs.isLong || !whole.report.incidents.isEmpty else { return (whole.report, []) }
+    guard inputs.isLong || !whole.report.incidents.isEmpty else { return (whole.report, whole.configuration, []) }
     let held = whole.events.map { EventPlace($0.event, at: $0.at) }
     let excerpt = try Excerpt(report: whole.report, sources: whole.sources, places: [whole.discarded, held])
     let cuts = Self.contexts.flatMap { context in
@@ -149,14 +151,18 @@ struct CaseBuilder {
         (context, excerpt.lines(counts: inputs.lines, context: context, isBrief: isBrief))
       }
     }
-    return (whole.report, cuts)
+    return (whole.report, whole.configuration, cuts)
   }
 
   /// The smallest excerpt that gives the same report, or for a long log the same incidents.
-  private func select(from cuts: [Cut], _ inputs: Inputs, _ whole: Report) throws -> Selection {
+  private func select(from cuts: [Cut], _ inputs: Inputs, _ whole: Report, _ configuration: ConfigurationSummary?)
+    throws -> Selection
+  {
     let everything = Selection(ranges: inputs.lines.map { [1...max(1, $0)] }, keptLines: inputs.lines.reduce(0, +))
     let names = inputs.files.map(\.name)
-    let replay = CaseReplay(names: names, standardInput: inputs.standardInput, options: input.analysisOptions())
+    var options = input.analysisOptions()
+    options.configuration = configuration
+    let replay = CaseReplay(names: names, standardInput: inputs.standardInput, options: options)
     // Logs are cut at different times, and one that is silent while others go on looks like an outage.
     let uncut = inputs.isLong ? [[], inputs.small].distinct : [[]]
     var tried: Set<[[ClosedRange<Int>]]> = []
@@ -234,15 +240,11 @@ struct CaseBuilder {
     return log
   }
 
-  private func options(renamedBy redactor: Redactor) -> CaseOptions {
+  private func options(renamedBy redactor: Redactor, _ configuration: ConfigurationSummary?) -> CaseOptions {
     let hosts = input.reading.hosts?.map { host in
-      var masked = host
-      masked.files = host.files.mapValues {
-        $0.split(separator: "\n", omittingEmptySubsequences: false).map { redactor.redacted(String($0)) }.joined(
-          separator: "\n"
-        )
-      }
-      return masked
+      var bare = host
+      bare.files = [:]
+      return bare
     }
     let clients = input.reading.clients.map { (redactor.renamed($0.source), $0.use) }
     return CaseOptions(
@@ -252,7 +254,8 @@ struct CaseBuilder {
       year: input.year,
       quietPeriod: input.reading.quietPeriod,
       clients: clients.isEmpty ? nil : Dictionary(clients) { $1 },
-      hosts: redaction.plan.hidden.isEmpty ? hosts : nil
+      hosts: redactor.hidesNames ? nil : hosts,
+      configuration: redactor.hidesNames ? nil : configuration
     )
   }
 

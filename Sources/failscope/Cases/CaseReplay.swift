@@ -113,6 +113,7 @@ extension CaseOptions {
     options.correlation.quietPeriod = quietPeriod
     options.correlation.origin[.namespace] = namespace
     options.hosts = hosts ?? []
+    options.configuration = configuration
     options.clients.merge(clients ?? [:]) { given, _ in given }
     return options
   }
