@@ -35,8 +35,10 @@ extension LineReader {
   /// The first batches, and their parts if they are the whole input.
   mutating func post(_ catalogue: ParserCatalogue) -> (post: Post?, batches: [LineBatch]) {
     var batches: [LineBatch] = []
-    while linesRead <= Post.mostLines, bytesRead <= Post.mostBytes {
+    var written = 0
+    while written <= Post.mostLines, linesRead <= Post.mostLines * 10, bytesRead <= Post.mostBytes {
       guard let batch = next() else { return (Post(&batches, sources: sources, catalogue: catalogue), batches) }
+      written += batch.lines.count { $0.length > 0 }
       // A short file must not keep a whole buffer.
       let end = batch.lines.map(\.range.upperBound).max() ?? 0
       batches.append(

@@ -15,7 +15,8 @@ struct PastedLines {
   private static let longestText = 8192
 
   mutating func consume(_ batch: LineBatch) {
-    count += batch.lines.count { $0.length > 0 }
+    guard count <= Self.most, case let more = batch.lines.count(where: { $0.length > 0 }), more > 0 else { return }
+    count += more
     batches = count <= Self.most ? batches + [batch] : []
   }
 

@@ -99,6 +99,8 @@ public struct Document: Sendable {
       self = extracted
       return
     }
+    let isScript = text.hasPrefix("#!") || !isEmbedded && (path.hasSuffix(".sh") || path.isDockerfileName)
+    guard isScript || Kind.mayBe(text, path: path) else { return nil }
     let masked = Template.masked(text)
     let lines = masked.enumerated().compactMap { index, line -> Setting? in
       let bare =
@@ -107,8 +109,7 @@ public struct Document: Sendable {
       return bare.isEmpty || bare.hasPrefix("#") || bare.hasPrefix(";")
         ? nil : Setting("", bare, path: path, line: firstLine + index)
     }
-    let isScript = text.hasPrefix("#!") || !isEmbedded && (path.hasSuffix(".sh") || path.isDockerfileName)
-    guard let kind = isScript ? .script : Self.kind(of: lines.map(\.text), path: isEmbedded ? "" : path) else {
+    guard let kind = isScript ? .script : Kind.of(lines.map(\.text), path: isEmbedded ? "" : path) else {
       return nil
     }
     self.init(kind, path: path, settings: Settings(), lines: lines)
@@ -143,56 +144,6 @@ public struct Document: Sendable {
       "ttl loop_wait retry_timeout postgresql.parameters postgresql.use_pg_rewind synchronous_mode failsafe_mode",
     .compose: "services", .etcd: "initial-cluster advertise-client-urls listen-client-urls",
   ]
-
-  private static func kind(of lines: [String], path: String) -> Kind? {
-    func keys(before separator: Character) -> Set<String> {
-      Set(lines.filter { $0.contains(separator) }.map { $0.prefix { $0 != separator }.unquoted })
-    }
-    let (yaml, assigned) = (keys(before: ":"), keys(before: "="))
-    let verbs = Set(lines.map { String($0.prefix { !$0.isWhitespace }) })
-    func has(_ words: String, in found: Set<String>, atLeast least: Int = 1) -> Bool {
-      words.words.count(where: found.contains) >= least
-    }
-    if path.fileName.hasPrefix("pg_hba.conf") { return .access }
-    // Manifests and saved reports share keys with Patroni's file.
-    if yaml.contains("apiVersion") || has("schema generator", in: yaml, atLeast: 2) { return nil }
-    if yaml.contains("services"), has("image build", in: yaml) || path.fileName.contains("compose") { return .compose }
-    if lines.contains(where: Environment.assignsYAML) { return .environment }
-    if has("scope restapi bootstrap watchdog etcd etcd3 consul data_dir nofailover", in: yaml), yaml.count > 1 {
-      return .patroni
-    }
-    if has(
-      "ttl loop_wait retry_timeout postgresql parameters maximum_lag_on_failover use_pg_rewind synchronous_mode failsafe_mode",
-      in: yaml,
-      atLeast: 2
-    ) {
-      return .cluster
-    }
-    if lines.count == 1, lines[0].hasPrefix("{"),
-      ["\"ttl\"", "\"loop_wait\"", "\"postgresql\": {"].contains(where: lines[0].contains)
-    {
-      return .cluster
-    }
-    if has("initial-cluster advertise-client-urls listen-client-urls", in: yaml) { return .etcd }
-    if has("listen backend frontend defaults", in: verbs),
-      has("server server-template default_backend timeout mode", in: verbs)
-    {
-      return .haproxy
-    }
-    if has("[databases] [pgbouncer]", in: verbs)
-      || has("default_pool_size pool_mode max_db_connections reserve_pool_size", in: assigned)
-    {
-      return .pgbouncer
-    }
-    if has("node_id node_name conninfo promote_command reconnect_attempts", in: assigned, atLeast: 2) { return .repmgr }
-    if lines.contains(where: Environment.isSetting) { return .environment }
-    // A file that PgBouncer includes may have nothing but databases.
-    if !lines.isEmpty, lines.allSatisfy({ $0.contains("= host=") || $0.contains("= dbname=") }) { return .pgbouncer }
-    let parameters =
-      "max_connections wal_level listen_addresses shared_buffers hot_standby max_wal_senders cluster_name primary_conninfo"
-    return has(parameters, in: assigned, atLeast: 2)
-      || path.fileName.hasPrefix("postgresql.") && path.hasSuffix(".conf") ? .postgresql : nil
-  }
 
   mutating func readYAML(_ text: String) {
     var (found, room) = ([Setting](), Self.mostValues)

@@ -65,7 +65,9 @@ struct PlannedFile {
     case "" where isOfOtherKind: break
     // Without a log's extension, only times distinguish a log from settings, keys and licences.
     case "": isLog = firstStamp != nil || LineShape.record(in: bytes.span, bytes.indices, upTo: 400) != nil
-    case "json": isLog = Self.holdsJSONLines(bytes)
+    // A single object without a time is a file of settings.
+    case "json":
+      isLog = Self.holdsJSONLines(bytes) && (showsTime || bytes.lines.count > 1 || bytes.contains(#""MESSAGE""#.utf8))
     default: isLog = true
     }
     // The error is reported when the file is read.
