@@ -123,6 +123,9 @@ struct PlantedSecrets {
     2025-08-10 21:57:02,100 INFO: Changed archive_command from up -k § to up -k § (restart might be required)
     2025-08-10 21:57:02,200 WARNING: Removing unexpected parameter=vault_key value=§ from the config
     2025-08-10 21:57:02,300 ERROR: refused: {'Authorization': 'Basic §', 'auth': 'a:§'} with Bearer §
+    2025-08-10 21:57:02,400 ERROR: Failed to execute ['/opt/vip', '-u', 'me:§', '§', 'on_start']
+    2025-08-10 21:57:02,500 ERROR: Error creating replica using method own: fetch -p § exited with code=1
+    2025-08-10 21:57:02,600 INFO: Trying to archive 000000010000000000000006: upload -k § pg_wal/6
 
     """
     + [
@@ -132,7 +135,9 @@ struct PlantedSecrets {
       #"LOG:  invalid value for parameter "billing.licence": "§""#, "LOG:  archive command failed with exit code 1",
       "DETAIL:  The failed archive command was: upload -k § pg_wal/000000010000000000000003",
       #"WARNING:  archive_cleanup_command "tidy "§" §": child process exited with exit code 1"#,
-      "STATEMENT:  ALTER ROLE app PASSWORD '§'",
+      "STATEMENT:  ALTER ROLE app PASSWORD '§'", #"ERROR:  syntax error at or near "§" at character 23"#,
+      #"STATEMENT:  alter role a password §; alter user b password "§ §""#,
+      #"CONTEXT:  PL/pgSQL assignment "x := f('§')""#,
       "FATAL:  could not connect to the primary server: postgres://copier:§@pg1/shop",
     ].map { "2025-08-10 21:57:22.000 UTC [90] \($0)\n" }.joined() + """
       2025-08-10 21:57:49,700 INFO: promoted self to leader by acquiring session lock

@@ -15,7 +15,7 @@ struct SecretLeakTests {
     let text: String
     switch input {
     case .post: text = "Why?\n```\n" + secrets.pasted(between: "```\nAnd this:\n```\n") + "```\n\n" + log
-    case .longLog: text = lines.joined(separator: "\r\n") + String(repeating: "\n", count: 5001) + routine
+    case .longLog: text = lines.joined(separator: "\r\n") + String(repeating: "\n", count: 50_001) + routine
     case .compose: text = lines.map { "pg2  | \($0)\nweb  | ready\n" }.joined()
     case .journal: text = lines.map { "2025-08-10T21:57:52+0000 pg2 patroni[7]: \($0)\n" }.joined()
     case .docker:
@@ -53,6 +53,12 @@ struct SecretLeakTests {
     try FileManager.default.subpathsOfDirectory(atPath: folder).map {
       String(decoding: (try? FileContents.decompressed("\(folder)/\($0)")) ?? [], as: UTF8.self)
     }.joined()
+  }
+
+  @Test func redactingAllHidesTheWordsOfUnknownErrorsInNotes() throws {
+    let errors = (0..<9).map { "2025-08-10 21:57:0\($0),000 ERROR: could not frob zqx\("abcdefghi".dropFirst($0))\n" }
+    let output = try failscope("--redact all --format json", input: .text(errors.joined())).output
+    #expect(output.contains("is not recognised") && !output.contains("zqx"))
   }
 
   @Test(arguments: Input.allCases) func reportsAndBundles(input: Input) throws {

@@ -138,3 +138,8 @@ public struct SourceClock: Codable, Hashable, Sendable {
     case offsetFrom = "offset_from"
   }
 }
+
+extension Input {
+  /// In a warning, a line of the log follows these words.
+  package static let beforeUnknownLine = " is not recognised: "
+}

@@ -33,6 +33,11 @@ extension Redactor {
       }
     }
     if let unknownWords {
+      for (index, warning) in redacted.input.warnings.enumerated() {
+        guard let start = warning.firstRange(of: Input.beforeUnknownLine)?.upperBound else { continue }
+        redacted.input.warnings[index] =
+          warning[..<start] + unknownWords.hidden(in: String(warning[start...]), isLog: true)
+      }
       redacted.changeTexts { text, origin in if origin == .line { text = unknownWords.hidden(in: text, isLog: true) } }
       redacted.changeTexts { text, origin in
         if origin == .log || origin == .sentence { text = unknownWords.hidden(in: text, isLog: false) }

@@ -65,6 +65,9 @@ extension SecretMask {
 
   /// The arguments of a shell command from the configuration; its program stays.
   static func arguments(ofCommandIn text: ByteText, at index: Int) -> Range<Int>? {
+    if let lead = commandLeads.first(where: { text.has($0, at: index) }) {
+      return arguments(ofAgentsCommandIn: text, after: index + lead.utf8CodeUnitCount)
+    }
     guard let ending = SecretRule.commandEndings.first(where: { text.has($0, at: index) }) else { return nil }
     var place = index + ending.utf8CodeUnitCount
     let command: Range<Int>
@@ -85,6 +88,27 @@ extension SecretMask {
       guard isQuoted || sign == .equals else { return nil }
       command = isQuoted ? extent(in: text, from: place) : place..<text.upTo([.lineFeed], from: place)
     }
+    return arguments(of: command, in: text)
+  }
+
+  /// Patroni prints a script of the user's as a list of Python, or after a word and a colon.
+  static let commandLeads: [StaticString] = [
+    "to execute [", "trying to archive ", "fetch the missing ", "using method ",
+  ]
+
+  private static func arguments(ofAgentsCommandIn text: ByteText, after lead: Int) -> Range<Int>? {
+    if text.has("[", at: lead - 1) {
+      let line = lead..<text.upTo([.lineFeed], from: lead)
+      let end = line.last { text.has("]", at: $0) } ?? line.upperBound
+      return (text.first(in: lead..<end) { $0 == .comma }..<end).dropFirst(2)
+    }
+    let colon = text.upTo([.colon, .blank], from: lead, within: 128)
+    guard text.has(": ", at: colon) else { return nil }
+    let rest = colon + 2..<text.upTo([.lineFeed], from: colon + 2)
+    return arguments(of: colon + 2..<(rest.last { text.has(" exited with code", at: $0) } ?? rest.upperBound), in: text)
+  }
+
+  private static func arguments(of command: Range<Int>, in text: ByteText) -> Range<Int> {
     let whole = text.trimmed(command)
     let program = text.first(in: whole) { !ByteText.isName($0) && $0 != .slash }
     return program == whole.upperBound || text[program] == .blank ? (program..<whole.upperBound).dropFirst() : whole

@@ -27,8 +27,11 @@ struct SecretMask: Mask {
 
   /// Words that precede a secret, or begin it.
   static let keywords: [StaticString] = Array(
-    [keys, SecretRule.commandEndings, leads, phrases, conditions, ["-u ", "--user ", "://", "scram-sha-256$", "md5"]]
-      .joined()
+    [
+      keys, SecretRule.commandEndings, leads, phrases, commandLeads, conditions,
+      ["-u ", "--user ", "://", "scram-sha-256$", "md5"],
+    ]
+    .joined()
   )
 
   private static func secret(in text: ByteText, at index: Int) -> Range<Int>? {

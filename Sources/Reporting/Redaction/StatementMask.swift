@@ -75,13 +75,14 @@ struct StatementMask: Mask {
   static let keywords: [StaticString] =
     verbs + calls + labels + namedLabels + [
       "select ", "update ", "copy ", "key (", "failing row contains (", "parameters: $", "parameter $",
-      "invalid input ",
+      "invalid input ", "at or near ", "sql assignment ", "sql expression ",
       "statement: ", ",,,", "statement\"", "statement\\", "sql statement ", "query\"", "query\\",
     ]
 
   /// Whatever follows these is a statement.
   private static let labels: [StaticString] = [
-    "statement:  ", "query:  ", "process was running: ", "sql statement \"", "anweisung:  ", "anfrage:  ",
+    "statement:  ", "query:  ", "process was running: ", "sql statement \"", "sql assignment \"", "sql expression \"",
+    "anweisung:  ", "anfrage:  ",
     "instruction:  ", "requÊte:  ",
     "sentencia:  ", "ОПЕРАТОР:  ", "ЗАПРОС:  ", "语句:  ",
   ]
@@ -234,7 +235,8 @@ struct StatementMask: Mask {
         replacements.append(Replacement(range: index..<(end ?? limit), replacement: "'?'"))
         if end != nil || index < endOfComment { quote = [] }
         index = end ?? limit
-      } else if let end = endOfNumber(text, from: index, limit: limit) {
+      } else if let end = endOfPassword(text, from: index, limit: limit) ?? endOfNumber(text, from: index, limit: limit)
+      {
         replacements.append(Replacement(range: index..<end, replacement: "?"))
         index = end
       } else {
@@ -271,6 +273,17 @@ struct StatementMask: Mask {
     return range.first { text.bytes[$0..<range.upperBound].starts(with: quote) }.map { $0 + quote.count }
   }
 
+  /// A role's password in the wrong quotes, or in none, is an error, which puts the statement into the log.
+  private static func endOfPassword(_ text: ByteText, from start: Int, limit: Int) -> Int? {
+    guard text.at(start - 1) == .blank, text.has(" password ", at: start - 10), text[start] > .blank,
+      !text.has("e'", at: start),
+      (max(0, start - 200)..<start).contains(where: { text.has(" role ", at: $0) || text.has(" user ", at: $0) })
+    else { return nil }
+    return text[start] == .quote
+      ? min(limit, text.upTo([.quote], from: start + 1) + 1)
+      : max(start + 1, text.first(in: start..<limit) { $0 <= .blank || $0 == UInt8(ascii: ";") })
+  }
+
   private static func endOfNumber(_ text: ByteText, from start: Int, limit: Int) -> Int? {
     let before = text.at(start - 1)
     guard ByteText.isDigit(text[start]), !ByteText.isWord(before), before != .dollar else { return nil }
@@ -299,6 +312,9 @@ struct StatementMask: Mask {
     case UInt8(ascii: "i") where text.has("invalid input ", at: index):
       let open = text.upTo([.quote], from: index, within: 256)
       return text.at(open) == .quote ? open + 1..<text.upTo([.quote], from: open + 1) : nil
+    case UInt8(ascii: "a") where text.has("at or near \"", at: index):
+      return index
+        + 12..<(text.bytes[(index + 12)...].lastIndex(of: .quote) ?? rest(of: text, from: index + 12).upperBound)
     default: return nil
     }
   }
