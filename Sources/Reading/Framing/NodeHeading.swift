@@ -8,8 +8,8 @@ enum NodeHeading {
   static func read(_ bytes: Span<UInt8>, _ line: Range<Int>) -> SourceName? {
     guard 2...120 ~= line.count, mayBegin(bytes, line) else { return nil }
     let text = bytes.text(line)
-    // A fence of Markdown and a mark of journalctl look like headings, but end nothing.
-    guard !["```", "~~~", "-- "].contains(where: text.hasPrefix) else { return nil }
+    // Markdown's fences, journalctl's marks and the heads of Python's tracebacks look like headings, but end nothing.
+    guard !["```", "~~~", "-- ", "Process ", "Exception in thread "].contains(where: text.hasPrefix) else { return nil }
     return file(text) ?? answer(text) ?? prompt(text) ?? decorated(text)
   }
 

@@ -53,7 +53,10 @@ enum StoreCommands {
   private static func endpointHealth(of store: StoreOutlook) -> String {
     let names = store.members.map { ShellWord.word($0.name, or: "DCS_HOST") }.sorted()
     let areNamed = !names.isEmpty && !names.contains("DCS_HOST")
-    let endpoints = areNamed ? names.map { "http://\($0):2379" }.joined(separator: ",") : "DCS_HOSTS"
+    // The address that Patroni asked shows the port, and where a single member listens.
+    let port = store.failedAddress?.split(separator: ":").last ?? "2379"
+    let addresses = names.map { names.count == 1 ? store.failedAddress ?? "\($0):\(port)" : "\($0):\(port)" }
+    let endpoints = areNamed ? addresses.map { "http://" + $0 }.joined(separator: ",") : "DCS_HOSTS"
     // If all are lost, the step starts them first.
     let asked = store.members.first { !store.lostMembers.contains($0) } ?? store.members.first
     let command = "etcdctl --endpoints=\(endpoints) endpoint health"

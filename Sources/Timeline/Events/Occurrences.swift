@@ -9,7 +9,7 @@ struct Occurrences: Sendable {
   init(_ events: [TimedEvent], directory: MemberDirectory) {
     let others = NeighbourServer(in: events, directory: directory).lines
     let own = others.isEmpty ? events : events.indices.filter { !others.contains($0) }.map { events[$0] }
-    let events = Self.withConsumersToldApart(Self.withoutBlindHeartbeats(own))
+    let events = Self.withConsumersToldApart(Self.withoutBlindHeartbeats(Self.withCaughtErrors(own)))
     let members = events.indices.map { events[$0].event.role.isOnNode ? directory.member(on: events[$0].event) : nil }
     let log = OccurrenceLog(events, members: members)
     var every = OccurrenceIndex()
@@ -21,6 +21,15 @@ struct Occurrences: Sendable {
     }
     self.every = every
     self.ofMember = ofMember
+  }
+
+  /// The exception that ends an agent at its start does not if it is caught and logged, as in a reload.
+  private static func withCaughtErrors(_ events: [TimedEvent]) -> [TimedEvent] {
+    let logged = Set(events.of([.faultConfiguration]).filter { $0.level == .error }.map { [$0.source.index, $0.line] })
+    guard !logged.isEmpty else { return events }
+    return events.filter { line in
+      line.event.kind != .agentStartFailed || !logged.contains([line.event.source.index, line.event.record ?? 0])
+    }
   }
 
   /// An agent whose server rejects connections ends its round with the usual heartbeat, which then proves nothing.

@@ -92,7 +92,12 @@ extension LeadWitnesses {
   /// The member that a standby replicated from, the only other one that ran as a primary, or the only other one at all.
   private func former(before line: Occurrence) -> String {
     if let upstream = upstream(before: line), upstream != line.member { return upstream }
-    let crashed = occurrences.of(.serverWasInterrupted).filter { $0.statedRole == nil }.compactMap(\.member)
+    // A fresh copy looks like a crashed primary, too, but goes on as a standby.
+    let crashed = occurrences.of(.serverWasInterrupted).filter { crash in
+      crash.statedRole == nil
+        && (crash.at >= line.at
+          || !occurrences.contains(.replicationStreaming, member: crash.member, in: Window(from: crash.at, to: line.at)))
+    }.compactMap(\.member)
     let started = occurrences.of(.serverReady).before(index: line.index).compactMap(\.member).filter {
       !hasReplicated($0, before: line)
     }
