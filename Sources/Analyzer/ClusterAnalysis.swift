@@ -5,7 +5,7 @@ import Remediation
 
 /// Makes the report on one cluster; its verdict and plan come from the last lines and what earlier ones handed on.
 struct ClusterAnalysis {
-  let material: ReportMaterial
+  var material: ReportMaterial
   let catalogue: ParserCatalogue
   let components: [Component]
   let options: AnalysisOptions
@@ -39,12 +39,13 @@ struct ClusterAnalysis {
   // MARK: - The chosen period
 
   /// The lines of the period, and those of an incident that was going on at its start.
-  func chosenPart(of chronology: Chronology) -> Chronology {
+  mutating func chosenPart(of chronology: Chronology) -> Chronology {
     guard options.since != nil || options.until != nil, !options.cutsSpans else { return chronology }
     let (since, until) = (options.since ?? Window.always.from, options.until ?? Instant(milliseconds: .max))
     let start =
       options.keepsRoutine ? nil : options.since.flatMap { startOfIncident(at: $0, in: chronology.part(to: until)) }
     var part = chronology.part(from: start.map { $0 - Self.leadIn } ?? since, to: until)
+    forgetErrors(outside: start ?? since, until, by: chronology)
     if let start {
       part.remarks.append(
         "An incident was going on at the chosen time, and is reported from its start at \(start.rfc3339)."
@@ -53,6 +54,25 @@ struct ClusterAnalysis {
       part.remarks.append("No line is from the chosen time: the log covers \(first.rfc3339) to \(last.rfc3339).")
     }
     return part
+  }
+
+  /// An error that no parser knows is dated by the clock of its source's events.
+  private mutating func forgetErrors(outside start: Instant, _ end: Instant, by chronology: Chronology) {
+    for (index, tally) in material.classified.tallies.enumerated() where !tally.samples.isEmpty {
+      let dated = chronology.events.lazy.filter {
+        $0.event.source.index == index && $0.event.stamp?.missing == .nothing
+      }
+      guard let known = dated.first(where: { $0.at >= start }) ?? dated.last, let printed = known.event.stamp else {
+        continue
+      }
+      let inside = tally.samples.filter { line in
+        guard let stamp = line.stamp, stamp.missing == .nothing else { return true }
+        let time = Instant(milliseconds: known.at.milliseconds + stamp.milliseconds - printed.milliseconds)
+        return start <= time && time <= end
+      }
+      material.classified.tallies[index].unrecognizedErrors -= tally.samples.count - inside.count
+      material.classified.tallies[index].samples = inside
+    }
   }
 
   private func startOfIncident(at instant: Instant, in chronology: Chronology) -> Instant? {
@@ -102,8 +122,7 @@ struct ClusterAnalysis {
       material: counts,
       components: components,
       chronology: stretch.chronology,
-      observations: log.observations,
-      isWhole: options.since == nil && options.until == nil
+      observations: log.observations
     )
     let lines = NotableLines(
       log,

@@ -7,8 +7,6 @@ struct InputDescription {
   let components: [Component]
   let chronology: Chronology
   let observations: Observations
-  /// False if a period was chosen.
-  let isWhole: Bool
 
   /// More unrecognised error lines than this are only counted.
   private static let shownErrors = 10
@@ -69,14 +67,10 @@ struct InputDescription {
   private var unrecognizedErrors: [String] {
     let total = tallies.reduce(0) { $0 + $1.unrecognizedErrors }
     guard total > 0 else { return [] }
-    // That of a known program is a remark as well, and so has a time.
-    let inside = isWhole ? nil : Set(chronology.events.of([.remark]).map { [$0.source.index, $0.line] })
     let shown = tallies.enumerated().flatMap { index, tally in
-      tally.samples.filter { tally.componentBits == 0 || inside?.contains([index, $0.line]) ?? true }.map {
-        "\(material.sources[index].name):\($0.line) is not recognised: \($0.text)"
-      }
+      tally.samples.map { "\(material.sources[index].name):\($0.line)\(Input.beforeUnknownLine)\($0.text)" }
     }
-    let rest = (isWhole ? total : shown.count) - min(shown.count, Self.shownErrors)
+    let rest = total - min(total, min(shown.count, Self.shownErrors))
     return Array(shown.prefix(Self.shownErrors))
       + (rest > 0 ? ["\(rest) more lines of level error or above are not recognised"] : [])
   }

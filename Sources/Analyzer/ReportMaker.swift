@@ -25,6 +25,8 @@ public struct ReportMaker: Sendable {
     result.configuration = configuration.isEmpty ? nil : configuration
     SettingAnswers(faults: configuration.faults).add(to: &result.report)
     result.grounds.whyIncomplete = options.whyIncomplete()
+    // The lines that are missing may not be harmless.
+    if result.grounds.whyIncomplete != nil { result.report.findings.removeAll { $0.code == .harmlessMessage } }
     if before != result.report.findings || result.grounds.whyIncomplete != nil {
       result.report.verdict = Verdict(on: result.report, result.grounds)
     }
@@ -107,7 +109,7 @@ public struct ReportMaker: Sendable {
     options.correlation.patroniVersion =
       material.post?.patroniVersion ?? Set(options.hosts.compactMap(\.patroniVersion)).only
     heard.classified = material.classified.withoutDuplicates(in: material.sources)
-    let analysis = ClusterAnalysis(material: heard, catalogue: catalogue, components: components, options: options)
+    var analysis = ClusterAnalysis(material: heard, catalogue: catalogue, components: components, options: options)
     let chronology = analysis.chosenPart(
       of: Clocks.chronology(
         of: heard.classified.events,

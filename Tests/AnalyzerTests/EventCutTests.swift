@@ -24,15 +24,22 @@ struct EventCutTests {
   }
 
   /// Which events are left of those that arrived at these seconds.
-  private static func left(_ seconds: [Double], window: Int, incidents: [Incident] = [], present: Double) -> [Int]? {
+  private static func left(
+    _ seconds: [Double],
+    window: Int,
+    incidents: [Incident] = [],
+    present: Double,
+    repeats: Bool = false,
+    ahead: Int = 0
+  ) -> [Int]? {
     let events = seconds.indices.map { index in
       Event(
         kind: .clientWriteFailed,
-        source: SourceID(0),
+        source: SourceID(index < ahead ? 1 : 0),
         line: index + 1,
         arrival: index,
         component: Component(name: "monitor", role: .client),
-        message: "monitor.write_failed",
+        message: "monitor.write_failed\(repeats ? 0 : index)",
         text: ""
       )
     }
@@ -80,7 +87,7 @@ struct EventCutTests {
     }
     let own = log.readings.filter { $0.source.index == 0 }
     for (before, next) in zip(own, own.dropFirst()) {
-      #expect(next.arrival - before.arrival <= 200_000 / 256)
+      #expect(next.arrival - before.arrival <= 200_000 / 16)
       #expect(next.followsOthers == (next.arrival - before.arrival > 2))
     }
   }
@@ -88,10 +95,15 @@ struct EventCutTests {
   @Test("an incident that fills everything keeps its beginning, and loses what it repeats")
   func endlessIncident() throws {
     let incident = try Self.incident(from: 70, to: nil)
-    let left = try #require(Self.left(Self.seconds, window: 600, incidents: [incident], present: 1000))
-    #expect(left.contains(10..<160))
+    let left = try #require(Self.left(Self.seconds, window: 600, incidents: [incident], present: 1000, repeats: true))
+    #expect(left.contains(27..<113))
     #expect(left.suffix(300) == Array(700..<1000)[...])
     #expect(left.count <= 550)
+  }
+
+  @Test func eventsOfAFileThatIsReadAheadStay() throws {
+    let left = try #require(Self.left([9000, 9001] + Self.seconds, window: 900, present: 1000, ahead: 2))
+    #expect(left.starts(with: [0, 1]) && left.count < 500)
   }
 
   @Test("events are discarded although nothing tells them apart, or their dates are wrong")

@@ -130,9 +130,9 @@ struct HistoryTests {
     let file = FileManager.default.temporaryDirectory.appending(path: "long-\(UUID().uuidString).log")
     try Data(text.utf8).write(to: file)
     defer { try? FileManager.default.removeItem(at: file) }
-    let report = BatchAnalysis(options: AnalysisOptions(window: 20_000)).run(paths: [file.path]).report
-    #expect(report.input.warnings.contains { $0.contains("held at once") })
-    return report
+    let result = BatchAnalysis(options: AnalysisOptions(window: 20_000)).run(paths: [file.path])
+    #expect(result.events.count < BatchAnalysis(options: AnalysisOptions()).run(paths: [file.path]).events.count)
+    return result.report
   }
 
   @Test("where a log was cut, no false silence is reported")
@@ -195,6 +195,9 @@ struct HistoryTests {
     #expect(bounded.report.incidents.map(\.id) == whole.report.incidents.map(\.id))
     #expect(bounded.report.incidents.map(\.status) == whole.report.incidents.map(\.status))
     #expect(bounded.report.verdict.status == whole.report.verdict.status)
+    #expect(bounded.report.input.warnings.contains { $0.contains("held at once") })
+    #expect(bounded.report.plan == whole.report.plan)
+    #expect(bounded.report.incidents.first?.milestones == whole.report.incidents.first?.milestones)
     let loss = try #require(bounded.report.incidents.first)
     #expect(loss.kind == .replicaOutage)
     #expect(loss.status == (returns ? .resolved : .degraded))

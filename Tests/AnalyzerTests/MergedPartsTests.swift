@@ -91,7 +91,7 @@ struct MergedPartsTests {
     let early = Self.agent("pg3", 0, Self.follows.replacing("pg2", with: "pg3"))
     let texts = [early] + Self.heartbeats(0..<20_000)
     let (whole, parts) = (Self.report(texts), Self.report(texts, window: 1000))
-    #expect(parts.input.warnings.contains { $0.contains("held at once") })
+    #expect(parts.verdict == whole.verdict)
     #expect(parts.coverage.filter { $0.source != nil }.map(\.member) == ["pg3", "pg1", "pg2"])
     let assumed = [whole, parts].map { $0.input.warnings.filter { $0.hasPrefix("UTC is assumed") } }
     #expect(assumed[0] == assumed[1])

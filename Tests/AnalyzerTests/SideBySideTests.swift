@@ -5,10 +5,10 @@ import Testing
 
 /// A folder with more events than are held gives the same incidents as with all of them.
 struct SideBySideTests {
-  /// Sixteen failovers, by the name of the program that logged each line.
+  /// Failovers, by the name of the program that logged each line.
   private static func logs() throws -> [String: [String]] {
     var logs: [String: [String]] = [:]
-    for line in try (0..<16).map(HistoryTests.failover).joined().split(separator: "\n") {
+    for line in try (0..<32).map(HistoryTests.failover).joined().split(separator: "\n") {
       guard let bar = line.firstIndex(of: "|") else { continue }
       logs[String(line.prefix { $0 != " " }), default: []].append(String(line[bar...].dropFirst(2)))
     }
@@ -25,7 +25,7 @@ struct SideBySideTests {
     }
     let whole = BatchAnalysis(options: AnalysisOptions()).run(paths: [folder.path])
     let bounded = BatchAnalysis(options: AnalysisOptions(window: 1500)).run(paths: [folder.path])
-    #expect(whole.report.incidents.count >= 16)
+    #expect(whole.report.incidents.count >= 32)
     #expect(bounded.report.incidents.map(\.id) == whole.report.incidents.map(\.id))
     #expect(bounded.report.incidents.map(\.summary) == whole.report.incidents.map(\.summary))
     #expect(bounded.report.incidents.map(\.rootCause.code) == whole.report.incidents.map(\.rootCause.code))
@@ -52,6 +52,7 @@ struct SideBySideTests {
     var logs = try Self.logs()
     logs["monitor"] = logs["monitor"]?.map { line in
       line.replacing("[2025-08-10 01:", with: "[2025-08-10 09:").replacing("[2025-08-10 02:", with: "[2025-08-10 10:")
+        .replacing("[2025-08-10 03:", with: "[2025-08-10 11:")
     }
     #expect(try Self.expectSameIncidents(in: logs))
   }

@@ -25,14 +25,13 @@ struct BundleTests {
     }
   }
 
-  @Test("--since has no effect on a bundle, and that is said")
+  @Test("--since applies to a bundle")
   func span() throws {
     let scratch = try ScratchDirectory()
     let bundle = try scratch.write("", to: "case.tar.zst")
     _ = try failscope(["bundle", failover, "-o", bundle])
     let replayed = try failscope(["analyze", bundle, "--since", "2030-01-01"])
-    #expect(replayed.errors.contains("--since and --until have no effect on a bundle"))
-    #expect(replayed.output == (try failscope(["analyze", bundle]).output))
+    #expect(replayed.output.contains("No line is from the chosen time"), "\(replayed.output)")
   }
 
   @Test("A bundle of a long log is short, and gives the same report")

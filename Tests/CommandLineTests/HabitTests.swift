@@ -147,7 +147,8 @@ struct HabitTests {
 
   @Test("a write that succeeded after a failover is not called lost, although the log begins during it")
   func lossOfLaterWrites() throws {
-    let run = try BuiltProgram(["--since", "21:57:50", "samples/seed-failover"]).run()
+    let lines = try Repository.text(failover).split(separator: "\n").drop { !$0.contains("21:57:50") }
+    let run = try BuiltProgram([], input: .text(lines.joined(separator: "\n"))).run()
     #expect(run.output.contains("Data lost?   Not known."), "\(run.output)")
   }
 

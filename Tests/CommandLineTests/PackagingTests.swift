@@ -200,6 +200,50 @@ struct PackagingTests {
     }
   }
 
+  @Test func anUnknownErrorBeforeThePeriodCastsNoDoubt() throws {
+    let error = Self.stream([("pg1", "2026-03-01 00:00:00,000 ERROR: frobbed")])
+    let log = error + Self.beats(from: "2026-03-01T00:00:00Z", 0..<60).joined()
+    let outputs = try [[], ["--since", "2026-03-01 00:05"]].map {
+      try failscope($0 + ["--full"], input: .text(log)).output
+    }
+    #expect(outputs.map { $0.contains("frobbed") } == [true, false])
+    #expect(outputs[1].contains("HEALTHY"))
+  }
+
+  @Test func aTracebackNamesNoHostAndARefusedReloadStopsNobody() throws {
+    let beats = Self.beats(from: "2026-03-01T00:00:00Z", 0..<6).map {
+      $0.split(separator: "\n")[1].dropFirst(14) + "\n"
+    }
+    let reload = """
+      2026-03-01 00:00:51,000 ERROR: Exception when reloading local configuration from /etc/patroni.yml
+      Traceback (most recent call last):
+        File "yaml/scanner.py", line 258, in fetch_more_tokens
+      yaml.scanner.ScannerError: while scanning for the next token
+
+      """
+    let log = beats[0] + "Process Process-1:\n" + beats[1...].joined() + reload
+    let report = try Report(json: Array(failscope("--format json", input: .text(String(log))).output.utf8))
+    #expect(report.input.sources.map(\.name) == ["stdin"])
+    #expect(report.incidents.map(\.title) == [])
+  }
+
+  @Test func aFreshCopyIsNotTakenForTheOldPrimary() throws {
+    let scratch = try ScratchDirectory()
+    let ready = "database system is ready to accept connections"
+    let standby = [
+      (1, "database system was interrupted; last known up at 2026-03-01 00:00:00 UTC"), (1, "entering standby mode"),
+      (2, "started streaming WAL from primary at 0/3000000 on timeline 1"),
+    ]
+    let promoted = standby + [(40, "received promote request"), (40, "selected new timeline ID: 2"), (41, ready)]
+    for (name, lines) in [("db1", [(0, ready)]), ("db2", promoted), ("db3", standby)] {
+      _ = try scratch.write(
+        lines.map { "2026-03-01 00:00:\(10 + $0).000 UTC [\(name.suffix(1))] LOG:  \($1)\n" }.joined(),
+        to: "all/\(name).log"
+      )
+    }
+    #expect(try Self.json("f all --format json", scratch)["incidents"]?[0]?["old_primary"] == "db1")
+  }
+
   @Test func countedHeartbeatsCoverTheLinesOfAnotherFile() throws {
     let scratch = try ScratchDirectory()
     let beats = Self.beats(from: "2026-03-01T00:00:00Z", 0..<17_281).map {

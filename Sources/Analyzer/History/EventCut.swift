@@ -1,5 +1,5 @@
 import Diagnosis
-import Model
+public import Model
 public import Reading
 
 /// Chooses the events of a long log to discard.
@@ -18,6 +18,8 @@ public struct EventCut: Sendable {
   /// Whether the cut goes through an incident, whose rest will be reported as another one.
   private(set) var isSplit = false
   private(set) var discarded: [EventPlace] = []
+  /// Nothing is discarded from this instant on.
+  public let recent: Instant
   private var runs: Runs
 
   /// The period whose repeated messages are discarded.
@@ -52,7 +54,7 @@ public struct EventCut: Sendable {
 
     self.result = result
     self.result.events = []
-    runs = Runs(keeping: [])
+    (runs, recent) = (Runs(keeping: []), order.instant(at: latest))
     if !fold(events, order, before: latest, incidentsLeft) {
       let working = order.place(of: incidents.workingInstant(before: order.instant(at: latest)))
       // The first half of the kept events only serves as context for the incidents after it.
@@ -67,9 +69,12 @@ public struct EventCut: Sendable {
         self.result.events = []
       }
     }
-    // Events dated in the future are discarded by arrival, or they would stay forever.
-    for position in 0..<(runs.isKept.lastIndex(of: false) ?? 0) where order.places[position] ?? 0 >= order.end {
-      runs.isKept[position] = false
+    // An event dated in the future goes with the later lines of its source; a file that is only read ahead has none.
+    var isPassed: Set<SourceID> = []
+    for position in events.indices.reversed() where order.end < result.events.count {
+      guard let place = order.places[position] else { continue }
+      if !runs.isKept[position] { isPassed.insert(events[position].source) }
+      if place >= order.end, isPassed.contains(events[position].source) { runs.isKept[position] = false }
     }
     discarded = zip(order.places, runs.isKept).compactMap { $1 ? nil : $0 }.sorted().map {
       EventPlace(result.events[$0].event, at: result.events[$0].at)
@@ -87,8 +92,11 @@ public struct EventCut: Sendable {
     let moments = incidents.filter { $0.endedAt ?? order.instant(at: 0) >= order.instant(at: 0) }.flatMap(\.moments)
     for foldsTrouble in [false, true] {
       runs = Runs(events, order, before: end, around: moments, foldsTrouble: foldsTrouble)
-      guard (events.count - runs.count) * 2 >= end else { continue }
-      return incidentsLeft(self).elementsEqual(incidents) { $0.hasTimes(of: $1) }
+      if (events.count - runs.count) * 3 >= end * 2,
+        incidentsLeft(self).elementsEqual(incidents, by: { $0.hasTimes(of: $1) })
+      {
+        return true
+      }
     }
     return false
   }

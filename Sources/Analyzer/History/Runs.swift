@@ -12,7 +12,7 @@ struct Runs: Sendable {
   /// The time in which events other than routine ones were dropped.
   private(set) var thinned: ClosedRange<Instant>?
 
-  /// So many events stay at each end of a run.
+  /// So many routine events stay at each end of a run.
   private static let edge = 8
   /// The seconds around each moment of an incident in which events stay.
   private static let margin = 60.0
@@ -20,14 +20,22 @@ struct Runs: Sendable {
   private struct Series: Hashable {
     let source: SourceID
     let message: String
-    let subject: [String?]
-    let wording: UInt64
+    let subject: Int
 
     init(_ event: Event) {
       (source, message) = (event.source, event.message)
-      subject = event.kind.routine == .rhythmic ? [] : [event[.name], event[.leader], event[.server], event[.reason]]
-      wording = event.kind == .remark || event.concernsRules ? event.text.wording : 0
+      var subject = Hasher()
+      for field in Self.naming where event.kind.routine != .rhythmic {
+        if let name = event[field] { subject.combine(name) }
+      }
+      if event.kind == .remark || event.concernsRules { subject.combine(event.text.wording) }
+      self.subject = subject.finalize()
     }
+
+    private static let naming: [Field] = [.name, .leader, .server, .reason]
+
+    /// The subject is a hash already.
+    func hash(into hasher: inout Hasher) { hasher.combine(subject &+ source.index &* 64 &+ message.utf8.count) }
   }
 
   /// Drops nothing.
@@ -49,9 +57,11 @@ struct Runs: Sendable {
     }
     let all = Dictionary(grouping: old) { Series(events[$0]) }.values.filter { $0.count > 2 * Self.edge }
     func time(_ position: Int) -> Instant { order.instant(at: order.places[position] ?? 0) }
+    // The messages of a loop must break off together, or the one that goes on would seem to end it.
+    let edge = foldsTrouble ? 1 : Self.edge
     func fold(_ series: [Int], isBroken: (Int, Int) -> Bool) {
       for run in series.chunked(by: { !isNear[order.places[$1] ?? 0] && !isBroken($0, $1) }) {
-        let inner = run.dropFirst(Self.edge).dropLast(Self.edge)
+        let inner = run.dropFirst(edge).dropLast(edge)
         guard let first = inner.first, case let next = run[inner.endIndex] else { continue }
         for position in inner { isKept[position] = false }
         folded[next] = FoldedRun(
@@ -95,21 +105,21 @@ extension Event {
 }
 
 extension [ClockReading] {
-  /// Of each source, so many stay evenly spread, so many at the end, and both ends of so many pauses.
-  private static let share = 256
 
   /// Reduces them to those that show a source's dates, its longest pauses, and the time beside each kept event.
   mutating func thin(beside events: [Event]) {
+    // Of each source, so many stay evenly spread, so many at the end, and both ends of so many pauses.
+    let share = Swift.min(256, Swift.max(16, events.count / 8))
     let arrivals = Dictionary(grouping: events, by: \.source).mapValues { $0.map(\.arrival).sorted() }
     var isKept = [Bool](repeating: true, count: count)
-    for (source, own) in Dictionary(grouping: indices, by: { self[$0].source }) where own.count > 2 * Self.share {
+    for (source, own) in Dictionary(grouping: indices, by: { self[$0].source }) where own.count > 2 * share {
       let steps = own.adjacentPairs().map { self[$1].milliseconds(since: self[$0]) }
       let pauses = zip(steps, own.dropFirst()).map { self[$1].followsOthers ? 0 : $0 }
-      let usual = pauses.sorted(by: >)[Self.share]
+      let usual = pauses.sorted(by: >)[share]
       // A clock without a date shows its days only if it is read several times in each.
-      let spread = Swift.min(steps.reduce(0, +) / Int64(Self.share), 4 * 3_600_000)
+      let spread = Swift.min(steps.reduce(0, +) / Int64(share), 4 * 3_600_000)
       var (beside, passed) = (arrivals[source, default: []][...], Int64(0))
-      for place in own.indices.dropFirst().dropLast(Self.share) {
+      for place in own.indices.dropFirst().dropLast(share) {
         beside = beside.drop { $0 <= self[own[place - 1]].arrival }
         passed += steps[place - 1]
         if passed + steps[place] > spread || Swift.max(pauses[place - 1], pauses[place]) > usual

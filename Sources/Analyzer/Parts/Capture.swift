@@ -72,7 +72,7 @@ struct Capture {
   private mutating func add(_ event: Event, keepsLine: Bool) {
     if let name = event[.name] { writers.insert(name) }
     if let leader = event[.leader] { named.insert(leader) }
-    if keepsLine, event.stamp?.resolution == 1 { lines.insert(event.text) }
+    if keepsLine, event.stamp?.resolution == 1, event.record == nil { lines.insert(event.text) }
     switch event.kind {
     case .agentHeartbeat:
       hasLeader = hasLeader || event.statedRole == .leader

@@ -66,7 +66,7 @@ struct NodeTree {
     }
     logs.insert(Log(node: node, role: events.contains { $0.role == .agent } ? .agent : .server))
     times += tally.stamps.filter { $0.missing == .nothing }.map(\.milliseconds)
-    lines.formUnion(events.lazy.filter { $0.stamp?.resolution == 1 }.map(\.text))
+    lines.formUnion(events.lazy.compactMap(\.exactLine))
   }
 
   /// As the folder of the next day does, or a later copy of the same files.
@@ -76,6 +76,11 @@ struct NodeTree {
     return !goesBack && (-length / 4...max(SeparateLogs.pause, length / 4)).contains(distance)
       || !lines.isDisjoint(with: earlier.lines)
   }
+}
+
+extension Event {
+  /// Only a copy of the same log has it; the further lines of a record lack the time in their text.
+  fileprivate var exactLine: String? { stamp.flatMap { $0.resolution == 1 ? "\($0.milliseconds) \(text)" : nil } }
 }
 
 extension AnalysisResult {

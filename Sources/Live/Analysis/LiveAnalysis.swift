@@ -312,6 +312,6 @@ public struct LiveAnalysis: ~Copyable {
     }
     state.bufferedEvents = inputs.reduce(0) { $0 + $1.reportedTimes.count }
     history.add(outcome.cut, eventsLeft: state.bufferedEvents)
-    for live in inputs { live.dropClockReadings(before: history.boundary) }
+    for live in inputs { live.dropClockReadings(before: outcome.cut?.recent ?? history.boundary) }
   }
 }

@@ -60,6 +60,7 @@ extension IncidentNotice {
       "withdrawn": .boolean(incident.isWithdrawn),
       "merged_into": .text(incident.mergedInto),
       "report_id": .string(subject.id),
+      "key": .text(subject.key),
       "kind": .string(subject.kind.rawValue),
       "status": .string(subject.status.rawValue),
       "severity": .string(subject.severity.rawValue),

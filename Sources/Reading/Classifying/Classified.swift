@@ -50,7 +50,13 @@ public struct SourceTally: Sendable {
   mutating func keepUnrecognized(_ line: LineContext) {
     unrecognizedErrors += 1
     guard samples.count < Self.maximumSamples else { return }
-    samples.append(UnrecognizedLine(line: Int(line.reading.number), text: line.text.string(limit: 1024)))
+    samples.append(
+      UnrecognizedLine(
+        line: Int(line.reading.number),
+        text: line.text.string(limit: 1024),
+        stamp: Stamp(line.reading.own)
+      )
+    )
   }
 }
 
@@ -70,4 +76,5 @@ public struct UnrecognizedLine: Hashable, Sendable {
   public var line: Int
   /// Without its framing, cut to 1 KiB.
   public var text: String
+  package var stamp: Stamp?
 }

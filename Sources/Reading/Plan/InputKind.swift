@@ -43,7 +43,8 @@ package enum InputKind: Sendable {
   package static func hasLog(in text: [UInt8]) -> Bool { text.lines.count { isRecord($0, in: text) } > recordsInBanner }
 
   private static func isRecord(_ line: Range<Int>, in text: [UInt8]) -> Bool {
-    LineShape.isRecord(text.span, line) || LineShape.record(in: text.span, line) != nil
+    line.prefix(16).contains { text.span.looksLike("00:00:00", at: $0, end: line.upperBound) }
+      || LineShape.isRecord(text.span, line) || LineShape.record(in: text.span, line) != nil
   }
 
   /// Also with sorted keys.

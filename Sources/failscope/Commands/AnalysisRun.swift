@@ -164,7 +164,9 @@ struct AnalysisRun {
   /// Warnings about time zones for sources that do not exist, which are most likely typing errors.
   static func complaints(about reading: ReadingOptions, sources: [Source]) -> [String] {
     let given =
-      reading.timezones.filter { $0.source != "*" }.map { ("--timezone", $0.source) }
+      reading.timezones.filter { zone in
+        zone.source != "*" && reading.hosts?.contains { $0.name == zone.source } != true
+      }.map { ("--timezone", $0.source) }
       + reading.clients.map { ("--client", $0.source) }
     guard !given.isEmpty else { return [] }
     let names = sources.map(\.name).distinct

@@ -41,7 +41,7 @@ struct FetchedLogs: ~Copyable {
     if input.readsAll, !input.paths.contains(where: StoreAddress.isAddress) {
       throw Failure("--all is only for log stores, such as loki://host.", status: .usage)
     }
-    let (addresses, replies) = (try HostAddress.all(in: input.paths), local.files(.hostOutput))
+    let (addresses, replies) = (try HostAddress.all(in: input.paths), local.files(.hostOutput).distinct)
     self.input.paths.removeAll { HostAddress.isAddress($0) || StoreAddress.isAddress($0) || replies.contains($0) }
     let isRemote = !addresses.isEmpty || input.paths.contains(where: StoreAddress.isAddress) || input.compose
     guard isRemote || !replies.isEmpty else { return }

@@ -48,7 +48,7 @@ final class LocalInputs {
     kindsOfPipes[path] == kind ? [path] : survey.files(kind, at: path)
   }
 
-  func files(_ kind: InputKind) -> [String] { Set(paths.flatMap { files(kind, at: $0) }).sorted() }
+  func files(_ kind: InputKind) -> [String] { paths.flatMap { files(kind, at: $0) }.sorted() }
 
   /// Nil unless there is one bundle and no other log.
   var onlyBundle: String? {

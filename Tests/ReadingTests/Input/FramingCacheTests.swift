@@ -61,18 +61,18 @@ import Testing
       Array("Aug 10 21:57:\(second) db\(host) patroni[7]: 2025-08-10 21:57:21,333 INFO: no action.".utf8)
     }
     var (cache, framer, writer) = (FramingCache(), Framer(), RecordWriter())
-    for host in 0..<100 {
+    for host in 0..<300 {
       let bytes = line(host: host, second: 10)
       let found = framer.recognise(bytes.span, bytes.indices)
       cache.remember(try #require(found), LineOrigin(source: SourceID(host), program: -1), bytes.span, bytes.indices)
     }
-    let cached = (0..<100).filter { host in
+    let cached = (0..<300).filter { host in
       var bytes = line(host: host, second: 21)
       let range = LineRange(start: 0, end: UInt32(bytes.count))
       bytes += repeatElement(0x0A, count: 64)
       return cache.find(&bytes, [range], number: 1, &writer) == 1
     }
-    #expect(cached == Array(0..<64))
+    #expect(cached == Array(0..<256))
   }
 
   @Test func keepsWritersWhosePrefixesDifferInWidth() throws {

@@ -205,9 +205,9 @@ import Testing
     let binary = try folder.write("core.log", [UInt8](repeating: 7, count: 64))
     let journal = try folder.write("system.journal", "LPKSHHRH....")
     let result = read([missing, wide, good, empty, binary, journal, good])
-    #expect(result.lines.map(\.payload) == ["a", "line"])
-    #expect(result.diagnostics.map(\.path) == [missing, binary, journal])
-    #expect(result.diagnostics[0].reason == "no such file or directory")
+    #expect(result.lines.map(\.payload) == ["line", "a"])
+    #expect(result.diagnostics.map(\.path) == [binary, missing, journal])
+    #expect(result.diagnostics[1].reason == "no such file or directory")
     #expect(result.diagnostics.last?.help.contains("journalctl") == true)
     #expect(read([folder.path + "/nothing"]).diagnostics.count == 1)
   }
