@@ -30,6 +30,8 @@ public struct AnalysisOptions: Sendable {
   public var keepsTimelines = false
   /// Whether the lines near the period are analysed, too, as the caller counts only the parts of spans inside it.
   package var cutsSpans = false
+  /// Whether an incident that was going on at `since` is reported from its start.
+  package var reachesBack = true
   /// The paths that the caller has already looked into.
   package var survey = InputSurvey()
   /// So many inputs are read at once; with a single one, a second thread reads ahead and compacts.

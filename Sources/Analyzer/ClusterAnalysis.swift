@@ -43,7 +43,8 @@ struct ClusterAnalysis {
     guard options.since != nil || options.until != nil, !options.cutsSpans else { return chronology }
     let (since, until) = (options.since ?? Window.always.from, options.until ?? Instant(milliseconds: .max))
     let start =
-      options.keepsRoutine ? nil : options.since.flatMap { startOfIncident(at: $0, in: chronology.part(to: until)) }
+      options.keepsRoutine || !options.reachesBack
+      ? nil : options.since.flatMap { startOfIncident(at: $0, in: chronology.part(to: until)) }
     var part = chronology.part(from: start.map { $0 - Self.leadIn } ?? since, to: until)
     forgetErrors(outside: start ?? since, until, by: chronology)
     if let start {

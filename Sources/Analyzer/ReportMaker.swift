@@ -59,6 +59,14 @@ public struct ReportMaker: Sendable {
     cut(of: material, by: part(of: material, after: history, goesOn: true), after: history, present: present)
   }
 
+  /// The same, where `result` is at hand: folding needs no analysis of its own.
+  package func cut(of material: ReportMaterial, beside result: AnalysisResult, after history: History, present: Instant)
+    -> EventCut?
+  {
+    let quick = cut(of: material, by: result, after: history, present: present)
+    return quick?.isFold == true ? quick : cut(of: material, after: history, present: present)
+  }
+
   func cut(of material: ReportMaterial, by result: AnalysisResult, after history: History, present: Instant?)
     -> EventCut?
   {

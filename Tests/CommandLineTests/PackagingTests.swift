@@ -1,5 +1,6 @@
 import Foundation
 import Model
+import Reading
 import TestSupport
 import Testing
 
@@ -242,6 +243,13 @@ struct PackagingTests {
       )
     }
     #expect(try Self.json("f all --format json", scratch)["incidents"]?[0]?["old_primary"] == "db1")
+  }
+
+  @Test func aBundleHasNoMoreOfALineThanIsRead() throws {
+    let scratch = try ScratchDirectory()
+    _ = try scratch.write(Repository.text(failover) + String(repeating: "x", count: 2 << 20), to: "a.log")
+    _ = try failscope(["bundle", scratch.path("a.log"), "-o", scratch.path("b")])
+    #expect((1 << 20..<3 << 19).contains(try FileContents.decompressed(scratch.path("b")).count))
   }
 
   @Test func countedHeartbeatsCoverTheLinesOfAnotherFile() throws {

@@ -92,7 +92,7 @@ public struct EventCut: Sendable {
     let moments = incidents.filter { $0.endedAt ?? order.instant(at: 0) >= order.instant(at: 0) }.flatMap(\.moments)
     for foldsTrouble in [false, true] {
       runs = Runs(events, order, before: end, around: moments, foldsTrouble: foldsTrouble)
-      if (events.count - runs.count) * 3 >= end * 2,
+      if Runs.isEnough(events.count - runs.count, of: end),
         incidentsLeft(self).elementsEqual(incidents, by: { $0.hasTimes(of: $1) })
       {
         return true

@@ -49,9 +49,12 @@ struct Runs: Sendable {
       // A flood, or a clock that stands still, has any number of events within the margin.
       let (place, most) = (order.place(of: moment), end / 16)
       let first = max(order.place(of: moment - Self.margin), place - most)
-      let last = min(order.place(of: moment + Self.margin), place + most, end)
+      var last = min(order.place(of: moment + Self.margin), place + most, end)
+      // A loop that broke off at a heartbeat would seem to have ended.
+      last = (last..<end).prefix(Self.edge).first { !order.events[$0].event.isRoutine }.map { $0 + 1 } ?? last
       for place in min(first, last)..<last { isNear[place] = true }
     }
+    guard Self.isEnough(isNear.count { !$0 }, of: end) else { return }
     let old = events.indices.filter { order.places[$0] ?? end < end }.sorted {
       order.places[$0] ?? 0 < order.places[$1] ?? 0
     }
@@ -92,6 +95,9 @@ struct Runs: Sendable {
       }
     }
   }
+
+  /// Dropping fewer would bring the next compaction too soon.
+  static func isEnough(_ dropped: Int, of all: Int) -> Bool { dropped * 3 >= all * 2 }
 
   var count: Int { isKept.count { $0 } }
 }

@@ -8,7 +8,7 @@ struct TimeOrder {
   /// The events from this position on are dated in the future.
   let end: Int
 
-  private let events: [TimedEvent]
+  let events: [TimedEvent]
 
   /// An event this far ahead of the present has a wrong date, in seconds.
   private static let farAhead = 3600.0

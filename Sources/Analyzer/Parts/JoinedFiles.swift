@@ -130,11 +130,14 @@ struct JoinedFiles {
     let borders = (foreign + files.flatMap { [$0.arrivals.lowerBound, $0.arrivals.upperBound] }).sorted()
     var places: [(arrivals: ClosedRange<Int>, source: SourceID?)] = []
     for file in files {
-      let arrivals = extent(of: file, readings, borders, after: places.last?.arrivals.upperBound ?? -1)
+      places.append((extent(of: file, readings, borders, after: places.last?.arrivals.upperBound ?? -1), nil))
+    }
+    // Files are numbered by their first time.
+    for (place, file) in files.enumerated().sorted(by: { $0.element.span.lowerBound < $1.element.span.lowerBound }) {
       guard let agent = agents.first(where: { $0.member == file.member })?.events.first?.source,
         let member = file.member
       else {
-        places.append((arrivals, nil))
+
         continue
       }
       var own = whole
@@ -145,9 +148,9 @@ struct JoinedFiles {
       while material.classified.tallies.count < material.sources.count {
         material.classified.tallies.append(SourceTally())
       }
-      places.append((arrivals, SourceID(material.sources.count)))
+      places[place].source = SourceID(material.sources.count)
       material.sources.append(own)
-      var tally = material.classified.tallies[source.index].take(lines: arrivals.count, with: file.events)
+      var tally = material.classified.tallies[source.index].take(lines: places[place].arrivals.count, with: file.events)
       tally.componentBits = components.firstIndex { $0 == file.events.first?.component }.map { 1 << min($0, 63) } ?? 0
       material.classified.tallies.append(tally)
     }

@@ -41,9 +41,9 @@ public struct AnalysisPass: Sendable {
     let start = ContinuousClock.now
     let (material, events) = (merged.material, merged.material.classified.events)
     var result = maker.result(of: material, after: history)
-    result.report = redacted(result.report)
     let isFull = history.isDue(events: events.count)
-    let cut = isFull ? maker.cut(of: material, after: history, present: present ?? .undated) : nil
+    let cut = isFull ? maker.cut(of: material, beside: result, after: history, present: present ?? .undated) : nil
+    result.report = redacted(result.report)
     return Outcome(
       result: result,
       duration: (ContinuousClock.now - start) / .seconds(1),

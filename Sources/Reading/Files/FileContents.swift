@@ -13,6 +13,13 @@ public enum FileContents {
     ByteStream(MemorySource(bytes)).bytes(upTo: limit)
   }
 
+  /// How many bytes of each line are read; an export may be a single line.
+  package static func longestLine(in path: String) -> Int {
+    let head = (try? ByteStream(path))?.bytes(upTo: LineBuffer.blockSize) ?? []
+    let sample = head.prefix(16 << 10).contains(0x0A) ? head.prefix(16 << 10) : head[...]
+    return head.count < LineBuffer.blockSize || Wrapping(sample) == nil ? LineBuffer.longestLine : .max
+  }
+
   /// Sorted, without hidden files.
   public static func names(inFolder path: String) throws(FileError) -> [String] {
     try FileError.catching { try System.names(inFolder: path) }.filter { !$0.hasPrefix(".") }.sorted()

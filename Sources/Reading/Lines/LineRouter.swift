@@ -72,26 +72,23 @@ struct LineRouter: Sendable {
     else { return 0 }
     let number = number + 1
     if line.start == line.end {
-      let (origin, empty) = (section ?? inputOrigin(.plain, &table), lines.prefix { $0.start == $0.end })
-      return writer.append(empty) { ranges, records in
-        plain_lines(
-          Int32(origin.source.index),
-          origin.program,
-          bytes,
-          ranges,
-          empty.count,
-          Int64(number),
-          "",
-          0,
-          records
-        )
-      }
+      return takePlain(bytes, lines.prefix { $0.start == $0.end }, opening: "", &table)
     }
     let framed = cache.find(&bytes, lines, number: number, &writer)
     if framed > 0 { (framer.current, last) = (cache.latest.framing, cache.latest.origin) }
     let opening: StaticString? = isTable && number > 1 ? "" : isJSONLog ? Self.jsonOpening : nil
     guard framed == 0, framer.current == .plain, opening != nil || is_plain_line(bytes, line) else { return framed }
-    let origin = section ?? inputOrigin(.plain, &table)
+    return takePlain(bytes, lines, opening: opening, &table)
+  }
+
+  /// Lines that begin with `opening` count as plain, whatever follows.
+  private mutating func takePlain(
+    _ bytes: [UInt8],
+    _ lines: ArraySlice<LineRange>,
+    opening: StaticString?,
+    _ table: inout SourceTable
+  ) -> Int {
+    let (origin, number) = (section ?? inputOrigin(.plain, &table), number + 1)
     return writer.append(lines) { ranges, records in
       plain_lines(
         Int32(origin.source.index),

@@ -10,16 +10,21 @@ public struct LineFilter: Sendable {
   /// Whether a block ended within a line, and whether that line is kept.
   private var isInside = false
   private var isKept = false
+  /// Where the unfinished line begins.
+  private var lineStart = 0
+  private let longestLine: Int
 
   /// `ranges` are sorted line numbers; the first line of the log has the number `first`.
-  public init(keeping ranges: [ClosedRange<Int>], first: Int = 1) {
+  public init(keeping ranges: [ClosedRange<Int>], first: Int = 1, longestLine: Int = .max) {
+    self.longestLine = longestLine
     self.ranges = ranges[...]
     self.first = first
   }
 
   /// Removes and returns the complete lines; with `isLast`, also an unterminated one.
   public mutating func release(isLast: Bool) -> [UInt8] {
-    let end = isLast ? bytes.endIndex : bytes.lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
+    let end = isLast ? bytes.endIndex : lineStart
+    lineStart = 0
     let released = Array(bytes[..<end])
     bytes.removeFirst(end)
     return released
@@ -31,7 +36,11 @@ public struct LineFilter: Sendable {
       if !isInside { beginLine() }
       let feed = block[start...].firstLineFeed
       let end = feed.map { $0 + 1 } ?? block.endIndex
-      if isKept { bytes += block[start..<end] } else if feed != nil { bytes.append(0x0A) }
+      if isKept { bytes += block[start..<(feed ?? end)].prefix(longestLine - (bytes.count - lineStart)) }
+      if feed != nil {
+        bytes.append(0x0A)
+        lineStart = bytes.count
+      }
       isInside = feed == nil
       start = end
     }

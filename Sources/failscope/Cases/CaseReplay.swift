@@ -71,6 +71,8 @@ extension CaseBundle {
     let (since, until) = input.period(in: report.input)
     analysis.since = [analysis.since, since].compactMap(\.self).max()
     analysis.until = [analysis.until, until].compactMap(\.self).min()
+    // Its own period applies as it did when it was packed.
+    analysis.reachesBack = since != nil || report.input.firstAt ?? .undated < analysis.since ?? .undated
     analysis.keepsTimelines = keepsTimelines
     let replay = CaseReplay(
       names: logs.map(\.name),

@@ -13,7 +13,7 @@ struct KeptLines: ~Copyable {
   /// `ranges` are sorted line numbers; the first line of the log has the number `first`.
   init(of path: String, keeping ranges: [ClosedRange<Int>], first: Int = 1) throws {
     self.path = path
-    filter = LineFilter(keeping: ranges, first: first)
+    filter = LineFilter(keeping: ranges, first: first, longestLine: FileContents.longestLine(in: path))
     do { blocks = try ByteStream(path) } catch { throw Self.failure(path, error) }
   }
 
