@@ -32,6 +32,8 @@ public struct AnalysisOptions: Sendable {
   package var cutsSpans = false
   /// Whether an incident that was going on at `since` is reported from its start.
   package var reachesBack = true
+  /// Whether the paths are in reading order, as those of a bundle are, whose names may be redacted.
+  package var arePathsSorted = false
   /// The paths that the caller has already looked into.
   package var survey = InputSurvey()
   /// So many inputs are read at once; with a single one, a second thread reads ahead and compacts.

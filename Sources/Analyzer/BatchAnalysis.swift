@@ -15,7 +15,13 @@ public struct BatchAnalysis: Sendable {
     var files = ConfigurationFiles()
     // A bundle counts the lines of all files.
     let period = options.keepsSightings ? nil : ChosenPeriod(since: options.since, until: options.until)
-    var plan = InputPlan(paths, options.survey, readsHostOutput: options.hosts.isEmpty, period: period) {
+    var plan = InputPlan(
+      paths,
+      options.survey,
+      readsHostOutput: options.hosts.isEmpty,
+      isSorted: options.arePathsSorted,
+      period: period
+    ) {
       files.add($0, isNamed: paths.contains($0))
     }
     let (documents, complaints) = (files.documents + options.documentsOfHosts, mistakes.map(\.description))

@@ -252,6 +252,19 @@ struct PackagingTests {
     #expect((1 << 20..<3 << 19).contains(try FileContents.decompressed(scratch.path("b")).count))
   }
 
+  @Test func listingsTakeTheirPlaceByTheirNames() throws {
+    let scratch = try ScratchDirectory()
+    for (old, new) in [
+      ("1-list-before.txt", "z-before.txt"), ("2-compose.log", "compose.log"), ("3-after.txt", "after.txt"),
+    ] {
+      _ = try scratch.write(Repository.text("samples/seed-rejoin-failed/" + old), to: new)
+    }
+    let expected = try Self.summary("f '\(Repository.root.path)/samples/seed-rejoin-failed'", scratch)
+    for command in ["f after.txt compose.log z-before.txt", "f bundle . -o - | f"] {
+      #expect(try Self.summary(command, scratch) == expected, "\(command)")
+    }
+  }
+
   @Test func countedHeartbeatsCoverTheLinesOfAnotherFile() throws {
     let scratch = try ScratchDirectory()
     let beats = Self.beats(from: "2026-03-01T00:00:00Z", 0..<17_281).map {

@@ -16,7 +16,7 @@ struct FileGroup {
     }
   }
 
-  /// Sorts the groups that have a time; the others keep their positions, unless their names say before or after.
+  /// Sorts the groups that have a time; the others keep their positions.
   static func ordered(_ groups: [FileGroup]) -> [FileGroup] {
     var ordered = groups
     for missing in [Stamp.Missing.nothing, .year] {
@@ -25,11 +25,13 @@ struct FileGroup {
         .sorted { ($0.0, $0.1) < ($1.0, $1.1) }
       for (place, group) in zip(places, sorted) { ordered[place] = group.2 }
     }
-    func side(_ group: FileGroup) -> Int {
-      let words = group.firstStamp == nil ? group.name.stem.lowercased().split { !$0.isLetter } : []
-      return words.contains("before") ? -1 : words.contains("after") || words.contains("now") ? 1 : 0
-    }
-    return ordered.sorted { side($0) < side($1) }
+    return ordered
+  }
+
+  /// Whether a file without a time is from before the logs (-1) or after them (1), by its name.
+  var side: Int {
+    let words = firstStamp == nil ? name.stem.lowercased().split { !$0.isLetter } : []
+    return words.contains("before") ? -1 : words.contains("after") || words.contains("now") ? 1 : 0
   }
 
   /// The folders that name a node (`pg1/patroni.log`): their files do not, and there are several folders or one log.

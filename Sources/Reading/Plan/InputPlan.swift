@@ -47,12 +47,13 @@ public struct InputPlan: Sendable {
     )
   }
 
-  /// `readsHostOutput` takes that for a log, where nobody has unpacked it.
+  /// `readsHostOutput` takes that for a log, where nobody has unpacked it; `isSorted` paths are those of a plan.
   package init(
     _ paths: [String],
     _ survey: InputSurvey,
     awaitsMissing: Bool = false,
     readsHostOutput: Bool,
+    isSorted: Bool = false,
     period: ChosenPeriod?,
     takes: (String) -> Bool
   ) {
@@ -60,7 +61,9 @@ public struct InputPlan: Sendable {
     var found: Set<[UInt64]> = []
     let named = Set(paths)
     // The order in which they were given must change nothing.
-    let distinct = named.sorted().filter { named.count == 1 || !PlannedFile(path: $0).isOfOtherKind || !takes($0) }
+    let distinct = (isSorted ? paths : named.sorted()).filter {
+      named.count == 1 || !PlannedFile(path: $0).isOfOtherKind || !takes($0)
+    }
     let searches = distinct.map { survey.searches[$0] ?? FileSearch($0, awaitsMissing: awaitsMissing) }
     let searched = Set(searches.flatMap(\.folders))
     for (path, search) in zip(distinct, searches) {
@@ -78,7 +81,9 @@ public struct InputPlan: Sendable {
     let groups = FileGroup.groups(of: duplicates.originals).map { $0.within(period) }
     self.period = period
     let nodes = FileGroup.foldersOfNodes(groups)
-    inputs = FileGroup.ordered(groups).enumerated().map { index, group in group.input(index, nodes: nodes) }
+    inputs = FileGroup.ordered(groups).sorted { !isSorted && $0.side < $1.side }.enumerated().map { index, group in
+      group.input(index, nodes: nodes)
+    }
     if files.allSatisfy({ $0.status?.kind == .regular }) { size = inputs.reduce(0) { $0 + $1.size } }
     isLarge = groups.contains { group in
       group.files.reduce(0) { $0 + ($1.path == "-" ? Self.largeSize : $1.status?.size ?? 0) } >= Self.largeSize

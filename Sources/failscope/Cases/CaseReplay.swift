@@ -29,7 +29,7 @@ struct CaseReplay {
     if let standardInput { try System.readStandardInput(from: "\(folder.path)/\(standardInput)") }
     let paths = names.map { $0 == standardInput ? "-" : $0 }
     var options = options
-    options.window = LogAnalyzer.window
+    (options.window, options.arePathsSorted) = (LogAnalyzer.window, true)
     // A batch of empty lines takes 12 MiB, and a second thread would read several ahead.
     options.threads = 1
     return try folder.inside {
