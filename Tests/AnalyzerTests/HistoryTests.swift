@@ -57,9 +57,11 @@ struct HistoryTests {
   ) throws -> (result: AnalysisResult, held: Int) {
     var scanner = InputScanner(input: .standardInput)
     var table = SourceTable()
+    var options = AnalysisOptions()
+    options.keepsTimelines = true
     var analysis = Analysis(
       catalogue: catalogue,
-      options: AnalysisOptions(),
+      options: options,
       folding: folding,
       window: window,
       wholeIncidents: wholeIncidents,
@@ -109,6 +111,10 @@ struct HistoryTests {
     #expect(bounded.report.incidents.map(\.timelineFrom) == whole.report.incidents.map(\.timelineFrom))
     #expect(bounded.report.incidents.map(\.summary) == whole.report.incidents.map(\.summary))
     #expect(bounded.report.verdict == whole.report.verdict)
+    let failures = [bounded, whole].map {
+      $0.timelines.flatMap(\.lanes).flatMap(\.spans).filter { $0.value == "fail" }.map(\.from)
+    }
+    #expect(failures[0] == failures[1] && failures[0].count >= 16)
     #expect(bounded.report.cluster == whole.report.cluster)
     #expect(bounded.report.input.eventCount == whole.report.input.eventCount)
     #expect(bounded.report.input.firstAt == whole.report.input.firstAt)

@@ -51,7 +51,7 @@ struct TimelineTests {
 
         """
     }.joined()
-    #expect(try failscope("--format json", input: .text(log)).output.contains("more events than are held"))
+    #expect(try failscope("--format json", input: .text(log)).output.contains("most repeated lines are only counted"))
     let output = try failscope("timeline --format json", input: .text(log)).output
     #expect(try values("lock", in: output) == ["a"] && output.contains(start.rfc3339))
   }
