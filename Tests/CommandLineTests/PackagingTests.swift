@@ -265,6 +265,12 @@ struct PackagingTests {
     }
   }
 
+  @Test func aReportOnAPipeAndAnEmptyPeriodAreNamed() throws {
+    let piped = try failscope("analyze", input: .text(failscope([failover, "--format", "json"]).output))
+    #expect(piped.status == 1 && piped.errors.contains("this is a report"))
+    #expect(try failscope(["timeline", failover, "--since", "2030-01-01"]).errors.contains("in the chosen time"))
+  }
+
   @Test func countedHeartbeatsCoverTheLinesOfAnotherFile() throws {
     let scratch = try ScratchDirectory()
     let beats = Self.beats(from: "2026-03-01T00:00:00Z", 0..<17_281).map {

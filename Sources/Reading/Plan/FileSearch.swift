@@ -51,8 +51,7 @@ struct FileSearch {
   /// What the analysis leaves out; `isUsed` is offered the files that are no logs.
   func omissions(at path: String, isUsed: (String) -> Bool) -> [InputDiagnostic] {
     if files.isEmpty, let report = stored.first(where: { $0.kind == .report }) {
-      let help = "give the logs, or read it with 'failscope stats' or 'failscope diff'"
-      return diagnostics + [InputDiagnostic(path: report.path, reason: "this is a report", help: help)]
+      return diagnostics + [InputDiagnostic(report.path, .report)]
     }
     var diagnostics = diagnostics
     if files.isEmpty, diagnostics.isEmpty {

@@ -1,5 +1,9 @@
 extension FileError {
   static let archive = FileError(reason: "this is an archive", help: "give its path, since it is not read from a pipe")
+  package static let report = FileError(
+    reason: "this is a report",
+    help: "give the logs, or read it with 'failscope stats' or 'failscope diff'"
+  )
   static let binary = FileError(reason: "this is no text", help: "give text logs, or .gz or .zst of them")
   static let mixedForms = FileError(reason: "a part in another form is not read", help: "give joined files one by one")
   static let large7z = FileError(reason: "a 7z of over 64 MB is not read in an archive", help: "unpack that archive")

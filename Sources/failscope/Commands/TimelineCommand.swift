@@ -58,5 +58,8 @@ struct TimelineCommand: ParsableCommand {
       }
     }
     try run.requireRecognition()
+    if input.since != nil || input.until != nil, timelines.allSatisfy(\.lanes.isEmpty) {
+      Complaint.write("no line shows a state in the chosen time. Check --since and --until.")
+    }
   }
 }

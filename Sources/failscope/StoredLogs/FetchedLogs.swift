@@ -36,6 +36,9 @@ struct FetchedLogs: ~Copyable {
     var input = input
     let compose = input.compose ? ComposeArguments(input.paths) : nil
     local = try surveyed ?? LocalInputs(compose?.paths ?? input.resolvedPaths())
+    if let pipe = local.pipeWithReport {
+      throw Failure("\(pipe): \(FileError.report.reason); \(FileError.report.help).")
+    }
     input.paths = local.paths
     self.input = input
     if input.readsAll, !input.paths.contains(where: StoreAddress.isAddress) {

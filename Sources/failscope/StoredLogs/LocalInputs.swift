@@ -40,6 +40,8 @@ final class LocalInputs {
     return copies[copies.count - 1].path
   }
 
+  var pipeWithReport: String? { paths.first { kindsOfPipes[$0] == .report } }
+
   var hasCopies: Bool { !copies.isEmpty }
 
   func rename(_ text: inout String) { for copy in copies { text.replace(copy.path, with: copy.pipe) } }
