@@ -5,11 +5,13 @@ import Model
 extension DisturbanceFinder {
   func routing() -> [Disturbance] {
     observations.proxies.withoutServer.compactMap { span in
-      // A proxy has no server until its first checks after a start; that is no outage.
+      // A proxy has no server until its first checks after a start; that is no outage, unless a client had got through.
       let learns = observations.proxies.starts.contains { start in
         let age = span.window.from.seconds(since: start.at)
         return age >= -Slack.stamp && age < ProxyTime.checks
           && lastLogTime(of: start.source, before: start.at - Slack.stamp) == nil
+          && observations.clients.writesSucceeded.within(Window(from: start.at, to: max(start.at, span.window.from)))
+            .isEmpty
       }
       // Nor is the wait for the first checks of a cluster that has just been created.
       let creation = span.window.to.map {
