@@ -114,7 +114,10 @@ let package = Package(
     ),
     .target(
       name: "Reporting",
-      dependencies: ["Hashing", "Platform", "Model", "Configuration", "Diagnosis", "Remediation", "Secrets"],
+      dependencies: [
+        .product(name: "Algorithms", package: "swift-algorithms"), "Hashing", "Platform", "Model", "Configuration",
+        "Diagnosis", "Remediation", "Secrets",
+      ],
       resources: [.embedInCode("HTML/Assets/report.css"), .embedInCode("HTML/Assets/report.js")],
       swiftSettings: settings
     ),
@@ -201,7 +204,7 @@ let package = Package(
     tests(of: "CByteScan"),
     tests(of: "Clocks"),
     tests(of: "Configuration"),
-    tests(of: "Diagnosis", exclude: ["Scenarios"]),
+    tests(of: "Diagnosis", with: ["Reporting"], exclude: ["Scenarios"]),
     tests(of: "FailscopeKit", with: ["Headlines", "failscope"]),
     tests(of: "JSON"),
     tests(of: "Hashing"),

@@ -49,7 +49,7 @@ struct ClusterAnalysis {
     forgetErrors(outside: start ?? since, until, by: chronology)
     if let start {
       part.remarks.append(
-        "An incident was going on at the chosen time, and is reported from its start at \(start.rfc3339)."
+        "An incident was going on at the chosen time, and is reported from its start at \(start.dateAndTime)."
       )
     } else if part.firstAt == nil, let first = chronology.firstAt, let last = chronology.lastAt {
       part.remarks.append("No line is from the chosen time: the log covers \(first.rfc3339) to \(last.rfc3339).")
@@ -150,6 +150,7 @@ struct ClusterAnalysis {
     report.remediation = remedies(of: log.findings, besides: report.incidents, context)
     report.plan = plan(for: log, after: past.open, context: context, advised: report)
     lines.addSteps(to: &report)
+    report.completePlan(context)
     let entries = zip(description.sources, log.coverage).map(SourceReports.Entry.init)
     let result = AnalysisResult(
       report: whole(),

@@ -10,6 +10,12 @@ public struct ConfigurationSummary: Codable, Hashable, Sendable {
     public let instead: String
     public let evidence: Evidence
 
+    /// The line to add if the setting is missing, so that the evidence only names the file.
+    public var addition: String? {
+      let parts = instead.split(separator: "  # at the end of the file", omittingEmptySubsequences: false)
+      return parts.count == 2 && !instead.contains("\n") ? "`\(parts[0])`\(parts[1])" : nil
+    }
+
     /// Nil for a rule of a later version.
     public var rule: AuditRule? { AuditRule(rawValue: code) }
   }

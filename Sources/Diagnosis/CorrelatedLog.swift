@@ -83,6 +83,7 @@ public struct CorrelatedLog: Sendable {
         Reservations(observations: observations, end: $0, writes: writes, incidents: facts, doubt: whole.doubt).all
       } ?? []
     grounds.calm = observations.calm
+    grounds.refusal = observations.refusedHandover
     grounds.foreignServices = observations.foreignServices
     self.grounds = grounds
     findings = found + Self.untold(grounds.objections, besides: found, facts, members: cluster.members.map(\.name))

@@ -45,6 +45,11 @@ struct IncidentOutlook: Hashable, Sendable {
   /// The leader that lost its lock because its agent or its whole host stood still.
   var frozen: String?
   var isCopyTargetInUse = false
+  /// The leader that keeps its lock while its server starts.
+  var restartingLeader: String?
+  var isCrashLoop = false
+  /// The last signal that ended a process.
+  var crashSignal: String?
 }
 
 extension IncidentOutlook {
@@ -80,7 +85,10 @@ extension IncidentOutlook {
       wasStoreFull: facts.has(.fullStore),
       restoreFailure: facts.failedRestore?.reason,
       frozen: incident.rootCause.code == .patroniStalled ? incident.rootCause.member : facts.frozenLeader,
-      isCopyTargetInUse: facts.has(.occupiedCopyTarget)
+      isCopyTargetInUse: facts.has(.occupiedCopyTarget),
+      restartingLeader: facts.restartingLeader,
+      isCrashLoop: facts.episode(.crashRestart, of: facts.subject)?.atLeast(3) != nil,
+      crashSignal: facts.episode(.crash, of: facts.subject)?.named(.signal).last
     )
   }
 

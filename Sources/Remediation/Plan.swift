@@ -29,6 +29,7 @@ package func plan(for log: CorrelatedLog, after earlier: [OpenIncident], context
     let open = advised.incidents.last { $0.status != .resolved }
     steps += (open?.looks ?? []).filter { !steps.covers($0) }
   }
+  if advice.incident.isCrashLoop { steps += all.filter { $0.code == .investigateCrash && !steps.covers($0) } }
   let due = advised.remediation.filter { $0.urgency == .now || $0.urgency == .soon && incidents.isEmpty }
   return (steps + due.filter { !steps.covers($0) }).inOrderOfPlan(leader: context.leader)
 }
@@ -103,10 +104,9 @@ private enum Stage: Comparable {
 }
 
 extension Incident {
-  /// Its next steps that only find out more, and the missing logs if they may show an unknown cause.
+  /// Its next steps that only find out more; missing logs are told apart from the plan.
   fileprivate var looks: [Remedy] {
-    let logs = remediation.filter { $0.code == .collectMoreLogs && rootCause.code == .unknown }
-    return (nextSteps.filter { $0.code.definition.kind.effect == .findsOut } + logs).distinct
+    nextSteps.filter { $0.code.definition.kind.effect == .findsOut && $0.code != .collectMoreLogs }
   }
 
   /// The urgent steps; if there are none and the incident is not over, those that are due soon.
@@ -117,6 +117,15 @@ extension Incident {
 }
 
 extension Report {
+  /// Trouble that is not shown to be over never stands without a step.
+  package mutating func completePlan(_ context: AdviceContext) {
+    let isOpen = verdict.status == .unknown ? !incidents.isEmpty : [.degraded, .outage].contains(verdict.status)
+    guard isOpen, steps.isEmpty else { return }
+    var look = InspectCluster.listing(CommandWriter(context: context))
+    look.finishCommands(context)
+    plan = [look]
+  }
+
   /// The plan; for a report that was stored without one, the next steps that it has.
   package var steps: [Remedy] {
     plan

@@ -39,11 +39,7 @@ func remedies(in advice: Advice) -> [Remedy] {
   {
     advice.remedies.insert(advice.remedies.remove(at: look), at: first)
   }
-  for index in advice.remedies.indices {
-    advice.remedies[index].commands = advice.commands.placed(advice.remedies[index].commands)
-    Placeholder.fill(&advice.remedies[index], with: context.placeholders)
-    Placeholder.explain(in: &advice.remedies[index], by: context.manager)
-  }
+  for index in advice.remedies.indices { advice.remedies[index].finishCommands(context) }
   // Remedies of the same urgency keep their order, but repairs wait for a look at failing writes or two primaries.
   return Urgency.allCases.flatMap { urgency in
     let same = advice.remedies.filter { $0.urgency == urgency }
@@ -57,4 +53,12 @@ func remedies(in advice: Advice) -> [Remedy] {
 /// The remedies for findings outside of incidents: clocks, missing logs, risks without consequences so far.
 public func remedies(forTopLevel findings: [Finding], context: AdviceContext) -> [Remedy] {
   remedies(in: IncidentOutlook(kind: nil, status: .resolved, findings: findings), context: context)
+}
+
+extension Remedy {
+  mutating func finishCommands(_ context: AdviceContext) {
+    commands = CommandWriter(context: context).placed(commands)
+    Placeholder.fill(&self, with: context.placeholders)
+    Placeholder.explain(in: &self, by: context.manager)
+  }
 }

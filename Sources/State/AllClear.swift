@@ -4,6 +4,8 @@ import Model
 struct AllClear {
   /// What no line shows, as a sentence.
   private let presumption: String?
+  /// Who does what, as a sentence.
+  let standing: String
 
   init?(_ end: EndState) {
     guard end.isAtWork, end.weaknesses.isEmpty else { return nil }
@@ -13,6 +15,13 @@ struct AllClear {
       end.doWritesWork && end.writes?.basis != .shown ? "clients can write" : nil,
       standbys.isEmpty ? nil : "\(listText(standbys)) \(standbys.count == 1 ? "replicates" : "replicate")",
     ].compactMap(\.self)
+    let named = end.members.filter { $0.isNamed && $0.part == .follower }
+    let roles = [
+      end.service,
+      clause(named.filter { $0.state == .streaming && $0.isReplicationShown }.map(\.name), "streams", "stream"),
+      clause(named.map(\.name).filter(standbys.contains), "probably replicates", "probably replicate"),
+    ]
+    standing = roles.compactMap(\.self).joined(separator: "; ") + "."
     presumption = clauses.isEmpty ? nil : "Presumed, not shown: \(clauses.joined(separator: "; "))."
   }
 

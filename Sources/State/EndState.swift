@@ -45,6 +45,13 @@ package struct EndState: Sendable {
   /// Whether the cluster does what it is there for.
   package var isAtWork: Bool { if case .standby(true, _) = kind { true } else { doWritesWork } }
 
+  /// What a cluster that is at work does, as a clause.
+  var service: String {
+    guard doWritesWork else { return "The standby cluster is replicating" }
+    let leader = members.first { $0.part == .leader && $0.isNamed }.map { " on \($0.name)" } ?? ""
+    return (writes?.basis == .shown ? "Writes work" : "Writes probably work") + leader
+  }
+
   /// For each member on which a failover could not rely, why; a summary can follow "but".
   package var weaknesses: [Finding] { members.compactMap(weakness) }
 

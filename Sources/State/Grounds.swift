@@ -10,6 +10,8 @@ package struct Grounds: Sendable {
   package var reservations: [Finding] = []
   /// What a log without an incident shows, as a clause.
   package var calm = ""
+  /// A change of leader that was asked for in vain.
+  package var refusal: (sentence: String, evidence: [Evidence])?
   /// The containers or hosts whose lines were left out as those of other services.
   package var foreignServices: [String] = []
   /// Nil if the lines are all of one period, and were all held at once.

@@ -41,6 +41,11 @@ package struct MemberEnd: Sendable {
   package var replication: Belief<Replication>?
   package var agent: Belief<Agent>?
   package var dcs: Belief<Contact>?
+  package var isNamed = true
+  /// Whether its own log is there.
+  package var isHeard = false
+  /// Whether a rewind or a reinit has begun since its last trouble.
+  package var isInRepair = false
 
   package init(name: String, part: Part) {
     self.name = name

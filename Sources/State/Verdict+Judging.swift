@@ -1,10 +1,6 @@
 package import Model
 
 extension Verdict {
-  package init(_ status: VerdictStatus, _ sentence: String) {
-    self.init(status: status, headline: sentence, state: sentence)
-  }
-
   /// The one place that makes a verdict: from the end state and what the report has found, never from its advice.
   package init(on report: Report, _ grounds: Grounds) {
     self =
@@ -12,8 +8,12 @@ extension Verdict {
       ?? report.withoutState("The log does not show the state of a cluster.")
     if status == .unknown, report.incidents.isEmpty, let known = report.findings.first(where: \.code.isAnswer) {
       self = Verdict(.unknown, (known.member.map { known.summary.contains($0) ? "" : "\($0): " } ?? "") + known.summary)
+        .titled(by: known.evidence)
     }
-    if grounds.logs > 1 { headline = "\(grounds.logs) separate logs. The worst: \(headline)" }
+    let title = (parts?.title ?? headline) + (report.incidents.count > 1 ? report.harm : "")
+    let opening = grounds.logs > 1 ? "\(grounds.logs) separate logs. The worst: " : ""
+    headline = opening + headline
+    parts?.title = opening + title
   }
 
   fileprivate init(
@@ -23,11 +23,11 @@ extension Verdict {
     leaving rest: String = "",
     then more: String = ""
   ) {
-    self.init(status: status, headline: "\(clause): \(incident.title).\(more)", state: "\(clause)\(rest).\(more)")
+    self.init(status, headline: "\(clause): \(incident.title).\(more)", state: "\(clause)\(rest).\(more)")
   }
 
   fileprivate init(unknownAfter incident: Incident, _ sentence: String) {
-    self.init(status: .unknown, headline: "\(incident.title). \(sentence)", state: sentence)
+    self.init(.unknown, headline: "\(incident.title). \(sentence)", state: sentence)
   }
 }
 
@@ -49,17 +49,21 @@ private struct Judge {
     }
     if let last = incidents.last, !end.isAtWork {
       if writes == .fail {
-        return Verdict(.outage, "Writes do not work at the end of the log, after this", because: last)
+        return Verdict(.outage, "Writes do not work at the end of the log, after this", because: last).titled(
+          "Writes do not work at the end of the log."
+        )
       }
-      return Verdict(
+      let doubt = "whether writes worked after that"
+      let verdict = Verdict(
         unknownAfter: last,
-        "The incident ended, but \(obstacle ?? "the log does not show whether writes worked after that")."
+        "The incident ended, but \(obstacle ?? "the log does not show \(doubt)")."
       )
+      return obstacle == nil ? verdict.explained(doubts: [Verdict.writesDoubt]) : verdict
     }
     if end.isAtWork, let unhealed = grounds.past?.unhealed { return verdict(lacking: unhealed) }
     if let objection = grounds.objections.first { return verdict(but: objection) }
-    guard let clear = AllClear(end) else { return withoutWork }
-    return report.problem(adding: " Its last lines show a working primary.") ?? doubtFromOtherLines ?? verdict(clear)
+    guard let clear = AllClear(end) else { return withoutService }
+    return report.problem(adding: " The last lines show a working primary.") ?? doubtFromOtherLines ?? verdict(clear)
   }
 
   private var writes: Writes? { end.writes?.current }
@@ -77,54 +81,62 @@ private struct Judge {
       return Verdict(.degraded, "No line shows that the standby cluster has recovered", because: incident)
     }
     let task = end.leaderTask.map { " \($0)." } ?? ""
+    let isLeaderless = end.isLockFree || end.isLeaderUnlisted
     let doubt =
-      end.isLockFree || end.isLeaderUnlisted
+      isLeaderless
       ? "Nobody holds the leader lock at the end of the log, and no line shows that writes work."
       : "The log does not show whether writes work at its end."
-    return switch writes {
-    case .fail: Verdict(.outage, "Writes do not work at the end of the log", because: incident, then: task)
-    case .work: Verdict(.degraded, "Writes work, but the incident is not over", because: incident)
-    case nil: Verdict(unknownAfter: incident, String("\(task) \(doubt)".dropFirst()))
+    let busy = end.leaderTask.map { $0 + "." }
+    switch writes {
+    case .fail:
+      let lasts = incident.impact.writeOutage.map { $0.to == nil } ?? false
+      let verdict = Verdict(.outage, "Writes do not work at the end of the log", because: incident, then: task)
+      // An exact wait already says what the leader is busy with.
+      let rest = [incident.downtime.last?.isVague == false ? nil : busy, report.cluster.outOfService.map { $0 + "." }]
+        .compactMap(\.self)
+      return lasts ? verdict.explained(service: rest.isEmpty ? nil : rest.joined(separator: " ")) : verdict
+    case .work:
+      return Verdict(.degraded, "Writes work, but the incident is not over", because: incident)
+        .explained(service: "\(end.service), but the incident is not over.")
+    case nil:
+      return Verdict(unknownAfter: incident, String("\(task) \(doubt)".dropFirst()))
+        .explained(
+          service: isLeaderless ? "Nobody holds the leader lock." : busy,
+          doubts: isLeaderless ? [] : [Verdict.writesDoubt]
+        )
     }
   }
 
   private func verdict(lacking incident: Incident) -> Verdict {
-    let cluster = report.cluster
-    let old = end.members.first { $0.name == incident.oldPrimary && $0.name != incident.newPrimary ?? $0.name }
-    let idle = end.members.filter { member in
-      member.state == .running && member.part != .leader
-        && (member.replication?.value == .broken
-          || incident.findings.contains { $0.code == .replicationBroken && $0.member == member.name })
-    }.map(\.name)
-    let shown = [
-      cluster.outOfService, idle.isEmpty ? nil : "\(listText(idle)) \(idle.count == 1 ? "does" : "do") not replicate",
-    ].compactMap(\.self)
-    let unseen = shown.isEmpty && old?.state == .unknown ? old?.name : nil
-    let unproven = old.flatMap {
-      $0.server?.value == .standby && $0.replication == nil ? "\($0.name) replicates again" : nil
-    }
-    let open = (unseen.map { "\($0) is back" } ?? unproven).map { "the log does not show whether \($0)" }
-    let lack = shown.isEmpty ? open ?? cluster.lack : shown.joined(separator: ", and ")
-    let clause =
+    let lack = Lack(after: incident, in: report.cluster, end)
+    func clause(_ broken: String) -> String {
       switch writes {
-      case .work: "Writes work, but \(lack)"
-      case .fail: "Writes fail at the end of the log, and \(lack)"
-      case nil where end.isLeaderUnlisted: "No leader is listed, and \(lack)"
+      case .work: "Writes work, but \(broken)"
+      case .fail: "Writes fail at the end of the log, and \(broken)"
+      case nil where end.isLeaderUnlisted: "No leader is listed, and \(broken)"
       case nil:
-        obstacle.map { "Writes may not work: \($0); \(lack)" }
-          ?? unseen.map { "The log shows neither whether writes work nor whether \($0) is back" }
-          ?? "It is not known whether writes work; \(lack)"
+        obstacle.map { "Writes may not work: \($0); \(broken)" }
+          ?? lack.unseen.map { "The log shows neither whether writes work nor whether \($0.name) is back" }
+          ?? "It is not known whether writes work; \(broken)"
       }
-    // A member in an unknown state may be a standby, and the log of one server names no others.
-    let left = cluster.members.filter { $0.stateAtEnd.isFine || $0.stateAtEnd == .unknown }
-    let isAlone =
-      cluster.outOfService != nil && !left.isEmpty
-      && left.allSatisfy { $0.stateAtEnd.isFine && [.leader, .standbyLeader].contains($0.roleAtEnd) }
-    return Verdict(
+    }
+    let alone = lack.isLeaderAlone ? ", so there is no standby" : ""
+    let verdict = Verdict(
       writes == .fail ? .outage : .degraded,
-      clause,
+      clause(lack.shown ?? lack.doubt.map { "the log does not show \($0)" } ?? report.cluster.lack),
       because: incident,
-      leaving: isAlone ? ", so there is no standby" : ""
+      leaving: alone
+    ).titled(lack.brief.map { (writes == .work ? "\(end.service), but \($0)" : clause($0)) + alone + "." })
+    if writes == nil, end.isLeaderUnlisted {
+      let table = report.findings.first { $0.code == .leaderLost }?.evidence ?? []
+      return verdict.titled(lack.brief == nil ? "No leader is listed." : nil, by: table)
+    }
+    guard writes == .work || writes == nil && obstacle == nil else { return verdict }
+    return verdict.explained(
+      lack: lack.brief,
+      service: writes == nil ? nil : end.service + (lack.isLeaderAlone ? ", without a standby." : "."),
+      doubts: (writes == nil ? [Verdict.writesDoubt] : [])
+        + (lack.brief == nil ? [lack.doubt ?? "whether every member is back"] : [])
     )
   }
 
@@ -135,9 +147,10 @@ private struct Judge {
     let quiet = objection.code == .partialView || !end.isAtWork ? "The log shows no incident" : work
     let opening = grounds.incidents.isEmpty ? quiet : "\(work) after \(count)"
     return Verdict(objection.code == .atRisk ? .degraded : .unknown, "\(opening), but \(objection.summary)")
+      .titled(by: objection.evidence)
   }
 
-  private var withoutWork: Verdict {
+  private var withoutService: Verdict {
     let unproven = "The log does not show whether writes work"
     return switch end.doubt ?? .missingLog(of: nil) {
     case .listedDown(let clause): Verdict(.outage, "Writes do not work: \(clause).")
@@ -184,20 +197,28 @@ private struct Judge {
         "; \($0) \(others.count == 1 ? "was" : "and \(others.count - 1) more were") taken for no part of the cluster"
       } ?? ""
     guard let last = report.incidents.last else {
-      return clear.verdict(
-        .healthy,
-        (silence.map { "The log shows no incident, and the primary is working; \($0)" } ?? grounds.calm) + aside
-      )
+      let calm = silence.map { "The log shows no incident, and the primary is working; \($0)" } ?? grounds.calm
+      guard let refusal = grounds.refusal else { return clear.verdict(.healthy, calm + aside) }
+      return clear.verdict(.healthy, "\(refusal.sentence) \(calm)\(aside)")
+        .titled(silence == nil && aside.isEmpty ? "\(refusal.sentence) \(clear.standing)" : nil, by: refusal.evidence)
     }
+    let doubts = [diskDoubt, end.isHeard ? nil : "whether all members are back"].compactMap(\.self)
+    let standing = "\(clear.standing.dropLast())\(aside)."
     return clear.verdict(.recovered, recovery(after: last) + aside)
+      .titled(standing + (doubts.isEmpty ? "" : " The log does not show \(listText(doubts))."))
+      .explained(service: standing, doubts: doubts)
+  }
+
+  /// Small writes fit on a disk that is still almost full.
+  private var diskDoubt: String? {
+    grounds.incidents.flatMap(\.findings).last { $0.code == .diskFull }.map {
+      "whether \($0.member ?? "the server") has enough disk space again"
+    }
   }
 
   /// Harm to the data outlasts an incident, so then it is never "all is well".
   private func recovery(after last: Incident) -> String {
-    if let full = grounds.incidents.flatMap(\.findings).last(where: { $0.code == .diskFull }) {
-      return
-        "Writes work after \(count), but the log does not show whether \(full.member ?? "the server") has enough disk space again"
-    }
+    if let diskDoubt { return "Writes work after \(count), but the log does not show \(diskDoubt)" }
     guard end.isHeard else {
       return "Writes work after \(count). Whether all members are back, only their own logs show"
     }
@@ -213,15 +234,35 @@ extension Report {
   fileprivate func problem(adding more: String = "") -> Verdict? {
     notable.first { $0.isGrave(besides: incidents) }.map { worst in
       Verdict(.unknown, "The log reports a problem\(worst.member.map { " on \($0)" } ?? ""): \(worst.meaning)\(more)")
+        .titled(worst.placedMeaning + more, by: [worst.evidence])
     }
   }
 
   /// What the lines do show, where they do not show whether writes work.
   fileprivate func withoutState(_ otherwise: String) -> Verdict {
     guard incidents.isEmpty else { return Verdict(.unknown, otherwise) }
-    let trouble = findings.first { $0.severity != .info && ![.missingSource, .clockSkew].contains($0.code) }?.summary
-    let line = notable.first { $0.severity != .info }.map { ($0.member.map { "\($0): " } ?? "") + $0.meaning }
-    let shown = trouble ?? line ?? findings.first { $0.code == .harmlessMessage }?.summary
-    return problem() ?? Verdict(.unknown, shown.map { $0 + " The log does not show whether writes work." } ?? otherwise)
+    let trouble = findings.first { $0.severity != .info && ![.missingSource, .clockSkew].contains($0.code) }
+    let lines = notable.filter { $0.severity != .info }
+    let line = (lines.first { $0.cause == true } ?? lines.first).map { ($0.placedMeaning, [$0.evidence]) }
+    let harmless = findings.first { $0.code == .harmlessMessage }
+    guard
+      let (sentence, evidence) = trouble.map({ ($0.summary, $0.evidence) }) ?? line
+        ?? harmless.map({ ($0.summary, $0.evidence) })
+    else { return problem() ?? Verdict(.unknown, otherwise) }
+    return problem()
+      ?? Verdict(.unknown, "\(sentence) The log does not show \(Verdict.writesDoubt).")
+      .titled(sentence, by: evidence, doubts: [Verdict.writesDoubt])
+  }
+
+  /// What all incidents did to the data, as a further sentence.
+  fileprivate var harm: String {
+    let losses = incidents.map(\.impact.lostWrites).filter { $0.verdict == .confirmed }
+    let count = losses.reduce(0) { $0 + min(max(1, $1.lower ?? 1), .max - $0) }
+    guard count > 0 else {
+      return incidents.contains { $0.impact.dualPrimary == .proven && $0.status == .resolved }
+        ? " For a time there were two primaries." : ""
+    }
+    let least = losses.allSatisfy { $0.lower != nil && $0.lower == $0.upper } ? "" : "at least "
+    return " In all, \(least)\(count) confirmed \(count == 1 ? "write was" : "writes were") lost."
   }
 }

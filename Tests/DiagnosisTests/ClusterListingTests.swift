@@ -46,7 +46,7 @@ struct ClusterListingTests {
   )
   func replica(fields: String, reason: String) {
     let rows = listing("member=pg1 role=leader state=running timeline=4", "member=pg2 role=replica \(fields)")
-    #expect(verdict(rows) == Verdict(.degraded, "The log shows no incident, but \(reason)."))
+    #expect(verdict(rows).status == .degraded && verdict(rows).headline == "The log shows no incident, but \(reason).")
   }
 
   @Test("A listing without faults is told, but proves no writes")

@@ -67,42 +67,40 @@ struct TerminalTests {
     #expect(text.hasPrefix("No writes from 21:57:23 to 2025-08-11 21:58:23"), "\(text)")
   }
 
-  @Test("Trouble that outlasts a resolved incident comes before the incident's own advice")
+  @Test("Trouble that outlasts a resolved incident stands above it")
   func troubleAfterIncident() {
     var report = Report.failover
     report.incidents[0].status = .resolved
-    report.incidents[0].impact.lostWrites.verdict = .none
-    report.incidents[0].remediation = []
-    func next() -> String? { Answers.all(to: report.incidents[0], in: report).first { $0.topic == .next }?.text }
-    report.verdict.status = .recovered
-    #expect(next() == nil)
-    report.incidents[0].impact.dualPrimary = .proven
-    #expect(next() == "Check whether the application is missing writes from that time.")
-    report.incidents[0].impact.dualPrimary = .excluded
-    report.verdict.status = .unknown
-    #expect(next() == "Check what the log leaves open under \"Now\".")
-    report.verdict.status = .degraded
-    #expect(next() == "Fix the problem under \"Now\".")
-    report.incidents[0].remediation = [Remedy(code: .collectMoreLogs, urgency: .later, summary: "Fetch logs.")]
-    #expect(next() == "Fix the problem under \"Now\".")
+    var grounds = Self.working
+    grounds.incidents = report.incidents
+    grounds.reservations = [Finding(code: .atRisk, severity: .warning, summary: "pg3 lags.", confidence: 1)]
+    report.verdict = Verdict(on: report, grounds)
+    let text = terminal(report, options: TerminalOptions(width: 200, isBrief: true))
+    #expect(text.hasPrefix("DEGRADED  Writes work after one incident, but pg3 lags."))
+    #expect(text.ranges(of: "pg3 lags").count == 1 && text.contains("\nFailover pg1 → pg2"))
   }
 
   @Test("An outage that lasts has its length so far, and no other answer repeats that it lasts")
   func lastingOutage() {
     var report = Report.failover
     let start = instant("21:57:23")
-    report.verdict.status = .outage
+    report.cluster.members = []
     report.incidents[0].status = .ongoing
     report.incidents[0].impact.writeOutage = ImpactWindow(from: start, minimum: 130, observedBy: .client)
     report.incidents[0].downtime = [
       DowntimeSegment(from: start, waitingFor: "the pooler", explanation: DowntimeSegment.withoutReason)
     ]
-    let answers = Answers.all(to: report.incidents[0], in: report)
+    var grounds = Self.working
+    grounds.incidents = report.incidents
+    grounds.end?.writes?.value = .fail
+    report.verdict = Verdict(on: report, grounds)
+    let answers = IncidentSummary(at: 0, in: report, beforeSteps: true).answers
     #expect(answers.map(\.label) == ["Cause:", "Clients:", "Data lost?", "Why so long:"])
     #expect(answers[1].text.hasPrefix("No writes since 21:57:23, 2 min 10 s so far (seen by clients)"))
-    #expect(answers.last?.text == "Waiting for the pooler.")
-    report.verdict.status = .unknown
-    #expect(Answers.all(to: report.incidents[0], in: report).contains { $0.label == "Now:" })
+    #expect(answers.last?.text == "Waiting for the pooler")
+    grounds.end?.writes = nil
+    report.verdict = Verdict(on: report, grounds)
+    #expect(IncidentSummary(at: 0, in: report).answer(.now) == "The log does not show whether writes work.")
     #expect(!Answers.clients(of: report.incidents[0], in: report).contains("so far"))
   }
 
@@ -137,7 +135,9 @@ struct TerminalTests {
     var incident = Incident.switchover
     incident.remediation = []
     incident.impact.lostWrites.verdict = .possible
-    #expect(Answers.all(to: incident, in: .failover).last?.text.contains("missing writes") == true)
+    var report = Report.failover
+    report.incidents = [incident]
+    #expect(IncidentSummary(at: 0, in: report).answer(.loss)?.contains("missing writes") == true)
   }
 
   @Test func aStepOutsideTheIncidentDoesNotHideTheOneForLostWrites() {
@@ -162,7 +162,7 @@ struct TerminalTests {
     }
     let text = terminal(report, options: TerminalOptions(isBrief: true))
     #expect(text.ranges(of: "The clock of pg3").count == 1)
-    #expect(text.contains("The clock of pg2"))
+    #expect(text.contains("1 more note"))
   }
 
   @Test func missingLogsAreToldInOneSentence() {
@@ -172,8 +172,8 @@ struct TerminalTests {
       (finding.code, finding.severity, finding.member) = (.missingSource, .warning, member)
       return finding
     }
-    let text = terminal(report, options: TerminalOptions(isBrief: true))
-    #expect(text.ranges(of: "Other logs mention").count == 1)
+    let text = terminal(report, options: TerminalOptions(width: 200, isBrief: true))
+    #expect(text.ranges(of: "Add the logs of").count == 1)
     #expect(text.contains("pg7, pg8 and pg9"))
   }
 
@@ -284,9 +284,10 @@ struct TerminalTests {
     long.impact.writeOutage?.duration = 60
     report.incidents = [lossy] + Array(repeating: long, count: 9)
     #expect(report.mainIncidentIndex == 0)
+    report.verdict = Verdict(on: report, Self.working)
     let text = terminal(report, options: TerminalOptions(width: 120, isBrief: true))
-    #expect(text.contains("among them: Switchover pg2 → pg1"))
-    #expect(text.contains("Incident 1: Switchover"))
+    #expect(text.prefix(240).contains("In all, at least 1"))
+    #expect(text.contains("\nIncident 1 "))
     report.incidents.append(.failover)
     #expect(report.mainIncidentIndex == 10)
   }
@@ -294,10 +295,12 @@ struct TerminalTests {
   @Test("What was true after an earlier incident is not told as if it still were")
   func laterIncidents() {
     var report = Report.threeIncidents
-    #expect(Answers.state(of: .switchover, in: report).hasPrefix("Writes worked again."))
+    #expect(IncidentSummary(at: 0, in: report).answer(.now) == nil)
     report.incidents = [.switchover]
-    report.verdict.status = .recovered
-    #expect(Answers.state(of: .switchover, in: report).hasPrefix("Writes work."))
+    report.cluster.members = []
+    report.notable = []
+    report.verdict = Verdict(on: report, Self.working)
+    #expect(IncidentSummary(at: 0, in: report).answer(.now)?.hasPrefix("Writes work.") == true)
   }
 
   @Test("Only a proven end and a proven greatest length are told")

@@ -34,9 +34,11 @@ struct SettingAnswers {
         confidence: 0.8,
         evidence: [found.evidence]
       )
-      let correction =
-        "\(found.evidence.source):\(found.evidence.line) with: \(found.instead.replacing("\n", with: "; "))"
-      let advice = (found.question.map { "\($0) If so, correct " } ?? "Correct ") + correction
+      let file = found.evidence.source
+      let step =
+        found.addition.map { "add to the end of the configuration in \(file): \($0)." }
+        ?? "correct \(file):\(found.evidence.line) with: \(found.instead.replacing("\n", with: "; "))"
+      let advice = found.question.map { "\($0) If so, \(step)" } ?? step.capitalised
       return (finding, rule.breaksCluster ? advice : "", incident)
     }
     return Array(answers.prefix(2))

@@ -7,6 +7,8 @@ struct Hypothesis {
   var component: String?
   /// The earliest instant at which it can have had an effect, if a line shows that.
   var earliest: Instant?
+  /// What the reasons suggest, as a clause, if none of them states it.
+  var guess: String?
   private(set) var support: [(weight: Double, text: String, by: [Occurrence])] = []
   private(set) var refutation: [(weight: Double, text: String)] = []
 
@@ -50,7 +52,10 @@ struct Hypothesis {
     support.sorted { $0.weight > $1.weight }.map(\.text).filter { !$0.isEmpty }.map(Unnamed.capitalised)
   }
 
-  var explanation: String { reasons.joined(separator: " ") }
+  /// The conclusion, then its evidence.
+  var sentences: [String] { (guess.map { ["Probably \($0)."] } ?? []) + reasons }
+
+  var explanation: String { sentences.joined(separator: " ") }
 
   var rejection: String { refutation.max { $0.weight < $1.weight }?.text ?? "Less evidence supports it." }
 }

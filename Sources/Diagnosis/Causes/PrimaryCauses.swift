@@ -108,6 +108,10 @@ extension LossSigns {
     var cause = Hypothesis(.containerStopped, member: member, component: loss.isPod ? "kubernetes" : "docker")
     let end = loss.exit?.reason == .unit ? nil : loss.exit
     cause.earliest = end.map { min($0.earliest - RuntimeTime.stopGrace, (loss.removal ?? loss.anyShutdown ?? $0).at) }
+    if end == nil, loss.removal == nil {
+      cause.guess =
+        loss.unorderedShutdown == nil ? "\(member) was killed" : "the container or service of \(member) was stopped"
+    }
     let isSignalled = end?[.code] == "137" || end?[.code] == "143"
     cause.support(isSignalled ? 0.88 : 0.8, by: [end]) { "\(member)'s container \(end?.ending ?? "stopped")." }
     if let removal = loss.removal, let why = Self.removals[removal.reason ?? .other] {
@@ -118,8 +122,7 @@ extension LossSigns {
     cause.support(hasAgentLines ? 0.55 : 0.4, by: [loss.unorderedShutdown]) {
       loss.unorderedShutdown?.mode == .immediate
         ? "PostgreSQL on \(member) was told to stop at once (immediate shutdown)."
-        : "PostgreSQL on \(member) was shut down"
-          + (end == nil ? ", which happens when its container or service is stopped." : ".")
+        : "PostgreSQL on \(member) was shut down."
     }
     cause.support(
       // A frozen or lost host is as silent.
@@ -129,7 +132,7 @@ extension LossSigns {
     ) {
       // That the logs of a stopped container stop goes without saying.
       let rest = loss.cameBackUnclean ? " and start again after an unclean shutdown" : ""
-      return end == nil ? "All logs of \(member) stop at the same moment\(rest)." : ""
+      return end == nil ? "All its logs stop at once\(rest)." : ""
     }
     cause.refute(0.5, if: loss.memoryKiller != nil) {
       "The OOM killer ended it, and the container stopped because of that."
@@ -155,11 +158,11 @@ extension LossSigns {
     // A frozen agent's queue of connections fills up, and then its port times out like that of a lost host.
     let isAgentOnly = facts.observations.shows(.peerTimeout, loss.unreachable)
     cause.support(isAgentOnly ? 0.25 : 0.35, by: [loss.unreachable]) {
-      "Other members could no longer reach \(isAgentOnly ? agentOnMember : "the host of \(member)")."
+      "The others could no longer reach \(isAgentOnly ? agentOnMember : "it")."
     }
-    cause.support(loss.isHost ? 0.45 : 0.3, by: [loss.lastLine]) { "All logs of \(member) stop at the same moment." }
+    cause.support(loss.isHost ? 0.45 : 0.3, by: [loss.lastLine]) { "All its logs stop at once." }
     cause.support(0.3, if: loss.isHost && loss.wentSilent && loss.cameBackUnclean, by: loss.restartLines) {
-      "The logs of \(member) start again after an unclean shutdown."
+      "It starts again after an unclean shutdown."
     }
     cause.support(0.6, from: host?.because(.machinePaused)) { _ in
       "The machine of \(member) had been paused, as its clock shows."
@@ -171,8 +174,10 @@ extension LossSigns {
     cause.support(0.6, by: [loss.boot]) { "The host of \(member) was rebooted." }
     let freeze = loss.change.flatMap { facts.observations.hostFreeze(of: member, around: $0.acquiredAt) }
     cause.support(0.75, by: [freeze.flatMap { facts.agents[member]?.lastSign(upTo: $0.from) }]) {
-      "All logs of \(member) stop\(freeze?.lengthText ?? "") and then go on without a restart: the whole host "
-        + "stood still."
+      "The host of \(member) stood still\(freeze?.lengthText ?? ""): all its logs stop, and go on without a restart."
+    }
+    if freeze == nil, loss.boot == nil, host?.because(.machinePaused) == nil {
+      cause.guess = "\(member) was killed\(loss.cameBackUnclean ? "" : " or frozen"), or its host failed"
     }
     cause.refute(0.6, if: loss.exit != nil) {
       "The container runtime still reported that the container of \(loss.exit?[.name] ?? member) stopped."
@@ -215,6 +220,7 @@ extension LossSigns {
         : "The shutdown was not clean."
     }
     let isKilled = loss.exit?.reason == .unit && loss.exit?[.signal] != nil
+    if !isKilled { cause.guess = "PostgreSQL on \(member) crashed or was killed" }
     cause.support(0.7, if: isKilled, by: [loss.exit]) { "The main process of PostgreSQL was killed." }
     cause.refute(0.8, if: loss.exit != nil && !isKilled) { "The whole container stopped." }
     cause.refute(0.5, if: loss.memoryKiller != nil) { "The OOM killer ended it." }
@@ -264,10 +270,11 @@ extension LossSigns {
 
   private var patroniStalled: Hypothesis {
     var cause = Hypothesis(.patroniStalled, member: member, component: facts.manager.component)
+    let isServerHeard = loss.agentStall != nil && hasServerLog || lateWrite != nil
+    cause.guess = isServerHeard ? "\(agentOnMember) hung" : "\(agentOnMember) hung, or its whole host did"
     if loss.agentStall == nil, let lock = facts.lostLock, lock.member == member, let stall = lock.stall {
       cause.support(0.6, by: [stall.last, lock.failure, lock.answer]) {
-        "\(agentOnMember) logged nothing\(stall.silence.lengthText), and its leader lock expired: it stood still, or "
-          + "its whole host did."
+        "It logged nothing\(stall.silence.lengthText), and its leader lock expired."
       }
     }
     cause.support(
@@ -275,21 +282,21 @@ extension LossSigns {
       if: loss.agentStall == nil && loss.wentSilent && loss.unanswered != nil,
       by: [loss.lastLine, loss.unanswered]
     ) {
-      "\(agentOnMember) fell silent and did not answer, although its host accepted connections."
+      "It fell silent and did not answer, although its host accepted connections."
     }
     cause.support(
       0.4,
       if: loss.agentStall == nil && loss.exit == nil && lateWrite != nil,
       by: [loss.lastLine, lateWrite]
     ) {
-      "\(agentOnMember) fell silent while PostgreSQL went on confirming writes."
+      "It fell silent while PostgreSQL went on confirming writes."
     }
     guard let stall = loss.agentStall else { return cause }
     cause.earliest = stall.silence.from
     let last = facts.agents[member]?.lastSign(upTo: stall.silence.from)
     cause.support(stall.isDead == nil ? 0.55 : 0.85, if: true, by: [last, stall.lifeSign]) {
-      "\(agentOnMember) logged nothing\(stall.silence.lengthText)"
-        + (hasServerLog ? " while PostgreSQL kept running as primary." : ": it stood still, or its whole host did.")
+      "It logged nothing\(stall.silence.lengthText)"
+        + (hasServerLog ? " while PostgreSQL kept running as primary." : ".")
     }
     cause.refute(0.8, if: stall.isDead == true) { "\(facts.agentName) was dead, not frozen." }
     return cause
@@ -297,6 +304,9 @@ extension LossSigns {
 
   private var patroniStopped: Hypothesis {
     var cause = Hypothesis(.patroniStopped, member: member, component: facts.manager.component)
+    if loss.agentExit ?? loss.agentStopping == nil, loss.agentStall?.isDead != true, host?.because(.command) == nil {
+      cause.guess = "\(agentOnMember) was stopped"
+    }
     if let stall = loss.agentStall, stall.isDead != false {
       let isDead = stall.isDead == true
       cause.earliest = stall.start

@@ -97,6 +97,7 @@ extension RootCauseReader {
     let streams = facts.subject.flatMap { facts.replication[$0]?.streams } ?? []
     let isIntermittent = streams.count { facts.window.contains($0.from) } > 1
     var cause = hypothesis(isIntermittent ? .networkDegraded : .networkPartition, "network")
+    cause.guess = "the network between \(name) and its upstream failed"
     guard let own, own.count >= 2 || upstreams != nil else { return cause }
     cause.support(0.5, by: own.evidence + [upstreams?.last]) {
       upstreams == nil && own.evidence.allSatisfy { facts.observations.shows(.unreachableUpstream, $0) }
@@ -131,6 +132,7 @@ extension RootCauseReader {
       let upstream = facts.episode(.lostStandby)?.because(.timeout)?.first
     else { return nil }
     var cause = Hypothesis(.networkPartition, member: own.member, component: "network")
+    cause.guess = "the network between the servers failed"
     cause.support(0.5, by: [own, upstream]) {
       "The stream to \(own.member ?? "a standby") timed out while both servers kept running."
     }

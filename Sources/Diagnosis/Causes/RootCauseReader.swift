@@ -13,7 +13,7 @@ struct RootCauseReader {
   /// Below this confidence the cause is `unknown`.
   private static let threshold = 0.3
 
-  func rootCause() -> (cause: RootCause, strongestReason: String?) {
+  func rootCause() -> RootCause {
     var hypotheses = hypotheses
     // If nothing shows why a primary stopped, the reason why it does not start is the next best.
     if facts.kind == .primaryOutage, hypotheses.allSatisfy({ $0.confidence < Self.threshold }) {
@@ -31,17 +31,17 @@ struct RootCauseReader {
     for index in late { hypotheses[index].refute(0.75, if: true) { "The trouble had begun before that." } }
     let ranked = hypotheses.filter { $0.confidence > 0 }.sorted { $0.confidence > $1.confidence }
     guard let best = ranked.first, best.confidence >= Self.threshold else {
-      return (withHostEvents(unknown(ranked, further)), nil)
+      return withHostEvents(unknown(ranked, further))
     }
     // A change of the primary needs its own reason where a pooler or a proxy began the outage.
     let loss = facts.change == nil || best.member != nil ? nil : further.max { $0.confidence < $1.confidence }
-    let cause = RootCause(
+    var cause = RootCause(
       code: best.code,
       member: Unnamed.name(best.member),
       component: best.component,
       confidence: best.confidence,
       explanation: best.explanation
-        + (loss?.reasons.first.map {
+        + (loss?.sentences.first.map {
           " Later in this outage: \($0)"
         } ?? ""),
       evidence: facts.observations.evidence(best.evidence, limit: 5),
@@ -50,7 +50,9 @@ struct RootCauseReader {
         AlternativeCause(code: other.code, confidence: other.confidence, rejectedBecause: other.rejection)
       }
     )
-    return (withHostEvents(cause), best.reasons.first)
+    cause.conclusion = best.sentences.first
+    cause.presumed = best.guess != nil
+    return withHostEvents(cause)
   }
 
   /// Whether its subject still worked when the trouble had begun.
@@ -86,7 +88,7 @@ struct RootCauseReader {
     let lock = facts.lostLock
     let gone = lock.map { "The DCS answered, but the leader lock of \($0.member) was gone; the log does not show why." }
     let crash = error == nil ? findings.first { $0.code == .uncleanStop } : nil
-    let known = gone ?? crash.map { "\($0.summary) The log does not show why." }
+    let known = gone ?? crash.map { "Probably a crash, a kill or a failure of the host. \($0.summary)" }
     return RootCause(
       code: .unknown,
       member: Unnamed.name(facts.subject),

@@ -199,6 +199,7 @@ extension RootCauseReader {
 
   private var partition: Hypothesis {
     var cause = Hypothesis(.networkPartition, component: "network")
+    cause.guess = "the network between the proxy and the primary failed"
     cause.support(0.4, by: [failedChecks.first { $0.shows(.timedOut) }]) {
       "The health check timed out, as it does when packets are lost."
     }

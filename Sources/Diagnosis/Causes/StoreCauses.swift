@@ -45,6 +45,7 @@ extension RootCauseReader {
   /// Several components time out and recover in between, as packets are lost or delayed.
   var networkDegraded: Hypothesis {
     var cause = Hypothesis(.networkDegraded, member: facts.subject, component: "network")
+    cause.guess = "the network was slow or lost packets"
     let timeouts = timeoutsByConnection
     let lines = timeouts.values.joined().flatMap(\.evidence).sorted { $0.index < $1.index }
     cause.support(
@@ -167,6 +168,7 @@ private struct StoreSigns {
 
   private var quorumLost: Hypothesis {
     var cause = Hypothesis(.dcsQuorumLost, component: facts.storeComponent)
+    if quorum == nil { cause.guess = "the DCS was down" }
     cause.support(0.75, by: [quorum]) { "The DCS had no leader." }
     explainLoss(in: &cause)
     cause.support(0.6, if: losses.count > 1, by: losses) {
@@ -177,11 +179,11 @@ private struct StoreSigns {
       "\(listText(starts.map(\.name))) had to start again."
     }
     cause.support(0.55, if: isEverybody, by: [own]) {
-      "Every member whose log was given lost contact with the DCS."
+      quorum == nil ? "Every member whose log was given lost contact with it." : ""
     }
     cause.refute(0.6, if: isStoreWell) { "The log of the DCS shows that it kept its leader." }
     cause.refute(0.8, if: affected.isEmpty && !others.isEmpty && (isStoreUsed || quorum == nil)) {
-      "\(others.joined(separator: ", ")) could still use the DCS."
+      "\(listText(others)) could still use the DCS."
     }
     cause.refute(0.6, if: isUsedByNext) {
       "Another member took the leader lock in the meantime, so the DCS had a quorum."
@@ -191,9 +193,10 @@ private struct StoreSigns {
 
   private var partition: Hypothesis {
     var cause = Hypothesis(.networkPartition, member: member, component: "network")
+    cause.guess = "the network cut \(member) off"
     let isAlone = affected.isEmpty && isStoreUsed
     cause.support(0.6, if: isAlone, by: [own, gaveUp]) {
-      "Only \(member) lost contact with the DCS; \(others.joined(separator: ", ")) could still use it."
+      "Only \(member) lost contact with the DCS; \(listText(others)) could still use it."
     }
     cause.support(0.45, if: !isAlone && isUsedByNext, by: [own, gaveUp]) {
       "\(member) lost contact with the DCS while another member took the leader lock there."

@@ -1,6 +1,19 @@
 import Model
 
 extension Observations {
+  /// The last switchover that found no candidate, which is what whoever reads a calm log after it asks about.
+  var refusedHandover: (sentence: String, evidence: [Evidence])? {
+    guard let refusal = episode(.refusedHandover)?.last else { return nil }
+    let unfit = episode(.unfitPeer, in: Window(from: refusal.at - Slack.step, to: refusal.at))?.because(.lag)
+    let why = clause(unfit?.named(.member) ?? [], "lagged too far behind", "lagged too far behind")
+    let what = refusal.action == .switchover ? "A switchover" : "A change of leader"
+    let when = refusal.at.isDated ? " at \(refusal.at.timeOfDay.prefix(8))" : ""
+    return (
+      "\(what) was refused\(when): \(why ?? "no member could take over").",
+      [unfit?.first, refusal].compactMap { $0.map { evidence($0) } }
+    )
+  }
+
   /// What a log without an incident shows of its leader, and where it has holes, as a clause.
   var calm: String {
     let leader = Unnamed.name(leadership.terms.last?.member)

@@ -109,7 +109,10 @@ struct CoverageReader {
   private func missing(_ member: String, _ component: String, _ open: [String], of log: String) -> Coverage {
     let asked = open.isEmpty ? "more" : open.prefix(4).joined(separator: "; ")
     let command = access.command(for: member, component: component)
-    return Coverage(member: member, component: component, wouldChange: "\(log) would show \(asked): \(command)")
+    var missing = Coverage(member: member, component: component, wouldChange: "\(log) would show \(asked): \(command)")
+    // A container's output is there already if one of its two logs is.
+    if !observations.isHeard(member) { missing.command = access.readyCommand(for: member, component: component) }
+    return missing
   }
 }
 

@@ -48,6 +48,13 @@ final class LogAccess {
     }
   }
 
+  /// The same, if nothing has to be filled in.
+  func readyCommand(for name: String, component: String) -> String? {
+    let isDated = observations.firstAt.hasDay && !seconds(from).hasPrefix("YEAR")
+    return isDated && placeName(name, observations.place(of: name)) != "NAME"
+      ? command(for: name, component: component) : nil
+  }
+
   /// The name of the member's container or pod if it differs from the member's.
   private func placeName(_ name: String, _ place: MemberPlace) -> String {
     guard observations.directory.canonical(name) != nil else { return Self.isPlainWord(name) ? name : "NAME" }

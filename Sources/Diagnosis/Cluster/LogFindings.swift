@@ -242,7 +242,10 @@ struct LogFindings {
         observations.shows(.renewalFailure, cut.by)
         ? "renew the leader lock"
         : observations.has(.storeError, of: cut.member, in: cut.window) ? "use the DCS" : "reach the DCS"
-      let time = isOpen ? "from \(cut.window.from.timeOfDay) on" : "for a short time"
+      let time =
+        isOpen
+        ? "from \(cut.window.from.timeOfDay) on"
+        : "for a short time" + (cut.window.from.isDated ? " at \(cut.window.from.timeOfDay.prefix(8))" : "")
       let refusal =
         observations.episode(.storeRefusal, of: cut.member, in: cut.window).flatMap { StoreRefusal($0.last) }.map {
           ": \($0.reason)"

@@ -86,7 +86,7 @@ struct LostWritesReader {
         if facts.kind == .bootstrapFailure { return "The log does not show whether there had been a cluster before." }
         return facts.has(.divergence)
           ? "A new timeline had begun, and the log does not show whether all confirmed writes are on it."
-          : "The log does not show whether another member took over."
+          : "The log does not rule out that another member led in between."
       }
     }
     if let stray = facts.draft.all(.strayPrimary).first {
@@ -301,8 +301,9 @@ struct LostWritesReader {
     }
     let shown = change.map(lastWAL) ?? []
     return found(.unknown, by: shown.map(\.by)) {
-      "The log does not show whether the last confirmed writes reached the new primary."
-        + (shown.isEmpty ? "" : " " + Unnamed.capitalised(shown.map(\.clause).joined(separator: "; ")) + ".")
+      shown.isEmpty
+        ? "The log does not show whether the last confirmed writes reached the new primary."
+        : Unnamed.capitalised(shown.map(\.clause).joined(separator: "; ")) + "."
     }
   }
 
@@ -313,7 +314,7 @@ struct LostWritesReader {
     if let line = facts.first(.lastCommit, of: change.newPrimary, in: after),
       let time = line[.time].flatMap({ Instant(rfc3339: $0) })
     {
-      shown.append(("\(change.newPrimary) has the commits up to \(time.timeOfDay)", line))
+      shown.append(("\(change.newPrimary)'s last replayed commit is from \(time.timeOfDay)", line))
       if let broken = change.brokenStream { shown.append(("its stream broke at \(broken.at.timeOfDay)", broken)) }
     }
     if let line = facts.first(.forkFound, of: change.oldPrimary, in: after), let lsn = line[.lsn] {

@@ -12,12 +12,12 @@ struct IncidentAnalyst: Sendable {
     let impact = ImpactReader(facts: facts).impact()
     let findings = FindingDetectors(facts: facts, lostWrites: impact.lostWrites).findings()
     let accounts = OutageAccounts(facts: facts, findings: findings, values: values, longest: impact.writeOutage)
-    let (rootCause, reason) = accounts.rootCause
+    let rootCause = accounts.rootCause
     let words = IncidentWords(
       facts: facts,
       impact: impact,
       rootCause: rootCause,
-      reason: reason,
+
       findings: findings,
       goesOn: options.goesOn,
       sequel: sequel
@@ -58,6 +58,10 @@ struct IncidentAnalyst: Sendable {
       findings: findings
     )
     incident.otherOutages = accounts.others.isEmpty ? nil : accounts.others
+    let interim = facts.draft.changes.dropLast().map {
+      InterimLeader(member: Unnamed.name($0.newPrimary), from: $0.acquiredAt)
+    }
+    incident.interimLeaders = interim.isEmpty ? nil : interim
     incident.key = facts.draft.changes.first?.key
     return incident
   }

@@ -70,7 +70,7 @@ public struct IncidentFacts: Sendable {
       ]
     )
     let parts = draft.disturbances.filter { part in
-      if own.contains(part.number) { return true }
+      if own.contains(part.number) || part.change.map({ outage.window.contains($0.acquiredAt) }) == true { return true }
       guard !others.contains(part.number), part.start < outage.window.to ?? observations.lastAt + Slack.tick else {
         return false
       }

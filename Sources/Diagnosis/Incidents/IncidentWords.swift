@@ -6,8 +6,6 @@ struct IncidentWords {
   let facts: IncidentFacts
   let impact: Impact
   let rootCause: RootCause
-  /// The strongest reason alone; the section on the root cause has the rest.
-  let reason: String?
   let findings: [Finding]
   /// Whether more lines follow than those that are known here.
   let goesOn: Bool
@@ -67,15 +65,21 @@ struct IncidentWords {
   private var head: String {
     if let answered = answered(isFailing: isFailing) { return answered }
     return switch facts.kind {
+    case .failover where rootCause.code == .poolerRestart: "Pooler down, then failover" + move
+    case .failover where rootCause.code == .proxyRestart: "Proxy down, then failover" + move
     case .failover: "Failover" + move
     case .switchover: "Switchover" + move
     case .splitBrain:
       (isDualProven ? "Two primaries" : "Probably two primaries") + (bothPrimaries.map { ": \($0)" } ?? "")
         + (facts.draft.changes.count > 1 ? ", leader" + move : "")
     case .primaryOutage where rootCause.code == .diskFull: "Disk full" + place
+    case .primaryOutage where isFailing && primary != nil && facts.restartingLeader == facts.oldPrimary:
+      "\(primary ?? "") is still starting"
     case .primaryOutage:
       primary.map { "\($0) \(loss)" + (facts.showsNoTakeover ? ", no failover" : "") } ?? headOfUnseenPrimary
-    case .dcsOutage: "DCS outage" + (reaction.map { ", \($0)" } ?? "")
+    case .dcsOutage:
+      (rootCause.code == .networkPartition ? "No contact with the DCS" : "DCS outage")
+        + (reaction.map { ", \($0)" } ?? "")
     case .replicaOutage: facts.draft.has(.replicaTrouble) ? "Outage of \(replica)" : "Replication lag on \(replica)"
     case .bootstrapFailure: "Cluster could not be initialised"
     case .routingOutage:
@@ -239,7 +243,7 @@ struct IncidentWords {
   private var whatFailed: String {
     let start = facts.milestones.faultAt ?? facts.start
     let when = start.isDated ? " at " + start.dateAndTime : ""
-    return opening(when) + " " + (reason ?? "The log does not show the cause.")
+    return opening(when) + " " + (rootCause.conclusion ?? "The log does not show the cause.")
   }
 
   private var whatClientsSaw: String? {

@@ -3,7 +3,7 @@ import Model
 
 /// Cause and waits of each outage of an incident; those of the longest are the incident's own.
 struct OutageAccounts {
-  private(set) var rootCause: (cause: RootCause, strongestReason: String?)
+  private(set) var rootCause: RootCause
   private(set) var path: CriticalPath
   /// In time order.
   private(set) var others: [OutageAccount] = []
@@ -24,21 +24,21 @@ struct OutageAccounts {
       let own = RootCauseReader(facts: narrow, findings: []).rootCause()
       // All outages together say more about a cause that they share.
       let isShared =
-        own.cause.code == whole.cause.code && own.cause.member == whole.cause.member
-        || own.cause.code == .unknown && Self.isEcho(outage, narrow, in: facts)
+        own.code == whole.code && own.member == whole.member
+        || own.code == .unknown && Self.isEcho(outage, narrow, in: facts)
       let waits = CriticalPath(facts: narrow, outage: ImpactReader(facts: facts).window(of: outage), values: values)
       if outage.at == longest.from {
         rootCause = isShared ? whole : own
         path = waits
       } else {
-        others.append(OutageAccount(from: outage.at, cause: (isShared ? whole : own).cause, downtime: waits.segments()))
+        others.append(OutageAccount(from: outage.at, cause: isShared ? whole : own, downtime: waits.segments()))
       }
     }
-    let causes = ([whole.cause] + others.map(\.cause)).filter { $0.code != .unknown }
+    let causes = ([whole] + others.map(\.cause)).filter { $0.code != .unknown }
     let further =
-      causes.map { ContributingCause(code: .cause($0.code), explanation: $0.explanation) } + whole.cause.contributing
-    let main = rootCause.cause
-    rootCause.cause.contributing = (main.contributing + further).uniqued(on: \.code).filter {
+      causes.map { ContributingCause(code: .cause($0.code), explanation: $0.explanation) } + whole.contributing
+    let main = rootCause
+    rootCause.contributing = (main.contributing + further).uniqued(on: \.code).filter {
       $0.code != .cause(main.code)
     }
   }

@@ -52,7 +52,8 @@ extension PhaseReader {
 
   var failsafe: Phase? {
     guard let failsafe = facts.episode(.failsafe), let member = failsafe.member else { return nil }
-    let end = facts.agents[member]?.firstRound(after: failsafe.last.at)
+    let step = facts.episode(.stepDown, of: member)?.after(failsafe.last)?.first
+    let end = [facts.agents[member]?.firstRound(after: failsafe.last.at), step].compactMap(\.self).min { $0.at < $1.at }
     return phase(.failsafe, member: member, from: .init(failsafe.first), to: end.map { .init($0) }) {
       "\(member) stayed primary without the DCS because all members answered it."
     }

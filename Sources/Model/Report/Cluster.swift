@@ -85,6 +85,8 @@ public struct Coverage: Codable, Hashable, Sendable {
   public var gaps: [Gap]
   /// What a missing or silent log could change, and the command that fetches it.
   public var wouldChange: String?
+  /// That command alone, if the log is missing and the command needs nothing filled in.
+  public var command: String?
 
   public init(
     member: String? = nil,
@@ -116,6 +118,7 @@ public struct Coverage: Codable, Hashable, Sendable {
     case unrecognisedLines = "unrecognised_lines"
     case gaps
     case wouldChange = "would_change"
+    case command
   }
 }
 
@@ -178,11 +181,12 @@ extension MemberState {
 extension Cluster {
   /// The members that are out of service at the end, as a clause: `pg1 is stopped and pg2 has diverged`.
   public var outOfService: String? {
-    let clauses = members.compactMap { member -> String? in
-      switch member.stateAtEnd {
-      case .startFailed: "\(member.name) does not start"
-      case .diverged: "\(member.name) has diverged"
-      case .stopped, .unreachable: "\(member.name) is \(member.stateAtEnd.rawValue)"
+    let clauses = members.map(\.stateAtEnd).distinct.compactMap { state -> String? in
+      let names = members.filter { $0.stateAtEnd == state }.map(\.name)
+      return switch state {
+      case .startFailed: clause(names, "does not start", "do not start")
+      case .diverged: clause(names, "has diverged", "have diverged")
+      case .stopped, .unreachable: clause(names, "is \(state.rawValue)", "are \(state.rawValue)")
       case .running, .streaming, .unknown: nil
       }
     }

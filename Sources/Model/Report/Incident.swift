@@ -20,6 +20,8 @@ public struct Incident: Codable, Hashable, Sendable {
   public var milestones: Milestones
   public var oldPrimary: String?
   public var newPrimary: String?
+  /// The members that led between those two; nil if there are none.
+  public var interimLeaders: [InterimLeader]?
   public var timelineFrom: Int?
   public var timelineTo: Int?
   public var impact: Impact
@@ -101,12 +103,23 @@ public struct Incident: Codable, Hashable, Sendable {
     case milestones
     case oldPrimary = "old_primary"
     case newPrimary = "new_primary"
+    case interimLeaders = "interim_leaders"
     case timelineFrom = "timeline_from"
     case timelineTo = "timeline_to"
     case impact, phases, downtime
     case otherOutages = "other_outages"
     case whatIf = "what_if"
     case timeline, findings, remediation
+  }
+}
+
+public struct InterimLeader: Codable, Hashable, Sendable {
+  public var member: String?
+  public var from: Instant
+
+  package init(member: String?, from: Instant) {
+    self.member = member
+    self.from = from
   }
 }
 
@@ -219,6 +232,13 @@ public struct Phase: Codable, Hashable, Sendable {
 public struct DowntimeSegment: Codable, Hashable, Sendable {
   /// The explanation of an unfinished wait about which nothing else is known.
   public static let withoutReason = "The log does not show the end of this wait."
+  /// What clients wait for if the log shows nothing more exact.
+  package static let anyPrimary = "a writable primary"
+  package static let anyConnection = "a connection that works"
+  package static let anything = "something that the log does not show"
+
+  package var isVague: Bool { [Self.anyPrimary, Self.anyConnection, Self.anything].contains(waitingFor) }
+  package var reason: String? { explanation == Self.withoutReason ? nil : explanation }
 
   public var from: Instant
   /// Nil if the log does not show the end of the outage.

@@ -38,6 +38,9 @@ public struct Notable: Codable, Hashable, Sendable {
     self.advice = advice
   }
 
+  /// The meaning behind the member's name, unless a rule has put the name into it.
+  package var placedMeaning: String { (member.map { meaning.contains($0) ? "" : "\($0): " } ?? "") + meaning }
+
   /// Whether the line is critical and was logged outside all incidents, so that none explains it.
   public func isGrave(besides incidents: [Incident]) -> Bool {
     severity == .critical

@@ -6,6 +6,10 @@ public struct RootCause: Codable, Hashable, Sendable {
   /// 0…1.
   public var confidence: Double
   public var explanation: String
+  /// The first sentence of the explanation; nil if the cause is unknown.
+  public var conclusion: String?
+  /// True if no line states the cause, so that the conclusion is a guess.
+  public var presumed: Bool?
   public var evidence: [Evidence]
   public var contributing: [ContributingCause]
   public var alternatives: [AlternativeCause]

@@ -58,6 +58,14 @@ private struct TextChange {
     change(&report.verdict.headline, .sentence)
     change(&report.verdict.state, .sentence)
     change(&report.verdict.presumption, .sentence)
+    if var parts = report.verdict.parts {
+      change(&parts.title, .sentence)
+      change(&parts.lack, .sentence)
+      change(&parts.service, .sentence)
+      change(&parts.doubts, .sentence)
+      each(&parts.evidence, change)
+      report.verdict.parts = parts
+    }
     each(&report.incidents, change)
   }
 
@@ -98,6 +106,7 @@ private struct TextChange {
     change(&coverage.component)
     change(&coverage.source)
     change(&coverage.wouldChange, .sentence)
+    change(&coverage.command, .command)
   }
 
   func change(_ setting: inout ObservedSetting) {
@@ -119,6 +128,10 @@ private struct TextChange {
     change(&incident.rootCause)
     change(&incident.oldPrimary)
     change(&incident.newPrimary)
+    if var leaders = incident.interimLeaders {
+      each(&leaders) { change(&$0.member) }
+      incident.interimLeaders = leaders
+    }
     each(&incident.impact.errors) { change(&$0.text) }
     change(&incident.impact.lostWrites.explanation, .sentence)
     each(&incident.impact.lostWrites.evidence, change)
@@ -144,6 +157,7 @@ private struct TextChange {
     change(&cause.member)
     change(&cause.component)
     change(&cause.explanation, .sentence)
+    change(&cause.conclusion, .sentence)
     each(&cause.evidence, change)
     each(&cause.contributing) { change(&$0.explanation, .sentence) }
     each(&cause.alternatives) { change(&$0.rejectedBecause, .sentence) }

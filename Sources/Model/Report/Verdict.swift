@@ -7,10 +7,34 @@ public struct Verdict: Codable, Hashable, Sendable {
   public var state: String?
   /// What an all-clear only presumes, as a sentence.
   public var presumption: String?
+  /// Nil in a report that was stored without it.
+  public var parts: Parts?
 
   public init(status: VerdictStatus, headline: String, state: String? = nil) {
     self.status = status
     self.headline = headline
     self.state = state
+  }
+}
+
+extension Verdict {
+  /// The verdict in pieces, so that a screen can say each fact once.
+  public struct Parts: Codable, Hashable, Sendable {
+    /// The worst that is true now, for the top of a screen.
+    public var title: String
+    /// Whether an incident accounts for the state, so that its title and the next three keys can replace this title.
+    public var explained = false
+    /// What is still broken, as a clause.
+    public var lack: String?
+    /// What clients get, as a sentence.
+    public var service: String?
+    /// What no line shows, each beginning with "whether".
+    public var doubts: [String] = []
+    /// The lines that the title tells.
+    public var evidence: [Evidence] = []
+
+    package init(title: String) {
+      self.title = title
+    }
   }
 }

@@ -98,6 +98,11 @@ public func listText(_ items: [String]) -> String {
   return items.dropLast().joined(separator: ", ") + " and " + last
 }
 
+/// Names with the verb that fits their number; nil if there are none.
+package func clause(_ names: [String], _ one: String, _ several: String) -> String? {
+  names.isEmpty ? nil : "\(listText(names)) \(names.count == 1 ? one : several)"
+}
+
 /// Bytes in the unit that fits: `152 bytes`, `1.3 kB`, `18 MB`.
 public func bytesText(_ bytes: Int) -> String {
   guard bytes >= 1000 else { return bytes == 1 ? "1 byte" : "\(bytes) bytes" }

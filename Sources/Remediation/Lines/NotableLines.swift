@@ -24,8 +24,10 @@ package struct NotableLines {
   package func addSteps(to report: inout Report) {
     let plan = report.steps
     let due = choice.troubles.filter { ($0.isUrgent || $0.isOpen && $0.isUsers) && needsStep($0, besides: plan) }
+    // The title and the first step must speak of the same trouble.
+    let titled = choice.troubles.first { $0.isCause && $0.isOpen && report.verdictParts.evidence.contains($0.first) }
     let deciding =
-      (choice.isExplained ? due.first : nil)
+      titled ?? (choice.isExplained ? due.first : nil)
       ?? choice.deciding(hasCure: plan.contains(where: \.mends), isClear: report.isClear)
     if let deciding { mark(deciding, in: &report) }
     let chosen = [deciding].compactMap(\.self) + due + choice.problems.filter { $0.isCause && !$0.answer.isLasting }
@@ -35,6 +37,10 @@ package struct NotableLines {
     }
     for trouble in first.prefix(TroubleChoice.mostProblems).reversed() where needsStep(trouble, besides: plan) {
       addStep(for: trouble, to: &report)
+    }
+    // Who has the step for a cause need not look for one.
+    if let deciding, deciding.isCause, deciding.isOpen, report.steps.count > plan.count {
+      report.plan = report.steps.filter { $0.summary != InspectCluster.generalLook }
     }
   }
 
@@ -53,7 +59,7 @@ package struct NotableLines {
     report.notable.removeAll { $0 == line }
     line.deciding = true
     report.notable.insert(line, at: 0)
-    if deciding.isOpen, deciding.isCause { report.plan = report.steps.filter { $0.code != .collectMoreLogs } }
+
   }
 
   private func addStep(for trouble: TroubleEpisode, to report: inout Report) {

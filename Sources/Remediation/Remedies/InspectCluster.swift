@@ -23,6 +23,18 @@ enum InspectCluster: RemedyDefinition {
     return silentEntrances(in: advice) + general + unhelpedMembers(in: advice, besides: general)
   }
 
+  static let generalLook = "Check which member is the leader and whether each server works."
+
+  static func listing(_ commands: CommandWriter) -> Remedy {
+    Remedy(
+      code: code,
+      urgency: .soon,
+      summary: "Check that there is a leader, that every other member follows it, and that clients can write.",
+      commands: [commands.list],
+      verify: ["the list shows one leader, and all other members \(commands.streaming)"]
+    )
+  }
+
   /// A proxy or a pooler that is stopped may log nothing, and starting one that runs changes nothing.
   private static func silentEntrances(in advice: Advice) -> [Remedy] {
     guard advice.context.isLeaderHealthy, advice.areClientsShutOut,
@@ -60,7 +72,7 @@ enum InspectCluster: RemedyDefinition {
         member: member.name,
         summary: member.isRepairOrdered
           ? "Wait until \(member.name) has its new data, and check that it replicates."
-          : "Check whether \(member.name) is back: the log shows neither that nor what would help."
+          : "Check whether \(member.name) is back."
             + (member.hasServerLog
               ? ""
               : " If it does not stream, analyze its PostgreSQL log, too\(member.runtime.isDocker ? ": failscope --compose fetches it" : "")."),
@@ -125,9 +137,21 @@ enum InspectCluster: RemedyDefinition {
     if let (summary, command) = advice.incident.refusal.flatMap({ answer(to: $0, in: advice) }) {
       return Remedy(code: code, urgency: .now, summary: summary, commands: [command], verify: ["a write succeeds"])
     }
+    if let member = advice.incident.restartingLeader {
+      return Remedy(
+        code: code,
+        urgency: .now,
+        summary:
+          "See in PostgreSQL's log on \(member) whether it replays WAL. If so, let it: a restart begins the recovery again.",
+        commands: [advice.commands.list],
+        verify: ["the list shows \(member) as a running leader"]
+      )
+    }
     let running = advice.context.members.filter {
       !$0.runtime.isHalted && ($0.name == advice.context.leader || !$0.condition.isStopped)
     }
+    // The list has every member's state, so a plan asks only a new primary, which it shows as leader too early.
+    let asked = running.filter { isReplaced && $0.name == advice.context.leader }
     let state = "SELECT pg_is_in_recovery(), pg_last_wal_replay_lsn(), now() - pg_postmaster_start_time() AS up"
     return Remedy(
       code: code,
@@ -136,10 +160,12 @@ enum InspectCluster: RemedyDefinition {
         ? "Check whether \(advice.leaderName) accepts writes, and whether the pooler and the proxy send clients to it."
           + (advice.has(.readOnlyWrites)
             ? " If it is still in recovery, see what its startup process waits for, often restore_command." : "")
-        : "Check which member is the leader and whether each server works.",
+        : generalLook,
       commands: [advice.commands.list]
         + (advice.context.isManagerShown || running.isEmpty ? [] : ["# or, without Patroni, ask each server:"])
-        + running.prefix(4).map { advice.commands.psql(state, on: $0) },
+        + ((advice.isPlan || isLeaderless) && advice.context.isManagerShown ? asked : running).prefix(4).map {
+          advice.commands.psql(state, on: $0)
+        },
       verify: ["the list shows a running Leader; a server that refuses the query is down or in recovery"],
       answers: isLeaderless ? [.leaderLost] : []
     )

@@ -13,6 +13,10 @@ enum InvestigateCrash: SingleRemedy {
       See crash_restart, out_of_memory, unclean_stop
     """
 
+  /// An illegal instruction, a bus error and a segmentation fault, which no lack of memory sends.
+  private static let faultSignals = ["4", "7", "11"]
+  private static let dumps = "coredumpctl list postgres"
+
   static func remedy(in advice: Advice) -> Remedy? {
     let answered = advice.found(.crashRestart, .uncleanStop)
     let disk = advice.incident.failingDisk
@@ -34,14 +38,23 @@ enum InvestigateCrash: SingleRemedy {
       )
     }
     let container = name.flatMap { advice.incident.exitCodes[$0] == nil ? nil : "the container of \($0)" }
+    let isCrash = container == nil && answered.contains(.crashRestart)
+    let isBug = isCrash && faultSignals.contains(advice.incident.crashSignal ?? "")
+    let summary =
+      if isBug {
+        "Find the statement that crashed\(place), after `Failed process was running` in PostgreSQL's log, and keep the "
+          + "core dump: the usual cause is a bug, often in an extension."
+      } else if isCrash {
+        "Find out what killed the server process\(place): lack of memory, a manual kill or a bug in an extension."
+      } else {
+        "Find out what stopped \(container ?? "PostgreSQL" + place): lack of memory, a manual kill or trouble on its host."
+      }
     return Remedy(
       code: code,
       urgency: .soon,
       member: name,
-      summary: container == nil && answered.contains(.crashRestart)
-        ? "Find out what killed the server process\(place): lack of memory, a manual kill or a bug in an extension."
-        : "Find out what stopped \(container ?? "PostgreSQL" + place): lack of memory, a manual kill or trouble on its host.",
-      commands: commands(for: member),
+      summary: (advice.incident.isCrashLoop ? "It is likely to crash again. " : "") + summary,
+      commands: isBug ? [member?.runtime.runningOnHost(dumps) ?? dumps] : commands(for: member),
       verify: ["the cause is known, and it is clear how to prevent it"],
       answers: answered
     )
@@ -67,7 +80,7 @@ enum InvestigateCrash: SingleRemedy {
         "kubectl describe pod \(place.word)",
         "kubectl get events --sort-by=.lastTimestamp\(place.origin.kubectlOptions)",
       ]
-    case .host: return [place.runningHere(kernel), place.runningHere("coredumpctl list postgres")]
+    case .host: return [place.runningHere(kernel), place.runningHere(dumps)]
     }
   }
 }

@@ -161,7 +161,7 @@ enum RestartMember: MemberRepair {
       return "With use_pg_rewind, Patroni overwrites the writes that exist only on \(member.name) as soon as it starts."
     }
     if state.isOldPrimary, member.condition.isStopped {
-      return "If \(member.name) has writes of clients that this log does not show, they are discarded when it rejoins."
+      return "If \(member.name) has writes of clients outside this log, they are discarded when it rejoins."
     }
     if state.isLeader, member.condition.isStopped, !state.isPaused, advice.context.members.count > 1 {
       return "If another member takes over first, writes that only \(member.name) has are discarded."

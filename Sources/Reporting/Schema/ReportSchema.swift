@@ -175,6 +175,7 @@ private let contract = """
     milestones milestones
     old_primary text?
     new_primary text?
+    interim_leaders [interim_leader]?+: The members that led between those two
     timeline_from count?
     timeline_to count?
     impact impact
@@ -189,12 +190,17 @@ private let contract = """
     from instant
     cause root_cause
     downtime [downtime_segment]
+  interim_leader: A member that took over and was replaced in turn
+    member text?
+    from instant
   $root_cause: The best explanation, and those that it beat
     code RootCauseCode
     member text?
     component text?
     confidence share
     explanation text
+    conclusion text?+: The first sentence of the explanation
+    presumed flag?+: True if no line states the cause
     evidence [evidence]
     contributing [contributing_cause]
     alternatives [alternative_cause]
@@ -380,6 +386,7 @@ private let contract = """
     unrecognised_lines count
     gaps [gap]
     would_change text?: Which conclusion the missing part could change, and how to fetch it
+    command text?+: The command that fetches a missing log
   gap: A silence in a log that should have had lines
     from instant
     to instant
@@ -398,4 +405,12 @@ private let contract = """
     headline text
     state text?+: The headline without the title of an incident or a step
     presumption text?+: What an all-clear only presumes; the headline ends with it
+    parts verdict_parts?+
+  verdict_parts: The verdict in pieces, so that a screen can say each fact once
+    title text: The worst that is true now
+    explained flag: Whether an incident accounts for the state
+    lack text?: What is still broken, as a clause
+    service text?: What clients get, as a sentence
+    doubts [text]: What no line shows
+    evidence [evidence]: The lines that the title tells
   """

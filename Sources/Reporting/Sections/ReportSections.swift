@@ -4,14 +4,8 @@ import Remediation
 extension Report {
   var incidentTable: Table {
     let rows = incidents.enumerated().map { index, incident in
-      let impact = incident.impact
-      let length = impact.secondsWithoutWrites.map { total in
-        let isExact = !impact.writeOutages.contains(where: \.isLowerBound)
-        return total == 0 && !isExact ? "not known" : durationText(isExact ? total : nil, atLeast: total)
-      }
-      let outage = length ?? (impact.failedWrites == nil ? "not known" : "none seen")
       let name = incident.titleWithoutLength
-      return [String(index + 1), startText(incident.startedAt), incident.status.rawValue, outage, name]
+      return [String(index + 1), startText(incident.startedAt), incident.status.rawValue, incident.outageText, name]
     }
     let titles = ["#", "Began (\(zoneName))", "Status", "Write outage", "Incident"]
     return Table(titles: titles, rows: rows, right: [0, 3])
@@ -128,9 +122,18 @@ extension Report {
 }
 
 extension Incident {
+  /// The time without writes, for a table.
+  var outageText: String {
+    guard let total = impact.secondsWithoutWrites else { return impact.failedWrites == nil ? "not known" : "none seen" }
+    let isExact = !impact.writeOutages.contains(where: \.isLowerBound)
+    return total == 0 && !isExact ? "not known" : durationText(isExact ? total : nil, atLeast: total)
+  }
+
   fileprivate var weight: (Int, Int, Double) {
     let openness = status == .ongoing ? 2 : status == .degraded ? 1 : 0
-    return (openness, impact.isDataHarmed ? 1 : 0, impact.secondsWithoutWrites ?? 0)
+    // Of open incidents with an outage, the latest made the present state.
+    let seconds = impact.secondsWithoutWrites ?? 0
+    return (openness, impact.isDataHarmed ? 1 : 0, status == .resolved ? seconds : min(1, seconds))
   }
 
   /// The title for a table that has a column for the length of the outage.

@@ -1,34 +1,123 @@
+import Diagnosis
 import Model
+import Remediation
 
 /// What every format says first about an incident.
 struct IncidentSummary {
+  /// Where the state of the cluster is told.
+  enum Setting {
+    /// In the title and under "Now", if the incident is the only one.
+    case alone
+    /// The same, but a last row says what is not known.
+    case aboveDoubts
+    case belowState
+  }
+
   let incident: Incident
   /// Counted from 1.
   let number: Int
   let title: String
   let moments: [Moment]
-  let answers: [Answer]
+  private(set) var answers: [Answer] = []
   let store: StoreName
+  private(set) var lines: LineRows
 
   /// `beforeSteps` says that the plan follows.
-  init(at index: Int, in report: Report, beforeSteps: Bool = false) {
+  init(at index: Int, in report: Report, beforeSteps: Bool = false, setting: Setting = .alone) {
     let (incident, store) = (report.incidents[index], report.store)
     (self.incident, self.store, number) = (incident, store, index + 1)
-    let stuck = report.cluster.members.first {
-      [.startFailed, .diverged].contains($0.stateAtEnd) && $0.name == incident.oldPrimary
-    }
-    title =
-      report.title(at: index) + (incident.status == .degraded ? stuck.map { "; \($0.name) cannot rejoin" } ?? "" : "")
+    let state = report.incidents.count == 1 && setting != .belowState ? report.verdictParts : nil
+    // All that happened to a replica is that it is broken.
+    let isOfReplica = incident.kind == .replicaOutage && !incident.concernsClients && !incident.concernsData
+    title = state?.lack.map { isOfReplica ? $0 : "\(incident.title); \($0)" } ?? report.title(at: index)
+    lines = LineRows(report)
     let found = MomentFinder(incident: incident, report: report).moments.map { moment in
       var named = moment
       named.text = store.sentence(moment.text)
       return named
     }
-    // The fault alone is no timeline.
-    moments = found.count > 1 || found.first?.phase?.name == .promotion ? found : []
-    let all = Answers.all(to: incident, in: report, beforeSteps: beforeSteps)
-      .filter { $0.topic != .clients || !incident.impact.isPlain }
-    answers = all.filter { $0.topic == .cause } + report.knownAnswers(incident) + all.filter { $0.topic != .cause }
+    // A fault that began no phase is no timeline.
+    let isGrowing = found.first?.phase.map { [.promotion, .detection, .dcsOutage].contains($0.name) } ?? false
+    moments = found.count > 1 || isGrowing ? found : []
+    let now = [state.flatMap { Self.now($0, hasDoubts: setting == .alone) }, Answers.failedRewind(in: incident)]
+    let all =
+      causes(in: report) + [
+        Answer(.clients, clients(in: report, setting), style: incident.isFailing(in: report) ? .critical : .plain),
+        Answer(.now, now.compactMap(\.self).joined(separator: " "), style: report.verdict.status.style),
+        Answer(.loss, loss(in: report), style: incident.impact.lostWrites.verdict.style),
+        Answer(.waits, Answers.waits(of: incident, besideReason: report.decidingLine(of: incident)?.cause == true)),
+        Answer(.soon, beforeSteps ? "" : store.sentence(incident.followUps.joined(separator: " "))),
+      ]
+    answers = all.filter { !$0.text.isEmpty }
+  }
+
+  var style: Style { incident.impact.isDataHarmed ? .critical : .strong }
+
+  /// The day, and the time if no timeline has it.
+  var when: String {
+    let start = incident.startedAt
+    return start.isDated ? "\(moments.isEmpty || !start.hasDay ? startText(start) : dateText(start)) \(zoneName)" : ""
+  }
+
+  func answer(_ topic: Answer.Topic) -> String? { answers.first { $0.topic == topic }?.text }
+
+  private static func now(_ state: Verdict.Parts, hasDoubts: Bool) -> String? {
+    guard state.explained else { return state.title }
+    guard hasDoubts, !state.doubts.isEmpty else { return state.service }
+    return (state.service.map { $0 + " " } ?? "") + "The log does not show \(listText(state.doubts))."
+  }
+
+  /// One cause: a rule's words for a line are more exact than the conclusion that was drawn from the same line.
+  private mutating func causes(in report: Report) -> [Answer] {
+    let root = incident.rootCause
+    let own = [Answer(.cause, Answers.cause(of: incident))]
+    let findings = incident.findings + report.findings
+    guard let line = report.decidingLine(of: incident) else {
+      let known = lines.known(among: findings, most: 2, as: root.code == .unknown ? .known : .also)
+      // Who pastes a few lines needs to see which one of them says why.
+      let isAsked = known.isEmpty && report.input.proseLines != nil && incident.status != .resolved
+      return own + known + root.evidence.prefix(isAsked ? 1 : 0).map(lines.quote)
+    }
+    let rows: [Answer]
+    if line.cause == true, !lines.isTold(line), root.code == .unknown || root.evidence.first == line.evidence {
+      rows = lines.rows(.cause, line)
+    } else if root.code == .unknown {
+      rows = (root.evidence.contains(line.evidence) ? [] : own) + lines.rows(.trouble, line)
+    } else {
+      // Beside its cause, a symptom needs words only if a step speaks of it.
+      let isCited =
+        (root.evidence + incident.findings.filter { $0.code.rawValue == root.code.rawValue }.flatMap(\.evidence))
+        .contains(line.evidence)
+      let isNews =
+        line.cause == true && !isCited || line.advice == nil || report.steps.contains { $0.code == .fixKnownProblem }
+      rows = own + lines.rows(isNews ? .trouble : nil, line)
+    }
+    return rows + lines.known(among: findings, most: 1, as: .also)
+  }
+
+  /// What the title and the timeline do not say about clients.
+  private func clients(in report: Report, _ setting: Setting) -> String {
+    let impact = incident.impact
+    let isNews =
+      if let outage = impact.writeOutage {
+        outage.to == nil
+          ? (incident.isFailing(in: report) ? setting != .belowState : outage.observedBy != .cluster)
+          : moments.isEmpty || outage.isOpenAtStart || outage.isEndVague
+            || impact.writeOutages.count > Answers.mostOutages
+      } else {
+        incident.concernsClients && (impact.failedWrites != nil || !impact.errors.isEmpty)
+      }
+    return isNews ? Answers.clients(of: incident, in: report) : ""
+  }
+
+  /// After a change of primary, even "not known" is an answer.
+  private func loss(in report: Report) -> String {
+    guard incident.concernsData,
+      incident.hasNewLeader || !incident.impact.lostWrites.isBlank || incident.stepAfterLoss != nil
+    else { return "" }
+    // The titles of the first release name no harm.
+    return Answers.loss(in: incident, besideTitle: !report.isOfFirstRelease)
+      + (incident.stepAfterLoss.map { " " + $0 } ?? "")
   }
 
   /// The moments as rows of time, text, phase and length.

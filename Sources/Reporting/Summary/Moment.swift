@@ -25,80 +25,96 @@ struct MomentFinder {
   let incident: Incident
   let report: Report
 
-  private static let counts = 4...8
+  private static let counts = 3...8
+  /// Turns are kept beyond that, as a timeline without one of them would not add up.
+  private static let mostTurns = 16
   /// Less than this many seconds apart, two things are one moment.
   private static let instant = 1.0
 
   /// In time order.
   var moments: [Moment] {
     let fault = fault
-    var all =
-      incident.phases.filter { $0 != fault.phase }.compactMap(beginning) + takeovers + service + otherOutages + repair
-    // Where the log begins with the takeover, no line shows a fault before it.
-    if fault.phase != nil || incident.rootCause.code != .unknown || !all.contains(where: { $0.at == fault.at }) {
-      all.insert(fault, at: 0)
-    }
+    var all = phases.filter { $0 != fault.phase }.compactMap(beginning) + takeovers + service(after: fault) + repair
+    // A fault of which nothing is known but its time adds nothing to another row of that time.
+    let isBare = fault.phase == nil && firstCause.sign(proxy: proxy) == nil
+    if !isBare || !all.contains(where: { $0.at.seconds(since: fault.at) < Self.instant }) { all.insert(fault, at: 0) }
     var texts: Set<String> = []
-    all = all.filter { $0.weight == .turn || texts.insert($0.text).inserted }
+    all = all.filter { texts.insert($0.text).inserted || $0.weight == .turn }
     all += citedLines(besides: all).prefix(max(0, Self.counts.lowerBound - all.count))
     let kept = all.enumerated().sorted { ($1.element.weight, $0.offset) < ($0.element.weight, $1.offset) }
-    return kept.prefix(Self.counts.upperBound)
+    return kept.prefix(max(Self.counts.upperBound, min(Self.mostTurns, all.count { $0.weight == .turn })))
       .sorted { ($0.element.at, $0.element.line, $0.offset) < ($1.element.at, $1.element.line, $1.offset) }.map(
         \.element
       )
+  }
+
+  /// Without those that would mislead beside the cause.
+  private var phases: [Phase] {
+    let isOfDCS =
+      incident.kind == .dcsOutage && firstCause.code != .networkPartition || causes.contains(where: \.isOfDCS)
+      || incident.findings.contains { $0.code == .dcsQuorumLost }
+    let longest = incident.phases.filter { $0.name == .dcsOutage }.max { $0.seconds < $1.seconds }
+    return incident.phases.filter { phase in
+      switch phase.name {
+      case .dcsOutage: isOfDCS && phase == longest
+      // With several takeovers, it runs from the first fault to the last of them.
+      case .detection:
+        (phase.seconds > 0 || phase.to == nil) && takeovers.isEmpty
+          && ![.poolerRestart, .proxyRestart].contains(firstCause.code)
+      case .redundancyLost: !incident.hasNewLeader
+      default: true
+      }
+    }
   }
 
   // MARK: - The fault and the takeover
 
   private var faultAt: Instant { incident.milestones.faultAt ?? incident.startedAt }
 
+  private var causes: [RootCause] { incident.outageAccounts.map(\.cause) + [incident.rootCause] }
+
+  private var firstCause: RootCause { causes[0] }
+
   private var fault: Moment {
+    let cause = firstCause
     let names: [PhaseName] = [
       .detection, .dcsOutage, .stall, .unmanagedPrimary, .demotion, .routingOutage, .redundancyLost,
     ]
-    let begun = incident.phases.filter { abs($0.from.seconds(since: faultAt)) < Self.instant }
+    if cause.isOfDCS, let phase = phases.first(where: { $0.name == .dcsOutage }), var failure = beginning(of: phase) {
+      failure.weight = .turn
+      return failure
+    }
+
     let lines = incident.timeline.filter { $0.at == faultAt }
+    // A primary that confirmed a write was not lost yet, whatever trouble it had before.
+    let lastWrite = incident.impact.writeOutages.first.flatMap { outage in
+      outage.observedBy == .client && [.containerStopped, .hostLost].contains(cause.code)
+        && cause.member == incident.oldPrimary
+        && outage.from < takeovers.first?.at ?? incident.milestones.leaderElectedAt ?? faultAt ? outage.from : nil
+    }
+    let at = lastWrite.flatMap { $0.seconds(since: faultAt) >= Self.instant ? $0 : nil } ?? faultAt
+    let begun = phases.filter { abs($0.from.seconds(since: at)) < Self.instant }
     return Moment(
-      at: faultAt,
+      at: at,
       hasTime: lines.isEmpty || lines.contains { $0.evidence.at != nil },
-      text: firstSign,
+      text: cause.sign(proxy: proxy) ?? "trouble begins"
+        + (cause.member.map { incident.isOfEntrance ? "" : " on \($0)" } ?? ""),
       phase: names.lazy.compactMap { name in begun.first { $0.name == name } }.first
     )
-  }
-
-  /// The cause in a few words; its explanation follows the timeline.
-  private var firstSign: String {
-    let cause = incident.outageAccounts.first?.cause ?? incident.rootCause
-    let member = cause.member ?? "a server"
-    return switch cause.code {
-    case .containerStopped: "\(member)'s container stops"
-    case .hostLost: "\(member) is lost"
-    case .postmasterCrash, .backendCrash: "PostgreSQL crashes on \(member)"
-    case .outOfMemory: "\(member) runs out of memory"
-    case .diskFull: "\(member)'s disk is full"
-    case .patroniStalled: "Patroni falls silent on \(member)"
-    case .postgresStalled: "PostgreSQL hangs on \(member)"
-    case .networkPartition: "\(member) is cut off"
-    case .dcsQuorumLost, .dcsUnreachable, .dcsSlow, .dcsFull: "trouble with the DCS begins"
-    case .operatorSwitchover, .operatorFailover: "a change of leader is requested"
-    case .operatorRestart: "\(member) is stopped on request"
-    case .proxyRestart: "\(proxy) goes down"
-    case .poolerRestart: "the pooler goes down"
-    case .connectionsExhausted: "connections run out"
-    default: "trouble begins" + (cause.member.map { " on \($0)" } ?? "")
-    }
   }
 
   /// The moment at which a phase begins; nil for phases that other moments tell.
   private func beginning(of phase: Phase) -> Moment? {
     let member = phase.member ?? "a member"
     let isBrief = phase.duration.map { $0 < Self.instant } ?? false
+    // No line shows the end of such a phase, but it does not go on.
+    let isOver = phase.to == nil && incident.status == .resolved
     func moment(_ text: String, _ weight: Moment.Weight) -> Moment {
       let hasTime = phase.evidence.isEmpty || phase.evidence.contains { $0.at != nil }
-      return Moment(at: phase.from, hasTime: hasTime, text: text, weight: weight, phase: phase)
+      return Moment(at: phase.from, hasTime: hasTime, text: text, weight: weight, phase: isOver ? nil : phase)
     }
     return switch phase.name {
-    case .promotion where phase.member != nil && incident.kind == .dcsOutage && phase.member == incident.oldPrimary:
+    case .promotion where phase.member != nil && !incident.hasNewLeader && phase.member == incident.oldPrimary:
       moment("\(member) leads again", .turn)
     case .promotion where phase.to == nil:
       moment("\(member) \(isInOwnLog(phase) ? "begins" : "has begun") to take over", .turn)
@@ -107,12 +123,15 @@ struct MomentFinder {
     case .readOnlyWindow where phase.from == incident.milestones.routedAt:
       moment("\(proxy) sends clients to \(member)", .turn)
     case .readOnlyWindow: moment("clients reach a read-only server", .turn)
+    case .detection where !firstCause.isOfDCS: moment("trouble begins on \(member)", .step)
     case .failsafe: moment("\(member) stays primary without the DCS", .turn)
-    case .rejoin: moment("\(member) starts again", .step)
+    case .rejoin where phase.duration ?? .infinity >= 5 * Self.instant || incident.status != .resolved:
+      moment("\(member) starts again", .step)
     case .demotion: moment("\(member) steps down", .step)
     case .dcsOutage: moment("requests to the DCS fail", .step)
-    case .stall: moment("\(member) falls silent", .detail)
-    case .unmanagedPrimary: moment("\(member) runs on without its manager", .detail)
+    case .stall where firstCause.code != .patroniStalled: moment("\(member) falls silent", .detail)
+    case .unmanagedPrimary where ![.patroniStalled, .patroniStopped].contains(firstCause.code):
+      moment("\(member) runs on without its manager", .detail)
     case .election where !isBrief: moment("the standbys compete to lead", .detail)
     case .routingOutage where !isBrief: moment("\(proxy) has no server for writes", .detail)
     default: nil
@@ -135,55 +154,50 @@ struct MomentFinder {
 
   /// The takeovers before the last one, which alone is a phase.
   private var takeovers: [Moment] {
-    let last = incident.phases.first { $0.name == .promotion }
-    return entries(.leaderAcquired).filter { entry in
-      last.map { entry.at < $0.from && entry.member != $0.member } ?? false
+    (incident.interimLeaders ?? []).suffix(Answers.mostOutages).map {
+      Moment(at: $0.from, text: "\($0.member ?? "a member") takes over")
     }
-    .map { moment($0, "\($0.member ?? "a member") takes over") }
   }
 
   // MARK: - Writes
 
-  private var service: [Moment] {
-    let outage = incident.impact.writeOutage
-    var moments: [Moment] = []
-    // An outage is counted from the last write that worked, a moment before the fault.
-    if let outage, !outage.isOpenAtStart, abs(outage.from.seconds(since: faultAt)) > 2 * Self.instant {
-      moments.append(
-        Moment(
-          at: outage.from,
-          text: outage.observedBy == .client ? "the last write works" : "writes stop",
-          weight: outage == incident.impact.writeOutages.first ? .step : .turn
-        )
-      )
-    }
-    if let writable = incident.milestones.writableAt, let member = incident.newPrimary,
-      outage?.to.map({ abs($0.seconds(since: writable)) >= Self.instant }) ?? true
-    {
-      let recovery = incident.phases.first { $0.name == .clientRecovery && $0.from == writable }
-      moments.append(Moment(at: writable, text: "\(member) accepts writes", weight: .detail, phase: recovery))
-    }
-    guard let outage, let end = outage.to else {
-      let isQuiet =
-        incident.status == .resolved && moments.isEmpty && !incident.phases.contains { $0.name == .redundancyLost }
-      guard isQuiet, let end = incident.endedAt, end > faultAt else { return moments }
-      return [Moment(at: end, text: "the symptoms end")]
-    }
-    let failed = incident.impact.failedWrites.flatMap {
-      $0 > 0 && incident.impact.isPlain ? "; \(groupedText($0)) had failed" : nil
-    }
-    let words = outage.observedBy == .client ? "writes work again\(failed ?? "")" : "writes are possible again"
-    return moments + [Moment(at: end, text: outage.isEndVague ? "the logs break off" : words)]
+  private func service(after fault: Moment) -> [Moment] {
+    let all = incident.impact.writeOutages
+    let told = all.count > Answers.mostOutages ? all.filter { $0 == incident.impact.writeOutage } : all
+    let moments = (told.flatMap { [start(of: $0, after: fault), end(of: $0)] } + [writable]).compactMap(\.self)
+    let isQuiet =
+      incident.status == .resolved && moments.isEmpty
+      && !incident.phases.contains { [.redundancyLost, .promotion].contains($0.name) }
+    guard isQuiet, let end = incident.endedAt, end > faultAt else { return moments }
+    return [Moment(at: end, text: "the symptoms end")]
   }
 
-  /// A single further outage; more would crowd the rest out.
-  private var otherOutages: [Moment] {
-    guard let outage = incident.impact.otherWriteOutages.first, incident.impact.otherWriteOutages.count == 1,
-      let end = outage.to
-    else { return [] }
-    let isSecond = outage != incident.impact.writeOutages.first
-    let back = Moment(at: end, text: outage.observedBy == .client ? "writes work again" : "writes are possible again")
-    return (isSecond ? [Moment(at: outage.from, text: "writes stop again")] : []) + [back]
+  /// An outage is counted from the last write that worked, which may be a moment before the fault.
+  private func start(of outage: ImpactWindow, after fault: Moment) -> Moment? {
+    guard outage == incident.impact.writeOutages.first else {
+      return Moment(at: outage.from, text: "writes stop again")
+    }
+    let isApart = !outage.isOpenAtStart && abs(outage.from.seconds(since: fault.at)) > 2 * Self.instant
+    return isApart ? Moment(at: outage.from, text: "writes stop") : nil
+  }
+
+  private func end(of outage: ImpactWindow) -> Moment? {
+    let impact = incident.impact
+    let failed = impact.failedWrites.flatMap { $0 > 0 && impact.isPlain ? "; \(groupedText($0)) had failed" : nil }
+    let length =
+      impact.otherWriteOutages.isEmpty || outage.isLowerBound ? "" : " after \(durationText(outage.countedSeconds))"
+    let words = outage.observedBy == .client ? "writes work again" : "writes are possible again"
+    return outage.to.map { Moment(at: $0, text: outage.isEndVague ? "the logs break off" : words + (failed ?? length)) }
+  }
+
+  /// Nil if it follows the takeover at once, or the first write follows it at once.
+  private var writable: Moment? {
+    guard let at = incident.milestones.writableAt, let member = incident.newPrimary,
+      !incident.phases.contains(where: { $0.name == .promotion && at.seconds(since: $0.from) < 2 * Self.instant }),
+      !incident.impact.writeOutages.compactMap(\.to).contains(where: { abs($0.seconds(since: at)) < Self.instant })
+    else { return nil }
+    let recovery = incident.phases.first { $0.name == .clientRecovery && $0.from == at }
+    return Moment(at: at, text: "\(member) accepts writes", weight: .detail, phase: recovery)
   }
 
   // MARK: - The way back
@@ -193,10 +207,11 @@ struct MomentFinder {
       let member = finding.member ?? "a member"
       switch finding.code {
       case .timelineSplit where finding.severity != .info:
-        let fails = incident.findings.contains { $0.code == .memberStartFailed && $0.member == finding.member }
+        let fails = found(.memberStartFailed, on: finding.member) != nil
         var split = moment(
           finding,
-          fails ? "\(member) has diverged, does not start" : "\(member) turns out to have diverged",
+          "\(member) has diverged"
+            + (fails ? ", does not start" : isRewoundAtOnce(finding.member) ? ", is rewound" : ""),
           .turn
         )
         split?.phase = incident.phases.first { $0.name == .timelineSplit && $0.member == finding.member }
@@ -204,7 +219,7 @@ struct MomentFinder {
       case .memberStartFailed where !incident.findings.contains { $0.code == .timelineSplit && $0.severity != .info }:
         return moment(finding, "\(member) does not start", .step)
       case .walRemoved: return moment(finding, "WAL that \(member) needs is gone", .step)
-      case .rewindRan: return moment(finding, "\(member) is rewound", .step)
+      case .rewindRan where !isRewoundAtOnce(finding.member): return moment(finding, "\(member) is rewound", .step)
       case .rewindFailed: return moment(finding, "pg_rewind fails on \(member)", .step)
       case .reinitRan: return moment(finding, "\(member) is rebuilt (reinit)", .step)
       default: return nil
@@ -214,23 +229,36 @@ struct MomentFinder {
       incident.status == .resolved, incident.milestones.redundancyRestoredAt != nil || lost.duration == nil
     else { return steps }
     let isAlone = incident.phases.allSatisfy { $0.name != .rejoin || $0.member == lost.member }
-    let text = isAlone ? "\(lost.member ?? "the standby") is back" : "the lost members are back"
+    let wasLost = [incident.oldPrimary, incident.rootCause.member].contains(lost.member)
+    let text =
+      isAlone
+      ? "\(lost.member ?? "the standby") \(wasLost ? "is back" : "replicates again")" : "the lost members are back"
     return steps + [Moment(at: back, hasTime: lost.duration != nil, text: text, line: .max)]
+  }
+
+  private func found(_ code: FindingCode, on member: String?) -> Finding? {
+    incident.findings.first { $0.code == code && $0.member == member }
+  }
+
+  private func isRewoundAtOnce(_ member: String?) -> Bool {
+    found(.timelineSplit, on: member)?.severity ?? .info != .info && found(.rewindRan, on: member) != nil
+      && found(.memberStartFailed, on: member) == nil
   }
 
   // MARK: - Lines
 
-  /// The lines that cause and findings rest on, for an incident with few phases.
+  /// The lines that findings rest on, for an incident with few phases.
   private func citedLines(besides others: [Moment]) -> [Moment] {
-    let cited = Set(incident.allEvidence)
-    var (times, kinds) = (Set(others.map(\.at)), Set([EventKind.leaderAcquired.rawValue]))
-    return incident.timeline.filter {
-      cited.contains($0.evidence) && times.insert($0.at).inserted && kinds.insert($0.kind).inserted
+    let told = incident.rootCause.evidence + [report.decidingLine(of: incident)?.evidence].compactMap(\.self)
+    let cited = Set(incident.allEvidence).subtracting(told)
+    var kinds: Set = [EventKind.leaderAcquired.rawValue]
+    return incident.timeline.filter { entry in
+      cited.contains(entry.evidence) && (incident.kind != .replicaOutage || entry.member == incident.rootCause.member)
+        && others.allSatisfy { abs($0.at.seconds(since: entry.at)) >= Self.instant }
+        && kinds.insert(entry.kind).inserted
     }
     .map { moment($0, $0.summary) }
   }
-
-  private func entries(_ kind: EventKind) -> [TimelineEntry] { incident.timeline.filter { $0.kind == kind.rawValue } }
 
   private func moment(_ entry: TimelineEntry, _ text: String) -> Moment {
     Moment(at: entry.at, hasTime: entry.evidence.at != nil, text: text, weight: .step)
@@ -251,4 +279,13 @@ extension Impact {
     guard let outage = writeOutage, otherWriteOutages.isEmpty else { return false }
     return outage.observedBy == .client && outage.to != nil && !outage.isLowerBound
   }
+}
+
+extension Phase {
+  /// How long it took, or has taken so far.
+  var seconds: Double { duration ?? minimum ?? 0 }
+}
+
+extension Incident {
+  fileprivate var isOfEntrance: Bool { kind == .poolerOutage || kind == .routingOutage }
 }

@@ -1,3 +1,4 @@
+import Diagnosis
 import Model
 import Remediation
 
@@ -27,65 +28,57 @@ struct Summary {
   let report: Report
   /// The incident that is described; nil if there is none.
   let main: IncidentSummary?
-  /// What else the reader has to know: missing logs, findings and critical lines outside the incidents.
+  /// Whether the state of the cluster stands on top; else the title of the only incident tells it.
+  let opensWithState: Bool
+  /// What else the reader has to know: findings and lines outside the incidents.
   let remarks: [Answer]
-  /// Lines that tell of trouble, if there is no incident.
-  let notable: ArraySlice<Notable>
+  let missing: Missing?
   /// The first warning about the input.
   let note: String?
   private(set) var steps: [Step]
   private(set) var omittedSteps = 0
 
-  init(_ whole: Report) {
+  init(_ whole: Report, opensWithState isAsked: Bool = false) {
     let report = whole.withStoreName
-    let index = report.mainIncidentIndex
-    let remedies = report.steps
-    let main = index.map { IncidentSummary(at: $0, in: report, beforeSteps: !remedies.isEmpty) }
-    // Without an incident, "Incomplete" names the missing logs.
-    let findings =
-      main == nil
-      ? report.others(besides: []).filter {
-        $0.code != .missingSource && !report.verdict.headline.hasPrefix($0.summary)
-      } : report.others(besides: remedies)
-    (self.report, self.main) = (report, main)
-    steps = remedies.map { Step(remedy: $0) }
-    let also = findings.map { report.remark(on: $0.withoutEnding(saidIn: main?.answers ?? [])) }
-    remarks =
-      (main == nil ? report.knownAnswers(nil) + report.missingParts + also : also + report.graveLines)
-      + [report.input.clientsText].compactMap { $0.map { Answer(.witness, $0, style: .faint) } }
-    notable = report.otherLines.prefix(main != nil ? 0 : report.otherLines.count < report.notable.count ? 2 : 3)
-    let warnings = report.input.warnings.filter { warning in !findings.contains { $0.isRepeated(by: warning) } }
+    let state = report.verdictParts
+    let opensWithState = isAsked || report.incidents.count != 1 || !state.explained
+    self.report = report
+    self.opensWithState = opensWithState
+    steps = report.steps.map { Step(remedy: $0) }
+    main = report.mainIncidentIndex.map {
+      IncidentSummary(
+        at: $0,
+        in: report,
+        beforeSteps: !report.steps.isEmpty,
+        setting: opensWithState ? .belowState : .aboveDoubts
+      )
+    }
+    remarks = Remarks(in: report, beside: main).rows
+    // A title that stands for an incident's has the doubts in it.
+    missing = Missing(in: report, beside: main, doubts: opensWithState && state.explained ? [] : state.doubts)
+    let warnings = report.input.warnings
     note = warnings.first.map { $0 + (warnings.count > 1 ? " (\(restText(warnings.count - 1, "more note")))" : "") }
   }
 
-  /// The worst true thing: the title of a single incident, or else a sentence on the whole log.
+  /// The worst that is true now.
   var title: String {
-    guard let main else { return report.verdict.headline }
-    guard report.incidents.count > 1 else { return main.title }
-    let worst = report.incidents.last(where: \.impact.isDataHarmed)
-    let isOver = report.verdict.status == .recovered || report.incidents.allSatisfy { $0.status == .resolved }
-    if isOver, worst == nil { return report.verdict.headline }
-    // What is still broken comes before past harm.
-    let named = main.incident.status == .ongoing ? main.incident : worst ?? main.incident
-    let losses = report.incidents.filter { $0.impact.lostWrites.verdict == .confirmed }
-    let count = losses.reduce(0) { $0 + min($1.impact.lostWrites.lower ?? 1, .max - $0) }
-    let lost = losses.allSatisfy { $0.id == named.id } ? "" : " In all, at least \(countText(count, "write")) lost."
-    return "The log shows \(report.incidents.count) incidents, among them: \(named.title).\(lost)"
+    if let main, !opensWithState { return main.title }
+    let state = report.verdictParts
+    guard let open = main?.incident, open.isFailing(in: report), open.impact.writeOutage.map({ $0.to == nil }) == true
+    else {
+      return state.title
+    }
+    return Answers.clients(of: open, in: report) + (state.service.map { " " + $0 } ?? "")
   }
+
+  /// The title for a list of tickets, where the state alone would not say what happened.
+  var subject: String { opensWithState ? (main.map { "\($0.title). " } ?? "") + title : title }
 
   /// In place of the status, where that is unknown and the lines still tell something.
-  var word: String? {
-    guard report.verdict.status == .unknown else { return nil }
-    let hasTrouble =
-      report.notable.contains { $0.severity != .info || $0.deciding == true }
-      || report.findings.contains { $0.severity != .info && !$0.concernsWholeLog }
-    let codes = report.findings.map(\.code)
-    return hasTrouble
-      ? "PROBLEM" : codes.contains(.harmlessMessage) && !codes.contains(.openQuestion) ? "HARMLESS" : nil
-  }
+  var word: String? { report.bearing?.rawValue.uppercased() }
 
   var stepsTitle: String {
-    main?.incident.status == .ongoing || steps.contains(where: \.isUrgent) ? "Next" : "Soon"
+    main != nil || steps.contains(where: \.isUrgent) ? "Next" : "Soon"
   }
 
   /// The summary with as much of its other steps as fits beside the urgent ones, which stay whole.
@@ -108,110 +101,5 @@ struct Summary {
       short.omittedSteps += 1
     }
     return short
-  }
-}
-
-extension Report {
-  /// The notable lines that no row of the summary tells.
-  var otherLines: [Notable] {
-    notable.filter { line in line.deciding != true && !findings.contains { $0.summary == line.meaning } }
-  }
-
-  fileprivate var missingParts: [Answer] {
-    let incomplete = coverage.filter(\.isIncomplete)
-    let names =
-      incomplete.prefix(4).map { "\($0.name) (\($0.incompleteText))" } + (incomplete.count > 4 ? ["others"] : [])
-    let change = verdict.status == .unknown ? incomplete.compactMap(\.wouldChange).first : nil
-    return [Answer(.incomplete, names.list()), Answer(.toFindOut, change ?? "")].filter { !$0.text.isEmpty }
-  }
-
-  /// The deciding line and known causes, each with the program's own words and their place.
-  func knownAnswers(_ incident: Incident?) -> [Answer] {
-    func quote(_ line: Evidence) -> Answer {
-      // Evidence names its node, which may have several files.
-      let paths = input.sources.filter { $0.name == line.source }.map(\.path).distinct
-      let path = paths.count == 1 && paths[0] != "-" ? paths[0] : line.source
-      let text = line.text.count > 240 ? "\(line.text.prefix(140)) … \(line.text.suffix(90))" : line.text
-      return Answer(.line, "\(path):\(line.line)  \(text)", style: .faint)
-    }
-    func told(_ topic: Answer.Topic, _ meaning: String, as sentence: String) -> [Answer] {
-      verdict.headline.contains(meaning) && incident?.status ?? .resolved == .resolved ? [] : [Answer(topic, sentence)]
-    }
-    let line = decidingLine(of: incident)
-    let own =
-      line.map { line in
-        told(line.cause == true ? .reason : .trouble, line.meaning, as: line.sentence) + [quote(line.evidence)]
-          + [line.detail].compactMap { $0.map { Answer(.detail, $0, style: .faint) } }
-      } ?? []
-    let all = ((incident?.findings ?? []) + findings).filter { $0.summary != line?.meaning }
-    let known = (all.filter(\.code.isAnswer) + all.filter { $0.code == .harmlessMessage }).prefix(line == nil ? 2 : 1)
-    // Who pastes a few lines needs to see which one of them says why.
-    if own.isEmpty, known.isEmpty, input.proseLines != nil, let incident, incident.status != .resolved {
-      return incident.rootCause.evidence.prefix(1).map(quote)
-    }
-    return own + known.flatMap { told(.known, $0.summary, as: $0.summary) + $0.evidence.prefix(1).map(quote) }
-  }
-
-  /// It stands with the incident that the first screen describes.
-  func decidingLine(of incident: Incident?) -> Notable? {
-    let current = incidents.last { $0.status != .resolved } ?? incidents.last
-    return incident?.id == current?.id ? notable.first { $0.deciding == true } : nil
-  }
-
-  fileprivate var graveLines: [Answer] {
-    notable.filter { $0.isGrave(besides: incidents) && $0.deciding != true }.prefix(2).map { line in
-      let text = (line.member.map { "\($0): " } ?? "") + line.meaning
-      return Answer(.also, input.timeText(line.evidence.at) + text, style: line.severity.style)
-    }
-  }
-
-  fileprivate func remark(on finding: Finding) -> Answer {
-    let at = finding.evidence.first?.at
-    let needsTime = !finding.concernsWholeLog && at.map { !finding.summary.contains(coarseClockText($0)) } == true
-    return Answer(.also, (needsTime ? input.timeText(at) : "") + finding.summary, style: finding.severity.style)
-  }
-
-  /// The first findings outside the incidents, unless a step covers the same finding and member.
-  fileprivate func others(besides steps: [Remedy]) -> [Finding] {
-    let serious = findings.filter { finding in
-      (finding.severity != .info || finding.code == .openQuestion && finding.member != nil) && !finding.code.isAnswer
-        && !(FindingCode.reservations.contains(finding.code) && verdict.headline.contains(finding.summary.dropFirst()))
-        && !steps.contains { step in
-          step.answers.contains(finding.code) && step.member != nil && step.member == finding.member
-        }
-    }
-    let missing = serious.filter { $0.code == .missingSource }
-    guard missing.count > 1, var all = missing.first else { return Array(serious.prefix(2)) }
-    all.summary = "Other logs mention \(listText(missing.compactMap(\.member))), but their own logs are missing."
-    return Array((serious.filter { $0.code != .missingSource } + [all]).prefix(2))
-  }
-}
-
-extension Finding {
-  /// Whether a warning about the input says the same; both begin `The clock of pg1 is`.
-  fileprivate func isRepeated(by warning: String) -> Bool {
-    code == .clockSkew && warning.split(separator: " ").starts(with: summary.split(separator: " ").prefix(5))
-  }
-
-  /// The finding with only its first sentence, if an answer above it has the rest.
-  fileprivate func withoutEnding(saidIn answers: [Answer]) -> Finding {
-    guard let stop = summary.firstRange(of: ". "),
-      answers.contains(where: { $0.text.contains(summary[stop.upperBound...]) })
-    else { return self }
-    var short = self
-    short.summary = summary[..<stop.lowerBound] + "."
-    return short
-  }
-
-  /// Whether it is about the log itself, not about something that happened at a time.
-  fileprivate var concernsWholeLog: Bool { [.clockSkew, .missingSource, .truncatedLog].contains(code) }
-}
-
-extension Input {
-  /// When something happened, for the beginning of a sentence; with the date if the log covers several days.
-  fileprivate func timeText(_ at: Instant?) -> String {
-    guard let at, at.isDated else { return "" }
-    let isOneDay = firstAt.map(dateText) == lastAt.map(dateText)
-    return "At \(isOneDay ? coarseClockText(at) : startText(at)): "
   }
 }

@@ -31,13 +31,14 @@ private struct SummaryDocument {
     let incidents = numbers.map { number in
       summary.main.flatMap { $0.number == number ? $0 : nil } ?? IncidentSummary(at: number - 1, in: report)
     }
-    let now = report.incidents.count == 1 ? summary.main?.answer(.now) : nil
+    let now = report.incidents.count == 1 ? report.verdict.parts?.title ?? report.verdict.state : nil
     let notes =
-      summary.remarks.map(\.text) + summary.notable.map(\.sentence)
-      + [summary.main?.answer(.next), summary.note].compactMap(\.self)
+      summary.remarks.map(\.text)
+      + [summary.main?.incident.stepAfterLoss, summary.main?.answer(.soon), summary.missing?.answer.text, summary.note]
+      .compactMap(\.self)
     return [
       "schema": .string(ReportSchema.summaryIdentifier), "cluster": text(report.cluster.name),
-      "status": .string(report.verdict.status.rawValue), "title": text(summary.title),
+      "status": .string(report.verdict.status.rawValue), "title": text(summary.subject),
       "now": text(now ?? report.verdict.headline), "zone": .string(zoneName),
       "incidents": .array(incidents.map(value)), "omitted_incidents": .integer(report.incidents.count - numbers.count),
       "next_steps": .array(summary.steps.map(value)), "omitted_steps": .integer(summary.omittedSteps),
@@ -62,9 +63,13 @@ private struct SummaryDocument {
       "started_at": instant(incident.startedAt), "ended_at": instant(isEndUntimed ? nil : incident.endedAt),
       "old_primary": text(incident.oldPrimary), "new_primary": text(incident.newPrimary),
       "write_outage_s": number(impact.writeOutage?.statedDuration),
-      "total_write_outage_s": number(impact.secondsWithoutWrites), "clients": text(summary.answer(.clients)),
+      "total_write_outage_s": number(impact.secondsWithoutWrites),
+      "clients": text(incident.concernsClients && !impact.isPlain ? Answers.clients(of: incident, in: report) : nil),
       "cause": ["code": .string(incident.rootCause.code.rawValue), "text": text(incident.rootCause.explanation)],
-      "lost_writes": ["verdict": .string(impact.lostWrites.verdict.rawValue), "text": text(summary.answer(.loss))],
+      "lost_writes": [
+        "verdict": .string(impact.lostWrites.verdict.rawValue),
+        "text": text(incident.concernsData ? Answers.loss(in: incident) : nil),
+      ],
       "dual_primary": .string(impact.dualPrimary.rawValue), "why_so_long": text(summary.answer(.waits)),
       "phases": .array(phases),
       "timeline": .array(summary.moments.map { ["at": instant($0.time), "text": text($0.text)] }),
@@ -90,10 +95,6 @@ private struct SummaryDocument {
   private func number(_ value: Double?) -> JSONValue { value.map(JSONValue.number) ?? .null }
 
   private func instant(_ at: Instant?) -> JSONValue { at.flatMap { $0.isDated ? .string($0.rfc3339) : nil } ?? .null }
-}
-
-extension IncidentSummary {
-  fileprivate func answer(_ topic: Answer.Topic) -> String? { answers.first { $0.topic == topic }?.text }
 }
 
 extension JSONValue {

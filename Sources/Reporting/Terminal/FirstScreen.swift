@@ -10,13 +10,10 @@ package struct FirstScreen {
   package let rows: [String]
 
   package init(_ report: Report, options: TerminalOptions) {
-    let summary = Summary(report)
+    let summary = Summary(report, opensWithState: true)
     word = summary.word ?? report.verdict.status.rawValue.uppercased()
     title = summary.title
-    let lines = BriefReport(summary: summary, options: options).page.text.split(
-      separator: "\n",
-      omittingEmptySubsequences: false
-    )
-    rows = lines.drop { !$0.isEmpty }.dropFirst().dropLast(3).map(String.init)
+    let text = BriefReport(summary: summary, options: options).rows.text
+    rows = text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
   }
 }

@@ -11,9 +11,9 @@ extension Incident {
   var timeAxis: (from: Instant, to: Instant) {
     let deciding = phases.filter { !aftermath.contains($0.name) }
     let shown = deciding.isEmpty ? phases : deciding
-    let outage = impact.writeOutage
-    var from = outage?.from ?? shown.map(\.from).min() ?? startedAt
-    var to = outage?.to ?? shown.map { $0.to ?? $0.from.advanced(bySeconds: $0.minimum ?? 0) }.max() ?? from
+    let outages = impact.writeOutages
+    var from = outages.first?.from ?? shown.map(\.from).min() ?? startedAt
+    var to = outages.last?.to ?? shown.map { $0.to ?? $0.from.advanced(bySeconds: $0.minimum ?? 0) }.max() ?? from
     let reach = to.seconds(since: from)
     for phase in shown where phase.from < from && from.seconds(since: phase.from) <= reach { from = phase.from }
     for end in shown.compactMap(\.to) where end > to && end.seconds(since: to) <= reach { to = end }

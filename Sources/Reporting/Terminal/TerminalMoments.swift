@@ -1,6 +1,7 @@
 import Model
 
-private let barColumns = 10
+/// A bar gives up columns before a text is wrapped.
+private let barWidths = 5...10
 /// With less room for the text, there are no bars, and the phase follows the text.
 private let minTextColumns = 28
 
@@ -8,9 +9,12 @@ extension TerminalPage {
   /// The short timeline: a row for each moment, with its phase as a bar over the time of the outage.
   mutating func moments(of summary: IncidentSummary) {
     let rows = summary.timeline.rows
-    let widths = (0..<4).map { column in rows.map { visible($0[column], limit: 200).width }.max() ?? 0 }
-    let right = barColumns + widths[2] + widths[3] + 4
-    let room = width - widths[0] - 2 - right
+    let widths = (0..<2).map { column in rows.map { visible($0[column], limit: 200).width }.max() ?? 0 }
+    let labels = rows.map { visible($0[2], limit: 200).width + 1 + $0[3].count }.max() ?? 0
+    let shared = width - widths[0] - labels - 5
+    let needed = rows.filter { !$0[2].isEmpty }.map { visible($0[1], limit: 200).width }.max() ?? 0
+    let barColumns = min(barWidths.upperBound, max(barWidths.lowerBound, shared - needed))
+    let room = shared - barColumns
     let columns = min(room, widths[1])
     for (moment, row) in zip(summary.moments, rows) {
       let time = row[0].leftPadded(to: widths[0]) + "  "
@@ -20,16 +24,17 @@ extension TerminalPage {
         continue
       }
       let texts = wrapped(row[1], indent: width - columns, most: 3)
-      let bar = moment.time == nil ? [Run(blanks(barColumns))] : bar(of: phase, over: summary.incident.timeAxis)
+      let bar =
+        moment.time == nil ? [Run(blanks(barColumns))] : bar(of: phase, over: summary.incident.timeAxis, barColumns)
       line(
         [Run(time, .faint), Run(cell(texts.first ?? "", columns) + "  ")] + bar
-          + [Run(" " + cell(row[2], widths[2]), phase.style), Run(cell(row[3], widths[3] + 1, right: true))]
+          + [Run(" " + cell(row[2], labels - row[3].count), phase.style), Run(row[3])]
       )
       for text in texts.dropFirst() { line(Run(blanks(widths[0] + 2) + text)) }
     }
   }
 
-  private func bar(of phase: Phase, over axis: (from: Instant, to: Instant)) -> [Run] {
+  private func bar(of phase: Phase, over axis: (from: Instant, to: Instant), _ barColumns: Int) -> [Run] {
     let (full, empty, more) = options.ascii ? ("#", ".", ">") : ("█", "·", "▶")
     func column(_ instant: Instant) -> Int {
       let share = instant.seconds(since: axis.from) / axis.to.seconds(since: axis.from)

@@ -29,28 +29,34 @@ public func terminalBytes(_ report: Report, options: TerminalOptions = TerminalO
 }
 
 extension TerminalPage {
-  mutating func verdict(_ verdict: Verdict, word: String? = nil) {
-    item((word ?? verdict.status.rawValue.uppercased()) + "  ", verdict.headline, style: verdict.status.style)
+  mutating func verdict(_ verdict: Verdict) {
+    item(verdict.status.rawValue.uppercased() + "  ", verdict.headline, style: verdict.status.style)
   }
 
   /// Prints the title and the summary.
   mutating func summary(_ summary: IncidentSummary) {
-    let (title, start) = (summary.title, summary.incident.startedAt)
-    let style = summary.incident.impact.isDataHarmed ? Style.critical : .strong
-    let when = summary.moments.isEmpty || !start.hasDay ? startText(start) : dateText(start)
-    let at = start.isDated ? "\(when) \(zoneName)" : ""
-    let space = width - visible(title).width
-    if space >= at.count + 2 {
-      line(Run(title, style), Run(cell(at, space, right: true), .faint))
-    } else {
-      paragraph(title, style: style, most: 3)
-      paragraph(at, style: .faint)
+    title(Run(""), Run(summary.title, summary.style), note: summary.when)
+    story(of: summary)
+  }
+
+  /// A title and an empty row; the note stands at the right of the first row that has room for it.
+  mutating func title(_ lead: Run, _ title: Run, note: String) {
+    var note = note
+    for (index, text) in (wrapped(title.text, indent: lead.text.count, most: 10) + [""]).enumerated() {
+      let front = index == 0 ? lead : Run(blanks(text.isEmpty ? 0 : lead.text.count))
+      let space = width - front.text.count - DisplayWidth.of(text)
+      let fits = space >= note.count + 2 || text.isEmpty
+      line(front, Run(text, title.style), Run(fits ? cell(note, space, right: true) : "", .faint))
+      if fits { note = "" }
     }
-    blank()
+  }
+
+  /// The timeline and the answers.
+  mutating func story(of summary: IncidentSummary) {
     moments(of: summary)
     blank()
     for answer in summary.answers {
-      labelled(answer.label, answer.text, style: answer.style, most: options.isBrief ? 5 : 20)
+      labelled(answer.label, answer.text, style: answer.style, most: options.isBrief ? 7 : 20)
     }
   }
 

@@ -3,8 +3,7 @@ import Model
 extension Notable {
   /// The member, what the line means, and how often it occurs.
   var sentence: String {
-    let place = member.map { meaning.contains($0) ? "" : "\($0): " } ?? ""
-    return (open == false ? "Over by now: " : "") + place + meaning
+    (open == false ? "Over by now: " : "") + placedMeaning
       + (count > 1 ? " (\(countText(count, "time")))" : "")
   }
 }

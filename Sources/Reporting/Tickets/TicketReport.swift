@@ -50,12 +50,12 @@ extension Ticket {
     add(Markup.emphasised("\(name): \(report.input.linesText). Times are \(zoneName)."))
   }
 
-  private mutating func head(of report: Report) {
+  private mutating func head(of report: Report, word: String? = nil, saying title: String? = nil) {
     let worst =
       report.incidents.last(where: \.impact.isDataHarmed).map { ", among them: " + Markup.prose($0.title) } ?? ""
     add(Markup.heading(report.incidents.isEmpty ? "State of the cluster" : "Incidents" + worst, level: 1))
-    let verdict = Markup.strong(report.verdict.status.rawValue.uppercased())
-    add("\(verdict): \(Markup.prose(report.verdict.headline))")
+    let verdict = Markup.strong(word ?? report.verdict.status.rawValue.uppercased())
+    add("\(verdict): \(Markup.prose(title ?? report.verdict.headline))")
   }
 
   private mutating func overview(of report: Report) {
@@ -70,10 +70,9 @@ extension Ticket {
   init(_ summary: Summary) {
     self.init()
     let report = summary.report
-    if report.incidents.count != 1 { head(of: report) }
-    if let main = summary.main { add(main, level: report.incidents.count == 1 ? 1 : 2) }
-    add(summary.remarks)
-    add(.notable(summary.notable), level: 2)
+    if summary.opensWithState { head(of: report, word: summary.word, saying: summary.title) }
+    if let main = summary.main { add(main, level: summary.opensWithState ? 2 : 1) }
+    add(summary.remarks + [summary.missing?.answer].compactMap(\.self))
     let steps = summary.steps.enumerated().map { index, step in
       var entry = step.entry
       entry.lead = "Step \(index + 1)"

@@ -226,6 +226,9 @@ extension MemberAtEnd {
     end.replication = replication.map(observations.belief)
     end.agent = agent.map(observations.belief)
     end.dcs = contact.map(observations.belief)
+    end.isNamed = Unnamed.name(member) != nil
+    end.isHeard = observations.isHeard(member)
+    end.isInRepair = !end.state.isFine && isRepairOrdered
     return end
   }
 }

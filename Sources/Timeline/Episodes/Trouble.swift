@@ -8,6 +8,8 @@ public enum Trouble: CaseIterable, Sendable {
   case declinedElection
   /// A member finds that another one may not lead.
   case unfitPeer
+  /// A switchover or a failover is asked for, and no member can take over.
+  case refusedHandover
   case silentPeer
   case peerTimeout
   case failedPromotion

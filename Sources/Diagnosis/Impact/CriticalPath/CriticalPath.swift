@@ -62,7 +62,7 @@ struct CriticalPath: Sendable {
 
   /// A part of the outage for which no line shows what writes waited for.
   private func unexplained(from: Instant, to: Instant) -> DowntimeSegment {
-    let wait = Wait(.client, after: [], until: to, "something that the log does not show") {
+    let wait = Wait(.client, after: [], until: to, DowntimeSegment.anything) {
       "No line shows why writes did not work in this time."
     }
     return segment(wait, from: from, to: to)

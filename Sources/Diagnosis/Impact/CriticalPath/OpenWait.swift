@@ -7,7 +7,8 @@ struct OpenWait {
   var waitingFor: String {
     if let refusal = facts.refusal { return refusal.waitingFor }
     return switch facts.kind {
-    case .routingOutage: facts.draft.isShownByProxy ? "the proxy to find a working server" : "a connection that works"
+    case .routingOutage:
+      facts.draft.isShownByProxy ? "the proxy to find a working server" : DowntimeSegment.anyConnection
     case .poolerOutage: "the pooler"
     case .saturation: "free disk space or connections"
     case .replicaOutage where facts.has(.noSynchronousStandby): "a synchronous standby"
@@ -15,7 +16,7 @@ struct OpenWait {
       isFull
         ? "free space on the primary's disk"
         : primary.map(step) ?? facts.restartingLeader.map { "PostgreSQL on \($0) to finish starting" }
-          ?? "a writable primary"
+          ?? DowntimeSegment.anyPrimary
     }
   }
 
@@ -42,6 +43,7 @@ struct OpenWait {
 
   /// The next step on the clients' way to a writable primary.
   private func step(to member: String) -> String {
+    if facts.draft.all(.poolerDown).contains(where: { $0.window.to == nil }) { return "the pooler to start" }
     if facts.milestones.routedAt == nil, !facts.proxies.transitions.isEmpty { return "the proxy to mark \(member) UP" }
     return facts.poolers.isHeard
       ? "the pooler to connect to \(member)" : "clients' writes to reach \(member)"

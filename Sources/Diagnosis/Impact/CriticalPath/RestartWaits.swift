@@ -6,7 +6,10 @@ extension WaitList {
   /// A resource that ran out did so while the primary was running.
   var restart: [Wait?] { facts.kind == .saturation ? [room] : [notice, recovery] }
 
-  private var member: String { facts.subject ?? "the primary" }
+  private var member: String {
+    facts.draft.all(.primaryInterruption).last { $0.start <= outage.to ?? $0.start }?.member ?? facts.subject
+      ?? "the primary"
+  }
 
   /// When the agent found its server stopped; nil if the server restarted by itself.
   private var found: Instant? {
@@ -35,18 +38,21 @@ extension WaitList {
       !disturbance.evidence.isEmpty && disturbance.evidence.allSatisfy { facts.observations.shows(.stall, $0) }
     }
     func wait(_ goal: String, _ explanation: () -> String) -> Wait {
-      let waitingFor = "PostgreSQL on \(member) to \(goal) again"
+      let waitingFor = "PostgreSQL\(Unnamed.name(member).map { " on \($0)" } ?? "") to \(goal)"
       // The outage may be that of an earlier crash.
       let isEarlier = outage.to.map { end in milestones.writableAt.map { $0 > end + Slack.stamp } ?? true } ?? false
       let end = (isEarlier ? lastEnd(of: .primaryInterruption) : nil) ?? milestones.writableAt
       return Wait(.recovery, after: [.fault, .notice], until: end, waitingFor, explanation)
     }
-    if isStalled { return wait("answer") { "PostgreSQL was running but did not answer." } }
+    if isStalled { return wait("answer again") { "PostgreSQL was running but did not answer." } }
     let hasStart = facts.subject.map { subject in
       facts.first(.start, of: subject, in: facts.window) != nil
     }
     let settings = [advice("postgresql", "checkpoint_timeout"), advice("postgresql", "max_wal_size")]
-    return wait("accept writes") {
+    // Nobody else can take over while Patroni waits for a server that recovers by itself.
+    let isHeld = facts.manager.hasLock && facts.showsNoTakeover && facts.agents[member]?.isHeard == true
+    let replay = "replay its WAL" + (isHeld ? ", while Patroni kept the leader lock" : "")
+    return wait(found == nil && facts.has(.crashRestart, of: member) ? replay : "accept writes again") {
       "PostgreSQL had to \(hasStart == true ? "start" : "end all sessions") and replay its WAL since the last "
         + "checkpoint."
     }.bounded(

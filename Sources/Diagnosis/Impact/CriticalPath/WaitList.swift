@@ -69,7 +69,7 @@ extension WaitList {
     let primary = milestones.writableAt.flatMap { $0 <= first.at ? facts.newPrimary : nil }
     let goal =
       primary.map { "clients' writes to reach \($0)" }
-      ?? (last.reason == .readOnly ? "a server that accepts writes" : "a connection that works")
+      ?? (last.reason == .readOnly ? "a server that accepts writes" : DowntimeSegment.anyConnection)
     return Wait(.access, after: waits, until: last.at, goal) {
       last.reason == .readOnly
         ? "Clients kept trying, but reached only a read-only server."

@@ -1,0 +1,57 @@
+import Diagnosis
+import Model
+
+/// Writes the rows that tell single lines, and remembers each, so that none is told twice.
+struct LineRows {
+  private let report: Report
+  private var told: Set<Evidence>
+
+  /// The verdict's title has told its own lines.
+  init(_ report: Report) {
+    self.report = report
+    told = Set(report.verdictParts.evidence)
+  }
+
+  func isTold(_ finding: Finding) -> Bool { finding.evidence.contains(where: told.contains) }
+
+  func isTold(_ line: Notable) -> Bool { told.contains(line.evidence) }
+
+  /// Without a topic, another row has its meaning.
+  mutating func rows(_ topic: Answer.Topic?, _ line: Notable) -> [Answer] {
+    let isNew = told.insert(line.evidence).inserted
+    let meaning = topic.flatMap { isNew ? Answer($0, line.sentence) : nil }
+    return [meaning, quote(line.evidence), line.detail.map { Answer(.detail, $0, style: .faint) }].compactMap(\.self)
+  }
+
+  /// The causes among the findings that were known before this log, and else the harmless messages.
+  mutating func known(among findings: [Finding], most: Int, as topic: Answer.Topic = .known) -> [Answer] {
+    let new = findings.filter { !isTold($0) }
+    let chosen = (new.filter(\.code.isAnswer) + new.filter { $0.code == .harmlessMessage }).prefix(most)
+    told.formUnion(chosen.flatMap(\.evidence))
+    return chosen.flatMap { [Answer(topic, $0.summary)] + $0.evidence.prefix(1).map(quote) }
+  }
+
+  /// The program's own words and their place.
+  func quote(_ line: Evidence) -> Answer {
+    let text = line.text.count > 240 ? "\(line.text.prefix(140)) … \(line.text.suffix(90))" : line.text
+    return Answer(.line, "\(file(of: line)):\(line.line)  \(text)", style: .faint)
+  }
+
+  /// Evidence names its node, which may have several files; folders are left out if the name is clear without them.
+  private func file(of line: Evidence) -> String {
+    let sources = report.input.sources
+    let paths = sources.filter { $0.name == line.source }.map(\.path).distinct
+    guard let path = paths.first, paths.count == 1, path != "-", let name = path.split(separator: "/").last else {
+      return line.source
+    }
+    return sources.contains { $0.path != path && $0.path.split(separator: "/").last == name } ? path : String(name)
+  }
+}
+
+extension Report {
+  /// It stands with the incident that is open, or else with the last one.
+  func decidingLine(of incident: Incident?) -> Notable? {
+    let current = incidents.last { $0.status != .resolved } ?? incidents.last
+    return incident?.id == current?.id ? notable.first { $0.deciding == true } : nil
+  }
+}

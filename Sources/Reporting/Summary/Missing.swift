@@ -1,0 +1,65 @@
+import Diagnosis
+import Model
+
+/// The last row of a summary: what the log leaves open, and which logs would show it.
+struct Missing {
+  let answer: Answer
+  /// Fetches the first of those logs.
+  let command: String?
+
+  /// Up to so many lines were chosen by somebody who asks about them, and not about the cluster.
+  private static let pasteLines = 40
+
+  /// `doubts` are those about the state that no other row tells.
+  init?(in report: Report, beside main: IncidentSummary?, doubts: [String]) {
+    let isPaste = report.input.proseLines != nil || report.input.lines <= Self.pasteLines
+    let isAnswered =
+      main.map { $0.answer(.cause) ?? $0.answer(.trouble) != nil && !$0.incident.hasNewLeader }
+      ?? (report.bearing != nil)
+    let barely = report.coverage.filter(\.isBarelyRecognised).compactMap(\.source).distinct
+    guard !isPaste || !isAnswered || main?.incident.status == .resolved else { return nil }
+    let open = (main?.openQuestions ?? []) + doubts
+    let absent = report.coverage.filter { $0.source == nil }
+    let unheard = report.findings.filter { $0.code == .missingSource }.compactMap(\.member)
+    let helps = !open.isEmpty || report.verdict.status == .unknown
+    let halves = absent.filter { main?.incident.rootCause.isTelling != true && helps && $0.component == "postgresql" }
+      .compactMap(\.member)
+    let logs = [
+      Self.names(unheard).map { "the \(unheard.count == 1 ? "log" : "logs") of \($0)" },
+      Self.names(halves).map { "PostgreSQL's log of \($0)" },
+      main?.lacksClient == true ? "a client's log" : nil,
+      helps && main?.incident.rootCause.isTelling != true && report.findings.contains { $0.code == .truncatedLog }
+        ? "the minutes around these lines" : nil,
+    ].compactMap(\.self)
+    let asked = open.isEmpty && !unheard.isEmpty ? ["what the other members did"] : open
+    let sentences = [
+      asked.isEmpty ? nil : asked.joined(separator: "; ").capitalised + ".",
+      Self.names(barely).map { "Most lines of \($0) were not understood." },
+      logs.isEmpty ? nil : "Add \(logs.prefix(2).joined(separator: ", and ")).",
+    ].compactMap(\.self)
+    guard !sentences.isEmpty else { return nil }
+    answer = Answer(.missing, sentences.joined(separator: " "), style: .faint)
+    let lost = absent.first { $0.member == main?.incident.oldPrimary }?.command
+    command = helps && !unheard.isEmpty ? lost ?? absent.lazy.compactMap(\.command).first : nil
+  }
+
+  private static func names(_ all: [String]) -> String? {
+    all.isEmpty ? nil : listText(all.count > 4 ? all.prefix(3) + ["\(all.count - 3) more"] : all)
+  }
+}
+
+extension IncidentSummary {
+  fileprivate var lacksClient: Bool {
+    incident.concernsClients && incident.impact.failedWrites == nil && incident.impact.errors.isEmpty
+      && incident.impact.writeOutage?.observedBy != .client
+  }
+
+  /// What the rows that were left out would have called not known.
+  fileprivate var openQuestions: [String] {
+    [
+      incident.rootCause.isTelling || answer(.cause) ?? answer(.known) != nil ? nil : "the cause",
+      lacksClient ? "what clients saw" : nil,
+      incident.concernsData && answer(.loss) == nil && incident.status != .ongoing ? "whether writes were lost" : nil,
+    ].compactMap(\.self)
+  }
+}

@@ -1,0 +1,117 @@
+import Diagnosis
+import Model
+import Remediation
+
+/// The rows of a summary that belong to no incident.
+struct Remarks {
+  private(set) var rows: [Answer] = []
+  private let report: Report
+  private var lines: LineRows
+
+  private static let most = 2
+
+  init(in report: Report, beside main: IncidentSummary?) {
+    self.report = report
+    lines = main?.lines ?? LineRows(report)
+    if main == nil { addReasons() }
+    addFindings()
+    if main == nil { addOtherLines() } else { addGraveLines() }
+    if let clients = report.input.clientsText, main != nil || report.bearing == nil || report.input.proseLines == nil {
+      rows.append(Answer(.witness, clients, style: .faint))
+    }
+  }
+
+  /// The title's own line first, then what lies behind it.
+  private mutating func addReasons() {
+    let deciding = report.decidingLine(of: nil)
+    // The step names the place of a setting.
+    let isOfSetting = report.findings.contains { $0.code == .misconfiguration && lines.isTold($0) }
+    if let line = report.titleLine {
+      rows += lines.rows(nil, line) + advice(for: line)
+    } else if report.bearing != nil, !isOfSetting, let line = report.verdictParts.evidence.first {
+      rows.append(lines.quote(line))
+    }
+    if let deciding, deciding != report.titleLine {
+      rows += lines.rows(.trouble, deciding)
+    }
+    rows += lines.known(among: report.findings, most: rows.isEmpty ? Self.most : 1)
+  }
+
+  /// Without those that the title tells, or a step for the same member.
+  private mutating func addFindings() {
+    let serious = report.findings.filter { finding in
+      (finding.severity != .info || finding.code == .openQuestion && finding.member != nil) && !finding.code.isAnswer
+        && !finding.concernsWholeLog && !lines.isTold(finding)
+        && !(finding.evidence.isEmpty && FindingCode.reservations.contains(finding.code)
+          && !report.verdictParts.explained)
+        && !report.steps.contains {
+          $0.answers.contains(finding.code) && ($0.member != nil || report.bearing == .problem)
+            && $0.member == finding.member
+        }
+    }
+    for finding in serious.prefix(Self.most) {
+      // These name their own time.
+      let isTimed = FindingCode.reservations.contains(finding.code) || finding.code == .dcsUnreachable
+      rows.append(
+        Answer(
+          .also,
+          timeText(isTimed ? nil : finding.evidence.first?.at) + finding.summary,
+          style: finding.severity.style
+        )
+      )
+    }
+  }
+
+  /// Once a step answers the deciding line, the symptoms beside it add nothing.
+  private mutating func addOtherLines() {
+    let isAnswered = report.bearing == .harmless || report.decidingLine(of: nil) != nil && !report.steps.isEmpty
+    let isBlank = report.verdict.status == .unknown && report.bearing == nil
+    let others = report.notable.filter { line in
+      !lines.isTold(line) && (line.severity != .info || isBlank)
+        && (!isAnswered || line.cause == true && line.open != false || line.advice == nil && line.severity == .critical)
+    }
+    for line in others.prefix(Self.most) {
+      rows += lines.rows(.also, line) + (line.open == true ? advice(for: line) : [])
+    }
+    if others.count > Self.most {
+      rows.append(Answer(.also, "\(countText(others.count - Self.most, "more line")) worth checking.", style: .faint))
+    }
+  }
+
+  /// The plan has already judged the lines of a member that it repairs.
+  private mutating func addGraveLines() {
+    let repaired = report.steps.compactMap(\.member)
+    let grave = report.notable.filter { line in
+      line.isGrave(besides: report.incidents) && !lines.isTold(line)
+        && (line.cause == true || !repaired.contains { $0 == line.member })
+    }
+    for line in grave.prefix(Self.most) {
+      rows.append(Answer(.also, timeText(line.evidence.at) + line.placedMeaning, style: line.severity.style))
+    }
+  }
+
+  /// The plan has the step for the deciding line.
+  private func advice(for line: Notable) -> [Answer] {
+    guard let advice = line.advice, line.deciding != true || report.steps.isEmpty,
+      !report.steps.contains(where: { $0.summary == advice }), !rows.contains(where: { $0.text == advice })
+    else { return [] }
+    return [Answer(.advice, advice)]
+  }
+
+  /// When something happened, for the beginning of a sentence.
+  private func timeText(_ at: Instant?) -> String {
+    at.flatMap { $0.isDated ? "At \(report.input.timeText($0)): " : nil } ?? ""
+  }
+}
+
+extension Report {
+  /// The notable line that the verdict's title tells.
+  var titleLine: Notable? { notable.first { verdictParts.evidence.contains($0.evidence) } }
+}
+
+extension Input {
+  /// With the date if the log covers several days.
+  func timeText(_ at: Instant) -> String {
+    firstAt.map(dateText) == lastAt.map(dateText) ? coarseClockText(at) : startText(at)
+  }
+}

@@ -1,0 +1,73 @@
+package import Model
+
+extension Verdict {
+  static let writesDoubt = "whether writes work"
+
+  package init(_ status: VerdictStatus, _ sentence: String) {
+    self.init(status, headline: sentence, state: sentence)
+  }
+
+  init(_ status: VerdictStatus, headline: String, state: String) {
+    self.init(status: status, headline: headline, state: state)
+    parts = Parts(title: state)
+  }
+
+  /// The same with a title of its own, which tells those lines.
+  func titled(_ title: String? = nil, by evidence: [Evidence] = [], doubts: [String] = []) -> Verdict {
+    var verdict = self
+    if let title { verdict.parts?.title = title }
+    verdict.parts?.evidence = evidence
+    verdict.parts?.doubts = doubts
+    return verdict
+  }
+
+  /// The same with what stands beside the title of the incident that accounts for it.
+  func explained(lack: String? = nil, service: String? = nil, doubts: [String] = []) -> Verdict {
+    var verdict = self
+    verdict.parts?.explained = true
+    verdict.parts?.lack = lack
+    verdict.parts?.service = service
+    verdict.parts?.doubts = doubts
+    return verdict
+  }
+}
+
+/// What lines tell that do not show the state of a cluster.
+package enum Bearing: String {
+  case problem, harmless
+}
+
+extension Report {
+  /// A report that was stored without them has only its sentence.
+  package var verdictParts: Verdict.Parts {
+    if let parts = verdict.parts { return parts }
+    var parts = Verdict.Parts(title: incidents.count == 1 ? verdict.state ?? verdict.headline : verdict.headline)
+    parts.explained = incidents.count == 1
+    parts.service = parts.explained ? parts.title : nil
+    return parts
+  }
+
+  /// Nil if the state is known, or if the lines tell nothing.
+  package var bearing: Bearing? {
+    guard verdict.status == .unknown else { return nil }
+    // Passing trouble that the title does not tell is no problem of the cluster.
+    let titled = verdictParts.evidence
+    let hasTrouble =
+      notable.contains {
+        $0.deciding == true || $0.severity != .info && ($0.open == true || titled.contains($0.evidence))
+      }
+      || findings.contains { $0.severity != .info && !$0.concernsWholeLog }
+    let codes = findings.map(\.code)
+    return hasTrouble ? .problem : codes.contains(.harmlessMessage) && !codes.contains(.openQuestion) ? .harmless : nil
+  }
+}
+
+extension Finding {
+  /// Whether it is about the log itself, not about something that happened at a time.
+  package var concernsWholeLog: Bool { [.clockSkew, .missingSource, .truncatedLog].contains(code) }
+}
+
+extension Incident {
+  /// Whether the log shows writes failing at its end; a mere lack of successful writes does not count.
+  package func isFailing(in report: Report) -> Bool { status == .ongoing && report.verdict.status == .outage }
+}

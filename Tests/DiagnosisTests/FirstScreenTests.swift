@@ -1,0 +1,37 @@
+import Foundation
+import Model
+import Reporting
+import Testing
+
+@Suite("The rules of the first screen hold for every scenario")
+struct FirstScreenTests {
+  @Test(arguments: Scenario.all)
+  func rules(_ scenario: Scenario) throws {
+    let report = try scenario.report()
+    let screen = terminal(report, options: TerminalOptions(width: 600, isBrief: true))
+    let rows = screen.split(separator: "\n").map(String.init)
+    let told = rows.prefix { $0 != "Next" && $0 != "Soon" }.filter {
+      $0.first?.isLetter == true && !$0.hasPrefix("Line")
+    }
+    let sentences = told.flatMap {
+      ($0 + " ").components(separatedBy: "  ").flatMap { $0.components(separatedBy: ". ") }
+    }
+    .map { $0.trimmingCharacters(in: [" ", "."]) }.filter { $0.count > 30 }
+    #expect(sentences.distinct == sentences, "each fact stands once:\n\(screen)")
+    #expect(screen.ranges(of: "log does not show").count <= 1, "what is missing is told once:\n\(screen)")
+    #expect(rows.count { $0.hasPrefix("Cause") } <= 1)
+
+    let times = rows.filter { $0.first?.isNumber == true && $0.dropFirst(2).first == ":" }.map { $0.prefix(8) }
+    #expect(times == times.sorted(), "the timeline is in order:\n\(screen)")
+    if report.verdict.status == .outage {
+      #expect(!screen.contains("Writes work") && !screen.contains("probably work"), "\(screen)")
+    }
+    if [.outage, .degraded].contains(report.verdict.status) { #expect(screen.contains("\n  1. "), "\(screen)") }
+    for step in report.withStoreName.plan ?? [] where step.urgency == .now {
+      #expect(screen.contains(step.summary.prefix(30)), "no urgent step is hidden:\n\(screen)")
+    }
+    for cause in report.incidents.map(\.rootCause) where cause.presumed == true {
+      #expect(cause.explanation.hasPrefix("Probably"))
+    }
+  }
+}
