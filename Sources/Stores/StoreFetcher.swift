@@ -3,6 +3,8 @@ public import Parsers
 public import SystemPackage
 
 /// Fetches logs from a store in two passes: it searches for markers, then reads all lines around them.
+///
+/// Heartbeats and silence are evidence, so the search must not thin out the lines that are analysed.
 public struct StoreFetcher: Sendable {
   private let address: StoreAddress
   /// In milliseconds since 1970.

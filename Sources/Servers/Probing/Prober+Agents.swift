@@ -71,6 +71,7 @@ extension Prober {
   private func get(_ path: String, of agent: AgentAddress) async -> Response {
     do {
       let settings = configuration(agent.url + path)
+      // The user's .curlrc could turn on redirections or proxies.
       return Self.response(try await Curl.run(settings, limit: Self.maxResponseBytes, readsUserFile: false))
     } catch {
       return .failure(Unanswered(.unwilling, "the answer is longer than 1 MB, or curl cannot be run"))
