@@ -12,9 +12,10 @@ struct Failscope: ParsableCommand {
       """,
     discussion: """
       failscope reads the logs of Patroni, PostgreSQL, etcd, HAProxy and PgBouncer. It says what failed and why, how long \
-      writes failed, whether data was lost, and what to do next. It never changes the cluster: only 'check' and \
-      'monitor' connect to it, and 'monitor' writes to a table of its own. 'kube' reads its logs with kubectl, and \
-      --compose with docker.
+      writes failed, whether data was lost, and what to do next. It never runs what it recommends. It only reads from \
+      hosts, containers, log stores and databases, except that 'monitor' writes to a table of its own.
+
+      If HAProxy or your client prints no times, add --timestamps to 'docker compose logs', or use --compose.
 
       EXAMPLES:
         docker compose logs | failscope
