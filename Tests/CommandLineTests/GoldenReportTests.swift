@@ -56,16 +56,44 @@ struct GoldenReportTests {
   }
 
   /// In a page, `<!-- output: FILE -->` stands before a block that is a copy of that golden file.
-  @Test(
-    "the manual shows what the program prints",
-    arguments: ["README.md", "docs/library.md", "docs/live.md", "docs/timeline.md", "docs/walkthrough.md"]
-  )
-  func manualIsCurrent(page: String) throws {
-    let block = /(?s)(<!-- output: (\S+) -->\n```\w*\n).*?```/
-    let text = try Repository.text(page)
-    #expect(text.contains(block))
-    let current = try text.replacing(block) { try $0.1 + Repository.text(String($0.2)) + "```" }
-    #expect(GoldenText(page).difference(from: current) == nil)
+  ///
+  /// `FILE from 'TEXT' before 'TEXT'`, or one of the two, names an excerpt by the first lines that contain the texts.
+  @Test("the manual shows what the program prints")
+  func manualIsCurrent() throws {
+    let block = /(?s)(<!-- output: (\S+)(?: from '([^']+)')?(?: before '([^']+)')? -->\n```\w*\n).*?```/
+    let folder = Repository.root.appendingPathComponent("docs").path
+    let names = try FileManager.default.subpathsOfDirectory(atPath: folder).filter { $0.hasSuffix(".md") }
+    for page in ["README.md"] + names.map({ "docs/\($0)" }) {
+      let text = try Repository.text(page)
+      let markers = text.components(separatedBy: "<!-- output:").count - 1
+      let blocks = text.matches(of: block).count
+      #expect(markers == blocks, "\(page) has a malformed marker")
+      let current = try text.replacing(block) { match -> String in
+        let (_, opening, file, first, end) = match.output
+        return try String(opening) + excerpt(of: String(file), from: first, before: end) + "```"
+      }
+      #expect(GoldenText(page).difference(from: current) == nil)
+    }
+  }
+
+  /// An ellipsis stands for the lines that are left out at either end.
+  private func excerpt(of file: String, from first: Substring?, before end: Substring?) throws -> String {
+    var lines: [Substring] = try Repository.text(file).split(separator: "\n", omittingEmptySubsequences: false)
+    func position(of text: Substring) throws -> Int {
+      let found: Int? = lines.firstIndex { $0.contains(text) }
+      return try #require(found, "\(file) has no line with '\(text)'")
+    }
+    if let first {
+      let start = try position(of: first)
+      lines.replaceSubrange(..<start, with: ["…"])
+    }
+    if let end {
+      let stop = try position(of: end)
+      lines.removeSubrange(stop...)
+      while lines.last == "" { lines.removeLast() }
+      lines.append("…\n")
+    }
+    return lines.joined(separator: "\n")
   }
 
   @Test("the short report on one incident has at most 40 rows", arguments: Sample.allCases)
