@@ -52,7 +52,7 @@ let package = Package(
     library("CSodium", pkgConfig: "libsodium", package: "libsodium-dev"),
     .target(name: "CByteScan"),
     // The headers of libpq and libarchive are needed here, the libraries only when they are loaded: see
-    // docs/decisions.md.
+    // docs/development/decisions.md.
     .target(name: "CLoading", linkerSettings: [.linkedLibrary("dl", .when(platforms: [.linux]))]),
 
     // MARK: The operating system

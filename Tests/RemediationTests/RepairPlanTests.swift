@@ -78,7 +78,7 @@ struct RepairPlanTests {
     }
   }
 
-  // MARK: - The table of docs/remedies.md
+  // MARK: - The repair for each state
 
   struct Row: Sendable, CustomTestStringConvertible {
     var name: String
@@ -87,7 +87,7 @@ struct RepairPlanTests {
     var testDescription: String { name }
   }
 
-  @Test("decisions as the table in docs/remedies.md has them", arguments: rows)
+  @Test("each state of a lost member gets its repair", arguments: rows)
   func table(_ row: Row) {
     #expect(row.state.plan == row.plan)
   }
