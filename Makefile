@@ -43,9 +43,10 @@ install: build   ## install the fast program and its manual pages under PREFIX
 
 ## Change it
 
-lint:            ## check the form of all Swift files, and the Python files for mistakes and types
+lint:            ## check the form of all Swift files, the manual's links, and the Python files for mistakes and types
 	swift format lint --strict --recursive Sources Tests Examples Benchmarks Package.swift
 	@scripts/setup lint
+	scripts/check-links
 	.build/python/bin/python -m ruff check --quiet $(PYTHON)
 	.build/python/bin/python -m mypy --cache-dir .build/mypy --ignore-missing-imports --scripts-are-modules --no-error-summary \
 	  lab/failscope_lab packaging/man-pages $(SCRIPTS)
