@@ -1,4 +1,5 @@
 import Algorithms
+import Model
 
 /// Tells the clusters apart, and gives each document to those that it lies nearest to.
 extension Inventory {

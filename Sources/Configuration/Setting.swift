@@ -120,8 +120,6 @@ extension StringProtocol {
 }
 
 extension Collection {
-  var only: Element? { count == 1 ? first : nil }
-
   /// Those that fit, or all if none does.
   func preferring(_ fits: (Element) -> Bool) -> [Element] {
     let fitting = filter(fits)

@@ -163,6 +163,9 @@ public final class Observations: Sendable {
 
   public func name(of source: SourceID) -> String { sources[source]?.name ?? "?" }
 
+  /// Only for the list of events, as conclusions come from the tracks.
+  @_spi(Story) public func events(within window: Window) -> some Sequence<Occurrence> { occurrences.all.within(window) }
+
   /// The name of a source as that of its node; nil if it is the only one and called `stdin` or the like.
   public func node(of source: SourceID) -> String? {
     sources.count == 1 ? sources[0].nodeName(isAlone: true) : name(of: source)

@@ -2,7 +2,7 @@ import Model
 import Testing
 
 @testable import Diagnosis
-@testable import Timeline
+@_spi(Story) @testable import Timeline
 
 @Suite("Questions to the occurrences of a log")
 struct OccurrenceQueryTests {

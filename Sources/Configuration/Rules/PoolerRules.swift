@@ -1,4 +1,5 @@
 import Algorithms
+import Model
 
 /// The rules for PgBouncer.
 extension ClusterConfiguration {

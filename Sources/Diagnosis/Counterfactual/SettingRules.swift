@@ -1,3 +1,5 @@
+import Model
+
 /// The rules for Patroni's times, from its documentation of the dynamic configuration.
 ///
 /// Patroni 3.2 and later correct values that break the rule about the three times, and log that.

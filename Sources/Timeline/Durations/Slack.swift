@@ -1,3 +1,5 @@
+import Model
+
 /// How far apart the lines about one moment may be, in seconds; no setting changes these.
 public enum Slack {
   /// The precision of an instant, which makes an edge of a window exclusive.

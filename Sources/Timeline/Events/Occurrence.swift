@@ -17,7 +17,7 @@ public struct Occurrence: Hashable, Sendable {
   /// The member whose agent, server or container the line is about; nil for proxies, poolers, DCS members and clients.
   public var member: String? { log.members[index] }
   var event: Event { log.events[index].event }
-  var kind: EventKind { log.events[index].event.kind }
+  @_spi(Story) public var kind: EventKind { log.events[index].event.kind }
   /// The role of the component that wrote the line.
   public var role: ComponentRole { log.events[index].event.role }
   public var at: Instant { log.events[index].at }
@@ -39,7 +39,7 @@ public struct Occurrence: Hashable, Sendable {
     log.events[index].event.concernsRules || kind.routine.isRelevant && event.level ?? .info >= .warning
   }
   /// The line without its framing.
-  var text: String { log.events[index].event.text }
+  @_spi(Story) public var text: String { log.events[index].event.text }
   /// The width of the interval that contains the instant, in seconds.
   public var uncertainty: Double { log.events[index].uncertainty }
   /// Whether a server reports it about one of its standbys, not about itself.

@@ -1,4 +1,4 @@
-import Model
+package import Model
 
 /// What decides which server is the primary.
 public enum ClusterManager: CaseIterable, Hashable, Sendable {
@@ -34,7 +34,7 @@ public enum ClusterManager: CaseIterable, Hashable, Sendable {
   ]
 
   /// What a member takes when it becomes the primary.
-  static func lead(of component: Component) -> String {
+  package static func lead(of component: Component) -> String {
     component.role == .agent && component.name != ClusterManager.patroni.component ? "the lead" : "the leader lock"
   }
 

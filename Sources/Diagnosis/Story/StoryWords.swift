@@ -1,4 +1,5 @@
 import Model
+@_spi(Story) import Timeline
 
 /// One short sentence for each kind of event in an incident's timeline, with the names from the log.
 enum StoryWords {

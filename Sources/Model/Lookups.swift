@@ -1,5 +1,3 @@
-public import Model
-
 extension Collection {
   /// Nil unless there is exactly one element.
   public var only: Element? { count == 1 ? first : nil }

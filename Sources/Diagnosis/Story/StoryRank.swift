@@ -1,4 +1,5 @@
 import Model
+@_spi(Story) import Timeline
 
 /// How much an event matters to the timeline of an incident.
 enum StoryRank: Comparable {

@@ -1,4 +1,5 @@
-public import Model
+import Model
+@_spi(Story) import Timeline
 
 /// Makes the timeline of an incident: routine is left out, repetitions are folded.
 struct StoryTeller {
@@ -12,7 +13,7 @@ struct StoryTeller {
   func story(of window: Window, serviceEnd: Instant?) -> [TimelineEntry] {
     var folding = StoryFolding()
     let end = serviceEnd.map { $0 + Self.aftermath }
-    for occurrence in observations.occurrences.all.within(window.widened(bySeconds: Slack.step)) {
+    for occurrence in observations.events(within: window.widened(bySeconds: Slack.step)) {
       let rank = StoryRank(of: occurrence)
       let isAside = rank == .detail && occurrence.member == nil && occurrence.at > end ?? occurrence.at
       if rank > .omitted, !isAside { folding.add(occurrence, rank: rank) }
@@ -103,7 +104,7 @@ struct StoryFolding {
 
 extension Observations {
   /// What happened in a time, as a list to print.
-  public func story(of window: Window, serviceEnd: Instant?) -> [TimelineEntry] {
+  func story(of window: Window, serviceEnd: Instant?) -> [TimelineEntry] {
     StoryTeller(observations: self).story(of: window, serviceEnd: serviceEnd)
   }
 }
