@@ -68,7 +68,7 @@ let package = Package(
     .target(
       name: "Model",
       dependencies: [
-        .product(name: "Algorithms", package: "swift-algorithms"), "Vocabulary", "JSON", "CByteScan", "CZstd",
+        .product(name: "Algorithms", package: "swift-algorithms"), "Vocabulary", "JSON", "CByteScan",
       ],
       swiftSettings: settings
     ),
@@ -143,7 +143,7 @@ let package = Package(
     ),
     .target(
       name: "Containers",
-      dependencies: ["Platform", "Model", "Configuration", "Reporting", "Hosts"],
+      dependencies: ["Platform", "Model", "Configuration", "Bundles", "Hosts"],
       swiftSettings: settings
     ),
     .target(
@@ -175,6 +175,18 @@ let package = Package(
       dependencies: ["Analyzer", "Model", "Platform", "Reporting"],
       swiftSettings: settings
     ),
+    .target(
+      name: "Bundles",
+      dependencies: [
+        "Analyzer", "BundledParsers", "FailscopeKit", "Hashing", "Model", "Platform", "Reading", "Reporting",
+      ],
+      swiftSettings: settings
+    ),
+    .target(
+      name: "MCP",
+      dependencies: ["Analyzer", "FailscopeKit", "Model", "Platform", "Reading", "Reporting"],
+      swiftSettings: settings
+    ),
     .executableTarget(
       name: "Headlines",
       dependencies: ["FailscopeKit"],
@@ -187,7 +199,8 @@ let package = Package(
       dependencies: [
         "FailscopeKit", "Hashing", "Platform", "Model", "Reading",
         "BundledParsers", "Configuration", "Diagnosis", "Remediation", "Reporting", "Analyzer", "Hosts", "Live",
-        "Containers", "Stores", "Servers", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        "Bundles", "Containers", "MCP", "Stores", "Servers",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings
     ),
@@ -201,6 +214,7 @@ let package = Package(
 
     // MARK: Tests
     tests(of: "Analyzer"),
+    tests(of: "Bundles"),
     tests(of: "CByteScan"),
     tests(of: "Clocks"),
     tests(of: "Configuration"),

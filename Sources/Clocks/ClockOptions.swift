@@ -15,3 +15,18 @@ public struct ClockOptions: Hashable, Sendable {
   /// Whether `name` is an offset (`+02:00`, `UTC`) or a name in this machine's time zone database.
   public static func isZone(_ name: String) -> Bool { ZoneRules(named: name) != nil }
 }
+
+/// The time zone of one source, or of all sources without one of their own.
+package struct SourceZone: Hashable, Sendable {
+  /// A source's name, or `*` for all.
+  package var source: String
+  package var zone: String
+
+  /// Parses `pg1=Europe/Berlin` or `UTC`.
+  package init?(_ text: String) {
+    let equals = text.lastIndex(of: "=")
+    source = equals.map { String(text[..<$0]) } ?? "*"
+    zone = equals.map { String(text[text.index(after: $0)...]) } ?? text
+    guard !source.isEmpty, ClockOptions.isZone(zone) else { return nil }
+  }
+}

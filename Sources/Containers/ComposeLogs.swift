@@ -1,6 +1,6 @@
+import Bundles
 public import Model
 import Platform
-import Reporting
 
 /// Copies of a project's logs, in files that last as long as this does.
 public final class ComposeLogs {

@@ -1,6 +1,6 @@
+import Bundles
 import Configuration
 import Model
-import Reporting
 
 /// Finds out what runs in a container, how that is configured, and where it keeps log files.
 struct ContainerSurvey {

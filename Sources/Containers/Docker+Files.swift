@@ -1,5 +1,5 @@
+import Bundles
 import Configuration
-import Reporting
 
 /// Reads files with `docker cp`, which runs nothing in a container, and so works on stopped and paused ones.
 extension Docker {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import FailscopeKit
+import Platform
 import Reporting
 
 struct Failscope: ParsableCommand {

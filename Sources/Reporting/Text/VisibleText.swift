@@ -91,3 +91,8 @@ extension JSONValue {
   /// `raw` as a string that is safe to print; after `limit` scalars, `…` replaces the rest.
   static func visible(_ raw: String, limit: Int) -> JSONValue { .string(VisibleText(raw, limit: limit).text) }
 }
+
+/// Joins lines, with control characters escaped.
+package func visibleLines(_ lines: [String]) -> String {
+  lines.map { visible($0) + "\n" }.joined()
+}

@@ -1,4 +1,5 @@
 import Analyzer
+import Bundles
 import FailscopeKit
 import Platform
 import Reporting
@@ -25,7 +26,7 @@ struct AnalysisRun {
   init(
     _ fetched: consuming FetchedLogs,
     hypotheses: [HypotheticalSetting] = [],
-    selection: EventSelection? = nil,
+    selection: EventQuery? = nil,
     listsEvents: Bool = false,
     keepsTimelines: Bool = false,
     pipe: OpenPipe? = nil
@@ -37,8 +38,9 @@ struct AnalysisRun {
       self.isIncomplete = isIncomplete
       var lines: [NearbyLine] = []
       self.result = try bundle.replayed(
-        input: input,
-        hypotheses: hypotheses,
+        options: input.analysisOptions(hypotheses: hypotheses),
+        period: input.period(in: bundle.report.input),
+        runner: Self.caseRunner,
         keepsTimelines: keepsTimelines || listsEvents
       ) { lines = listsEvents ? $0.nearbyLines() : [] }
       self.lines = lines
@@ -144,6 +146,8 @@ struct AnalysisRun {
     defer { progress.erase() }
     return LogAnalyzer(options: options).analysis(ofPaths: paths) { progress.update($0) }
   }
+
+  static var caseRunner: CaseRunner { CaseRunner(analyze: analyze, warn: Complaint.write) }
 
   // MARK: - Warnings
 

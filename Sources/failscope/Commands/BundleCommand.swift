@@ -1,5 +1,6 @@
 import ArgumentParser
 import Platform
+import Reporting
 
 struct BundleCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -84,8 +84,3 @@ enum ReportInput {
   }
 
 }
-
-/// Joins lines, with control characters escaped.
-func visibleLines(_ lines: [String]) -> String {
-  lines.map { visible($0) + "\n" }.joined()
-}

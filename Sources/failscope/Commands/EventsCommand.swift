@@ -2,6 +2,7 @@ import Analyzer
 import ArgumentParser
 import Diagnosis
 import Model
+import Platform
 import Reporting
 
 /// The format of a command that prints line by line.
@@ -42,8 +43,8 @@ struct EventsCommand: ParsableCommand {
   var showSecrets = false
 
   func run() throws {
-    let run = try AnalysisRun(FetchedLogs(input), selection: selection)
-    let events = selection.events(in: run.result)
+    let run = try AnalysisRun(FetchedLogs(input), selection: selection.query)
+    let events = selection.query.events(in: run.result)
     if events.isEmpty, !run.result.events.isEmpty {
       let names = run.result.report.cluster.members.map(\.name)
       let components = Set(run.result.events.map(\.event.component.name)).sorted()

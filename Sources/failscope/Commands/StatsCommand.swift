@@ -1,5 +1,6 @@
 import Analyzer
 import ArgumentParser
+import Bundles
 import Model
 import Platform
 import Reading

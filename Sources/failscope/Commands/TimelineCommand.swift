@@ -1,6 +1,7 @@
 import Analyzer
 import ArgumentParser
 import Model
+import Platform
 import Reporting
 
 struct TimelineCommand: ParsableCommand {

@@ -2,13 +2,6 @@ import ArgumentParser
 import Diagnosis
 import Model
 
-/// The time zone of one source, or of all sources without one of their own.
-struct SourceZone: Hashable {
-  /// A source's name, or `*` for all.
-  var source: String
-  var zone: String
-}
-
 /// What the user says of a source that is no part of the cluster.
 struct SourceUse: Hashable {
   var source: String
@@ -25,15 +18,12 @@ enum OptionValues {
   }
 
   static func zone(_ text: String) throws -> SourceZone {
-    let equals = text.lastIndex(of: "=")
-    let source = equals.map { String(text[..<$0]) } ?? "*"
-    let zone = equals.map { String(text[text.index(after: $0)...]) } ?? text
-    guard !source.isEmpty, ClockOptions.isZone(zone) else {
+    guard let zone = SourceZone(text) else {
       throw ValidationError(
         "Write a time zone as pg1=Europe/Berlin, pg1=+02:00 or UTC, with a name from this machine's time zone database"
       )
     }
-    return SourceZone(source: source, zone: zone)
+    return zone
   }
 
   static func client(_ text: String) throws -> SourceUse {

@@ -1,3 +1,4 @@
+import Hosts
 import Model
 import Analyzer
 import ArgumentParser
@@ -54,5 +55,16 @@ struct ReadingOptions: ParsableArguments {
     )
     for client in clients { options.clients[client.source] = client.use }
     return options
+  }
+}
+
+extension ReadingOptions {
+  /// Takes the hosts' facts, and their zones unless the user has given one.
+  mutating func learn(from copies: [HostCopy], areFollowed: Bool = false) {
+    hosts = copies.map(\.facts)
+    for copy in copies.filter({ areFollowed || !$0.files.isEmpty })
+    where copy.zones.last != "+0000" && !timezones.contains(where: { ["*", copy.name].contains($0.source) }) {
+      timezones += copy.zones.compactMap { try? OptionValues.zone("\(copy.name)=\($0)") }.prefix(1)
+    }
   }
 }

@@ -39,15 +39,6 @@ struct RedactionOptions: ParsableArguments {
     if redact.count == Redactable.allCases.count { plan.vocabulary = BundledParsers.definitions }
     return plan
   }
-
-  /// The redacted report, with the lines and the timelines for its page.
-  func applied(to result: AnalysisResult, page events: [PageEvent] = []) -> (
-    report: Report, events: [PageEvent], timelines: [ClusterTimeline]
-  ) {
-    guard !plan.isIdle else { return (result.report, events, result.timelines) }
-    let redactor = Redactor(plan: plan, for: result.report, texts: events.map(\.text))
-    return (redactor.redacted(result.report), redactor.redacted(events), result.timelines.map(redactor.renamed))
-  }
 }
 
 extension OptionValues {

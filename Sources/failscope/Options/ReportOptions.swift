@@ -28,16 +28,6 @@ enum FailureThreshold: String, OptionWord {
 }
 
 extension Report {
-  /// Throws `Failure` if no incident has the number.
-  mutating func choose(incident number: Int?) throws {
-    guard let number else { return }
-    guard number <= incidents.count else {
-      let reason = incidents.isEmpty ? "" : " \(number). The last one is \(incidents.count)"
-      throw Failure("there is no incident\(reason).", status: .usage)
-    }
-    chosenIncident = number - 1
-  }
-
   /// Writes the report in the format implied by the file's extension.
   func save(to path: String) throws {
     try System.saveResult(Array(text(in: ReportFormat(fileName: path) ?? .terminal).utf8), to: path)
@@ -112,7 +102,7 @@ struct ReportOptions: ParsableArguments {
 
   func write(_ result: AnalysisResult, lines: [NearbyLine] = [], threads: Int) throws {
     let file = output == "-" || output == "/dev/stdout" ? nil : output
-    var (report, events, timelines) = redaction.applied(
+    var (report, events, timelines) = redaction.plan.applied(
       to: result,
       page: format == .html ? result.pageEvents(with: lines) : []
     )

@@ -1,3 +1,5 @@
+import Platform
+import Reading
 import Servers
 
 /// Loads libpq and reads `--dsn`, for commands that connect to servers.

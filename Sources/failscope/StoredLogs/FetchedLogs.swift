@@ -1,3 +1,4 @@
+import Bundles
 import Containers
 import Hosts
 import Diagnosis

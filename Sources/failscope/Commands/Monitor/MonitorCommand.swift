@@ -121,8 +121,14 @@ struct MonitorCommand: ParsableCommand {
       createsTable: !noCreate,
       reconnectsEachTime: newConnections
     )
-    var run = try MonitorRun(client: client, options: self)
-    try run.run()
+    var run = MonitorRun(
+      client: client,
+      interval: interval,
+      waker: try Waker.make(),
+      clock: { System.now },
+      write: { try StandardOutput.write((format == .text ? $0.text : $0.json) + "\n") }
+    )
+    try run.run(duration: duration, count: count)
     if verify { try run.verify(within: verifyTimeout) }
   }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Model
+import Platform
 import Reading
 import Reporting
 

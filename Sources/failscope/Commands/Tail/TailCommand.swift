@@ -116,7 +116,9 @@ struct TailCommand: ParsableCommand {
     let words = try isCommand ? [] : namedPaths().filter { !HostAddress.isAddress($0) }
     let live = liveOptions
     let storage = try TailStorage(
-      state,
+      statePath: state.statePath,
+      bundlePath: state.bundleDir,
+      limit: state.keptLines << 20,
       recent: live.wholeIncidents,
       needsAllLines: words.contains("-"),
       showsSecrets: output.showSecrets,
@@ -134,7 +136,7 @@ struct TailCommand: ParsableCommand {
       store: storage.store,
       warnings: warnings,
       resolveDelay: reading.quietPeriod
-    )
+    ) { System.now }
     var run = try TailRun(inputs: inputs, options: live, output: output, actions: actions, storage: storage)
     let source = project == nil ? [] : ["--compose"] + (paths.isEmpty ? [] : ["--"] + paths)
     try run.run(analyzeOptions: readingOptions + timeOptions + source)
@@ -143,7 +145,9 @@ struct TailCommand: ParsableCommand {
 
   /// Shows the live screen for a pipe on which somebody else reports.
   func show(_ pipe: StandardInputFollower) throws {
-    let actions = try IncidentActions(action, store: nil, warnings: WarningQueue(), resolveDelay: reading.quietPeriod)
+    let actions = try IncidentActions(action, store: nil, warnings: WarningQueue(), resolveDelay: reading.quietPeriod) {
+      System.now
+    }
     var run = try TailRun(
       inputs: FollowedInputs(pipe: pipe),
       options: liveOptions,

@@ -73,7 +73,7 @@ struct TailOutputOptions: ParsableArguments {
 }
 
 /// What to do when an incident opens, changes its state, or closes.
-struct TailActionOptions: ParsableArguments {
+struct TailActionOptions: ParsableArguments, ActionOptions {
   @Option(
     help: ArgumentHelp(
       "Run CMD for each change of an incident, with the report as JSON on standard input and FAILSCOPE_* variables. For a "

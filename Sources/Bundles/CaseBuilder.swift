@@ -1,0 +1,297 @@
+package import Analyzer
+import Configuration
+import Diagnosis
+import FailscopeKit
+package import Platform
+package import Reporting
+import Model
+import Reading
+
+/// Builds a bundle: the fewest lines that give the same report, redacted.
+package struct CaseBuilder {
+  let options: AnalysisOptions
+  let redaction: RedactionPlan
+  let whyIncomplete: String?
+  let runner: CaseRunner
+
+  package init(options: AnalysisOptions, redaction: RedactionPlan, whyIncomplete: String?, runner: CaseRunner) {
+    self.options = options
+    self.redaction = redaction
+    self.whyIncomplete = whyIncomplete
+    self.runner = runner
+  }
+
+  /// Seconds to keep around each incident, tried in this order; if none is enough, every line is kept.
+  private static let contexts: [Double] = [120, 900, 7200]
+  /// Above this many bytes, an excerpt only has to reproduce the incidents, not the whole report.
+  private static let largeLogBytes = 16 << 20
+  /// Lines read before each kept range, which may begin in the middle of a statement.
+  private static let leadIn = 200
+
+  /// A log: its name in the bundle, and the file to read it from.
+  private struct InputFile {
+    var name: String
+    var path: String
+    /// The input that it is a part of, and the number of its first line there.
+    var input: Int
+    var firstLine: Int
+
+    func lines(keeping ranges: [[ClosedRange<Int>]]) throws -> KeptLines {
+      try KeptLines(of: path, keeping: ranges[input], first: firstLine)
+    }
+  }
+
+  private struct Inputs {
+    var files: [InputFile] = []
+    var standardInput: String?
+    /// Lines and bytes per input.
+    var lines: [Int] = []
+    var sizes: [Int] = []
+
+    var bytes: Int { sizes.reduce(0, +) }
+    var isLong: Bool { bytes > CaseBuilder.largeLogBytes }
+
+    /// The smallest inputs, which together have at most a quarter of the bytes.
+    var small: Set<Int> {
+      var room = bytes / 4
+      return Set(
+        sizes.indices.sorted { sizes[$0] < sizes[$1] }.prefix { input in
+          room -= sizes[input]
+          return room >= 0
+        }
+      )
+    }
+  }
+
+  /// The lines that go into the bundle.
+  private struct Selection {
+    /// Line numbers of each input.
+    var ranges: [[ClosedRange<Int>]]
+    var context: Double?
+    var keptLines: Int
+  }
+
+  /// An excerpt to try: line numbers of each input.
+  private typealias Cut = (context: Double, ranges: [[ClosedRange<Int>]])
+
+  /// The bundle's logs are files in `logs`, so that they are never in memory.
+  package func bundle(of paths: [String], in logs: inout ScratchFolder) throws -> CaseBundle {
+    var folder = try ScratchFolder()
+    let plan = InputPlan(logsAt: paths)
+    let inputs = try inputs(of: plan, &folder)
+    let (whole, configuration, cuts) = try analyze(paths, inputs)
+    let selection = try select(from: cuts, inputs, whole, configuration)
+    let (redactor, widths) = try redactor(for: whole, inputs, selection)
+    let report = redactor.redacted(whole)
+    let names = CasePaths.names(
+      of: plan.inputs.flatMap(\.files),
+      hidesUnknown: redaction.hidden.contains(.names),
+      rename: redactor.renamed
+    )
+    for (index, file) in inputs.files.enumerated() {
+      try Self.write(file, selection, redactor, width: widths[index], to: names[index], in: &logs)
+    }
+    let standardInput = inputs.files.firstIndex { $0.name == inputs.standardInput }.map { names[$0] }
+    let manifest = CaseManifest(
+      generator: report.generator,
+      parsers: ParserDigest.text(for: options),
+      options: storedOptions(renamedBy: redactor, configuration),
+      logs: names,
+      standardInput: standardInput,
+      context: selection.context,
+      lines: inputs.lines.reduce(0, +),
+      keptLines: selection.keptLines,
+      redacted: redaction.hidden.map(\.rawValue).sorted()
+    )
+    let replayed = try replayed(report, manifest, in: logs)
+    return CaseBundle(manifest: manifest, report: replayed, logs: try names.map { try logs.file($0) })
+  }
+
+  // MARK: - Reading
+
+  /// Lists and counts the inputs.
+  ///
+  /// Standard input is copied to a file, because it is read more than once.
+  private func inputs(of plan: InputPlan, _ folder: inout ScratchFolder) throws -> Inputs {
+    let files = plan.inputs.map(\.files)
+    var names = CasePaths.names(of: files.flatMap { $0 })[...]
+    var inputs = Inputs()
+    for (input, parts) in files.enumerated() {
+      var (count, size) = (0, 0)
+      for path in parts {
+        var file = InputFile(name: names.popFirst() ?? path, path: path, input: input, firstLine: count + 1)
+        if path == "-" {
+          try folder.keepStandardInput()
+          file.path = folder.standardInput
+          inputs.standardInput = file.name
+        }
+        var lines = try KeptLines(of: file.path, keeping: [])
+        while try lines.next() != nil {}
+        count += lines.filter.lines
+        size += lines.bytesRead
+        inputs.files.append(file)
+      }
+      inputs.lines.append(count)
+      inputs.sizes.append(size)
+    }
+    return inputs
+  }
+
+  // MARK: - Selecting
+
+  /// The report on all lines, and the excerpts to try, in order.
+  ///
+  /// They are all worked out here, so that the events are freed before the next analysis.
+  private func analyze(_ paths: [String], _ inputs: Inputs) throws -> (Report, ConfigurationSummary?, [Cut]) {
+    var options = options
+    options.window = LogAnalyzer.window
+    options.keepsSightings = true
+    options.whyIncomplete = { [whyIncomplete] in whyIncomplete }
+    let whole = LogAnalyzer(options: options).analysis(ofPaths: paths)
+    guard whole.isRecognised else {
+      throw Failure(whole.export == nil ? "no line was recognised, so there is nothing to bundle." : whole.refusal)
+    }
+    guard inputs.isLong || !whole.report.incidents.isEmpty else { return (whole.report, whole.configuration, []) }
+    let held = whole.events.map { EventPlace($0.event, at: $0.at) }
+    let excerpt = try Excerpt(report: whole.report, sources: whole.sources, places: [whole.discarded, held])
+    let cuts = Self.contexts.flatMap { context in
+      (inputs.isLong ? [false, true] : [false]).map { isBrief -> Cut in
+        (context, excerpt.lines(counts: inputs.lines, context: context, isBrief: isBrief))
+      }
+    }
+    return (whole.report, whole.configuration, cuts)
+  }
+
+  /// The smallest excerpt that gives the same report, or for a long log the same incidents.
+  private func select(from cuts: [Cut], _ inputs: Inputs, _ whole: Report, _ configuration: ConfigurationSummary?)
+    throws -> Selection
+  {
+    let everything = Selection(ranges: inputs.lines.map { [1...max(1, $0)] }, keptLines: inputs.lines.reduce(0, +))
+    let names = inputs.files.map(\.name)
+    var options = options
+    options.configuration = configuration
+    let replay = CaseReplay(names: names, standardInput: inputs.standardInput, options: options, runner: runner)
+    // Logs are cut at different times, and one that is silent while others go on looks like an outage.
+    let uncut = inputs.isLong ? [[], inputs.small].distinct : [[]]
+    var tried: Set<[[ClosedRange<Int>]]> = []
+    for (context, cut) in cuts {
+      for uncut in uncut {
+        let ranges = cut.indices.map { uncut.contains($0) && inputs.lines[$0] > 0 ? everything.ranges[$0] : cut[$0] }
+        let keptLines = ranges.joined().reduce(0) { $0 + $1.count }
+        guard keptLines < everything.keptLines, tried.insert(ranges).inserted else { continue }
+        let report = try replay.run { folder in
+          for file in inputs.files {
+            var lines = try file.lines(keeping: ranges)
+            try folder.write(to: file.name) { try lines.next()?[...] }
+          }
+        }.report.withTotals(of: whole)
+        if inputs.isLong ? Self.outline(report) == Self.outline(whole) : report == whole {
+          return Selection(ranges: ranges, context: context, keptLines: keptLines)
+        }
+      }
+    }
+    return everything
+  }
+
+  // MARK: - Redacting
+
+  /// A redactor that knows the names in all lines, and for each log the width of Docker Compose's column of names.
+  private func redactor(for report: Report, _ inputs: Inputs, _ selection: Selection) throws
+    -> (Redactor, widths: [Int?])
+  {
+    var names = NameCollector()
+    var services = [Set<String>](repeating: [], count: inputs.files.count)
+    for (index, file) in inputs.files.enumerated() where !redaction.hidden.isEmpty {
+      var lines = try file.lines(keeping: selection.ranges)
+      while let part = try lines.next() {
+        for bytes in part.split(separator: 0x0A) {
+          let line = String(decoding: bytes, as: UTF8.self)
+          names.take(line)
+          if let name = Redactor.composeName(line) { services[index].insert(name) }
+        }
+      }
+    }
+    let redactor = Redactor(plan: redaction, for: report, names: names)
+    return (redactor, services.map { $0.map { redactor.redacted($0).count }.max() })
+  }
+
+  private static func write(
+    _ file: InputFile,
+    _ selection: Selection,
+    _ redactor: Redactor,
+    width: Int?,
+    to name: String,
+    in folder: inout ScratchFolder
+  ) throws {
+    var lines = try file.lines(keeping: selection.ranges.map { $0.map { $0.lowerBound - leadIn...$0.upperBound } })
+    var kept = LineFilter(keeping: selection.ranges[file.input], first: file.firstLine)
+    var redactor = LogRedactor(redactor)
+    try folder.write(to: name) {
+      guard let part = try lines.next() else { return nil }
+      kept.take(redacted(part, &redactor, width: width)[...])
+      // Only the last part may end without a line feed, so no line is left behind.
+      return kept.release(isLast: true)[...]
+    }
+  }
+
+  private static func redacted(_ lines: [UInt8], _ redactor: inout LogRedactor, width: Int?) -> [UInt8] {
+    var log: [UInt8] = []
+    var end = 0
+    for line in lines.split(separator: 0x0A) {
+      let text = String(decoding: line, as: UTF8.self)
+      let redacted = width.map { Redactor.aligned(redactor.redacted(text), width: $0) } ?? redactor.redacted(text)
+      log += lines[end..<line.startIndex]
+      if redacted == text { log += line } else { log += redacted.utf8 }
+      end = line.endIndex
+    }
+    log += lines[end...]
+    return log
+  }
+
+  private func storedOptions(renamedBy redactor: Redactor, _ configuration: ConfigurationSummary?) -> CaseOptions {
+    let hosts = options.hosts.map { host in
+      var bare = host
+      bare.files = [:]
+      return bare
+    }
+    let clients = options.clients.sorted { $0.key < $1.key }.map { (redactor.renamed($0.key), $0.value) }
+    return CaseOptions(
+      since: options.since,
+      until: options.until,
+      zones: options.clocks.zones.map { "\(redactor.renamed($0.key))=\($0.value)" }.sorted(),
+      year: options.clocks.year,
+      quietPeriod: options.correlation.quietPeriod,
+      clients: clients.isEmpty ? nil : Dictionary(clients) { $1 },
+      hosts: redactor.hidesNames || hosts.isEmpty ? nil : hosts,
+      configuration: redactor.hidesNames ? nil : configuration
+    )
+  }
+
+  /// The report on the redacted lines; warns if its incidents differ from those of `whole`.
+  private func replayed(_ whole: Report, _ manifest: CaseManifest, in logs: borrowing ScratchFolder) throws -> Report {
+    let options = try manifest.options.applied(to: options)
+    let replay = CaseReplay(
+      names: manifest.logs,
+      standardInput: manifest.standardInput,
+      options: options,
+      runner: runner
+    )
+    let report = try replay.run(in: logs).report.withTotals(of: whole)
+    if Self.outline(report) != Self.outline(whole) {
+      runner.warn(
+        "the report on the redacted lines differs from the original one. Compare both before you share them."
+      )
+    }
+    return report
+  }
+
+  /// A fingerprint for comparing two reports, which ignores names and their order.
+  private static func outline(_ report: Report) -> [String] {
+    [report.verdict.status.rawValue]
+      + report.incidents.map { incident in
+        let findings = incident.findings.map(\.code.rawValue).sorted().joined(separator: ",")
+        return "\(incident.kind) \(incident.status) \(incident.startedAt) \(incident.rootCause.code) \(findings) "
+          + "\(incident.impact.writeOutage?.duration ?? -1)"
+      }
+  }
+}
