@@ -65,7 +65,7 @@ struct HTMLTests {
   func heading() {
     var report = Report.quiet
     report.verdict.status = .unknown
-    #expect(html(report).contains("<h1>State of the cluster: unknown</h1>"))
+    #expect(html(report).contains(#/<h1><span class="badge \w+">unknown</#))
   }
 
   @Test("A mark's shape tells good from bad without colour")

@@ -17,6 +17,23 @@ public struct ClusterRecord: Sendable {
   /// Pauses up to this length between known states are covered: a failover leaves one.
   private static let pause: Int64 = 600_000
 
+  /// The incidents of each timeline's cluster, told by members and time.
+  static func incidents(of report: Report, by timelines: [ClusterTimeline]) -> [[Incident]] {
+    let known = timelines.map(knownTime)
+    let owned = Dictionary(grouping: report.incidents) { incident in
+      let near = RangeSet(incident.startedAt.milliseconds - pause..<incident.startedAt.milliseconds + pause)
+      func rank(_ place: Int) -> Int {
+        (incident.members.isDisjoint(with: timelines[place].members) ? 0 : 2) + (known[place].isDisjoint(near) ? 0 : 1)
+      }
+      return timelines.indices.max { rank($0) < rank($1) }
+    }
+    return timelines.indices.map { owned[$0] ?? [] }
+  }
+
+  private static func knownTime(of timeline: ClusterTimeline) -> RangeSet<Int64> {
+    RangeSet(timeline.lanes.flatMap(\.spans).map { span($0.from, $0.to) })
+  }
+
   /// One for each timeline; a saved report has none, and counts as one cluster.
   public static func all(in report: Report, timelines: [ClusterTimeline] = []) -> [ClusterRecord] {
     func covered(by logs: [Coverage]) -> RangeSet<Int64> {
@@ -39,14 +56,8 @@ public struct ClusterRecord: Sendable {
         )
       ]
     }
-    let known = timelines.map { RangeSet($0.lanes.flatMap(\.spans).map { span($0.from, $0.to) }) }
-    let owned = Dictionary(grouping: report.incidents) { incident in
-      let near = RangeSet(incident.startedAt.milliseconds - pause..<incident.startedAt.milliseconds + pause)
-      func rank(_ place: Int) -> Int {
-        (incident.members.isDisjoint(with: timelines[place].members) ? 0 : 2) + (known[place].isDisjoint(near) ? 0 : 1)
-      }
-      return timelines.indices.max { rank($0) < rank($1) }
-    }
+    let known = timelines.map(knownTime)
+    let owned = incidents(of: report, by: timelines)
     return timelines.enumerated().map { place, timeline in
       let pauses = known[place].ranges.adjacentPairs().map { $0.upperBound..<$1.lowerBound }.filter {
         $0.count <= pause
@@ -54,7 +65,7 @@ public struct ClusterRecord: Sendable {
       return ClusterRecord(
         scope: timeline.name,
         members: Set(timeline.members),
-        incidents: owned[place] ?? [],
+        incidents: owned[place],
         covered: witnessed(in: known[place].union(RangeSet(pauses)), by: timeline)
       )
     }

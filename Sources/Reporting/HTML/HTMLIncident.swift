@@ -8,26 +8,32 @@ struct HTMLIncident {
   let events: [PageEvent]
   let timelines: [ClusterTimeline]
 
+  /// The title of the page is that of its only incident.
+  private var isOnly: Bool { report.incidents.count == 1 }
+
   var markup: String {
     let isMain = report.mainIncidentIndex == number - 1
     let summary = IncidentSummary(at: number - 1, in: report, beforeSteps: isMain && !report.steps.isEmpty)
     let sections = (incident.sections(in: report, isMain: isMain) + [.evidence(incident.allEvidence)]).filter {
       !$0.isEmpty
     }
-    let first = sections.filter { $0.importance == .answers }.map { HTMLText.section($0, level: 3) }
-    let others = sections.filter { $0.importance != .answers }.map { HTMLText.section($0, level: 3, isOpen: false) }
-    return "<article id=\"incident-\(number)\" aria-labelledby=\"title-\(number)\">\n"
-      + ([head(summary), answers(summary), lanes, moments(summary)] + first + others).joined(separator: "\n")
+    let first = sections.filter { $0.importance == .answers }.map { HTMLText.section($0, level: isOnly ? 2 : 3) }
+    let others = sections.filter { $0.importance != .answers }.map {
+      HTMLText.section($0, level: isOnly ? 2 : 3, isOpen: false)
+    }
+    return "<article id=\"incident-\(number)\" aria-label=\"Incident \(number)\">\n"
+      + ([head, answers(summary), lanes, moments(summary)] + first + others).joined(separator: "\n")
       + "\n</article>"
   }
 
-  private func head(_ summary: IncidentSummary) -> String {
-    """
-    <h1 id="title-\(number)">\(HTMLText.escaped(summary.title, limit: 400))</h1>
-    <p>\(HTMLText.badge(incident.severity.rawValue, incident.severity.style))\
-    \(HTMLText.badge(incident.status.rawValue, incident.status.style))\
-    \(HTMLText.escaped(report.store.label(incident.labels))) · \(HTMLText.code(incident.id))</p>
-    """
+  private var head: String {
+    let labels = "\(HTMLText.escaped(report.store.label(incident.labels))) · \(HTMLText.code(incident.id))"
+    guard !isOnly else { return "<p class=\"soft\">\(incident.severity.rawValue) \(labels)</p>" }
+    return """
+      <h2>\(HTMLText.escaped(report.title(at: number - 1), limit: 400))</h2>
+      <p>\(HTMLText.badge(incident.severity.rawValue, incident.severity.style))\
+      \(HTMLText.badge(incident.status.rawValue, incident.status.style))\(labels)</p>
+      """
   }
 
   private func moments(_ summary: IncidentSummary) -> String {
@@ -72,12 +78,6 @@ struct HTMLIncident {
       timelines: timelines
     )
     guard !chart.lanes.isEmpty else { return "" }
-    return """
-      \(LaneDrawing(chart: chart, identifier: "lanes-\(number)", store: report.store).markup)
-      <p class="legend">The band at the top of a lane is its state; a gap in it is not known. Bars are phases. Those with a red edge decided how long the outage took. A dashed bar shows how much
-      longer a phase could have taken without prolonging the outage. ◆ change of leader or timeline, ▲ recovery, ✕ failure,
-      ○ other event; a line through a mark shows how uncertain its time is. In the clients' lane, short strokes are
-      operations that succeeded, long ones those that failed.</p>
-      """
+    return LaneDrawing(chart: chart, identifier: "lanes-\(number)", store: report.store).markup
   }
 }

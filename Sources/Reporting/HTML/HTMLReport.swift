@@ -20,11 +20,12 @@ struct HTMLReport {
   let timelines: [ClusterTimeline]
 
   var page: String {
-    HTMLText.page(
-      title: title,
+    let summary = Summary(report)
+    return HTMLText.page(
+      title: (report.incidents.count == 1 ? "" : "failscope: ") + summary.title,
       body: """
         <a class="skip" href="#main">Skip to the report</a>
-        \(header)
+        \(header(summary))
         <main id="main">
         \(sections.filter { !$0.isEmpty }.joined(separator: "\n"))
         </main>
@@ -55,17 +56,14 @@ struct HTMLReport {
     return (events + missing).sorted { $0.at < $1.at }
   }
 
-  private var title: String {
-    report.incidents.count == 1 ? report.incidents[0].title : "failscope: \(Summary(report).title)"
-  }
-
-  private var header: String {
+  private func header(_ summary: Summary) -> String {
     let name = report.cluster.name.map { " of cluster \(HTMLText.code($0))" } ?? ""
     let status = report.verdict.status
+    let badge = HTMLText.badge(summary.word?.lowercased() ?? status.rawValue, status.style)
     return """
       <header>
       <p class="soft">Incident report\(name)</p>
-      <p>\(HTMLText.badge(status.rawValue, status.style)) <strong>\(HTMLText.escaped(report.verdict.headline))</strong></p>
+      <h1>\(badge) \(HTMLText.escaped(summary.title))</h1>
       \(overview)
       </header>
       """
@@ -89,11 +87,10 @@ struct HTMLReport {
     }
     let rest = report.incidents.count - shown.count
     let note = rest > 0 ? "<p>\(countText(rest, "more incident")): see the JSON report.</p>" : ""
-    let quiet = report.incidents.isEmpty ? "<h1>State of the cluster: \(report.verdict.status.rawValue)</h1>" : ""
     let others = report.sections.filter { !$0.isEmpty }.map {
       HTMLText.section($0, level: 2, isOpen: $0.importance == .answers || report.incidents.isEmpty)
     }
-    return incidents + [note, quiet] + others + [pane]
+    return incidents + [note] + others + [pane]
   }
 
   private var pane: String {

@@ -6,14 +6,21 @@ struct LaneChart {
     let name: String
     /// Its state, which takes the first row.
     var track: ClusterTimeline.Lane?
-    var bars: [(phase: Phase, row: Int)] = []
+    /// Each has a row of its own, so that captions never meet.
+    var bars: [PhaseBar] = []
     var marks: [TimelineEntry] = []
     /// Operations of clients: when, and whether they succeeded.
     var operations: [(at: Instant, isSuccess: Bool)] = []
 
-    /// The number of rows of bars, which are above the marks.
-    var rows: Int { bars.map { $0.row + 1 }.max() ?? firstRow }
-    var firstRow: Int { track == nil ? 0 : 1 }
+    var marksRow: Int { track == nil ? 0 : 1 }
+    /// Never the row of the name, below which a long caption may reach.
+    var firstBarRow: Int { max(1, marksRow + (marks.isEmpty ? 0 : 1)) }
+    var rows: Int { firstBarRow + bars.count + (operations.isEmpty ? 0 : 1) }
+
+    func isEmpty(from: Instant, to: Instant) -> Bool {
+      bars.isEmpty && !(marks.map(\.at) + operations.map(\.at)).contains { from <= $0 && $0 <= to }
+        && (track?.spans ?? []).allSatisfy { $0.clamped(from: from, to: to) == nil }
+    }
   }
 
   let incident: Incident
@@ -31,7 +38,8 @@ struct LaneChart {
     let span = incident.timeAxis
     let margin = max(1, span.to.seconds(since: span.from) * 0.04)
     home = (span.from.advanced(bySeconds: -margin), span.to.advanced(bySeconds: margin))
-    let ends = incident.timeline.map(\.at) + incident.phases.compactMap(\.to) + [span.from, span.to]
+    let marks = incident.timeline.filter { $0.evidence.at != nil }
+    let ends = marks.map(\.at) + incident.bars.flatMap { [$0.phase.from, $0.end] } + [span.from, span.to]
     full = (
       min(ends.min() ?? span.from, home.from).advanced(bySeconds: -margin),
       max(ends.max() ?? span.to, home.to).advanced(bySeconds: margin)
@@ -44,10 +52,10 @@ struct LaneChart {
     for track in own?.lanes ?? [] where track.spans.count <= Self.maxOperations {
       if let name = Self.laneName(of: track) { lanes[index(of: name)].track = track }
     }
-    for phase in incident.phases { add(phase) }
-    for entry in incident.timeline { lanes[index(of: Self.laneName(of: entry))].marks.append(entry) }
+    for bar in incident.bars { lanes[index(of: Self.laneName(of: bar.phase))].bars.append(bar) }
+    for entry in marks { lanes[index(of: Self.laneName(of: entry))].marks.append(entry) }
     addOperations(events)
-    lanes.removeAll { $0.track == nil && $0.bars.isEmpty && $0.marks.isEmpty && $0.operations.isEmpty }
+    lanes.removeAll { [home] in $0.isEmpty(from: home.from, to: home.to) }
   }
 
   // MARK: - Filling
@@ -56,24 +64,6 @@ struct LaneChart {
     if let found = lanes.firstIndex(where: { $0.name == name }) { return found }
     lanes.append(Lane(name: name))
     return lanes.count - 1
-  }
-
-  private mutating func add(_ phase: Phase) {
-    let lane = index(of: Self.laneName(of: phase))
-    let taken = lanes[lane].bars.filter { bar in
-      let end = bar.phase.to ?? full.to
-      let reach = labelReach(of: bar.phase)
-      return phase.from < max(end, reach)
-        && (phase.to.map { max($0, labelReach(of: phase)) } ?? full.to) > bar.phase.from
-    }.map(\.row)
-    let row = (lanes[lane].firstRow...).first { !taken.contains($0) } ?? 0
-    lanes[lane].bars.append((phase, row))
-  }
-
-  /// The instant at which the label of a bar ends on the time axis.
-  private func labelReach(of phase: Phase) -> Instant {
-    let span = home.to.seconds(since: home.from)
-    return phase.from.advanced(bySeconds: span * Double(phase.name.label.count + 3) * 6.6 / LaneDrawing.plotWidth)
   }
 
   private mutating func addOperations(_ events: [PageEvent]) {
@@ -92,7 +82,7 @@ struct LaneChart {
   private static func laneName(of entry: TimelineEntry) -> String {
     if let name = laneOfTopic[String(entry.kind.prefix { $0 != "." })] { return name }
     if let member = entry.member { return member }
-    return entry.kind.hasPrefix("dcs.") ? "DCS" : entry.source
+    return entry.kind.hasPrefix("dcs.") ? "DCS" : "cluster"
   }
 
   private static func laneName(of track: ClusterTimeline.Lane) -> String? {

@@ -5,12 +5,13 @@ import Model
 /// The script of the page moves the parts when a reader zooms.
 struct LaneDrawing {
   /// The width of the time axis, in units of the drawing.
-  static let plotWidth = 980.0
+  private static let plotWidth = 980.0
   private static let plotLeft = 130.0
   private static let width = 1120.0
   private static let rowHeight = 18.0
-  private static let marksHeight = 14.0
-  private static let top = 40.0
+  private static let top = 36.0
+  /// A generous guess, for a page without its script, which measures.
+  private static let letterWidth = 7.5
 
   let chart: LaneChart
   let identifier: String
@@ -30,6 +31,7 @@ struct LaneDrawing {
       data-offset="\(DisplayZone.current.offset(chart.home.from))">
       \(tools)
       <div class="plot">\(svg)</div>
+      \(legend)
       </div>
       """
   }
@@ -43,13 +45,49 @@ struct LaneDrawing {
       + "<span class=\"soft\">drag to move, Shift and wheel to zoom</span></div>"
   }
 
+  /// Only what the chart has.
+  private var legend: String {
+    func box(_ style: String, _ fill: String = "") -> String {
+      "<rect class=\"\(style)\"\(fill) x=\"-11\" y=\"-6\" width=\"22\" height=\"12\"/>"
+    }
+    let spans = chart.lanes.flatMap { lane in
+      lane.track.map { track in track.spans.map { Self.style(of: $0, in: track) } } ?? []
+    }
+    let bars = chart.lanes.flatMap(\.bars)
+    let marks = chart.lanes.flatMap(\.marks)
+    let results = chart.lanes.flatMap(\.operations).map(\.isSuccess)
+    var items: [(isDrawn: Bool, sign: String, text: String)] = [
+      (spans.contains { $0.contains("good") }, box("state good"), "leads or works"),
+      (spans.contains { $0.contains("plain") }, box("state plain"), "runs"),
+      (spans.contains { $0.contains("bad") }, box("state bad"), "fails"),
+      (spans.contains { $0.contains("presumed") }, box("state presumed"), "presumed"),
+      (!spans.isEmpty, "", "gap: not shown"),
+      (!chart.incident.impact.writeOutages.isEmpty, box("outage", hatching), "no writes"),
+      (bars.contains { !$0.isCritical }, box("phase"), "phase"),
+      (bars.contains(where: \.isCritical), box("phase path"), "phase that prolongs the outage or endangers data"),
+      (bars.contains { $0.phase.slack ?? 0 > 0 }, box("slack"), "time to spare"),
+    ]
+    items += marks.map { MarkTone(kind: $0.kind) }.distinct.map {
+      (true, "<g class=\"mark \($0.rawValue)\"><path d=\"\($0.shape)\"/></g>", $0.meaning)
+    }
+    items += [
+      (
+        marks.contains { $0.uncertainty >= coarseUncertainty }, #"<path class="whisker" d="M-11 0H11"/>"#,
+        "uncertain time"
+      ),
+      (results.contains(true), #"<path class="success" d="M0 -3V3"/>"#, "request works"),
+      (results.contains(false), #"<path class="failure" d="M0 -7V7"/>"#, "request fails"),
+    ]
+    let list = items.filter(\.isDrawn).map { _, sign, text in
+      "<li>\(sign.isEmpty ? "" : "<svg viewBox=\"-12 -8 24 16\" aria-hidden=\"true\">\(sign)</svg>")\(text)</li>"
+    }
+    return "<ul class=\"legend\">\(list.joined())</ul>"
+  }
+
   // MARK: - Geometry
 
   private var laneHeights: [Double] {
-    chart.lanes.map {
-      Double($0.rows) * Self.rowHeight + ($0.marks.isEmpty ? 0 : Self.marksHeight) + ($0.operations.isEmpty ? 0 : 16)
-        + 8
-    }
+    chart.lanes.map { Double($0.rows) * Self.rowHeight + 4 }
   }
 
   private var height: Double { laneHeights.reduce(Self.top, +) }
@@ -65,9 +103,7 @@ struct LaneDrawing {
   private var patterns: String {
     """
     <defs><pattern id="\(identifier)-outage" width="8" height="8" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">\
-    <line class="hatch" x1="0" y1="0" x2="0" y2="8" stroke-opacity="0.28"/></pattern>\
-    <pattern id="\(identifier)-readonly" width="8" height="8" patternUnits="userSpaceOnUse">\
-    <circle class="dots" cx="2" cy="2" r="1" fill-opacity="0.5"/></pattern></defs>
+    <line class="hatch" x1="0" y1="0" x2="0" y2="8" stroke-opacity="0.28"/></pattern></defs>
     """
   }
 
@@ -82,17 +118,16 @@ struct LaneDrawing {
     }.joined()
   }
 
-  private var windows: String {
-    band(chart.incident.impact.writeOutage, name: "no writes", style: "outage", y: 18)
-      + band(chart.incident.impact.readOnlyWindow, name: "writes refused as read-only", style: "readonly", y: 30)
-  }
+  private var hatching: String { " fill=\"url(#\(identifier)-outage)\"" }
 
-  private func band(_ window: ImpactWindow?, name: String, style: String, y: Double) -> String {
-    guard let window else { return "" }
-    let span = (window.from, window.to ?? chart.full.to)
-    let label = "\(name), \(window.lengthText)"
-    let pattern = " fill=\"url(#\(identifier)-\(style))\""
-    return rectangle(style, span, y: y, height: height - y, title: label, pattern) + caption(label, span, y: y + 11)
+  private var windows: String {
+    let impact = chart.incident.impact
+    return impact.writeOutages.map { window in
+      let span = (window.from, window.to ?? chart.full.to)
+      let label = "no writes, \(window.lengthText)"
+      return rectangle("outage", span, y: 18, height: height - 18, title: label, hatching)
+        + (window == impact.writeOutage ? caption(label, span, y: 31) : "")
+    }.joined()
   }
 
   private var laneMarkup: String {
@@ -101,26 +136,34 @@ struct LaneDrawing {
       defer { y += laneHeight }
       return
         "<line class=\"lane\" x1=\"0\" x2=\"100%\" y1=\"\(decimal(y))\" y2=\"\(decimal(y))\"/>"
-        + "<text class=\"name\" x=\"4\" y=\"\(decimal(y + 17))\">\(HTMLText.escaped(store.label(lane.name), limit: 18))</text>\n"
+        + "<text class=\"name\" x=\"4\" y=\"\(decimal(y + 15))\">\(HTMLText.escaped(Self.shortened(store.label(lane.name))))</text>\n"
         + states(lane.track, y: y + 4)
-        + lane.bars.map { bar($0, y: y + 4 + Double($1) * Self.rowHeight) }.joined(separator: "\n")
-        + lane.marks.map { mark($0, y: y + 4 + Double(lane.rows) * Self.rowHeight + 7) }.joined(separator: "\n")
+        + lane.bars.enumerated().map { bar($1, y: y + 4 + Double(lane.firstBarRow + $0) * Self.rowHeight) }.joined(
+          separator: "\n"
+        )
+        + lane.marks.map { mark($0, y: y + 4 + Double(lane.marksRow) * Self.rowHeight + 7) }.joined(separator: "\n")
         + operations(lane, y: y + laneHeight - 20)
     }.joined(separator: "\n")
   }
 
-  private func bar(_ phase: Phase, y: Double) -> String {
-    let span = (phase.from, phase.to ?? chart.full.to)
+  /// Members' names differ at their ends.
+  private static func shortened(_ name: String) -> String {
+    name.count > 16 ? "\(name.prefix(6))…\(name.suffix(9))" : name
+  }
+
+  private func bar(_ bar: PhaseBar, y: Double) -> String {
+    let phase = bar.phase
+    let span = (phase.from, bar.end)
     let height = Self.rowHeight - 4
     let title = "\(store.label(phase.label)), \(phase.tookText): \(phase.explanation)"
     let button =
       " role=\"button\" aria-label=\"\(HTMLText.escaped(title, limit: 400))\" \(Self.data(phase.evidence, at: phase.from))"
-    var markup = rectangle(phase.slack == 0 ? "phase path" : "phase", span, y: y, height: height, title: title, button)
+    var markup = rectangle(bar.isCritical ? "phase path" : "phase", span, y: y, height: height, title: title, button)
     if let end = phase.to, let slack = phase.slack, slack > 0 {
       let spare = (end, end.advanced(bySeconds: slack))
       markup += rectangle("slack", spare, y: y, height: height, title: "\(durationText(slack)) to spare")
     }
-    return markup + caption(store.label(phase.name.label), span, y: y + 12)
+    return markup + caption(([store.label(phase.name.label)] + bar.details).list(), span, y: y + 11)
   }
 
   /// `attributes` are markup.
@@ -138,18 +181,27 @@ struct LaneDrawing {
       + "<title>\(HTMLText.escaped(title, limit: 400))</title></rect>"
   }
 
-  /// A label at the start of a bar, moved left if it would not fit.
+  /// A label in or beside its bar; for a bar out of sight, it stays at the edge.
   private func caption(_ text: String, _ span: (from: Instant, to: Instant), y: Double) -> String {
-    let right = Self.plotLeft + Self.plotWidth
-    let isAtEdge = x(span.from) > right - Double(text.count) * 6.6
-    let start = decimal(isAtEdge ? right - 3 : x(span.from) + 3)
-    return "<text class=\"note\" aria-hidden=\"true\" \(place(span.from, span.to)) x=\"\(start)\" y=\"\(decimal(y))\""
-      + "\(isAtEdge ? " text-anchor=\"end\"" : "") pointer-events=\"none\">\(HTMLText.escaped(text, limit: 80))</text>"
+    let shown = span.to < chart.home.from ? "earlier: \(text)" : span.from > chart.home.to ? "later: \(text)" : text
+    let (start, end) = (x(span.from), x(span.to))
+    let length = Double(shown.count) * Self.letterWidth
+    let isBefore = length > end - start && end + length > Self.plotLeft + Self.plotWidth
+    let left = isBefore ? start - 4 : (length > end - start ? end : start) + 4
+    return HTMLText.element(
+      "text",
+      [
+        "class": "note", "aria-hidden": "true", "data-a": "\(span.from.milliseconds)",
+        "data-b": "\(span.to.milliseconds)",
+        "data-text": text, "x": decimal(left), "y": decimal(y), "text-anchor": isBefore ? "end" : "start",
+      ],
+      HTMLText.escaped(shown)
+    )
   }
 
   /// Attributes with an element's times, for zooming, and its initial visibility.
-  private func place(_ from: Instant, _ to: Instant) -> String {
-    let isShown = to >= chart.home.from && from <= chart.home.to
+  private func place(_ from: Instant, _ to: Instant, fits: Bool = true) -> String {
+    let isShown = fits && to >= chart.home.from && from <= chart.home.to
     return "data-a=\"\(from.milliseconds)\" data-b=\"\(to.milliseconds)\" "
       + "visibility=\"\(isShown ? "visible" : "hidden")\""
   }
@@ -159,16 +211,18 @@ struct LaneDrawing {
     "data-line=\"\(HTMLText.address(source: evidence.first?.source ?? "", line: evidence.first?.line ?? 0, at: evidence.first?.at ?? at))\""
   }
 
+  private static func style(of span: ClusterTimeline.Span, in track: ClusterTimeline.Lane) -> String {
+    let tones: [Style: String] = [.good: "good", .critical: "bad"]
+    return "state \(tones[track.style(of: span)] ?? "plain")\(span.basis == .shown ? "" : " presumed")"
+  }
+
   private func states(_ track: ClusterTimeline.Lane?, y: Double) -> String {
     guard let track else { return "" }
     return track.spans.map { span in
       let value = span.value ?? "free"
-      let text =
-        (track.member != nil ? value : "\(track.subject.rawValue): \(value)")
-        + (span.basis == .shown ? "" : " (presumed)")
-      let tone =
-        ["fail", "down", "free", "no_server", "failing", "unresponsive", "no_quorum"].contains(value)
-        ? "bad" : track.subject != .server || value == "primary" ? "good" : "plain"
+      let word = track.subject == .lock ? value : words(of: value)
+      let text = (track.subject == .writes ? "writes " : "") + word + (span.basis == .shown ? "" : "?")
+      let fits = Double(text.count) * Self.letterWidth <= x(span.to) - x(span.from)
       let line = HTMLText.address(
         source: span.evidence.first?.source ?? "",
         line: span.evidence.first?.line ?? 0,
@@ -176,9 +230,9 @@ struct LaneDrawing {
       )
       let button = " role=\"button\" aria-label=\"\(HTMLText.escaped(text, limit: 100))\" data-line=\"\(line)\""
       let label =
-        "<text class=\"value\" aria-hidden=\"true\" \(place(span.from, span.to)) x=\"\(decimal(x(span.from) + 3))\" y=\"\(decimal(y + 11))\">\(HTMLText.escaped(text, limit: 60))</text>"
+        "<text class=\"value\" aria-hidden=\"true\" \(place(span.from, span.to, fits: fits)) x=\"\(decimal(x(span.from) + 3))\" y=\"\(decimal(y + 11))\">\(HTMLText.escaped(text, limit: 60))</text>"
       return rectangle(
-        "state \(tone)\(span.basis == .shown ? "" : " presumed")",
+        Self.style(of: span, in: track),
         (span.from, span.to),
         y: y,
         height: Self.rowHeight - 4,
@@ -230,6 +284,15 @@ enum MarkTone: String {
       self = .bad
     } else {
       self = ["leader", "promotion", "timeline", "operator"].contains(kind.prefix { $0 != "." }) ? .turn : .plain
+    }
+  }
+
+  var meaning: String {
+    switch self {
+    case .good: "recovery"
+    case .bad: "failure"
+    case .turn: "change of leader or timeline"
+    case .plain: "other event"
     }
   }
 

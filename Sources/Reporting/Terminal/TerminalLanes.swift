@@ -1,10 +1,12 @@
 public import Model
 
 extension [ClusterTimeline] {
-  /// A lane for each track, and below them each change with its line.
-  public func terminalText(_ options: TerminalOptions, _ redactor: Redactor) -> String {
+  /// A lane for each track and phase, and below them each change with its line.
+  public func terminalText(of report: Report, _ options: TerminalOptions, _ redactor: Redactor) -> String {
     var page = TerminalPage(options: options)
-    for timeline in self { TerminalLanes(timeline, redactor)?.write(to: &page) }
+    for (timeline, incidents) in zip(self, ClusterRecord.incidents(of: report, by: self)) {
+      TerminalLanes(timeline, incidents.flatMap(\.bars), report.store, redactor)?.write(to: &page)
+    }
     if isEmpty { page.paragraph("No line with a time shows the state of a cluster.") }
     return page.text
   }
@@ -14,14 +16,18 @@ private struct TerminalLanes {
   private typealias Lane = ClusterTimeline.Lane
 
   private let timeline: ClusterTimeline
+  private let phases: [PhaseBar]
+  private let store: StoreName
   private let redactor: Redactor
   private let from: Instant
   private let to: Instant
 
-  init?(_ timeline: ClusterTimeline, _ redactor: Redactor) {
+  init?(_ timeline: ClusterTimeline, _ phases: [PhaseBar], _ store: StoreName, _ redactor: Redactor) {
     let spans = timeline.lanes.flatMap(\.spans)
     guard let from = spans.map(\.from).min(), let to = spans.map(\.to).max() else { return nil }
     (self.timeline, self.redactor, self.from, self.to) = (timeline, redactor, from, to)
+    self.phases = phases.filter { $0.phase.from <= to && $0.end >= from }.sorted { $0.phase.from < $1.phase.from }
+    self.store = store
   }
 
   func write(to page: inout TerminalPage) {
@@ -30,56 +36,96 @@ private struct TerminalLanes {
       redactor.redacted(title.isEmpty ? "Timeline" : title),
       note: "\(from.dateAndTime), \(durationText(to.seconds(since: from)))"
     )
-    let margin = min(page.width / 3, timeline.lanes.map { page.visible(label(of: $0)).width }.max() ?? 0)
+    let names = phases.map(\.phase.name).distinct
+    let labels = timeline.lanes.map(label) + names.map { store.label($0.label) }
+    let margin = min(page.width * 2 / 5, labels.map { page.visible($0).width }.max() ?? 0)
     let columns = page.width - margin - 1
     let start = coarseClockText(from)
     page.line(
       Run(blanks(margin + 1) + start + page.cell(coarseClockText(to), columns - start.count, right: true), .faint)
     )
     for lane in timeline.lanes {
-      page.line([Run(page.cell(label(of: lane), margin) + " ")] + bar(of: lane, columns, page))
+      page.line([Run(cell(of: lane, margin, page) + " ")] + bar(of: lane, columns, page))
     }
-    page.paragraph(
-      "A dot means that the log does not show the state; ? and \(page.options.ascii ? ":" : "╌") that it is only presumed.",
-      style: .faint
-    )
+    page.blank()
+    for name in names {
+      page.line([Run(page.cell(store.label(name.label), margin) + " ")] + bar(of: name, columns, page))
+    }
+    page.blank()
+    writeLegend(to: &page)
     page.heading("Changes")
     writeChanges(to: &page, margin: margin)
+  }
+
+  private func writeLegend(to page: inout TerminalPage) {
+    var line = ""
+    for fill in Fill.allCases where !phases.isEmpty || ![.phase, .open].contains(fill) {
+      let item = "\(fill.sign(page.options)) \(fill.rawValue)"
+      if line.count + item.count > page.width { page.line(Run(exchange(&line, with: ""), .faint)) }
+      line += item + "  "
+    }
+    page.line(Run(line, .faint))
+  }
+
+  private func column(_ instant: Instant, of columns: Int) -> Int {
+    let share = max(0, instant.seconds(since: from) / max(0.001, to.seconds(since: from)))
+    return min(columns - 1, Int(min(1, share) * Double(columns)))
+  }
+
+  private func caption(of bar: PhaseBar) -> String {
+    ([bar.phase.member.map(redactor.redacted)].compactMap(\.self) + bar.details).list()
+  }
+
+  /// Only a lane with one bar has a caption, as one between two bars could belong to either.
+  private func bar(of name: PhaseName, _ columns: Int, _ page: TerminalPage) -> [Run] {
+    let bars = phases.filter { $0.phase.name == name }
+    var cells = [String](repeating: " ", count: columns)
+    for bar in bars {
+      let first = column(bar.phase.from, of: columns)
+      let last = max(first, column(bar.end, of: columns))
+      for place in first...last { cells[place] = Fill.phase.sign(page.options) }
+      if bar.isOpen || bar.end > to { cells[last] = Fill.open.sign(page.options) }
+      guard bars.count == 1 else { continue }
+      for caption in [caption(of: bar), bar.details.list()] + bar.details.suffix(1) where !caption.isEmpty {
+        let text = page.visible(" \(caption) ")
+        let rooms = [last + 1..<columns, (0..<first).suffix(text.width), (first..<last).dropFirst()]
+        if let room = rooms.first(where: { $0.count >= text.width }) {
+          cells.replaceSubrange(room.prefix(text.width), with: [text.text])
+          break
+        }
+      }
+    }
+    return [Run(cells.joined(), bars.contains(where: \.isCritical) ? .critical : .warning)]
   }
 
   private func label(of lane: Lane) -> String {
     lane.subject.rawValue + (lane.member.map { " " + redactor.redacted($0) } ?? "")
   }
 
+  /// A long label loses its middle, as members' names differ at their ends.
+  private func cell(of lane: Lane, _ columns: Int, _ page: TerminalPage) -> String {
+    let label = label(of: lane)
+    let end = label.suffix(max(0, columns / 2 - page.ellipsis.count))
+    return page.cell(label.count > columns ? "\(label.prefix(columns / 2))\(page.ellipsis)\(end)" : label, columns)
+  }
+
   private func word(for span: ClusterTimeline.Span) -> String {
     (span.value.map(redactor.redacted) ?? "free") + (span.basis == .shown ? "" : "?")
   }
 
-  private func style(of value: String?, in lane: Lane) -> Style {
-    switch (lane.subject, value) {
-    case (.lock, _?), (_, "work"), (_, "primary"): .good
-    case (_, "standby"), (_, "running"), (_, "streaming"), (_, "restoring"), (_, "served"): .plain
-    case (_, "starting"), (_, "stopping"), (_, "joined"), (_, "dropped"), (.replication, "waiting"): .warning
-    default: .critical
-    }
-  }
-
   /// Where several spans share a column, trouble is drawn, so that a short outage in a long log stays visible.
   private func bar(of lane: Lane, _ columns: Int, _ page: TerminalPage) -> [Run] {
-    func column(_ instant: Instant) -> Int {
-      min(columns - 1, Int(instant.seconds(since: from) / max(0.001, to.seconds(since: from)) * Double(columns)))
-    }
     var cells = [(word: String, style: Style, isShown: Bool)?](repeating: nil, count: columns)
     for span in lane.spans {
-      let cell = (word: word(for: span), style: style(of: span.value, in: lane), isShown: span.basis == .shown)
-      for place in column(span.from)...column(span.to) where cells[place]?.style != .critical { cells[place] = cell }
+      let cell = (word: word(for: span), style: lane.style(of: span), isShown: span.basis == .shown)
+      for place in column(span.from, of: columns)...column(span.to, of: columns) where cells[place]?.style != .critical
+      { cells[place] = cell }
     }
     var (rest, runs) = (cells[...], [Run]())
     while let cell = rest.first {
       let length = rest.prefix { $0?.word == cell?.word }.count
       rest.removeFirst(length)
-      let fills = cell.map { $0.isShown ? $0.style.fill : (drawn: "╌", ascii: ":") } ?? (drawn: "·", ascii: ".")
-      let fill = page.options.ascii ? fills.ascii : fills.drawn
+      let fill = (cell.map { $0.isShown ? Fill($0.style) : .presumed } ?? .unknown).sign(page.options)
       let name = cell.map { page.visible($0.word) }.flatMap { $0.width < length ? $0 : nil }
       runs.append(
         Run(fill + (name?.text ?? "") + repeated(fill, length - 1 - (name?.width ?? 0)), cell?.style ?? .faint)
@@ -96,9 +142,28 @@ private struct TerminalLanes {
     }.sorted { $0.span.from < $1.span.from }
     let columns = min(page.width / 4, changes.map { page.visible(word(for: $0.span)).width }.max() ?? 0)
     var day = dateText(from)
+    var waiting = phases[...]
+    func writeDate(of instant: Instant) {
+      if dateText(instant) != day { page.line(Run(dateText(instant), .strong)) }
+      day = dateText(instant)
+    }
+    func writePhases(before instant: Instant?) {
+      while let bar = waiting.first, instant.map({ bar.phase.from < $0 }) ?? true {
+        waiting.removeFirst()
+        writeDate(of: bar.phase.from)
+        let lead = "\(bar.phase.from.timeOfDay)  \(page.cell(store.label(bar.phase.name.label), margin)) "
+        let text = caption(of: bar)
+        if page.isNarrow || text.isEmpty {
+          page.line(Run(lead, .strong))
+          page.paragraph(text, indent: 2)
+        } else {
+          page.item(lead, text, style: .strong)
+        }
+      }
+    }
     for (lane, span) in changes {
-      if dateText(span.from) != day { page.line(Run(dateText(span.from), .strong)) }
-      day = dateText(span.from)
+      writePhases(before: span.from)
+      writeDate(of: span.from)
       let time = span.from.timeOfDay + "  "
       let place =
         span.evidence.first.map { redactor.redacted("\($0.path == "-" ? "stdin" : $0.path):\($0.line)") } ?? ""
@@ -107,23 +172,42 @@ private struct TerminalLanes {
       let shown = place.count <= room ? place : page.ellipsis + place.suffix(max(0, room - page.ellipsis.count))
       page.line(
         Run(time, .faint),
-        Run(page.cell(label(of: lane), margin) + " "),
-        Run(page.cell(word(for: span), columns), style(of: span.value, in: lane)),
+        Run(cell(of: lane, margin, page) + " "),
+        Run(page.cell(word(for: span), columns), lane.style(of: span)),
         Run(page.isNarrow ? "" : "  " + shown, .faint)
       )
       if page.isNarrow { page.paragraph(place, indent: 2, style: .faint) }
     }
+    writePhases(before: nil)
   }
 }
 
-extension Style {
-  /// A lane can be read without colours.
-  fileprivate var fill: (drawn: String, ascii: String) {
+/// A lane can be read without colours; the raw values are the legend.
+private enum Fill: String, CaseIterable {
+  case good = "leads or works"
+  case plain = "runs"
+  case changing = "changes"
+  case broken = "fails"
+  case presumed = "presumed (?)"
+  case unknown = "not shown"
+  case phase
+  case open = "no end shown"
+
+  init(_ style: Style) {
+    let fills: [Style: Fill] = [.good: .good, .critical: .broken, .warning: .changing]
+    self = fills[style] ?? .plain
+  }
+
+  func sign(_ options: TerminalOptions) -> String {
     switch self {
-    case .good: ("═", "=")
-    case .critical: ("█", "#")
-    case .warning: ("░", "~")
-    default: ("─", "-")
+    case .good: options.ascii ? "=" : "═"
+    case .plain: options.ascii ? "-" : "─"
+    case .changing: options.ascii ? "~" : "░"
+    case .broken: options.ascii ? "#" : "█"
+    case .presumed: options.ascii ? ":" : "╌"
+    case .unknown: options.ascii ? "." : "·"
+    case .phase: options.ascii ? "*" : "■"
+    case .open: options.ascii ? ">" : "▶"
     }
   }
 }

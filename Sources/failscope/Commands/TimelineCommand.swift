@@ -16,8 +16,8 @@ struct TimelineCommand: ParsableCommand {
     abstract: "Show the states of writes, leader lock and members over time.",
     usage: "failscope timeline [<options>] [<path> ...]",
     discussion: """
-      Each cluster gets a lane for each subject, and below them every change with the line that shows it. Where no line \
-      shows a state, it is unknown.
+      Each cluster gets a lane for each subject and each phase, and below them every change with the line that shows \
+      it. Where no line shows a state, it is unknown.
 
       EXAMPLES:
         docker compose logs | failscope timeline
@@ -54,7 +54,8 @@ struct TimelineCommand: ParsableCommand {
     if run.result.isRecognised || format == .json {
       try StandardOutput.whileRead {
         try StandardOutput.write(
-          format == .json ? timelines.json(redactor).text : timelines.terminalText(options, redactor)
+          format == .json
+            ? timelines.json(redactor).text : timelines.terminalText(of: run.result.report, options, redactor)
         )
       }
     }

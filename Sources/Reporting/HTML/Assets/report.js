@@ -27,6 +27,13 @@
     copied.textContent = "Copied.";
   }
 
+  // A canvas measures text without a layout of the page.
+  const ruler = document.createElement("canvas").getContext("2d");
+  function length(text) {
+    ruler.font = `${text.matches(".name") ? 600 : 400} ${text.matches(".value") ? 11 : 12}px system-ui, sans-serif`;
+    return ruler.measureText(text.textContent).width;
+  }
+
   // Swimlanes: draw() places every part by its times, data-a and data-b, after zooming and panning.
   for (const chart of document.querySelectorAll(".chart[data-from]")) lanes(chart);
   function lanes(chart) {
@@ -53,17 +60,28 @@
           part.setAttribute("x2", end);
         } else if (part.classList.contains("value")) {
           part.setAttribute("x", start + 3);
-          if (end - start < part.textContent.length * 6.2) part.setAttribute("visibility", "hidden");
+          if (end - start < length(part) + 5) part.setAttribute("visibility", "hidden");
         } else if (part.tagName === "text") {
-          const right = plot.left + plot.width;
-          const isAtEdge = start > right - part.textContent.length * 6.6;
-          part.setAttribute("x", isAtEdge ? right - 3 : start + 3);
-          part.setAttribute("text-anchor", isAtEdge ? "end" : "start");
+          caption(part, start, end, b < view.from ? "earlier: " : a > view.to ? "later: " : "");
         } else {
           part.setAttribute("transform", `translate(${place(a)} ${part.dataset.y})`);
         }
       }
       axis();
+    }
+
+    /** In its bar, after it or before it, or else wherever it has room. */
+    function caption(part, start, end, direction) {
+      part.textContent = direction + part.dataset.text;
+      const right = plot.left + plot.width, room = squeeze(part, right - 8) + 8;
+      const x = room <= end - start ? start : end + room <= right ? end : room <= start ? start - room : Math.min(start, right - room);
+      for (const [name, value] of [["x", x + 4], ["text-anchor", "start"], ["visibility", "visible"]]) part.setAttribute(name, value);
+    }
+    function squeeze(text, most) {
+      const taken = Math.min(length(text), most);
+      text.setAttribute("textLength", taken);
+      text.setAttribute("lengthAdjust", "spacingAndGlyphs");
+      return taken;
     }
 
     function axis() {
@@ -72,19 +90,22 @@
       const step = steps.find((s) => span / s <= Math.max(3, plot.width / 105)) || 864e5 * Math.ceil(span / 864e5 / 8);
       const group = svg.querySelector(".ticks");
       group.replaceChildren();
+      let free = 0;
       for (let t = Math.ceil(view.from / step) * step; t <= view.to; t += step) {
         const line = document.createElementNS(svg.namespaceURI, "line");
         for (const [name, value] of [["x1", place(t)], ["x2", place(t)], ["y1", 18], ["y2", svg.dataset.height]]) line.setAttribute(name, value);
         line.setAttribute("class", "grid");
         const label = document.createElementNS(svg.namespaceURI, "text");
-        label.setAttribute("x", place(t));
         label.setAttribute("y", 12);
-        const right = plot.left + plot.width;
-        label.setAttribute("text-anchor", place(t) > right - 24 ? "end" : place(t) < plot.left + 24 ? "start" : "middle");
         label.setAttribute("class", "axis");
         const text = new Date(t + Number(chart.dataset.offset)).toISOString();
         label.textContent = step >= 1e3 ? text.slice(11, 19) : text.slice(11, 23);
-        group.append(line, label);
+        group.append(line);
+        const x = Math.min(place(t) - length(label) / 2, plot.left + plot.width + 10 - length(label));
+        if (x < free) continue;
+        label.setAttribute("x", x);
+        group.append(label);
+        free = x + length(label) + 8;
       }
     }
 
@@ -162,7 +183,7 @@
     // The whole outage fits at any width, with text of the same size.
     new ResizeObserver(() => requestAnimationFrame(() => {
       const width = Math.max(240, svg.parentElement.clientWidth);
-      plot.left = width < 600 ? 60 : Number(svg.dataset.left);
+      plot.left = 14 + Math.max(...[...svg.querySelectorAll(".name")].map((name) => squeeze(name, width * 0.35)));
       plot.width = width - plot.left - 10;
       svg.viewBox.baseVal.width = width;
       draw();
@@ -176,6 +197,7 @@
   const lines = data.map(([at, time, source, number, text, kind]) => (
     { at, time, source, number, text, kind, words: `${time} ${source}:${number} ${text} ${kind}`.toLowerCase() }));
   for (const name of [...new Set(lines.map((line) => line.source))].sort()) sources.add(new Option(name, name));
+  box.style.setProperty("--time", lines.reduce((most, line) => Math.max(most, line.time.length), 0) + "ch");
   const address = (line) => `#line=${encodeURIComponent(line.source)}:${line.number}@${line.at}`;
   let found = lines, chosen = null;
   function render() {

@@ -1,0 +1,34 @@
+import TestSupport
+import Testing
+
+@Suite("One picture of time")
+struct PictureTests {
+  private let sample = "samples/seed-rejoin-failed"
+
+  @Test func theLanesNameThePhasesAndTheirTimelines() throws {
+    let lines = try failscope("timeline \(sample)").output.split(separator: "\n")
+    let captions = [
+      "promotion": "pg2, 15.1 s, timeline 1 → 3", "read-only window": "pg2, 11.1 s",
+      "timeline split": "not on timeline 3",
+    ]
+    for (name, caption) in captions { #expect(lines.contains { $0.hasPrefix(name) && $0.contains(caption) }) }
+    #expect(lines.contains { $0.contains("═ leads or works") && $0.contains("█ fails") })
+  }
+
+  @Test func aPeriodHasOnlyItsPhases() throws {
+    let output = try failscope("timeline \(sample) --since 21:57:50").output
+    #expect(output.contains("promotion") && !output.contains("detection"))
+  }
+
+  @Test func thePageNamesThemToo() throws {
+    let page = try failscope("\(sample) --format html").output
+    #expect(page.contains(">promotion, 15.1 s, timeline 1 → 3<") && page.contains(">read-only window, 11.1 s<"))
+    let lanes = page.matches(of: #/class="name"[^>]*>([^<]*)/#).map(\.output.1)
+    #expect(lanes == ["pg1", "pg2", "lock", "proxy", "pooler", "clients"])
+  }
+
+  @Test func thePageHasItsTitleOnce() throws {
+    let body = try #require(failscope("\(sample) --format html").output.split(separator: "<body>").last)
+    #expect(body.ranges(of: "Failover pg1 → pg2").count == 1)
+  }
+}
