@@ -68,6 +68,15 @@ struct HTMLTests {
     #expect(html(report).contains(#/<h1><span class="badge \w+">unknown</#))
   }
 
+  @Test("A promotion gets a timeline only if the log shows that it is a new one")
+  func timelineOfPromotion() {
+    var incident = Report.failover.incidents[0]
+    #expect(incident.bars.contains { $0.timelines != nil })
+    incident.timelineFrom = nil
+    incident.timeline.removeAll { $0.kind == EventKind.timelineSelected.rawValue }
+    #expect(incident.bars.allSatisfy { $0.timelines == nil })
+  }
+
   @Test("A mark's shape tells good from bad without colour")
   func shapes() {
     let tones = [MarkTone.good, .bad, .turn, .plain]

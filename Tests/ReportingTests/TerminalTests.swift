@@ -28,7 +28,10 @@ struct TerminalTests {
   }
 
   @Test func theFirstScreenAnswersTheFiveQuestions() {
-    let screen = terminal(.failover).split(separator: "\n", omittingEmptySubsequences: false).prefix(40)
+    let screen = terminal(.failover, options: TerminalOptions(isBrief: true)).split(
+      separator: "\n",
+      omittingEmptySubsequences: false
+    ).prefix(40)
       .joined(separator: "\n")
     for text in [
       "Cause", "read-only window", "36.3 s without writes", "5 had failed", "Now", "Data lost?",

@@ -9,11 +9,37 @@ extension Incident {
     let later = remediation.filter { $0.urgency != .now && !steps.covers($0) }
     let store = report.store
     return [
-      .steps(isMain ? steps : [], title: "Next", importance: .answers, store: store), whatIfSection, impactSection,
+      .steps(isMain ? steps : [], title: "Next", importance: .answers, store: store), whatIfSection,
+      causeSection(store),
+      .findings(findings.map(withoutWordsOfPhase), title: "Findings", importance: .story, store: store), impactSection,
       downtimeSection(in: report), phaseSection(store), timelineSection(in: report),
-      .findings(findings, title: "Findings", importance: .story, store: store),
-      .steps(later, title: "What to do later", importance: .advice, store: store), causeSection(store),
+      .steps(later, title: "What to do later", importance: .advice, store: store),
     ]
+  }
+
+  /// These findings only give a phase its severity and its lines.
+  private func withoutWordsOfPhase(_ finding: Finding) -> Finding {
+    let names: [FindingCode: PhaseName] = [.noServerAvailable: .routingOutage, .poolerStuck: .poolReconnect]
+    var short = finding
+    if finding.code == .promotionStalled, downtime.contains(where: { self.phase(of: $0)?.name == .promotion }) {
+      short.summary = "See \"Where the time went\"."
+    }
+    guard
+      let phase = phases.first(where: {
+        $0.name == names[finding.code] && $0.evidence.contains(where: finding.evidence.contains)
+      })
+    else { return short }
+    short.summary = "See the phase \"\(phase.name.label)\"."
+    return short
+  }
+
+  /// The phase that is the same time as a wait, and is told with it.
+  private func phase(of wait: DowntimeSegment) -> Phase? {
+    phases.first { $0.slack == 0 && $0.from == wait.from && $0.to == wait.to && $0.duration != nil }
+  }
+
+  private func title(of phase: Phase, _ store: StoreName) -> String {
+    store.label(phase.label) + (timelines(of: phase).map { ", " + $0 } ?? "")
   }
 
   /// How long the write outage would have been with the settings of `--what-if`, wait by wait.
@@ -39,7 +65,13 @@ extension Incident {
     let text = "The answer above rests on these lines."
     let loss = Entry(lead: "data loss", style: lost.verdict.style, text: text, evidence: lost.evidence)
     let blocks: [Block] = [
-      .table(Table(titles: ["Clients saw", "Took", "When (\(zoneName))"], rows: impact.windowRows, right: [1])),
+      .table(
+        Table(
+          titles: ["Clients saw", "Took", "When (\(zoneName))"],
+          rows: impact.windowRows(besides: phases),
+          right: [1]
+        )
+      ),
       .text(impact.countsText), .table(Table(titles: ["Times", "Error"], rows: errors, right: [0])),
       .text(restText(impact.errors.count - errors.count, "other error")), .entries(lost.evidence.isEmpty ? [] : [loss]),
     ]
@@ -52,20 +84,24 @@ extension Incident {
     let end = downtime.last?.to ?? report.input.lastAt ?? start
     let length = max(0.001, end.seconds(since: start))
     let waits = zip(downtime, downtime.shares).map { segment, share in
-      let span = "\(segment.from.timeOfDay) to \(segment.to?.timeOfDay ?? "the end of the log")"
+      let phase = phase(of: segment)
+      let span =
+        "From \(clockText(segment.from, uncertainty: phase?.uncertainty ?? 0))"
+        + (segment.to == nil ? " to the end of the log" : "")
+      let isVague =
+        segment.duration != nil && impact.writeOutage.map { $0.isStartVague && $0.from == segment.from } == true
       return Entry(
-        lead: durationText(segment.duration, atLeast: nil),
-        title: "waiting for \(segment.waitingFor)",
+        lead: (isVague ? "up to " : "") + durationText(segment.duration, atLeast: nil),
+        title: "waiting for \(segment.waitingFor)" + (phase.map { " (\(title(of: $0, report.store)))" } ?? ""),
         text: ([segment.explanation] + segment.settings.map { $0.text + "." }).list(separator: " "),
-        note: span + (share.isEmpty ? "" : ", \(share) of the outage"),
+        note: span + (share.isEmpty ? "" : ", \(share) of the outage") + ".",
+        evidence: Array(phase?.evidence.prefix(1) ?? []),
         span: (segment.from.seconds(since: start) / length, (segment.to ?? end).seconds(since: start) / length)
       )
     }
     let isOver = downtime.allSatisfy { $0.duration != nil }
-    let total = durationText(impact.writeOutage?.statedDuration ?? downtime.reduce(0) { $0 + ($1.duration ?? 0) })
-    let least = impact.writeOutage?.isLowerBound != false ? "at least " : ""
     let open = isFailing(in: report) ? "writes are still failing" : "no line shows writes working again"
-    let note = isOver ? "\(least)\(total) without writes" : open
+    let note = isOver ? "" : open
     let others = (otherOutages ?? []).map { other in
       let parts = other.downtime.map { "\(durationText($0.duration, atLeast: nil)) waiting for \($0.waitingFor)" }
       return Entry(
@@ -78,12 +114,18 @@ extension Incident {
   }
 
   private func phaseSection(_ store: StoreName) -> Section {
-    let entries = phases.map { phase in
+    let told = downtime.compactMap(phase(of:))
+    let entries = phases.filter { !told.contains($0) }.map { phase in
+      let isFound =
+        phase.name == .timelineSplit && findings.contains { $0.code == .timelineSplit && $0.member == phase.member }
+      let isWaitedFor = phase.name == .detection && phase.slack == 0 && downtime.contains { $0.to == phase.to }
       let spare = phase.slack.map { ", \($0 == 0 ? "none" : durationText($0)) to spare" } ?? ""
       return Entry(
         lead: phase.tookText,
-        title: store.label(phase.label),
-        text: "\(phase.explanation) From \(clockText(phase.from, uncertainty: phase.uncertainty))\(spare).",
+        title: title(of: phase, store),
+        text: isFound || isWaitedFor ? "" : phase.explanation,
+        note:
+          "From \(clockText(phase.from, uncertainty: phase.uncertainty))\(spare)\(impact.window(of: phase)?.boundsText ?? "").",
         evidence: Array(phase.evidence.prefix(1))
       )
     }
@@ -102,15 +144,16 @@ extension Incident {
     // The summary begins with the explanation of the cause.
     let cause = Entry(
       lead: "cause",
-      title: store.label(rootCause.headline),
-      note: rootCause.component.map { "Seen in: \($0)" } ?? "",
+      title: store.label(rootCause.headline) + (rootCause.component.map { ", seen in \($0)" } ?? ""),
       evidence: rootCause.evidence
     )
-    let worse = rootCause.contributing.map { other in
-      // If a finding has the same text, the name is enough.
-      let isFound = findings.contains { $0.summary == other.explanation }
-      let text = isFound ? "" : other.explanation
-      return Entry(lead: "made worse by", title: store.words(of: other.code.rawValue), text: text)
+    // If a finding has the same text, the name is enough.
+    let found = rootCause.contributing.filter { other in findings.contains { $0.summary == other.explanation } }
+    var worse = rootCause.contributing.filter { !found.contains($0) }.map {
+      Entry(lead: "made worse by", title: store.words(of: $0.code.rawValue), text: $0.explanation)
+    }
+    if !found.isEmpty {
+      worse.append(Entry(lead: "made worse by", title: found.map { store.words(of: $0.code.rawValue) }.list()))
     }
     let rejected = rootCause.alternatives.map { other in
       let title = "\(store.words(of: other.code.rawValue)), \(percentText(other.confidence)) sure"

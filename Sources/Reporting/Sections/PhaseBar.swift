@@ -26,7 +26,8 @@ extension Incident {
     guard let new = timelineTo, let promotion = phases.last(where: { $0.name == .promotion }), promotion.to != nil
     else { return nil }
     let chooser = timeline.last { $0.kind == EventKind.timelineSelected.rawValue }?.member
-    guard chooser ?? newPrimary == promotion.member else { return nil }
+    // A primary that takes the lock back begins no timeline.
+    guard chooser ?? newPrimary == promotion.member, chooser != nil || timelineFrom != nil else { return nil }
     if phase == promotion { return "timeline \(timelineFrom.map { "\($0) → " } ?? "")\(new)" }
     return phase.name == .timelineSplit && phase.from >= promotion.from ? "not on timeline \(new)" : nil
   }

@@ -19,7 +19,7 @@ struct Section {
   /// The result in a few words.
   var note = ""
   let importance: Importance
-  let blocks: [Block]
+  var blocks: [Block]
 
   var isEmpty: Bool { blocks.allSatisfy(\.isEmpty) }
 }
@@ -54,6 +54,9 @@ struct Table {
 
 /// A finding, a cause, a step or the like.
 struct Entry {
+  /// A terminal quotes no more of its lines.
+  static let mostLines = 3
+
   /// A short label in front: a severity, an urgency or a duration.
   var lead: String
   var style = Style.plain
@@ -67,6 +70,10 @@ struct Entry {
   /// Secondary information.
   var note = ""
   var evidence: [Evidence] = []
+  /// Further evidence, which is quoted above.
+  var citations: [Evidence] = []
+  /// Whether it is something to do.
+  var isStep = false
   /// The entry's position within the outage, from 0 to 1, for formats that draw it.
   var span: (from: Double, to: Double)?
 
@@ -115,7 +122,8 @@ extension Section {
         cautions: remedy.cautions,
         commands: remedy.block,
         checks: remedy.checks,
-        note: "\(reason)More: failscope explain \(remedy.code.rawValue)"
+        note: "\(reason)More: failscope explain \(remedy.code.rawValue)",
+        isStep: true
       )
     }
     let note = "failscope runs none of these commands"

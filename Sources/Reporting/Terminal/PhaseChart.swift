@@ -1,6 +1,5 @@
 import Model
 
-private let tookColumn = 12
 /// Phases that may continue after writes work again.
 private let aftermath: Set<PhaseName> = [.rejoin, .redundancyLost, .timelineSplit, .unmanagedPrimary, .failsafe]
 
@@ -30,10 +29,10 @@ extension TerminalPage {
     let (from, to) = incident.timeAxis
     let names = ["no writes"] + incident.phases.map { store.label($0.label) }
     let labels = isNarrow ? 0 : min(24, names.map { visible($0, limit: 100).width }.max() ?? 0)
-    let columns = width - 2 - labels - 1 - tookColumn
+    let columns = width - 2 - labels - 1
     let clocks = (coarseClockText(from), coarseClockText(to))
     let axis = clocks.0 + clocks.1.leftPadded(to: columns - clocks.0.count)
-    line(Run(blanks(2 + labels + 1) + axis + "took".leftPadded(to: tookColumn), .faint))
+    line(Run(blanks(2 + labels + 1) + axis, .faint))
     let (full, light, more) = options.ascii ? ("#", ".", ">") : ("█", "░", "▶")
 
     func column(of instant: Instant, rounding: FloatingPointRoundingRule) -> Int {
@@ -41,7 +40,7 @@ extension TerminalPage {
       return Int((min(2, max(-1, share)) * Double(columns)).rounded(rounding))
     }
 
-    func row(_ label: String, _ start: Instant, _ end: Instant?, _ took: String, slack: Double? = nil, _ style: Style) {
+    func row(_ label: String, _ start: Instant, _ end: Instant?, slack: Double? = nil, _ style: Style) {
       let first = min(columns - 1, max(0, column(of: start, rounding: .down)))
       let last = end.map { min(columns, max(first + 1, column(of: $0, rounding: .up))) } ?? columns
       let isOpen = end.map { $0 > to } ?? true
@@ -52,15 +51,15 @@ extension TerminalPage {
       }
       if isNarrow { line(Run("  " + label)) }
       let name = "  " + cell(label, labels) + " "
-      line(Run(name), Run(bar.padded(to: columns), style), Run(cell(took, tookColumn, right: true)))
+      line(Run(name), Run(bar, style))
     }
 
     if let outage = incident.impact.writeOutage {
-      row("no writes", outage.from, outage.to, outage.lengthText, .strong)
+      row("no writes", outage.from, outage.to, .strong)
     }
     for phase in incident.phases {
       let style = phase.slack == 0 ? Style.critical : .plain
-      row(store.label(phase.label), phase.from, phase.to, phase.tookText, slack: phase.slack, style)
+      row(store.label(phase.label), phase.from, phase.to, slack: phase.slack, style)
     }
     paragraph("\(full) duration, \(light) time to spare, \(more) ongoing", indent: 2, style: .faint)
   }

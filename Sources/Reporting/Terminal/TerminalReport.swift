@@ -19,8 +19,7 @@ public func terminalBytes(_ report: Report, options: TerminalOptions = TerminalO
   // With a single incident, the verdict would repeat it.
   if report.incidents.count != 1 { page.verdict(report.verdict) }
   page.section(report.overview)
-  page.incidents(of: report)
-  for section in report.sections { page.section(section) }
+  page.details(of: report)
   page.footer(
     "\(report.generator.name) \(report.generator.version): \(report.input.linesText). Times are \(zoneName). To have a word "
       + "explained, run for example: failscope explain 'leader lost'"
@@ -66,33 +65,4 @@ extension TerminalPage {
     paragraph(text, style: .faint)
   }
 
-  /// Incidents are formatted in batches of this size, so that the text is not held in memory twice.
-  private static let batchSize = 64
-
-  fileprivate mutating func incidents(of report: Report) {
-    if let chosen = report.chosenIncident { return incident(at: chosen, in: report, isMain: true) }
-    let (count, main) = (report.incidents.count, report.mainIncidentIndex)
-    for first in stride(from: 0, to: count, by: Self.batchSize) {
-      let pages = parallelMap(count: min(count - first, Self.batchSize), threads: options.threads) { [options] index in
-        var page = TerminalPage(options: options, isFirst: false)
-        page.incident(at: first + index, in: report, isMain: first + index == main)
-        return page
-      }
-      for page in pages { append(page) }
-    }
-  }
-
-  private mutating func incident(at index: Int, in report: Report, isMain: Bool) {
-    let incident = report.incidents[index]
-    blank()
-    line(
-      Run(report.incidents.count > 1 ? "INCIDENT \(index + 1)" : "INCIDENT", .strong),
-      Run("  \(report.store.words(of: incident.kind.rawValue)), "),
-      Run("\(incident.severity.rawValue), \(incident.status.rawValue)", incident.severity.style),
-      Run("  \(incident.id)", .faint)
-    )
-    rule(double: true)
-    summary(IncidentSummary(at: index, in: report, beforeSteps: isMain && !report.steps.isEmpty))
-    for section in incident.sections(in: report, isMain: isMain) { self.section(section) }
-  }
 }

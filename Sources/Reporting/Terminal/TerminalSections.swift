@@ -1,3 +1,5 @@
+import Model
+
 extension TerminalPage {
   mutating func section(_ section: Section) {
     guard !section.isEmpty else { return }
@@ -29,7 +31,9 @@ extension TerminalPage {
     let isTitled = !entry.title.isEmpty
     let lead = entry.lead.padded(to: column)
     item(lead, isTitled ? entry.title : entry.text, style: entry.style, textStyle: isTitled ? .strong : .plain)
-    if isTitled { paragraph(entry.text, indent: indent, most: 10) }
+    let cited = entry.citations.isEmpty ? "" : "(\(entry.citations.map(\.place).list()) above)"
+    let rest = [isTitled ? entry.text : "", entry.note, cited].filter { !$0.isEmpty }.list(separator: " ")
+    if isTitled { paragraph(rest, indent: indent, most: 18) }
     for caution in entry.cautions {
       // A hanging indent after the first word.
       let word = caution.prefix { $0 != " " } + " "
@@ -37,8 +41,8 @@ extension TerminalPage {
       item(blanks(indent) + word, text, style: .warning, textStyle: .warning, most: 20)
     }
     for text in entry.commands { command(text, indent: indent) }
-    for check in entry.checks { paragraph("Check: \(check)", indent: indent, most: 4) }
-    paragraph(entry.note, indent: indent, style: .faint, most: 8)
-    evidence(entry.evidence, indent: indent)
+    for check in entry.checks { paragraph("Check: \(check)", indent: indent) }
+    if !isTitled { paragraph(rest, indent: indent, style: .faint, most: 8) }
+    evidence(entry.evidence, indent: indent, most: Entry.mostLines)
   }
 }

@@ -7,13 +7,25 @@ extension Impact {
     return "Failed writes: \(writes). Failed reads: \(reads). Two members writable at once: \(dualPrimary.label)."
   }
 
-  /// Every window with its name, length and span, as table rows.
-  var windowRows: [[String]] {
-    let windows = [
-      ("no writes", [writeOutage] + otherWriteOutages), ("no reads", [readOutage] + otherReadOutages),
-      ("writes refused as read-only", [readOnlyWindow]), ("proxy without a server", [routingOutage]),
-    ]
-    return windows.flatMap { name, all in all.compactMap(\.self).map { [name, $0.lengthText, $0.spanCell] } }
+  /// The window that is the same time as a phase.
+  func window(of phase: Phase) -> ImpactWindow? {
+    let window = phase.name == .routingOutage ? routingOutage : phase.name == .readOnlyWindow ? readOnlyWindow : nil
+    return window?.from == phase.from && window?.to == phase.to ? window : nil
+  }
+
+  /// Every window with its name, length and span, as table rows; one that is also a phase is told there.
+  func windowRows(besides phases: [Phase]) -> [[String]] {
+    let told = phases.compactMap(window)
+    func untold(_ window: ImpactWindow?) -> [ImpactWindow?] { told.contains { $0 == window } ? [] : [window] }
+    func cells(_ windows: [ImpactWindow?]) -> [[String]] {
+      windows.compactMap(\.self).map { [$0.lengthText, $0.spanCell] }
+    }
+    let writes = cells([writeOutage] + otherWriteOutages)
+    let reads = cells([readOutage] + otherReadOutages)
+    var rows = writes.map { [reads.contains($0) ? "no writes or reads" : "no writes"] + $0 }
+    rows += reads.filter { !writes.contains($0) }.map { ["no reads"] + $0 }
+    rows += cells(untold(readOnlyWindow)).map { ["writes refused as read-only"] + $0 }
+    return rows + cells(untold(routingOutage)).map { ["proxy without a server"] + $0 }
   }
 }
 
@@ -34,10 +46,12 @@ extension ImpactWindow {
     let span =
       end.map { isOpenAtStart ? "before \(clock(from)) to \($0)" : "\(clock(from)) to \($0)" }
       ?? "since \(clock(from)), no end in the log"
-    var text = "\(span), \(observedBy.label)"
-    if let minimum, let maximum, maximum - minimum >= 0.1 {
-      text += "; between \(durationText(minimum)) and \(durationText(maximum))"
-    }
-    return text
+    return "\(span), \(observedBy.label)\(boundsText)"
+  }
+
+  /// The bounds of its length, as the end of a sentence.
+  var boundsText: String {
+    guard let minimum, let maximum, maximum - minimum >= 0.1 else { return "" }
+    return "; between \(durationText(minimum)) and \(durationText(maximum))"
   }
 }
