@@ -22,6 +22,7 @@ struct ExitStatusTests {
     Case(line: "schema", status: 0),
     Case(line: "", status: 1, complaint: "the input is empty"),
     Case(line: "analyze -", status: 1, complaint: "the input is empty"),
+    Case(line: "lab/conf/patroni.yml lab/conf/haproxy.cfg", status: 1, complaint: "no log. Run 'failscope audit'"),
     Case(line: "analyze -", input: .text("what is this?\n"), status: 1, complaint: "the only line was not recognised"),
     Case(
       line: "analyze -",

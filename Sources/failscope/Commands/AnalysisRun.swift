@@ -132,10 +132,11 @@ struct AnalysisRun {
     guard result.isRecognised else {
       // An archive or a binary file has no lines either, and the warning about it has been printed.
       if isEmpty, isIncomplete { throw ExitStatus.notAnalyzed }
+      guard isEmpty else { throw Failure(result.refusal) }
       throw Failure(
-        isEmpty
+        result.configuration == nil
           ? "the input is empty. Give the logs of Patroni, PostgreSQL, etcd, HAProxy or PgBouncer; 'failscope audit' judges their configuration."
-          : result.refusal
+          : "the input has configuration, but no log. Run 'failscope audit' on it, or add the logs."
       )
     }
     if isIncomplete { throw ExitStatus.notAnalyzed }
