@@ -311,6 +311,26 @@ struct TailRunTests {
     )
   }
 
+  @Test("a docker-compose that starts slowly is used where docker has no compose")
+  func slowStandalone() throws {
+    let scratch = try ScratchDirectory()
+    let script = """
+      #!/bin/sh
+      [ "$1" = version ] && exec sleep 12
+      echo 'pg2  | 2025-08-10T21:57:43.740Z 2025-08-10 21:57:43,740 INFO: promoted self to leader by acquiring session lock'
+      exec sleep 60
+      """
+    _ = try scratch.writeProgram(script, to: "docker-compose")
+    _ = try scratch.writeProgram("#!/bin/sh\nexit 1\n", to: "docker")
+    let run = try RunningProgram(
+      ["tail", "--compose", "--format", "ndjson"],
+      environment: ["PATH": "\(scratch.url.path):/usr/bin:/bin"],
+      hasInput: false
+    )
+    #expect(run.waitFor("leader.acquired"))
+    #expect(run.end(SIGINT) == 0)
+  }
+
   @Test("metrics are served on the loopback address")
   func metrics() throws {
     let port = 20_000 + Int(getpid()) % 20_000

@@ -14,8 +14,12 @@ extension ComposeFollower.Command {
   var standalone: Self? {
     guard !isStandalone, program == "docker",
       !ShortProgram.run(program, ["compose", "version"], seconds: 5).isSuccess,
-      ShortProgram.run("docker-compose", ["version"], seconds: 5).isSuccess
+      let other = ChildProcess(program: "docker-compose", arguments: ["version"])
     else { return nil }
+    defer { other.stop() }
+    other.wait(seconds: 5)
+    // One that is still starting is installed, too.
+    guard case .exited(0) = other.end ?? .exited(0) else { return nil }
     return Self(program: "docker-compose", isStandalone: true, projectOptions: projectOptions, since: since)
   }
 }
