@@ -28,6 +28,7 @@ public struct AnalysisOptions: Sendable {
   public var keepsSightings = false
   /// Whether the result has the timelines, whose memory grows with the number of changes.
   public var keepsTimelines = false
+  package var keepsOutlook = false
   /// Whether the lines near the period are analysed, too, as the caller counts only the parts of spans inside it.
   package var cutsSpans = false
   /// Whether an incident that was going on at `since` is reported from its start.

@@ -23,6 +23,8 @@ public struct AnalysisResult: Sendable {
   var pasts: [Past] = []
   /// Of the last period, in the cluster that is worst off.
   var grounds = Grounds()
+  /// Of the same cluster; nil without `AnalysisOptions.keepsOutlook`.
+  package internal(set) var outlook: Outlook?
   /// For reading the same lines again.
   var reading: (plan: InputPlan, catalogue: ParserCatalogue)?
   var sourceReports = SourceReports()

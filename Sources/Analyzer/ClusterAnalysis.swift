@@ -152,10 +152,16 @@ struct ClusterAnalysis {
     lines.addSteps(to: &report)
     report.completePlan(context)
     let entries = zip(description.sources, log.coverage).map(SourceReports.Entry.init)
+    let outlook =
+      options.keepsOutlook
+      ? Outlook(of: log, sources: summaries(of: counts.classified.tallies), after: past.chain) : nil
+    // A long silence follows all but the last stretch.
+    past.chain = isLast ? outlook?.chain : nil
     let result = AnalysisResult(
       report: whole(),
       timelines: options.keepsTimelines ? [log.observations.timeline(named: log.cluster.name, writes: log.writes)] : [],
       grounds: grounds,
+      outlook: outlook,
       sourceReports: SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
     )
     past.add(report, on: log, context)

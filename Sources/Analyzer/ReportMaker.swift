@@ -188,9 +188,10 @@ public struct ReportMaker: Sendable {
       (report.incidents.contains { $0.status != .resolved } ? 1 : 0, report.verdict.status.gravity)
     }
     var grounds = Grounds()
+    var outlook: Outlook?
     if let part = parts.max(by: { gravity($0.report) < gravity($1.report) }) {
       let worst = part.report
-      grounds = part.grounds
+      (grounds, outlook) = (part.grounds, part.outlook)
       grounds.logs = parts.count
       whole.verdict = Verdict(on: worst, grounds)
       whole.plan = worst.plan
@@ -208,7 +209,8 @@ public struct ReportMaker: Sendable {
     var result = AnalysisResult(
       report: whole,
       events: parts.flatMap(\.events).sorted { $0.at < $1.at },
-      grounds: grounds
+      grounds: grounds,
+      outlook: outlook
     )
     for part in parts { result.sourceReports.add(part.sourceReports) }
     result.timelines = parts.flatMap(\.timelines)

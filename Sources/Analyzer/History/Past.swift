@@ -21,6 +21,8 @@ struct Past: Sendable {
   private var isBeforeSilence = false
   /// It has the incidents that began before this instant, although their last lines may still be held.
   var boundary = Window.always.from
+  /// Only for the live screen.
+  var chain: Chain?
   /// The number of incidents that are no longer listed.
   var retired = 0
 

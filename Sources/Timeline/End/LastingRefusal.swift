@@ -36,7 +36,7 @@ extension Observations {
   }
 
   /// Only for reasons that all clients meet; wrong passwords are their own mistakes.
-  private var poolerRefusal: String? {
+  var poolerRefusal: String? {
     let reasons: [Reason] = [.tooMany, .waitTimeout, .loginTimeout, .serverLogin]
     return lastOfPooler(poolers.clientsFailed.within(recently).filter { reasons.contains($0.reason ?? .other) }).map {
       let whose = poolers.lacksDatabase($0) ? " of the missing database \($0[.database] ?? "")" : ""
@@ -44,7 +44,7 @@ extension Observations {
     }
   }
 
-  private var poolerWithoutServer: String? {
+  var poolerWithoutServer: String? {
     let failures = poolers.failedAttempts.within(recently).map(\.by)
     guard let last = lastOfPooler(failures), goesOn(failures),
       poolers.serverConnected.last.map({ $0.index < last.index }) ?? true
@@ -53,7 +53,7 @@ extension Observations {
     return "\(name(of: last.source)) could not connect to the server\(database) until \(last.at.timeOfDay)"
   }
 
-  private var proxyRefusal: String? {
+  var proxyRefusal: String? {
     let sessions = occurrences.of(.proxySessionEnded, in: recently)
     let failed = Dictionary(grouping: sessions.filter { $0.reason != nil && !proxies.isForeign($0) }) { $0[.backend] }
     let leader = leadership.terms.last?.member

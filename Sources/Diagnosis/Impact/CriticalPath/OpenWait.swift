@@ -41,6 +41,24 @@ struct OpenWait {
     return facts.refusedWrites?.on(member, nil)?.last.at ?? writable > writable ? nil : member
   }
 
+  /// The open phase in which the primary is ready and routed to, but clients still fail.
+  var clientRecovery: Phase? {
+    let times = facts.milestones
+    guard primary != nil, facts.writesAtEnd == .fail, times.clientRecoveredAt == nil,
+      times.routedAt != nil || facts.proxies.transitions.isEmpty,
+      let ready = [times.writableAt, times.routedAt].compactMap(\.self).max()
+    else { return nil }
+    return Phase(
+      name: .clientRecovery,
+      from: ready,
+      minimum: max(0, facts.lastAt.seconds(since: ready)),
+      uncertainty: 0,
+      slack: 0,
+      explanation: "The primary is available again, but no client's write has succeeded yet.",
+      evidence: []
+    )
+  }
+
   /// The next step on the clients' way to a writable primary.
   private func step(to member: String) -> String {
     if facts.draft.all(.poolerDown).contains(where: { $0.window.to == nil }) { return "the pooler to start" }

@@ -1,0 +1,46 @@
+package import Model
+
+/// The wait for the lock of a lost primary.
+///
+/// Reports have this phase only after a takeover, since the primary may still come back and keep its lock.
+package struct LockWait: Sendable {
+  package var phase: Phase
+  package let expiresAt: Instant
+  /// Nil if the log or the configuration states `ttl`.
+  package let assumedTTL: Double?
+
+  /// After other faults, Patroni runs on and renews or releases its lock.
+  private static let losses: [RootCauseCode] = [
+    .containerStopped, .hostLost, .patroniStalled, .patroniStopped, .networkPartition,
+  ]
+
+  init?(in incident: Incident, _ facts: IncidentFacts, settings: [ObservedSetting]) {
+    guard incident.kind == .primaryOutage, Self.losses.contains(incident.rootCause.code),
+      facts.isManagerShown, facts.manager.hasLock, !facts.isPaused, let holder = facts.oldPrimary,
+      facts.lock.spans.last(where: { $0.state != .free })?.state == .held(by: holder)
+    else { return nil }
+    let fault = facts.milestones.faultAt ?? facts.start
+    let agent = facts.agents[holder]
+    let round = agent?.lastRound()?.at ?? fault
+    guard round <= fault + Slack.stamp, agent?.starts.last?.at ?? fault <= fault else { return nil }
+    let setting = settings.last { $0.setting == "ttl" }
+    let stated = setting?.value.flatMap(Double.init)
+    let ttl = stated ?? min(max(facts.timing.ttl, setting?.lower ?? 0), setting?.upper ?? .infinity)
+    let free = facts.lock.spans.last.flatMap { $0.state == .free ? max(fault, $0.from) : nil }
+    // Patroni may be set to leave repeated heartbeats out.
+    expiresAt = max(round, fault - facts.timing.round) + ttl
+    assumedTTL = stated == nil ? ttl : nil
+    phase = Phase(
+      name: .detection,
+      member: holder,
+      from: fault,
+      to: free,
+      duration: free?.seconds(since: fault),
+      minimum: free == nil ? max(0, facts.lastAt.seconds(since: fault)) : nil,
+      uncertainty: 0,
+      slack: 0,
+      explanation: "No other member can take over until the leader lock is free.",
+      evidence: []
+    )
+  }
+}

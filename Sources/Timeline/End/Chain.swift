@@ -1,0 +1,165 @@
+package import Model
+
+/// The end of the tracks of all that a write depends on.
+package struct Chain: Hashable, Sendable {
+  package enum Health: Sendable {
+    case broken, unknown, working
+  }
+
+  package struct Part: Hashable, Sendable {
+    package var name: String
+    package var health: Health
+    /// Its role or its trouble.
+    package var note = ""
+  }
+
+  /// Client, pooler and proxy, as far as they have logs.
+  package var way: [Part] = []
+  package var members: [Part] = []
+  /// The members of the DCS; a part without a name is the DCS as a whole.
+  package var store: [Part] = []
+  /// The last state of each member of the DCS, which may then log nothing for days.
+  package var storeStates: [String: Health] = [:]
+}
+
+/// Reads the chain off the tracks.
+package struct ChainReader {
+  private let observations: Observations
+  private let writes: WritesTrack
+  private let end: EndState
+  private let cluster: Cluster
+  private let programs: [(source: SourceID, component: Component)]
+  private let storeStates: [String: Chain.Health]
+
+  /// `programs` include those whose events are no longer held, and `earlier` is the chain before the held events.
+  package init(
+    _ observations: Observations,
+    writes: WritesTrack,
+    end: EndState,
+    cluster: Cluster,
+    programs: [(source: SourceID, component: Component)],
+    earlier: Chain?
+  ) {
+    let states = observations.store.members.tracks.mapValues { spans -> Chain.Health in
+      spans.last?.state == .down ? .broken : spans.last?.state == .running ? .working : .unknown
+    }
+    storeStates = states.merging(earlier?.storeStates ?? [:]) { own, _ in own }
+    (self.observations, self.writes, self.end, self.cluster) = (observations, writes, end, cluster)
+    self.programs = programs.filter { !observations.foreignServices.contains(observations.name(of: $0.source)) }
+  }
+
+  package var chain: Chain {
+    let between = observations.poolers.members.isEmpty ? [pooler, proxy] : [proxy, pooler]
+    return Chain(
+      way: ([client] + between).compactMap(\.self),
+      members: cluster.members.map(part).sorted { $0.name < $1.name },
+      store: store,
+      storeStates: storeStates
+    )
+  }
+
+  // MARK: - The way to the primary
+
+  private var client: Chain.Part? {
+    let clients = observations.clients
+    let lines = [clients.writesSucceeded.last, clients.writesFailed.last].compactMap(\.self)
+    let others = clients.outsiders.clients.filter { $0.value.use != .unrelated }.keys
+    let names = Set((lines.map(\.source) + others).map(observations.name))
+    guard !names.isEmpty else { return nil }
+    let isWriting = clients.writesSucceeded.last.map { observations.lastAt <= $0.at + clients.longestPause } ?? false
+    return Chain.Part(
+      name: observations.sources.count > 1 ? names.only ?? "clients" : "clients",
+      health: writes.atEnd == .fail ? .broken : end.doWritesWork && isWriting ? .working : .unknown
+    )
+  }
+
+  private var pooler: Chain.Part? {
+    let poolers = observations.poolers
+    let isDown = poolers.downs.contains { $0.window.to == nil && poolers.members[$0.by.source] == nil }
+    let refuses = observations.poolerRefusal ?? observations.poolerWithoutServer != nil
+    return part(.pooler, .pooler, isBroken: isDown || refuses || observations.openPause != nil, isBack: false)
+  }
+
+  private var proxy: Chain.Part? {
+    let proxies = observations.proxies
+    let isClosed = proxies.withoutServer.contains { $0.window.to == nil } || observations.proxyRefusal != nil
+    let outage = writes.outages.last.flatMap { $0.window.to == nil ? $0.window : nil }
+    let leader = end.members.first { $0.part == .leader }?.name
+    let last = outage.flatMap { proxies.transitions.within($0).last { proxies.isForWrites($0, to: leader ?? "") } }
+    return part(.proxy, .route, isBroken: isClosed, isBack: last?.isUp == true)
+  }
+
+  /// A program that hangs logs nothing, so the lack of a break counts only while writes work.
+  private func part(_ role: ComponentRole, _ link: Link, isBroken: Bool, isBack: Bool) -> Chain.Part? {
+    guard let name = programs.first(where: { $0.component.role == role })?.component.name else { return nil }
+    let isBroken =
+      isBroken || writes.breaks.contains { $0.link == link && $0.window.to == nil }
+      || observations.lostEntrance.flatMap(observations.entrance) == role
+    return Chain.Part(name: name, health: isBroken ? .broken : end.doWritesWork || isBack ? .working : .unknown)
+  }
+
+  // MARK: - Members
+
+  private func part(of member: Member) -> Chain.Part {
+    let tracks = end.members.first { $0.name == member.name }
+    let (health, note): (Chain.Health, String) =
+      switch member.stateAtEnd {
+      case .stopped: (.broken, "stopped")
+      case .unreachable: (.broken, "does not answer")
+      case .startFailed: (.broken, "does not start")
+      case .diverged: (.broken, "diverged")
+      case .unknown:
+        (.unknown, tracks?.server?.current.flatMap { [.starting, .stopping].contains($0) ? $0.rawValue : nil } ?? "")
+      case .running, .streaming: tracks.map(work) ?? (.unknown, "")
+      }
+    return Chain.Part(name: member.name, health: health, note: note)
+  }
+
+  private func work(of member: MemberEnd) -> (Chain.Health, String) {
+    guard let server = member.server?.current else { return (.unknown, "") }
+    let role = server.rawValue
+    if member.dcs != nil { return (.broken, "\(role), no DCS") }
+    if cutOff.contains(member.name) { return (.unknown, "\(role), DCS errors") }
+    if let agent = member.agent?.value {
+      let word = agent == .detached ? "killed" : agent.rawValue
+      return (agent == .silent ? .unknown : .broken, "\(role), \(end.agentName) \(word)")
+    }
+    if member.condition == .primary { return (.broken, "primary, not the leader") }
+    if member.part == .leader {
+      if server == .standby {
+        return end.isAtWork && !end.doWritesWork ? (.working, "standby leader") : (.unknown, "leader, read-only")
+      }
+      let open = writes.breaks.filter { $0.window.to == nil }.map(\.link)
+      if open.contains(.synchrony) { return (.broken, "\(role), commits wait") }
+      // Clients are the first to notice a lost primary.
+      let isElsewhere = !open.isEmpty && open.allSatisfy { $0 == .pooler || $0 == .route }
+      return (end.doWritesWork || isElsewhere ? .working : .unknown, role)
+    }
+    if member.replication?.value == .broken { return (.unknown, "\(role), not streaming") }
+    return (server == .running ? .unknown : .working, role)
+  }
+
+  // MARK: - The DCS
+
+  private var cutOff: [String] {
+    observations.storeAtEnd.cutOff.filter { name in
+      !end.members.contains { $0.name == name && $0.agent?.value == .stopped }
+    }
+  }
+
+  private var store: [Chain.Part] {
+    let history = observations.store
+    let lacksQuorum = history.withoutQuorum.contains { $0.window.to == nil }
+    let refuses = observations.storeAtEnd.refusal != nil
+    let names = programs.filter { $0.component.role == .dcs }.map { observations.name(of: $0.source) }
+    // A member is only presumed to run, which failing requests put into doubt.
+    let presumed: Chain.Health = cutOff.isEmpty && !lacksQuorum ? .working : .unknown
+    let members = Set(names).union(history.members.tracks.keys).sorted().map { name in
+      Chain.Part(name: name, health: storeStates[name] == .working ? presumed : storeStates[name] ?? .unknown)
+    }
+    guard !lacksQuorum, !refuses else {
+      return members + [Chain.Part(name: "", health: .broken, note: lacksQuorum ? "no quorum" : "refuses requests")]
+    }
+    return members.isEmpty && cluster.dcs != nil ? [Chain.Part(name: "", health: .unknown, note: "no log")] : members
+  }
+}
