@@ -21,10 +21,22 @@ struct OpenPipeTests {
     let lines =
       "head -n 40 \(failover); until [ -e \(scratch.path("go")) ]; do sleep 0.1; done; tail -n +41 \(failover)"
     try session.type("{ \(lines); } | failscope --fail-on incident; echo status $?", "Enter")
-    #expect(try session.screen(with: "q quit").contains("EVENTS"))
+    #expect(try session.screen(with: "pg1 ✗").contains("q quit"))
     _ = try scratch.write("", to: "go")
     let screen = try session.screen(with: "status 2")
     #expect(screen.contains(try failscope("--width 100 \(failover)").output + "status 2"))
+  }
+
+  @Test("it and tail show the chain and the timeline, and the lines after a key", arguments: ["", "tail"])
+  func screen(command: String) throws {
+    let session = try TmuxSession()
+    try session.type("tail -n +1 -f \(failover) | failscope \(command) --ascii", "Enter")
+    let screen = try session.screen(with: "36.3 s")
+    #expect(screen.contains("monitor ok -- pgbouncer ok -- haproxy ok -+- pg1 X stopped"))
+    #expect(screen.contains(/#+\.* +detection/) && !screen.contains("no action"))
+    #expect(screen.unicodeScalars.allSatisfy { $0.isASCII })
+    try session.type("l")
+    #expect(try session.screen(with: "LINES").contains("no action"))
   }
 
   /// Recorded with `docker compose logs -f`, begun before and during one failover of docker-compose.yml.

@@ -1,3 +1,4 @@
+import Diagnosis
 import Model
 @testable import Live
 import TestSupport
@@ -29,13 +30,10 @@ struct RunningFailoverTests {
     let run = try run(through: "pg2        | 2025-08-10 21:57:33,834")
     let open = try #require(run.analysis.state.open.last)
     #expect(open.incident.kind == .primaryOutage)
-    let wait = try #require(
-      CurrentWait.find(in: open.incident, settings: run.analysis.state.report?.settingsObserved ?? [])
-    )
-    #expect(wait.subject == "the leader lock to expire")
-    #expect(wait.since == Instant(rfc3339: "2025-08-10T21:57:23.629Z"))
-    #expect(wait.atMost == 30)
-    #expect(wait.isAssumed)
+    let wait = try #require(run.analysis.state.outlook?.lockWait)
+    #expect(wait.phase.from == Instant(rfc3339: "2025-08-10T21:57:23.629Z"))
+    #expect(wait.expiresAt == Instant(rfc3339: "2025-08-10T21:57:51.333Z"))
+    #expect(wait.assumedTTL == 30)
   }
 
   @Test("when the new leader has the lock, its promotion is waited for")
@@ -43,8 +41,8 @@ struct RunningFailoverTests {
     let run = try run(through: "pg2        | 2025-08-10 21:57:50,639")
     let open = try #require(run.analysis.state.open.last)
     #expect(open.incident.kind == .failover)
-    #expect(CurrentWait.find(in: open.incident, settings: [])?.subject == "pg2 to finish its promotion")
-    #expect(open.runningPhases.contains { $0.name == .promotion && $0.member == "pg2" })
+    #expect(run.analysis.state.outlook?.lockWait == nil)
+    #expect(open.incident.phases.contains { $0.name == .promotion && $0.member == "pg2" && $0.to == nil })
   }
 
   @Test("one incident is reported, under one name, with rising revisions, although kind and start change")

@@ -18,6 +18,8 @@ public struct AnalysisPass: Sendable {
 
   public struct Outcome: Sendable {
     let result: AnalysisResult
+    /// With secrets hidden.
+    let outlook: Outlook?
     /// In seconds.
     let duration: Double
     /// The events to evict; nil if there are not too many.
@@ -46,12 +48,27 @@ public struct AnalysisPass: Sendable {
     result.report = redacted(result.report)
     return Outcome(
       result: result,
+      outlook: result.outlook.map(redacted),
       duration: (ContinuousClock.now - start) / .seconds(1),
       cut: cut,
       generations: generations,
       ranges: merged.ranges,
       places: result.places(of: events)
     )
+  }
+
+  private func redacted(_ outlook: Outlook) -> Outlook {
+    var hidden = outlook
+    for parts in [\Chain.way, \.members, \.store] {
+      for (index, part) in outlook.chain[keyPath: parts].enumerated() {
+        hidden.chain[keyPath: parts][index].name = redactor.redacted(part.name)
+      }
+    }
+    hidden.lockWait?.phase.member = outlook.lockWait?.phase.member.map { redactor.redacted($0) }
+    for (id, phase) in outlook.pendingPhases {
+      hidden.pendingPhases[id]?.member = phase.member.map { redactor.redacted($0) }
+    }
+    return hidden
   }
 
   /// Keeps the ids, because the history and the tracker know the same incident by its id.

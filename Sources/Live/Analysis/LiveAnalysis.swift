@@ -56,7 +56,9 @@ public struct LiveAnalysis: ~Copyable {
   public init(catalogue: ParserCatalogue, options: LiveOptions) {
     self.options = options
     self.catalogue = catalogue
-    maker = ReportMaker(catalogue: catalogue, options: options.analysis)
+    var analysis = options.analysis
+    analysis.keepsOutlook = true
+    maker = ReportMaker(catalogue: catalogue, options: analysis)
     redactor = Redactor(plan: RedactionPlan(showsSecrets: options.showsSecrets))
     history = History(window: options.eventLimit, wholeIncidents: .max)
     schedule = PassSchedule(options)
@@ -122,7 +124,7 @@ public struct LiveAnalysis: ~Copyable {
       guard event.isTold else { return at }
       isNotable = isNotable || !message.isRoutine
       guard options.analysis.since.map({ at >= $0 }) ?? true else { return at }
-      state.note(message, now: clock.latest ?? at)
+      state.note(message)
       messages.append(.event(message))
       return at
     }
@@ -231,6 +233,7 @@ public struct LiveAnalysis: ~Copyable {
       uniquingKeysWith: { first, _ in first }
     )
     state.report = report
+    state.outlook = outcome.outlook
     state.report?.input.warnings = warnings + report.input.warnings
     let messages = corrections(outcome) + incidentChanges(outcome)
     state.passDuration = outcome.duration

@@ -34,11 +34,6 @@ public struct TrackedIncident: Sendable, Hashable, Codable {
     id = incident.id
     self.incident = incident
   }
-
-  /// The ongoing phases, the latest first.
-  var runningPhases: [Phase] {
-    isClosed ? [] : incident.phases.filter { $0.to == nil }.sorted { $0.from > $1.from }
-  }
 }
 
 /// Identifies a phase of an incident.

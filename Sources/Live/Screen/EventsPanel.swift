@@ -30,7 +30,7 @@ struct EventsPanel {
     let only = screen.view.component.map { "only \($0), " } ?? ""
     let unrecognized = screen.state.unrecognizedLines
     let rest = unrecognized > 0 ? ", \(unrecognized) not recognised" : ""
-    return screen.heading("EVENTS", "\(only)\(count) shown, \(screen.state.lines) lines read\(rest)")
+    return screen.heading("LINES", "\(only)\(count) shown, \(screen.state.lines) lines read\(rest)")
   }
 
   private func line(_ event: LiveEvent, isChosen: Bool) -> ScreenLine {
@@ -62,6 +62,8 @@ struct EventsPanel {
     if event.event[.pointer] != nil, let peer = event.event[.peer], let found = text.firstRange(of: "@\(peer) ") {
       return String(text[found.upperBound...])
     }
+    // In etcd's records, the message stands behind time, logger and caller.
+    if text.hasPrefix("{"), let key = text.firstRange(of: #""msg":"#) { return String(text[key.upperBound...]) }
     let beginning = text.prefix(72)
     for (start, end) in prefixes where beginning.hasPrefix(start) {
       if let found = beginning.firstRange(of: end) { return String(text[found.upperBound...]) }

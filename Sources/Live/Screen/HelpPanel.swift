@@ -6,17 +6,19 @@ struct HelpPanel {
 
   private static let entries: [(key: String, meaning: String)] = [
     ("q", "quit, or go back from another page"),
-    ("space, p", "pause and resume the list of events"),
-    ("↑ ↓ PgUp PgDn", "select an event, or scroll a long page; Home, End"),
-    ("e, Enter", "show the whole line of the selected event, and its fields"),
-    ("i", "show the whole incident: phases, findings, what to do"),
-    ("n, N", "show the next or the previous incident"),
-    ("c", "show one component's events, then the next one's, then all"),
+    ("↑ ↓ PgUp PgDn", "scroll, or select a log line; also Home and End"),
+    ("n, N", "show the next or the previous incident; Esc: the current one"),
+    ("i", "show the full report on the incident"),
+    ("l", "show the latest log lines"),
+    ("space, p", "pause and resume the log lines"),
+    ("e, Enter", "show the selected line whole, with its fields"),
+    ("c", "show one component's lines, then the next one's, then all"),
     ("s", "save the report to a file"),
     ("?, h", "show this page"),
     ("", ""),
-    ("clients", "▪ writes work   ! some fail   x all fail   · no lines"),
-    ("▶", "holds the leader lock"),
+    ("✓", "works, as far as the logs show"),
+    ("✗", "fails"),
+    ("?", "in doubt, or the logs do not show it"),
     ("times", zoneName),
   ]
 

@@ -1,3 +1,4 @@
+import Diagnosis
 import Model
 import Reporting
 
@@ -18,65 +19,111 @@ public struct LiveScreen {
   let size: ScreenSize
   /// The log time that the screen describes: that of the last line if the logs are stale.
   let now: Instant?
+  /// As of `now`, with the incident to show.
+  private let report: Report?
+  /// On the current incident, whichever is shown.
+  private let current: FirstScreen?
+  private let options: TerminalOptions
 
   public init(state: LiveState, view: ViewState, size: ScreenSize) {
     self.state = state
     self.view = view
     self.size = size
     now = state.staleness == nil ? [state.now, state.latest].compactMap { $0 }.max() : state.latest
+    let options = TerminalOptions(width: size.columns, color: true, ascii: view.isASCII, isBrief: true)
+    var report = state.report?.grown(to: now, with: state.outlook?.pendingPhases ?? [:])
+    report?.chosenIncident = state.currentIndex
+    current = report.map { FirstScreen($0, options: options) }
+    report?.chosenIncident = view.incidentIndex(in: state)
+    (self.report, self.options) = (report, options)
   }
 
   /// The lines of the screen, one for each row.
   public var lines: [ScreenLine] {
     let room = room
-    let body = (view.page == .overview ? overview(room) : scrolled(longPage, to: room)).prefix(room)
-    return title + body + Array(repeating: line(), count: room - body.count) + footer
+    let body =
+      view.page == .lines ? EventsPanel(screen: self).lines(room) : longPage.part(from: view.scrolledLines, room: room)
+    return head + (body + Array(repeating: line(), count: room)).prefix(room) + footer
   }
 
-  /// All lines of a page that may be longer than the screen.
-  private var longPage: [ScreenLine] {
+  /// The rows between the head and the footer.
+  var room: Int { size.rows - head.count - footer.count }
+
+  /// What does not scroll; on a low screen, the chain does.
+  private var head: [ScreenLine] { title + (isChainFixed && [.overview, .lines].contains(view.page) ? chain : []) }
+
+  private var isChainFixed: Bool { title.count + chain.count <= size.rows / 2 - 1 }
+
+  private var chain: [ScreenLine] {
+    let links = state.outlook.map { ChainPanel(screen: self, chain: $0.chain).lines } ?? []
+    let problems = state.sourceProblems.joined(separator: "; ")
+    let warning = problems.isEmpty ? [] : wrapped("Logs: \(problems)", to: size.columns, limit: 2)
+    let rows = links + warning.map { line($0, .warning) }
+    return rows.isEmpty ? [line()] : [line()] + rows + [line()]
+  }
+
+  var longPage: LongPage {
+    var page = LongPage(blank: line())
     switch view.page {
-    case .overview: []
-    case .incident: IncidentPanel(screen: self).page
-    case .help: HelpPanel(screen: self).lines
+    case .overview:
+      if !isChainFixed { page.add(chain) }
+      page.add(painted: rows)
+      page.add(otherIncidents)
+    case .incident:
+      var full = options
+      full.isBrief = false
+      let text = report.map { terminal($0, options: full) } ?? ""
+      page.add(painted: text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init))
+    case .help: page.add(HelpPanel(screen: self).lines)
+    case .lines: break
     }
+    return page
   }
 
-  /// The rows between the title and the footer.
-  private var room: Int { size.rows - title.count - footer.count }
-
-  /// The greatest number of lines by which the page can be scrolled.
-  var scrollLimit: Int { max(0, longPage.count - room) }
-
-  /// How many lines of a long page are shown above the one that says how much follows.
-  var pageLength: Int { max(1, room - 1) }
-
-  /// The part of a long page that the user has scrolled to; its last line says how much follows.
-  private func scrolled(_ page: [ScreenLine], to room: Int) -> [ScreenLine] {
-    guard page.count > room else { return page }
-    let first = min(view.scrolledLines, page.count - room)
-    var part = Array(page[first..<first + room])
-    let following = page.count - first - room
-    if following > 0 { part[room - 1] = line(" ↓ \(following + 1) more lines", .faint) }
-    return part
+  private var rows: [String] {
+    guard var report, let current else { return [] }
+    if report.incidents.isEmpty { return current.rows }
+    // An incident that is over must not push the steps for present trouble off the screen.
+    if report.chosenIncident == nil { report.incidents = [] } else if view.chosenID == nil { return current.rows }
+    return FirstScreen(report, options: options).rows
   }
 
-  /// Cluster and incident take the room that they need, the latest events the rest.
-  private func overview(_ room: Int) -> [ScreenLine] {
-    let minimumEvents = 4
-    var body = ClusterPanel(screen: self).lines(upTo: max(4, room / 3))
-    body += IncidentPanel(screen: self).overview(upTo: room - body.count - minimumEvents)
-    return body + EventsPanel(screen: self).lines(room - body.count)
+  /// They stand last, so that they never push the timeline off the screen.
+  private var otherIncidents: [ScreenLine] {
+    guard let report, report.incidents.count > (report.chosenIncident == nil ? 0 : 1) else { return [] }
+    let rows = report.incidents.enumerated().reversed().filter { $0.offset != report.chosenIncident }.map {
+      index,
+      incident in
+      var line = line()
+      line.add("\(index + 1)", column: 3, .faint)
+      line.add("\(incident.startedAt.dateAndTime)  ", .faint)
+      line.add(StoreName(of: report).sentence(incident.title), incident.impact.isDataHarmed ? .critical : .plain)
+      return line
+    }
+    let archived = state.archive.entries.count
+    return [line(), line(report.chosenIncident == nil ? "Earlier incidents" : "Other incidents", .strong)] + rows
+      + (archived > 0 ? [line("and \(countText(archived, "earlier incident")); s saves them all", .faint)] : [])
   }
 
   /// The state of the cluster, preceded by the age of the last line if the logs are stale.
   private var title: [ScreenLine] {
-    guard let report = state.report else { return headline("failscope", .strong, "waiting for lines") }
-    let status = report.verdict.status
-    let (name, words) = (status.rawValue.uppercased(), verdictWords(report))
+    guard let report, let current else { return headline("failscope", .strong, "waiting for lines") }
     let clock = size.columns < 60 ? nil : (state.now ?? now).map { "\($0.timeOfDay.prefix(8)) \(zoneName)" }
-    guard let staleness = state.staleness else { return headline(name, status.style, words, clock: clock) }
-    return headline("OLD", .warning, staleness, clock: clock) + headline("At that time:", .faint, "\(name)  \(words)")
+    guard let staleness = state.staleness else {
+      return headline(current.word, report.verdict.status.style, current.title, clock: clock)
+        + (countdown.map { headline("".padded(to: current.word.count), .plain, $0) } ?? [])
+    }
+    return headline("OLD", .warning, staleness, clock: clock)
+      + headline("At that time:", .faint, "\(current.word)  \(current.title)")
+  }
+
+  private var countdown: String? {
+    guard let wait = state.outlook?.lockWait, wait.phase.to == nil, let holder = wait.phase.member, let now else {
+      return nil
+    }
+    let left = wait.expiresAt.seconds(since: now).rounded(.up)
+    return "\(holder)'s lock \(left > 0 ? "expires in about \(Self.wholeSeconds(left))" : "should have expired")"
+      + (wait.assumedTTL.map { " if ttl is \(Self.wholeSeconds($0))" } ?? "") + "."
   }
 
   /// A word and what it means, in as many lines as that takes, with the time at the right.
@@ -92,51 +139,38 @@ public struct LiveScreen {
     }
   }
 
-  /// The state of the cluster in a few words; the incident is described below.
-  private func verdictWords(_ report: Report) -> String {
-    switch report.verdict.status {
-    case .outage:
-      let outage = state.open.last { $0.incident.status == .ongoing }?.incident.impact.writeOutage
-      let length = outage.flatMap { $0.to == nil ? age($0.from) : nil } ?? ""
-      return length.isEmpty ? "Writes are failing" : "Writes have been failing for \(length)"
-    case .recovered:
-      let count = state.archive.entries.count + report.incidents.count
-      return "The cluster works again after \(count == 1 ? "one incident" : "\(count) incidents")"
-    case .healthy: return report.cluster.primaryAtEnd.map { "\($0) leads, no incident" } ?? "No incident"
-    case .unknown, .degraded:
-      return StoreName(of: report).sentence(report.verdict.state ?? report.verdict.headline)
-    }
-  }
-
   /// What the keys do; a narrow screen drops those with the highest rank.
-  private static let keys: [(text: String, rank: Int)] = [
-    ("q quit", 0), ("space pause", 2), ("↑↓ select", 5), ("e details", 4), ("i incident", 3), ("n next", 7),
-    ("c filter", 8), ("s save", 6), ("? help", 1),
-  ]
+  private var keys: [(text: String, rank: Int)] {
+    let own =
+      view.page == .lines
+      ? [("space pause", 2), ("↑↓ select", 3), ("e details", 4), ("c filter", 5)]
+      : [("↑↓ scroll", 3), ("l log lines", 2), ("i full report", 4), ("n next", 5)]
+    return [(view.page == .overview ? "q quit" : "q back", 0)] + own + [("s save", 6), ("? help", 1)]
+  }
 
   private var footer: [ScreenLine] {
     let message = view.message.map { wrapped($0, to: size.columns, limit: 2).map { self.line($0, .strong) } } ?? []
     var line = line(view.frozen == nil ? "" : "PAUSED  ", .warning)
     var room = line.room + 2
-    let shown = Self.keys.sorted { $0.rank < $1.rank }.prefix { key in
+    let shown = keys.sorted { $0.rank < $1.rank }.prefix { key in
       room -= key.text.count + 2
       return room >= 0
     }
     let last = shown.map(\.rank).max() ?? 0
-    line.add(Self.keys.filter { $0.rank <= last }.map(\.text).joined(separator: "  "), .faint)
+    line.add(keys.filter { $0.rank <= last }.map(\.text).joined(separator: "  "), .faint)
     return message + [line]
   }
 
   /// Wraps text to at most `limit` lines, and cuts the last one.
   func wrapped(_ words: String, to width: Int, limit: Int) -> [String] {
-    let parts = visible(words, wrappedTo: width)
+    let parts = visible(line().escaped(words), wrappedTo: width)
     guard parts.count > limit else { return parts }
     return parts.prefix(limit - 1) + [parts[(limit - 1)...].joined(separator: " ").cut(to: width)]
   }
 
   /// A line as wide as the screen, to which more can be added.
   func line(_ text: String = "", _ style: Style = .plain) -> ScreenLine {
-    var line = ScreenLine(width: size.columns)
+    var line = ScreenLine(width: size.columns, isASCII: view.isASCII)
     line.add(text, style)
     return line
   }
@@ -150,17 +184,5 @@ public struct LiveScreen {
     return line
   }
 
-  /// How long ago something was; empty if the current time is not known.
-  func age(_ instant: Instant) -> String {
-    guard let now, now >= instant else { return "" }
-    return Self.wholeSeconds(now.seconds(since: instant))
-  }
-
-  /// A duration in whole seconds, for numbers that grow on the screen.
-  static func wholeSeconds(_ seconds: Double) -> String {
-    let whole = Int(max(0, min(seconds, 1e9)))
-    if whole < 120 { return "\(whole) s" }
-    if whole < 7200 { return "\(whole / 60) min \(whole % 60) s" }
-    return whole < 172_800 ? "\(whole / 3600) h \(whole / 60 % 60) min" : "\(whole / 86400) d \(whole / 3600 % 24) h"
-  }
+  private static func wholeSeconds(_ seconds: Double) -> String { "\(Int(max(0, min(seconds, 1e9)))) s" }
 }

@@ -12,6 +12,7 @@ public struct ViewState: Hashable, Sendable {
   public enum Page: Hashable, Sendable {
     case overview
     case incident
+    case lines
     case help
   }
 
@@ -22,8 +23,12 @@ public struct ViewState: Hashable, Sendable {
   public private(set) var distance = 0
   /// Whether the selected event is shown with its whole line.
   private(set) var isExpanded = false
-  /// The index of the incident that is shown; nil for the latest open one, or the latest if none is open.
-  private(set) var incidentIndex: Int?
+  /// The tracked id of the incident that the user chose; nil for the current one.
+  private(set) var chosenID: String?
+  /// The incidents and the status that the view has seen.
+  private var seen: Set<String> = []
+  private var seenStatus: VerdictStatus?
+  package var isASCII = false
   /// The component whose events are shown; nil for all.
   public private(set) var component: String?
   /// By how many lines the page is scrolled.
@@ -33,14 +38,23 @@ public struct ViewState: Hashable, Sendable {
 
   public init() {}
 
+  /// Turns to new trouble; an outage also closes other pages.
+  package mutating func follow(_ state: LiveState) {
+    let (ids, status) = (Set(state.incidents.map(\.id)), state.report?.verdict.status)
+    let isWorse = status != seenStatus && (status == .outage || status == .degraded && seenStatus != .outage)
+    defer { (seen, seenStatus) = (ids, status) }
+    guard isWorse || !ids.isSubset(of: seen) else { return }
+    (chosenID, scrolledLines) = (nil, 0)
+    if isWorse, status == .outage { open(.overview) }
+  }
+
   /// Handles a key, and returns what the program has to do if the view cannot do it itself.
   public mutating func press(_ key: Key, in state: LiveState, on size: ScreenSize) -> Action? {
     // A message takes room from the page that the user has just read.
-    let pageLength = LiveScreen(state: state, view: self, size: size).pageLength
+    let read = LiveScreen(state: state, view: self, size: size)
     message = nil
-    if page != .overview, let lines = Self.lines(for: key, page: pageLength) {
-      let limit = LiveScreen(state: state, view: self, size: size).scrollLimit
-      scrolledLines = max(0, min(min(scrolledLines, limit) + lines, limit))
+    if page != .lines, let first = firstLine(after: key, on: read) {
+      scrolledLines = first
       return nil
     }
     switch key {
@@ -50,6 +64,7 @@ public struct ViewState: Hashable, Sendable {
     case .character("?"), .character("h"): open(.help)
     case .character(" "), .character("p"): togglePause(state)
     case .character("i"): open(.incident)
+    case .character("l"): open(.lines)
     case .character("n"): chooseIncident(1, state)
     case .character("N"): chooseIncident(-1, state)
     case .character("c"): chooseComponent(state)
@@ -72,40 +87,47 @@ public struct ViewState: Hashable, Sendable {
     return all.filter { $0.event.component.name == component }
   }
 
-  /// The incident to show and its index; nil if there is none.
-  public func incident(of state: LiveState) -> (index: Int, incident: TrackedIncident)? {
-    let shown = state.incidents.filter { !$0.isWithdrawn }
-    let index = incidentIndex ?? shown.lastIndex { !$0.isClosed } ?? shown.indices.last
-    guard let index, shown.indices.contains(index) else { return nil }
-    return (index, shown[index])
+  /// The index in the report of the incident to show; nil if there is none.
+  func incidentIndex(in state: LiveState) -> Int? {
+    let chosen = state.incidents.first { $0.id == chosenID && !$0.isWithdrawn }
+    return state.report?.incidents.firstIndex { $0.id == chosen?.incident.id } ?? state.currentIndex
   }
 
   // MARK: - Keys
 
-  /// By how many lines a key scrolls a long page, down if positive; nil for other keys.
-  private static func lines(for key: Key, page: Int) -> Int? {
-    switch key {
-    case .up, .character("k"): -1
-    case .down, .character("j"): 1
-    case .pageUp: -page
-    case .pageDown, .character(" "): page
-    case .home: -100_000
-    case .end, .character("G"): 100_000
-    case .character, .enter, .escape: nil
-    }
+  /// Where a key scrolls a long page to; nil for other keys.
+  private func firstLine(after key: Key, on screen: LiveScreen) -> Int? {
+    let (long, room) = (screen.longPage, screen.room)
+    let limit = long.scrollLimit(room: room)
+    let first = min(scrolledLines, limit)
+    let wanted: Int? =
+      switch key {
+      case .up, .character("k"): first - 1
+      case .down, .character("j"): first + 1
+      case .pageUp: first - max(1, room - 1)
+      case .character(" ") where page == .overview: nil
+      case .pageDown, .character(" "): long.nextPage(from: first, room: room)
+      case .home: 0
+      case .end, .character("G"): limit
+      case .character, .enter, .escape: nil
+      }
+    return wanted.map { max(0, min($0, limit)) }
   }
 
   /// Opens a page, or goes back if it is open.
   private mutating func open(_ wanted: Page) {
     page = page == wanted ? .overview : wanted
     scrolledLines = 0
+    resume()
   }
 
   private mutating func leave() {
-    if page == .overview { resume() } else { page = .overview }
+    if page == .overview { chosenID = nil }
+    open(.overview)
   }
 
   private mutating func togglePause(_ state: LiveState) {
+    page = .lines
     if frozen == nil { frozen = state.recent } else { resume() }
   }
 
@@ -121,25 +143,29 @@ public struct ViewState: Hashable, Sendable {
   }
 
   private mutating func expand(_ state: LiveState) {
+    page = .lines
     if frozen == nil { frozen = state.recent }
     isExpanded.toggle()
   }
 
   private mutating func chooseIncident(_ step: Int, _ state: LiveState) {
-    let count = state.incidents.count { !$0.isWithdrawn }
-    guard count > 0 else {
+    guard let incidents = state.report?.incidents, !incidents.isEmpty else {
       message = "There is no incident yet."
       return
     }
     scrolledLines = 0
-    let index = incident(of: state)?.index ?? 0
-    incidentIndex = ((index + step) % count + count) % count
+    if page != .incident { open(.overview) }
+    let index = incidentIndex(in: state) ?? (step > 0 ? -1 : 0)
+    let next = (index + step + incidents.count) % incidents.count
+    let tracked = state.incidents.first { $0.incident.id == incidents[next].id && !$0.isWithdrawn }
+    chosenID = next == state.currentIndex ? nil : tracked?.id
   }
 
   private mutating func chooseComponent(_ state: LiveState) {
+    page = .lines
     let names = Set((frozen ?? state.recent).map(\.event.component.name)).sorted()
     component = component.map { current in names.first { $0 > current } } ?? names.first
     distance = 0
-    message = component.map { "Showing only events of \($0)." } ?? "Showing events of all components."
+    message = component.map { "Showing only lines of \($0)." } ?? "Showing lines of all components."
   }
 }

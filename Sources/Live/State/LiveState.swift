@@ -1,3 +1,4 @@
+import Diagnosis
 import SystemPackage
 import Platform
 public import Model
@@ -11,7 +12,7 @@ public struct LiveState: Sendable {
   public internal(set) var incidents: [TrackedIncident] = []
   /// The latest events, the newest last.
   public private(set) var recent: [LiveEvent] = []
-  var activity = ClusterActivity()
+  var outlook: Outlook?
   public internal(set) var lines = 0
   public internal(set) var bytes = 0
   public private(set) var events = 0
@@ -67,11 +68,17 @@ public struct LiveState: Sendable {
   /// The incidents that are not over, the latest last.
   public var open: [TrackedIncident] { incidents.filter { !$0.isClosed } }
 
-  mutating func note(_ event: LiveEvent, now: Instant) {
+  /// The index in the report of the incident that matters now; nil if the present trouble is part of none.
+  var currentIndex: Int? {
+    let all = report?.incidents ?? []
+    return all.lastIndex { $0.status == .ongoing } ?? all.lastIndex { $0.status == .degraded }
+      ?? (report?.verdict.status == .degraded ? nil : all.indices.last)
+  }
+
+  mutating func note(_ event: LiveEvent) {
     events += 1
     recent.append(event)
     if recent.count >= Self.recentLimit * 2 { recent.removeFirst(recent.count - Self.recentLimit) }
-    activity.note(event.event, at: event.at, now: now)
   }
 }
 

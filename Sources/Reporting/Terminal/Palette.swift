@@ -3,7 +3,7 @@ public import Model
 /// How text is emphasised.
 ///
 /// Styles never carry information that the text lacks.
-public enum Style: String, Hashable, Sendable {
+public enum Style: String, CaseIterable, Hashable, Sendable {
   case plain, strong, critical, warning, good, faint, command
   /// The selected line of a screen.
   case selected
@@ -26,6 +26,17 @@ public enum Style: String, Hashable, Sendable {
   public func paint(_ text: String) -> String {
     guard let sgr, text.contains(where: { $0 != " " }) else { return text }
     return "\u{1b}[\(sgr)m\(text)\u{1b}[0m"
+  }
+
+  /// Takes apart a line of escaped text that `paint` has styled.
+  package static func pieces(of painted: String) -> [(text: String, style: Style)] {
+    painted.unicodeScalars.split(separator: "\u{1b}", omittingEmptySubsequences: false).enumerated().map {
+      index,
+      part in
+      guard index > 0, let end = part.firstIndex(of: "m") else { return (String(part), .plain) }
+      let code = String(part[..<end].dropFirst())
+      return (String(part[end...].dropFirst()), allCases.first { $0.sgr == code } ?? .plain)
+    }
   }
 }
 

@@ -77,12 +77,14 @@ struct VisibleText: Hashable, Sendable {
   private static let asciiForms: [Unicode.Scalar: String] = [
     "→": "->", "←": "<-", "×": "x", "…": "...", "±": "+/-", "·": "-", "–": "-", "—": "-", "─": "-", "│": "|",
     "█": "#", "░": ".", "▶": ">", "≤": "<=", "≥": ">=", "“": "\"", "”": "\"", "‘": "'", "’": "'", "•": "*",
-    "\u{A0}": " ",
+    "\u{A0}": " ", "✓": "ok", "✗": "X", "┬": "+", "├": "+", "└": "+", "↑": "^", "↓": "v",
   ]
 }
 
 /// `raw` as text that is safe to print: control characters become a visible notation such as `\x1b`.
 public func visible(_ raw: String) -> String { VisibleText(raw).text }
+
+package func visible(_ raw: String, ascii: Bool) -> String { VisibleText(raw, ascii: ascii).text }
 
 /// `raw` in lines of at most `width` columns, safe to print as well.
 public func visible(_ raw: String, wrappedTo width: Int) -> [String] { VisibleText(raw).wrapped(to: width) }

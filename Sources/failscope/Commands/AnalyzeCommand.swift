@@ -120,7 +120,7 @@ struct AnalyzeCommand: ParsableCommand {
     (tail.paths, tail.since, tail.reading, tail.sudo) = (input.paths, input.since, input.reading, input.sudo)
     (tail.output.color, tail.output.showSecrets) = (report.color, report.redaction.showSecrets)
     (tail.output.format, tail.output.report) = (report.chosenFormat == .summary ? .summary : nil, report.output)
-    tail.compose = input.compose
+    (tail.compose, tail.output.ascii) = (input.compose, report.ascii)
     try tail.validate()
     return tail
   }

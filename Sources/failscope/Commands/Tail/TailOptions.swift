@@ -66,6 +66,9 @@ struct TailOutputOptions: ParsableArguments {
   @Option(help: "Whether to use colours on the screen. auto follows NO_COLOR and TERM=dumb.")
   var color = ColorChoice.auto
 
+  @Flag(help: "Use only ASCII characters on the screen.")
+  var ascii = false
+
   @Flag(
     help: "Show passwords and the literals in SQL statements, which are hidden otherwise; also in alerts and files."
   )

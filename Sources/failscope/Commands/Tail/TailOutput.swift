@@ -10,6 +10,7 @@ struct TailOutput {
   private let isJSON: Bool
   private let isSummary: Bool
   private let isColored: Bool
+  private let isASCII: Bool
   private let events: EventChoice
   private var suppressor = RepeatSuppressor()
   /// The meaning of the deciding line that was printed last.
@@ -19,10 +20,11 @@ struct TailOutput {
     isJSON = options.format == .ndjson
     isSummary = options.format == .summary
     isColored = Display.standardOutput.isColored(options.color)
+    isASCII = options.ascii
     events = options.events ?? (isJSON ? .all : .notable)
     screen =
       System.canRedraw(System.standardOutput) && (options.format ?? .screen) == .screen
-      ? TerminalScreen(isColored: isColored, reportPath: options.report) : nil
+      ? TerminalScreen(isColored: isColored, isASCII: isASCII, reportPath: options.report) : nil
   }
 
   /// Prints messages as lines; the screen shows them at its next refresh.
@@ -84,6 +86,7 @@ struct TailOutput {
     let options = TerminalOptions(
       width: display.width(nil),
       color: isColored,
+      ascii: isASCII,
       isBrief: true,
       rest: rest,
       restCommand: command.text

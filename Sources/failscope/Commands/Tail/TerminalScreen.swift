@@ -20,16 +20,19 @@ final class TerminalScreen {
   private var drawn: [String] = []
   private var size = TerminalScreen.defaultSize
   private var lastDrawn = -Double.infinity
+  /// In seconds; drawing gets at most a fifth of the time, since the same thread reads the lines.
+  private var drawingTime = 0.0
   private var isDirty = true
-  /// The sentence below the events, and since when it is there.
+  /// The sentence above the keys, and since when it is there.
   private var message: (text: String?, since: Double) = (nil, 0)
   /// What the screen showed last: it is drawn again early if this has changed.
   private var shown: (lines: Int, revisions: Int, reportEnd: Instant?) = (-1, 0, nil)
   private(set) var isShown = false
 
-  init(isColored: Bool, reportPath: String?) {
+  init(isColored: Bool, isASCII: Bool, reportPath: String?) {
     self.isColored = isColored
     self.reportPath = reportPath
+    view.isASCII = isASCII
   }
 
   var descriptors: [Int32] { keyboard.descriptor.map { [$0] } ?? [] }
@@ -105,14 +108,16 @@ final class TerminalScreen {
   func refresh(_ state: LiveState, uptime: Double) throws {
     guard isShown else { return }
     noteChanges(state)
+    view.follow(state)
     if view.message != message.text { message = (view.message, uptime) }
     if uptime - message.since >= Self.messageLifetime { view.message = nil }
     let age = uptime - lastDrawn
-    guard age >= Self.maximumInterval || (isDirty && age >= Self.minimumInterval) else { return }
+    guard age >= Self.maximumInterval || (isDirty && age >= max(Self.minimumInterval, drawingTime * 5)) else { return }
     lastDrawn = uptime
     isDirty = false
     let screen = LiveScreen(state: state, view: view, size: size)
     try draw(screen.lines.map { isColored ? $0.painted : $0.text })
+    drawingTime = System.uptime - uptime
   }
 
   private func noteChanges(_ state: LiveState) {
@@ -126,7 +131,8 @@ final class TerminalScreen {
   private func draw(_ rows: [String]) throws {
     var text = ""
     for (index, row) in rows.enumerated() where !drawn.indices.contains(index) || drawn[index] != row {
-      text += "\u{1b}[\(index + 1);1H\(row)\u{1b}[K"
+      // Erasing after a full row would take its last character, too.
+      text += "\u{1b}[\(index + 1);1H\u{1b}[K\(row)"
     }
     drawn = rows
     guard !text.isEmpty else { return }
