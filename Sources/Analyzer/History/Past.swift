@@ -137,6 +137,7 @@ struct Past: Sendable {
 
   /// For two whose later lines are no longer told apart.
   mutating func merge(_ other: Past) {
+    chain = other.chain ?? chain
     (closed, open, troubles) = (closed + other.closed, open + other.open, troubles + other.troubles)
     (sources, heard) = (sources.union(other.sources), heard.union(other.heard))
     doubted.merge(other.doubted) { own, _ in own }
