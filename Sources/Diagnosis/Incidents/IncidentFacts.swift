@@ -70,7 +70,13 @@ public struct IncidentFacts: Sendable {
       ]
     )
     let parts = draft.disturbances.filter { part in
-      if own.contains(part.number) || part.change.map({ outage.window.contains($0.acquiredAt) }) == true { return true }
+      // A takeover long after writes worked again did not end this outage, though its fault may lie in it.
+      if let change = part.change, let end = outage.window.to, let next = draft.outages.first(after: outage.at),
+        change.acquiredAt > max(end, next.at)
+      {
+        return false
+      }
+      if own.contains(part.number) { return true }
       guard !others.contains(part.number), part.start < outage.window.to ?? observations.lastAt + Slack.tick else {
         return false
       }

@@ -72,6 +72,13 @@ struct MilestoneReader {
     }
     let later = Window(from: change.acquiredAt - Slack.stamp, to: nil)
     let ready = observations.servers[change.newPrimary]?.writableSpans.within(later).first?.from
+    // A primary that takes its lock back needs no promotion.
+    if let server = observations.servers[change.newPrimary], server.hasServerLog, let clientsBack,
+      ready ?? clientsBack >= clientsBack,
+      server.writableSpans.last(upTo: later.from)?.window.contains(clientsBack) == true
+    {
+      return change.acquiredAt
+    }
     return ready ?? clientsBack ?? draft.disturbances.last { $0.change != nil }?.window.to
   }
 

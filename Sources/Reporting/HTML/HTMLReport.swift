@@ -22,7 +22,7 @@ struct HTMLReport {
   var page: String {
     let summary = Summary(report)
     return HTMLText.page(
-      title: (report.incidents.count == 1 ? "" : "failscope: ") + summary.title,
+      title: (report.incidents.count == 1 ? "" : "failscope: ") + summary.subject,
       body: """
         <a class="skip" href="#main">Skip to the report</a>
         \(header(summary))

@@ -141,10 +141,11 @@ extension Incident {
   }
 
   private func causeSection(_ store: StoreName) -> Section {
-    // The summary begins with the explanation of the cause.
+    // The summary begins with the explanation, but has only the conclusions of several causes.
     let cause = Entry(
       lead: "cause",
       title: store.label(rootCause.headline) + (rootCause.component.map { ", seen in \($0)" } ?? ""),
+      text: hasSeveralCauses ? rootCause.explanation : "",
       evidence: rootCause.evidence
     )
     // If a finding has the same text, the name is enough.

@@ -2,13 +2,30 @@ import Model
 
 /// Takes out of sections what a reader of the whole report has read before.
 struct Repeats {
+  /// What stands above the sections.
+  struct Head {
+    var texts: Set<String> = []
+    /// Lines whose meaning it tells.
+    var told: Set<Evidence> = []
+    var quoted: Set<Evidence> = []
+
+    mutating func add(_ answers: [Answer], of incident: Incident) {
+      texts.formUnion(answers.map(\.text) + [Answers.failedRewind(in: incident)].compactMap(\.self))
+      if answers.contains(where: { $0.topic == .loss }) { texts.insert(incident.impact.lostWrites.explanation) }
+      quoted.formUnion(answers.compactMap(\.line))
+      for (meaning, quote) in zip(answers, answers.dropFirst()) where meaning.text != incident.rootCause.explanation {
+        if let line = quote.line { told.insert(line) }
+      }
+    }
+  }
+
   private var lines: Set<Evidence> = []
   /// Where each step stands, by its words and commands.
   private var steps: [[String]: String] = [:]
   private var isStepNoteSaid = false
 
-  /// `head` has the texts above the sections, and `place` is how later ones refer to them.
-  mutating func removed(from sections: [Section], below head: [String], place: String) -> [Section] {
+  /// `place` is how later sections refer to these.
+  mutating func removed(from sections: [Section], below head: Head, place: String) -> [Section] {
     sections.map { section in
       var section = section
       for (index, block) in section.blocks.enumerated() {
@@ -32,13 +49,13 @@ struct Repeats {
     return entry
   }
 
-  private mutating func fact(_ entry: Entry, below head: [String]) -> Entry {
-    func isInHead(_ text: String) -> Bool { !text.isEmpty && head.contains { $0.utf8.contains(text.utf8) } }
+  private mutating func fact(_ entry: Entry, below head: Head) -> Entry {
+    let isTold = entry.title.isEmpty && entry.evidence.count == 1 && head.told.contains(entry.evidence[0])
     var short = entry
-    if isInHead(entry.text) { short.text = entry.title.isEmpty ? "See the summary." : "" }
+    if isTold || head.texts.contains(entry.text) { short.text = entry.title.isEmpty ? "See the summary." : "" }
     short.evidence = []
     for line in entry.evidence.distinct {
-      if lines.contains(line) || isInHead(line.text) {
+      if lines.contains(line) || head.quoted.contains(line) {
         short.citations.append(line)
       } else {
         if short.evidence.count < Entry.mostLines { lines.insert(line) }

@@ -1,3 +1,5 @@
+import Model
+
 /// One line of an incident's summary.
 struct Answer {
   enum Topic: String {
@@ -20,6 +22,8 @@ struct Answer {
   let topic: Topic
   let text: String
   let style: Style
+  /// The log line that it quotes.
+  var line: Evidence?
 
   init(_ topic: Topic, _ text: String, style: Style = .plain) {
     self.topic = topic

@@ -10,10 +10,8 @@ enum Answers {
   /// The root cause, or that of each outage, and a takeover that has no place in the timeline.
   static func cause(of incident: Incident) -> String {
     let accounts = incident.outageAccounts.filter(\.cause.isTelling)
-    let isMixed =
-      Set(accounts.map { [$0.cause.code.rawValue, $0.cause.member] }).count > 1 || !incident.rootCause.isTelling
     var sentences =
-      isMixed
+      incident.hasSeveralCauses || !incident.rootCause.isTelling
       ? accounts.prefix(mostOutages).map {
         "At \(incident.timeText($0.from)): \($0.cause.conclusion ?? $0.cause.explanation)"
       }
@@ -165,6 +163,10 @@ extension Incident {
   var outageAccounts: [OutageAccount] {
     let own = impact.writeOutage.map { [OutageAccount(from: $0.from, cause: rootCause, downtime: downtime)] } ?? []
     return (own + (otherOutages ?? [])).sorted { $0.from < $1.from }
+  }
+
+  var hasSeveralCauses: Bool {
+    Set(outageAccounts.map(\.cause).filter(\.isTelling).map { [$0.code.rawValue, $0.member] }).count > 1
   }
 
   var hasNewLeader: Bool { [.failover, .switchover, .splitBrain].contains(kind) }

@@ -34,7 +34,9 @@ struct LineRows {
   /// The program's own words and their place.
   func quote(_ line: Evidence) -> Answer {
     let text = line.text.count > 240 ? "\(line.text.prefix(140)) … \(line.text.suffix(90))" : line.text
-    return Answer(.line, "\(file(of: line)):\(line.line)  \(text)", style: .faint)
+    var quote = Answer(.line, "\(file(of: line)):\(line.line)  \(text)", style: .faint)
+    quote.line = line
+    return quote
   }
 
   /// Evidence names its node, which may have several files; folders are left out if the name is clear without them.

@@ -1,3 +1,4 @@
+import Diagnosis
 import Model
 import Remediation
 
@@ -13,7 +14,7 @@ private struct Chapter {
     let summary = IncidentSummary(at: index, in: report, beforeSteps: isMain && !report.steps.isEmpty)
     self.index = index
     title = report.incidents.count > 1 ? incident.title : summary.title
-    answers = summary.answers.filter { $0.topic != .waits }
+    answers = summary.answers.filter { $0.topic != .waits && $0.topic != .soon }
     sections = incident.sections(in: report, isMain: isMain)
   }
 }
@@ -27,7 +28,10 @@ extension TerminalPage {
     let main = report.mainIncidentIndex
     let indices = report.chosenIncident.map { $0..<$0 + 1 } ?? report.incidents.indices
     var repeats = Repeats()
-    var top = report.incidents.count == 1 ? [] : [report.verdict.headline]
+    let titled = report.verdictParts.evidence
+    var top = Repeats.Head(
+      texts: Set(report.findings.filter { !titled.isEmpty && $0.evidence == titled }.map(\.summary))
+    )
     for first in stride(from: indices.lowerBound, to: indices.upperBound, by: Self.batchSize) {
       let count = min(indices.upperBound - first, Self.batchSize)
       let whole = parallelMap(count: count, threads: options.threads) {
@@ -35,8 +39,11 @@ extension TerminalPage {
       }
       let chapters = whole.map { chapter in
         var short = chapter
-        let head = chapter.answers.map(\.text)
-        if chapter.index == main || chapter.index == indices.last { top += head }
+        var head = Repeats.Head()
+        head.add(chapter.answers, of: report.incidents[chapter.index])
+        if chapter.index == main || chapter.index == indices.last {
+          top.add(chapter.answers, of: report.incidents[chapter.index])
+        }
         short.sections = repeats.removed(from: chapter.sections, below: head, place: "incident \(chapter.index + 1)")
         return short
       }
