@@ -37,7 +37,10 @@ package struct Grounds: Sendable {
 
   /// All that forbids an all-clear, the decisive one first.
   package var objections: [Finding] {
-    let all = (end.flatMap { $0.isAtWork ? $0.weaknesses : nil } ?? []) + reservations
+    let weak = end.flatMap { $0.isAtWork ? $0.weaknesses : nil } ?? []
+    // That a member misses the DCS may only be a symptom of the DCS's own trouble.
+    let cutOff = weak.filter { finding in end?.members.contains { $0.dcs?.evidence == finding.evidence } == true }
+    let all = weak.filter { !cutOff.contains($0) } + reservations + cutOff
     return FindingCode.reservations.flatMap { code in all.filter { $0.code == code } }
   }
 }

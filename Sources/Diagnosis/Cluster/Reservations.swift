@@ -181,7 +181,10 @@ struct Reservations {
     {
       return finding(.atRisk, by: loss.by, "the DCS has lost its quorum: until it is back, no member can become leader")
     }
-    let lost = observations.store.lostMembers.filter { end.seconds(since: $0.by.at) >= StoreTime.lossNoticed }
+    let lost = observations.store.lostMembers.filter {
+      end.seconds(since: $0.by.at) >= StoreTime.lossNoticed
+        || observations.shows(.exit, $0.by) && observations.isLockKept(after: $0.by.latest)
+    }
     guard let first = lost.first else { return nil }
     let clause =
       lost.count > 1 && !observations.hasStoreMajority

@@ -31,6 +31,7 @@ extension AdviceContext {
       observations.leadership.terms.dropFirst().last.map {
         observations.lastAt < $0.from + observations.timing.lateRound
       } ?? false
+    isPoolerHeard = observations.poolers.clientsFailed.last.map { observations.lastAt <= $0.at + Slack.step } ?? false
     leaderTimeline = leader.flatMap(observations.timelineID)
     isPaused = observations.isPaused
     hasFailsafe = observations.failsafeSign != nil || isOn("failsafe_mode")

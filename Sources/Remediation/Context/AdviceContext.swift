@@ -29,6 +29,8 @@ public struct AdviceContext: Hashable, Sendable {
   var isLockHeld: Bool { leader != nil && !mayLeaderBeGone }
   /// Whether the standbys may not have turned to it yet.
   var isLeaderNew = false
+  /// Whether the pooler answered a client in the last seconds, and so is not stopped.
+  var isPoolerHeard = false
   var leaderTimeline: Int?
   var isPaused: Bool = false
   /// Whether the log shows that failsafe mode is enabled.

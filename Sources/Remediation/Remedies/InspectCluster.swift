@@ -45,7 +45,9 @@ enum InspectCluster: RemedyDefinition {
     let entrances = [
       (RemedyCode.startPooler, "pooler", advice.context.pooler), (.restartProxy, "proxy", advice.context.proxy),
     ]
-    return entrances.filter { $2.isDocker && $2.container?.state != "running" }.map { code, name, place in
+    return entrances.filter {
+      ($0 != .startPooler || !advice.context.isPoolerHeard) && $2.isDocker && $2.container?.state != "running"
+    }.map { code, name, place in
       Remedy(
         code: code,
         urgency: .now,

@@ -124,6 +124,7 @@ struct MomentFinder {
       moment("\(proxy) sends clients to \(member)", .turn)
     case .readOnlyWindow: moment("clients reach a read-only server", .turn)
     case .detection where !firstCause.isOfDCS: moment("trouble begins on \(member)", .step)
+    case .clientRecovery where phase.to == nil && !isOver: moment("clients still cannot write", .turn)
     case .failsafe: moment("\(member) stays primary without the DCS", .turn)
     case .rejoin where phase.duration ?? .infinity >= 5 * Self.instant || incident.status != .resolved:
       moment("\(member) starts again", .step)
