@@ -49,7 +49,7 @@ extension Report {
 
   /// Nil if the state is known, or if the lines tell nothing.
   package var bearing: Bearing? {
-    guard verdict.status == .unknown else { return nil }
+    guard verdict.status == .unknown, !verdictParts.explained else { return nil }
     // Passing trouble that the title does not tell is no problem of the cluster.
     let titled = verdictParts.evidence
     let hasTrouble =

@@ -48,7 +48,7 @@ struct PieceTests {
     let text = try failscope(["analyze", "--full", "--width", "200"], input: .text(log)).output
     #expect(text.contains(#/no time .*pg2 takes the leader lock/#) && !text.contains("00:00:00"), "\(text)")
     let screen = try failscope("--width 200", input: .text(log)).output
-    #expect(screen.contains("later  pg2 takes over") && !screen.contains("00:00:00"), "\(screen)")
+    #expect(screen.contains("first  pg2 takes over") && !screen.contains("00:00:00"), "\(screen)")
   }
 
   @Test(
@@ -194,7 +194,7 @@ struct PieceTests {
     let line = "2025-08-10 21:57:43,740 INFO: promoted self to leader by acquiring session lock\n"
     let text = try failscope(["analyze", "--width", "200"], input: .text(line)).output
     #expect(text.contains("21:57:43  a member begins to take over"), "\(text)")
-    #expect(text.contains("Fetch longer logs of all members"), "\(text)")
+    #expect(text.contains("Add the logs of all members"), "\(text)")
   }
 
   @Test("A promotion in syslog's format counts, and an unknown year is not shown")

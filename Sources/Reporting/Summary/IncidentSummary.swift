@@ -36,9 +36,12 @@ struct IncidentSummary {
       named.text = store.sentence(moment.text)
       return named
     }
-    // A fault that began no phase is no timeline.
+    // A fault that began no phase is no timeline, nor is the one second that a quoted line tells.
     let isGrowing = found.first?.phase.map { [.promotion, .detection, .dcsOutage].contains($0.name) } ?? false
-    moments = found.count > 1 || isGrowing ? found : []
+    let isOneInstant =
+      isOfReplica && Set(found.map { $0.time.map(incident.timeText) }).count == 1
+      && report.decidingLine(of: incident) != nil
+    moments = found.count > 1 && !isOneInstant || isGrowing ? found : []
     let now = [state.flatMap { Self.now($0, hasDoubts: setting == .alone) }, Answers.failedRewind(in: incident)]
     let all =
       causes(in: report) + [

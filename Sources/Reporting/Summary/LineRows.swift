@@ -6,13 +6,21 @@ struct LineRows {
   private let report: Report
   private var told: Set<Evidence>
 
-  /// The verdict's title has told its own lines.
   init(_ report: Report) {
     self.report = report
-    told = Set(report.verdictParts.evidence)
+    let titled = report.verdictParts.evidence
+    // A reservation tells what follows from its line, and not what the line means.
+    let isReservation =
+      report.verdict.status == .degraded
+      || report.findings.contains { FindingCode.reservations.contains($0.code) && $0.evidence == titled }
+    told = isReservation ? [] : Set(titled)
   }
 
-  func isTold(_ finding: Finding) -> Bool { finding.evidence.contains(where: told.contains) }
+  func isTold(_ finding: Finding) -> Bool {
+    finding.evidence.contains {
+      told.contains($0) || !finding.code.isAnswer && report.verdictParts.evidence.contains($0)
+    }
+  }
 
   func isTold(_ line: Notable) -> Bool { told.contains(line.evidence) }
 

@@ -26,6 +26,7 @@ struct Missing {
       .compactMap(\.member)
     let logs = [
       Self.names(unheard).map { "the \(unheard.count == 1 ? "log" : "logs") of \($0)" },
+      main?.incident.hasNewLeader == true && report.cluster.members.count < 2 ? "the logs of all members" : nil,
       Self.names(halves).map { "PostgreSQL's log of \($0)" },
       main?.lacksClient == true ? "a client's log" : nil,
       helps && main?.incident.rootCause.isTelling != true && report.findings.contains { $0.code == .truncatedLog }
@@ -59,7 +60,9 @@ extension IncidentSummary {
     [
       incident.rootCause.isTelling || answer(.cause) ?? answer(.known) != nil ? nil : "the cause",
       lacksClient ? "what clients saw" : nil,
-      incident.concernsData && answer(.loss) == nil && incident.status != .ongoing ? "whether writes were lost" : nil,
+      incident.concernsData && answer(.loss) == nil && incident.status != .ongoing
+        ? (incident.kind == .dcsOutage
+          ? "whether another member led in between, and its writes were lost" : "whether writes were lost") : nil,
     ].compactMap(\.self)
   }
 }

@@ -215,7 +215,10 @@ struct MomentFinder {
             + (fails ? ", does not start" : isRewoundAtOnce(finding.member) ? ", is rewound" : ""),
           .turn
         )
-        split?.phase = incident.phases.first { $0.name == .timelineSplit && $0.member == finding.member }
+        split?.phase = incident.phases.first {
+          $0.name == .timelineSplit && $0.member == finding.member
+            && (finding.evidence.first?.at ?? $0.from).seconds(since: $0.from) > -Self.instant
+        }
         return split
       case .memberStartFailed where !incident.findings.contains { $0.code == .timelineSplit && $0.severity != .info }:
         return moment(finding, "\(member) does not start", .step)

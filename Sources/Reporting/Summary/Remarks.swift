@@ -27,7 +27,7 @@ struct Remarks {
     // The step names the place of a setting.
     let isOfSetting = report.findings.contains { $0.code == .misconfiguration && lines.isTold($0) }
     if let line = report.titleLine {
-      rows += lines.rows(nil, line) + advice(for: line)
+      rows += lines.rows(.trouble, line) + advice(for: line)
     } else if report.bearing != nil, !isOfSetting, let line = report.verdictParts.evidence.first {
       rows.append(lines.quote(line))
     }

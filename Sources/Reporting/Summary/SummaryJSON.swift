@@ -38,7 +38,8 @@ private struct SummaryDocument {
       .compactMap(\.self)
     return [
       "schema": .string(ReportSchema.summaryIdentifier), "cluster": text(report.cluster.name),
-      "status": .string(report.verdict.status.rawValue), "title": text(summary.subject),
+      "status": .string(report.verdict.status.rawValue),
+      "title": .visible(summary.subject, limit: max(textLimit, hasCommands ? 200 : 0)),
       "now": text(now ?? report.verdict.headline), "zone": .string(zoneName),
       "incidents": .array(incidents.map(value)), "omitted_incidents": .integer(report.incidents.count - numbers.count),
       "next_steps": .array(summary.steps.map(value)), "omitted_steps": .integer(summary.omittedSteps),
