@@ -5,7 +5,7 @@ troubles:
   - id: patroni_3595
     signs: ['not a primary lessor', 'failed to update leader lock']
     fixed_in: [3.3.10, 4.0.9, 4.1.3]
-    says: 'This is a bug of Patroni (github.com/patroni/patroni/issues/3595): an election within etcd demotes the primary.'
+    says: 'The log shows a known bug of Patroni (github.com/patroni/patroni/issues/3595): an election within etcd demotes the primary.'
     advice: 'Upgrade Patroni.'
     example: |
       2025-08-10 21:57:43,740 ERROR: Request to server failed: not a primary lessor
@@ -13,7 +13,7 @@ troubles:
   - id: patroni_3526
     signs: ['Exception ignored in thread started by', 'MemoryError']
     fixed_in: [3.3.9, 4.0.8, 4.1.1]
-    says: 'This is a bug of Patroni (github.com/patroni/patroni/issues/3526): with vm.overcommit_memory=2 a thread fails to start, and the REST API hangs.'
+    says: 'The log shows a known bug of Patroni (github.com/patroni/patroni/issues/3526): with vm.overcommit_memory=2 a thread fails to start, and the REST API hangs.'
     advice: 'Upgrade Patroni.'
     example: |
       Exception ignored in thread started by: <object repr() failed>
@@ -21,13 +21,13 @@ troubles:
   - id: patroni_3580
     signs: ['Failed to get list of machines … user name is empty | Failed to get list of machines … UserEmpty']
     fixed_in: [3.3.9, 4.0.8, 4.1.1]
-    says: 'This is a bug of Patroni (github.com/patroni/patroni/issues/3580): it asks for the members of etcd without logging in, which etcd refuses since 3.4.42, 3.5.28 and 3.6.9.'
+    says: 'The log shows a known bug of Patroni (github.com/patroni/patroni/issues/3580): it asks for the members of etcd without logging in, which etcd refuses since 3.4.42, 3.5.28 and 3.6.9.'
     advice: 'Upgrade Patroni.'
     example: '2025-08-10 21:57:43,740 ERROR: Failed to get list of machines from http://etcd1:2379/v3: <UserEmpty error: ''etcdserver: user name is empty'', code: 3>'
   - id: patroni_3559
     signs: ['^Permission denied', 'failed to update leader lock']
     fixed_in: [3.3.9, 4.0.8, 4.1.1]
-    says: 'This is a bug of Patroni (github.com/patroni/patroni/issues/3559): one refusal by Kubernetes demotes the primary without a retry.'
+    says: 'The log shows a known bug of Patroni (github.com/patroni/patroni/issues/3559): one refusal by Kubernetes demotes the primary without a retry.'
     advice: 'Upgrade Patroni.'
     example: |
       2025-08-10 21:57:43,740 ERROR: Permission denied
@@ -64,7 +64,7 @@ troubles:
     signs: ['demoting self because DCS is not accessible', 'AsyncExecutor is busy, demoting from the main thread']
     quote: 2
     fixed_in: [3.3.7, 4.0.6]
-    says: 'This is a bug of Patroni (github.com/patroni/patroni/issues/3372): two demotions run at once.'
+    says: 'The log shows a known bug of Patroni (github.com/patroni/patroni/issues/3372): two demotions run at once.'
     advice: 'Upgrade Patroni.'
     example: |
       2025-08-10 21:57:43,740 INFO: demoting self because DCS is not accessible and I was a leader
@@ -72,7 +72,7 @@ troubles:
   - id: patroni_3278
     signs: ['QuorumError', 'please report it as a BUG']
     fixed_in: [4.0.5]
-    says: 'This is a bug of Patroni (github.com/patroni/patroni/issues/3278): its loop fails in quorum mode.'
+    says: 'The log shows a known bug of Patroni (github.com/patroni/patroni/issues/3278): its loop fails in quorum mode.'
     advice: 'Upgrade Patroni.'
     example: |
       patroni.quorum.QuorumError: Mismatched sets
@@ -80,7 +80,7 @@ troubles:
   - id: patroni_2913
     signs: ['revision of auth store is old']
     fixed_in: [3.2.0]
-    says: 'This is a bug of Patroni (github.com/patroni/patroni/issues/2913): requests fail after a change of etcd''s users.'
+    says: 'The log shows a known bug of Patroni (github.com/patroni/patroni/issues/2913): requests fail after a change of etcd''s users.'
     advice: 'Upgrade Patroni.'
     example: '2025-08-10 21:57:43,740 ERROR: etcdserver: revision of auth store is old'
     near_misses: ['{"level":"warn","ts":"2025-08-10T21:57:31.402Z","caller":"v3rpc/a.go:1","msg":"failed","error":"etcdserver: revision of auth store is old"}']

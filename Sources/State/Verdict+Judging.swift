@@ -96,8 +96,11 @@ private struct Judge {
         .compactMap(\.self)
       return lasts ? verdict.explained(service: rest.isEmpty ? nil : rest.joined(separator: " ")) : verdict
     case .work:
-      return Verdict(.degraded, "Writes work, but the incident is not over", because: incident)
-        .explained(service: "\(end.service), but the incident is not over.")
+      let isFailsafe = incident.phases.contains { $0.name == .failsafe && $0.to == nil }
+      let service =
+        "\(end.service), but \(isFailsafe ? "only in failsafe mode: it cannot reach the DCS" : "the incident is not over")."
+      return Verdict(.degraded, "Writes work, but the incident is not over", because: incident).titled(service)
+        .explained(service: service)
     case nil:
       return Verdict(unknownAfter: incident, String("\(task) \(doubt)".dropFirst()))
         .explained(
@@ -198,7 +201,8 @@ private struct Judge {
       } ?? ""
     guard let last = report.incidents.last else {
       let calm = silence.map { "The log shows no incident, and the primary is working; \($0)" } ?? grounds.calm
-      guard let refusal = grounds.refusal else { return clear.verdict(.healthy, calm + aside) }
+      let doubts = end.members.count < 2 ? ["whether a standby replicates"] : []
+      guard let refusal = grounds.refusal else { return clear.verdict(.healthy, calm + aside).titled(doubts: doubts) }
       return clear.verdict(.healthy, "\(refusal.sentence) \(calm)\(aside)")
         .titled(silence == nil && aside.isEmpty ? "\(refusal.sentence) \(clear.standing)" : nil, by: refusal.evidence)
     }

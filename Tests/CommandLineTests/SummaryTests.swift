@@ -14,7 +14,7 @@ struct SummaryTests {
   func everyFormTellsTheSameStory(form: String) throws {
     let text = try failscope("samples/seed-rejoin-failed --format \(form)").output
     for words in [
-      "pg1 cannot rejoin", "HAProxy sends clients to pg2", "has diverged", "reinit postgres-cluster pg1", "Destroys",
+      "pg1 does not start", "HAProxy sends clients to pg2", "has diverged", "reinit postgres-cluster pg1", "Destroys",
     ] {
       #expect(text.contains(words), "\(words)")
     }
@@ -56,7 +56,7 @@ struct SummaryTests {
   func anEarlierLineIsNoOutage(time: String) throws {
     let log = try "monitor    | [\(time)] WRITE: ID=9, Data='Test data #9'\n" + Repository.text(failover)
     let told = try summary("-", input: .text(log))
-    #expect(told["title"] == "Failover pg1 → pg2, 36.3 s without writes")
+    #expect(told["title"] == "Failover pg1 → pg2, 36.3 s without writes; pg1 is stopped")
     #expect(told["incidents"]?[0]?["clients"] == .null)
     #expect(told["notes"]?.line.contains("No log has lines from \(time)") == true)
   }
@@ -68,7 +68,7 @@ struct SummaryTests {
 
   @Test func oneOfSeveralIncidentsIsChosen() throws {
     let logs = "samples/seed-failover samples/switchover"
-    #expect(try failscope("\(logs) --incident 2").output.hasPrefix("Incident 2: Switchover"))
+    #expect(try failscope("\(logs) --incident 2").output.contains("\nIncident 2: Switchover"))
     #expect(try summary("\(logs) --incident 2")["incidents"]?.elements?.map { $0["kind"] } == ["switchover"])
     #expect(try failscope("\(logs) --incident 3").status == 64)
   }

@@ -402,7 +402,7 @@ struct TailScreenTests {
     #expect(outcome.text.hasPrefix(Self.enter))
     #expect(outcome.text.contains("DEGRADED"))
     let rest = try #require(outcome.text.components(separatedBy: Self.leave).last)
-    #expect(rest.contains("Writes work, but "))
+    #expect(rest.contains("Writes work on pg2, without a standby"))
     #expect(!Self.withoutColours(rest).contains(Self.escape))
   }
 

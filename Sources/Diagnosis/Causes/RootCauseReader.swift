@@ -83,7 +83,7 @@ struct RootCauseReader {
   private func unknown(_ ranked: [Hypothesis], _ further: [Hypothesis]) -> RootCause {
     let failures = facts.draft.disturbances.flatMap(\.evidence).filter { $0[.error] != nil }
     let error = facts.draft.isClientsOnly ? facts.refusal?.lines.first ?? failures.first : nil
-    let quotation = error?[.error].map { " Clients got this error: \($0.prefix(200))." } ?? ""
+    let quotation = error?[.error].map { "Not known. Clients got this error: \($0.prefix(200))." }
     let attempt = failedLookup ?? failedAttempt
     let lock = facts.lostLock
     let gone = lock.map { "The DCS answered, but the leader lock of \($0.member) was gone; the log does not show why." }
@@ -96,7 +96,7 @@ struct RootCauseReader {
       explanation: attempt.map {
         "\($0.what) failed: \(($0.line[.error] ?? $0.line[.host])?.prefix(200) ?? "the output of the copying program says why")."
       }
-        ?? known ?? "The log does not show the cause." + quotation,
+        ?? known ?? quotation ?? "The log does not show the cause.",
       evidence: (attempt?.line ?? lock?.answer ?? error).map { [facts.observations.evidence($0)] } ?? crash?.evidence
         ?? [],
       contributing: contributing(to: .unknown, further),

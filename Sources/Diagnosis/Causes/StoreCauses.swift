@@ -175,7 +175,7 @@ private struct StoreSigns {
       facts.store.lossText(losses) + "."
     }
     let starts = facts.store.memberStarts(in: facts.draft.trouble)
-    cause.support(0.3, if: quorum != nil && losses.isEmpty && !starts.isEmpty, by: starts.map(\.by)) {
+    cause.support(0.3, if: (quorum != nil || isEverybody) && losses.isEmpty && !starts.isEmpty, by: starts.map(\.by)) {
       "\(listText(starts.map(\.name))) had to start again."
     }
     cause.support(0.55, if: isEverybody, by: [own]) {

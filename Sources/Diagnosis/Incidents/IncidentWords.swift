@@ -195,8 +195,8 @@ struct IncidentWords {
       return "Clients could not connect"
     }
     return isFailing
-      ? "Writes fail; the logs do not show which server is primary"
-      : "Writes failed; the logs do not show which server was primary"
+      ? "Writes fail"
+      : "Writes failed"
   }
 
   /// What the primary did without the DCS; nil if no line shows it.
@@ -212,6 +212,8 @@ struct IncidentWords {
   /// The member, called a replica only if a line shows that it is one.
   private var replica: String {
     let role = isReplicaShown ? "replica" : "server"
+    let lost = facts.draft.lostMembers.compactMap(Unnamed.name)
+    if (2...4).contains(lost.count) { return "\(role)s \(listText(lost))" }
     // A standby that only its upstream reports has no name.
     return Unnamed.name(facts.subject).map { "\(role) \($0)" } ?? "a \(role)"
   }

@@ -27,12 +27,24 @@ struct TroubleChoice {
     let told = troubles.filter {
       $0.answer.rank != .harmless && !$0.isPassing && ($0.severity != .info || $0.answer.rule != nil)
     }
-    let open = told.filter(\.isOpen)
+    let open = told.filter { $0.isOpen && !isPartOfRecovery($0) }
     guard let incident = openIncident ?? log.incidents.last else {
       return isPaste || !isClear && !hasCure ? open.first : open.first(where: listed.contains)
     }
     return openIncident.flatMap { reason(for: $0, among: open, hasCure: hasCure) }
       ?? told.first { isNews($0, beside: incident) }
+  }
+
+  /// Whether it is a symptom that a rewind, or a takeover of the last seconds, is about to end.
+  private func isPartOfRecovery(_ trouble: TroubleEpisode) -> Bool {
+    guard !trouble.isCause, trouble.hasEvent, let incident = openIncident else { return false }
+    if log.grounds.end?.members.contains(where: { $0.name == trouble.member && $0.isInRepair && $0.start == nil })
+      == true
+    {
+      return true
+    }
+    return trouble.component.role == .server && trouble.answer.breaks != .server
+      && incident.milestones.leaderElectedAt.map { log.observations.lastAt <= $0 + Slack.report } == true
   }
 
   private func reason(for incident: Incident, among open: [TroubleEpisode], hasCure: Bool) -> TroubleEpisode? {
@@ -93,13 +105,19 @@ struct TroubleChoice {
     return Array(known.prefix(Self.mostProblems))
   }
 
+  /// Trouble that came and went within an incident belongs to that one, however soon the next one follows.
   func incident(of trouble: TroubleEpisode) -> Int? {
-    log.incidents.lastIndex { incident in
-      guard trouble.began.isDated, incident.startedAt.isDated else { return incident.status != .resolved }
-      return trouble.latest >= incident.startedAt - Horizon.series
-        && (incident.status != .resolved
-          || trouble.severity != .critical && trouble.began <= incident.endedAt ?? trouble.began)
+    let own = log.incidents.lastIndex {
+      !trouble.isOpen && trouble.severity != .critical && $0.status == .resolved && $0.startedAt <= trouble.began
+        && trouble.latest <= $0.endedAt ?? $0.startedAt
     }
+    return own
+      ?? log.incidents.lastIndex { incident in
+        guard trouble.began.isDated, incident.startedAt.isDated else { return incident.status != .resolved }
+        return trouble.latest >= incident.startedAt - Horizon.series
+          && (incident.status != .resolved
+            || trouble.severity != .critical && trouble.began <= incident.endedAt ?? trouble.began)
+      }
   }
 }
 

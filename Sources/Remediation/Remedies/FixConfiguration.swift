@@ -281,7 +281,7 @@ enum FixConfiguration: RemedyDefinition {
         member: member.name,
         summary: "Create the role \(role.prefix(200)) on \(advice.leaderName) with LOGIN, REPLICATION and the password "
           + "in Patroni's configuration, or correct the user name on \(member.name). Patroni creates it only in a new "
-          + "cluster.",
+          + "cluster. If the role exists, give it LOGIN with ALTER ROLE.",
         commands: advice.commands.leader.map { [advice.commands.psql(roles, on: $0)] } ?? [],
         verify: ["\(advice.commands.list) shows \(member.name) streaming"],
         answers: answered

@@ -162,7 +162,9 @@ enum InspectCluster: RemedyDefinition {
         ? "Check whether \(advice.leaderName) accepts writes, and whether the pooler and the proxy send clients to it."
           + (advice.has(.readOnlyWrites)
             ? " If it is still in recovery, see what its startup process waits for, often restore_command." : "")
-        : generalLook,
+        : advice.incident.kind == .routingOutage && advice.context.isLeaderHealthy
+          ? "Check that the proxy or pooler in front of \(advice.leaderName) runs, and that clients reach it: \(advice.leaderName) itself still leads."
+          : generalLook,
       commands: [advice.commands.list]
         + (advice.context.isManagerShown || running.isEmpty ? [] : ["# or, without Patroni, ask each server:"])
         + ((advice.isPlan || isLeaderless) && advice.context.isManagerShown ? asked : running).prefix(4).map {

@@ -78,7 +78,7 @@ struct IncidentSummary {
     guard let line = report.decidingLine(of: incident) else {
       let known = lines.known(among: findings, most: 2, as: root.code == .unknown ? .known : .also)
       // Who pastes a few lines needs to see which one of them says why.
-      let isAsked = known.isEmpty && report.input.proseLines != nil && incident.status != .resolved
+      let isAsked = known.isEmpty && report.input.isPost && incident.status != .resolved
       return own + known + root.evidence.prefix(isAsked ? 1 : 0).map(lines.quote)
     }
     let rows: [Answer]
@@ -93,7 +93,8 @@ struct IncidentSummary {
         .contains(line.evidence)
       let isNews =
         line.cause == true && !isCited || line.advice == nil || report.steps.contains { $0.code == .fixKnownProblem }
-      rows = own + lines.rows(isNews ? .trouble : nil, line)
+      let isAsked = line.cause == true || report.input.isPost
+      rows = own + (isNews || isAsked ? lines.rows(isNews ? .trouble : nil, line) : [])
     }
     return rows + lines.known(among: findings, most: 1, as: .also)
   }
@@ -101,6 +102,9 @@ struct IncidentSummary {
   /// What the title and the timeline do not say about clients.
   private func clients(in report: Report, _ setting: Setting) -> String {
     let impact = incident.impact
+    // A client may be hanging in its first failed write.
+    let isUndecided =
+      incident.status != .resolved && report.verdictParts.explained && report.verdictParts.service == nil
     let isNews =
       if let outage = impact.writeOutage {
         outage.to == nil
@@ -108,7 +112,7 @@ struct IncidentSummary {
           : moments.isEmpty || outage.isOpenAtStart || outage.isEndVague
             || impact.writeOutages.count > Answers.mostOutages
       } else {
-        incident.concernsClients && (impact.failedWrites != nil || !impact.errors.isEmpty)
+        incident.concernsClients && (impact.failedWrites != nil && !isUndecided || !impact.errors.isEmpty)
       }
     return isNews ? Answers.clients(of: incident, in: report) : ""
   }

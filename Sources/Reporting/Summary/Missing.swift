@@ -12,7 +12,7 @@ struct Missing {
 
   /// `doubts` are those about the state that no other row tells.
   init?(in report: Report, beside main: IncidentSummary?, doubts: [String]) {
-    let isPaste = report.input.proseLines != nil || report.input.lines <= Self.pasteLines
+    let isPaste = report.input.isPost || report.input.lines <= Self.pasteLines
     let isAnswered =
       main.map { $0.answer(.cause) ?? $0.answer(.trouble) != nil && !$0.incident.hasNewLeader }
       ?? (report.bearing != nil)
@@ -26,7 +26,8 @@ struct Missing {
       .compactMap(\.member)
     let logs = [
       Self.names(unheard).map { "the \(unheard.count == 1 ? "log" : "logs") of \($0)" },
-      main?.incident.hasNewLeader == true && report.cluster.members.count < 2 ? "the logs of all members" : nil,
+      main?.incident.hasNewLeader ?? !open.isEmpty && report.cluster.members.count < 2
+        ? "the logs of all members" : nil,
       Self.names(halves).map { "PostgreSQL's log of \($0)" },
       main?.lacksClient == true ? "a client's log" : nil,
       helps && main?.incident.rootCause.isTelling != true && report.findings.contains { $0.code == .truncatedLog }

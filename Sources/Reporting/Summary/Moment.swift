@@ -62,6 +62,8 @@ struct MomentFinder {
         (phase.seconds > 0 || phase.to == nil) && takeovers.isEmpty
           && ![.poolerRestart, .proxyRestart].contains(firstCause.code)
       case .redundancyLost: !incident.hasNewLeader
+      // The log ends before the old primary has made room for a successor.
+      case .promotion: phase.member != nil || !incident.phases.contains { $0.name == .demotion && $0.to == nil }
       default: true
       }
     }

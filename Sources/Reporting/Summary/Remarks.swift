@@ -16,7 +16,7 @@ struct Remarks {
     if main == nil { addReasons() }
     addFindings()
     if main == nil { addOtherLines() } else { addGraveLines() }
-    if let clients = report.input.clientsText, main != nil || report.bearing == nil || report.input.proseLines == nil {
+    if let clients = report.input.clientsText, main != nil || report.bearing == nil || !report.input.isPost {
       rows.append(Answer(.witness, clients, style: .faint))
     }
   }
@@ -110,6 +110,9 @@ extension Report {
 }
 
 extension Input {
+  /// A long log may have a few lines that look like prose, too.
+  var isPost: Bool { proseLines != nil && lines <= 500 }
+
   /// With the date if the log covers several days.
   func timeText(_ at: Instant) -> String {
     firstAt.map(dateText) == lastAt.map(dateText) ? coarseClockText(at) : startText(at)

@@ -1,6 +1,6 @@
 import Model
 
-/// A bar gives up columns before a text is wrapped.
+/// A bar gives up columns before a text is wrapped, and grows on a wide terminal.
 private let barWidths = 5...10
 /// With less room for the text, there are no bars, and the phase follows the text.
 private let minTextColumns = 28
@@ -13,7 +13,7 @@ extension TerminalPage {
     let labels = rows.map { visible($0[2], limit: 200).width + 1 + $0[3].count }.max() ?? 0
     let shared = width - widths[0] - labels - 5
     let needed = rows.filter { !$0[2].isEmpty }.map { visible($0[1], limit: 200).width }.max() ?? 0
-    let barColumns = min(barWidths.upperBound, max(barWidths.lowerBound, shared - needed))
+    let barColumns = min(max(barWidths.upperBound, (width - 80) / 2), max(barWidths.lowerBound, shared - needed))
     let room = shared - barColumns
     let columns = min(room, widths[1])
     for (moment, row) in zip(summary.moments, rows) {

@@ -65,6 +65,16 @@ extension Occurrence {
 }
 
 extension Observations {
+  /// Whether the proxy and a standby have both missed a leader since it was last seen.
+  func isMissedByAll(_ term: LeaderTerm) -> Bool {
+    guard proxies.withoutServer.last.map({ $0.window.to == nil }) == true, let last = agents[term.member]?.signs.last
+    else { return false }
+    let seen = max(last.at, lastSeen(term.member) ?? last.at)
+    return PrimaryLoss(of: term.member, before: lastAt, after: term.from, observations: self).evidence.contains {
+      $0.kind == .replicationConnectFailed && $0.at > seen
+    }
+  }
+
   /// A PANIC just before a heartbeat, which goes out as usual while the process still writes its core file.
   fileprivate func unnoticedPanic(of member: String, before beat: Occurrence) -> Occurrence? {
     let recent = occurrences.list(ofMember: member).within(Window(from: beat.at - ServerTime.coreDump, to: beat.at))
@@ -131,7 +141,11 @@ extension Observations {
       // A standby that could follow it again has shown that it was there.
       guard lastStream[occurrence.member] ?? -1 < occurrence.index else { return false }
       let about = occurrence[.member] ?? occurrence[.host]
-      return about.map { directory.canonical($0) == member } ?? true
+      // A loopback address tells no member from another.
+      let named = about.flatMap {
+        directory.canonical($0) ?? (["127.0.0.1", "::1", "localhost"].contains($0) ? nil : $0)
+      }
+      return named ?? member == member
     }
     let routing = proxies.transitions.within(window).filter { !$0.isUp && proxies.isForWrites($0, to: member) }
     let pool = poolers.serverClosed.within(window).filter { [.crashed, .connectFailed].contains($0.reason) }

@@ -153,11 +153,8 @@ extension DisturbanceFinder {
     // A pooler's lost connection alone can have many reasons, so others have to miss the leader as well.
     let missed = loss.evidence.filter { $0.kind != .poolerServerClosed }
     let seen = observations.lastSeen(term.member) ?? last.at
-    let isMissedByAll =
-      observations.proxies.withoutServer.last.map { $0.window.to == nil } == true
-      && missed.contains { $0.kind == .replicationConnectFailed && $0.at > max(last.at, seen) }
     guard observations.serverState(of: term.member, at: observations.lastAt).isWritable,
-      isMissedByAll || observations.lastAt.seconds(since: max(last.at, seen)) > agent.pace.silence,
+      observations.isMissedByAll(term) || observations.lastAt.seconds(since: max(last.at, seen)) > agent.pace.silence,
       missed.contains(where: { $0.at > max(last.at, seen) - Slack.stamp })
     else { return [] }
     return [Disturbance(.primaryInterruption, of: term.member, in: Window(from: loss.at, to: nil), by: loss.evidence)]

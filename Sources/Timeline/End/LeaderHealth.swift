@@ -84,6 +84,7 @@ private struct LeaderEvidence {
     guard observations.lastAt.seconds(since: sign.at) <= observations.timing.pace(of: member).expiry else {
       return false
     }
+    if observations.isMissedByAll(term) { return false }
     if term.isStandbyLeader { return true }
     let history = observations.servers[member]
     return history?.finalState.isWritable == true || history?.hasServerLog != true && listed != nil

@@ -243,6 +243,7 @@ extension Observations {
   /// Whether the log of the DCS covers a span and shows that it kept its leader and its members.
   public func isStoreWell(in span: Window) -> Bool {
     !store.withoutQuorum.contains { $0.window.overlaps(span) } && store.losses(around: span).isEmpty
+      && store.memberStarts(in: span).isEmpty
       && store.storeSources.contains { source in coverage.times(of: source).contains { span.contains($0) } }
   }
 

@@ -76,15 +76,21 @@ package struct TroubleReader {
     let cited = observations.sources.map { numbers[$0.name] ?? [] }
     let dated = incidents.filter(\.startedAt.isDated).sorted { $0.startedAt < $1.startedAt }
     let windows = dated.map { Window(from: $0.startedAt, to: $0.endedAt) }
-    var own = groups.compactMap { episode, lines -> TroubleEpisode? in
-      guard let last = lines.last, !episode.hasEvent || !observations.isRefuted(last) else { return nil }
+    var own = groups.compactMap { episode, all -> TroubleEpisode? in
+      guard let last = all.last, !episode.hasEvent || !observations.isRefuted(last) else { return nil }
       var episode = episode
+      let lines = episode.answer.rank == .symptom && episode.hasEvent ? Self.lastRun(of: all, after: dated) : all
+      if lines[0].at > episode.began {
+        episode.first = observations.evidence(lines[0])
+        episode.began = lines[0].at
+        (episode.detail, episode.words) = (nil, nil)
+      }
       episode.last = observations.evidence(last)
       episode.latest = last.at
       // PgBouncer logs that it closes a client's connection, and then the error that it sent.
       episode.count = last.kind == .poolerClientFailed ? lines.lineCount - lines.count + lines.clients : lines.lineCount
       episode.addition = observations.vacancy(from: lines[0], to: last)
-      episode.isCited = lines.contains { cited[$0.source]?.contains($0.lineNumber) == true }
+      episode.isCited = all.contains { cited[$0.source]?.contains($0.lineNumber) == true }
       var later = windows[...]
       for line in lines where !episode.isAside && !observations.isOver(line) {
         later = later.drop { $0.to.map { $0 < line.at } ?? false }
@@ -119,6 +125,14 @@ package struct TroubleReader {
       }
     }
     return own.sorted { ($0.began, $0.first.line) < ($1.began, $1.first.line) }
+  }
+
+  /// A symptom that paused when an incident was over, and comes back, is a new one.
+  private static func lastRun(of lines: [Occurrence], after incidents: [Incident]) -> [Occurrence] {
+    let ends = incidents.lazy.filter { $0.status == .resolved }.compactMap(\.endedAt)
+    guard let last = lines.last, let end = ends.last(where: { $0 < last.at }) else { return lines }
+    let first = lines.partitioningIndex { $0.at > end }
+    return first > 0 && lines[first].at >= lines[first - 1].at + Horizon.calm ? Array(lines[first...]) : lines
   }
 
   /// A program may start in spite of an error, and refuse its work from then on.

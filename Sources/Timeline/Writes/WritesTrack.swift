@@ -64,6 +64,8 @@ package struct WritesTrack: Sendable {
       let client = outages[index].client.flatMap { $0.isByShape && $0.heardUntil != nil ? nil : $0 }
       return client?.firstGood?.at ?? outages[index].window.to.map { max($0, over ?? $0) }
     }
+    // Writes work in failsafe mode, so they do not show that the DCS is back.
+    if isCutOff, disturbance.evidence.last?.isFailsafe == true { return over }
     // Trouble that goes on spares some clients.
     let last = max(disturbance.evidence.last?.at ?? disturbance.start, disturbance.start)
     return over ?? observations.clients.writesSucceeded.after(last).first { $0.earliest > last }?.at
