@@ -177,7 +177,9 @@ extension LossSigns {
       "The host of \(member) stood still\(freeze?.lengthText ?? ""): all its logs stop, and go on without a restart."
     }
     if freeze == nil, loss.boot == nil, host?.because(.machinePaused) == nil {
-      cause.guess = "\(member) was killed\(loss.cameBackUnclean ? "" : " or frozen"), or its host failed"
+      // A frozen container keeps its name.
+      let hasEnded = loss.cameBackUnclean || facts.episode(.unreachableUpstream)?.because(.dns) != nil
+      cause.guess = "\(member) was killed\(hasEnded ? "" : " or frozen"), or its host failed"
     }
     cause.refute(0.6, if: loss.exit != nil) {
       "The container runtime still reported that the container of \(loss.exit?[.name] ?? member) stopped."

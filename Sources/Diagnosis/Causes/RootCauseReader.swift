@@ -88,7 +88,9 @@ struct RootCauseReader {
     let lock = facts.lostLock
     let gone = lock.map { "The DCS answered, but the leader lock of \($0.member) was gone; the log does not show why." }
     let crash = error == nil ? findings.first { $0.code == .uncleanStop } : nil
-    let known = gone ?? crash.map { "Probably a crash, a kill or a failure of the host. \($0.summary)" }
+    let standby =
+      facts.refusal?.reason == .synchronousStandby ? "Probably the synchronous standby hung or was cut off." : nil
+    let known = gone ?? standby ?? crash.map { "Probably a crash, a kill or a failure of the host. \($0.summary)" }
     return RootCause(
       code: .unknown,
       member: Unnamed.name(facts.subject),

@@ -109,7 +109,8 @@ enum Answers {
     let lost = impact.lostWrites
     let verdict =
       switch lost.verdict {
-      case .none where incident.status == .ongoing: "Not so far."
+      case .none where incident.status == .ongoing:
+        incident.hasNewLeader && !impact.otherWriteOutages.isEmpty ? "Not so far. At the takeover:" : "Not so far."
       case .none where lost.scope == .allClients: "No, for all clients."
       case .none where lost.scope == .loggedClients: "No for the clients in the log; not known for others."
       case .none: "The log shows no loss."

@@ -25,7 +25,7 @@ struct MomentFinder {
   let incident: Incident
   let report: Report
 
-  private static let counts = 3...8
+  private static let counts = 2...8
   /// Turns are kept beyond that, as a timeline without one of them would not add up.
   private static let mostTurns = 16
   /// Less than this many seconds apart, two things are one moment.
@@ -131,6 +131,10 @@ struct MomentFinder {
     case .rejoin where phase.duration ?? .infinity >= 5 * Self.instant || incident.status != .resolved:
       moment("\(member) starts again", .step)
     case .demotion: moment("\(member) steps down", .step)
+    // The DCS worked for the member that took over, so what lasts is no outage of it.
+    case .dcsOutage
+    where phase.to == nil && incident.hasNewLeader && incident.milestones.leaderElectedAt ?? phase.from > phase.from:
+      Moment(at: phase.from, text: "\(member)'s requests to the DCS fail", weight: .step)
     case .dcsOutage: moment("requests to the DCS fail", .step)
     case .stall where firstCause.code != .patroniStalled: moment("\(member) falls silent", .detail)
     case .unmanagedPrimary where ![.patroniStalled, .patroniStopped].contains(firstCause.code):

@@ -66,7 +66,8 @@ struct Summary {
     let state = report.verdictParts
     guard let open = main?.incident, open.isFailing(in: report), open.impact.writeOutage.map({ $0.to == nil }) == true
     else {
-      return state.title
+      let isPast = report.bearing == .problem && main != nil && report.titleLine.map { $0.open != true } == true
+      return (isPast ? "Logged earlier: " : "") + state.title
     }
     return Answers.clients(of: open, in: report) + (state.service.map { " " + $0 } ?? "")
   }
