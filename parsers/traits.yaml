@@ -224,8 +224,8 @@ traits:
     near_misses: ['replenish']
   - trait: missing_role
     events: [replication.connect_failed, clone.failed, fault.authentication]
-    pattern: 'role "(?<value>[^"]{1,63})" (?:does not exist|is not permitted to log in)'
-    examples: ['role "replicator" does not exist', 'role "replicator" is not permitted to log in']
+    pattern: 'role "(?<value>[^"]{1,63})" does not exist'
+    examples: ['role "replicator" does not exist']
     near_misses: ['role "replicator" is not permitted to log in']
   - trait: rewind_refused
     events: [rewind.failed, rewind.impossible]

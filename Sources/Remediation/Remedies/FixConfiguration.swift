@@ -281,7 +281,7 @@ enum FixConfiguration: RemedyDefinition {
         member: member.name,
         summary: "Create the role \(role.prefix(200)) on \(advice.leaderName) with LOGIN, REPLICATION and the password "
           + "in Patroni's configuration, or correct the user name on \(member.name). Patroni creates it only in a new "
-          + "cluster. If the role exists, give it LOGIN with ALTER ROLE.",
+          + "cluster.",
         commands: advice.commands.leader.map { [advice.commands.psql(roles, on: $0)] } ?? [],
         verify: ["\(advice.commands.list) shows \(member.name) streaming"],
         answers: answered
@@ -295,7 +295,8 @@ enum FixConfiguration: RemedyDefinition {
       urgency: .now,
       member: member.name,
       summary: "Let \(advice.leaderName) accept the replication login of \(member.name): correct the password in "
-        + "Patroni's configuration or the entry in pg_hba.conf.",
+        + "Patroni's configuration or the entry in pg_hba.conf. A role that is not permitted to log in needs "
+        + "`ALTER ROLE NAME LOGIN`.",
       commands: advice.commands.leader.map { [advice.commands.psql(rules, on: $0)] } ?? [],
       preconditions: [
         "check that postgresql.authentication.replication is the same in every member's Patroni configuration and "
