@@ -80,7 +80,14 @@ public struct CorrelatedLog: Sendable {
     grounds.incidents = incidents
     grounds.reservations =
       grounds.end.map {
-        Reservations(observations: observations, end: $0, writes: writes, incidents: facts, doubt: whole.doubt).all
+        Reservations(
+          observations: observations,
+          end: $0,
+          writes: writes,
+          incidents: facts,
+          findings: found,
+          doubt: whole.doubt
+        ).all
       } ?? []
     grounds.calm = observations.calm
     grounds.refusal = observations.refusedHandover

@@ -29,6 +29,8 @@ package struct EndState: Sendable {
   package var doubt: Doubt?
   package var members: [MemberEnd] = []
   package var isLockFree = false
+  /// Whether the log ends in the first seconds of the whole stack.
+  package var isStarting = false
   /// Whether the last table of the members, which no later line outdates, has no leader.
   package var isLeaderUnlisted = false
   /// What the leader has been busy with for some time, as a clause.

@@ -30,7 +30,11 @@ struct Lack {
       clause(cutOff.map(\.name), "cannot reach the DCS", "cannot reach the DCS"),
       old.flatMap { $0.state == .unknown && $0.isInRepair ? "\($0.name) is being rewound or rebuilt" : nil },
     ].compactMap(\.self)
-    shown = clauses.isEmpty ? nil : clauses.joined(separator: ", and ")
+    let away = old.flatMap {
+      $0.state == .unknown && !$0.isInRepair && $0.agent?.value == .silent && $0.name != second?.name
+        ? "\($0.name) is not back" : nil
+    }
+    shown = clauses.isEmpty ? nil : ([away].compactMap(\.self) + clauses).joined(separator: ", and ")
     unseen = clauses.isEmpty && old?.state == .unknown ? old : nil
     doubt =
       unseen.map { "whether \($0.name) is back" }

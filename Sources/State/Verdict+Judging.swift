@@ -159,6 +159,8 @@ private struct Judge {
     case .listedDown(let clause): Verdict(.outage, "Writes do not work: \(clause).")
     case .obstacle(let clause), .silence(let clause): Verdict(.unknown, "The log shows no incident, but \(clause).")
     case .aside(let sentences): Verdict(.unknown, sentences)
+    case _ where writes == .fail && end.isStarting:
+      Verdict(.unknown, "The cluster has only just started, and writes do not work yet.")
     case _ where writes == .fail:
       Verdict(.unknown, "Writes do not work at the end of the log, which does not show why.")
     case .unfinished(let clause): report.withoutState("\(unproven): \(clause).")
@@ -234,9 +236,9 @@ private struct Judge {
 }
 
 extension Report {
-  /// A critical line that nothing explains.
+  /// A critical line that nothing explains; one that is over still rules out that nothing has happened.
   fileprivate func problem(adding more: String = "") -> Verdict? {
-    notable.first { $0.isGrave(besides: incidents) }.map { worst in
+    notable.first { $0.isGrave(besides: incidents) && ($0.open != false || incidents.isEmpty) }.map { worst in
       Verdict(.unknown, "The log reports a problem\(worst.member.map { " on \($0)" } ?? ""): \(worst.meaning)\(more)")
         .titled(worst.placedMeaning + more, by: [worst.evidence])
     }

@@ -3,7 +3,8 @@ import Model
 extension Window {
   /// The time until the primary of a stack that starts can have passed the checks of proxies and the retries of poolers.
   init?(firstStartIn occurrences: Occurrences, sources: [Source]) {
-    guard let led = occurrences.first(.bootstrapSucceeded)?.at ?? occurrences.firstLeadAfterUp(sources),
+    let creation = occurrences.contains(.bootstrapFailed) ? nil : occurrences.first(.bootstrapStarted)?.at
+    guard let led = occurrences.first(.bootstrapSucceeded)?.at ?? occurrences.firstLeadAfterUp(sources) ?? creation,
       !occurrences.of(.agentHeartbeat, in: .upTo(led - Slack.report)).contains(where: \.namesLeader)
     else { return nil }
     self = .upTo(led + ProxyTime.checks + ProxyTime.poolerAttempt)

@@ -108,6 +108,7 @@ private struct StoreSigns {
   let member: String
   let own: Occurrence?
   let gaveUp: Occurrence?
+  /// The other members, or those among them that are shown to use the DCS.
   let others: [String]
   /// Other members that could not reach the DCS either.
   let affected: [String]
@@ -145,11 +146,12 @@ private struct StoreSigns {
         || quorum != nil && unclear.contains($0)
     }
     self.quorum = quorum
-    self.others = others
     self.affected = affected
-    isStoreUsed = others.filter { !unclear.contains($0) }.contains { other in
+    let users = others.filter { !unclear.contains($0) }.filter { other in
       facts.agents[other]?.lastRound(in: Window(from: loss.at + Slack.tick, to: until)) != nil
     }
+    self.others = users.isEmpty ? others : users
+    isStoreUsed = !users.isEmpty
     isUsedByNext = facts.change.map { !affected.contains($0.newPrimary) } ?? false
     losses = facts.store.losses(around: span)
     fellSilent = gaveUp == nil && LossSigns(of: member, facts: facts).loss.wentSilent

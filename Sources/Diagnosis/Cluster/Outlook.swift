@@ -20,8 +20,7 @@ package struct Outlook: Sendable {
         earlier: earlier
       ).chain
     guard let index = log.incidents.lastIndex(where: { $0.status == .ongoing }) else { return }
-    let (incident, facts) = (log.incidents[index], log.facts[index])
-    lockWait = LockWait(in: incident, facts, settings: log.settings)
-    pendingPhases[incident.id] = lockWait?.phase ?? OpenWait(facts: facts).clientRecovery
+    lockWait = log.lockWait
+    pendingPhases[log.incidents[index].id] = lockWait?.phase ?? OpenWait(facts: log.facts[index]).clientRecovery
   }
 }

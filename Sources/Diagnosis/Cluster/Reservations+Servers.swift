@@ -94,6 +94,20 @@ extension Reservations {
       )
   }
 
+  /// A role that is refused ever since sessions were ended had been at work, unlike a probe or a stranger.
+  var lockedOutRole: Finding? {
+    guard let leader, let all = observations.episode(.refusedLogin, of: leader), let user = all.last[.user],
+      let refusals = all.of(user: user), observations.isOpen(refusals), case let since = refusals.first.at,
+      observations.has(.terminatedSession, of: leader, in: Window(from: since - Slack.report, to: since)),
+      !end.members.contains(where: { $0.replication?.value == .broken })
+    else { return nil }
+    return finding(
+      .openQuestion,
+      by: refusals.first,
+      "\(leader) has refused the logins of \(user.prefix(63)) since \(since.timeOfDay): a standby or a client may be locked out"
+    )
+  }
+
   /// The last time of half a minute or more in which a primary in strict mode confirmed no commit.
   var pastStall: Finding? {
     let stalls = observations.synchrony.values.flatMap(\.spans).filter { span in

@@ -28,6 +28,8 @@ struct Reservations {
   let end: EndState
   let writes: WritesTrack
   let incidents: [IncidentFacts]
+  /// Those outside the incidents.
+  let findings: [Finding]
   /// Why the input as a whole proves nothing.
   let doubt: String?
 
@@ -40,7 +42,8 @@ struct Reservations {
       finding(.partialView, by: observations.lock.spans.last?.latest, observations.disagreement),
       unmanagedLeader, weakDCS, lostSynchrony,
       finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
-      recreation, failingDisk, crashLoop, stuckArchiving, nearWraparound, refusedReplication, clientErrors,
+      recreation, failingDisk, crashLoop, stuckArchiving, nearWraparound, refusedReplication ?? lockedOutRole,
+      failingContact, clientErrors,
       untimedClientErrors,
     ].compactMap(\.self)
     // Past trouble matters only if no incident tells it.
@@ -170,6 +173,23 @@ struct Reservations {
       .openQuestion,
       by: after.began,
       "no line shows who led from \(end.timeOfDay) to \(after.from.timeOfDay)"
+    )
+  }
+
+  /// Requests that have not failed for long enough to call a member cut off; one failure of one standby is no news.
+  private var failingContact: Finding? {
+    guard observations.store.unreachable.contains(where: { $0.window.to == nil }) else { return nil }
+    let cutOff = observations.storeAtEnd.cutOff
+    let names = end.members.filter {
+      cutOff.contains($0.name) && $0.agent == nil && ($0.dcs == nil || $0.part == .leader)
+    }.map(\.name)
+    guard names.count > 1 || names.first == leader || findings.contains(where: { $0.code == .dcsUnreachable }),
+      let cut = observations.store.unreachable.first(where: { $0.window.to == nil && names.contains($0.member) })
+    else { return nil }
+    return finding(
+      .openQuestion,
+      by: cut.by,
+      "the requests of \(listText(names.sorted())) to the DCS have failed since \(cut.window.from.timeOfDay)"
     )
   }
 

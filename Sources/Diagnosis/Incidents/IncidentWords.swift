@@ -185,7 +185,10 @@ struct IncidentWords {
     }
   }
 
-  private var loss: String { isFailing ? "lost" : "interrupted" }
+  /// Clients alone cannot tell a lost primary from a broken way to it.
+  private var loss: String {
+    !isFailing ? "interrupted" : facts.draft.isClientsOnly && rootCause.code == .unknown ? "out of reach" : "lost"
+  }
 
   private var headOfUnseenPrimary: String {
     let cluster = facts.isInStandbyCluster ? "standby cluster" : "cluster"

@@ -9,12 +9,17 @@ struct MilestoneReader {
   func milestones(writes: [ClientOutage], reads: [ClientOutage]) -> Milestones {
     let fault = draft.disturbances.filter(\.isTrigger).map(\.start).min() ?? draft.start
     let elected = electedAt
+    let interim = draft.changes.dropLast().last
     let recovered = writes.last?.firstGood?.at
     return Milestones(
       faultAt: fault,
       firstErrorAt: (writes + reads).flatMap(\.failures).map(\.at).min(),
       lockFreeAt: elected.flatMap {
-        observations.lockFreed(from: roles.old, after: fault, before: $0) ?? (draft.changes.isEmpty ? nil : $0)
+        observations.lockFreed(
+          from: interim?.newPrimary ?? roles.old,
+          after: max(fault, interim?.acquiredAt ?? fault),
+          before: $0
+        ) ?? (draft.changes.isEmpty ? nil : $0)
       },
       leaderElectedAt: elected,
       writableAt: writableAt(clientsBack: recovered),

@@ -44,3 +44,9 @@ package struct LockWait: Sendable {
     )
   }
 }
+
+extension CorrelatedLog {
+  package var lockWait: LockWait? {
+    incidents.lastIndex { $0.status == .ongoing }.flatMap { LockWait(in: incidents[$0], facts[$0], settings: settings) }
+  }
+}

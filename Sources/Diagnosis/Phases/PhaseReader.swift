@@ -12,10 +12,12 @@ struct PhaseReader {
 
   /// All phases in time order.
   func phases() -> [Phase] {
-    let single = [
-      demotion, detection, election, promotion, routingSwitch, poolReconnect, readOnlyWindow, clientRecovery, failsafe,
-      redundancyLost,
-    ]
+    // A replica may be away while another incident moves the lead.
+    let ofPrimary = facts.kind == .replicaOutage && facts.draft.outages.isEmpty ? [] : [demotion, readOnlyWindow]
+    let single =
+      ofPrimary + [
+        detection, election, promotion, routingSwitch, poolReconnect, clientRecovery, failsafe, redundancyLost,
+      ]
     let splits = facts.splits.map(timelineSplit)
     let phases = single.compactMap { $0 } + routingOutages + storeOutages + unmanagedPhases + splits + rejoins
     return phases.sorted { ($0.from, order(of: $0.name)) < ($1.from, order(of: $1.name)) }

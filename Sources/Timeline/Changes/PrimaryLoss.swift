@@ -65,11 +65,20 @@ extension Occurrence {
 }
 
 extension Observations {
-  /// Whether the proxy and a standby have both missed a leader since it was last seen.
+  /// Whether a standby has missed a leader since it was last seen, and so has the proxy or another standby.
   func isMissedByAll(_ term: LeaderTerm) -> Bool {
-    guard proxies.withoutServer.last.map({ $0.window.to == nil }) == true, let last = agents[term.member]?.signs.last
-    else { return false }
+    guard let last = agents[term.member]?.signs.last else { return false }
     let seen = max(last.at, lastSeen(term.member) ?? last.at)
+    // Standbys that are cut off run into timeouts, and those of a new leader may still ask the old one.
+    let since = max(seen, clients.writesSucceeded.last?.at ?? seen, term.from + timing.lateRound)
+    let refused =
+      episode(.unreachableUpstream, in: Window(from: since, to: nil))?.because(.refused, .other)?.members ?? []
+    let hasLostStreams =
+      refused.count > 1
+      && refused.allSatisfy {
+        occurrences.contains(.replicationBroken, member: $0, in: Window(from: seen, to: nil))
+      }
+    guard hasLostStreams || proxies.withoutServer.last.map({ $0.window.to == nil }) == true else { return false }
     return PrimaryLoss(of: term.member, before: lastAt, after: term.from, observations: self).evidence.contains {
       $0.kind == .replicationConnectFailed && $0.at > seen
     }

@@ -36,6 +36,7 @@ struct DisturbanceFinder {
       [.replicaTrouble, .primaryInterruption, .routing].contains(found.kind)
     else { return false }
     let before = Window.upTo(found.start - Slack.tick)
+    let areChecksDue = !startup.contains(end + ProxyTime.poolerAttempt)
     return !occurrences.contains(
       found.kind == .routing ? .proxyServerUp : .agentHeartbeat,
       member: found.member,
@@ -48,7 +49,7 @@ struct DisturbanceFinder {
         member: found.member,
         in: .upTo(end)
       )
-      && (found.kind != .routing || found.window.to != nil)
+      && (found.kind != .routing || found.window.to != nil || !areChecksDue)
   }
 
   // MARK: - Replicas

@@ -118,6 +118,7 @@ package struct ChainReader {
   private func work(of member: MemberEnd) -> (Chain.Health, String) {
     guard let server = member.server?.current else { return (.unknown, "") }
     let role = server.rawValue
+    if member.dcs != nil, member.part == .leader, end.doWritesWork { return (.working, "\(role), no DCS") }
     if member.dcs != nil { return (.broken, "\(role), no DCS") }
     if cutOff.contains(member.name) { return (.unknown, "\(role), DCS errors") }
     if let agent = member.agent?.value {

@@ -9,6 +9,7 @@ extension Observations {
     end.members = directory.members.filter { !leadership.outsiders.contains($0) }.map { self.end(of: $0) }
     end.doubt = end.doWritesWork ? nil : doubtOfListing ?? obstacle.map { .obstacle($0) } ?? doubtOfLeader
     end.isLockFree = isLockFree
+    end.isStarting = startup?.contains(lastAt) == true
     end.isLeaderUnlisted = listing?.lacksLeader == true
     end.leaderTask = leaderTask.flatMap { $0.seconds >= Horizon.task ? $0.clause : nil }
     end.isHeard = directory.members.contains(where: isHeard)

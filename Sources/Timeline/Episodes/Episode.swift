@@ -38,6 +38,7 @@ public struct Episode: Sendable {
   public func on(_ members: String?...) -> Episode? { part { members.contains($0.member) } }
   /// The part in which others speak of a member.
   public func about(_ member: String) -> Episode? { part { $0[.member] == member } }
+  public func of(user: String?) -> Episode? { part { $0[.user] == user } }
   public func told(by writers: ComponentRole...) -> Episode? { part { writers.contains($0.role) } }
   /// Without what servers say about their standbys.
   public var own: Episode? { part { !$0.isSaidByUpstream } }

@@ -53,6 +53,7 @@ public enum Trouble: CaseIterable, Sendable {
   case uncleanStart
   case wrongSetting
   case refusedLogin
+  case terminatedSession
   case fullDisk
   case failingDisk
   case noMemory

@@ -35,7 +35,7 @@ extension Observations {
     case .failingPod: Sign(.runtimeStateChanged) { $0.reason == .backOff && self.isCurrent($0) }
     case .failedAgentStart: Sign(.agentStartFailed)
     case .failedStart: Sign(.serverStartFailed)
-    case .lastingFailedStart: Sign(.serverStartFailed) { !self.startsSoon(after: $0) }
+    case .lastingFailedStart: Sign(.serverStartFailed) { !self.startsSoon(after: $0) && !self.isSecondStart($0) }
     case .listedFailedStart: Sign(.clusterMemberListed) { $0.state == .startFailed }
     case .stall: Sign(.agentServerUnresponsive) { !self.isExplained(stall: $0) }
     case .crash: Sign(.serverBackendCrashed, .serverReinitializing)
@@ -44,6 +44,7 @@ extension Observations {
     case .uncleanStart: Sign(.serverCrashRecovery, .serverWasInterrupted)
     case .wrongSetting: Sign(.faultConfiguration)
     case .refusedLogin: Sign(.faultAuthentication)
+    case .terminatedSession: Sign(.serverEndedSession) { $0.reason == .admin }
     case .fullDisk: Sign(.faultDiskFull)
     case .failingDisk: Sign(.faultOther) { $0.reason == .storage && !$0.shows(.removableDrive) }
     case .noMemory: Sign(.faultOutOfMemory)
@@ -163,4 +164,17 @@ extension Occurrence {
 
   /// Whether a client's error is about its own statement, which only a server that accepts writes can answer.
   public var isStatementError: Bool { shows(.statementError) }
+}
+
+extension Observations {
+  /// Two threads of Patroni may start a server at once, and the slower one finds the lock file of the other.
+  fileprivate func isSecondStart(_ failure: Occurrence) -> Bool {
+    failure.reason == .lockFile
+      && occurrences.contains(
+        .serverReady,
+        .serverReadyReadOnly,
+        member: failure.member,
+        in: Window(from: failure.at - Slack.step, to: failure.at)
+      )
+  }
 }

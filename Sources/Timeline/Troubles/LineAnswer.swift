@@ -65,6 +65,9 @@ package struct LineAnswer: Hashable, Sendable {
   /// Whether only a line can end it, and not the mere passing of time.
   package var isLasting: Bool { breaks != nil || rule.map { $0.isUsers || !$0.until.isEmpty } ?? false }
 
+  package var missesUpstream: Bool {
+    general?.events.contains { $0 == .replicationBroken || $0 == .replicationConnectFailed } ?? false
+  }
   package var advice: String? { allAdvice.first }
 
   /// The best first.

@@ -16,12 +16,22 @@ extension Observations {
   /// Which backend some lines left without a server, and until when, as further sentences.
   func vacancy(from first: Occurrence, to last: Occurrence) -> String {
     guard let backend = first.emptiedBackend else { return "" }
-    let up = occurrences.of(.proxyServerUp).after(index: first.index).first {
-      $0[.backend] == backend && $0.source == first.source
-    }
     let name = " The backend is \(backend.prefix(100))."
-    guard let up, up.index > last.index, first.at.isDated else { return name }
+    guard let up = refill(after: first), up.index > last.index, first.at.isDated else { return name }
     return name + " It had no server from \(first.at.timeOfDay) to \(up.at.timeOfDay)."
+  }
+
+  /// Whether the backend for reads that a line left without a server has one again.
+  func areReadsBack(after line: Occurrence) -> Bool {
+    guard let backend = line.emptiedBackend, proxies.readBackends.contains(backend) || ProxyHistory.isForReads(backend)
+    else { return false }
+    return refill(after: line) != nil
+  }
+
+  private func refill(after line: Occurrence) -> Occurrence? {
+    occurrences.of(.proxyServerUp).after(index: line.index).first {
+      $0[.backend] == line.emptiedBackend && $0.source == line.source
+    }
   }
 
   /// Whether the line tells of a recovery that the server has left for good.
@@ -30,7 +40,7 @@ extension Observations {
       && line.member.flatMap { servers[$0]?.finalState } == .primary
   }
 
-  /// Whether the server or the stream that a line misses has worked since, and still does.
+  /// Whether the server or the stream that a line misses has worked since and still does, or its task has ended.
   func isRefuted(_ line: Occurrence) -> Bool {
     switch line.kind {
     case .bootstrapFailed, .bootstrapWaiting, .cloneFailed, .serverStartFailed:
@@ -40,6 +50,9 @@ extension Observations {
       let standby = line.isStreamRefused ? line.member : line[.slot].flatMap(directory.canonical)
       return standby.flatMap { replication[$0] }.map { $0.isStreamingAtEnd && $0.lastingStream(after: line.at) != nil }
         ?? false
+    case .agentTaskRunning:
+      let ends: [EventKind] = [.rewindSucceeded, .rewindFailed, .cloneSucceeded, .agentHeartbeat]
+      return occurrences.last(ends, member: line.member)?.index ?? -1 > line.index
     case .dcsPeerLost:
       return line[.peer] != nil
         && occurrences.of(.dcsPeerRestored).after(index: line.index).contains {

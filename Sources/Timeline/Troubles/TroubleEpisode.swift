@@ -35,6 +35,8 @@ package struct TroubleEpisode: Hashable, Sendable {
   /// Further sentences on its meaning.
   package var addition = ""
   package var isOpen = false
+  /// Whether a line shows its end, and it stopped no write.
+  package var isMended = false
   /// Whether it is open, and no later line shows its program at work.
   var isLastWord = false
   /// False for the last words of a program that crashes, which have no head.

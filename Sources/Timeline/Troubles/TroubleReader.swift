@@ -90,6 +90,7 @@ package struct TroubleReader {
       // PgBouncer logs that it closes a client's connection, and then the error that it sent.
       episode.count = last.kind == .poolerClientFailed ? lines.lineCount - lines.count + lines.clients : lines.lineCount
       episode.addition = observations.vacancy(from: lines[0], to: last)
+      episode.isMended = observations.areReadsBack(after: last)
       episode.isCited = all.contains { cited[$0.source]?.contains($0.lineNumber) == true }
       var later = windows[...]
       for line in lines where !episode.isAside && !observations.isOver(line) {

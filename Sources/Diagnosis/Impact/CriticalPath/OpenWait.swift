@@ -7,6 +7,10 @@ struct OpenWait {
   var waitingFor: String {
     if let refusal = facts.refusal { return refusal.waitingFor }
     return switch facts.kind {
+    case .routingOutage
+    where facts.proxies.withoutServer.last?.window.to.map { $0 > facts.start } == true
+      && !facts.draft.has(.proxyRestart):
+      facts.poolers.isHeard ? "the pooler to connect again" : "clients to connect again"
     case .routingOutage:
       facts.draft.isShownByProxy ? "the proxy to find a working server" : DowntimeSegment.anyConnection
     case .poolerOutage: "the pooler"
@@ -24,11 +28,29 @@ struct OpenWait {
     // In these cases, `waitingFor` names the reason.
     if facts.refusal != nil || isFull { return DowntimeSegment.withoutReason }
     if facts.isPaused { return "The cluster is paused, so \(facts.agentName) promotes no standby." }
-    if let member = primary { return "\(member) accepts writes, but no client has written since." }
+    if let member = primary {
+      return commitsWait(on: member)
+        ? "\(member) leads, but confirms no commit." : "\(member) accepts writes, but no client has written since."
+    }
     if let member = facts.restartingLeader {
       return "\(member) keeps the leader lock meanwhile, so no other member takes over."
     }
-    return refusal ?? DowntimeSegment.withoutReason
+    return refusal ?? cutOffStandbys ?? DowntimeSegment.withoutReason
+  }
+
+  private var cutOffStandbys: String? {
+    guard facts.kind == .primaryOutage else { return nil }
+    let names = facts.directory.members.filter { $0 != facts.oldPrimary && facts.observations.end(of: $0).dcs != nil }
+    return clause(
+      names,
+      "cannot reach the DCS, so it is not promoted.",
+      "cannot reach the DCS, so they are not promoted."
+    )
+  }
+
+  private func commitsWait(on member: String) -> Bool {
+    facts.observations.commitsWait(on: member)
+      || facts.episode(.abandonedCommit, of: member).map(facts.observations.isOpen) == true
   }
 
   /// The primary after a failure if it accepts writes when the log ends, so that only the way to it can be missing.
@@ -62,6 +84,8 @@ struct OpenWait {
   /// The next step on the clients' way to a writable primary.
   private func step(to member: String) -> String {
     if facts.draft.all(.poolerDown).contains(where: { $0.window.to == nil }) { return "the pooler to start" }
+    if facts.observations.lostEntrance.flatMap(facts.observations.entrance) == .proxy { return "the proxy to start" }
+    if commitsWait(on: member) { return "a synchronous standby" }
     if facts.milestones.routedAt == nil, !facts.proxies.transitions.isEmpty { return "the proxy to mark \(member) UP" }
     return facts.poolers.isHeard
       ? "the pooler to connect to \(member)" : "clients' writes to reach \(member)"
