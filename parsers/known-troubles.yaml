@@ -379,7 +379,7 @@ troubles:
   - id: api_client_left
     rank: harmless
     signs: ['Exception happened during processing of request from | Exception occurred during processing of request from', 'Broken pipe | Connection reset by peer']
-    says: 'Harmless: a client of the REST API, usually a health check, hung up before the answer was sent.'
+    says: 'A client of the REST API, usually a health check, hung up before the answer was sent. It does no harm.'
     example: |
       2025-08-10 21:57:43,740 WARNING: Exception happened during processing of request from 10.0.0.9:41000
       ConnectionResetError: [Errno 104] Connection reset by peer
@@ -388,25 +388,25 @@ troubles:
     rank: harmless
     messages: [startup_packet]
     signs: ['incomplete startup packet']
-    says: 'Harmless: something opens the port and closes it again, usually a health check.'
+    says: 'Something opens the port and closes it again, usually a health check. It does no harm.'
     example: 'LOG:  incomplete startup packet'
   - id: end_of_wal
     program: postgresql
     rank: harmless
     signs: ['invalid record length at … got 0', 'started streaming WAL | ready to accept connections']
-    says: 'Harmless: "invalid record length" is how PostgreSQL finds the end of its own WAL.'
+    says: '"invalid record length" is how PostgreSQL finds the end of its own WAL. It does no harm.'
     example: |
       LOG:  invalid record length at 0/3000148: wanted 24, got 0
       LOG:  started streaming WAL from primary at 0/3000000 on timeline 1
   - id: unused_dcs_module
     rank: harmless
     signs: ['^Failed to import patroni.dcs.']
-    says: 'Harmless: Patroni cannot load the module of a DCS; that matters only for the DCS that it is to use.'
+    says: 'Patroni cannot load the module of a DCS; that matters only for the DCS that it is to use.'
     example: |
       2025-08-10 21:57:43,740 INFO: Failed to import patroni.dcs.consul
       2025-08-10 21:57:43,740 INFO: Lock owner: pg1; I am pg2
   - id: archive_lacks_next_file
     rank: harmless
     signs: ['FileNotFoundError: [Errno 2] … /000000']
-    says: 'Harmless: restore_command does not find a file of WAL or history, which is how recovery learns that the archive ends.'
+    says: 'restore_command does not find a file of WAL or history, which is how recovery learns that the archive ends. It does no harm.'
     example: 'FileNotFoundError: [Errno 2] No such file or directory: ''/archive/00000002.history'''

@@ -16,6 +16,8 @@ struct Advice {
 
   /// For a plan: whether writes fail at the end of the log.
   var areClientsShutOut = false
+  /// For a plan: the lock of a lost primary that has yet to expire.
+  var lockWait: LockWait?
 
   /// Whether every broken link counts, and not only those that an incident has a finding for.
   var isPlan: Bool { pasts != nil }
@@ -47,13 +49,14 @@ struct Advice {
 // MARK: - Members in trouble
 
 extension Advice {
-  private func past(of member: String) -> IncidentOutlook { pasts?[member] ?? incident }
+  func past(of member: String) -> IncidentOutlook { pasts?[member] ?? incident }
 
   func state(of member: MemberOutlook) -> RepairState {
     let incident = past(of: member.name)
     let isLeader = context.leader == member.name
     let wasReplaced =
-      incident.oldPrimary == member.name && incident.newPrimary != nil && incident.newPrimary != member.name
+      (incident.oldPrimary == member.name || incident.interimLeaders.contains(member.name))
+      && incident.newPrimary != nil && incident.newPrimary != member.name
     return RepairState(
       codes: codes(about: member.name),
       condition: member.condition,

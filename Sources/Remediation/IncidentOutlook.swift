@@ -8,8 +8,12 @@ struct IncidentOutlook: Hashable, Sendable {
   var status: IncidentStatus
   var findings: [Finding]
   var lostWrites: LostWritesVerdict = .unknown
+  /// Whether the new primary is shown to have the writes of all clients.
+  var isAllWALHandedOver = false
   var oldPrimary: String?
   var newPrimary: String?
+  /// Those that led between the old and the new primary.
+  var interimLeaders: [String] = []
   /// Members that failed in the incident, in that order.
   var lostMembers: [String] = []
   /// Those of them that recovered before the log ended.
@@ -61,8 +65,11 @@ extension IncidentOutlook {
       status: incident.status,
       findings: findings,
       lostWrites: incident.impact.lostWrites.verdict,
+      isAllWALHandedOver: incident.impact.lostWrites.verdict == .none
+        && incident.impact.lostWrites.scope == .allClients && incident.interimLeaders == nil,
       oldPrimary: facts.oldPrimary,
       newPrimary: facts.newPrimary,
+      interimLeaders: incident.interimNames,
       lostMembers: Self.lostMembers(facts),
       healedMembers: Self.healedMembers(facts, incident),
       isSplitHarmless: findings.first { $0.code == .timelineSplit }?.severity == .info,
@@ -103,6 +110,7 @@ extension IncidentOutlook {
         lostWrites: incident.impact.lostWrites.verdict,
         oldPrimary: incident.oldPrimary,
         newPrimary: incident.newPrimary,
+        interimLeaders: incident.interimNames,
         lostMembers: open.losses.keys.sorted()
       )
     if incident.status == .degraded { healedMembers.formUnion(lostMembers.filter { open.losses[$0] == nil }) }
@@ -155,4 +163,8 @@ extension IncidentOutlook {
       return facts.observations.restoration(of: member, after: change?.acquiredAt ?? facts.start) != nil
     }
   }
+}
+
+extension Incident {
+  var interimNames: [String] { interimLeaders?.compactMap(\.member) ?? [] }
 }

@@ -20,7 +20,8 @@ package func plan(for log: CorrelatedLog, after earlier: [OpenIncident], context
       IncidentOutlook(log.incidents[$0], facts: log.facts[$0])
     }
   let weak = log.grounds.end?.weaknesses.compactMap { Unnamed.name($0.member) } ?? []
-  let advice = Advice(atEndOf: incidents, weak: weak, doWritesFail: log.grounds.end?.writes?.current == .fail, context)
+  var advice = Advice(atEndOf: incidents, weak: weak, doWritesFail: log.grounds.end?.writes?.current == .fail, context)
+  advice.lockWait = log.lockWait.flatMap { $0.phase.to == nil && log.observations.lastAt < $0.expiresAt ? $0 : nil }
   let all = remedies(in: advice)
   var steps = all.filter { $0.urgency == .now || [.restoreDCSMember, .checkCloneSource].contains($0.code) }
   if !steps.contains(where: { $0.code.isCure || $0.code == .fixNetwork }) {
@@ -121,9 +122,10 @@ extension Report {
   package mutating func completePlan(_ context: AdviceContext) {
     let isOpen = verdict.status == .unknown ? !incidents.isEmpty : [.degraded, .outage].contains(verdict.status)
     guard isOpen, steps.isEmpty else { return }
-    var look = InspectCluster.listing(CommandWriter(context: context))
-    look.finishCommands(context)
-    plan = [look]
+    let commands = CommandWriter(context: context)
+    var step = ResumeCluster.afterMaintenance(context, commands) ?? InspectCluster.listing(commands)
+    step.finishCommands(context)
+    plan = [step]
   }
 
   /// The plan; for a report that was stored without one, the next steps that it has.

@@ -36,7 +36,9 @@ struct SettingAnswers {
       )
       let file = found.evidence.source
       let step =
-        found.addition.map { "add to the end of the configuration in \(file): \($0)." }
+        found.addition.map {
+          "add to the end of \(report.input.proseLines == nil ? "the configuration in \(file)" : "the configuration file that was pasted"): \($0)."
+        }
         ?? "correct \(file):\(found.evidence.line) with: \(found.instead.replacing("\n", with: "; "))"
       let advice = found.question.map { "\($0) If so, \(step)" } ?? step.capitalised
       return (finding, rule.breaksCluster ? advice : "", incident)

@@ -28,7 +28,9 @@ struct Question: Sendable {
 
   /// The input of the advice: the report's findings and the member's current condition.
   func repairState(_ condition: MemberCondition) -> RepairState {
-    let isLoser = incident.oldPrimary == target && incident.newPrimary != nil && incident.newPrimary != target
+    let isLoser =
+      (incident.oldPrimary == target || incident.interimNames.contains { $0 == target }) && incident.newPrimary != nil
+      && incident.newPrimary != target
     return RepairState(
       codes: codes,
       condition: condition,

@@ -74,7 +74,8 @@ extension MemberOutlook {
       runtime: Self.runtime(of: name, in: observations, typed: typed),
       startFailure: end.startFailure(in: condition),
       obstacle: end.obstacle,
-      isAgentAlive: !isAgentGone && observations.isAgentAlive(name),
+      isAgentAlive: !isAgentGone && (tracks.state != .unreachable || end.beatsInContainerLog)
+        && observations.isAgentAlive(name),
       isLoginRefused: login != nil,
       missingRole: login?.value(of: .missingRole),
       cannotConnect: end.cannotConnect,

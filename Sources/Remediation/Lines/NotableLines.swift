@@ -40,7 +40,10 @@ package struct NotableLines {
     }
     // Who has the step for a cause need not look for one.
     if let deciding, deciding.isCause, deciding.isOpen, report.steps.count > plan.count {
-      report.plan = report.steps.filter { $0.summary != InspectCluster.generalLook }
+      report.plan = report.steps.filter {
+        $0.summary != InspectCluster.generalLook
+          && !($0.code == .inspectCluster && $0.answers.isEmpty && $0.member != nil && $0.member == deciding.member)
+      }
     }
   }
 

@@ -27,7 +27,7 @@ struct TroubleChoice {
     let told = troubles.filter {
       $0.answer.rank != .harmless && !$0.isPassing && ($0.severity != .info || $0.answer.rule != nil)
     }
-    let open = told.filter { $0.isOpen && !isPartOfRecovery($0) }
+    let open = told.filter { $0.isOpen && !isPartOfRecovery($0) && !isEchoOfLoss($0) }
     guard let incident = openIncident ?? log.incidents.last else {
       return isPaste || !isClear && !hasCure ? open.first : open.first(where: listed.contains)
     }
@@ -45,6 +45,21 @@ struct TroubleChoice {
     }
     return trouble.component.role == .server && trouble.answer.breaks != .server
       && incident.milestones.leaderElectedAt.map { log.observations.lastAt <= $0 + Slack.report } == true
+  }
+
+  /// Whether a standby, or a program on the clients' way, only misses a primary whose loss the incident tells.
+  private func isEchoOfLoss(_ trouble: TroubleEpisode) -> Bool {
+    guard !trouble.isCause, !trouble.closesEntrance, let incident = openIncident,
+      [.primaryOutage, .failover, .switchover].contains(incident.kind),
+      isExplained || !isPaste && incident.kind != .primaryOutage
+    else { return false }
+    let isOfWay = trouble.hasEvent && [.proxy, .pooler, .client].contains(trouble.component.role)
+    guard isOfWay || trouble.answer.missesUpstream && trouble.member != incident.oldPrimary else { return false }
+    return incident.milestones.leaderElectedAt.map {
+      isOfWay
+        ? log.observations.lastAt <= $0 + ProxyTime.poolerAttempt
+        : trouble.latest <= $0 + log.observations.timing.lateRound
+    } ?? true
   }
 
   private func reason(for incident: Incident, among open: [TroubleEpisode], hasCure: Bool) -> TroubleEpisode? {

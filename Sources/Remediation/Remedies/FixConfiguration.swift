@@ -21,7 +21,7 @@ enum FixConfiguration: RemedyDefinition {
     [restore(in: advice) ?? patroni(in: advice)].compactMap(\.self)
       + membersWithWrongSettings(in: advice).map { settings(of: $0, in: advice) }
       .filter { !advice.remedies.covers($0) }
-      + advice.concerned.filter { $0.isLoginRefused && !$0.condition.isGood }.map { login(of: $0, in: advice) }
+      + logins(in: advice)
       + advice.concerned.compactMap { rewind(of: $0, in: advice) }
       + advice.concerned.compactMap { upstream(of: $0, in: advice) }
   }
@@ -270,8 +270,19 @@ enum FixConfiguration: RemedyDefinition {
     )
   }
 
-  /// The upstream refuses the replication login.
-  private static func login(of member: MemberOutlook, in advice: Advice) -> Remedy {
+  /// The upstream refuses replication logins; members that are refused alike get the same step.
+  private static func logins(in advice: Advice) -> [Remedy] {
+    let refused = advice.concerned.filter { $0.isLoginRefused && !$0.condition.isGood }
+    return refused.map { member in
+      login(
+        of: member,
+        named: listText(refused.filter { $0.missingRole == member.missingRole }.map(\.name)),
+        in: advice
+      )
+    }
+  }
+
+  private static func login(of member: MemberOutlook, named names: String, in advice: Advice) -> Remedy {
     let answered = advice.found(.replicationBroken, .memberStartFailed, .replicaCreationFailed)
     if let role = member.missingRole {
       let roles = "SELECT rolname, rolcanlogin FROM pg_roles WHERE rolreplication"
@@ -280,7 +291,7 @@ enum FixConfiguration: RemedyDefinition {
         urgency: .now,
         member: member.name,
         summary: "Create the role \(role.prefix(200)) on \(advice.leaderName) with LOGIN, REPLICATION and the password "
-          + "in Patroni's configuration, or correct the user name on \(member.name). Patroni creates it only in a new "
+          + "in Patroni's configuration, or correct the user name on \(names). Patroni creates it only in a new "
           + "cluster.",
         commands: advice.commands.leader.map { [advice.commands.psql(roles, on: $0)] } ?? [],
         verify: ["\(advice.commands.list) shows \(member.name) streaming"],
@@ -294,7 +305,7 @@ enum FixConfiguration: RemedyDefinition {
       code: code,
       urgency: .now,
       member: member.name,
-      summary: "Let \(advice.leaderName) accept the replication login of \(member.name): correct the password in "
+      summary: "Let \(advice.leaderName) accept the replication login of \(names): correct the password in "
         + "Patroni's configuration or the entry in pg_hba.conf. A role that is not permitted to log in needs "
         + "`ALTER ROLE NAME LOGIN`.",
       commands: advice.commands.leader.map { [advice.commands.psql(rules, on: $0)] } ?? [],

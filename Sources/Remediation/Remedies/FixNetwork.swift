@@ -140,7 +140,7 @@ enum FixNetwork: RemedyDefinition {
   /// A proxy that has no server although the leader works cannot reach Patroni's REST API.
   private static func towardsMembers(_ advice: Advice) -> Remedy? {
     let isLost =
-      advice.incident.kind == .routingOutage && advice.has(.noServerAvailable)
+      advice.incident.kind == .routingOutage && advice.has(.noServerAvailable) && !advice.context.isRouteBack
       || advice.isPlan && advice.context.isRouteLost && !advice.context.store.needsRestoring
     guard isLost, advice.context.stoppedProxy == nil, !advice.isOver,
       advice.context.isLeaderHealthy, let leader = advice.context.leader

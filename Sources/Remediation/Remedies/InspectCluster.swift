@@ -38,7 +38,7 @@ enum InspectCluster: RemedyDefinition {
   /// A proxy or a pooler that is stopped may log nothing, and starting one that runs changes nothing.
   private static func silentEntrances(in advice: Advice) -> [Remedy] {
     guard advice.context.isLeaderHealthy, advice.areClientsShutOut,
-      advice.incident.refusal == nil, !advice.context.isRouteLost,
+      advice.incident.refusal == nil, !advice.context.isRouteLost, !advice.context.isRouteNew,
       !advice.has(.commitsWaiting, .connectionsExhausted, .poolExhausted),
       !advice.remedies.contains(where: { [.startPooler, .restartProxy].contains($0.code) })
     else { return [] }
@@ -52,7 +52,7 @@ enum InspectCluster: RemedyDefinition {
         code: code,
         urgency: .now,
         summary:
-          "Start the \(name) if it is stopped or paused: \(advice.leaderName) leads, but clients do not get through.",
+          "Start the \(name) if it is stopped or paused: clients do not get through, and no line shows a fault of \(advice.leaderName).",
         commands: [place.waking(name)],
         verify: ["clients can connect through the \(name)"]
       )
@@ -64,24 +64,64 @@ enum InspectCluster: RemedyDefinition {
     let steps = (advice.remedies + looks).filter { $0.urgency == .now || $0.code == .checkCloneSource }
     guard advice.context.isLeaderHealthy && !advice.context.store.needsRestoring || steps.isEmpty else { return [] }
     let helped = steps.filter { $0.code != .salvageDivergedWrites }.map(\.member)
-    return advice.concerned.filter {
-      !helped.contains($0.name) && Unnamed.name($0.name) != nil
+    let unhelped = advice.concerned.filter {
+      !helped.contains($0.name)
+        && Unnamed.name($0.name) != nil
         && ($0.name != advice.context.leader || !advice.context.isLeaderHealthy)
-    }.map { member in
+    }
+    let turning = unhelped.filter {
+      advice.context.isLeaderNew && $0.isAgentAlive && $0.condition != .unknown && !$0.isRepairOrdered
+    }
+    return turn(of: turning.map(\.name), in: advice)
+      + unhelped.filter { !turning.contains($0) }.map { member in
+        Remedy(
+          code: code,
+          urgency: .now,
+          member: member.name,
+          summary: member.isRepairOrdered
+            ? "Wait until \(member.name) has its new data, and check that it replicates."
+            : "Check whether \(member.name) is back."
+              + (member.hasServerLog
+                ? ""
+                : " If it does not stream, analyze its PostgreSQL log, too\(member.runtime.isDocker ? ": failscope --compose fetches it" : "")."),
+          commands: [advice.commands.list],
+          verify: ["the list shows \(member.name) \(advice.commands.streaming) or as leader"]
+        )
+      }
+  }
+
+  private static func turn(of names: [String], in advice: Advice) -> [Remedy] {
+    names.map { name in
       Remedy(
         code: code,
         urgency: .now,
-        member: member.name,
-        summary: member.isRepairOrdered
-          ? "Wait until \(member.name) has its new data, and check that it replicates."
-          : "Check whether \(member.name) is back."
-            + (member.hasServerLog
-              ? ""
-              : " If it does not stream, analyze its PostgreSQL log, too\(member.runtime.isDocker ? ": failscope --compose fetches it" : "")."),
+        member: name,
+        summary:
+          "Check in a moment that \(listText(names)) \(names.count == 1 ? "follows" : "follow") \(advice.leaderName), which has only just taken over.",
         commands: [advice.commands.list],
-        verify: ["the list shows \(member.name) \(advice.commands.streaming) or as leader"]
+        verify: ["the list shows \(listText(names)) \(advice.commands.streaming)"]
       )
     }
+  }
+
+  /// What is likely to end an outage without anybody's help.
+  private static func patience(in advice: Advice) -> String? {
+    if let wait = advice.lockWait,
+      advice.context.members.contains(where: {
+        $0.name != advice.context.leader && $0.condition.isAlive && $0.isAgentAlive
+      })
+    {
+      let assumption = wait.assumedTTL.map { " if ttl is \(Int(min($0, Horizon.memory))) s" } ?? ""
+      return
+        "Wait for the failover: the lock of \(advice.leaderName) expires at about \(wait.expiresAt.timeOfDay.prefix(8))\(assumption). "
+        + "Then check that a standby has taken over."
+    }
+    guard advice.context.isLeaderHealthy, advice.context.isRouteNew,
+      advice.context.member(advice.leaderName).hasServerLog
+    else { return nil }
+    return
+      "Give clients a moment to reach \(advice.leaderName): a proxy needs a few checks, and PgBouncer waits 15 s by default before "
+      + "it tries again. If they still fail, check that proxy and pooler run."
   }
 
   /// Only if writes fail, or may go to the wrong server, and no remedy before this one mends that.
@@ -149,21 +189,32 @@ enum InspectCluster: RemedyDefinition {
         verify: ["the list shows \(member) as a running leader"]
       )
     }
+    if let summary = patience(in: advice) {
+      return Remedy(
+        code: code,
+        urgency: .now,
+        summary: summary,
+        commands: [advice.commands.list],
+        verify: ["a write succeeds"]
+      )
+    }
+    let isUnsure =
+      isReplaced && (!advice.context.isLeaderHealthy || !advice.context.member(advice.leaderName).hasServerLog)
     let running = advice.context.members.filter {
       !$0.runtime.isHalted && ($0.name == advice.context.leader || !$0.condition.isStopped)
     }
     // The list has every member's state, so a plan asks only a new primary, which it shows as leader too early.
-    let asked = running.filter { isReplaced && $0.name == advice.context.leader }
+    let asked = running.filter { isUnsure && $0.name == advice.context.leader }
     let state = "SELECT pg_is_in_recovery(), pg_last_wal_replay_lsn(), now() - pg_postmaster_start_time() AS up"
     return Remedy(
       code: code,
       urgency: .now,
-      summary: isReplaced
+      summary: isUnsure
         ? "Check whether \(advice.leaderName) accepts writes, and whether the pooler and the proxy send clients to it."
           + (advice.has(.readOnlyWrites)
             ? " If it is still in recovery, see what its startup process waits for, often restore_command." : "")
-        : advice.incident.kind == .routingOutage && advice.context.isLeaderHealthy
-          ? "Check that the proxy or pooler in front of \(advice.leaderName) runs, and that clients reach it: \(advice.leaderName) itself still leads."
+        : (isReplaced || advice.incident.kind == .routingOutage) && advice.context.isLeaderHealthy
+          ? "Check that the proxy or pooler in front of \(advice.leaderName) runs, and sends clients to it: \(advice.leaderName) itself leads."
           : generalLook,
       commands: [advice.commands.list]
         + (advice.context.isManagerShown || running.isEmpty ? [] : ["# or, without Patroni, ask each server:"])

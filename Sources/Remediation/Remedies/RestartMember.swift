@@ -38,6 +38,7 @@ enum RestartMember: MemberRepair {
   /// The member that logged last may be gone, too, and a standby that starts without it would take over.
   private static func unprovenLeader(before others: [MemberOutlook], in advice: Advice) -> [Remedy] {
     guard advice.isPlan, advice.context.manager == .patroni, advice.context.mayLeaderBeGone,
+      !advice.context.isLeaderPromoting,
       let leader = advice.commands.leader,
       leader.runtime.isDocker, leader.runtime.container?.state == nil, !others.contains(leader),
       others.contains(where: \.condition.isStopped)
@@ -160,7 +161,7 @@ enum RestartMember: MemberRepair {
     if state.holdsUniqueWrites, !state.isLeader {
       return "With use_pg_rewind, Patroni overwrites the writes that exist only on \(member.name) as soon as it starts."
     }
-    if state.isOldPrimary, member.condition.isStopped {
+    if state.isOldPrimary, member.condition.isStopped, !advice.past(of: member.name).isAllWALHandedOver {
       return "If \(member.name) has writes of clients outside this log, they are discarded when it rejoins."
     }
     if state.isLeader, member.condition.isStopped, !state.isPaused, advice.context.members.count > 1 {

@@ -53,6 +53,19 @@ enum ResumeCluster: SingleRemedy {
     )
   }
 
+  /// A pause that has harmed nothing may be wanted.
+  static func afterMaintenance(_ context: AdviceContext, _ commands: CommandWriter) -> Remedy? {
+    guard context.isPaused, context.isLeaderHealthy, let command = commands.resume else { return nil }
+    return Remedy(
+      code: code,
+      urgency: .soon,
+      summary: "Resume the cluster when the reason for the pause no longer applies.",
+      commands: [commands.list, "# only if the maintenance is over:", command],
+      risk: "\(context.manager.agent) acts at once, for example on a server that was stopped by hand.",
+      verify: ["the list shows a leader and no maintenance mode"]
+    )
+  }
+
   /// Without a leader, Patroni then promotes any member that it reaches.
   static func check(_ question: Question) -> Decision {
     guard let isPaused = question.cluster.isPaused else {
