@@ -18,9 +18,17 @@ struct FullReportTests {
     #expect(!quotes.isEmpty)
   }
 
-  @Test(arguments: ["20.4 s", "15.1 s", "11.1 s", "6.7 s", "no server for writes", "WAL that is not part", "runs none"])
+  @Test(arguments: [
+    "20.4 s", "15.1 s", "11.1 s", "6.7 s", "no server for writes", "WAL that is not part", "runs none", "17 to 24",
+  ])
   func aFactStandsOnce(fact: String) throws {
     #expect(try failscope("--full --width 1000 samples/seed-rejoin-failed").output.ranges(of: fact).count == 1)
+  }
+
+  @Test func anEventIsQuotedOrListed() throws {
+    let output = try failscope("--full --width 1000 samples/seed-rejoin-failed").output
+    #expect(output.contains("selected new timeline ID: 3") && !output.contains("pg2 starts timeline 3"))
+    #expect(output.contains("pg2 leaves recovery") && !output.contains("See the phase"))
   }
 
   @Test func aStepOfTwoIncidentsStandsOnce() throws {

@@ -1,10 +1,11 @@
 import Model
 import Remediation
+import Reporting
 
 /// One expectation of a scenario, checked against a report.
 ///
 /// `key[2]` speaks of the second incident, `key` of the first. Alternatives are separated by `|`, several codes by commas.
-/// `findings` names some of the findings, `all_findings` all of them.
+/// `findings` names some of the findings, `all_findings` all of them. In `screen`, ` … ` stands for any text.
 struct ScenarioExpectation {
   let key: String
   let index: Int
@@ -31,6 +32,12 @@ struct ScenarioExpectation {
     case "notable", "no_notable":
       let meanings = report.notable.map(\.meaning)
       return meanings.contains { $0.contains(value) } == (key == "notable") ? [] : ["\(key) \(value): \(meanings)"]
+    case "screen", "no_screen":
+      let screen = terminal(report, options: TerminalOptions(width: 600, isBrief: true))
+      let rest = value.split(separator: " … ").reduce(Optional(screen[...])) { rest, words in
+        rest?.firstRange(of: words).map { screen[$0.upperBound...] }
+      }
+      return (rest != nil) == (key == "screen") ? [] : ["\(key) \(value): \(screen)"]
     case "top_says":
       let summaries = report.findings.map(\.summary)
       return summaries.contains { $0.contains(value) } ? [] : ["\(key) \(value): \(summaries)"]

@@ -68,6 +68,14 @@ struct CurrentScreenTests {
     }
   }
 
+  @Test("on a low screen, the first command stands before the explanations")
+  func commandInView() throws {
+    let state = try ScreenTests.state(at: .recovered)
+    #expect(words(state).contains(/pg2 takes over.*docker start pg1/))
+    let tall = ScreenTests.text(state, ViewState(), ScreenSize(columns: 160, rows: 50))
+    #expect(tall.contains(/(?s)Cause.*docker start pg1/))
+  }
+
   /// Recorded in the lab: a kill, a rejoin, a switchover, and the loss of two members of etcd.
   private func lab(before time: String, eventLimit: Int = 20_000) throws -> LiveState {
     let bytes = try FileContents.decompressed(Log.bytes("Tests/CommandLineTests/Followed/four-faults.log.gz"))
@@ -83,7 +91,10 @@ struct CurrentScreenTests {
   func pooler() throws {
     let state = try lab(before: "05:02:22")
     #expect(words(state).contains("monitor ✗ ── pgbouncer ✗ ── haproxy ✓"))
-    #expect(words(state).contains("the pooler to connect to pg2"))
+    #expect(words(state).contains("Give clients a moment to reach pg2"))
+    #expect(
+      ScreenTests.text(state, ViewState(), ScreenSize(columns: 160, rows: 50)).contains("the pooler to connect to pg2")
+    )
     #expect(state.outlook?.pendingPhases.values.map(\.name) == [.clientRecovery])
   }
 

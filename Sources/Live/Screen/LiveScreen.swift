@@ -82,10 +82,14 @@ public struct LiveScreen {
 
   private var rows: [String] {
     guard var report, let current else { return [] }
-    if report.incidents.isEmpty { return current.rows }
+    if report.incidents.isEmpty { return current.rows(room: room) }
     // An incident that is over must not push the steps for present trouble off the screen.
-    if report.chosenIncident == nil { report.incidents = [] } else if view.chosenID == nil { return current.rows }
-    return FirstScreen(report, options: options).rows
+    if report.chosenIncident == nil {
+      report.incidents = []
+    } else if view.chosenID == nil {
+      return current.rows(room: room)
+    }
+    return FirstScreen(report, options: options).rows(room: room)
   }
 
   /// They stand last, so that they never push the timeline off the screen.

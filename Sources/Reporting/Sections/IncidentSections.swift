@@ -8,29 +8,30 @@ extension Incident {
     let steps = report.steps
     let later = remediation.filter { $0.urgency != .now && !steps.covers($0) }
     let store = report.store
+    let told = phases.flatMap(findings(of:))
     return [
-      .steps(isMain ? steps : [], title: "Next", importance: .answers, store: store), whatIfSection,
+      .steps(isMain ? report.shownSteps : [], title: "Next", importance: .answers, store: store), whatIfSection,
       causeSection(store),
-      .findings(findings.map(withoutWordsOfPhase), title: "Findings", importance: .story, store: store), impactSection,
+      .findings(findings.filter { !told.contains($0) }, title: "Findings", importance: .story, store: store),
+      impactSection,
       downtimeSection(in: report), phaseSection(store), timelineSection(in: report),
       .steps(later, title: "What to do later", importance: .advice, store: store),
     ]
   }
 
-  /// These findings only give a phase its severity and its lines.
-  private func withoutWordsOfPhase(_ finding: Finding) -> Finding {
+  /// The findings that only give a phase its severity and more lines, and are told with it.
+  private func findings(of phase: Phase) -> [Finding] {
     let names: [FindingCode: PhaseName] = [.noServerAvailable: .routingOutage, .poolerStuck: .poolReconnect]
-    var short = finding
-    if finding.code == .promotionStalled, downtime.contains(where: { self.phase(of: $0)?.name == .promotion }) {
-      short.summary = "See \"Where the time went\"."
+    return findings.filter { finding in
+      finding.code == .promotionStalled
+        ? phase.name == .promotion && downtime.contains { self.phase(of: $0) == phase }
+        : phase.name == names[finding.code] && phase.evidence.contains(where: finding.evidence.contains)
     }
-    guard
-      let phase = phases.first(where: {
-        $0.name == names[finding.code] && $0.evidence.contains(where: finding.evidence.contains)
-      })
-    else { return short }
-    short.summary = "See the phase \"\(phase.name.label)\"."
-    return short
+  }
+
+  private func lines(of phase: Phase) -> [Evidence] {
+    let found = findings(of: phase).flatMap(\.evidence)
+    return found.isEmpty ? Array(phase.evidence.prefix(1)) : found
   }
 
   /// The phase that is the same time as a wait, and is told with it.
@@ -40,6 +41,7 @@ extension Incident {
 
   private func title(of phase: Phase, _ store: StoreName) -> String {
     store.label(phase.label) + (timelines(of: phase).map { ", " + $0 } ?? "")
+      + findings(of: phase).map { "; \($0.severity.rawValue): \(store.words(of: $0.code.rawValue))" }.joined()
   }
 
   /// How long the write outage would have been with the settings of `--what-if`, wait by wait.
@@ -95,7 +97,7 @@ extension Incident {
         title: "waiting for \(segment.waitingFor)" + (phase.map { " (\(title(of: $0, report.store)))" } ?? ""),
         text: ([segment.explanation] + segment.settings.map { $0.text + "." }).list(separator: " "),
         note: span + (share.isEmpty ? "" : ", \(share) of the outage") + ".",
-        evidence: Array(phase?.evidence.prefix(1) ?? []),
+        evidence: phase.map(lines) ?? [],
         span: (segment.from.seconds(since: start) / length, (segment.to ?? end).seconds(since: start) / length)
       )
     }
@@ -126,7 +128,7 @@ extension Incident {
         text: isFound || isWaitedFor ? "" : phase.explanation,
         note:
           "From \(clockText(phase.from, uncertainty: phase.uncertainty))\(spare)\(impact.window(of: phase)?.boundsText ?? "").",
-        evidence: Array(phase.evidence.prefix(1))
+        evidence: lines(of: phase)
       )
     }
     let note = "to spare: how much longer without prolonging the outage"

@@ -22,6 +22,7 @@ struct Repeats {
   private var lines: Set<Evidence> = []
   /// Where each step stands, by its words and commands.
   private var steps: [[String]: String] = [:]
+  private var placeholders: Set<String> = []
   private var isStepNoteSaid = false
 
   /// `place` is how later sections refer to these.
@@ -29,6 +30,11 @@ struct Repeats {
     sections.map { section in
       var section = section
       for (index, block) in section.blocks.enumerated() {
+        if case .timeline(let timeline) = block {
+          let others = timeline.without { lines.contains($0) || head.quoted.contains($0) }
+          section.blocks[index] = .timeline(others)
+          if others.entries.count < timeline.entries.count { section.title = "Other events" }
+        }
         guard case .entries(let entries) = block else { continue }
         if entries.contains(where: \.isStep), exchange(&isStepNoteSaid, with: true) { section.note = "" }
         section.blocks[index] = .entries(
@@ -46,7 +52,11 @@ struct Repeats {
       return Entry(lead: entry.lead, style: entry.style, text: "As in \(first). \(entry.note)")
     }
     steps[key] = place
-    return entry
+    var short = entry
+    short.commands.removeAll {
+      $0.hasPrefix("# export ") && !placeholders.insert($0).inserted && entry.style != Urgency.now.style
+    }
+    return short
   }
 
   private mutating func fact(_ entry: Entry, below head: Head) -> Entry {

@@ -51,7 +51,7 @@ extension Report {
   }
 
   /// The advice that stands with no incident.
-  var otherSteps: [Remedy] { (incidents.isEmpty ? steps : []) + remediation.filter { !steps.covers($0) } }
+  var otherSteps: [Remedy] { (incidents.isEmpty ? shownSteps : []) + remediation.filter { !steps.covers($0) } }
 
   /// The sections that belong to no incident.
   var sections: [Section] {
@@ -90,14 +90,24 @@ extension Report {
   }
 
   private var settingSection: Section {
-    let rows = settingsObserved.map { [$0.name, $0.valueText, $0.from.label] }
+    let told = Set(
+      incidents.lazy.flatMap(\.downtime).flatMap(\.settings).filter { $0.observed != nil }.map {
+        [$0.component, $0.setting]
+      }
+    )
+    let others = settingsObserved.filter { !told.contains([$0.component, $0.setting]) || chosenIncident != nil }
+    let rows = others.map { [$0.name, $0.valueText, $0.from.label] }
     let problems = settingsObserved.compactMap { setting in
       setting.problem.map {
         Entry(lead: "problem", style: .warning, title: setting.name, text: $0, evidence: setting.evidence)
       }
     }
     let table = Block.table(Table(titles: ["Setting", "Value", "How known"], rows: rows))
-    return Section(title: "Settings seen in the log", importance: .details, blocks: [table, .entries(problems)])
+    return Section(
+      title: "\(others.count < settingsObserved.count ? "Other settings" : "Settings") seen in the log",
+      importance: .details,
+      blocks: [table, .entries(problems)]
+    )
   }
 
   /// Which logs are missing or have gaps, which clocks are wrong, and what else is wrong with the input.

@@ -15,7 +15,7 @@ struct Section {
     case details
   }
 
-  let title: String
+  var title: String
   /// The result in a few words.
   var note = ""
   let importance: Importance
@@ -39,7 +39,7 @@ enum Block {
     case .table(let table): table.rows.isEmpty
     case .entries(let entries): entries.isEmpty
     case .lines(let lines): lines.isEmpty
-    case .chart(let incident, _): incident.phases.isEmpty
+    case .chart(let incident, _): incident.phases.isEmpty || !incident.startedAt.isDated
     case .timeline(let timeline): timeline.entries.isEmpty
     }
   }

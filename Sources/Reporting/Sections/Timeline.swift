@@ -5,6 +5,14 @@ struct Timeline {
   let entries: [FoldedEntry]
   let members: [String]
 
+  /// An event that begins a new day stays, and so do those of a log without times, whose order nothing else shows.
+  func without(_ isTold: (Evidence) -> Bool) -> Timeline {
+    Timeline(
+      entries: entries.filter { $0.newDate != nil || !$0.entry.at.isDated || !isTold($0.entry.evidence) },
+      members: members
+    )
+  }
+
   /// A row for each event, and one for each change of date.
   func table(withPlaces: Bool) -> Table {
     var rows: [[String]] = []

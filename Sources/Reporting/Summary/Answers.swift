@@ -53,8 +53,10 @@ enum Answers {
     let others = impact.otherWriteOutages.map(\.from)
     let which = others.count == 1 ? "another outage" : "\(others.count) other outages, the first"
     let more = others.min().map { " The log also shows \(which) at \(incident.timeText($0))." } ?? ""
-    let soFar = window.minimum.flatMap { $0 >= 1 ? ", \(durationText($0)) so far" : nil } ?? ""
-    let since = window.isStartVague(inLogUpTo: report.input.lastAt) ? "since some time after" : "since"
+    let isVague = window.isStartVague(inLogUpTo: report.input.lastAt)
+    let soFar =
+      window.minimum.flatMap { $0 >= 1 ? ", \(isVague ? "at least " : "")\(durationText($0)) so far" : nil } ?? ""
+    let since = isVague ? "since some time after" : "since"
     guard let span = span ?? (incident.isFailing(in: report) ? "\(since) \(start)\(soFar)" : nil) else {
       let stopped = window.stopWords(inLogUpTo: report.input.lastAt)
       return

@@ -37,7 +37,11 @@ struct IncidentSummary {
       return named
     }
     // A fault that began no phase is no timeline, nor is the one second that a quoted line tells.
-    let isGrowing = found.first?.phase.map { [.promotion, .detection, .dcsOutage].contains($0.name) } ?? false
+    let isGrowing =
+      found.first?.phase.map {
+        [.promotion, .detection, .dcsOutage].contains($0.name)
+          || $0.to == nil && $0.seconds >= 1 && incident.rootCause.sign(proxy: "") != nil
+      } ?? false
     let isOneInstant =
       isOfReplica && Set(found.map { $0.time.map(incident.timeText) }).count == 1
       && report.decidingLine(of: incident) != nil

@@ -8,12 +8,8 @@ struct LineRows {
 
   init(_ report: Report) {
     self.report = report
-    let titled = report.verdictParts.evidence
     // A reservation tells what follows from its line, and not what the line means.
-    let isReservation =
-      report.verdict.status == .degraded
-      || report.findings.contains { FindingCode.reservations.contains($0.code) && $0.evidence == titled }
-    told = isReservation ? [] : Set(titled)
+    told = report.isTitledByReservation ? [] : Set(report.verdictParts.evidence)
   }
 
   func isTold(_ finding: Finding) -> Bool {
@@ -59,6 +55,11 @@ struct LineRows {
 }
 
 extension Report {
+  var isTitledByReservation: Bool {
+    verdict.status == .degraded
+      || findings.contains { FindingCode.reservations.contains($0.code) && $0.evidence == verdictParts.evidence }
+  }
+
   /// It stands with the incident that is open, or else with the last one.
   func decidingLine(of incident: Incident?) -> Notable? {
     let current = incidents.last { $0.status != .resolved } ?? incidents.last

@@ -94,7 +94,11 @@ struct MomentFinder {
         && cause.member == incident.oldPrimary
         && outage.from < takeovers.first?.at ?? incident.milestones.leaderElectedAt ?? faultAt ? outage.from : nil
     }
-    let at = lastWrite.flatMap { $0.seconds(since: faultAt) >= Self.instant ? $0 : nil } ?? faultAt
+    // Others notice a silence only after a while.
+    let silence =
+      cause.code == .patroniStalled
+      ? phases.first { $0.name == .stall && $0.member == cause.member && $0.from < faultAt }?.from : nil
+    let at = lastWrite.flatMap { $0.seconds(since: faultAt) >= Self.instant ? $0 : nil } ?? silence ?? faultAt
     let begun = phases.filter { abs($0.from.seconds(since: at)) < Self.instant }
     return Moment(
       at: at,
@@ -125,6 +129,7 @@ struct MomentFinder {
     case .readOnlyWindow where phase.from == incident.milestones.routedAt:
       moment("\(proxy) sends clients to \(member)", .turn)
     case .readOnlyWindow: moment("clients reach a read-only server", .turn)
+    case .detection where firstCause.code == .patroniStalled: moment("\(member) is missed", .detail)
     case .detection where !firstCause.isOfDCS: moment("trouble begins on \(member)", .step)
     case .clientRecovery where phase.to == nil && !isOver: moment("clients still cannot write", .turn)
     case .failsafe: moment("\(member) stays primary without the DCS", .turn)
@@ -238,7 +243,10 @@ struct MomentFinder {
     guard let lost = incident.phases.first(where: { $0.name == .redundancyLost }), let back = lost.to,
       incident.status == .resolved, incident.milestones.redundancyRestoredAt != nil || lost.duration == nil
     else { return steps }
-    let isAlone = incident.phases.allSatisfy { $0.name != .rejoin || $0.member == lost.member }
+    let isAlone =
+      incident.phases.allSatisfy { $0.name != .rejoin || $0.member == lost.member }
+      && (incident.kind != .replicaOutage
+        || incident.findings.allSatisfy { $0.code != .replicationBroken || $0.member == lost.member })
     let wasLost = [incident.oldPrimary, incident.rootCause.member].contains(lost.member)
     let text =
       isAlone

@@ -13,7 +13,7 @@ struct Remarks {
   init(in report: Report, beside main: IncidentSummary?) {
     self.report = report
     lines = main?.lines ?? LineRows(report)
-    if main == nil { addReasons() }
+    if main == nil { addReasons() } else if report.isPastBesideTrouble { addTitleLine(withAdvice: false) }
     addFindings()
     if main == nil { addOtherLines() } else { addGraveLines() }
     if let clients = report.input.clientsText, main != nil || report.bearing == nil || !report.input.isPost {
@@ -24,17 +24,21 @@ struct Remarks {
   /// The title's own line first, then what lies behind it.
   private mutating func addReasons() {
     let deciding = report.decidingLine(of: nil)
-    // The step names the place of a setting.
-    let isOfSetting = report.findings.contains { $0.code == .misconfiguration && lines.isTold($0) }
-    if let line = report.titleLine {
-      rows += lines.rows(.trouble, line) + advice(for: line)
-    } else if report.bearing != nil, !isOfSetting, let line = report.verdictParts.evidence.first {
-      rows.append(lines.quote(line))
-    }
+    addTitleLine(withAdvice: deciding == report.titleLine || deciding == nil)
     if let deciding, deciding != report.titleLine {
       rows += lines.rows(.trouble, deciding)
     }
     rows += lines.known(among: report.findings, most: rows.isEmpty ? Self.most : 1)
+  }
+
+  private mutating func addTitleLine(withAdvice: Bool) {
+    // The step names the place of a setting.
+    let isOfSetting = report.findings.contains { $0.code == .misconfiguration && lines.isTold($0) }
+    if let line = report.titleLine {
+      rows += lines.rows(.trouble, line) + (withAdvice ? advice(for: line) : [])
+    } else if report.bearing != nil, !isOfSetting, let line = report.verdictParts.evidence.first {
+      rows.append(lines.quote(line))
+    }
   }
 
   /// Without those that the title tells, or a step for the same member.
@@ -44,6 +48,7 @@ struct Remarks {
         && !finding.concernsWholeLog && !lines.isTold(finding)
         && !(finding.evidence.isEmpty && FindingCode.reservations.contains(finding.code)
           && !report.verdictParts.explained)
+        && !isInTitle(finding)
         && !report.steps.contains {
           $0.answers.contains(finding.code) && ($0.member != nil || report.bearing == .problem)
             && $0.member == finding.member
@@ -60,6 +65,14 @@ struct Remarks {
         )
       )
     }
+  }
+
+  /// A title that names what is broken has every member that is out of service.
+  private func isInTitle(_ finding: Finding) -> Bool {
+    FindingCode.reservations.contains(finding.code) && report.verdictParts.lack != nil
+      && report.cluster.members.contains {
+        $0.name == finding.member && [.stopped, .unreachable].contains($0.stateAtEnd)
+      }
   }
 
   /// Once a step answers the deciding line, the symptoms beside it add nothing.
@@ -85,8 +98,15 @@ struct Remarks {
       line.isGrave(besides: report.incidents) && !lines.isTold(line)
         && (line.cause == true || !repaired.contains { $0 == line.member })
     }
-    for line in grave.prefix(Self.most) {
-      rows.append(Answer(.also, timeText(line.evidence.at) + line.placedMeaning, style: line.severity.style))
+    var meanings = Set([report.titleLine?.meaning])
+    for line in grave.filter({ meanings.insert($0.meaning).inserted }).prefix(Self.most) {
+      rows.append(
+        Answer(
+          .also,
+          line.open == false ? line.sentence : timeText(line.evidence.at) + line.placedMeaning,
+          style: line.severity.style
+        )
+      )
     }
   }
 
@@ -105,6 +125,12 @@ struct Remarks {
 }
 
 extension Report {
+  /// Whether several incidents are over, and the title tells of something else.
+  var isPastBesideTrouble: Bool {
+    incidents.count > 1 && chosenIncident == nil && !verdictParts.explained && !steps.isEmpty
+      && incidents.allSatisfy { $0.status == .resolved }
+  }
+
   /// The notable line that the verdict's title tells.
   var titleLine: Notable? { notable.first { verdictParts.evidence.contains($0.evidence) } }
 }

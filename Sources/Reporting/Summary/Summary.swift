@@ -44,7 +44,7 @@ struct Summary {
     let opensWithState = isAsked || report.incidents.count != 1 || !state.explained
     self.report = report
     self.opensWithState = opensWithState
-    steps = report.steps.map { Step(remedy: $0) }
+    steps = report.shownSteps.map { Step(remedy: $0) }
     main = report.mainIncidentIndex.map {
       IncidentSummary(
         at: $0,

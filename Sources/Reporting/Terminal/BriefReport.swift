@@ -3,12 +3,18 @@ import Model
 
 /// The first screen: what happened, the current state, and what to do next.
 struct BriefReport {
+  private enum Part {
+    case overview, moments, answers, remarks, firstStep, steps, whatIf, missing
+  }
+
   /// For one incident; a table of several and the last line come on top of it.
   private static let maxRows = 38
   private static let maxListedIncidents = 20
 
   let summary: Summary
   let options: TerminalOptions
+  /// The rows that a live screen shows without scrolling; the steps move up if that brings the first into view.
+  var room: Int?
   private var report: Report { summary.report }
 
   var page: TerminalPage {
@@ -26,10 +32,20 @@ struct BriefReport {
 
   /// What stands between the state and the last line.
   var rows: TerminalPage {
-    var page = overview
-    // Whoever asks for --what-if gets it in addition to the screen.
-    page.append(body(of: summary.fitted { body(of: $0, hasWhatIf: false).screenRows <= Self.maxRows }, hasWhatIf: true))
-    return page
+    let order = order
+    // The table, and what --what-if asks for, come in addition to the screen.
+    let counted = order.filter { $0 != .overview && $0 != .whatIf }
+    return page(of: summary.fitted { page(of: $0, counted).screenRows <= Self.maxRows }, order)
+  }
+
+  private var order: [Part] {
+    if report.isPastBesideTrouble { return [.remarks, .steps, .overview, .moments, .answers, .whatIf, .missing] }
+    let story: [Part] = [.overview, .moments, .answers, .remarks]
+    guard let room, summary.main != nil, summary.steps.first?.isUrgent == true,
+      page(of: summary, story + [.firstStep]).screenRows >= room,
+      page(of: summary, [.overview, .moments, .firstStep]).screenRows < room
+    else { return story + [.steps, .whatIf, .missing] }
+    return [.overview, .moments, .steps, .answers, .remarks, .whatIf, .missing]
   }
 
   /// The day of the incident, or when and how often the title's line was logged.
@@ -38,6 +54,8 @@ struct BriefReport {
     guard report.bearing != nil else { return "" }
     let count = report.titleLine?.count ?? 1
     let at = report.titleLine?.evidence.at ?? report.verdictParts.evidence.first?.at ?? report.input.lastAt
+    // A reservation has its own time, and the row of its line the count.
+    if report.isTitledByReservation { return at.flatMap { $0.hasDay ? "\(dateText($0)) \(zoneName)" : nil } ?? "" }
     let time = at.flatMap { $0.isDated ? "\(startText($0)) \(zoneName)" : nil }
     return count > 1 ? countText(count, "time") + (time.map { " since " + $0 } ?? "") : time ?? ""
   }
@@ -57,41 +75,63 @@ struct BriefReport {
     return page
   }
 
-  private func body(of summary: Summary, hasWhatIf: Bool) -> TerminalPage {
+  private func page(of summary: Summary, _ parts: [Part]) -> TerminalPage {
     var page = TerminalPage(options: options)
-    if let main = summary.main, summary.opensWithState {
-      if report.incidents.count == 1 || report.chosenIncident != nil { page.paragraph(main.title, style: main.style) }
-      page.story(of: main)
-    } else if let main = summary.main {
-      page.summary(main)
+    for part in parts {
+      switch part {
+      case .overview:
+        page.blank()
+        page.append(overview)
+      case .moments: moments(on: &page)
+      case .answers: if let main = summary.main { page.answers(of: main) }
+      case .remarks:
+        for remark in summary.remarks { page.labelled(remark.label, remark.text, style: remark.style, most: 6) }
+      case .firstStep: steps(summary.steps.prefix(1), on: &page)
+      case .steps:
+        steps(summary.steps[...], on: &page)
+        page.paragraph(restText(summary.omittedSteps, "more step"), indent: 2, style: .faint)
+      case .whatIf: if let main = summary.main { page.section(main.incident.whatIfSection) }
+      case .missing: missing(on: &page)
+      }
+    }
+    return page
+  }
+
+  /// The incident's title and timeline, or the period of a log without one.
+  private func moments(on page: inout TerminalPage) {
+    if let main = summary.main {
+      if !summary.opensWithState {
+        page.title(Run(""), Run(main.title, main.style), note: main.when)
+      } else if report.incidents.count == 1 || report.chosenIncident != nil {
+        page.paragraph(main.title, style: main.style)
+      }
+      page.moments(of: main)
     } else if report.bearing == nil {
       page.paragraph("\(report.input.periodText) \(report.input.linesText).")
       page.blank()
     }
-    for remark in summary.remarks { page.labelled(remark.label, remark.text, style: remark.style, most: 6) }
-    steps(of: summary, on: &page)
-    if hasWhatIf, let main = summary.main { page.section(main.incident.whatIfSection) }
+  }
+
+  private func missing(on page: inout TerminalPage) {
     if summary.missing != nil || summary.note != nil { page.blank() }
     if let missing = summary.missing {
       page.labelled(missing.answer.label, missing.answer.text, style: .faint, most: 6)
       if let command = missing.command { page.command(command, indent: 5) }
     }
     if let note = summary.note { page.labelled("Note:", note, style: .faint, most: 8) }
-    return page
   }
 
-  private func steps(of summary: Summary, on page: inout TerminalPage) {
-    guard !summary.steps.isEmpty else { return }
+  private func steps(_ steps: ArraySlice<Summary.Step>, on page: inout TerminalPage) {
+    guard !steps.isEmpty else { return }
     page.blank()
     page.line(Run(summary.stepsTitle, .strong))
     var explained: Set<String> = []
-    for (index, step) in summary.steps.enumerated() {
+    for (index, step) in steps.enumerated() {
       var entry = step.entry
       entry.commands.removeAll { $0.hasPrefix("# export ") && !explained.insert($0).inserted }
       (entry.lead, entry.style) = ("  \(index + 1).", .strong)
       page.entry(entry, column: 5, indent: 5)
     }
-    page.paragraph(restText(summary.omittedSteps, "more step"), indent: 2, style: .faint)
   }
 }
 

@@ -6,14 +6,19 @@ package struct FirstScreen {
   package let word: String
   /// Not yet escaped.
   package let title: String
-  /// The rows between the title and the last line, escaped and painted; only commands are wider than the terminal.
-  package let rows: [String]
+  private let summary: Summary
+  private let options: TerminalOptions
 
   package init(_ report: Report, options: TerminalOptions) {
-    let summary = Summary(report, opensWithState: true)
+    summary = Summary(report, opensWithState: true)
+    self.options = options
     word = summary.word ?? report.verdict.status.rawValue.uppercased()
     title = summary.title
-    let text = BriefReport(summary: summary, options: options).rows.text
-    rows = text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
+  }
+
+  /// The rows between the title and the last line, escaped and painted; only commands are wider than the terminal.
+  package func rows(room: Int) -> [String] {
+    let text = BriefReport(summary: summary, options: options, room: room).rows.text
+    return text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
   }
 }

@@ -32,12 +32,6 @@ extension TerminalPage {
     item(verdict.status.rawValue.uppercased() + "  ", verdict.headline, style: verdict.status.style)
   }
 
-  /// Prints the title and the summary.
-  mutating func summary(_ summary: IncidentSummary) {
-    title(Run(""), Run(summary.title, summary.style), note: summary.when)
-    story(of: summary)
-  }
-
   /// A title and an empty row; the note stands at the right of the first row that has room for it.
   mutating func title(_ lead: Run, _ title: Run, note: String) {
     var note = note
@@ -50,12 +44,10 @@ extension TerminalPage {
     }
   }
 
-  /// The timeline and the answers.
-  mutating func story(of summary: IncidentSummary) {
-    moments(of: summary)
+  mutating func answers(of summary: IncidentSummary) {
     blank()
     for answer in summary.answers {
-      labelled(answer.label, answer.text, style: answer.style, most: options.isBrief ? 7 : 20)
+      labelled(answer.label, answer.text, style: answer.style, most: 7)
     }
   }
 

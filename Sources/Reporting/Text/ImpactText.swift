@@ -4,7 +4,9 @@ extension Impact {
   var countsText: String {
     let writes = failedWrites.map(groupedText) ?? "not known"
     let reads = failedReads.map(groupedText) ?? "not known"
-    return "Failed writes: \(writes). Failed reads: \(reads). Two members writable at once: \(dualPrimary.label)."
+    let isInTable = failedReads == 0 && errors.count == 1 && errors[0].count == failedWrites
+    return (isInTable ? "Only writes got errors." : "Failed writes: \(writes). Failed reads: \(reads).")
+      + " Two members writable at once: \(dualPrimary.label)."
   }
 
   /// The window that is the same time as a phase.
