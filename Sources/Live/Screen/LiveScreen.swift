@@ -82,14 +82,21 @@ public struct LiveScreen {
 
   private var rows: [String] {
     guard var report, let current else { return [] }
-    if report.incidents.isEmpty { return current.rows(room: room) }
+    if report.incidents.isEmpty { return current.rows(fitting: fits) }
     // An incident that is over must not push the steps for present trouble off the screen.
     if report.chosenIncident == nil {
       report.incidents = []
     } else if view.chosenID == nil {
-      return current.rows(room: room)
+      return current.rows(fitting: fits)
     }
-    return FirstScreen(report, options: options).rows(room: room)
+    return FirstScreen(report, options: options).rows(fitting: fits)
+  }
+
+  /// The last row is kept for the hint that more follows.
+  private func fits(_ rows: [String]) -> Bool {
+    var page = LongPage(blank: line())
+    page.add(painted: rows)
+    return page.lines.count < room
   }
 
   /// They stand last, so that they never push the timeline off the screen.

@@ -13,8 +13,8 @@ struct BriefReport {
 
   let summary: Summary
   let options: TerminalOptions
-  /// The rows that a live screen shows without scrolling; the steps move up if that brings the first into view.
-  var room: Int?
+  /// Whether a live screen shows these rows without scrolling; the steps move up if that brings the first into view.
+  var fits: (([String]) -> Bool)?
   private var report: Report { summary.report }
 
   var page: TerminalPage {
@@ -41,9 +41,9 @@ struct BriefReport {
   private var order: [Part] {
     if report.isPastBesideTrouble { return [.remarks, .steps, .overview, .moments, .answers, .whatIf, .missing] }
     let story: [Part] = [.overview, .moments, .answers, .remarks]
-    guard let room, summary.main != nil, summary.steps.first?.isUrgent == true,
-      page(of: summary, story + [.firstStep]).screenRows >= room,
-      page(of: summary, [.overview, .moments, .firstStep]).screenRows < room
+    guard let fits, summary.main != nil, summary.steps.first?.isUrgent == true,
+      !fits(page(of: summary, story + [.firstStep]).lines),
+      fits(page(of: summary, [.overview, .moments, .firstStep]).lines)
     else { return story + [.steps, .whatIf, .missing] }
     return [.overview, .moments, .steps, .answers, .remarks, .whatIf, .missing]
   }

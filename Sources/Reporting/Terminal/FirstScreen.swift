@@ -17,8 +17,7 @@ package struct FirstScreen {
   }
 
   /// The rows between the title and the last line, escaped and painted; only commands are wider than the terminal.
-  package func rows(room: Int) -> [String] {
-    let text = BriefReport(summary: summary, options: options, room: room).rows.text
-    return text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
+  package func rows(fitting fits: @escaping ([String]) -> Bool) -> [String] {
+    BriefReport(summary: summary, options: options, fits: fits).rows.lines
   }
 }

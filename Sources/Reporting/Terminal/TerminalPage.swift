@@ -29,6 +29,8 @@ struct TerminalPage {
 
   var text: String { String(decoding: output, as: UTF8.self) }
 
+  var lines: [String] { text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init) }
+
   /// Escapes `raw`, skipping scalars after `limit`, which would be truncated anyway.
   func visible(_ raw: String, limit: Int = 1_000) -> VisibleText {
     VisibleText(raw, ascii: options.ascii, limit: limit)
