@@ -1661,15 +1661,19 @@ troubles:
     example: '2025-08-10 21:57:43,740 ERROR: Failed to get "kubernetes" endpoint from https://10.96.0.1:443: MaxRetryError()'
   - id: kubernetes_list_refused
     messages: [kubernetes_cache_refused]
+    signs: ['ObjectCache.run ApiException']
     breaks: dcs
     advice: Check with `kubectl auth can-i --list --as system:serviceaccount:NAMESPACE:NAME` that the pod may list and watch pods and endpoints or configmaps, and that kubernetes.namespace is the pod's own.
+    example: '2025-08-10 21:57:43,740 ERROR: ObjectCache.run ApiException()'
   - id: kubernetes_watch_broken
     messages: [kubernetes_cache]
     rank: symptom
     advice: Leave it if it is rare. If it repeats, check the API server with `kubectl get --raw '/readyz?verbose'`, and the idle timeout of any load balancer or service mesh in front of it.
   - id: kubernetes_token_unreadable
     messages: [kubernetes_token]
+    signs: ['Failed to refresh service account token']
     advice: Check that /var/run/secrets/kubernetes.io/serviceaccount/token exists in the pod, is not empty and is readable by Patroni's user (automountServiceAccountToken, fsGroup).
+    example: '2025-08-10 21:57:43,740 ERROR: Failed to refresh service account token: FileNotFoundError(2, ''No such file or directory'')'
   - id: kubernetes_no_account
     signs: ['ConfigException: Service token file | ConfigException: Token file exists but empty | ConfigException: Service host/port | ConfigException: Service certificate file | ConfigException: Cert file exists but empty | ^FileNotFoundError: … .kube/config']
     breaks: agent

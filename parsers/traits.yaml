@@ -114,7 +114,7 @@ traits:
     near_misses: ['PermissionError(13, ''Permission denied'')', 'ReadTimeoutError(host=''forbidden'')']
   - trait: store_answered
     events: [dcs.unreachable, dcs.space_exceeded, leader.renew_failed]
-    pattern: 'etcdserver: '
+    pattern: 'etcdserver: |ApiException\('
     examples: ['etcdserver: request timed out']
     near_misses: ['http://etcdserver:2379 failed']
   - trait: store_disk_full

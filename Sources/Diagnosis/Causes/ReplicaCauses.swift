@@ -103,6 +103,8 @@ extension RootCauseReader {
       upstreams == nil && own.evidence.allSatisfy { facts.observations.shows(.unreachableUpstream, $0) }
         ? "\(name) got no answer when it tried to connect to its upstream."
         : "The replication stream timed out while both servers kept running."
+          + (own.first.reason == .timeout && upstreams != nil
+            ? " By then it had been silent for wal_receiver_timeout, 60 s by default." : "")
     }
     cause.support(0.3, by: [facts.subject.flatMap { facts.episode(.storeFailure, of: $0)?.first }]) {
       "\(name) could not reach the DCS either."

@@ -78,7 +78,7 @@ struct IncidentWords {
     case .primaryOutage:
       primary.map { "\($0) \(loss)" + (facts.showsNoTakeover ? ", no failover" : "") } ?? headOfUnseenPrimary
     case .dcsOutage:
-      (rootCause.code == .networkPartition ? "No contact with the DCS" : "DCS outage")
+      ([.networkPartition, .dcsUnreachable].contains(rootCause.code) ? "No contact with the DCS" : "DCS outage")
         + (reaction.map { ", \($0)" } ?? "")
     case .replicaOutage: facts.draft.has(.replicaTrouble) ? "Outage of \(replica)" : "Replication lag on \(replica)"
     case .bootstrapFailure: "Cluster could not be initialised"

@@ -48,7 +48,7 @@ struct Remarks {
         && !finding.concernsWholeLog && !lines.isTold(finding)
         && !(finding.evidence.isEmpty && FindingCode.reservations.contains(finding.code)
           && !report.verdictParts.explained)
-        && !isInTitle(finding)
+        && !isInTitle(finding) && !isCause(finding)
         && !report.steps.contains {
           $0.answers.contains(finding.code) && ($0.member != nil || report.bearing == .problem)
             && $0.member == finding.member
@@ -65,6 +65,11 @@ struct Remarks {
         )
       )
     }
+  }
+
+  private func isCause(_ finding: Finding) -> Bool {
+    finding.code == .standbyStalled
+      && report.incidents.contains { $0.rootCause.evidence.contains(where: finding.evidence.contains) }
   }
 
   /// A title that names what is broken has every member that is out of service.

@@ -87,7 +87,8 @@ extension ReplicaTrouble {
       let isLong =
         (end ?? observations.lastAt).seconds(since: failure.at) > Self.patience || hasTimedOut(failure, on: leader)
       guard isLong, !isBeingBuilt(at: failure.at) else { continue }
-      result.append(trouble(from: failure.at, to: end, by: failure))
+      let pause = observations.standstill(endedBy: failure)
+      result.append(trouble(from: pause?.last.at ?? failure.at, to: end, by: pause?.last, failure))
     }
     return result
   }

@@ -8,7 +8,7 @@ public struct Standstill {
   public let silence: Window
 
   /// A longer silence is more likely to be lines that were left out, in seconds.
-  private static let longest = 600.0
+  fileprivate static let longest = 600.0
 
   fileprivate init(after last: Occurrence, until end: Instant) {
     self.last = last
@@ -33,10 +33,11 @@ public struct Standstill {
 }
 
 extension Observations {
-  /// The pauses after a heartbeat at whose end the agent itself notices that its round is late.
+  /// The pauses after a heartbeat at whose end the agent notices that its round is late, or its server a dead stream.
   package func standstills(of member: String) -> [Standstill] {
     guard let agent = agents[member], agent.isRegular else { return [] }
-    return occurrences.of(.agentSlow, member: member).compactMap { late in
+    return occurrences.of([.agentSlow, .replicationReceiverStopped], member: member).compactMap { late in
+      if late.kind == .replicationReceiverStopped { return standstill(endedBy: late) }
       let waking = agent.signs.within(Window(from: late.at - Slack.peer, to: late.at))
       guard let last = agent.signs[..<waking.startIndex].last(where: \.hasOwnTime), last.kind == .agentHeartbeat,
         late.at > last.at + Slack.peer + agent.pace.overdue,
@@ -44,6 +45,19 @@ extension Observations {
       else { return nil }
       return Standstill(after: last, until: late.at)
     }
+  }
+
+  /// The pause of a standby's agent that ends just as its server finds that the stream has timed out.
+  func standstill(endedBy failure: Occurrence) -> Standstill? {
+    guard failure.kind == .replicationReceiverStopped, failure.reason == .timeout, failure.hasOwnTime,
+      let agent = failure.member.flatMap({ agents[$0] }), agent.isRegular
+    else { return nil }
+    let waking = agent.signs.within(Window(from: failure.at - Slack.peer, to: failure.at + agent.pace.round))
+    guard let next = waking.first, next.folded == nil, next.kind != .dcsUnreachable,
+      let last = agent.signs[..<waking.startIndex].last, last.kind == .agentHeartbeat, last.hasOwnTime,
+      case let length = failure.at.seconds(since: last.at), length > agent.pace.expiry, length <= Standstill.longest
+    else { return nil }
+    return Standstill(after: last, until: failure.at)
   }
 
   /// Whether the old primary's agent or its whole host stood still.
