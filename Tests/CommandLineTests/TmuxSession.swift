@@ -34,6 +34,7 @@ final class TmuxSession {
 
   @discardableResult
   private func tmux(_ words: String...) throws -> String {
-    try runTool(["tmux", "-u", "-f", "/dev/null", "-S", home.path("socket")] + words).output
+    // A test's thread passes on blocked signals, and tmux ends itself with one.
+    try runTool(["env", "--default-signal", "tmux", "-u", "-f", "/dev/null", "-S", home.path("socket")] + words).output
   }
 }
