@@ -5,7 +5,8 @@ import Model
 extension Observations {
   /// Who turns them away, and until when; nil if nobody does.
   var lastingRefusal: String? {
-    poolerRefusal ?? poolerWithoutServer ?? proxyRefusal ?? addressFailure ?? addressFault ?? missingAddress
+    poolerRefusal ?? poolerWithoutServer ?? unresolvedServer ?? proxyRefusal ?? addressFailure ?? addressFault
+      ?? missingAddress
       ?? standbyRefusal ?? alternatingFailures
   }
 
@@ -51,6 +52,16 @@ extension Observations {
     else { return nil }
     let database = last[.database].map { " of the database \($0)" } ?? ""
     return "\(name(of: last.source)) could not connect to the server\(database) until \(last.at.timeOfDay)"
+  }
+
+  /// A pooler that logs no connections says nothing else about a container that has stopped.
+  private var unresolvedServer: String? {
+    let leader = leadership.terms.last?.member
+    let failures = occurrences.of(.faultNameUnresolved, in: recently).filter {
+      $0.role == .pooler && $0[.host].flatMap(directory.canonical) ?? leader == leader
+    }
+    guard let last = lastOfPooler(failures), goesOn(failures), let host = last[.host] else { return nil }
+    return "\(name(of: last.source)) could not resolve \(host.prefix(200)) until \(last.at.timeOfDay)"
   }
 
   var proxyRefusal: String? {
