@@ -100,6 +100,9 @@ extension Observations {
 
   /// When a member must have renewed the leader lock at the latest, as others read its name there.
   public func lastRenewal(by name: String, upTo end: Instant) -> Instant? {
+    // Without a quorum no lock expires, and members go on reading what they had.
+    let loss = store.withoutQuorum.last { $0.window.contains(end) }?.window
+    let end = loss.flatMap { loss in store.unreachable.contains { $0.window.overlaps(loss) } ? loss.from : nil } ?? end
     // Searching a long log for each of its failovers would take too long.
     let recent = Window(from: end - Horizon.memory, to: end)
     let named = directory.members.lazy.filter { $0 != name }.compactMap { other in
