@@ -1637,7 +1637,7 @@ troubles:
     rank: symptom
     advice: Read the status at the end of the traceback. For 5xx or 429, check the control plane (`kubectl get --raw '/readyz?verbose'`) and admission webhooks; for 404, that Patroni's name is the pod's name and kubernetes.namespace is right.
   - id: kubernetes_down
-    messages: [kubernetes_error]
+    messages: [kubernetes_error, kubernetes_token, kubernetes_cache_refused]
     rank: symptom
     breaks: dcs
     advice: 'Check the API server with `kubectl get --raw ''/readyz?verbose''`, and that network policies and the Role let this pod reach it and list its objects. `failsafe_mode: true` in `patronictl edit-config` keeps the primary through such outages.'

@@ -81,5 +81,5 @@ package struct MemberEnd: Sendable {
     }
   }
 
-  var isReplicationShown: Bool { replication.map { $0.basis != .presumed(.heartbeats) } ?? false }
+  package var isReplicationShown: Bool { replication.map { $0.basis != .presumed(.heartbeats) } ?? false }
 }

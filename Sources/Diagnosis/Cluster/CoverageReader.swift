@@ -79,7 +79,8 @@ struct CoverageReader {
       let hasServerLog = observations.servers[member]?.hasServerLog ?? false
       let hasAgentLog = observations.agents[member]?.isHeard == true
       if hasAgentLog, !hasServerLog {
-        let open = questions.server(of: member)
+        let isPresumed = incidents.isEmpty && observations.isReplicationPresumed(member)
+        let open = isPresumed ? ["whether \(member) replicates"] : questions.server(of: member)
         return open.isEmpty ? nil : missing(member, "postgresql", open, of: "\(member)'s PostgreSQL log")
       }
       guard hasServerLog, !hasAgentLog, isManaged || !incidents.isEmpty else { return nil }
@@ -123,5 +124,13 @@ extension LogCoverage.Cut {
     case .beginning(let at): "what \(member) did before \(at.timeOfDay), when the incident had already begun"
     case .end(let at): "what \(member) did after \(at.timeOfDay), when the incident was not over"
     }
+  }
+}
+
+extension Observations {
+  /// Patroni logs that it follows a leader whether or not any WAL arrives.
+  fileprivate func isReplicationPresumed(_ member: String) -> Bool {
+    let end = end(of: member)
+    return end.isNamed && end.part == .follower && !end.isReplicationShown
   }
 }

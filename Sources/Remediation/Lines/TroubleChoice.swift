@@ -112,7 +112,7 @@ struct TroubleChoice {
     }
     let known = troubles.filter { trouble in
       guard let rule = trouble.answer.rule, !rule.signs.isEmpty, !rule.says.isEmpty else { return false }
-      if rule.rank == .harmless { return isUnclear }
+      if rule.rank == .harmless { return isUnclear && isPaste }
       return rule.rank == .cause
         && (trouble.answer.isLasting
           ? trouble.isOpen : rule.isSequence || !rule.fixedIn.isEmpty || isPaste && !trouble.isAside)

@@ -81,8 +81,10 @@ struct IncidentSummary {
     let findings = incident.findings + report.findings
     guard let line = report.decidingLine(of: incident) else {
       let known = lines.known(among: findings, most: 2, as: root.code == .unknown ? .known : .also)
-      // Who pastes a few lines needs to see which one of them says why.
-      let isAsked = known.isEmpty && report.input.isPost && incident.status != .resolved
+      // Who pastes a few lines needs to see which one of them says why, and a shortage has no timeline to show.
+      let isAsked =
+        known.isEmpty && (report.input.isPost || incident.kind == .saturation && moments.isEmpty)
+        && incident.status != .resolved
       return own + known + root.evidence.prefix(isAsked ? 1 : 0).map(lines.quote)
     }
     let rows: [Answer]

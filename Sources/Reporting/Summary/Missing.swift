@@ -18,8 +18,9 @@ struct Missing {
       ?? (report.bearing != nil)
     let barely = report.coverage.filter(\.isBarelyRecognised).compactMap(\.source).distinct
     guard !isPaste || !isAnswered || main?.incident.status == .resolved else { return nil }
-    let open = (main?.openQuestions ?? []) + doubts
     let absent = report.coverage.filter { $0.source == nil }
+    let isPresumed = report.verdict.status == .healthy && !isPaste && absent.contains { $0.component == "postgresql" }
+    let open = (main?.openQuestions ?? []) + doubts + (isPresumed ? ["errors of replication"] : [])
     let unheard = report.findings.filter { $0.code == .missingSource }.compactMap(\.member)
     let helps = !open.isEmpty || report.verdict.status == .unknown
     let halves = absent.filter { main?.incident.rootCause.isTelling != true && helps && $0.component == "postgresql" }

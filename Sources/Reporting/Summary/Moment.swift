@@ -1,4 +1,5 @@
 import Model
+import Remediation
 
 /// One row of an incident's short timeline, with the phase that it belongs to.
 struct Moment {
@@ -198,7 +199,13 @@ struct MomentFinder {
     let failed = impact.failedWrites.flatMap { $0 > 0 && impact.isPlain ? "; \(groupedText($0)) had failed" : nil }
     let length =
       impact.otherWriteOutages.isEmpty || outage.isLowerBound ? "" : " after \(durationText(outage.countedSeconds))"
-    let words = outage.observedBy == .client ? "writes work again" : "writes are possible again"
+    let isWayClosed =
+      incident.status != .resolved && outage.observedBy != .proxy
+      && report.steps.contains { [.restartProxy, .startPooler].contains($0.code) }
+    let words =
+      outage.observedBy == .client
+      ? "writes work again"
+      : isWayClosed ? "\(incident.newPrimary ?? "the primary") accepts writes" : "writes are possible again"
     return outage.to.map { Moment(at: $0, text: outage.isEndVague ? "the logs break off" : words + (failed ?? length)) }
   }
 

@@ -177,6 +177,9 @@ package struct WritesTrack: Sendable {
       let worked = [observations.clients.writesSucceeded.last?.at, outages.last?.window.to].compactMap(\.self)
       let window = Window(from: worked.reduce(claim.from, max), to: nil)
       let lasting = breaks.filter { $0.window.to == nil }
+      let isBeforeFirstRoute =
+        claim.began?.role == .proxy && observations.startup?.contains(observations.lastAt) == true
+      if isBeforeFirstRoute, worked.isEmpty, lasting.isEmpty { return }
       let own = LinkBreak(
         link: claim.began?.role == .proxy ? .route : .server,
         window: window,
