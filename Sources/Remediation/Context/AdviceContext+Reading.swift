@@ -75,8 +75,10 @@ extension AdviceContext {
     let framing = observations.framing(of: exit.source)
     // Compose itself reports the end of a container.
     let isContainer = framing == .plain && observations.shows(.exit, exit)
+    let isNumbered =
+      (isContainer || [.compose, .composeTimestamps].contains(framing)) && observations.areServicesNumbered
     return Runtime(containerOf: name, in: observations)
-      ?? Runtime(source: name, framing: isContainer ? .compose : framing, member: name)
+      ?? Runtime(source: name, framing: isContainer ? .compose : framing, member: isNumbered ? "" : name)
   }
 
 }

@@ -29,17 +29,10 @@ extension Runtime {
     typed: Runtime.Kind? = nil
   ) {
     let name = observations.node(of: source) ?? component
-    // Compose numbers all containers of a project or none, so the members' names show whether this one has a number.
-    let isNumbered = observations.directory.members.contains { member in
-      guard let source = observations.directory.source(of: member) else { return false }
-      let container = observations.name(of: source)
-      return container != member && MemberPlace.service(container) != container
-        && observations.numberedContainer(of: member) == nil
-    }
     self.init(
       source: name,
       framing: observations.framing(of: source),
-      member: isNumbered ? "" : name,
+      member: observations.areServicesNumbered ? "" : name,
       typed: typed,
       pod: observations.pod(of: source)
     )
@@ -78,6 +71,17 @@ extension TypedCommands {
     case .composeService: .composeService
     case .pod: .pod
     case nil: nil
+    }
+  }
+}
+
+extension Observations {
+  /// Compose numbers all containers of a project or none, so the members' names show whether the others have a number.
+  var areServicesNumbered: Bool {
+    directory.members.contains { member in
+      guard let source = directory.source(of: member) else { return false }
+      let container = name(of: source)
+      return container != member && MemberPlace.service(container) != container && numberedContainer(of: member) == nil
     }
   }
 }
