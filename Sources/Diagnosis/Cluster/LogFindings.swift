@@ -225,7 +225,8 @@ struct LogFindings {
 
   /// The only member that could not use the DCS.
   private func unusableStore(_ cuts: [StoreHistory.Unreachable]) -> Finding? {
-    guard Set(cuts.map(\.member)).count == 1, let cut = cuts.first(where: { $0.window.to == nil }) ?? cuts.first
+    guard Set(cuts.map(\.member)).count == 1,
+      let cut = cuts.first(where: { $0.window.to == nil }) ?? cuts.first(where: { !observations.isOfStartup($0.by) })
     else { return nil }
     let denials = observations.episode(.storeDenial, of: cut.member, in: cut.window)
     let isOpen = cut.window.to == nil

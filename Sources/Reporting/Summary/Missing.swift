@@ -19,11 +19,14 @@ struct Missing {
     let barely = report.coverage.filter(\.isBarelyRecognised).compactMap(\.source).distinct
     guard !isPaste || !isAnswered || main?.incident.status == .resolved else { return nil }
     let absent = report.coverage.filter { $0.source == nil }
-    let isPresumed = report.verdict.status == .healthy && !isPaste && absent.contains { $0.component == "postgresql" }
+    let isPresumed =
+      report.verdict.status == .healthy && report.input.lines > Self.pasteLines
+      && absent.contains { $0.component == "postgresql" }
     let open = (main?.openQuestions ?? []) + doubts + (isPresumed ? ["errors of replication"] : [])
     let unheard = report.findings.filter { $0.code == .missingSource }.compactMap(\.member)
     let helps = !open.isEmpty || report.verdict.status == .unknown
-    let halves = absent.filter { main?.incident.rootCause.isTelling != true && helps && $0.component == "postgresql" }
+    let lacksServer = main.map { !$0.incident.rootCause.isTelling && helps } ?? isPresumed
+    let halves = absent.filter { lacksServer && $0.component == "postgresql" }
       .compactMap(\.member)
     let logs = [
       Self.names(unheard).map { "the \(unheard.count == 1 ? "log" : "logs") of \($0)" },

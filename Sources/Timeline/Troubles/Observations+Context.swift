@@ -72,7 +72,7 @@ extension Observations {
   }
 
   /// Whether a program missed another one that had not started yet.
-  private func isOfStartup(_ line: Occurrence) -> Bool {
+  package func isOfStartup(_ line: Occurrence) -> Bool {
     guard let startup, startup.contains(line.at) else { return false }
     let waits: [EventKind] = [
       .dcsUnreachable, .cloneFailed, .cloneDataRemoved, .serverRefusedSession, .agentServerDown, .agentException,
