@@ -5,6 +5,18 @@ import Testing
 
 @Suite("The rules of the first screen hold for every scenario")
 struct FirstScreenTests {
+  @Test("--full explains nothing twice in an incident", arguments: Scenario.all)
+  func full(_ scenario: Scenario) throws {
+    let report = try scenario.report()
+    guard report.incidents.count == 1, let incident = report.withStoreName.incidents.first else { return }
+    let rows = terminal(report, options: TerminalOptions(width: 1000)).split(separator: "\n")
+    let causes = [incident.rootCause] + (incident.otherOutages ?? []).map(\.cause)
+    for sentence in causes.compactMap(\.conclusion) + incident.findings.map(\.summary) {
+      let count = rows.count { $0.hasPrefix("Cause") ? $0.contains(" " + sentence) : $0.hasPrefix("    " + sentence) }
+      #expect(count <= 1, "\(sentence)")
+    }
+  }
+
   @Test(arguments: Scenario.all)
   func rules(_ scenario: Scenario) throws {
     let report = try scenario.report()

@@ -295,6 +295,21 @@ struct TerminalTests {
     #expect(report.mainIncidentIndex == 10)
   }
 
+  @Test func linesOfOneMeaningShareItAndNoneIsHidden() {
+    var report = Report.failover
+    report.notable = (1...4).map {
+      Notable(
+        evidence: Evidence(source: "kv\($0)", line: 1, at: nil, text: "x"),
+        count: 1,
+        severity: .warning,
+        meaning: "Its peer is gone."
+      )
+    }
+    let text = terminal(report)
+    #expect(text.ranges(of: "Its peer is gone.").count == 2)
+    #expect((1...4).allSatisfy { text.contains("kv\($0):1") })
+  }
+
   @Test("What was true after an earlier incident is not told as if it still were")
   func laterIncidents() {
     var report = Report.threeIncidents

@@ -2,7 +2,7 @@ import Model
 
 extension FindingDetectors {
   /// Why a member was not promoted, and the line that says so.
-  private typealias Refusal = (member: String, words: String, by: Occurrence)
+  private typealias Refusal = (member: String, words: String?, by: Occurrence)
 
   var noPromotableMember: Finding? {
     guard facts.change == nil, facts.kind == .primaryOutage || isStoreBack else { return nil }
@@ -16,7 +16,11 @@ extension FindingDetectors {
     guard refusals.contains(where: { $0.by.member == $0.member }) else { return nil }
     let lines = refusals.prefix(5).map(\.by)
     return facts.finding(.noPromotableMember, .critical, member: refusals.only?.member, by: lines) {
-      "No member took over: " + refusals.map { $0.words }.joined(separator: "; ") + "."
+      let silent = clause(refusals.filter { $0.words == nil }.map(\.member), "does not", "do not").map {
+        "\($0) try to become leader, and the log does not say why"
+      }
+      return "No member took over: " + (refusals.map(\.words) + [silent]).compactMap(\.self).joined(separator: "; ")
+        + "."
     }
   }
 
@@ -39,7 +43,7 @@ extension FindingDetectors {
     }
     let words =
       only.map { "\(member) was not a synchronous standby (\($0))" }
-      ?? "\(member) does not try to become leader, and the log does not say why"
+
     return (member, words, refused.first)
   }
 

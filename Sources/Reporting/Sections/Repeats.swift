@@ -12,6 +12,9 @@ struct Repeats {
     mutating func add(_ answers: [Answer], of incident: Incident) {
       texts.formUnion(answers.map(\.text) + [Answers.failedRewind(in: incident)].compactMap(\.self))
       if answers.contains(where: { $0.topic == .loss }) { texts.insert(incident.impact.lostWrites.explanation) }
+      if incident.hasSeveralCauses {
+        texts.formUnion(Answers.toldAccounts(of: incident).map { $0.cause.conclusion ?? $0.cause.explanation })
+      }
       quoted.formUnion(answers.compactMap(\.line))
       for (meaning, quote) in zip(answers, answers.dropFirst()) where meaning.text != incident.rootCause.explanation {
         if let line = quote.line { told.insert(line) }
@@ -22,12 +25,15 @@ struct Repeats {
   private var lines: Set<Evidence> = []
   /// Where each step stands, by its words and commands.
   private var steps: [[String]: String] = [:]
+  /// Those of the present incident.
+  private var sentences: Set<String> = []
   private var placeholders: Set<String> = []
   private var isStepNoteSaid = false
 
   /// `place` is how later sections refer to these.
   mutating func removed(from sections: [Section], below head: Head, place: String) -> [Section] {
-    sections.map { section in
+    sentences = Set(head.texts.flatMap(\.sentences).map(String.init))
+    return sections.map { section in
       var section = section
       for (index, block) in section.blocks.enumerated() {
         if case .timeline(let timeline) = block {
@@ -62,7 +68,17 @@ struct Repeats {
   private mutating func fact(_ entry: Entry, below head: Head) -> Entry {
     let isTold = entry.title.isEmpty && entry.evidence.count == 1 && head.told.contains(entry.evidence[0])
     var short = entry
-    if isTold || head.texts.contains(entry.text) { short.text = entry.title.isEmpty ? "See the summary." : "" }
+    // The row above a quoted line has its member and its count around the same words.
+    let isExplained = !head.quoted.isDisjoint(with: entry.evidence) && head.texts.contains { $0.contains(entry.text) }
+    if isTold || isExplained || head.texts.contains(entry.text) {
+      short.text = entry.title.isEmpty ? "See the summary." : ""
+    }
+    if !entry.title.isEmpty {
+      // A later sentence may need the one before it, so only the opening ones are left out.
+      let new = short.text.sentences.drop { sentences.contains(String($0)) }
+      sentences.formUnion(new.map(String.init))
+      short.text = new.joined(separator: " ")
+    }
     short.evidence = []
     for line in entry.evidence.distinct {
       if lines.contains(line) || head.quoted.contains(line) {
@@ -73,5 +89,14 @@ struct Repeats {
       }
     }
     return short
+  }
+}
+
+extension String {
+  fileprivate var sentences: [Substring] {
+    var previous: UInt8?
+    return utf8.split { exchange(&previous, with: $0) == UInt8(ascii: ".") && $0 == UInt8(ascii: " ") }.map(
+      Substring.init
+    )
   }
 }

@@ -143,7 +143,11 @@ extension Section {
         evidence: [line.evidence]
       )
     }
-    return Section(title: "Other lines worth checking", importance: .answers, blocks: [.entries(entries)])
+    let joined = entries.reduce(into: [Entry]()) { all, entry in
+      let same = all.lastIndex { $0.lead == entry.lead && $0.text == entry.text && $0.evidence.count < Entry.mostLines }
+      if let same, entry.note.isEmpty { all[same].evidence += entry.evidence } else { all.append(entry) }
+    }
+    return Section(title: "Other lines worth checking", importance: .answers, blocks: [.entries(joined)])
   }
 
   /// The full log lines, for formats that cite only their locations elsewhere.

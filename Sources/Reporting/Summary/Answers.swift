@@ -9,10 +9,9 @@ enum Answers {
 
   /// The root cause, or that of each outage, and a takeover that has no place in the timeline.
   static func cause(of incident: Incident) -> String {
-    let accounts = incident.outageAccounts.filter(\.cause.isTelling)
     var sentences =
       incident.hasSeveralCauses || !incident.rootCause.isTelling
-      ? accounts.prefix(mostOutages).map {
+      ? toldAccounts(of: incident).map {
         "At \(incident.timeText($0.from)): \($0.cause.conclusion ?? $0.cause.explanation)"
       }
       : [incident.rootCause.explanation]
@@ -22,6 +21,10 @@ enum Answers {
       sentences.append("\(new) took over at an unknown time.")
     }
     return sentences.joined(separator: " ")
+  }
+
+  static func toldAccounts(of incident: Incident) -> ArraySlice<OutageAccount> {
+    incident.outageAccounts.filter(\.cause.isTelling).prefix(mostOutages)
   }
 
   /// From when to when clients could not write.
@@ -49,15 +52,18 @@ enum Answers {
       }
       return start == end ? "for less than a second \(span)" : span
     }
-    let failed = impact.failedWrites.map { $0 > 0 ? "; \(countText($0, "write")) failed" : "" } ?? ""
     let others = impact.otherWriteOutages.map(\.from)
+    let failed =
+      impact.failedWrites.map { $0 > 0 ? "; \(countText($0, "write")) failed\(others.isEmpty ? "" : " in all")" : "" }
+      ?? ""
     let which = others.count == 1 ? "another outage" : "\(others.count) other outages, the first"
     let more = others.min().map { " The log also shows \(which) at \(incident.timeText($0))." } ?? ""
     let isVague = window.isStartVague(inLogUpTo: report.input.lastAt)
     let soFar =
       window.minimum.flatMap { $0 >= 1 ? ", \(isVague ? "at least " : "")\(durationText($0)) so far" : nil } ?? ""
-    let since = isVague ? "since some time after" : "since"
-    guard let span = span ?? (incident.isFailing(in: report) ? "\(since) \(start)\(soFar)" : nil) else {
+    // A proxy notices late, and its lines may have no times.
+    let since = isVague ? "some time after \(start)" : start + (window.observedBy == .proxy ? " or earlier" : "")
+    guard let span = span ?? (incident.isFailing(in: report) ? "since \(since)\(soFar)" : nil) else {
       let stopped = window.stopWords(inLogUpTo: report.input.lastAt)
       return
         "Writes \(stopped) \(start) (\(window.observedBy.label))\(failed); no line shows them working again.\(more)"
@@ -100,7 +106,9 @@ enum Answers {
     let reason = incident.downtime.last.flatMap {
       $0.duration == nil && !(besideReason && $0.isVague && !isPaused) ? $0.reason : nil
     }
-    return [waits.isEmpty ? nil : list.capitalised, reason].compactMap(\.self).joined(separator: ". ")
+    let isOver = !waits.isEmpty && incident.downtime.last?.duration != nil
+    let refusals = isOver ? incident.findings.first { $0.code == .noPromotableMember }?.summary : nil
+    return [waits.isEmpty ? nil : list.capitalised, reason ?? refusals].compactMap(\.self).joined(separator: ". ")
   }
 
   // MARK: - Was data lost
