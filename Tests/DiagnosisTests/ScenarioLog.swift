@@ -81,6 +81,7 @@ struct ScenarioLog {
     case "haproxy": return "<133>May 12 \(time) haproxy[8]: \(message)"
     case "haproxy-stderr": return "[\(entry.level ?? "WARNING")]  (8) : \(message)"
     case "monitor": return "[\(time)] \(message)"
+    case "app": return "\(date) \(time).\(fraction) \(entry.level ?? "INFO") \(message)"
     case "etcd33": return "\(date) \(time).\(fraction)000 \(entry.level ?? "I") | \(message)"
     case "etcd": return etcdLine(message, level: entry.level ?? "info", stamp: stamp)
     default: return message

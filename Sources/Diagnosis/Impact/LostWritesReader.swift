@@ -233,12 +233,19 @@ struct LostWritesReader {
     // Without the server's own line, only the lock shows from when on writes are on the new primary.
     let writable = facts.servers[change.newPrimary]?.writableSpans.first(after: change.acquiredAt - Slack.stamp)
     let until = writable?.began.flatMap { $0.marks(.writable) ? $0.at : nil } ?? change.acquiredAt
-    let confirmed = facts.clients.writesSucceeded.before(index: firstLaterWrite(after: change)).within(
+    let reported = facts.clients.writesSucceeded.before(index: firstLaterWrite(after: change)).within(
       Window(from: last.earliest - ClientTime.longestWait, to: until)
     )
     // Only a parser knows that a line tells of a row that was committed just then.
-    .filter { !facts.clients.isByShape($0) }
-    guard let newest = confirmed.last else { return unknown }
+    let confirmed = reported.filter { !facts.clients.isByShape($0) }
+    guard let newest = confirmed.last else {
+      let later = reported.filter { $0.earliest.seconds(since: last.earliest) > Slack.step }
+      guard later.count > 1, let end = later.last else { return unknown }
+      return found(.possible, by: [line, end]) {
+        "\(change.newPrimary)'s last replayed commit is from \(printed.timeOfDay), but a client reported successes until "
+          + "\(end.at.timeOfDay)."
+      }
+    }
     let maybe = confirmed.filter { $0.latest.seconds(since: last.earliest) > Slack.answer }
     let surely = maybe.filter { write in
       write.earliest.seconds(since: last.latest) - facts.observations.mostAhead(write.source) > Slack.answer
@@ -297,6 +304,12 @@ struct LostWritesReader {
     if let lag = facts.episode(.declinedElection, of: change?.newPrimary)?.because(.lag)?.last {
       return found(.possible, by: [lag]) {
         "\(lag.member ?? "The new primary") was promoted although it had lagged by more than maximum_lag_on_failover."
+      }
+    }
+    if let change, let (broken, beat) = facts.observations.unreplicatedLead(before: change) {
+      return found(.possible, by: [broken, beat]) {
+        "\(change.newPrimary) had not replicated since \(broken.at.timeOfDay), and \(change.oldPrimary) still led at "
+          + "\(beat.at.timeOfDay)."
       }
     }
     let shown = change.map(lastWAL) ?? []

@@ -114,6 +114,7 @@ enum FixNetwork: RemedyDefinition {
       advice.commands.leader.flatMap { $0.runtime.kind == .pod ? nil : $0.runtime.name },
       or: "PRIMARY_HOST"
     )
+    let doubt = advice.context.isLeaderHealthy ? "" : "that PostgreSQL runs there, "
     return advice.concerned.filter { member in
       let state = advice.state(of: member)
       return member.cannotConnect && !member.isLoginRefused && member.condition == .running && !state.isHealed
@@ -125,8 +126,8 @@ enum FixNetwork: RemedyDefinition {
         urgency: .now,
         member: member.name,
         summary:
-          "Find out why \(member.name) gets no connection to \(advice.leaderName): check the network and the firewall "
-          + "between them, and that primary_conninfo names the right server. A restart does not help.",
+          "Find out why \(member.name) gets no connection to \(advice.leaderName): check \(doubt)the network and the firewall "
+          + "between them, and that primary_conninfo names the right server. A restart of \(member.name) does not help.",
         commands: [
           member.runtime.runningHere("pg_isready --host=\(host)"),
           advice.commands.psql("SHOW primary_conninfo", on: member),

@@ -162,7 +162,8 @@ enum RestartMember: MemberRepair {
       return "With use_pg_rewind, Patroni overwrites the writes that exist only on \(member.name) as soon as it starts."
     }
     if state.isOldPrimary, member.condition.isStopped, !advice.past(of: member.name).isAllWALHandedOver {
-      return "If \(member.name) has writes of clients outside this log, they are discarded when it rejoins."
+      let writes = state.lostWrites == .none ? "of clients outside this log" : "that never reached the new primary"
+      return "If \(member.name) has writes \(writes), they are discarded when it rejoins."
     }
     if state.isLeader, member.condition.isStopped, !state.isPaused, advice.context.members.count > 1 {
       return "If another member takes over first, writes that only \(member.name) has are discarded."

@@ -142,6 +142,10 @@ extension Observations {
     }
     let streams = occurrences.of(.replicationStreaming, in: window).filter { !$0.isSaidByUpstream }
     let lastStream = Dictionary(streams.map { ($0.member, $0.index) }) { $1 }
+    let firstBreak = Dictionary(
+      occurrences.of(.replicationBroken, in: window).map { ($0.member, $0.index) },
+      uniquingKeysWith: min
+    )
     let others = occurrences.of(
       [.replicationBroken, .replicationTerminated, .replicationConnectFailed, .candidatePeerUnreachable],
       in: window
@@ -150,9 +154,11 @@ extension Observations {
       // A standby that could follow it again has shown that it was there.
       guard lastStream[occurrence.member] ?? -1 < occurrence.index else { return false }
       let about = occurrence[.member] ?? occurrence[.host]
-      // A loopback address tells no member from another.
+      // A loopback address tells no member from another, and a standby tries the upstream again that it has just lost.
+      let isRetry =
+        occurrence.kind == .replicationConnectFailed && firstBreak[occurrence.member] ?? .max < occurrence.index
       let named = about.flatMap {
-        directory.canonical($0) ?? (["127.0.0.1", "::1", "localhost"].contains($0) ? nil : $0)
+        directory.canonical($0) ?? (isRetry || ["127.0.0.1", "::1", "localhost"].contains($0) ? nil : $0)
       }
       return named ?? member == member
     }

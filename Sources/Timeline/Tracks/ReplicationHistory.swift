@@ -51,6 +51,24 @@ public struct ReplicationHistory: Sendable {
 }
 
 extension Observations {
+  /// Where the new primary's last stream broke, and a round in which the old primary still worked well after that.
+  package func unreplicatedLead(before change: LeadershipChange) -> (broken: Occurrence, beat: Occurrence)? {
+    guard let span = replication[change.newPrimary]?.track.spans.last(upTo: change.faultAt), span.state == .broken,
+      let broken = span.began,
+      !hasStartedStream(on: change.newPrimary, in: Window(from: change.faultAt, to: change.acquiredAt)),
+      let beat = agents[change.oldPrimary]?.heartbeats.last(upTo: change.faultAt), beat.statedRole == .leader,
+      beat.earliest > broken.latest + Slack.report
+    else { return nil }
+    return (broken, beat)
+  }
+
+  /// The time before each stream in which a standby may be refused, as the leader makes its slot only in the next round.
+  package func waitsForSlots(in window: Window) -> [Window] {
+    replication.values.flatMap(\.streams).filter { window.contains($0.from) }.map {
+      Window(from: $0.from - timing.round - Slack.report, to: $0.from)
+    }
+  }
+
   package func hasStartedStream(on member: String, in window: Window) -> Bool {
     occurrences.contains(.replicationStreaming, member: member, in: window)
   }
