@@ -83,8 +83,8 @@ extension Reservations {
   /// An upstream does not say whether they come from a standby or from a backup.
   var refusedReplication: Finding? {
     let end = Window(from: observations.lastAt - Horizon.recent, to: nil)
-    guard let refusals = observations.episode(.refusedReplication, in: end), refusals.seconds >= Horizon.trouble,
-      observations.isOpen(refusals)
+    guard let refusals = observations.episode(.refusedReplication, in: end), observations.isOpen(refusals),
+      refusals.outside(observations.waitsForSlots(in: end))?.seconds ?? 0 >= Horizon.trouble
     else { return nil }
     return
       finding(

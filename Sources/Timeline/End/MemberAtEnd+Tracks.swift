@@ -196,11 +196,17 @@ extension MemberAtEnd {
 
   /// Whether its primary lost a stream after its last line, which a standby that lives would have logged at once.
   private var isDropped: Bool {
-    guard !isLeader, history?.hasServerLog == true, let lastLine,
+    guard !isLeader, let lastLine,
       let loss = occurrences.of(.replicationSenderStopped).after(index: lastLine.index).first,
       loss.member == term?.member, observations.isAbout(loss, member)
     else { return false }
-    return observations.coverage.silence(after: lastLine) > loss.at.seconds(since: lastLine.at) + Slack.step
+    let delay = loss.at.seconds(since: lastLine.at)
+    if history?.hasServerLog == true, observations.coverage.silence(after: lastLine) > delay + Slack.step {
+      return true
+    }
+    // A file of its own may have been copied earlier, but hardly in the very round in which the stream ended.
+    guard let pace = observations.agents[member]?.pace, pace.isObserved else { return false }
+    return delay < pace.overdue && observations.lastAt.seconds(since: lastLine.at) > pace.silence
   }
 
   /// Whether the agent's last line is the reason for its exit.
