@@ -1460,6 +1460,13 @@ troubles:
     rank: harmless
     says: etcd ended Patroni's watch, and Patroni opens a new one.
     example: '2025-08-10 21:57:43,740 INFO: Watch request canceled'
+  - id: etcd_watch_without_servers
+    messages: [etcd_watch]
+    signs: ['Could not get the list of servers']
+    rank: symptom
+    says: Patroni gets no answer from any etcd server.
+    advice: Check with `etcdctl endpoint health` from this node that etcd runs, and that Patroni's configuration names its hosts.
+    example: '2025-08-10 21:57:43,740 ERROR: KVCache.run EtcdException(''Could not get the list of servers, maybe you provided the wrong host(s) to connect to?'')'
   - id: etcd_watch_broken
     messages: [etcd_watch]
     signs: ['watchprefix failed | KVCache.run']

@@ -41,6 +41,10 @@ package struct Grounds: Sendable {
     // That a member misses the DCS may only be a symptom of the DCS's own trouble.
     let cutOff = weak.filter { finding in end?.members.contains { $0.dcs?.evidence == finding.evidence } == true }
     let all = weak.filter { !cutOff.contains($0) } + reservations + cutOff
-    return FindingCode.reservations.flatMap { code in all.filter { $0.code == code } }
+    let sorted = FindingCode.reservations.flatMap { code in all.filter { $0.code == code } }
+    // Writes depend on the leader now, and on the others only at the next fault.
+    let leader = end?.members.first { $0.part == .leader }?.name
+    let first = sorted.filter { $0.code == .partialView || weak.contains($0) && $0.member == leader }
+    return first + sorted.filter { !first.contains($0) }
   }
 }

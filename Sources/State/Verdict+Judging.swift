@@ -149,7 +149,8 @@ private struct Judge {
       end.doWritesWork ? (isOfClient ? "A primary is running" : "Writes work") : "The standby cluster is replicating"
     let quiet = objection.code == .partialView || !end.isAtWork ? "The log shows no incident" : work
     let opening = grounds.incidents.isEmpty ? quiet : "\(work) after \(count)"
-    return Verdict(objection.code == .atRisk ? .degraded : .unknown, "\(opening), but \(objection.summary)")
+    let isAtRisk = objection.code != .partialView && grounds.objections.contains { $0.code == .atRisk }
+    return Verdict(isAtRisk ? .degraded : .unknown, "\(opening), but \(objection.summary)")
       .titled(by: objection.evidence)
   }
 

@@ -1,7 +1,7 @@
 package import Model
 
 extension Verdict {
-  static let writesDoubt = "whether writes work"
+  package static let writesDoubt = "whether writes work"
 
   package init(_ status: VerdictStatus, _ sentence: String) {
     self.init(status, headline: sentence, state: sentence)

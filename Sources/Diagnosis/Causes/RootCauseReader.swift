@@ -83,7 +83,9 @@ struct RootCauseReader {
   private func unknown(_ ranked: [Hypothesis], _ further: [Hypothesis]) -> RootCause {
     let failures = facts.draft.disturbances.flatMap(\.evidence).filter { $0[.error] != nil }
     let error = facts.draft.isClientsOnly ? facts.refusal?.lines.first ?? failures.first : nil
-    let quotation = error?[.error].map { "Not known. Clients got this error: \($0.prefix(200))." }
+    let quotation = error?[.error].map {
+      "Not known. Clients got this error: \($0.prefix(200))\($0.prefix(200).hasSuffix("?") ? "" : ".")"
+    }
     let attempt = failedLookup ?? failedAttempt
     let lock = facts.lostLock
     let gone = lock.map { "The DCS answered, but the leader lock of \($0.member) was gone; the log does not show why." }
@@ -158,6 +160,7 @@ struct RootCauseReader {
       operatorCauses + primaryCauses + storeCauses + resourceCauses + [networkDegraded, missingWatchdog]
         // If only clients complain, the fault may lie before the primary.
         + (facts.draft.isClientsOnly ? programCauses : [])
+        + (facts.kind == .dcsOutage && !facts.draft.has(.leaderWithoutStore) ? silentLeaderCauses : [])
     case .replicaOutage: replicaCauses + startCauses + replicaLossCauses + resourceCauses
     // Patroni exits when a bootstrap fails, and its container stops; causes of a stopped container would only mislead.
     case .bootstrapFailure: replicaCauses + startCauses + resourceCauses

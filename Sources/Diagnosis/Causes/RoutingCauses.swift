@@ -42,6 +42,9 @@ extension RootCauseReader {
   /// The proxy or the pooler itself served nobody.
   var programCauses: [Hypothesis] { [proxyRestart, poolerRestart] }
 
+  /// Why a leader that never stepped down failed its health checks.
+  var silentLeaderCauses: [Hypothesis] { [agentGone, storeGone] }
+
   private var leader: String? { facts.leadership.leader(at: facts.start) }
   private var firstError: Instant { facts.milestones.firstErrorAt ?? facts.start + Slack.report }
 
@@ -55,6 +58,14 @@ extension RootCauseReader {
     cause.support(0.85, by: (restarts.first?.evidence ?? []).filter { $0 != exit } + [exit]) {
       if isBack, exit?[.code] != "137" { return "The proxy was restarted." }
       return "The proxy \(exit?.ending ?? "stopped")\(isBack ? " and was started again" : "")."
+    }
+    if cause.support.isEmpty, let end = facts.observations.lostEntrance,
+      facts.observations.entrance(endedBy: end) == .proxy, end.earliest <= firstError,
+      facts.clients.writesSucceeded.after(firstError + Slack.stamp).isEmpty, facts.status != .resolved
+    {
+      cause.guess = "the proxy stopped"
+      cause.earliest = end.earliest
+      cause.support(0.5, by: [end]) { "Its log ends with its exit, and does not say when." }
     }
     return cause
   }

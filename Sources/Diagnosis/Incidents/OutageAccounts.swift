@@ -25,7 +25,7 @@ struct OutageAccounts {
       // All outages together say more about a cause that they share.
       let isShared =
         own.code == whole.code && own.member == whole.member
-        || own.code == .unknown && Self.isEcho(outage, narrow, in: facts)
+        || own.code == .unknown && Self.isEcho(outage, narrow, in: facts) && !Self.isLater(whole, than: outage)
       let waits = CriticalPath(facts: narrow, outage: ImpactReader(facts: facts).window(of: outage), values: values)
       if outage.at == longest.from {
         rootCause = isShared ? whole : own
@@ -41,6 +41,11 @@ struct OutageAccounts {
     rootCause.contributing = (main.contributing + further).uniqued(on: \.code).filter {
       $0.code != .cause(main.code)
     }
+  }
+
+  private static func isLater(_ cause: RootCause, than outage: WriteOutage) -> Bool {
+    guard let end = outage.window.to, let first = cause.evidence.compactMap(\.at).min() else { return false }
+    return first > end + Slack.stamp
   }
 
   /// Whether it has no fault of its own, and follows an earlier one as closely as a pooler's next attempt.

@@ -51,7 +51,9 @@ public struct Refusal: Hashable, Sendable {
       (self.reason, self.lines) = (lines.allSatisfy { $0.reason == .processes } ? .processes : reason, lines)
       return
     }
-    let window = draft.trouble
+    // Of several outages, the one that lasts or else the longest gives the incident its cause, and so its title.
+    let longest = draft.outages.map(\.window).max { $0.seconds ?? .infinity < $1.seconds ?? .infinity }
+    let window = (draft.outages.count > 1 ? longest : nil) ?? draft.trouble
     let leader = observations.leadership.leader(at: draft.start)
     let isReadOnly = observations.writableLeader(at: draft.start).map {
       observations.isAloneInRefusingWrites($0, in: window)

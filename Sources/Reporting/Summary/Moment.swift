@@ -1,3 +1,4 @@
+import Diagnosis
 import Model
 import Remediation
 
@@ -199,13 +200,14 @@ struct MomentFinder {
     let failed = impact.failedWrites.flatMap { $0 > 0 && impact.isPlain ? "; \(groupedText($0)) had failed" : nil }
     let length =
       impact.otherWriteOutages.isEmpty || outage.isLowerBound ? "" : " after \(durationText(outage.countedSeconds))"
-    let isWayClosed =
+    let isWayInDoubt =
       incident.status != .resolved && outage.observedBy != .proxy
-      && report.steps.contains { [.restartProxy, .startPooler].contains($0.code) }
+      && (report.verdictParts.doubts.contains(Verdict.writesDoubt)
+        || report.steps.contains { [.restartProxy, .startPooler].contains($0.code) })
     let words =
       outage.observedBy == .client
       ? "writes work again"
-      : isWayClosed ? "\(incident.newPrimary ?? "the primary") accepts writes" : "writes are possible again"
+      : isWayInDoubt ? "\(incident.newPrimary ?? "the primary") accepts writes" : "writes are possible again"
     return outage.to.map { Moment(at: $0, text: outage.isEndVague ? "the logs break off" : words + (failed ?? length)) }
   }
 

@@ -80,10 +80,8 @@ package struct TroubleReader {
       guard let last = all.last, !episode.hasEvent || !observations.isRefuted(last) else { return nil }
       var episode = episode
       let lines = episode.answer.rank == .symptom && episode.hasEvent ? Self.lastRun(of: all, after: dated) : all
-      if lines[0].at > episode.began {
-        episode.first = observations.evidence(lines[0])
-        episode.began = lines[0].at
-        (episode.detail, episode.words) = (nil, nil)
+      if lines[0].at > episode.began, let record = records.last(where: { $0.line.arrival == lines[0].arrival }) {
+        episode = self.episode(episode.key, record, answer(to: record) ?? episode.answer)
       }
       episode.last = observations.evidence(last)
       episode.latest = last.at
@@ -199,7 +197,6 @@ package struct TroubleReader {
       } else {
         places[key] = groups.count
         groups.append((episode(key, record, answer), [line]))
-        groups[groups.count - 1].episode.closesEntrance = closes
       }
     }
     return groups
@@ -241,6 +238,7 @@ package struct TroubleReader {
     let shown = line.role == .server ? details : [telling ?? details.last].compactMap(\.self)
     episode.detail = telling.map(observations.evidence)
     episode.words = shown.isEmpty ? nil : String(shown.map(\.withoutHead).joined(separator: " ").prefix(400))
+    episode.closesEntrance = key.details.closesEntrance
     episode.isRecord = line.hasOwnTime
     episode.isOfUpstream = line.isSaidByUpstream
     episode.seemsForeign = episode.hasEvent && observations.proxies.seemsForeign(line)
