@@ -227,6 +227,11 @@ traits:
     pattern: 'role "(?<value>[^"]{1,63})" does not exist'
     examples: ['role "replicator" does not exist']
     near_misses: ['role "replicator" is not permitted to log in']
+  - trait: locked_role
+    events: [replication.connect_failed, clone.failed, fault.authentication]
+    pattern: 'role "(?<value>[A-Za-z0-9_.-]{1,63})" is not permitted to log in'
+    examples: ['role "replicator" is not permitted to log in']
+    near_misses: ['role "a;b" is not permitted to log in']
   - trait: rewind_refused
     events: [rewind.failed, rewind.impossible]
     field: error

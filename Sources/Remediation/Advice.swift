@@ -18,6 +18,7 @@ struct Advice {
   var areClientsShutOut = false
   /// For a plan: the lock of a lost primary that has yet to expire.
   var lockWait: LockWait?
+  var isLossFresh = false
 
   /// Whether every broken link counts, and not only those that an incident has a finding for.
   var isPlan: Bool { pasts != nil }

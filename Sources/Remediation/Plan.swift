@@ -22,6 +22,7 @@ package func plan(for log: CorrelatedLog, after earlier: [OpenIncident], context
   let weak = log.grounds.end?.weaknesses.compactMap { Unnamed.name($0.member) } ?? []
   var advice = Advice(atEndOf: incidents, weak: weak, doWritesFail: log.grounds.end?.writes?.current == .fail, context)
   advice.lockWait = log.lockWait.flatMap { $0.phase.to == nil && log.observations.lastAt < $0.expiresAt ? $0 : nil }
+  advice.isLossFresh = log.isLossFresh
   let all = remedies(in: advice)
   var steps = all.filter { $0.urgency == .now || [.restoreDCSMember, .checkCloneSource].contains($0.code) }
   if !steps.contains(where: { $0.code.isCure || $0.code == .fixNetwork }) {

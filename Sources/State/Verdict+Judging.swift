@@ -229,7 +229,9 @@ private struct Judge {
     guard end.isHeard else {
       return "Writes work after \(count). Whether all members are back, only their own logs show"
     }
-    return report.incidents.last(where: \.impact.isDataHarmed).map {
+    let worst =
+      report.incidents.last(where: \.impact.isDataHarmed) ?? report.incidents.last(where: \.impact.isLossSuspected)
+    return worst.map {
       "Writes work again after \(count), the worst: \($0.title)"
     }
       ?? "All is well again after \(count), the last: \(last.title)"
@@ -267,7 +269,8 @@ extension Report {
     let count = losses.reduce(0) { $0 + min(max(1, $1.lower ?? 1), .max - $0) }
     guard count > 0 else {
       return incidents.contains { $0.impact.dualPrimary == .proven && $0.status == .resolved }
-        ? " For a time there were two primaries." : ""
+        ? " For a time there were two primaries."
+        : incidents.contains(where: \.impact.isLossSuspected) ? " Writes may have been lost." : ""
     }
     let least = losses.allSatisfy { $0.lower != nil && $0.lower == $0.upper } ? "" : "at least "
     return " In all, \(least)\(count) confirmed \(count == 1 ? "write was" : "writes were") lost."

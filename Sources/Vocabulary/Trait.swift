@@ -84,6 +84,8 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   case replicationLogin = "replication_login"
   /// The value is a role that does not exist.
   case missingRole = "missing_role"
+  /// The value is a role without the LOGIN attribute.
+  case lockedRole = "locked_role"
   /// A login or a right is all that pg_rewind lacks.
   case rewindRefused = "rewind_refused"
   /// The data directory is open to other users.

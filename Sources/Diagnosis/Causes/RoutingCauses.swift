@@ -65,7 +65,7 @@ extension RootCauseReader {
     {
       cause.guess = "the proxy stopped"
       cause.earliest = end.earliest
-      cause.support(0.5, by: [end]) { "Its log ends with its exit, and does not say when." }
+      cause.support(0.5, by: [end]) { "Its log ends with its exit\(end.hasTime ? "" : ", and does not say when")." }
     }
     return cause
   }

@@ -43,7 +43,6 @@ extension FindingDetectors {
     }
     let words =
       only.map { "\(member) was not a synchronous standby (\($0))" }
-
     return (member, words, refused.first)
   }
 

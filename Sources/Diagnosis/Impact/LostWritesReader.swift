@@ -74,7 +74,11 @@ struct LostWritesReader {
   /// had been a primary before.
   private var withoutChange: LostWrites {
     let leader = Unnamed.name(facts.leadership.terms.last?.member)
-    let forks = facts.observations.tracesOfChange(in: facts.window)
+    // A leader that stepped down for want of the DCS begins a new timeline when it leads again.
+    let forks = facts.observations.tracesOfChange(
+      in: facts.window,
+      besidesPromotionOf: facts.kind == .dcsOutage && areAllHeard ? leader : nil
+    )
     if let ahead = facts.episode(.standbyAhead)?.last {
       return found(.possible, by: [ahead]) {
         "\(ahead.member ?? "A standby") has WAL that \(leader ?? "the primary") does not have; it may contain "
@@ -100,6 +104,15 @@ struct LostWritesReader {
       }
     }
     return noLoss(for: .allClients) { "The primary did not change, so no writes were discarded." }
+  }
+
+  /// Whether there is a standby, and every member's agent logs before the incident and after the lock was taken again.
+  private var areAllHeard: Bool {
+    guard let back = facts.last(.lockTaken), facts.directory.members.count > 1 else { return false }
+    return facts.directory.members.allSatisfy { member in
+      let agent = facts.agents[member]
+      return agent?.lastSign(upTo: facts.start) != nil && agent?.firstRound(after: back.at) != nil
+    }
   }
 
   /// Whether nobody wrote a line for a part of the incident.
@@ -240,7 +253,7 @@ struct LostWritesReader {
     let confirmed = reported.filter { !facts.clients.isByShape($0) }
     guard let newest = confirmed.last else {
       let later = reported.filter { $0.earliest.seconds(since: last.earliest) > Slack.step }
-      guard later.count > 1, let end = later.last else { return unknown }
+      guard later.count > 1, let end = later.last, !hasEnded(change, rightAfter: last.earliest) else { return unknown }
       return found(.possible, by: [line, end]) {
         "\(change.newPrimary)'s last replayed commit is from \(printed.timeOfDay), but a client reported successes until "
           + "\(end.at.timeOfDay)."
@@ -257,6 +270,17 @@ struct LostWritesReader {
       && maybe.allSatisfy { $0.earliest <= last.earliest + Slack.echo && $0.uncertainty < Slack.stamp }
     let judged = verdict(surely.count...(isSame ? 0 : maybe.count), change.newPrimary, last: printed, by: evidence)
     return judged.verdict != .none || isLast(newest, before: change, lastCommit: last.earliest) ? judged : unknown
+  }
+
+  /// Whether the old primary closed its port and fell silent, so that it confirmed no more, whatever a client's clock says.
+  private func hasEnded(_ change: LeadershipChange, rightAfter commit: Instant) -> Bool {
+    let end = commit + Slack.step
+    guard let sign = facts.agents[change.oldPrimary]?.lastSign(upTo: change.acquiredAt), sign.at <= end,
+      sign.at > commit - facts.timing.lateRound
+    else { return false }
+    return facts.episode(.unreachableUpstream, of: change.newPrimary, in: Window(from: commit, to: end))?.because(
+      .refused
+    ) != nil
   }
 
   /// Whether a write was the client's last one before the failover, and not only the last before its log breaks off.

@@ -37,7 +37,7 @@ struct IncidentWords {
   private var harm: String {
     let dual = isDualProven && facts.kind != .splitBrain ? ", two primaries" : ""
     let lost = impact.lostWrites
-    guard lost.verdict == .confirmed else { return dual }
+    guard lost.verdict == .confirmed else { return dual + (impact.isLossSuspected ? ", writes possibly lost" : "") }
     guard let count = lost.lower, count > 0 else { return dual + ", writes lost" }
     return dual + ", \(count == lost.upper ? "" : "at least ")\(count) \(count == 1 ? "write" : "writes") lost"
   }

@@ -46,6 +46,15 @@ package struct LockWait: Sendable {
 }
 
 extension CorrelatedLog {
+  /// Whether the primary was lost so recently that its agent, if it still runs, has not had its next round.
+  package var isLossFresh: Bool {
+    guard let index = incidents.lastIndex(where: { $0.status == .ongoing }) else { return false }
+    let facts = facts[index]
+    return facts.kind == .primaryOutage && incidents[index].rootCause.code == .unknown && facts.manager.hasLock
+      && !facts.isPaused
+      && observations.missedLeader != nil && facts.lastAt.seconds(since: facts.start) <= facts.timing.round + Slack.step
+  }
+
   package var lockWait: LockWait? {
     incidents.lastIndex { $0.status == .ongoing }.flatMap { LockWait(in: incidents[$0], facts[$0], settings: settings) }
   }

@@ -82,7 +82,8 @@ extension PhaseReader {
   /// it still used.
   var readOnlyWindow: Phase? {
     if let early = earlyRouting { return early }
-    guard let first = facts.refusedWrites?.first else { return nil }
+    guard let refused = longestRefusal else { return nil }
+    let first = refused.first
     let suspect = first.member ?? facts.oldPrimary
     let history = suspect.flatMap { facts.servers[$0] }
     let demoted = history?.spans.last { $0.state == .recovery && $0.from <= first.at }
@@ -90,11 +91,18 @@ extension PhaseReader {
     let isElsewhere = first.member == nil && history?.hasServerLog == true && demoted == nil
     let member = isElsewhere ? nil : suspect
     let start = demoted.flatMap { span in span.from > facts.start ? span : nil }
-    let end = readOnlyEnd(of: member, after: facts.refusedWrites?.last.at ?? first.at)
+    let end = readOnlyEnd(of: member, from: start?.from ?? first.at, after: refused.last.at)
     let from = start.map { Edge($0.from, by: $0.began) } ?? Edge(first)
     return phase(.readOnlyWindow, member: member, from: from, to: end) {
       "Writes reached \(member ?? "a server") while it was in recovery."
     }
+  }
+
+  /// Writes worked between two outages, so refusals in both are not one window.
+  private var longestRefusal: Episode? {
+    let all = facts.refusedWrites
+    let parts = facts.draft.outages.compactMap { all?.within($0.window) }
+    return parts.count > 1 ? parts.max { $0.seconds < $1.seconds } : all
   }
 
   private var earlyRouting: Phase? {
@@ -107,14 +115,15 @@ extension PhaseReader {
     }
   }
 
-  private func readOnlyEnd(of member: String?, after last: Instant) -> Edge? {
+  private func readOnlyEnd(of member: String?, from: Instant, after last: Instant) -> Edge? {
     let recovery = (facts.draft.outages.first { $0.window.contains(last) }?.window.to ?? facts.draft.serviceEnd).map {
       Edge($0)
     }
     guard let member else { return recovery }
     let window = Window(from: last, to: nil)
     let writable = facts.servers[member]?.writableSpans.within(window).first
-    let down = facts.proxies.firstDown(of: member, in: window)
+    // A proxy prints whole seconds, so its DOWN can seem to come before the last write that it let through.
+    let down = facts.proxies.firstDown(of: member, in: Window(from: max(from, last - Slack.stamp), to: nil))
     let edges = [writable.map { Edge($0.from, by: $0.began) }, down.map { Edge($0.by) }].compactMap { $0 }
     return edges.min { $0.at < $1.at } ?? recovery
   }

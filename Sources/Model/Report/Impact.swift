@@ -53,6 +53,9 @@ public struct Impact: Codable, Hashable, Sendable {
   /// Whether the log proves lost writes or two primaries.
   public var isDataHarmed: Bool { lostWrites.verdict == .confirmed || dualPrimary == .proven }
 
+  /// Whether a line points to lost writes; a loss that is only not ruled out has a lower bound of 0.
+  package var isLossSuspected: Bool { lostWrites.verdict == .possible && lostWrites.lower == nil }
+
   private enum CodingKeys: String, CodingKey {
     case writeOutage = "write_outage"
     case otherWriteOutages = "other_write_outages"

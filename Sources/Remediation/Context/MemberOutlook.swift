@@ -15,6 +15,8 @@ struct MemberOutlook: Hashable, Sendable {
   var isLoginRefused = false
   /// The role of that login, if the upstream does not have it.
   var missingRole: String?
+  /// The role of that login, if it lacks the LOGIN attribute.
+  var lockedRole: String?
   /// Whether its last attempt to replicate got no connection to the upstream.
   var cannotConnect = false
   /// Whether its last attempt to replicate failed because the upstream lacks something.
@@ -78,6 +80,7 @@ extension MemberOutlook {
         && observations.isAgentAlive(name),
       isLoginRefused: login != nil,
       missingRole: login?.value(of: .missingRole),
+      lockedRole: login?.value(of: .lockedRole),
       cannotConnect: end.cannotConnect,
       isStreamRefused: end.isStreamRefused,
       lackOfUpstream: end.lackOfUpstream,

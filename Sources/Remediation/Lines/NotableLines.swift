@@ -62,7 +62,6 @@ package struct NotableLines {
     report.notable.removeAll { $0 == line }
     line.deciding = true
     report.notable.insert(line, at: 0)
-
   }
 
   private func addStep(for trouble: TroubleEpisode, to report: inout Report) {
@@ -91,6 +90,7 @@ package struct NotableLines {
     if trouble.answer.rule?.fixedIn.isEmpty == false, choice.incident(of: trouble) != nil { return false }
     guard let advice = words.advice(trouble), !plan.answers(trouble, advice: advice) else { return false }
     if trouble.answer.isExact || trouble.isCause && (!trouble.hasEvent || choice.log.incidents.isEmpty) { return true }
+    if !trouble.isCause, choice.log.isLossFresh { return false }
     let isOfAnyNode = !trouble.isCause || trouble.isOfUpstream
     return trouble.isOpen
       && !plan.contains {

@@ -276,7 +276,9 @@ enum FixConfiguration: RemedyDefinition {
     return refused.map { member in
       login(
         of: member,
-        named: listText(refused.filter { $0.missingRole == member.missingRole }.map(\.name)),
+        named: listText(
+          refused.filter { $0.missingRole == member.missingRole && $0.lockedRole == member.lockedRole }.map(\.name)
+        ),
         in: advice
       )
     }
@@ -298,6 +300,20 @@ enum FixConfiguration: RemedyDefinition {
         answers: answered
       )
     }
+    if let role = member.lockedRole {
+      // In strict synchronous mode, the commit would wait for the standbys that it lets in.
+      let unlock = "SET synchronous_commit = local; ALTER ROLE \"\(role.replacing("\"", with: "\"\""))\" LOGIN"
+      return Remedy(
+        code: code,
+        urgency: .now,
+        member: member.name,
+        summary: "Let the role \(role) log in on \(advice.leaderName), so that \(names) can replicate.",
+        commands: advice.commands.leader.map { [advice.commands.psql(unlock, on: $0)] } ?? [],
+        preconditions: ["check that it is the replication user, and that nobody locked it on purpose"],
+        verify: ["\(advice.commands.list) shows \(member.name) streaming"],
+        answers: answered
+      )
+    }
     let rules =
       "SELECT line_number, user_name, address, auth_method, error FROM pg_hba_file_rules "
       + "WHERE 'replication' = ANY(database)"
@@ -306,8 +322,7 @@ enum FixConfiguration: RemedyDefinition {
       urgency: .now,
       member: member.name,
       summary: "Let \(advice.leaderName) accept the replication login of \(names): correct the password in "
-        + "Patroni's configuration or the entry in pg_hba.conf. A role that is not permitted to log in needs "
-        + "`ALTER ROLE NAME LOGIN`.",
+        + "Patroni's configuration or the entry in pg_hba.conf.",
       commands: advice.commands.leader.map { [advice.commands.psql(rules, on: $0)] } ?? [],
       preconditions: [
         "check that postgresql.authentication.replication is the same in every member's Patroni configuration and "

@@ -116,6 +116,10 @@ enum InspectCluster: RemedyDefinition {
         "Wait for the failover: the lock of \(advice.leaderName) expires at about \(wait.expiresAt.timeOfDay.prefix(8))\(assumption). "
         + "Then check that a standby has taken over."
     }
+    if advice.isLossFresh {
+      return
+        "Give Patroni a moment to start PostgreSQL on \(advice.leaderName) again, or to fail over once its lock has expired. Then check who leads."
+    }
     guard advice.context.isLeaderHealthy, advice.context.isRouteNew,
       advice.context.member(advice.leaderName).hasServerLog
     else { return nil }

@@ -26,7 +26,7 @@ extension Report {
     return total > 0 ? "In all, \(isOpen ? "at least " : "")\(durationText(total)) without writes. " : ""
   }
 
-  /// The most important incident: unresolved ones rank first, then those that harmed data, then the longest.
+  /// The most important incident: unresolved ones rank first, then those that harmed data or may have, then the longest.
   var mainIncidentIndex: Int? {
     chosenIncident ?? incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight }
   }
@@ -143,7 +143,10 @@ extension Incident {
     let openness = status == .ongoing ? 2 : status == .degraded ? 1 : 0
     // Of open incidents with an outage, the latest made the present state.
     let seconds = impact.secondsWithoutWrites ?? 0
-    return (openness, impact.isDataHarmed ? 1 : 0, status == .resolved ? seconds : min(1, seconds))
+    return (
+      openness, impact.isDataHarmed ? 2 : impact.isLossSuspected ? 1 : 0,
+      status == .resolved ? seconds : min(1, seconds)
+    )
   }
 
   /// The title for a table that has a column for the length of the outage.

@@ -207,7 +207,7 @@ struct MomentFinder {
     let words =
       outage.observedBy == .client
       ? "writes work again"
-      : isWayInDoubt ? "\(incident.newPrimary ?? "the primary") accepts writes" : "writes are possible again"
+      : isWayInDoubt ? "PostgreSQL is ready on \(incident.newPrimary ?? "the primary")" : "writes are possible again"
     return outage.to.map { Moment(at: $0, text: outage.isEndVague ? "the logs break off" : words + (failed ?? length)) }
   }
 

@@ -144,7 +144,9 @@ public struct MemberLoss {
     // A member that is back within a few heartbeats seems never to have stopped, unless its container's end says
     // otherwise.
     isAlive = activity?.goesOn == true && !isRestarted && (exit == nil || exit?.reason == .unit)
-    let last = activity?.endsAt.flatMap { occurrences.list(ofMember: member).last(upTo: $0) }
+    let last = (activity?.endsAt ?? (outage.to == nil ? observations.lastSignOfMissed(member) : nil)).flatMap {
+      occurrences.list(ofMember: member).last(upTo: $0)
+    }
     // A silence that follows the member's own report of its trouble is not the cause of that trouble.
     let onset = disturbances.first?.evidence.first
     let reports: [EventKind] = [.cloneFailed, .agentServerDown, .agentServerUnresponsive]
@@ -159,6 +161,15 @@ extension Origin {
 }
 
 extension Observations {
+  /// Once everybody misses the leader's server, one round that its agent leaves out is a silence.
+  fileprivate func lastSignOfMissed(_ member: String) -> Instant? {
+    guard missedLeader == member, let agent = agents[member], agent.isRegular, let last = agent.signs.last else {
+      return nil
+    }
+    return lastAt.seconds(since: last.at) > agent.pace.round + Slack.step && last.kind == .agentHeartbeat
+      ? last.at : nil
+  }
+
   /// Whether a member's last line before a silence shows its end.
   ///
   /// The end of a file does not, as the next file may be missing, unless others soon miss the member.

@@ -65,6 +65,9 @@ extension Occurrence {
 }
 
 extension Observations {
+  /// The last leader, if everybody misses it at the end of the log.
+  package var missedLeader: String? { leadership.terms.last.flatMap { isMissedByAll($0) ? $0.member : nil } }
+
   /// Whether a standby has missed a leader since it was last seen, and so has the proxy or another standby.
   func isMissedByAll(_ term: LeaderTerm) -> Bool {
     guard let last = agents[term.member]?.signs.last else { return false }
@@ -141,7 +144,8 @@ extension Observations {
       [.stopping, .stopped, .killing, .killed, .oom, .paused, .disconnected].contains($0.state)
     }
     let streams = occurrences.of(.replicationStreaming, in: window).filter { !$0.isSaidByUpstream }
-    let lastStream = Dictionary(streams.map { ($0.member, $0.index) }) { $1 }
+    let rejections = occurrences.of(.replicationConnectFailed, in: window).filter { $0.reason == .authentication }
+    let lastAnswer = Dictionary((streams + rejections).map { ($0.member, $0.index) }, uniquingKeysWith: max)
     let firstBreak = Dictionary(
       occurrences.of(.replicationBroken, in: window).map { ($0.member, $0.index) },
       uniquingKeysWith: min
@@ -151,8 +155,8 @@ extension Observations {
       in: window
     ).filter { occurrence in
       guard occurrence.member != member, !isEndOfOldTimeline(occurrence) else { return false }
-      // A standby that could follow it again has shown that it was there.
-      guard lastStream[occurrence.member] ?? -1 < occurrence.index else { return false }
+      // A standby that could follow it again, or whose login it rejected, has shown that it was there.
+      guard lastAnswer[occurrence.member] ?? -1 < occurrence.index else { return false }
       let about = occurrence[.member] ?? occurrence[.host]
       // A loopback address tells no member from another, and a standby tries the upstream again that it has just lost.
       let isRetry =

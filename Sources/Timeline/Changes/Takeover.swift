@@ -37,13 +37,16 @@ extension Observations {
   }
 
   /// Traces of a change of the primary that the log does not show itself; empty without any.
-  public func tracesOfChange(in window: Window) -> [Occurrence] {
+  public func tracesOfChange(in window: Window, besidesPromotionOf member: String?) -> [Occurrence] {
     let leader = Unnamed.name(leadership.terms.last?.member)
     let kinds: [EventKind] = [
       .timelineSelected, .timelineDiverged, .rewindStarted, .rewindDiverged, .rewindSucceeded, .rewindFailed,
     ]
     let former = occurrences.of(.serverWasShutDown, in: window).filter { $0.member != leader && $0.statedRole == nil }
-    return (occurrences.of(kinds, in: window) + former).ends
+    let traces = occurrences.of(kinds, in: window).filter {
+      member == nil || $0.kind != .timelineSelected || $0.member != member
+    }
+    return (traces + former).ends
   }
 
   /// The first line of a new primary that had been down itself and took over soon after its return.

@@ -91,7 +91,7 @@ extension Observations {
     // After some time, a promotion may have ended in lines that are missing here, unless the server still refuses writes.
     let down = server?.spans.last.flatMap { last in
       let isPromoting =
-        last.state == .promoting && server?.hasServerLog == true && !isOnlyAsked(term)
+        last.state == .promoting && server?.hasServerLog == true && !hasOnlyBegun(term)
         && (lastAt.seconds(since: last.from) < timing.ttl || harm(to: term.member) != nil)
       return Self.withoutService.contains(last.state) || isPromoting
         ? last.meaning(Writes.fail, .presumed(.links)) : nil
@@ -100,9 +100,10 @@ extension Observations {
     return [down, ended].compactMap(\.self).max { $0.from < $1.from }
   }
 
-  /// Whether the log ends with a request for a promotion, and no line shows that a primary was lost before it.
-  private func isOnlyAsked(_ term: LeaderTerm) -> Bool {
-    term.began?.kind == .promotionRequested && term.began == occurrences.all.last
+  /// Whether the log ends as a promotion begins, and no line shows that a primary was lost before it.
+  private func hasOnlyBegun(_ term: LeaderTerm) -> Bool {
+    (term.began?.kind == .promotionRequested && term.began == occurrences.all.last
+      || term.began?.hasTime == true && lastAt.seconds(since: term.from) < Slack.stamp)
       && leadership.terms.dropLast().allSatisfy { Unnamed.name($0.member) == nil }
       && !occurrences.contains(.replicationBroken, .replicationConnectFailed)
   }

@@ -43,6 +43,7 @@ public struct Episode: Sendable {
   /// Without what servers say about their standbys.
   public var own: Episode? { part { !$0.isSaidByUpstream } }
   public func after(_ line: Occurrence?) -> Episode? { part { $0.index > line?.index ?? -1 } }
+  public func within(_ window: Window) -> Episode? { Episode(trouble, Array(lines.within(window))) }
   public func outside(_ windows: [Window]) -> Episode? { part { line in !windows.contains { $0.contains(line.at) } } }
   /// Nil if it happened less often.
   public func atLeast(_ times: Int) -> Episode? { count >= times ? self : nil }
