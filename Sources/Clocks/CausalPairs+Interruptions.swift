@@ -81,7 +81,11 @@ extension CausalPairs {
       return event.kind == .poolerLoginFailed
         || [.crashed, .connectFailed, .loginFailed].contains(event.reason)
     }
-    return interruptions(good: .poolerServerConnected, bad: bad)
+    guard !bad.isEmpty, let end = table.marks.lazy.compactMap(\.ownTime).max() else { return [:] }
+    // A proxy accepts a connection before it has a server for it, so one that has not yet lasted ends no outage.
+    return interruptions(good: .poolerServerConnected, bad: bad).filter { _, outages in
+      outages.last.flatMap { time($0.firstGood) }.map { end - $0 > Self.relapse } ?? true
+    }
   }
 
   private func standbyInterruptions() -> [Int: [Interruption]] {
@@ -133,10 +137,12 @@ extension CausalPairs {
     }
   }
 
-  /// A failure within five seconds after a success continues the outage.
+  /// A failure within so many milliseconds after a success continues the outage.
+  private static let relapse: Int64 = 5000
+
   private func continues(_ outage: Interruption, with failure: Int) -> Bool {
     guard let from = table.marks[outage.firstGood].own, let to = table.marks[failure].own else { return false }
-    return (0...5000).contains(to.milliseconds - from.milliseconds)
+    return (0...Self.relapse).contains(to.milliseconds - from.milliseconds)
   }
 
   // MARK: Pairs
