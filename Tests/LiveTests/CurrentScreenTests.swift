@@ -76,6 +76,30 @@ struct CurrentScreenTests {
     #expect(tall.contains(/(?s)Cause.*docker start pg1/))
   }
 
+  @Test("an urgent step that is too long for the screen still stands before the explanations")
+  func longStepInView() throws {
+    var state = try ScreenTests.state(at: .recovered)
+    state.report?.plan = [
+      Remedy(
+        code: .salvageDivergedWrites,
+        urgency: .now,
+        summary: "Copy the data.",
+        commands: (1...12).map { "copy part\($0)" }
+      )
+    ]
+    #expect(words(state).contains(/pg2 takes over.*Copy the data/))
+  }
+
+  @Test("a new problem is not shown with the cause of an incident that is over")
+  func newProblem() throws {
+    var state = try lab(before: "05:05:10")
+    #expect(words(state).contains("takes over"))
+    state.report?.verdict = Verdict(.unknown, "Requests to etcd fail.")
+    state.report?.findings = [Finding(code: .dcsUnreachable, severity: .warning, summary: "No etcd.", confidence: 1)]
+    state.report?.plan = [Remedy(code: .restoreDCS, urgency: .now, summary: "Restore etcd.")]
+    #expect(words(state).contains("Restore etcd.") && !words(state).contains("takes over"))
+  }
+
   /// Recorded in the lab: a kill, a rejoin, a switchover, and the loss of two members of etcd.
   private func lab(before time: String, eventLimit: Int = 20_000) throws -> LiveState {
     let bytes = try FileContents.decompressed(Log.bytes("Tests/CommandLineTests/Followed/four-faults.log.gz"))

@@ -72,7 +72,8 @@ public struct LiveState: Sendable {
   var currentIndex: Int? {
     let all = report?.incidents ?? []
     return all.lastIndex { $0.status == .ongoing } ?? all.lastIndex { $0.status == .degraded }
-      ?? (report?.verdict.status == .degraded ? nil : all.indices.last)
+      ?? (report?.verdict.status == .degraded || report?.bearing == .problem && report?.plan?.isEmpty == false
+        ? nil : all.indices.last)
   }
 
   mutating func note(_ event: LiveEvent) {

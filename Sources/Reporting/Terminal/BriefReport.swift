@@ -4,7 +4,7 @@ import Model
 /// The first screen: what happened, the current state, and what to do next.
 struct BriefReport {
   private enum Part {
-    case overview, moments, answers, remarks, firstStep, steps, whatIf, missing
+    case overview, moments, answers, remarks, firstStep, firstSentence, steps, whatIf, missing
   }
 
   /// For one incident; a table of several and the last line come on top of it.
@@ -42,8 +42,9 @@ struct BriefReport {
     if report.isPastBesideTrouble { return [.remarks, .steps, .overview, .moments, .answers, .whatIf, .missing] }
     let story: [Part] = [.overview, .moments, .answers, .remarks]
     guard let fits, summary.main != nil, summary.steps.first?.isUrgent == true,
-      !fits(page(of: summary, story + [.firstStep]).lines),
-      fits(page(of: summary, [.overview, .moments, .firstStep]).lines)
+      [Part.firstStep, .firstSentence].contains(where: {
+        !fits(page(of: summary, story + [$0]).lines) && fits(page(of: summary, [.overview, .moments, $0]).lines)
+      })
     else { return story + [.steps, .whatIf, .missing] }
     return [.overview, .moments, .steps, .answers, .remarks, .whatIf, .missing]
   }
@@ -85,8 +86,12 @@ struct BriefReport {
       case .moments: moments(on: &page)
       case .answers: if let main = summary.main { page.answers(of: main) }
       case .remarks:
-        for remark in summary.remarks { page.labelled(remark.label, remark.text, style: remark.style, most: 6) }
+        for remark in summary.remarks where remark.topic != .witness {
+          page.labelled(remark.label, remark.text, style: remark.style, most: 6)
+        }
       case .firstStep: steps(summary.steps.prefix(1), on: &page)
+      case .firstSentence:
+        steps(summary.steps.prefix(1).map { Summary.Step(remedy: $0.remedy, isWhole: false) }[...], on: &page)
       case .steps:
         steps(summary.steps[...], on: &page)
         page.paragraph(restText(summary.omittedSteps, "more step"), indent: 2, style: .faint)
@@ -113,7 +118,9 @@ struct BriefReport {
   }
 
   private func missing(on page: inout TerminalPage) {
-    if summary.missing != nil || summary.note != nil { page.blank() }
+    let witness = summary.remarks.first { $0.topic == .witness }
+    if summary.missing != nil || summary.note != nil || witness != nil { page.blank() }
+    if let witness { page.labelled(witness.label, witness.text, style: witness.style, most: 6) }
     if let missing = summary.missing {
       page.labelled(missing.answer.label, missing.answer.text, style: .faint, most: 6)
       if let command = missing.command { page.command(command, indent: 5) }

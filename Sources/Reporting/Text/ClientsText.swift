@@ -8,7 +8,7 @@ extension Input {
     guard !clients.isEmpty else { return nil }
     let named = clients.prefix(3).map(\.text)
     let rest = clients.count > named.count ? "; \(clients.count - named.count) more" : ""
-    return named.joined(separator: "; ") + rest + ". If not, use --client."
+    return named.joined(separator: "; ") + rest + "; --client changes that."
   }
 }
 
@@ -19,8 +19,8 @@ extension SourceClient {
 extension ClientUse {
   fileprivate var words: String {
     switch self {
-    case .writes: "seems to be a client that writes"
-    case .reads: "seems to be a client that reads"
+    case .writes: "counts as a writer"
+    case .reads: "counts as a reader"
     case .errors: "logs only errors"
     case .unclear: "may only read"
     case .untimed: "logs no times"
