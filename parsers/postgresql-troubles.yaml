@@ -151,6 +151,13 @@ troubles:
     says: The upstream rejects the password of the replication user.
     advice: Make postgresql.authentication.replication in patroni.yml agree with the role's password on the leader, then reload Patroni. Changing the file does not change the role.
     example: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: connection to server at "10.0.0.1", port 5432 failed: FATAL:  password authentication failed for user "replicator"'
+  - id: connect_role_locked
+    messages: [connect_not_allowed]
+    signs: ['is not permitted to log in']
+    breaks: replication
+    says: The standby's replication role lacks the LOGIN attribute on its upstream.
+    advice: Run `ALTER ROLE NAME LOGIN` on the leader for the role that the line names, unless it was locked on purpose.
+    example: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: connection to server at "10.0.0.1", port 5432 failed: FATAL:  role "replicator" is not permitted to log in'
   - id: connect_not_allowed
     messages: [connect_not_allowed]
     breaks: replication

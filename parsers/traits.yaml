@@ -336,6 +336,12 @@ traits:
     pattern: 'refused'
     examples: ['Connection refused']
     near_misses: ['No route to host']
+  - trait: port_closed
+    events: [client.connect_failed, client.write_failed]
+    field: error
+    pattern: '[Cc]onnection (?:to \S{1,300} )?refused|ECONNREFUSED'
+    examples: ['connection to server at "pool", port 6432 failed: Connection refused', 'Connection to pool:6432 refused']
+    near_misses: ['server closed the connection unexpectedly']
   - trait: check_forbidden
     events: [proxy.server_down, proxy.check_failed]
     field: error

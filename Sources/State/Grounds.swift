@@ -44,7 +44,10 @@ package struct Grounds: Sendable {
     let sorted = FindingCode.reservations.flatMap { code in all.filter { $0.code == code } }
     // Writes depend on the leader now, and on the others only at the next fault.
     let leader = end?.members.first { $0.part == .leader }?.name
-    let first = sorted.filter { $0.code == .partialView || weak.contains($0) && $0.member == leader }
+    let isTitleOfSymptom = sorted.first.map(cutOff.contains) == true && leader != nil
+    let first = sorted.filter {
+      $0.code == .partialView || (weak.contains($0) || isTitleOfSymptom) && $0.member == leader
+    }
     return first + sorted.filter { !first.contains($0) }
   }
 }

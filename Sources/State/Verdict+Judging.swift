@@ -104,7 +104,8 @@ private struct Judge {
     case nil:
       return Verdict(unknownAfter: incident, String("\(task) \(doubt)".dropFirst()))
         .explained(
-          service: isLeaderless ? "Nobody holds the leader lock." : busy,
+          service: isLeaderless && (incident.kind != .primaryOutage || incident.oldPrimary != nil)
+            ? "Nobody holds the leader lock." : busy,
           doubts: isLeaderless ? [] : [Verdict.writesDoubt]
         )
     }
@@ -151,7 +152,10 @@ private struct Judge {
     let opening = grounds.incidents.isEmpty ? quiet : "\(work) after \(count)"
     let isAtRisk = objection.code != .partialView && grounds.objections.contains { $0.code == .atRisk }
     return Verdict(isAtRisk ? .degraded : .unknown, "\(opening), but \(objection.summary)")
-      .titled(by: objection.evidence)
+      .titled(
+        grounds.incidents.isEmpty ? nil : "\(isOfClient ? work : end.service), but \(objection.summary)",
+        by: objection.evidence
+      )
   }
 
   private var withoutService: Verdict {
@@ -270,7 +274,9 @@ extension Report {
     guard count > 0 else {
       return incidents.contains { $0.impact.dualPrimary == .proven && $0.status == .resolved }
         ? " For a time there were two primaries."
-        : incidents.contains(where: \.impact.isLossSuspected) ? " Writes may have been lost." : ""
+        : incidents.last(where: \.impact.isLossSuspected).map {
+          " Writes may have been lost\($0.startedAt.isDated ? " at \($0.startedAt.timeOfDay.prefix(8))" : "")."
+        } ?? ""
     }
     let least = losses.allSatisfy { $0.lower != nil && $0.lower == $0.upper } ? "" : "at least "
     return " In all, \(least)\(count) confirmed \(count == 1 ? "write was" : "writes were") lost."

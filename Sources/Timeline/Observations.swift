@@ -107,7 +107,7 @@ public final class Observations: Sendable {
     isManagerShown = hasStore || managers.contains { ClusterManager.agents[$0] != nil || $0 == "cnpg" }
     replication = Observations.each(directory) { ReplicationHistory(of: $0, in: occurrences, coverage: coverage) }
     clients = ClientHistory(occurrences, outsiders: outsiders, startup: startup, logEnd: lastAt, coverage: coverage)
-    poolers = PoolerHistory(occurrences, coverage: coverage, contents: contents, directory: directory)
+    poolers = PoolerHistory(occurrences, clients: clients, coverage: coverage, contents: contents, directory: directory)
     store = StoreHistory(occurrences, contents: contents, sources: sources, directory: directory, timing: timing)
   }
 

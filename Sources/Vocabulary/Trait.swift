@@ -86,6 +86,8 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   case missingRole = "missing_role"
   /// The value is a role without the LOGIN attribute.
   case lockedRole = "locked_role"
+  /// Nothing listens at the address that a client uses.
+  case portClosed = "port_closed"
   /// A login or a right is all that pg_rewind lacks.
   case rewindRefused = "rewind_refused"
   /// The data directory is open to other users.

@@ -79,7 +79,7 @@ struct TerminalTests {
     grounds.reservations = [Finding(code: .atRisk, severity: .warning, summary: "pg3 lags.", confidence: 1)]
     report.verdict = Verdict(on: report, grounds)
     let text = terminal(report, options: TerminalOptions(width: 200, isBrief: true))
-    #expect(text.hasPrefix("DEGRADED  Writes work after one incident, but pg3 lags."))
+    #expect(text.hasPrefix("DEGRADED  Writes work, but pg3 lags."))
     #expect(text.ranges(of: "pg3 lags").count == 1 && text.contains("\nFailover pg1 → pg2"))
   }
 

@@ -37,7 +37,7 @@ struct SettingAnswers {
       let file = found.evidence.source
       let step =
         found.addition.map {
-          "add to the end of \(report.input.proseLines == nil ? "the configuration in \(file)" : "the configuration file that was pasted"): \($0)."
+          "add to the end of \(report.input.proseLines == nil ? "the configuration file (see \(file):\(found.evidence.line))" : "the configuration file that was pasted"): \($0)."
         }
         ?? "correct \(file):\(found.evidence.line) with: \(found.instead.replacing("\n", with: "; "))"
       let advice = found.question.map { "\($0) If so, \(step)" } ?? step.capitalised

@@ -128,7 +128,7 @@ extension LossSigns {
       // A frozen or lost host is as silent.
       loss.cameBackUnclean ? 0.4 : 0.25,
       if: loss.wentSilent,
-      by: loss.cameBackUnclean ? loss.restartLines : [loss.lastLine]
+      by: loss.cameBackUnclean && !loss.restartLines.isEmpty ? loss.restartLines : [loss.lastLine, loss.uncleanStart]
     ) {
       // That the logs of a stopped container stop goes without saying.
       let rest = loss.cameBackUnclean ? " and start again after an unclean shutdown" : ""

@@ -77,7 +77,11 @@ extension RootCauseReader {
   private var authentication: Hypothesis {
     var cause = hypothesis(.authenticationFailure)
     let logins = facts.episode(.unreachableUpstream)?.because(.authentication)
-    cause.support(0.7, from: logins) { _ in "The upstream refuses the replication login." }
+    let firsts = logins?.members.prefix(3).map { logins?.on($0)?.first } ?? []
+    cause.support(0.7, by: (firsts + [logins?.last]).distinct) {
+      logins?.first.value(of: .lockedRole).map { "The replication role \($0) was not permitted to log in." }
+        ?? "The upstream refused the replication login."
+    }
     if logins == nil, let member = facts.subject, facts.has(.failedCopy, of: member) {
       cause.support(
         0.65,

@@ -82,7 +82,10 @@ struct RootCauseReader {
 
   private func unknown(_ ranked: [Hypothesis], _ further: [Hypothesis]) -> RootCause {
     let failures = facts.draft.disturbances.flatMap(\.evidence).filter { $0[.error] != nil }
-    let error = facts.draft.isClientsOnly ? facts.refusal?.lines.first ?? failures.first : nil
+    // The first error often only says that the old connection is gone.
+    let counts = Dictionary(failures.map { ($0[.error], 1) }, uniquingKeysWith: +)
+    let usual = failures.max { counts[$0[.error], default: 0] < counts[$1[.error], default: 0] }
+    let error = facts.draft.isClientsOnly ? facts.refusal?.lines.first ?? usual : nil
     let quotation = error?[.error].map {
       "Not known. Clients got this error: \($0.prefix(200))\($0.prefix(200).hasSuffix("?") ? "" : ".")"
     }

@@ -173,8 +173,10 @@ private struct StoreSigns {
     if quorum == nil { cause.guess = "the DCS was down" }
     cause.support(0.75, by: [quorum]) { "The DCS had no leader." }
     explainLoss(in: &cause)
-    cause.support(0.6, if: losses.count > 1, by: losses) {
-      facts.store.lossText(losses) + "."
+    let early = losses.filter { $0.at <= (gaveUp ?? $0).at }
+    let deciding = early.count > 1 ? early : losses
+    cause.support(0.6, if: losses.count > 1, by: deciding) {
+      facts.store.lossText(deciding) + "."
     }
     let starts = facts.store.memberStarts(in: facts.draft.trouble)
     cause.support(0.3, if: (quorum != nil || isEverybody) && losses.isEmpty && !starts.isEmpty, by: starts.map(\.by)) {

@@ -84,7 +84,8 @@ extension Reservations {
   var refusedReplication: Finding? {
     let end = Window(from: observations.lastAt - Horizon.recent, to: nil)
     guard let refusals = observations.episode(.refusedReplication, in: end), observations.isOpen(refusals),
-      refusals.outside(observations.waitsForSlots(in: end))?.seconds ?? 0 >= Horizon.trouble
+      refusals.outside(observations.waitsForSlots(in: end))?.seconds ?? 0 >= Horizon.trouble,
+      !self.end.members.contains(where: { $0.replication?.value == .broken })
     else { return nil }
     return
       finding(
@@ -101,6 +102,15 @@ extension Reservations {
       observations.has(.terminatedSession, of: leader, in: Window(from: since - Slack.report, to: since)),
       !end.members.contains(where: { $0.replication?.value == .broken })
     else { return nil }
+    let rejected = observations.episode(
+      .unreachableUpstream,
+      in: Window(from: refusals.last.at - Slack.stamp, to: nil)
+    )?.because(.authentication)
+    if let line = rejected?.last, let standby = line.member,
+      observations.hasStartedStream(on: standby, in: Window(from: max(line.at, refusals.last.at), to: nil))
+    {
+      return nil
+    }
     return finding(
       .openQuestion,
       by: refusals.first,

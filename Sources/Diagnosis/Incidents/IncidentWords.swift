@@ -192,7 +192,9 @@ struct IncidentWords {
 
   private var headOfUnseenPrimary: String {
     let cluster = facts.isInStandbyCluster ? "standby cluster" : "cluster"
-    if facts.isLeaderless { return "The \(cluster) \(isFailing ? "has" : "had") no leader" }
+    if facts.isLeaderless {
+      return "The \(cluster) \(isFailing || facts.status == .ongoing && sequel == nil ? "has" : "had") no leader"
+    }
     let complaints = facts.draft.all(.client).flatMap(\.evidence)
     if !complaints.isEmpty, complaints.allSatisfy({ facts.observations.shows(.failedConnection, $0) }) {
       return "Clients could not connect"

@@ -112,7 +112,7 @@ public struct Refusal: Hashable, Sendable {
     case .synchronousStandby: "a synchronous standby"
     case .connections: "free connection slots"
     case .diskSpace: "free disk space"
-    case .memory, .descriptors, .processes, .storage, .corruption, .readOnly: "the primary to accept writes again"
+    case .memory, .descriptors, .processes, .storage, .corruption, .readOnly: DowntimeSegment.anyWrite
     }
   }
 

@@ -234,10 +234,13 @@ public struct DowntimeSegment: Codable, Hashable, Sendable {
   public static let withoutReason = "The log does not show the end of this wait."
   /// What clients wait for if the log shows nothing more exact.
   package static let anyPrimary = "a writable primary"
+  package static let anyWrite = "the primary to accept writes again"
   package static let anyConnection = "a connection that works"
   package static let anything = "something that the log does not show"
 
-  package var isVague: Bool { [Self.anyPrimary, Self.anyConnection, Self.anything].contains(waitingFor) }
+  package var isVague: Bool {
+    [Self.anyPrimary, Self.anyWrite, Self.anyConnection, Self.anything].contains(waitingFor)
+  }
   package var reason: String? { explanation == Self.withoutReason ? nil : explanation }
 
   public var from: Instant

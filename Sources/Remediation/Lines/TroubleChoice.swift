@@ -35,16 +35,27 @@ struct TroubleChoice {
       ?? told.first { isNews($0, beside: incident) }
   }
 
-  /// Whether it is a symptom that a rewind, or a takeover of the last seconds, is about to end.
+  /// Whether it is a symptom that a rewind, or a start or takeover of the last seconds, is about to end.
   private func isPartOfRecovery(_ trouble: TroubleEpisode) -> Bool {
     guard !trouble.isCause, trouble.hasEvent, let incident = openIncident else { return false }
-    if log.grounds.end?.members.contains(where: { $0.name == trouble.member && $0.isInRepair && $0.start == nil })
+    if log.grounds.end?.members.contains(where: {
+      $0.name == trouble.member && ($0.isInRepair || hasJustReturned($0.name, in: incident)) && $0.start == nil
+    })
       == true
     {
       return true
     }
     return trouble.component.role == .server && trouble.answer.breaks != .server
       && incident.milestones.leaderElectedAt.map { log.observations.lastAt <= $0 + Slack.report } == true
+  }
+
+  /// A second start may be one of a crash loop.
+  private func hasJustReturned(_ member: String, in incident: Incident) -> Bool {
+    let observations = log.observations
+    guard !isPaste, isExplained, let start = observations.agents[member]?.starts.after(incident.startedAt).only else {
+      return false
+    }
+    return observations.lastAt <= start.at + observations.timing.lateRound + Slack.report
   }
 
   /// Whether a standby, or a program on the clients' way, only misses a primary whose loss the incident tells.
@@ -81,7 +92,13 @@ struct TroubleChoice {
       return true
     }
     let start = incident.startedAt - Horizon.lately...incident.startedAt + Slack.report
-    return !isExplained && start.contains(trouble.began)
+    let isOfEarlier =
+      !trouble.isOpen
+      && log.incidents.contains {
+        $0.id != incident.id && $0.status == .resolved && $0.startedAt - Slack.report <= trouble.latest
+          && trouble.latest <= min($0.endedAt ?? $0.startedAt, incident.startedAt - Slack.report)
+      }
+    return !isExplained && !isOfEarlier && start.contains(trouble.began)
       && (isUnknownError || trouble.answer.isExact && trouble.answer.isLasting)
   }
 

@@ -70,7 +70,8 @@ enum InspectCluster: RemedyDefinition {
         && ($0.name != advice.context.leader || !advice.context.isLeaderHealthy)
     }
     let turning = unhelped.filter {
-      advice.context.isLeaderNew && $0.isAgentAlive && $0.condition != .unknown && !$0.isRepairOrdered
+      advice.context.isLeaderNew && $0.isAgentAlive
+        && $0.condition != .unknown && !$0.isRepairOrdered
     }
     return turn(of: turning.map(\.name), in: advice)
       + unhelped.filter { !turning.contains($0) }.map { member in
@@ -96,8 +97,9 @@ enum InspectCluster: RemedyDefinition {
         code: code,
         urgency: .now,
         member: name,
-        summary:
-          "Check in a moment that \(listText(names)) \(names.count == 1 ? "follows" : "follow") \(advice.leaderName), which has only just taken over.",
+        summary: Unnamed.name(advice.context.leader) == nil
+          ? "Check in a moment that another member has taken over, and that all others follow it."
+          : "Check in a moment that \(listText(names)) \(names.count == 1 ? "follows" : "follow") \(advice.leaderName), which has only just taken over.",
         commands: [advice.commands.list],
         verify: ["the list shows \(listText(names)) \(advice.commands.streaming)"]
       )

@@ -71,6 +71,7 @@ struct Repeats {
     // The row above a quoted line has its member and its count around the same words.
     let isExplained = !head.quoted.isDisjoint(with: entry.evidence) && head.texts.contains { $0.contains(entry.text) }
     if isTold || isExplained || head.texts.contains(entry.text) {
+      sentences.formUnion(entry.text.sentences.map(String.init))
       short.text = entry.title.isEmpty ? "See the summary." : ""
     }
     if !entry.title.isEmpty {

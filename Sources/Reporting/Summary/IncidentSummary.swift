@@ -78,7 +78,7 @@ struct IncidentSummary {
   private mutating func causes(in report: Report) -> [Answer] {
     let root = incident.rootCause
     let own = [Answer(.cause, Answers.cause(of: incident))]
-    let findings = incident.findings + report.findings
+    let findings = incident.findings + (report.isPastBesideTrouble ? [] : report.findings)
     guard let line = report.decidingLine(of: incident) else {
       let known = lines.known(among: findings, most: 2, as: root.code == .unknown ? .known : .also)
       // Who pastes a few lines needs to see which one of them says why, and a shortage has no timeline to show.

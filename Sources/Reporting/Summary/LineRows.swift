@@ -1,3 +1,4 @@
+import Algorithms
 import Diagnosis
 import Model
 
@@ -5,6 +6,8 @@ import Model
 struct LineRows {
   private let report: Report
   private var told: Set<Evidence>
+  /// Several members may log the same.
+  private var meanings: Set<String> = []
 
   init(_ report: Report) {
     self.report = report
@@ -22,6 +25,7 @@ struct LineRows {
 
   /// Without a topic, another row has its meaning.
   mutating func rows(_ topic: Answer.Topic?, _ line: Notable) -> [Answer] {
+    meanings.insert(line.meaning)
     let isNew = told.insert(line.evidence).inserted
     let meaning = topic.flatMap { isNew ? Answer($0, line.sentence) : nil }
     return [meaning, quote(line.evidence), line.detail.map { Answer(.detail, $0, style: .faint) }].compactMap(\.self)
@@ -29,8 +33,9 @@ struct LineRows {
 
   /// The causes among the findings that were known before this log, and else the harmless messages.
   mutating func known(among findings: [Finding], most: Int, as topic: Answer.Topic = .known) -> [Answer] {
-    let new = findings.filter { !isTold($0) }
-    let chosen = (new.filter(\.code.isAnswer) + new.filter { $0.code == .harmlessMessage }).prefix(most)
+    let new = findings.filter { !isTold($0) && !meanings.contains($0.summary) }
+    let chosen = (new.filter(\.code.isAnswer) + new.filter { $0.code == .harmlessMessage }).uniqued(on: \.summary)
+      .prefix(most)
     told.formUnion(chosen.flatMap(\.evidence))
     return chosen.flatMap { [Answer(topic, $0.summary)] + $0.evidence.prefix(1).map(quote) }
   }
@@ -60,9 +65,11 @@ extension Report {
       || findings.contains { FindingCode.reservations.contains($0.code) && $0.evidence == verdictParts.evidence }
   }
 
-  /// It stands with the incident that is open, or else with the last one.
+  /// It stands with the incident that is open, or else with the last one, unless it is of new trouble.
   func decidingLine(of incident: Incident?) -> Notable? {
-    let current = incidents.last { $0.status != .resolved } ?? incidents.last
-    return incident?.id == current?.id ? notable.first { $0.deciding == true } : nil
+    guard let line = notable.first(where: { $0.deciding == true }) else { return nil }
+    let current =
+      line.open == true && isPastBesideTrouble ? nil : incidents.last { $0.status != .resolved } ?? incidents.last
+    return incident?.id == current?.id ? line : nil
   }
 }

@@ -65,7 +65,9 @@ struct MomentFinder {
           && ![.poolerRestart, .proxyRestart].contains(firstCause.code)
       case .redundancyLost: !incident.hasNewLeader
       // The log ends before the old primary has made room for a successor.
-      case .promotion: phase.member != nil || !incident.phases.contains { $0.name == .demotion && $0.to == nil }
+      case .promotion:
+        phase.member != nil
+          || !incident.phases.contains { $0.name == .demotion && ($0.to.map { $0 > phase.from } ?? true) }
       default: true
       }
     }

@@ -13,7 +13,7 @@ struct Remarks {
   init(in report: Report, beside main: IncidentSummary?) {
     self.report = report
     lines = main?.lines ?? LineRows(report)
-    if main == nil { addReasons() } else if report.isPastBesideTrouble { addTitleLine(withAdvice: false) }
+    if main == nil || report.isPastBesideTrouble { addReasons() }
     addFindings()
     if main == nil { addOtherLines() } else { addGraveLines() }
     if let clients = report.input.clientsText, main != nil || report.bearing == nil || !report.input.isPost {
@@ -24,9 +24,9 @@ struct Remarks {
   /// The title's own line first, then what lies behind it.
   private mutating func addReasons() {
     let deciding = report.decidingLine(of: nil)
-    addTitleLine(withAdvice: deciding == report.titleLine || deciding == nil)
+    addTitleLine(withAdvice: report.incidents.isEmpty && (deciding == report.titleLine || deciding == nil))
     if let deciding, deciding != report.titleLine {
-      rows += lines.rows(.trouble, deciding)
+      rows += lines.rows(rows.contains { $0.topic == .trouble } ? .also : .trouble, deciding)
     }
     rows += lines.known(among: report.findings, most: rows.isEmpty ? Self.most : 1)
   }
@@ -51,7 +51,7 @@ struct Remarks {
         && !isInTitle(finding) && !isCause(finding)
         && !report.steps.contains {
           $0.answers.contains(finding.code) && ($0.member != nil || report.bearing == .problem)
-            && $0.member == finding.member
+            && Unnamed.name($0.member) == Unnamed.name(finding.member)
         }
     }
     for finding in serious.prefix(Self.most) {
@@ -72,11 +72,14 @@ struct Remarks {
       && report.incidents.contains { $0.rootCause.evidence.contains(where: finding.evidence.contains) }
   }
 
-  /// A title that names what is broken has every member that is out of service.
+  /// A title that names what is broken has every member that is out of service or does not replicate.
   private func isInTitle(_ finding: Finding) -> Bool {
-    FindingCode.reservations.contains(finding.code) && report.verdictParts.lack != nil
+    let isIdle =
+      finding.code == .atRisk && report.steps.contains { $0.code == .inspectCluster && $0.member == finding.member }
+    return FindingCode.reservations.contains(finding.code) && report.verdictParts.lack != nil
       && report.cluster.members.contains {
-        $0.name == finding.member && [.stopped, .unreachable].contains($0.stateAtEnd)
+        $0.name == finding.member
+          && ([.stopped, .unreachable].contains($0.stateAtEnd) || $0.stateAtEnd == .running && isIdle)
       }
   }
 
@@ -103,7 +106,7 @@ struct Remarks {
       line.isGrave(besides: report.incidents) && !lines.isTold(line)
         && (line.cause == true || !repaired.contains { $0 == line.member })
     }
-    var meanings = Set([report.titleLine?.meaning])
+    var meanings = Set([report.titleLine?.meaning, report.decidingLine(of: nil)?.meaning])
     for line in grave.filter({ meanings.insert($0.meaning).inserted }).prefix(Self.most) {
       rows.append(
         Answer(

@@ -3,7 +3,7 @@ import Model
 
 /// The events of all poolers.
 public struct PoolerHistory: Sendable {
-  /// Spans in which a pooler was down: from its end, or its last line, to its next start.
+  /// Spans in which a pooler was down: from its end, or its last sign of life, to its next start.
   public let downs: [(window: Window, by: Occurrence)]
   public let serverConnected: [Occurrence]
   public let serverClosed: [Occurrence]
@@ -16,7 +16,13 @@ public struct PoolerHistory: Sendable {
   let members: [SourceID: String]
   private let loginsFailed: [Occurrence]
 
-  init(_ occurrences: Occurrences, coverage: LogCoverage, contents: [SourceContent], directory: MemberDirectory) {
+  init(
+    _ occurrences: Occurrences,
+    clients: ClientHistory,
+    coverage: LogCoverage,
+    contents: [SourceContent],
+    directory: MemberDirectory
+  ) {
     let hosts = directory.members.compactMap { member in
       directory.source(of: member).flatMap { contents[$0]?.hasPooler == true ? ($0, member) : nil }
     }
@@ -27,7 +33,7 @@ public struct PoolerHistory: Sendable {
     failedAttempts = FailedAttempt.failures(in: occurrences.of(.poolerServerConnected, .poolerServerClosed))
     isHeard = occurrences.contains(.poolerStarting, .poolerServerConnected, .poolerServerClosed)
     loginsFailed = occurrences.of(.poolerLoginFailed)
-    downs = Self.downs(occurrences, coverage, contents)
+    downs = Self.downs(occurrences, clients, coverage, contents)
   }
 
   /// Whether a client was rejected because its database does not exist, which says nothing about other databases.
@@ -42,6 +48,7 @@ public struct PoolerHistory: Sendable {
 
   private static func downs(
     _ occurrences: Occurrences,
+    _ clients: ClientHistory,
     _ coverage: LogCoverage,
     _ contents: [SourceContent]
   ) -> [(window: Window, by: Occurrence)] {
@@ -51,14 +58,28 @@ public struct PoolerHistory: Sendable {
         if occurrence.kind == .poolerStarting { result[result.count - 1].window.to = occurrence.at }
       } else if occurrence.kind == .poolerStopping {
         result.append((Window(from: occurrence.at, to: nil), occurrence))
-      } else if contents[occurrence.source]?.poolersFirstLine != occurrence.event.arrival {
+      } else {
         // A start without an earlier end means that the process died, unless its log begins here.
         let seen = coverage.times(of: occurrence.source)
         let limit = occurrence.at - Slack.burst
-        guard let earlier = seen[..<seen.partitioningIndex(where: { $0 >= limit })].last else { continue }
+        let isFirst = contents[occurrence.source]?.poolersFirstLine == occurrence.event.arrival
+        let line = isFirst ? nil : seen[..<seen.partitioningIndex(where: { $0 >= limit })].last
+        guard let earlier = [line, clients.lastWrite(beforeReturnAt: occurrence.at)].compactMap(\.self).max() else {
+          continue
+        }
         result.append((Window(from: earlier, to: occurrence.at), occurrence))
       }
     }
     return result
+  }
+}
+
+extension ClientHistory {
+  /// The last write of a client that found the port closed until a program started, and then wrote again.
+  fileprivate func lastWrite(beforeReturnAt start: Instant) -> Instant? {
+    outages.of(.write, overlapping: Window(from: start, to: start)).last { outage in
+      outage.firstGood.map { $0.at <= start + Slack.report } == true
+        && outage.failures.last(upTo: start)?.shows(.portClosed) == true
+    }?.lastGood?.at
   }
 }

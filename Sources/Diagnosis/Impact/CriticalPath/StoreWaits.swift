@@ -15,7 +15,9 @@ extension WaitList {
 
   private var election: Wait {
     let elected = milestones.leaderElectedAt
-    return Wait(.election, after: [.store], until: elected, "the next HA loop and the leader lock") {
+    // Without a line that shows the DCS back, the wait for it is part of this one.
+    let waitingFor = store.end == nil ? "the DCS and the leader lock" : "the next HA loop and the leader lock"
+    return Wait(.election, after: [.store], until: elected, waitingFor) {
       "At its next loop, a member notices that the DCS answers again and takes the lock."
     }.bounded(.haLoop, by: [advice(.loopWait)])
   }
