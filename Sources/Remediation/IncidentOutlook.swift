@@ -8,6 +8,8 @@ struct IncidentOutlook: Hashable, Sendable {
   var status: IncidentStatus
   var findings: [Finding]
   var lostWrites: LostWritesVerdict = .unknown
+  /// Whether two primaries are possible, and no line proves them.
+  var isDualInDoubt = false
   /// Whether the new primary is shown to have the writes of all clients.
   var isAllWALHandedOver = false
   var oldPrimary: String?
@@ -65,6 +67,7 @@ extension IncidentOutlook {
       status: incident.status,
       findings: findings,
       lostWrites: incident.impact.lostWrites.verdict,
+      isDualInDoubt: incident.impact.dualPrimary == .possible,
       isAllWALHandedOver: incident.impact.lostWrites.verdict == .none
         && incident.impact.lostWrites.scope == .allClients && incident.interimLeaders == nil,
       oldPrimary: facts.oldPrimary,

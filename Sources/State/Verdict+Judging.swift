@@ -162,7 +162,9 @@ private struct Judge {
     let unproven = "The log does not show whether writes work"
     return switch end.doubt ?? .missingLog(of: nil) {
     case .listedDown(let clause): Verdict(.outage, "Writes do not work: \(clause).")
-    case .obstacle(let clause), .silence(let clause): Verdict(.unknown, "The log shows no incident, but \(clause).")
+    case .obstacle(let clause):
+      Verdict(.unknown, "The log shows no incident, but \(clause).").titled("Writes may not work: \(clause).")
+    case .silence(let clause): Verdict(.unknown, "The log shows no incident, but \(clause).")
     case .aside(let sentences): Verdict(.unknown, sentences)
     case _ where writes == .fail && end.isStarting:
       Verdict(.unknown, "The cluster has only just started, and writes do not work yet.")

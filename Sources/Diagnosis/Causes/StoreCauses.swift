@@ -132,6 +132,12 @@ private struct StoreSigns {
     let gaveUp = facts.demotionsWithoutStore(of: member)?.first
     // Only a member that still uses the DCS after the loss proves that the DCS was available.
     guard let loss = outage?.by ?? gaveUp else { return nil }
+    // Requests that worked again before the primary was lost did not cause that.
+    if gaveUp == nil, let back = outage?.window.to, let lost = facts.draft.all(.primaryInterruption).first,
+      back <= lost.start
+    {
+      return nil
+    }
     self.facts = facts
     self.member = member
     own = outage?.by

@@ -12,7 +12,7 @@ struct IncidentClassifier {
     if draft.has(.strayPrimary) { return .splitBrain }
     if draft.has(.leaderWithoutStore) { return .dcsOutage }
     if draft.has(.bootstrapFailure) { return .bootstrapFailure }
-    if draft.has(.diskFull), isServerDown { return .primaryOutage }
+    if draft.has(.diskFull), isServerDown || isOtherDisk { return .primaryOutage }
     if draft.has(.diskFull), isReplicaDisk { return .replicaOutage }
     if draft.has(.connectionsExhausted) || draft.has(.diskFull) { return .saturation }
     if draft.has(.primaryInterruption) { return .primaryOutage }
@@ -39,6 +39,12 @@ struct IncidentClassifier {
         [.down, .starting].contains($0.state)
       } == true
     }
+  }
+
+  /// Whether the primary was lost while only other members' disks were full.
+  private var isOtherDisk: Bool {
+    let lost = draft.all(.primaryInterruption).compactMap(\.member)
+    return !lost.isEmpty && draft.all(.diskFull).allSatisfy { $0.member.map(lost.contains) == false }
   }
 
   /// Whether only a replica's disk is full.

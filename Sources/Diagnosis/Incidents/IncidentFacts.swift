@@ -14,7 +14,7 @@ public struct IncidentFacts: Sendable {
   public let change: LeadershipChange?
   public let oldPrimary: String?
   public let newPrimary: String?
-  /// The member that the first problem affected.
+  /// The lost primary, or else the member that the first problem affected.
   public let subject: String?
   public let start: Instant
   public let end: Instant?
@@ -166,14 +166,13 @@ struct PrimaryRoles {
       ?? draft.all(.primaryInterruption).lazy.compactMap(\.member).first
     old = leader
     // With cascading replication, the replica that stopped comes before the one that lost its stream.
-
     let gone = draft.disturbances.first { trouble in
       trouble.member != nil && trouble.kind == .replicaTrouble
         && trouble.evidence.first.map { !observations.shows(.brokenStream, $0) } ?? false
     }
     let named = (draft.isReplicaOnly ? gone : nil)?.member ?? draft.disturbances.first { $0.member != nil }?.member
     let isLeaderMeant = !draft.isReplicaOnly && !draft.has(.replicaTrouble)
-    subject = isLeaderMeant ? named ?? leader : named
+    subject = draft.all(.primaryInterruption).first?.member ?? (isLeaderMeant ? named ?? leader : named)
     let writable = draft.serviceEnd.flatMap { end in
       leader.flatMap { observations.serverState(of: $0, at: end).isWritable ? $0 : nil }
     }

@@ -51,7 +51,7 @@ enum FenceOldPrimary: MemberRepair {
       ? "The pod starts again, and a rewind may then overwrite the writes that exist only there."
       : "Its data stays unchanged."
     let (leader, isUnsure) = (advice.leaderName, !advice.context.isLockHeld)
-    let runs = advice.has(.dualPrimary) ? "still runs" : "may still run"
+    let runs = advice.has(.dualPrimary) && !advice.past(of: member.name).isDualInDoubt ? "still runs" : "may still run"
     return Remedy(
       code: code,
       urgency: .now,

@@ -28,6 +28,11 @@ enum RestoreDCS: SingleRemedy {
     // A member that is killed logs nothing, and starting one that runs changes nothing.
     let suspects = isAboutMembers ? store.members.filter { $0.isDocker && $0.container?.state != "running" } : []
     let started = (store.lostMembers + (store.lostMembers.count * 2 > store.members.count ? [] : suspects)).distinct
+    // A Patroni that hangs has not demoted its server, and only the missing DCS keeps a standby from taking over.
+    let silent = advice.commands.leader.flatMap { $0.mayBeFrozen && $0.condition == .unreachable ? $0.name : nil }
+    let fence =
+      silent.map { ["check that \($0) is stopped or its Patroni logs again; else a takeover leaves two primaries"] }
+      ?? []
     return Remedy(
       code: code,
       urgency: .now,
@@ -37,8 +42,9 @@ enum RestoreDCS: SingleRemedy {
       risk: isAboutMembers
         ? "While a majority of its members can still be started, do not use force-new-cluster and do not remove "
           + "their data directories: the DCS would forget the cluster." : store.refusal?.risk,
-      preconditions: store.lostMembers.isEmpty && isAboutMembers
-        ? ["check that the members of the DCS have free disk space"] : [],
+      preconditions: fence
+        + (store.lostMembers.isEmpty && isAboutMembers
+          ? ["check that the members of the DCS have free disk space"] : []),
       verify: (store.name == "kubernetes" ? [] : ["all members of the DCS are healthy and agree on one leader"])
         + ["\(advice.commands.list) shows a leader"],
       answers: answered

@@ -72,14 +72,15 @@ struct Remarks {
       && report.incidents.contains { $0.rootCause.evidence.contains(where: finding.evidence.contains) }
   }
 
-  /// A title that names what is broken has every member that is out of service or does not replicate.
+  /// A title that names what is broken has every member that is out of service, cut off or not replicating.
   private func isInTitle(_ finding: Finding) -> Bool {
     let isIdle =
-      finding.code == .atRisk && report.steps.contains { $0.code == .inspectCluster && $0.member == finding.member }
+      finding.code == .atRisk
+      && report.steps.contains { [.inspectCluster, .fixNetwork].contains($0.code) && $0.member == finding.member }
     return FindingCode.reservations.contains(finding.code) && report.verdictParts.lack != nil
       && report.cluster.members.contains {
         $0.name == finding.member
-          && ([.stopped, .unreachable].contains($0.stateAtEnd) || $0.stateAtEnd == .running && isIdle)
+          && ([.stopped, .unreachable].contains($0.stateAtEnd) || $0.stateAtEnd.isFine && isIdle)
       }
   }
 
