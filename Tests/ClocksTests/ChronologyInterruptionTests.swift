@@ -139,4 +139,17 @@ import Testing
     let truth = Double(skew) / 1000
     #expect(abs(difference - truth) <= 1.6)
   }
+
+  @Test func aPoolersLastConnectionToTheProxyEndsNoOutage() {
+    var log = LogWriter()
+    let pooler = log.source("pgbouncer", framing: .plain)
+    let server = log.source("pg1", input: 1, framing: .plain)
+    log.line(pooler, 1000, event: .poolerServerConnected, role: .pooler)
+    log.line(pooler, 47_600, event: .poolerLoginFailed, role: .pooler)
+    log.line(pooler, 47_900, event: .poolerServerConnected, role: .pooler)
+    log.line(server, 2000, event: .replicationStreaming, role: .server)
+    log.line(server, 47_690, event: .replicationTerminated, role: .server)
+    log.line(server, 49_500, event: .serverReady, role: .server)
+    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
+  }
 }

@@ -94,19 +94,6 @@ import Testing
     #expect(clock.offset == 0 && lower <= 0 && upper >= 0 && upper - lower < 13)
   }
 
-  @Test func aPoolersLastConnectionToTheProxyEndsNoOutage() {
-    var log = LogWriter()
-    let pooler = log.source("pgbouncer", framing: .plain)
-    let server = log.source("pg1", input: 1, framing: .plain)
-    log.line(pooler, 1000, event: .poolerServerConnected, role: .pooler)
-    log.line(pooler, 47_600, event: .poolerLoginFailed, role: .pooler)
-    log.line(pooler, 47_900, event: .poolerServerConnected, role: .pooler)
-    log.line(server, 2000, event: .replicationStreaming, role: .server)
-    log.line(server, 47_690, event: .replicationTerminated, role: .server)
-    log.line(server, 49_500, event: .serverReady, role: .server)
-    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
-  }
-
   @Test func nothingBoundsAClock() {
     var log = LogWriter()
     let first = log.source("pg1", framing: .plain)

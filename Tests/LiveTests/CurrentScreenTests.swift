@@ -87,6 +87,7 @@ struct CurrentScreenTests {
         commands: (1...12).map { "copy part\($0)" }
       )
     ]
+    state.report?.incidents[0].rootCause.explanation = String(repeating: "The cause takes many words. ", count: 15)
     #expect(words(state).contains(/pg2 takes over.*Copy the data/))
   }
 
