@@ -40,7 +40,6 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-nio", from: "2.90.0"),
     .package(url: "https://github.com/apple/swift-algorithms", from: "1.2.0"),
     .package(url: "https://github.com/apple/swift-system", from: "1.8.0"),
-    .package(url: "https://github.com/swhitty/FlyingFox", from: "0.27.1"),
     .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2", traits: []),
   ],
   targets: [
@@ -223,7 +222,7 @@ let package = Package(
     tests(of: "JSON"),
     tests(of: "Hashing"),
     tests(of: "Hosts"),
-    tests(of: "Live", with: [.product(name: "FlyingFox", package: "FlyingFox")], exclude: ["Golden"]),
+    tests(of: "Live", exclude: ["Golden"]),
     tests(of: "Model"),
     tests(of: "Parsers"),
     tests(of: "Platform"),

@@ -1,9 +1,10 @@
 @testable import Analyzer
 import Model
-import FlyingFox
-import FlyingSocks
 import Foundation
 @testable import Live
+import NIOCore
+import NIOHTTP1
+import NIOPosix
 @testable import Reading
 @testable import Reporting
 import Synchronization
@@ -28,30 +29,25 @@ struct WebhookTests {
   }
 
   private func serve(
-    _ answer: @escaping @Sendable (Int) async -> HTTPStatusCode,
+    _ answer: @escaping @Sendable (Int) async -> HTTPResponseStatus,
     _ inbox: Inbox,
-    headers: [HTTPHeader: String] = [:],
+    headers: HTTPHeaders = [:],
     body: String = "",
     _ use: (String) async throws -> Void
   ) async throws {
-    let server = HTTPServer(address: .loopback(port: 0), logger: .disabled)
-    await server.appendRoute("POST /hook") { request in
-      let count = inbox.add(
-        "\(request.headers[.authorization] ?? "-") \(String(decoding: try await request.bodyData, as: UTF8.self))"
-      )
-      return HTTPResponse(statusCode: await answer(count), headers: headers, body: Data(body.utf8))
-    }
-    let task = Task { try await server.run() }
-    // All other tests share its threads.
-    try await server.waitUntilListening(timeout: 600)
-    let address = await server.listeningAddress
-    guard case .ip6(_, port: let port)? = address else {
-      Issue.record("no port")
-      return
-    }
-    try await use("http://[::1]:\(port)/hook")
-    await server.stop()
-    task.cancel()
+    let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+      .childChannelInitializer { channel in
+        channel.eventLoop.makeCompletedFuture {
+          try channel.pipeline.syncOperations.configureHTTPServerPipeline()
+          try channel.pipeline.syncOperations.addHandlers(
+            NIOHTTPServerRequestAggregator(maxContentLength: 1 << 24),
+            Receiver(headers: headers, body: body) { await answer(inbox.add($0)) }
+          )
+        }
+      }
+      .bind(host: "::1", port: 0).get()
+    defer { server.close(promise: nil) }
+    try await use("http://[::1]:\(try #require(server.localAddress?.port))/hook")
   }
 
   private var alert: Alert {
@@ -101,7 +97,7 @@ struct WebhookTests {
     try await serve(
       { [.notFound, .tooManyRequests][$0 - 1] },
       Inbox(),
-      headers: [HTTPHeader("Retry-After"): "2"],
+      headers: ["Retry-After": "2"],
       body: "no_service"
     ) { url in
       let hook = Webhook(url: url, format: .slack, timeout: 60, now: { now })
@@ -152,7 +148,7 @@ struct WebhookTests {
     end.notice.incident = try closed(opening.notice.incident)
     var policy = AlertSender.Policy()
     policy.backoff = Backoff(first: 0.05, longest: 0.2)
-    let answers: @Sendable (Int) async -> HTTPStatusCode = { count in
+    let answers: @Sendable (Int) async -> HTTPResponseStatus = { count in
       if count == 1 { try? await Task.sleep(for: .seconds(4)) }
       return count < 4 ? .serviceUnavailable : .ok
     }
@@ -189,5 +185,32 @@ struct WebhookTests {
         with: "\"status\":\"resolved\""
       )
     return try JSONDecoder().decode(TrackedIncident.self, from: Data(text.utf8))
+  }
+}
+
+/// Answers `POST /hook` with the status that `answer` gives for its authorization and body.
+private final class Receiver: ChannelInboundHandler, Sendable {
+  typealias InboundIn = NIOHTTPServerRequestFull
+
+  private let headers: HTTPHeaders
+  private let body: String
+  private let answer: @Sendable (String) async -> HTTPResponseStatus
+
+  init(headers: HTTPHeaders, body: String, answer: @escaping @Sendable (String) async -> HTTPResponseStatus) {
+    (self.headers, self.body, self.answer) = (headers, body, answer)
+  }
+
+  func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+    let (request, channel) = (unwrapInboundIn(data), context.channel)
+    let text = "\(request.head.headers["Authorization"].first ?? "-") \(String(buffer: request.body ?? ByteBuffer()))"
+    let reply = Task {
+      let status = request.head.method == .POST && request.head.uri == "/hook" ? await answer(text) : .notFound
+      let head = HTTPResponseHead(version: .http1_1, status: status, headers: headers)
+      let parts: [HTTPServerResponsePart] = [
+        .head(head), .body(.byteBuffer(ByteBuffer(string: body))), .end(nil),
+      ]
+      for part in parts { channel.writeAndFlush(part, promise: nil) }
+    }
+    channel.closeFuture.whenComplete { _ in reply.cancel() }
   }
 }
