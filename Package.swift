@@ -14,6 +14,12 @@ let subprocess: [Target.Dependency] = [
   .product(name: "Subprocess", package: "swift-subprocess"), .product(name: "SystemPackage", package: "swift-system"),
 ]
 
+let nio: [Target.Dependency] = ["NIOCore", "NIOHTTP1", "NIOPosix"].map { .product(name: $0, package: "swift-nio") }
+
+func module(_ name: String, on dependencies: [Target.Dependency] = [], embedding files: [String] = []) -> Target {
+  .target(name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) }, swiftSettings: settings)
+}
+
 func library(_ name: String, pkgConfig: String, package: String) -> Target {
   .systemLibrary(name: name, path: "Sources/CLibraries/\(name)", pkgConfig: pkgConfig, providers: [.apt([package])])
 }
@@ -21,7 +27,7 @@ func library(_ name: String, pkgConfig: String, package: String) -> Target {
 func tests(of module: String, with others: [Target.Dependency] = [], exclude: [String] = []) -> Target {
   .testTarget(
     name: module + "Tests",
-    dependencies: [.target(name: module), "TestSupport"] + others,
+    dependencies: [.byName(name: module), "TestSupport"] + others,
     exclude: exclude,
     swiftSettings: settings
   )
@@ -55,137 +61,51 @@ let package = Package(
     .target(name: "CLoading", linkerSettings: [.linkedLibrary("dl", .when(platforms: [.linux]))]),
 
     // MARK: The operating system
-    .target(name: "Platform", dependencies: ["CLoading"] + subprocess, swiftSettings: settings),
-    .target(name: "Hashing", dependencies: ["CSodium"], swiftSettings: settings),
+    module("Platform", on: ["CLoading"] + subprocess),
+    module("Hashing", on: ["CSodium"]),
 
     // MARK: From bytes to report, in the direction that data flows
     // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
-    .target(name: "Vocabulary", swiftSettings: settings),
-    .target(name: "Parsers", dependencies: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"], swiftSettings: settings),
-    .target(name: "Secrets", swiftSettings: settings),
-    .target(name: "JSON", swiftSettings: settings),
-    .target(
-      name: "Model",
-      dependencies: [
-        .product(name: "Algorithms", package: "swift-algorithms"), "Vocabulary", "JSON", "CByteScan",
-      ],
-      swiftSettings: settings
+    module("Vocabulary"),
+    module("Parsers", on: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"]),
+    module("Secrets"),
+    module("JSON"),
+    module(
+      "Model",
+      on: ["Vocabulary", "JSON", "CByteScan", .product(name: "Algorithms", package: "swift-algorithms")]
     ),
-    .target(
-      name: "Reading",
-      dependencies: [
-        .product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model", "Parsers", "CByteScan",
-        "CLoading", "CZlib", "CZstd",
-      ],
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Configuration",
-      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Model", "Parsers", "Secrets"],
-      swiftSettings: settings
-    ),
+    module("Reading", on: ["Platform", "Model", "Parsers", "CZlib", "CZstd"]),
+    module("Configuration", on: ["Model", "Parsers", "Secrets"]),
     .target(
       name: "BundledParsers",
       dependencies: ["CByteScan"],
       swiftSettings: settings,
       plugins: ["BundleParsersPlugin"]
     ),
-    .target(
-      name: "Clocks",
-      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Platform", "Model"],
-      swiftSettings: settings
+    module("Clocks", on: ["Platform", "Model"]),
+    module("State", on: ["Model"]),
+    module("Timeline", on: ["Clocks", "Secrets", "State"]),
+    module("Diagnosis", on: ["Timeline"]),
+    module("Remediation", on: ["Diagnosis"]),
+    module(
+      "Reporting",
+      on: ["Hashing", "Configuration", "Remediation"],
+      embedding: ["HTML/Assets/report.css", "HTML/Assets/report.js"]
     ),
-    .target(name: "State", dependencies: ["Model"], swiftSettings: settings),
-    .target(
-      name: "Timeline",
-      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Clocks", "Model", "Secrets", "State"],
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Diagnosis",
-      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Timeline", "Model"],
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Remediation",
-      dependencies: [.product(name: "Algorithms", package: "swift-algorithms"), "Model", "Diagnosis"],
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Reporting",
-      dependencies: [
-        .product(name: "Algorithms", package: "swift-algorithms"), "Hashing", "Platform", "Model", "Configuration",
-        "Diagnosis", "Remediation", "Secrets",
-      ],
-      resources: [.embedInCode("HTML/Assets/report.css"), .embedInCode("HTML/Assets/report.js")],
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Analyzer",
-      dependencies: [
-        "CByteScan", "Model", "Reading", "BundledParsers", "Configuration", "Diagnosis", "Remediation", "Platform",
-        .product(name: "Algorithms", package: "swift-algorithms"),
-      ],
-      swiftSettings: settings
-    ),
+    module("Analyzer", on: ["Reading", "BundledParsers", "Configuration", "Remediation"]),
 
     // MARK: While it happens, and from elsewhere
-    .target(name: "WebClient", dependencies: ["Platform"] + subprocess, swiftSettings: settings),
-    .target(
-      name: "Hosts",
-      dependencies: [
-        .product(name: "Algorithms", package: "swift-algorithms"), "CByteScan", "Platform", "Model", "Reading",
-        "Secrets", "WebClient",
-      ],
-      resources: [.embedInCode("collect.sh"), .embedInCode("secrets.sh")],
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Containers",
-      dependencies: ["Platform", "Model", "Configuration", "Bundles", "Hosts"],
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Live",
-      dependencies: [
-        .product(name: "NIOCore", package: "swift-nio"), .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"), "Platform", "Model", "Reading", "Diagnosis", "Analyzer",
-        "Reporting", "WebClient", "Hosts",
-      ] + subprocess,
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Stores",
-      dependencies: [
-        .product(name: "Algorithms", package: "swift-algorithms"), "Hashing",
-        "Platform", "Model", "Parsers", "Reading", "Analyzer", "WebClient",
-      ] + subprocess,
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Servers",
-      dependencies: ["Platform", "Model", "Remediation", "Reporting", "CLoading", "WebClient"],
-      swiftSettings: settings
-    ),
+    module("WebClient", on: ["Platform"]),
+    module("Hosts", on: ["Reading", "Secrets", "WebClient"], embedding: ["collect.sh", "secrets.sh"]),
+    module("Containers", on: ["Bundles", "Hosts"]),
+    module("Live", on: ["Analyzer", "Reporting", "Hosts"] + nio),
+    module("Stores", on: ["Hashing", "Analyzer", "WebClient"]),
+    module("Servers", on: ["Reporting", "WebClient"]),
 
     // MARK: Products and tools
-    .target(
-      name: "FailscopeKit",
-      dependencies: ["Analyzer", "Model", "Platform", "Reporting"],
-      swiftSettings: settings
-    ),
-    .target(
-      name: "Bundles",
-      dependencies: [
-        "Analyzer", "BundledParsers", "FailscopeKit", "Hashing", "Model", "Platform", "Reading", "Reporting",
-      ],
-      swiftSettings: settings
-    ),
-    .target(
-      name: "MCP",
-      dependencies: ["Analyzer", "FailscopeKit", "Model", "Platform", "Reading", "Reporting"],
-      swiftSettings: settings
-    ),
+    module("FailscopeKit", on: ["Analyzer", "Reporting"]),
+    module("Bundles", on: ["FailscopeKit"]),
+    module("MCP", on: ["FailscopeKit"]),
     .executableTarget(
       name: "Headlines",
       dependencies: ["FailscopeKit"],
@@ -196,9 +116,7 @@ let package = Package(
     .executableTarget(
       name: "failscope",
       dependencies: [
-        "FailscopeKit", "Hashing", "Platform", "Model", "Reading",
-        "BundledParsers", "Configuration", "Diagnosis", "Remediation", "Reporting", "Analyzer", "Hosts", "Live",
-        "Bundles", "Containers", "MCP", "Stores", "Servers",
+        "Live", "Containers", "MCP", "Stores", "Servers",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings
@@ -217,34 +135,29 @@ let package = Package(
     tests(of: "CByteScan"),
     tests(of: "Clocks"),
     tests(of: "Configuration"),
-    tests(of: "Diagnosis", with: ["Reporting"], exclude: ["Scenarios"]),
+    tests(of: "Diagnosis", with: ["Analyzer", "Reporting"], exclude: ["Scenarios"]),
     tests(of: "FailscopeKit", with: ["Headlines", "failscope"]),
-    tests(of: "JSON"),
+    tests(of: "JSON", with: ["Model"]),
     tests(of: "Hashing"),
     tests(of: "Hosts"),
     tests(of: "Live", exclude: ["Golden"]),
     tests(of: "Model"),
-    tests(of: "Parsers"),
+    tests(of: "Parsers", with: ["Analyzer"]),
     tests(of: "Platform"),
     tests(of: "Reading"),
-    tests(of: "Remediation"),
-    tests(of: "Reporting", exclude: ["Golden"]),
+    tests(of: "Remediation", with: ["Analyzer"]),
+    tests(of: "Reporting", with: ["Analyzer"], exclude: ["Golden"]),
     tests(of: "Servers", with: ["failscope"], exclude: ["Probing/Clusters"]),
     tests(of: "Stores", with: ["failscope"], exclude: ["Servers"]),
     tests(of: "Timeline"),
     tests(of: "Vocabulary"),
     .testTarget(
       name: "CommandLineTests",
-      dependencies: ["failscope", "TestSupport"],
+      dependencies: ["failscope", "Configuration", "Reading", "TestSupport"],
       exclude: ["Followed", "Golden"],
       swiftSettings: settings
     ),
-    .target(
-      name: "TestSupport",
-      dependencies: ["Analyzer", "Model"],
-      path: "Tests/TestSupport",
-      swiftSettings: settings
-    ),
+    .target(name: "TestSupport", path: "Tests/TestSupport", swiftSettings: settings),
   ]
 )
 
@@ -255,10 +168,7 @@ if Context.environment["FAILSCOPE_BENCHMARKS"] != nil {
   package.targets.append(
     .executableTarget(
       name: "Stages",
-      dependencies: [
-        "Model", "Reading", "Diagnosis", "Analyzer",
-        .product(name: "Benchmark", package: "benchmark"),
-      ],
+      dependencies: ["Analyzer", .product(name: "Benchmark", package: "benchmark")],
       path: "Benchmarks/Stages",
       swiftSettings: settings,
       plugins: [.plugin(name: "BenchmarkPlugin", package: "benchmark")]
@@ -273,9 +183,26 @@ if Context.environment["FAILSCOPE_FUZZING"] != nil {
     .systemLibrary(name: "CFuzzer", path: "Tests/Fuzzing/CFuzzer"),
     .executableTarget(
       name: "FuzzReading",
-      dependencies: ["BundledParsers", "CByteScan", "CFuzzer", "Model", "Platform", "Reading"],
+      dependencies: ["BundledParsers", "CFuzzer", "Reading"],
       path: "Tests/Fuzzing/FuzzReading",
       swiftSettings: settings
     ),
   ]
 }
+
+// MARK: - Every target declares all that it reaches
+
+/// The dependencies of `target`, and those of the modules among them.
+func reach(of target: Target, among targets: [Target]) -> [Target.Dependency] {
+  var (found, waiting, seen) = ([Target.Dependency](), target.dependencies[...], Set<String>())
+  while let dependency = waiting.popFirst() {
+    guard seen.insert("\(dependency)").inserted else { continue }
+    found.append(dependency)
+    guard case .byNameItem(let name, _) = dependency else { continue }
+    waiting += targets.first { $0.name == name && $0.type == .regular }?.dependencies ?? []
+  }
+  return found
+}
+
+// SwiftPM watches only declared modules, so a type that grows in another one would leave stale objects behind.
+for target in package.targets { target.dependencies = reach(of: target, among: package.targets) }
