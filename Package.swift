@@ -55,7 +55,8 @@ let package = Package(
     library("CZlib", pkgConfig: "zlib", package: "zlib1g-dev"),
     library("CZstd", pkgConfig: "libzstd", package: "libzstd-dev"),
     library("CSodium", pkgConfig: "libsodium", package: "libsodium-dev"),
-    .target(name: "CByteScan"),
+    // Optimising it takes seconds, and saves the tests on long logs minutes.
+    .target(name: "CByteScan", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
     // The headers of libpq and libarchive are needed here, the libraries only when they are loaded: see
     // docs/development/decisions.md.
     .target(name: "CLoading", linkerSettings: [.linkedLibrary("dl", .when(platforms: [.linux]))]),

@@ -118,7 +118,7 @@ struct JSONWriter {
     while true {
       let plain = Self.plainLength(of: rest)
       output.append(contentsOf: UnsafeBufferPointer(rebasing: rest[..<plain]))
-      var scalars = rest[plain...].makeIterator()
+      var scalars = UnsafeBufferPointer(rebasing: rest[plain...]).makeIterator()
       var decoder = UTF8()
       guard case .scalarValue(let scalar) = decoder.decode(&scalars) else { return }
       write(scalar)

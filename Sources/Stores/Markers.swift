@@ -27,8 +27,9 @@ struct Markers: Sendable {
         $0.split(separator: " ", omittingEmptySubsequences: false).prefix(6).joined(separator: " ")
       }
     )
-    phrases = all.filter { phrase in !all.contains { $0 != phrase && " \(phrase) ".has(" \($0) ") } }
-      .sorted()
+    let padded = all.map { Array(" \($0) ".utf8) }
+    phrases = zip(all, padded).filter { _, long in !padded.contains { $0.count < long.count && long.span.holds($0) } }
+      .map(\.0).sorted()
   }
 
   /// In lists that fit into one query each.
@@ -55,10 +56,5 @@ struct Markers: Sendable {
 
 extension String {
   /// Compares bytes, which is many times faster than comparing characters.
-  func has(_ phrase: String) -> Bool {
-    var (text, word) = (self, phrase)
-    return text.withUTF8 { text in
-      word.withUTF8 { word in text.indices.contains { text[$0] == word.first && text[$0...].starts(with: word) } }
-    }
-  }
+  func has(_ phrase: String) -> Bool { utf8.span.holds(Array(phrase.utf8)) }
 }

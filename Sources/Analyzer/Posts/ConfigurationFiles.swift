@@ -43,7 +43,8 @@ extension LineReader {
       let end = batch.lines.map(\.range.upperBound).max() ?? 0
       batches.append(
         LineBatch(
-          bytes: batch.bytes.prefix(end + 1).map(\.self) + repeatElement(0, count: Int(TEXT_PADDING)),
+          bytes: batch.bytes.withUnsafeBytes { Array(UnsafeRawBufferPointer(rebasing: $0.prefix(end + 1))) }
+            + repeatElement(0, count: Int(TEXT_PADDING)),
           lines: batch.lines,
           programs: batch.programs,
           firstArrival: batch.firstArrival

@@ -126,8 +126,10 @@ public struct CivilTime: Hashable, Sendable {
   ) {
     var value = value
     let end = text.startIndex + width
-    for place in (text.startIndex..<end).reversed() {
-      text[place] = UInt8(ascii: "0") + UInt8(value % 10)
+    var place = end
+    while place > end - width {
+      place -= 1
+      text.base[place] = UInt8(ascii: "0") + UInt8(truncatingIfNeeded: value % 10)
       value /= 10
     }
     text[end] = UInt8(ascii: mark)

@@ -63,12 +63,15 @@ extension PatternSet {
   private borrowing func bytes(after text: [UInt8], in code: OpaquePointer, limit: Int) -> [UInt8]? {
     var longer = text + [0]
     var bytes: [UInt8] = []
-    for byte in UInt8.min...UInt8.max {
+    // Every build runs this without optimisation, where a range costs more than the match.
+    var byte = UInt8.max
+    repeat {
+      byte &+= 1
       longer[text.count] = byte
       guard status(of: code, longer.span, PCRE2_PARTIAL_HARD) != PCRE2_ERROR_NOMATCH else { continue }
       guard bytes.count < limit else { return nil }
       bytes.append(byte)
-    }
+    } while byte < 255
     return bytes
   }
 }

@@ -5,6 +5,20 @@ extension Span<UInt8> {
     hasShape(text, at: position, end: end) { $0 == $1 }
   }
 
+  /// False for an empty part; the standard library's search takes a hundred times as long.
+  package func holds(_ part: [UInt8]) -> Bool {
+    guard part.count > 0 else { return false }
+    let end = count - part.count + 1
+    var start = firstIndex(of: part[0], from: 0, to: end)
+    while start < end {
+      var length = 1
+      while length < part.count, self[start + length] == part[length] { length += 1 }
+      if length == part.count { return true }
+      start = firstIndex(of: part[0], from: start + 1, to: end)
+    }
+    return false
+  }
+
   func range(_ range: Range<Int>, beginsWith texts: StaticString...) -> Bool {
     texts.contains { has($0, at: range.lowerBound, end: range.upperBound) }
   }

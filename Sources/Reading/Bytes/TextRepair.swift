@@ -16,13 +16,8 @@ struct TextRepair: Sendable {
   var isEmpty: Bool { rules.isEmpty }
 
   init(lookingAt text: [UInt8]) {
-    var isThere = [Bool](repeating: false, count: 256)
-    for byte in text { isThere[Int(byte)] = true }
-    /// The standard library's search takes a hundred times as long.
-    func holds(_ part: [UInt8]) -> Bool {
-      isThere[Int(part[0])] && text.indices.contains { text[$0] == part[0] && text[$0...].starts(with: part) }
-    }
-    for (plain, forms) in Self.known where !isThere[Int(plain)] {
+    func holds(_ part: [UInt8]) -> Bool { text.span.holds(part) }
+    for (plain, forms) in Self.known where !holds([plain]) {
       for written in forms.map({ Array($0.utf8) }) where holds(written) { rules.append((written, plain)) }
     }
     let ampersand = UInt8(ascii: "&")
@@ -32,15 +27,15 @@ struct TextRepair: Sendable {
     if holds([0xC2, 0xA0]) { rules.append(([0xC2, 0xA0], .blank)) }
     // Screens such as that of k9s draw frames around a log, and psql can draw its tables so.
     let (bar, plainBar) = (Array("│".utf8), UInt8(ascii: "|"))
-    if !isThere[Int(plainBar)], holds(bar) { rules.append((bar, plainBar)) }
-    let quotes = Self.windows.filter { isThere[Int($0.key)] }
+    if !holds([plainBar]), holds(bar) { rules.append((bar, plainBar)) }
+    let quotes = Self.windows.filter { holds([$0.key]) }
     // The last character may be cut in two.
     if !quotes.isEmpty, !(0..<4).contains(where: { String(validating: text.dropLast($0), as: UTF8.self) != nil }) {
       rules += quotes.map { ([$0], $1) }
     }
     // Wikis put a backslash before their markup.
-    guard isThere[Int(UInt8.backslash)] else { return }
-    for plain in "|[]{}_*".utf8 where isThere[Int(plain)] && Self.isEscapedEverywhere(text, plain) {
+    guard holds([.backslash]) else { return }
+    for plain in "|[]{}_*".utf8 where holds([plain]) && Self.isEscapedEverywhere(text, plain) {
       rules.append(([.backslash, plain], plain))
     }
   }

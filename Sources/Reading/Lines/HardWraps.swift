@@ -96,7 +96,15 @@ struct HardWraps: Sendable {
   }
 
   /// Characters, not bytes: a terminal counts columns.
-  static func characters(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Int { line.count { bytes[$0] & 0xC0 != 0x80 } }
+  static func characters(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Int {
+    // Without optimisation, iterating over the range would take a tenth of a short analysis.
+    var (index, count) = (line.lowerBound, 0)
+    while index < line.upperBound {
+      if bytes[index] & 0xC0 != 0x80 { count += 1 }
+      index += 1
+    }
+    return count
+  }
 
   private enum Beginning {
     case record

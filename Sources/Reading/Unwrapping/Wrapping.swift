@@ -146,7 +146,7 @@ struct Wrapping: Sendable {
   }
 
   private static func tables(_ text: [UInt8]) -> [Form] {
-    ",;\t|^~".utf8.filter(text.contains).compactMap { table(text, separator: $0) }
+    ",;\t|^~".utf8.filter { text.span.holds([$0]) }.compactMap { table(text, separator: $0) }
   }
 
   /// Nil unless most rows have the same number of cells.
