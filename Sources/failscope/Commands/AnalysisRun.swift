@@ -31,14 +31,14 @@ struct AnalysisRun {
     keepsTimelines: Bool = false,
     pipe: OpenPipe? = nil
   ) throws {
-    let input = fetched.input
+    let (input, reading) = (fetched.input, fetched.reading)
     let (readable, isUnreadable) = try Self.readablePaths(input)
     let isIncomplete = isUnreadable || fetched.isIncomplete
     if let bundle = try fetched.local.onlyBundle.map(CaseBundle.at) {
       self.isIncomplete = isIncomplete
       var lines: [NearbyLine] = []
       self.result = try bundle.replayed(
-        options: input.analysisOptions(hypotheses: hypotheses),
+        options: input.analysisOptions(reading, hypotheses: hypotheses),
         period: input.period(in: bundle.report.input),
         runner: Self.caseRunner,
         keepsTimelines: keepsTimelines || listsEvents
@@ -46,7 +46,7 @@ struct AnalysisRun {
       self.lines = lines
       return
     }
-    var options = try Self.dated(input, by: readable).analysisOptions(hypotheses: hypotheses)
+    var options = try Self.dated(input, reading, by: readable).analysisOptions(reading, hypotheses: hypotheses)
     if let selection { (options.keepsRoutine, options.isSelected) = (true, { selection.hasKindAndComponent(of: $0) }) }
     options.keepsTimelines = keepsTimelines || listsEvents
     (options.survey, options.cutsSpans) = (fetched.local.survey, keepsTimelines)
@@ -68,7 +68,7 @@ struct AnalysisRun {
       found.report.input.warnings.append("Not every given file could be read.")
 
     }
-    let zones = Self.complaints(about: input.reading, sources: found.sources)
+    let zones = Self.complaints(about: reading, sources: found.sources)
     for complaint in found.complaints + zones { Complaint.write(complaint) }
     self.isIncomplete = isIncomplete || found.isPartlyUnread
     self.result = found
@@ -87,7 +87,7 @@ struct AnalysisRun {
   /// The options with `--since 21:57` and `--since 1h` as instants, counted back from the end of the log.
   ///
   /// To find the end, the log is read once more.
-  static func dated(_ input: InputOptions, by paths: [String]) throws -> InputOptions {
+  static func dated(_ input: InputOptions, _ reading: ReadingOptions, by paths: [String]) throws -> InputOptions {
     let bounds = [input.since, input.until].compactMap { $0 }
     guard bounds.contains(where: { $0.exactInstant == nil }) else { return input }
     if let pipe = paths.first(where: System.isPipe) {
@@ -96,7 +96,7 @@ struct AnalysisRun {
     var dated = input
     dated.since = nil
     dated.until = nil
-    var options = dated.analysisOptions()
+    var options = dated.analysisOptions(reading)
     options.window = LogAnalyzer.window
     var ending = options
     ending.since = input.since == nil ? nil : InputPlan(paths: paths).earliestEnd
@@ -120,9 +120,9 @@ struct AnalysisRun {
   var isEmpty: Bool { result.report.input.lines == 0 }
 
   /// Writes the report; throws the exit status that its contents call for.
-  func writeReport(_ options: ReportOptions, threads: Int) throws {
+  func writeReport(_ options: ReportOptions, redaction: RedactionOptions, threads: Int) throws {
     if isEmpty, options.format == .terminal { return try requireRecognition() }
-    try StandardOutput.whileRead { try options.write(result, lines: lines, threads: threads) }
+    try StandardOutput.whileRead { try options.write(result, lines: lines, redaction: redaction, threads: threads) }
     try requireRecognition()
     if let failOn = options.failOn, failOn.isMet(by: result.report) { throw ExitStatus.thresholdMet }
   }

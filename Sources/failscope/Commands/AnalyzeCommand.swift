@@ -53,8 +53,14 @@ struct AnalyzeCommand: ParsableCommand {
   @OptionGroup(title: "Input")
   var input: InputOptions
 
+  @OptionGroup(title: "Input")
+  var reading: ReadingOptions
+
   @OptionGroup(title: "Report")
   var report: ReportOptions
+
+  @OptionGroup(title: "Redaction")
+  var redaction: RedactionOptions
 
   @Option(
     name: .customLong("what-if"),
@@ -77,11 +83,11 @@ struct AnalyzeCommand: ParsableCommand {
     try input.refuseOverwriting(report.output)
     if follow, !isWatchedPipe { return try followWithTail() }
     // The live screen has no pseudonyms.
-    let screen = try isWatchedPipe && report.redaction.redact.isEmpty ? tail() : nil
+    let screen = try isWatchedPipe && redaction.redact.isEmpty ? tail() : nil
     let pipe = try isWatchedPipe ? OpenPipe(screen: screen, after: follow ? 0 : OpenPipe.patience) : nil
     defer { pipe?.finish() }
     let run = try AnalysisRun(
-      FetchedLogs(input),
+      FetchedLogs(input, reading),
       hypotheses: whatIf.flatMap { $0 },
       listsEvents: report.format == .html,
       pipe: pipe
@@ -90,7 +96,7 @@ struct AnalyzeCommand: ParsableCommand {
     if !whatIf.isEmpty, run.result.report.incidents.allSatisfy({ $0.whatIf == nil }) {
       Complaint.write("--what-if: the log shows no write outage to calculate.")
     }
-    try run.writeReport(report, threads: input.threads)
+    try run.writeReport(report, redaction: redaction, threads: input.threads)
   }
 
   /// Whether a person at a terminal waits for the report on a pipe.
@@ -103,7 +109,7 @@ struct AnalyzeCommand: ParsableCommand {
 
   private func followWithTail() throws {
     let options = [
-      ("--until", input.until != nil), ("--year", input.year != nil), ("--redact", !report.redaction.redact.isEmpty),
+      ("--until", input.until != nil), ("--year", input.year != nil), ("--redact", !redaction.redact.isEmpty),
       ("--what-if", !whatIf.isEmpty), ("--fail-on", report.failOn != nil), ("--incident", report.incident != nil),
       ("--full", report.full), ("--short", report.short),
       ("this --format", report.chosenFormat != nil && (report.chosenFormat != .summary || report.output != nil)),
@@ -117,8 +123,8 @@ struct AnalyzeCommand: ParsableCommand {
   /// `tail` with the options that both commands have.
   private func tail() throws -> TailCommand {
     var tail = try TailCommand.parse([])
-    (tail.paths, tail.since, tail.reading, tail.sudo) = (input.paths, input.since, input.reading, input.sudo)
-    (tail.output.color, tail.output.showSecrets) = (report.color, report.redaction.showSecrets)
+    (tail.paths, tail.since, tail.reading, tail.sudo) = (input.paths, input.since, reading, input.sudo)
+    (tail.output.color, tail.output.showSecrets) = (report.color, redaction.showSecrets)
     (tail.output.format, tail.output.report) = (report.chosenFormat == .summary ? .summary : nil, report.output)
     (tail.compose, tail.output.ascii) = (input.compose, report.ascii)
     try tail.validate()

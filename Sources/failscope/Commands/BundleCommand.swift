@@ -27,6 +27,9 @@ struct BundleCommand: ParsableCommand {
   @OptionGroup(title: "Input")
   var input: InputOptions
 
+  @OptionGroup(title: "Input")
+  var reading: ReadingOptions
+
   @Option(
     name: [.customShort("o"), .long],
     help: ArgumentHelp("File to write, or - for standard output.", valueName: "file"),
@@ -43,7 +46,7 @@ struct BundleCommand: ParsableCommand {
     if file.isStandardOutput, System.isTerminal(System.standardOutput) {
       throw Failure("a bundle is not written to a terminal. Give a file with --output.", status: .usage)
     }
-    let written = try file.write(FetchedLogs(input))
+    let written = try file.write(FetchedLogs(input, reading))
     if file.isStandardOutput {
       Complaint.write(written.summary)
     } else {

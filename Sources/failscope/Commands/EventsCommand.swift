@@ -33,6 +33,9 @@ struct EventsCommand: ParsableCommand {
   @OptionGroup(title: "Input")
   var input: InputOptions
 
+  @OptionGroup(title: "Input")
+  var reading: ReadingOptions
+
   @Option(help: "text: aligned columns. ndjson: one JSON object per line.")
   var format = LineFormat.text
 
@@ -43,7 +46,7 @@ struct EventsCommand: ParsableCommand {
   var showSecrets = false
 
   func run() throws {
-    let run = try AnalysisRun(FetchedLogs(input), selection: selection.query)
+    let run = try AnalysisRun(FetchedLogs(input, reading), selection: selection.query)
     let events = selection.query.events(in: run.result)
     if events.isEmpty, !run.result.events.isEmpty {
       let names = run.result.report.cluster.members.map(\.name)

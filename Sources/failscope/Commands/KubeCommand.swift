@@ -54,8 +54,11 @@ struct KubeCommand: ParsableCommand {
   @OptionGroup(title: "Report")
   var report: ReportOptions
 
+  @OptionGroup(title: "Redaction")
+  var redaction: RedactionOptions
+
   func run() throws {
-    if let bundle, CaseFile(path: bundle, redaction: report.redaction).isStandardOutput {
+    if let bundle, CaseFile(path: bundle, redaction: redaction).isStandardOutput {
       throw Failure("standard output is for the report. Give a file with --bundle.", status: .usage)
     }
     let name = ["kubernetes", namespace, cluster].compactMap { $0 }.joined(separator: "/")
@@ -68,16 +71,16 @@ struct KubeCommand: ParsableCommand {
       context: context,
       since: since,
       folder: folder,
-      hidesNames: report.redaction.redact.contains(.names)
+      hidesNames: redaction.redact.contains(.names)
     )
     let log = FetchedLogs.fetching(fetcher.run)
-    let fetched = try FetchedLogs(log, name: name, input: input)
+    let fetched = try FetchedLogs(log, name: name, input: input, reading: ReadingOptions.parse([]))
     if let bundle {
-      let written = try CaseFile(path: bundle, redaction: report.redaction).write(fetched)
+      let written = try CaseFile(path: bundle, redaction: redaction).write(fetched)
       // Standard output is for the report.
       Complaint.write(written.summary)
     }
     let run = try AnalysisRun(fetched, listsEvents: report.format == .html)
-    try run.writeReport(report, threads: input.threads)
+    try run.writeReport(report, redaction: redaction, threads: input.threads)
   }
 }

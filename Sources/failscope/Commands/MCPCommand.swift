@@ -57,15 +57,15 @@ struct MCPCommand: ParsableCommand {
 extension MCPCommand: ToolCommands {
   func analysis(_ request: LogRequest) throws -> AnalysisResult {
     let hypotheses = try request.whatIf.map(OptionValues.hypotheses) ?? []
-    var options = parsers.parserDirectories.map { "--parsers=\($0)" }
-    options += request.since.map { ["--since=\($0)"] } ?? []
-    options += request.until.map { ["--until=\($0)"] } ?? []
-    options += request.zones.map { "--timezone=\($0)" }
-    let input = try InputOptions.parse(options + ["--"] + request.paths)
-    let run = try AnalysisRun(FetchedLogs(input), hypotheses: hypotheses, selection: request.selection)
+    let period = [request.since.map { "--since=\($0)" }, request.until.map { "--until=\($0)" }].compactMap(\.self)
+    let input = try InputOptions.parse(period + ["--"] + request.paths)
+    let reading = try ReadingOptions.parse(
+      parsers.parserDirectories.map { "--parsers=\($0)" } + request.zones.map { "--timezone=\($0)" }
+    )
+    let run = try AnalysisRun(FetchedLogs(input, reading), hypotheses: hypotheses, selection: request.selection)
     var result = run.result
     if !result.isRecognised { try run.requireRecognition() }
-    result.report.input.warnings += AnalysisRun.complaints(about: input.reading, sources: result.sources)
+    result.report.input.warnings += AnalysisRun.complaints(about: reading, sources: result.sources)
     return result
   }
 

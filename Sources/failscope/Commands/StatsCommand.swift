@@ -34,6 +34,9 @@ struct StatsCommand: ParsableCommand {
 
   @OptionGroup(title: "Input") var input: InputOptions
 
+  @OptionGroup(title: "Input")
+  var reading: ReadingOptions
+
   func run() throws {
     let local = try input.compose ? nil : LocalInputs(input.resolvedPaths())
     var (reports, records, isComplete) = ([Report](), [ClusterRecord](), true)
@@ -56,7 +59,7 @@ struct StatsCommand: ParsableCommand {
     try attempt {
       guard !logs.paths.isEmpty || input.compose else { return }
       let run = try AnalysisRun(
-        FetchedLogs(logs, surveyed: logs.paths == local?.paths ? local : nil),
+        FetchedLogs(logs, reading, surveyed: logs.paths == local?.paths ? local : nil),
         keepsTimelines: true
       )
       if run.result.isRecognised {

@@ -31,6 +31,9 @@ struct TimelineCommand: ParsableCommand {
   @OptionGroup(title: "Input")
   var input: InputOptions
 
+  @OptionGroup(title: "Input")
+  var reading: ReadingOptions
+
   @Option(help: "terminal: lanes and changes. json: the spans of each track.")
   var format = Format.terminal
 
@@ -47,7 +50,7 @@ struct TimelineCommand: ParsableCommand {
   var ascii = false
 
   func run() throws {
-    let run = try AnalysisRun(FetchedLogs(input), keepsTimelines: true)
+    let run = try AnalysisRun(FetchedLogs(input, reading), keepsTimelines: true)
     let (timelines, display) = (run.result.timelines, Display.standardOutput)
     let options = TerminalOptions(width: display.width(width), color: display.isColored(color), ascii: ascii)
     let redactor = Redactor(plan: RedactionPlan(showsSecrets: false))

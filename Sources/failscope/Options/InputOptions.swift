@@ -52,8 +52,6 @@ struct InputOptions: ParsableArguments {
   @Option(help: "Year of the last line, for logs that do not print one.", transform: OptionValues.year)
   var year: Int?
 
-  @OptionGroup var reading: ReadingOptions
-
   @Option(
     help: "Number of logs that are read at once; the report is the same. (default: two for each core, at most 16)",
     transform: OptionValues.threads
@@ -85,7 +83,7 @@ struct InputOptions: ParsableArguments {
     return (start, until?.instant(before: last, from: start ?? first))
   }
 
-  func analysisOptions(hypotheses: [HypotheticalSetting] = []) -> AnalysisOptions {
+  func analysisOptions(_ reading: ReadingOptions, hypotheses: [HypotheticalSetting] = []) -> AnalysisOptions {
     var options = reading.analysisOptions(year: year, hypotheses: hypotheses)
     options.since = since?.exactInstant
     options.until = until?.exactInstant

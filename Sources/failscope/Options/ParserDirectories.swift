@@ -11,6 +11,9 @@ enum ParserDirectories {
     return directory
   }
 
+  /// The configured directory and those of `--parsers`; files in later directories take precedence.
+  static func all(with given: [String]) -> [String] { (configured.map { [$0] } ?? []) + given }
+
   /// The bundled parsers in compact form, extended by the files in `directories`.
   ///
   /// Prints mistakes in these files to standard error.

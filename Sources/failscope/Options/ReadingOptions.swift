@@ -6,6 +6,8 @@ import Diagnosis
 import FailscopeKit
 
 /// The options that `tail` shares with the commands that read saved logs.
+///
+/// No option group contains another, because each level quadruples ArgumentParser's checks in a debug build.
 struct ReadingOptions: ParsableArguments {
   @Option(
     name: .customLong("timezone"),
@@ -27,9 +29,11 @@ struct ReadingOptions: ParsableArguments {
   )
   var clients: [SourceUse] = []
 
-  @OptionGroup var zone: ZoneOption
+  @Option(help: ZoneOption.help)
+  var displayTimezone: String?
 
-  @OptionGroup var parsers: ParserOptions
+  @Option(name: .customLong("parsers"), help: ParserOptions.help, completion: .directory)
+  var parserDirectories: [String] = []
 
   @Option(
     help: ArgumentHelp(
@@ -45,12 +49,17 @@ struct ReadingOptions: ParsableArguments {
   /// What hosts have reported; no option.
   var hosts: [HostFacts]?
 
+  func validate() throws {
+    try ZoneOption.apply(displayTimezone)
+    try ParserOptions.require(parserDirectories)
+  }
+
   func analysisOptions(year: Int? = nil, hypotheses: [HypotheticalSetting] = []) -> AnalysisOptions {
     let zones = Dictionary(timezones.map { ($0.source, $0.zone) }, uniquingKeysWith: { _, last in last })
     var options = AnalysisOptions(
       clocks: ClockOptions(zones: zones, year: year),
       correlation: CorrelationOptions(quietPeriod: quietPeriod, hypotheses: hypotheses),
-      parserDirectories: parsers.directories,
+      parserDirectories: ParserDirectories.all(with: parserDirectories),
       version: Version.current
     )
     for client in clients { options.clients[client.source] = client.use }

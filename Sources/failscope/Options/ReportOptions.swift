@@ -87,12 +87,9 @@ struct ReportOptions: ParsableArguments {
   )
   var failOn: FailureThreshold?
 
-  @OptionGroup(title: "Redaction")
-  var redaction: RedactionOptions
-
   var format: ReportFormat { chosenFormat ?? output.flatMap { ReportFormat(fileName: $0) } ?? .terminal }
 
-  func validate() throws {
+  mutating func validate() throws {
     if short, full || ![.terminal, .summary, .markdown, .jira].contains(format) {
       throw ValidationError(
         "--short is for --format markdown and jira, without --full. For JSON, use --format summary."
@@ -100,7 +97,7 @@ struct ReportOptions: ParsableArguments {
     }
   }
 
-  func write(_ result: AnalysisResult, lines: [NearbyLine] = [], threads: Int) throws {
+  func write(_ result: AnalysisResult, lines: [NearbyLine] = [], redaction: RedactionOptions, threads: Int) throws {
     let file = output == "-" || output == "/dev/stdout" ? nil : output
     var (report, events, timelines) = redaction.plan.applied(
       to: result,

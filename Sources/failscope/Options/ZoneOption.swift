@@ -4,17 +4,21 @@ import Model
 import Platform
 
 struct ZoneOption: ParsableArguments {
-  @Option(
-    help: ArgumentHelp(
+  static var help: ArgumentHelp {
+    ArgumentHelp(
       "Show times, and read --since and --until, in this zone: Europe/Berlin, +02:00 or local. Instants in JSON stay "
         + "in UTC. (default: UTC)",
       valueName: "zone"
     )
-  )
+  }
+
+  @Option(help: help)
   var displayTimezone: String?
 
+  func validate() throws { try Self.apply(displayTimezone) }
+
   /// Sets the zone for the whole process.
-  func validate() throws {
+  static func apply(_ displayTimezone: String?) throws {
     guard let displayTimezone else { return }
     let name = displayTimezone == "local" ? Self.localName : displayTimezone
     guard let zone = name.flatMap(DisplayZone.init(named:)) else {

@@ -21,10 +21,10 @@ struct CaseFile {
     }
     let unread = InputPlan(paths: paths.readable).diagnostics.filter(\.isLoss)
     for diagnostic in unread { Complaint.write(diagnostic) }
-    let input = try AnalysisRun.dated(fetched.input, by: paths.readable)
+    let input = try AnalysisRun.dated(fetched.input, fetched.reading, by: paths.readable)
     var logs = try ScratchFolder()
     let builder = CaseBuilder(
-      options: input.analysisOptions(),
+      options: input.analysisOptions(fetched.reading),
       redaction: redaction.plan,
       whyIncomplete: fetched.whyIncomplete ?? (paths.isIncomplete ? AnalysisRun.unreadFiles : nil),
       runner: AnalysisRun.caseRunner

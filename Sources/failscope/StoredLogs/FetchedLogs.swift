@@ -15,6 +15,8 @@ import SystemPackage
 struct FetchedLogs: ~Copyable {
   /// The input options, with each store's URL replaced by its file.
   private(set) var input: InputOptions
+  /// With what hosts and containers have reported.
+  private(set) var reading: ReadingOptions
   private(set) var local = LocalInputs()
   private var logs: [(path: String, name: String, file: FileDescriptor)] = []
   private var hosts: HostFetcher?
@@ -32,8 +34,9 @@ struct FetchedLogs: ~Copyable {
   /// Reads every store that the input names.
   ///
   /// Throws `Failure` if the arguments are wrong, and `ExitStatus` if nothing is left to analyse.
-  init(_ input: InputOptions, surveyed: LocalInputs? = nil) throws {
+  init(_ input: InputOptions, _ reading: ReadingOptions, surveyed: LocalInputs? = nil) throws {
     self.input = input
+    self.reading = reading
     var input = input
     let compose = input.compose ? ComposeArguments(input.paths) : nil
     local = try surveyed ?? LocalInputs(compose?.paths ?? input.resolvedPaths())
@@ -70,7 +73,7 @@ struct FetchedLogs: ~Copyable {
         address: address,
         range: milliseconds,
         readsAll: input.readsAll,
-        catalogue: ParserDirectories.catalogue(input.reading.parsers.directories)
+        catalogue: ParserDirectories.catalogue(ParserDirectories.all(with: reading.parserDirectories))
       )
       let log = Self.fetching {
         await fetcher.run(folder: System.temporaryFolder, environment: System.environment, progress: $0)
@@ -81,8 +84,9 @@ struct FetchedLogs: ~Copyable {
   }
 
   /// Wraps a log that was already fetched, for example with kubectl.
-  init(_ log: StoredLog, name: String, input: InputOptions) throws {
+  init(_ log: StoredLog, name: String, input: InputOptions, reading: ReadingOptions) throws {
     self.input = input
+    self.reading = reading
     add(log, name: name)
     if self.input.paths.isEmpty { throw ExitStatus.notAnalyzed }
   }
@@ -128,7 +132,7 @@ struct FetchedLogs: ~Copyable {
       losses += copy.losses.map { (copy.title, "lines of \(copy.name) are missing: \($0)") }
       if !copy.files.isEmpty { input.paths.append("\(fetcher.path)/\(copy.name)") }
     }
-    input.reading.learn(from: fetcher.copies)
+    reading.learn(from: fetcher.copies)
     hosts = fetcher
   }
 
@@ -149,7 +153,7 @@ struct FetchedLogs: ~Copyable {
     notes += logs.notes + (project.problems + missing).map { "Docker: \($0)." }
     losses += missing.map { ("docker", $0) }
     input.paths += logs.files.map { "\(logs.path)/\($0.local.prefix { $0 != "/" })" }.distinct
-    input.reading.hosts = (input.reading.hosts ?? []) + [project.facts(isLive: false)]
+    reading.hosts = (reading.hosts ?? []) + [project.facts(isLive: false)]
     containers = logs
   }
 

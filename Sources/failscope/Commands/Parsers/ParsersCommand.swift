@@ -32,24 +32,22 @@ struct ParsersCommand: ParsableCommand {
 
 /// `--parsers` for commands that read no logs.
 struct ParserOptions: ParsableArguments {
-  @Option(
-    name: .customLong("parsers"),
-    help: ArgumentHelp(
-      "Directory with your own parser files, which take precedence. Can be repeated.",
-      valueName: "dir"
-    ),
-    completion: .directory
-  )
+  static var help: ArgumentHelp {
+    ArgumentHelp("Directory with your own parser files, which take precedence. Can be repeated.", valueName: "dir")
+  }
+
+  @Option(name: .customLong("parsers"), help: help, completion: .directory)
   var parserDirectories: [String] = []
 
-  mutating func validate() throws {
-    for directory in parserDirectories where !System.isDirectory(directory) {
+  func validate() throws { try Self.require(parserDirectories) }
+
+  static func require(_ directories: [String]) throws {
+    for directory in directories where !System.isDirectory(directory) {
       throw ValidationError("There is no directory '\(directory)'. --parsers needs a directory with *.yaml files.")
     }
   }
 
-  /// The configured directory and those of `--parsers`; files in later directories take precedence.
-  var directories: [String] { (ParserDirectories.configured.map { [$0] } ?? []) + parserDirectories }
+  var directories: [String] { ParserDirectories.all(with: parserDirectories) }
 }
 
 struct ListParsersCommand: ParsableCommand {

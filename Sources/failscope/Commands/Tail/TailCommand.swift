@@ -190,7 +190,7 @@ struct TailCommand: ParsableCommand {
     let isDefault = reading.quietPeriod == ReadingOptions.defaultQuietPeriod
     let clients: [String] = reading.clients.flatMap { ["--client", "\($0.source)=\($0.use.rawValue)"] }
     return reading.timezones.flatMap { ["--timezone", "\($0.source)=\($0.zone)"] }
-      + reading.parsers.parserDirectories.flatMap { ["--parsers", $0] }
+      + reading.parserDirectories.flatMap { ["--parsers", $0] }
       + clients
       + (isDefault ? [] : ["--quiet-period", "\(reading.quietPeriod)"])
       + (output.showSecrets ? ["--show-secrets"] : [])
@@ -198,7 +198,7 @@ struct TailCommand: ParsableCommand {
 
   private var timeOptions: [String] {
     (since?.exactInstant.map { ["--since", $0.rfc3339] } ?? [])
-      + (reading.zone.displayTimezone.map { ["--display-timezone=\($0)"] } ?? [])
+      + (reading.displayTimezone.map { ["--display-timezone=\($0)"] } ?? [])
   }
 
   private var liveOptions: LiveOptions {
