@@ -18,3 +18,8 @@ enum Sample: String, CaseIterable {
   case switchover
   case switchoverRefused = "switchover-refused"
 }
+
+extension Sample {
+  /// The path of a golden file, which `GoldenReportTests` keeps equal to what the program prints.
+  func golden(_ name: String) -> String { "Tests/CommandLineTests/Golden/\(rawValue)/\(name)" }
+}

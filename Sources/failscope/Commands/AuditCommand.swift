@@ -9,7 +9,7 @@ import Reading
 import Reporting
 
 struct AuditCommand: ParsableCommand {
-  enum Format: String, OptionWord { case terminal, json }
+  enum Format: String, OutputFormat { case terminal, json }
   enum Threshold: String, OptionWord { case mistake, choice }
 
   static let name = "audit"
@@ -58,13 +58,17 @@ struct AuditCommand: ParsableCommand {
   @Option(help: "terminal: for people. json: for scripts.")
   var format = Format.terminal
 
+  @Flag(name: .customLong("json"), help: .json)
+  var wantsJSON = false
+
   @Option(help: "End with status 2 if there is a mistake, or even a risky choice.")
   var failOn: Threshold?
 
   @Option(help: "Whether to use colours. auto follows NO_COLOR and TERM=dumb.")
   var color = ColorChoice.auto
 
-  func validate() throws {
+  mutating func validate() throws {
+    if wantsJSON { format = try format.replacedByJSON() }
     if paths.isEmpty, !compose { throw ValidationError("Name files or folders, or use --compose.") }
   }
 

@@ -4,7 +4,7 @@ import Reporting
 import Model
 import Reading
 
-enum ComparisonFormat: String, OptionWord {
+enum ComparisonFormat: String, OutputFormat {
   case text
   case json
 }
@@ -39,8 +39,15 @@ struct DiffCommand: ParsableCommand {
   @Option(help: "Format of the comparison.")
   var format = ComparisonFormat.text
 
+  @Flag(name: .customLong("json"), help: .json)
+  var wantsJSON = false
+
   @Flag(help: "End with status 2 if there is a new incident or finding, or a longer write outage.")
   var failOnWorse = false
+
+  mutating func validate() throws {
+    if wantsJSON { format = try format.replacedByJSON() }
+  }
 
   func run() throws {
     let reports = try [before, after].map(ReportInput.report).map { format == .text ? $0.withStoreName : $0 }

@@ -7,7 +7,7 @@ import Reading
 import Reporting
 
 struct StatsCommand: ParsableCommand {
-  enum Format: String, OptionWord { case text, json, markdown, html }
+  enum Format: String, OutputFormat { case text, json, markdown, html }
 
   static let configuration = CommandConfiguration(
     commandName: "stats",
@@ -32,10 +32,17 @@ struct StatsCommand: ParsableCommand {
   @Option(help: "Format of the summary.")
   var format = Format.text
 
+  @Flag(name: .customLong("json"), help: .json)
+  var wantsJSON = false
+
   @OptionGroup(title: "Input") var input: InputOptions
 
   @OptionGroup(title: "Input")
   var reading: ReadingOptions
+
+  mutating func validate() throws {
+    if wantsJSON { format = try format.replacedByJSON() }
+  }
 
   func run() throws {
     let local = try input.compose ? nil : LocalInputs(input.resolvedPaths())

@@ -5,7 +5,7 @@ import Platform
 import Reporting
 
 struct TimelineCommand: ParsableCommand {
-  enum Format: String, OptionWord {
+  enum Format: String, OutputFormat {
     case terminal
     case json
   }
@@ -37,6 +37,9 @@ struct TimelineCommand: ParsableCommand {
   @Option(help: "terminal: lanes and changes. json: the spans of each track.")
   var format = Format.terminal
 
+  @Flag(name: .customLong("json"), help: .json)
+  var wantsJSON = false
+
   @Option(help: "Whether to use colours. auto follows NO_COLOR and TERM=dumb.")
   var color = ColorChoice.auto
 
@@ -48,6 +51,10 @@ struct TimelineCommand: ParsableCommand {
 
   @Flag(help: "Use only ASCII characters.")
   var ascii = false
+
+  mutating func validate() throws {
+    if wantsJSON { format = try format.replacedByJSON() }
+  }
 
   func run() throws {
     let run = try AnalysisRun(FetchedLogs(input, reading), keepsTimelines: true)

@@ -5,7 +5,7 @@ import Model
 import Platform
 import Reporting
 
-extension ReportFormat: OptionWord {
+extension ReportFormat: OutputFormat {
   /// Whether its sentences on one incident depend on those that follow.
   var needsAllIncidents: Bool { [.terminal, .summary, .markdown, .html, .jira].contains(self) }
 }
@@ -43,6 +43,9 @@ struct ReportOptions: ParsableArguments {
       """
   )
   var chosenFormat: ReportFormat?
+
+  @Flag(name: .customLong("json"), help: .json)
+  var wantsJSON = false
 
   @Flag(help: "Show all phases, evidence, settings and advice. On a terminal, the report opens in $PAGER.")
   var full = false
@@ -90,6 +93,7 @@ struct ReportOptions: ParsableArguments {
   var format: ReportFormat { chosenFormat ?? output.flatMap { ReportFormat(fileName: $0) } ?? .terminal }
 
   mutating func validate() throws {
+    if wantsJSON { chosenFormat = try chosenFormat?.replacedByJSON() ?? .json }
     if short, full || ![.terminal, .summary, .markdown, .jira].contains(format) {
       throw ValidationError(
         "--short is for --format markdown and jira, without --full. For JSON, use --format summary."

@@ -5,7 +5,7 @@ import Remediation
 import Model
 import Reporting
 
-enum CheckFormat: String, OptionWord {
+enum CheckFormat: String, OutputFormat {
   case terminal
   case json
   case markdown
@@ -49,6 +49,9 @@ struct CheckCommand: ParsableCommand {
   @Option(help: "Format of the result.")
   var format = CheckFormat.terminal
 
+  @Flag(name: .customLong("json"), help: .json)
+  var wantsJSON = false
+
   @Option(help: "Whether to use colours on the terminal. auto follows NO_COLOR and TERM=dumb.")
   var color = ColorChoice.auto
 
@@ -64,7 +67,8 @@ struct CheckCommand: ParsableCommand {
   @Flag(help: "Use only ASCII characters in the terminal format.")
   var ascii = false
 
-  func validate() throws {
+  mutating func validate() throws {
+    if wantsJSON { format = try format.replacedByJSON() }
     guard !sources.isEmpty else {
       throw ValidationError("Name what to query: --dsn, --patroni or --patronictl-list")
     }
