@@ -98,7 +98,7 @@ struct GoldenReportTests {
 
   @Test("the short report on one incident has at most 40 rows", arguments: Sample.allCases)
   func fitsTheScreen(_ sample: Sample) throws {
-    let lines = try failscope("analyze samples/\(sample.rawValue)").output.dropLast()
+    let lines = try Repository.text(sample.golden("brief.txt")).dropLast()
       .split(separator: "\n", omittingEmptySubsequences: false)
     let body = lines.suffix(from: lines.firstIndex { $0.hasPrefix("Incident ") } ?? 0)
     #expect(body.reduce(0) { $0 + max(1, ($1.count + 79) / 80) } <= 40)

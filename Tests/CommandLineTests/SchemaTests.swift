@@ -5,19 +5,27 @@ import Testing
 /// Python's jsonschema is the independent check.
 @Suite("Every report fits the schema")
 struct SchemaTests {
-  static let inputs: [[String]] =
-    Sample.allCases.map { ["samples/\($0.rawValue)"] } + [
-      ["-"],
-      ["samples/seed-failover", "samples/switchover"],
-      ["samples/seed-failover", "--since", "2025-08-10T21:57:40Z", "--until", "2025-08-10T21:57:50Z"],
-      ["samples/seed-failover", "--since", "2030-01-01"],
-      ["samples/postmaster-killed", "--timezone", "America/New_York", "--quiet-period", "0"],
-      [
-        "samples/seed-failover", "samples/paused-cluster", "--what-if",
-        "patroni.ttl=15,haproxy.inter=1s,client.retry_interval=1",
-      ],
-      ["Package.swift"],
-    ]
+  static let inputs: [[String]] = [
+    ["-"],
+    ["samples/seed-failover", "samples/switchover"],
+    ["samples/seed-failover", "--since", "2025-08-10T21:57:40Z", "--until", "2025-08-10T21:57:50Z"],
+    ["samples/seed-failover", "--since", "2030-01-01"],
+    ["samples/postmaster-killed", "--timezone", "America/New_York", "--quiet-period", "0"],
+    [
+      "samples/seed-failover", "samples/paused-cluster", "--what-if",
+      "patroni.ttl=15,haproxy.inter=1s,client.retry_interval=1",
+    ],
+    ["Package.swift"],
+  ]
+
+  @Test(arguments: [("schema", "report.json"), ("schema --summary", "summary.json")])
+  func samples(command: String, file: String) throws {
+    let scratch = try ScratchDirectory()
+    let schema = try scratch.write(try failscope(command).output, to: "schema.json")
+    for sample in Sample.allCases {
+      #expect(try mistakes(report: sample.golden(file), schema: schema) == "", "\(sample)")
+    }
+  }
 
   @Test(arguments: inputs, ["json", "summary"])
   func report(arguments: [String], format: String) throws {

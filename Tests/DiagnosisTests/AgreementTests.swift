@@ -1,10 +1,14 @@
 import Analyzer
 import Model
+import TestSupport
 import Testing
 
 @Suite("The report is read from the timeline")
 struct AgreementTests {
-  @Test("Both agree, and a missing source neither raises a lower bound nor hides a loss", arguments: Scenario.all)
+  @Test(
+    "Both agree, and a missing source neither raises a lower bound nor hides a loss",
+    arguments: Scenario.all
+  )
   func everyScenario(_ scenario: Scenario) throws {
     let whole = try agreedReport(on: scenario, "whole")
     let sources = Set(scenario.lines.map { $0.split(separator: " ")[1] })
@@ -28,9 +32,7 @@ struct AgreementTests {
   }
 
   private func agreedReport(on scenario: Scenario, _ view: Comment) throws -> Report {
-    var options = AnalysisOptions()
-    options.keepsTimelines = true
-    let result = try scenario.result(options)
+    let result = try scenario.analysis()
     let disagreements = result.report.disagreements(with: result.timelines.flatMap(\.lanes))
     #expect(disagreements == [], view)
     return result.report

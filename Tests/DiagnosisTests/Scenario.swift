@@ -1,6 +1,7 @@
 import Analyzer
 import Model
 import Foundation
+import Synchronization
 import TestSupport
 import Testing
 
@@ -24,9 +25,27 @@ struct Scenario: Sendable, CustomTestStringConvertible {
   func value(_ key: String) -> String? { expectations.first { $0.key == key }?.value }
 
   /// What failscope reports on the scenario's log.
-  func report(_ options: AnalysisOptions = AnalysisOptions()) throws -> Report { try result(options).report }
+  func report() throws -> Report { try analysis().report }
 
-  func result(_ options: AnalysisOptions) throws -> AnalysisResult {
+  func report(_ options: AnalysisOptions) throws -> Report { try result(options).report }
+
+  typealias Analysis = (report: Report, timelines: [ClusterTimeline])
+
+  private static let analyses = Mutex<[[String]: Analysis]>([:])
+
+  /// Made once for each log, however many tests ask for it.
+  func analysis() throws -> Analysis {
+    let key = lines + expectations.map { "\($0.key): \($0.value)" } + ["\(slowness)"]
+    if let known = Self.analyses.withLock({ $0[key] }) { return known }
+    var options = AnalysisOptions()
+    options.keepsTimelines = true
+    let result = try result(options)
+    let analysis = (result.report, result.timelines)
+    Self.analyses.withLock { $0[key] = analysis }
+    return analysis
+  }
+
+  private func result(_ options: AnalysisOptions) throws -> AnalysisResult {
     let scratch = try ScratchDirectory()
     let log = ScenarioLog(scenario: self)
     let paths = try log.files().sorted { $0.key < $1.key }.map { try scratch.write($0.value, to: $0.key) }

@@ -62,7 +62,9 @@ struct CurrentScreenTests {
           #expect(text.ranges(of: "data/directory").count == 4)
           wasShown = true
         }
+        let before = view
         _ = view.press(key, in: state, on: size)
+        if view == before { break }
       }
       #expect(wasShown == (columns == 80 && rows > 8))
     }

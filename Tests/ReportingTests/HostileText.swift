@@ -31,9 +31,13 @@ enum HostileText {
 
   /// The sample with `text` in the place of every string that is no code and no instant.
   static func report(with text: String, in sample: Report = .failover) throws -> Report {
-    var planter = Planter(text: text)
+    // Escaping the text once, not in each of its places, saves most of the time.
+    let mark = "the place of the hostile text"
+    var planter = Planter(text: mark)
     let value = planter.planted(try JSONValue(encoding: sample), ReportSchema.value)
-    return try JSONDecoder().decode(Report.self, from: Data(value.text.utf8))
+    let json = value.line.components(separatedBy: JSONValue.string(mark).line)
+      .joined(separator: JSONValue.string(text).line)
+    return try JSONDecoder().decode(Report.self, from: Data(json.utf8))
   }
 
   private struct Planter {

@@ -20,6 +20,7 @@ private let closing = """
 private func notices() throws -> (notices: [IncidentNotice], report: Report) { try recorded.get() }
 
 private let recorded = Result { try notices(endingWith: "") }
+private let recordedToItsEnd = Result { try notices(endingWith: closing) }
 
 /// The notices of the recorded failover, and of some more lines.
 private func notices(endingWith more: String) throws -> (notices: [IncidentNotice], report: Report) {
@@ -85,7 +86,7 @@ struct WebhookFormatTests {
 
   @Test("Alertmanager: an alert lasts for an hour unless it is repeated, and ends with the labels it began with")
   func alertmanager() throws {
-    let (reported, report) = try notices(endingWith: closing)
+    let (reported, report) = try recordedToItsEnd.get()
     var filter = DeliveryFilter()
     var firing: Set<String> = []
     var posts = 0
@@ -196,7 +197,7 @@ struct AlertSenderTests {
 
   @Test("of an incident that begins and ends while the receiver is away, it gets the beginning and the end")
   func away() async throws {
-    let (reported, report) = try notices(endingWith: closing)
+    let (reported, report) = try recordedToItsEnd.get()
     let isAway = Mutex(true)
     let got = Mutex<[String]>([])
     let kept = Mutex<[Int]>([])
@@ -230,7 +231,7 @@ struct AlertSenderTests {
 
   @Test("the end is held back, and not reported if the incident goes on meanwhile; stop ends the pause")
   func resolveDelay() async throws {
-    let (reported, report) = try notices(endingWith: closing)
+    let (reported, report) = try recordedToItsEnd.get()
     let got = Mutex<[Bool]>([])
     let sender = AlertSender(name: "test", policy: policy(resolveDelay: 600), warn: { _ in }) { alert in
       got.withLock { $0.append(alert.isOver) }
@@ -253,7 +254,7 @@ struct AlertSenderTests {
 
   @Test("an end that an earlier run has held back for long enough is reported soon")
   func heldBefore() async throws {
-    let (reported, report) = try notices(endingWith: closing)
+    let (reported, report) = try recordedToItsEnd.get()
     let closed = Alert(try #require(reported.last), in: report)
     var policy = policy(resolveDelay: 600)
     policy.minimumResolveDelay = 0.01
@@ -337,7 +338,7 @@ struct AlertSenderTests {
     let last = try #require(reported.last)
     let isPassed = again.admit(Alert(last, in: report), age: nil) != nil
     #expect(isPassed)
-    let (closed, _) = try notices(endingWith: closing)
+    let (closed, _) = try recordedToItsEnd.get()
     let end = try #require(closed.last { $0.incident.isClosed })
     var fresh = DeliveryFilter()
     let isHistoryPassed = fresh.admit(Alert(end, in: report), age: 3600) != nil
