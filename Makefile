@@ -5,14 +5,14 @@ PACKED := .build/packed/bin/failscope
 # The demo and the tests share a build without optimisation, which takes four fifths of the compiler's time.
 DEBUG_OPTIONS = -debug-info-format none $(TEST_OPTIONS)
 DEBUG_FOLDER = $$(swift build --show-bin-path $(DEBUG_OPTIONS))
-# scripts/setup puts the Python packages that tests need there, unless the machine has them.
+# scripts/setup puts the Python packages that tests need there.
 TEST_PATH = PATH="$(CURDIR)/.build/python/bin:$$PATH"
 
 SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
 PYTHON = lab Tests/Integration packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build build-tests check-images demo test integration check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e chaos heal bench bench-live endure stages forms floods instructions lint format golden pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e chaos heal bench bench-live endure stages forms floods instructions lint format golden pictures clean
 
 help:
 	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
@@ -20,7 +20,7 @@ help:
 ## Start here
 
 demo:            ## build failscope and analyze a recorded failover
-	@echo "Building failscope without optimisation: 3 to 6 minutes on two cores the first time, seconds after that."
+	@echo "Building failscope without optimisation: 3 to 9 minutes on two cores the first time, seconds after that."
 	@scripts/setup build
 	@swift build --product failscope $(DEBUG_OPTIONS)
 	@echo
@@ -28,14 +28,19 @@ demo:            ## build failscope and analyze a recorded failover
 	@printf '\n%s\n%s\n  %s\n' "This build is slow on large logs; 'make install' gives the fast program." \
 	  "For your own logs:" "docker compose logs | $(CURDIR)/.build/debug/failscope"
 
-test: build-tests ## run all tests (ONLY='DiagnosisTests' for some modules)
-	$(TEST_PATH) scripts/run-tests "$(DEBUG_FOLDER)"/*.xctest $(ONLY)
+test: build-tests ## run the quick tests, which need no server (ONLY='DiagnosisTests' for some modules)
+	$(if $(ONLY),,@echo "Running the quick tests: 3 to 8 minutes on two cores. 'make test-slow' runs the rest.")
+	@scripts/run-tests quick "$(DEBUG_FOLDER)"/*.xctest $(ONLY)
+
+test-slow: setup-test build-tests ## run the other tests: on real servers, which it installs, and whole sweeps (ONLY=…)
+	$(if $(ONLY),,@echo "Running the slow tests: 10 to 25 minutes on two cores.")
+	@$(TEST_PATH) scripts/run-tests slow "$(DEBUG_FOLDER)"/*.xctest $(ONLY)
 	$(if $(ONLY),,FAILSCOPE="$(DEBUG_FOLDER)/failscope" lab/lab chaos -o Tests/Chaos)
 
 build-tests:
-	@echo "Building and running the tests: 15 to 25 minutes on two cores, and 3 to 6 more before a first 'make demo'."
-	@scripts/setup build test
-	swift build --build-tests $(DEBUG_OPTIONS)
+	@echo "Building the tests: 2 to 6 minutes on two cores the first time, and 3 to 9 more before a first 'make demo'."
+	@scripts/setup build
+	@swift build --build-tests $(DEBUG_OPTIONS)
 
 install: build   ## install the fast program and its manual pages under PREFIX
 	@scripts/setup install
@@ -55,7 +60,7 @@ format:          ## bring all Swift files into form
 	swift format --in-place --recursive Sources Tests Examples Benchmarks Package.swift
 
 golden: build-tests ## record the golden reports anew; look at the difference before committing it
-	-UPDATE_GOLDEN=1 $(TEST_PATH) "$(DEBUG_FOLDER)"/*.xctest --testing-library swift-testing --filter 'Golden|ExchangeTests|ScreenTests'
+	-UPDATE_GOLDEN=1 "$(DEBUG_FOLDER)"/*.xctest --testing-library swift-testing --filter 'Golden|ExchangeTests|ScreenTests'
 	git diff --stat -- Tests docs README.md
 
 pictures: build  ## take the README's pictures anew
@@ -65,7 +70,7 @@ pictures: build  ## take the README's pictures anew
 setup:           ## install the system packages that a build needs
 	@scripts/setup build
 
-setup-test:      ## install those, and the packages that the tests need
+setup-test:      ## install those, and the servers and packages that the slow tests need
 	@scripts/setup build test
 
 clean:           ## remove what was built
@@ -78,10 +83,10 @@ build: setup     ## build the optimised program, which can be copied to a server
 	@scripts/build-release
 
 dist: build build-tests ## write a tarball, a .deb and an .rpm into dist/, and test them (DOWNLOADS=URL, MAINTAINER='NAME <ADDRESS>')
-	@scripts/setup dist packages instructions
+	@scripts/setup test dist packages instructions
 	DOWNLOADS="$(DOWNLOADS)" MAINTAINER="$(MAINTAINER)" packaging/dist $(BINARY) dist
 	rm -rf .build/packed && mkdir .build/packed && tar -xzf dist/*.tar.gz --strip-components=1 -C .build/packed
-	FAILSCOPE_BINARY="$(CURDIR)/$(PACKED)" $(TEST_PATH) scripts/run-tests "$(DEBUG_FOLDER)"/*.xctest CommandLineTests ServersTests StoresTests
+	FAILSCOPE_BINARY="$(CURDIR)/$(PACKED)" $(TEST_PATH) scripts/run-tests all "$(DEBUG_FOLDER)"/*.xctest CommandLineTests ServersTests StoresTests
 	scripts/check-memory $(PACKED)
 	scripts/count-instructions $(PACKED)
 	if [ "$$(id -u)" = 0 ]; then scripts/check-packages dist samples/seed-failover/compose.log; \

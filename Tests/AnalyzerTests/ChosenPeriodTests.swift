@@ -46,7 +46,7 @@ struct ChosenPeriodTests {
     return analysis.result(sources: sources, bytes: 0, complaints: [])
   }
 
-  @Test(arguments: [("UTC", 0), ("+05:30", 19_800), ("-08:00", -28_800)])
+  @Test(.slow, arguments: [("UTC", 0), ("+05:30", 19_800), ("-08:00", -28_800)])
   func heartbeatsAtItsEndAreKept(zone: String, offset: Int) throws {
     let folder = try ScratchDirectory()
     let log = try folder.write(Self.beats(stride(from: 0, to: 3 * 86_400, by: 10), offset: offset), to: "compose.log")

@@ -79,7 +79,7 @@ struct HistoryTests {
     return (analysis.result(sources: table.sources, bytes: 0, complaints: []), held)
   }
 
-  @Test("An open trouble outlives its line, until a later one ends it", arguments: [false, true])
+  @Test("An open trouble outlives its line, until a later one ends it", .slow, arguments: [false, true])
   func openTrouble(isMended: Bool) throws {
     let damage =
       "pg2        | 2025-08-10 00:00:00.000 UTC [7] ERROR:  pg_attribute catalog is missing 2 attribute(s) for relation OID 7\n"
@@ -121,7 +121,7 @@ struct HistoryTests {
     #expect(bounded.report.input.warnings.contains { $0.contains("held at once") })
   }
 
-  @Test("a part that ends inside an incident is not taken for a log that ends there")
+  @Test("a part that ends inside an incident is not taken for a log that ends there", .slow)
   func partsOfALog() throws {
     let texts = try (0..<16).map(Self.failover)
     let whole = try Self.analysis(texts, window: nil).0.report.incidents.map(\.remediationCodes)
@@ -141,12 +141,12 @@ struct HistoryTests {
     return result.report
   }
 
-  @Test("where a log was cut, no false silence is reported")
+  @Test("where a log was cut, no false silence is reported", .slow)
   func silences() throws {
     #expect(try Self.report(on: Self.idle).coverage.flatMap(\.gaps) == [])
   }
 
-  @Test("of a member that falls silent for good, no time is made up")
+  @Test("of a member that falls silent for good, no time is made up", .slow)
   func silentMember() throws {
     let lines = Self.idle.split(separator: "\n")
     let left = lines.filter { !$0.hasPrefix("pg2 ") || $0.contains(" 2025-08-10 ") }
@@ -192,7 +192,7 @@ struct HistoryTests {
       + (returns ? [line(end, streaming)] + beats : [])
   }
 
-  @Test("events are discarded although a member stays away, and its return is noted", arguments: [false, true])
+  @Test("events are discarded although a member stays away, and its return is noted", .slow, arguments: [false, true])
   func lastingLoss(returns: Bool) throws {
     let texts = Self.thirdMember(among: try (0..<16).map(Self.failover), returns: returns)
     let (whole, all) = try Self.analysis(texts, window: nil)
@@ -211,6 +211,7 @@ struct HistoryTests {
 
   @Test(
     "a standby that cannot replicate is not taken to be back once its errors are discarded",
+    .slow,
     arguments: [false, true]
   )
   func brokenStandby(streamsAgain: Bool) throws {
@@ -255,7 +256,7 @@ struct HistoryTests {
     }.joined()
   }
 
-  @Test("a crash loop loses none of its outages")
+  @Test("a crash loop loses none of its outages", .slow)
   func crashLoop() throws {
     let text = Self.crashLoop(crashes: { !(151...160).contains($0) }, starts: { !(150..<160).contains($0) })
     func ends(_ report: Report) -> [Instant] {
@@ -270,7 +271,7 @@ struct HistoryTests {
     #expect(bounded.report.input.warnings.contains { $0.contains("several incidents") })
   }
 
-  @Test("a proxy that loses its server again and again is reported to the end")
+  @Test("a proxy that loses its server again and again is reported to the end", .slow)
   func flappingProxy() throws {
     let text = (0..<1500).map { round in
       func at(_ second: Int) -> String { Self.clock(round * 20 + second) }
@@ -300,7 +301,7 @@ struct HistoryTests {
     #expect(report.incidents.count == 1)
   }
 
-  @Test("an outage that lasts stays one incident, and the report names the period that was thinned")
+  @Test("an outage that lasts stays one incident, and the report names the period that was thinned", .slow)
   func lastingOutage() throws {
     let text = Self.crashLoop(crashes: { _ in true }, starts: { _ in false })
     let (whole, all) = try Self.analysis([text], window: nil)

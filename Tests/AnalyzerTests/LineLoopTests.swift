@@ -31,7 +31,7 @@ struct LineLoopTests {
     return output
   }
 
-  @Test(arguments: [nil, "patroni", "postgres", "haproxy", "pgbouncer"])
+  @Test(.sweep, arguments: [nil, "patroni", "postgres", "haproxy", "pgbouncer"].sample(1))
   func agreesOnExamplesAmongIndentedLines(program: String?) {
     var random = SeededGenerator(seed: 25)
     var events = 0

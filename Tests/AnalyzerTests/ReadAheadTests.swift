@@ -6,7 +6,7 @@ import Testing
 
 /// A second thread changes nothing but the time it takes.
 struct ReadAheadTests {
-  @Test func givesTheSameReport() throws {
+  @Test(.slow) func givesTheSameReport() throws {
     let root = Repository.root
     let sample = try String(contentsOf: root.appending(path: "samples/healthy/compose.log"), encoding: .utf8)
     let file = FileManager.default.temporaryDirectory.appending(path: "large-\(UUID().uuidString).log")

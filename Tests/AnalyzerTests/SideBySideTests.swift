@@ -1,6 +1,7 @@
 import Analyzer
 import Foundation
 import Model
+import TestSupport
 import Testing
 
 /// A folder with more events than are held gives the same incidents as with all of them.
@@ -37,17 +38,17 @@ struct SideBySideTests {
     return isCompacted
   }
 
-  @Test("old events of a folder are discarded")
+  @Test("old events of a folder are discarded", .slow)
   func folder() throws { #expect(try Self.expectSameIncidents(in: Self.logs())) }
 
-  @Test("also if a client prints no dates")
+  @Test("also if a client prints no dates", .slow)
   func withoutDates() throws {
     var logs = try Self.logs()
     logs["monitor"] = logs["monitor"]?.map { $0.replacing("[2025-08-10 ", with: "[") }
     #expect(try Self.expectSameIncidents(in: logs))
   }
 
-  @Test("also if a file is in another time zone")
+  @Test("also if a file is in another time zone", .slow)
   func otherZone() throws {
     var logs = try Self.logs()
     logs["monitor"] = logs["monitor"]?.map { line in
@@ -57,7 +58,7 @@ struct SideBySideTests {
     #expect(try Self.expectSameIncidents(in: logs))
   }
 
-  @Test("all events are kept if old lines follow new ones")
+  @Test("all events are kept if old lines follow new ones", .slow)
   func outOfOrder() throws {
     var logs = try Self.logs()
     let lines = try #require(logs["pg2"])

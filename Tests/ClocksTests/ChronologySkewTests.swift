@@ -1,5 +1,6 @@
 @testable import Clocks
 import Model
+import TestSupport
 import Testing
 
 @Suite struct ChronologySkewTests {
@@ -146,7 +147,7 @@ import Testing
   }
 
   /// In an hour of log, a clock gains or loses time steadily.
-  @Test(arguments: [0.0005, 0.001, -0.002], [Int64(0), 3000, -20_000])
+  @Test(.slow, arguments: [0.0005, 0.001, -0.002], [Int64(0), 3000, -20_000])
   func aClockDrifts(rate: Double, start: Int64) throws {
     var log = log(skew: 0, lasting: 3_600_000)
     let member = log.source("pg3")

@@ -26,7 +26,7 @@ struct AnyClientTests {
     "progress: \(epoch).000 s, 340.0 tps, lat 2.814 ms stddev 0.659, 0 failed"
   }
 
-  @Test(arguments: writers.keys.sorted(), [false, true])
+  @Test(.sweep, arguments: writers.keys.sorted().sample(2), [false, true])
   func aWriterGivesBothEnds(form: String, isFile: Bool) throws {
     let own = Stack.attempts.compactMap { Self.writers[form]?($0) }
     let report = try isFile ? Stack.report(file: own) : Stack.report(Stack.prefixed(own) + Stack.cluster)
@@ -52,7 +52,7 @@ struct AnyClientTests {
     #expect(report.incidents.first?.impact.errors.map(\.count).reduce(0, +) == 25)
   }
 
-  @Test(arguments: ["reader", "cache", "jobs", "report"])
+  @Test(.slow, arguments: ["reader", "cache", "jobs", "report"])
   func othersChangeNothing(name: String) throws {
     let first = Stack.attempts[0].epoch
     let own: [String] =
@@ -130,7 +130,7 @@ struct AnyClientTests {
     #expect(run.output.contains("38.1 s without writes"))
   }
 
-  @Test(arguments: 1...6)
+  @Test(.slow, arguments: 1...6)
   func damagedLinesMakeNoMemberAndNoLoss(seed: Int) throws {
     var random = SeededGenerator(seed: UInt64(seed))
     let forms = Self.writers.sorted { $0.key < $1.key }.map(\.value)

@@ -8,6 +8,7 @@ import TestSupport
 struct BundleTests {
   @Test(
     "A bundle gives exactly the report of its logs",
+    .sweep,
     arguments: [Sample.seedFailover, .switchover, .healthy, .pausedCluster, .etcdQuorumLoss, .seedRejoinFailed].sample(
       1
     )
@@ -35,7 +36,7 @@ struct BundleTests {
     #expect(replayed.output.contains("No line is from the chosen time"), "\(replayed.output)")
   }
 
-  @Test("A bundle of a long log is short, and gives the same report")
+  @Test("A bundle of a long log is short, and gives the same report", .slow)
   func excerpt() throws {
     let scratch = try ScratchDirectory()
     let log = try scratch.write(try Self.longLog(), to: "long.log")
@@ -49,7 +50,7 @@ struct BundleTests {
     #expect(try failscope(["analyze", bundle, "--format", "json"]).output == original.output)
   }
 
-  @Test("A bundle of a large log leaves out the days in which a member merely stays away")
+  @Test("A bundle of a large log leaves out the days in which a member merely stays away", .slow)
   func longAbsence() throws {
     let scratch = try ScratchDirectory()
     let start = try #require(Instant(rfc3339: "2025-08-10T21:58:10Z"))
@@ -77,6 +78,7 @@ struct BundleTests {
 
   @Test(
     "A redacted bundle has no names, and gives the same report",
+    .slow,
     arguments: [Sample.seedFailover, .switchover]
   )
   func redacted(_ sample: Sample) throws {

@@ -10,7 +10,7 @@ struct CautionTests {
     "restart_member", "resume_cluster", "promote_manually", "salvage_diverged_writes", "reinit_member",
   ]
 
-  @Test(arguments: ["seed-failover", "seed-rejoin-failed", "paused-reset", "paused-cluster"])
+  @Test(.sweep, arguments: ["seed-failover", "seed-rejoin-failed", "paused-reset", "paused-cluster"].sample(1))
   func conditionsComeFirst(sample: String) throws {
     let json = try failscope("analyze samples/\(sample) --format json").output
     let report = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])

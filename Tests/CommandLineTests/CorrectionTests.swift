@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 @Suite struct CorrectionTests {
-  @Test func eachCorrectionPassesItsProgramAndASecondAudit() throws {
+  @Test(.slow) func eachCorrectionPassesItsProgramAndASecondAudit() throws {
     let sets = ["new", "tuned", "containers"].map { "Tests/Mistakes/" + $0 }
     let run = try runTool(["scripts/check-corrections", BuiltProgram.executable.path] + sets)
     #expect(run.status == 0, "\(run.output)")

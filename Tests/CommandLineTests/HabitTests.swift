@@ -8,6 +8,7 @@ struct HabitTests {
 
   @Test(
     "the name of the output file decides the format",
+    .slow,
     arguments: [("a.html", "html"), ("a.json", "json"), ("a.md", "markdown"), ("a.csv", "csv"), ("a.txt", "terminal")]
   )
   func formatByName(name: String, format: String) throws {
@@ -60,7 +61,11 @@ struct HabitTests {
     #expect(report.contains("the log covers 2025-08-10T21:57:21"))
   }
 
-  @Test("--since and --until take a time of day, or a time before the end of the log", arguments: spans)
+  @Test(
+    "--since and --until take a time of day, or a time before the end of the log",
+    .sweep,
+    arguments: spans.sample(2)
+  )
   func times(_ span: Span) throws {
     let log = BuiltProgram.Input.file(Repository.root.appendingPathComponent(failover).path)
     let inputs: [(paths: [String], input: BuiltProgram.Input)] = [([failover], .nothing), ([], log)]
@@ -127,6 +132,7 @@ struct HabitTests {
 
   @Test(
     "the examples in the help can be pasted and run",
+    .slow,
     arguments: [
       "", "analyze", "tail", "events", "parsers", "explain", "diff", "stats", "bundle", "check", "monitor", "kube",
     ]

@@ -3,7 +3,7 @@ import Model
 import TestSupport
 import Testing
 
-@Suite("The script on a host's disk")
+@Suite("The script on a host's disk", .slow)
 struct HostScriptTests {
   enum Tools: String, CaseIterable {
     case debian = "ln -s $(command -v mawk) bin/awk; ln -s $(command -v dash) bin/sh"

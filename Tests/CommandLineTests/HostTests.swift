@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Each connection starts a real sshd, whose host is a folder.
-@Suite("Hosts over ssh")
+@Suite("Hosts over ssh", .slow)
 struct HostTests {
   private final class Hosts {
     let scratch: ScratchDirectory

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Bundles of large logs")
 struct LargeBundleTests {
-  @Test("A client's log stays whole if its gaps would look like outages, and the large log is still cut")
+  @Test("A client's log stays whole if its gaps would look like outages, and the large log is still cut", .slow)
   func folder() throws {
     let start = try #require(Instant(rfc3339: "2025-08-10T00:00:00Z"))
     func log(every step: Int, _ line: (String, Int) -> String) -> String {

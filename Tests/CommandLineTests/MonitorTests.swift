@@ -13,7 +13,7 @@ struct MonitorTests {
     text.split(separator: "\n").count { $0.wholeMatch(of: form) != nil }
   }
 
-  @Test("failscope recognises every line that monitor prints, in both formats")
+  @Test("failscope recognises every line that monitor prints, in both formats", .slow)
   func lines() throws {
     let server = try PostgresServer()
     let environment = ["PGPASSWORD": PostgresServer.password]
@@ -46,7 +46,7 @@ struct MonitorTests {
     #expect(first.firstMatch(of: #/"latency_ms":[0-9.]+,"id":4/#) != nil)
   }
 
-  @Test("the table name follows SQL's rules, and --no-create creates no table")
+  @Test("the table name follows SQL's rules, and --no-create creates no table", .slow)
   func table() throws {
     let server = try PostgresServer()
     let environment = ["PGPASSWORD": PostgresServer.password]
@@ -59,7 +59,7 @@ struct MonitorTests {
     #expect(try server.query("SELECT count(*) FROM \"Odd \"\"; name\"") == "1\n")
   }
 
-  @Test("a host that does not answer leaves time for the next one")
+  @Test("a host that does not answer leaves time for the next one", .slow)
   func hosts() throws {
     let server = try PostgresServer()
     let silent = try SilentListener()
@@ -71,7 +71,7 @@ struct MonitorTests {
     #expect(outcome.output.contains("] WRITE: ID=1, "), "\(outcome.output)")
   }
 
-  @Test("after a restart, the number of failures is printed, also through PgBouncer")
+  @Test("after a restart, the number of failures is printed, also through PgBouncer", .slow)
   func restart() throws {
     let server = try PostgresServer()
     let pooler = try PoolerProcess(for: server)
@@ -93,7 +93,8 @@ struct MonitorTests {
   }
 
   @Test(
-    "a frozen server does not block it; a write that was committed after its timeout is a phantom"
+    "a frozen server does not block it; a write that was committed after its timeout is a phantom",
+    .slow
   )
   func frozen() throws {
     let server = try PostgresServer()
@@ -124,7 +125,7 @@ struct MonitorTests {
     #expect(run.output.contains("Lost=0, Duplicated=0, "))
   }
 
-  @Test("a commit that waits for a synchronous standby in vain is not acknowledged")
+  @Test("a commit that waits for a synchronous standby in vain is not acknowledged", .slow)
   func synchronous() throws {
     let server = try PostgresServer(settings: PostgresServer.replication + ["synchronous_standby_names = 'gone'"])
     try server.query(
@@ -139,7 +140,7 @@ struct MonitorTests {
     #expect(output.contains("Acknowledged=0, Refused=0, Unknown=1"))
   }
 
-  @Test("a table that is dropped is created again")
+  @Test("a table that is dropped is created again", .slow)
   func dropped() throws {
     let server = try PostgresServer()
     let run = try monitor(server.connectionString)
@@ -149,7 +150,7 @@ struct MonitorTests {
     #expect(run.end(SIGINT) == 0, "\(run.output)")
   }
 
-  @Test("a connect_timeout of any size is taken")
+  @Test("a connect_timeout of any size is taken", .slow)
   func longTimeout() throws {
     let server = try PostgresServer()
     for seconds in ["1e30", "inf"] {
@@ -160,7 +161,7 @@ struct MonitorTests {
     }
   }
 
-  @Test("--verify finds lost, duplicated and unexpected rows")
+  @Test("--verify finds lost, duplicated and unexpected rows", .slow)
   func verify() throws {
     let server = try PostgresServer()
     let run = try monitor(server.connectionString, ["--verify"])
@@ -180,7 +181,7 @@ struct MonitorTests {
     #expect(run.output.hasSuffix("Lost=1, Duplicated=1, Phantom=1, of unknown outcome=0\n"))
   }
 
-  @Test("a password is neither printed nor in the process list")
+  @Test("a password is neither printed nor in the process list", .slow)
   func password() throws {
     let server = try PostgresServer()
     let wrong = "postgresql://app:wrong-horse-8@127.0.0.1:\(server.port)/postgres"

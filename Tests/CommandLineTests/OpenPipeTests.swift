@@ -4,7 +4,7 @@ import Testing
 
 @Suite("A pipe that stays open, on a terminal", .serialized)
 struct OpenPipeTests {
-  @Test("goes live, and Ctrl-C leaves the short report", arguments: ["", "-f", "analyze --follow"])
+  @Test("goes live, and Ctrl-C leaves the short report", .slow, arguments: ["", "-f", "analyze --follow"])
   func interrupted(options: String) throws {
     let session = try TmuxSession()
     try session.type("tail -n +1 -f \(failover) | failscope \(options)", "Enter")
@@ -14,7 +14,7 @@ struct OpenPipeTests {
     #expect(screen.contains(try failscope("--width 100 \(failover)").output))
   }
 
-  @Test("its end leaves the report on all lines, with the options of analyze")
+  @Test("its end leaves the report on all lines, with the options of analyze", .slow)
   func ended() throws {
     let session = try TmuxSession()
     let scratch = try ScratchDirectory()
@@ -27,7 +27,7 @@ struct OpenPipeTests {
     #expect(screen.contains(try failscope("--width 100 \(failover)").output + "status 2"))
   }
 
-  @Test("it and tail show the chain and the timeline, and the lines after a key", arguments: ["", "tail"])
+  @Test("it and tail show the chain and the timeline, and the lines after a key", .slow, arguments: ["", "tail"])
   func screen(command: String) throws {
     let session = try TmuxSession()
     try session.type("tail -n +1 -f \(failover) | failscope \(command) --ascii", "Enter")
@@ -54,6 +54,7 @@ struct OpenPipeTests {
 
   @Test(
     "files and options complete without a command",
+    .slow,
     arguments: [
       ("bash --norc", "source <(failscope --generate-completion-script bash)"),
       ("zsh -f", "autoload compinit; compinit -u; source <(failscope --generate-completion-script zsh)"),

@@ -75,7 +75,7 @@ struct PackagingTests {
     return ([summary["status"]] + incidents + steps).map { $0?.line ?? "" }
   }
 
-  @Test("a stream that is split, packed, bundled and padded with days of heartbeats", arguments: 0..<5)
+  @Test("a stream that is split, packed, bundled and padded with days of heartbeats", .slow, arguments: 0..<5)
   func stream(seed: Int) throws {
     var chance = SeededGenerator(seed: UInt64(seed))
     let scratch = try ScratchDirectory()
@@ -101,7 +101,7 @@ struct PackagingTests {
     }
   }
 
-  @Test("the files of hosts that are padded, reordered and joined in a pipe", arguments: 0..<5)
+  @Test("the files of hosts that are padded, reordered and joined in a pipe", .slow, arguments: 0..<5)
   func files(seed: Int) throws {
     var chance = SeededGenerator(seed: UInt64(seed))
     let scratch = try ScratchDirectory()
@@ -131,7 +131,7 @@ struct PackagingTests {
     }
   }
 
-  @Test(arguments: ["auto-failover", "repmgr-switchover"])
+  @Test(.slow, arguments: ["auto-failover", "repmgr-switchover"])
   func foldersWithTheSameNamesStayApart(other: String) throws {
     func titles(_ paths: String...) throws -> [String] {
       let output = try failscope(paths.map { "samples/" + $0 } + ["--format", "json"]).output
@@ -245,7 +245,7 @@ struct PackagingTests {
     #expect(try Self.json("f all --format json", scratch)["incidents"]?[0]?["old_primary"] == "db1")
   }
 
-  @Test func aBundleHasNoMoreOfALineThanIsRead() throws {
+  @Test(.slow) func aBundleHasNoMoreOfALineThanIsRead() throws {
     let scratch = try ScratchDirectory()
     _ = try scratch.write(Repository.text(failover) + String(repeating: "x", count: 2 << 20), to: "a.log")
     _ = try failscope(["bundle", scratch.path("a.log"), "-o", scratch.path("b")])

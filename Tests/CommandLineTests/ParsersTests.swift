@@ -73,7 +73,7 @@ struct ParsersTests {
     #expect(lines[2].hasPrefix("unrecognised"))
   }
 
-  @Test("the bundled parser files are correct")
+  @Test("the bundled parser files are correct", .slow)
   func testBundled() throws {
     let outcome = try failscope("parsers test")
     #expect(outcome.status == 0, "\(outcome.errors)")

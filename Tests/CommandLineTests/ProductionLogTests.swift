@@ -3,7 +3,7 @@ import Model
 import TestSupport
 import Testing
 
-@Suite("Long logs, as production keeps them")
+@Suite("Long logs, as production keeps them", .slow)
 struct ProductionLogTests {
   private typealias Row = (time: String, host: String, line: String)
 

@@ -29,7 +29,11 @@ struct RefusalTests {
     ("Hello, team\nSorry, no logs\nBye, Ann\n", "none of 3 lines was recognised"),
   ]
 
-  @Test("An export without log lines is described, from a file and from a pipe", arguments: cases.indices)
+  @Test(
+    "An export without log lines is described, from a file and from a pipe",
+    .sweep,
+    arguments: cases.indices.sample(1)
+  )
   func export(_ index: Int) throws {
     let (text, complaint) = Self.cases[index]
     let scratch = try ScratchDirectory()

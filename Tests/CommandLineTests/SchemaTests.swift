@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Python's jsonschema is the independent check.
-@Suite("Every report fits the schema")
+@Suite("Every report fits the schema", .slow)
 struct SchemaTests {
   static let inputs: [[String]] = [
     ["-"],

@@ -61,7 +61,7 @@ struct SecretLeakTests {
     #expect(output.contains("is not recognised") && !output.contains("zqx"))
   }
 
-  @Test(arguments: Input.allCases) func reportsAndBundles(input: Input) throws {
+  @Test(.sweep, arguments: Input.allCases.sample(1)) func reportsAndBundles(input: Input) throws {
     let scratch = try ScratchDirectory()
     let out = try ScratchDirectory()
     let paths = try paths(of: input, in: scratch)
@@ -108,6 +108,7 @@ struct SecretLeakTests {
   }
 
   @Test(
+    .slow,
     arguments: ["mawk", "gawk", "busybox awk"].filter { (try? runTool(["sh", "-c", "\($0) 1"]))?.status == 0 }
   )
   func aHostKeepsItsSecretsAndGivesTheFindingsOfItsFiles(awk: String) throws {

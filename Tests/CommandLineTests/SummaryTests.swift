@@ -20,7 +20,7 @@ struct SummaryTests {
     }
   }
 
-  @Test(arguments: Sample.allCases)
+  @Test(.sweep, arguments: Sample.allCases.sample(2))
   func oneIncidentTakesAtMost4kB(sample: Sample) throws {
     let count = try summary("samples/\(sample.rawValue)")["incidents"]?.elements?.count ?? 0
     for form in ["summary", "markdown --short", "jira --short"] {

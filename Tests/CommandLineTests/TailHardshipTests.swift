@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Failures around a live run must neither lose lines nor end the run.
-@Suite("tail: hardship")
+@Suite("tail: hardship", .slow)
 struct TailHardshipTests {
   /// A line of the monitor; there are four per second from 10:00:00 on.
   private static func write(_ number: Int) -> String {

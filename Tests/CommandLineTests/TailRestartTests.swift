@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// What a run leaves to the next one.
-@Suite("tail: restarts")
+@Suite("tail: restarts", .slow)
 struct TailRestartTests {
   /// The recorded failover up to the return of the old primary.
   private static func lines() throws -> [String] {

@@ -130,7 +130,7 @@ struct TailTests {
     #expect(Set(names.map { ($0 as NSString).pathExtension }) == ["json", "md"])
   }
 
-  @Test("a full directory, a failing program and an unreachable webhook do not stop the run")
+  @Test("a full directory, a failing program and an unreachable webhook do not stop the run", .slow)
   func failingActions() throws {
     let outcome = try failscope(
       ["tail", "--exec", "false", "--webhook", "http://127.0.0.1:1/", "--report-dir", "/proc/self"],
@@ -159,7 +159,7 @@ struct TailTests {
     Mistake(arguments: ["--webhook", "http://x", "--webhook-secret", "plain"], words: "env:NAME"),
   ]
 
-  @Test(arguments: mistakeCases)
+  @Test(.slow, arguments: mistakeCases)
   func mistakes(_ mistake: Mistake) throws {
     let outcome = try failscope(["tail"] + mistake.arguments, input: .text("x\n"))
     #expect(outcome.status == 64)
@@ -331,7 +331,7 @@ struct TailRunTests {
     #expect(run.end(SIGINT) == 0)
   }
 
-  @Test("metrics are served on the loopback address")
+  @Test("metrics are served on the loopback address", .slow)
   func metrics() throws {
     let port = 20_000 + Int(getpid()) % 20_000
     let run = try RunningProgram(["tail", "--metrics", "127.0.0.1:\(port)"])

@@ -7,7 +7,8 @@ import Testing
 struct AgreementTests {
   @Test(
     "Both agree, and a missing source neither raises a lower bound nor hides a loss",
-    arguments: Scenario.all
+    .sweep,
+    arguments: Scenario.all.sample(40)
   )
   func everyScenario(_ scenario: Scenario) throws {
     let whole = try agreedReport(on: scenario, "whole")

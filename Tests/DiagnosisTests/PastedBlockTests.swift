@@ -57,7 +57,7 @@ struct PastedBlockTests {
     #expect(Self.blocks.count > 40 && Self.blocks.contains { $0.joined().contains("&&docker exec") })
   }
 
-  @Test(arguments: ["bash --norc -i", "zsh -f -i", "sh -i"])
+  @Test(.slow, arguments: ["bash --norc -i", "zsh -f -i", "sh -i"])
   func anInteractiveShellDoesNotGoOn(shell: String) throws {
     for first in ["false", "true DATA_DIRECTORY", "true 'DATA_DIRECTORY' | true"] {
       let block = CommandBlock(["\(first)  # on pg1", "echo over''written  # on pg1"]).lines

@@ -1,5 +1,6 @@
 import Foundation
 import Model
+import TestSupport
 import Testing
 
 @Suite("Written logs of every trouble, and of what looks like it and is none")
@@ -21,7 +22,8 @@ struct ScenarioTests {
 
   @Test(
     "A healthy second cluster in the same stream changes no incident",
-    arguments: Scenario.all.filter(\.isStreamOfWholeCluster)
+    .sweep,
+    arguments: Scenario.all.filter(\.isStreamOfWholeCluster).sample(10)
   )
   func secondCluster(_ scenario: Scenario) throws {
     var both = scenario
@@ -34,7 +36,8 @@ struct ScenarioTests {
 
   @Test(
     "Members with names that are words get the same story",
-    arguments: Scenario.all.filter(\.isStreamOfWholeCluster)
+    .sweep,
+    arguments: Scenario.all.filter(\.isStreamOfWholeCluster).sample(10)
   )
   func otherNames(_ scenario: Scenario) throws {
     let report = try scenario.report()
@@ -53,7 +56,8 @@ struct ScenarioTests {
 
   @Test(
     "A cluster with twice the ttl and half the pace has the same changes",
-    arguments: Scenario.all.filter(\.isStreamOfWholeCluster)
+    .sweep,
+    arguments: Scenario.all.filter(\.isStreamOfWholeCluster).sample(10)
   )
   func otherPace(_ scenario: Scenario) throws {
     var slow = scenario
@@ -63,7 +67,8 @@ struct ScenarioTests {
 
   @Test(
     "Without one source, less is known, but nothing else",
-    arguments: Scenario.all.filter { $0.isStreamOfWholeCluster && $0.value("kind") != "none" }
+    .sweep,
+    arguments: Scenario.all.filter { $0.isStreamOfWholeCluster && $0.value("kind") != "none" }.sample(10)
   )
   func withoutSource(_ scenario: Scenario) throws {
     let whole = try scenario.report()

@@ -1,5 +1,6 @@
 import Foundation
 @testable import Reading
+import TestSupport
 import Testing
 
 @testable import Live
@@ -11,7 +12,7 @@ struct GoneLogTests {
     return "2025-08-10 \(clock)"
   }
 
-  @Test("what they leave in memory does not grow with their number")
+  @Test("what they leave in memory does not grow with their number", .slow)
   func readings() throws {
     var run = LiveRun {
       $0.eventLimit = 200

@@ -95,7 +95,7 @@ struct LiveEqualsBatchTests {
     #expect(live.classified.tallies.map(\.samples) == batch.classified.tallies.map(\.samples), "seed \(seed)")
   }
 
-  @Test("one stream: 800 schedules of chunks, pauses and interleavings", arguments: 0..<8)
+  @Test("one stream: 800 schedules of chunks, pauses and interleavings", .sweep, arguments: (0..<8).sample(1))
   func oneStream(group: Int) throws {
     let logs = try [Log.failover, Log.switchover, "samples/seed-rejoin-failed/2-compose.log"].map(Log.lines)
     let scratch = try ScratchDirectory()
@@ -120,7 +120,7 @@ struct LiveEqualsBatchTests {
     }
   }
 
-  @Test("several files: 200 schedules of who speaks when", arguments: 0..<4)
+  @Test("several files: 200 schedules of who speaks when", .slow, arguments: 0..<4)
   func severalFiles(group: Int) throws {
     let names = ["etcd2.log", "haproxy.log", "monitor.log", "pg1.log"]
     let paths = names.map { Repository.root.appendingPathComponent("samples/etcd-quorum-loss/\($0)").path }
@@ -178,7 +178,7 @@ struct LiveEqualsBatchTests {
     #expect(try json(#require(run.analysis.state.report)) == json(batch))
   }
 
-  @Test("intermediate passes do not change the last report", arguments: [1, 2, 3])
+  @Test("intermediate passes do not change the last report", .slow, arguments: [1, 2, 3])
   func intermediatePasses(seed: Int) throws {
     let path = Repository.root.appendingPathComponent(Log.failover).path
     var chance = Chance(seed: seed)
@@ -233,7 +233,7 @@ struct LiveEqualsBatchTests {
     } + ["\(report.verdict)"]
   }
 
-  @Test("a member that stays out for longer than events are held", arguments: [false, true])
+  @Test("a member that stays out for longer than events are held", .slow, arguments: [false, true])
   func lostMember(returns: Bool) throws {
     let pieces = try LongLog.lostMember(failovers: 12, returns: returns)
     let whole = Self.report(on: pieces, window: nil)
@@ -250,7 +250,7 @@ struct LiveEqualsBatchTests {
     #expect(reported.count { $0 == .closed } == (returns ? 1 : 0))
   }
 
-  @Test("an outage that goes on for longer than events are held", arguments: [false, true])
+  @Test("an outage that goes on for longer than events are held", .slow, arguments: [false, true])
   func endlessOutage(ends: Bool) throws {
     let pieces = try LongLog.outage(seconds: 2000, ends: ends)
     let whole = Self.report(on: pieces, window: nil)

@@ -52,7 +52,7 @@ struct LiveStateTests {
     }
   }
 
-  @Test("lines that come faster than passes, with half of them unknown, pile up nowhere")
+  @Test("lines that come faster than passes, with half of them unknown, pile up nowhere", .slow)
   func flood() throws {
     let limit = 200
     var run = LiveRun { $0.eventLimit = limit }
@@ -97,7 +97,7 @@ struct LiveStateTests {
     #expect(run.analysis.state.lines == lines)
   }
 
-  @Test("old incidents that are over are archived, and the full report has them as they were")
+  @Test("old incidents that are over are archived, and the full report has them as they were", .slow)
   func archivedIncidents() throws {
     func run(wholeIncidents: Int) throws -> LiveState {
       var run = LiveRun {

@@ -3,6 +3,7 @@ import Model
 import Foundation
 @testable import Live
 @testable import Reading
+import TestSupport
 import Testing
 
 /// A live run that is ended and started again, with what the program keeps: lines, and incidents as they were reported.
@@ -67,7 +68,7 @@ private struct RestartedRun: ~Copyable {
 
 @Suite("Runs that are continued")
 struct RestartedRunTests {
-  @Test("each incident is reported once and ends once, although its events were discarded", arguments: 0..<2)
+  @Test("each incident is reported once and ends once, although its events were discarded", .slow, arguments: 0..<2)
   func longLog(seed: Int) throws {
     var chance = Chance(seed: seed)
     let failovers = 10

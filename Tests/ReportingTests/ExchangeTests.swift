@@ -1,5 +1,6 @@
 import Model
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Reporting
@@ -27,7 +28,11 @@ struct ExchangeTests {
     GoldenFile.expect(try form.render(.failover), is: "failover.\(form.testDescription)")
   }
 
-  @Test("No control, no bidirectional mark, no forged line and no invalid JSON reaches another tool", arguments: forms)
+  @Test(
+    "No control, no bidirectional mark, no forged line and no invalid JSON reaches another tool",
+    .slow,
+    arguments: forms
+  )
   func hostileText(_ form: Form) throws {
     let name = form.testDescription
     for report in HostileText.reports + [.failover] {
@@ -48,7 +53,7 @@ struct ExchangeTests {
     #expect(CSVText.cell(text).trimmingCharacters(in: ["\""]).hasPrefix("'"))
   }
 
-  @Test("A row has as many cells as there are titles")
+  @Test("A row has as many cells as there are titles", .slow)
   func rows() throws {
     for report in HostileText.reports + [.failover] {
       for line in csv(report).components(separatedBy: "\r\n").dropLast() { #expect(Self.cells(line) == 10) }

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("The report as a page")
 struct HTMLTests {
-  @Test("The policy allows the page's own style and script, and nothing else")
+  @Test("The policy allows the page's own style and script, and nothing else", .slow)
   func policy() throws {
     let scratch = try ScratchDirectory()
     let page = html(.failover)
@@ -28,7 +28,11 @@ struct HTMLTests {
     #expect(page.contains("default-src 'none'"))
   }
 
-  @Test("Nothing in a log becomes an element, an attribute or the end of a script", arguments: HostileText.all.indices)
+  @Test(
+    "Nothing in a log becomes an element, an attribute or the end of a script",
+    .sweep,
+    arguments: HostileText.all.indices.sample(1)
+  )
   func hostileText(_ index: Int) throws {
     let text = HostileText.all[index]
     let report = try HostileText.report(with: text)

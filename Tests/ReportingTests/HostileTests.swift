@@ -1,12 +1,13 @@
 import Model
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Reporting
 
 @Suite("Hostile text in every string of the report")
 struct HostileTests {
-  @Test(arguments: HostileText.all.indices, [40, 80, 120])
+  @Test(.sweep, arguments: HostileText.all.indices.sample(1), [40, 80, 120])
   func theTerminalGetsTextOnly(_ index: Int, _ width: Int) throws {
     let report = try #require(HostileText.reports[safe: index])
     for options in [
@@ -45,7 +46,7 @@ struct HostileTests {
     #expect(!text.split(whereSeparator: \.isNewline).contains { $0.hasPrefix("forged") })
   }
 
-  @Test(arguments: HostileText.all.indices)
+  @Test(.sweep, arguments: HostileText.all.indices.sample(1))
   func jsonIsValidAndHarmless(_ index: Int) throws {
     let report = try #require(HostileText.reports[safe: index])
     let text = try json(report)

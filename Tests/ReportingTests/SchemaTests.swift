@@ -1,5 +1,6 @@
 import Model
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Reporting
@@ -31,7 +32,7 @@ struct SchemaTests {
     #expect(walk.problems.count == 2, "\(walk.problems)")
   }
 
-  @Test func validatesTheSampleWithAnIndependentValidator() throws {
+  @Test(.slow) func validatesTheSampleWithAnIndependentValidator() throws {
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent("failscope-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -39,10 +40,7 @@ struct SchemaTests {
     for (name, text) in files { try Data(text.utf8).write(to: folder.appendingPathComponent(name + ".json")) }
     let script = """
       import json, sys
-      try:
-        import jsonschema
-      except ImportError:
-        sys.exit(77)
+      import jsonschema
       load = lambda name: json.load(open(sys.argv[1] + "/" + name + ".json"))
       schema = load("schema")
       jsonschema.Draft202012Validator.check_schema(schema)
@@ -54,7 +52,6 @@ struct SchemaTests {
     process.arguments = ["python3", "-c", script, folder.path]
     try process.run()
     process.waitUntilExit()
-    // 77: no jsonschema; 127: no python3. The checks above cover the keys then.
-    #expect([0, 77, 127].contains(process.terminationStatus))
+    #expect(process.terminationStatus == 0)
   }
 }

@@ -1,5 +1,6 @@
 import Model
 import Remediation
+import TestSupport
 import Testing
 
 @testable import Diagnosis
@@ -376,7 +377,7 @@ struct TerminalTests {
     }
   }
 
-  @Test func isTheSameWhoeverWritesIt() {
+  @Test(.slow) func isTheSameWhoeverWritesIt() {
     var report = Report.threeIncidents
     // More than are written at a time.
     for _ in 0..<6 { report.incidents += report.incidents }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 struct ClientScriptTests {
-  @Test("The client of docker-compose.yml prints the monitor's lines, and no write whose commit failed")
+  @Test("The client of docker-compose.yml prints the monitor's lines, and no write whose commit failed", .slow)
   func lines() throws {
     let server = try PostgresServer()
     _ = try server.query(

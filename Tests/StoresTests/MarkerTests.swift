@@ -56,7 +56,7 @@ struct MarkerTests {
     for event in events { #expect(found.contains { $0.event == event }, "\(event)") }
   }
 
-  @Test("every sample with an incident has one")
+  @Test("every sample with an incident has one", .slow)
   func samples() throws {
     let folder = Repository.root.appendingPathComponent("samples")
     for name in try FileManager.default.contentsOfDirectory(atPath: folder.path) where name != "README.md" {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Reads with `aws` and `kubectl`.
-@Suite("Stores that are read with other programs")
+@Suite("Stores that are read with other programs", .slow)
 struct ProgramTests {
   private static let path = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
 

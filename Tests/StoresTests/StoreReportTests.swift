@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Runs the program against servers that answer as the stores' documentation says.
-@Suite("Reports from log stores")
+@Suite("Reports from log stores", .slow)
 struct StoreReportTests {
   enum Store: String, CaseIterable {
     case loki

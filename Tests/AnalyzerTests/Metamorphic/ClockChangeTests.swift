@@ -5,7 +5,7 @@ import Testing
 /// Clocks that are shifted, skewed, in other zones: the report moves with them, or stays where it is.
 @Suite struct ClockChangeTests {
   /// All clocks together: some hours, over midnight, over new year, and more than a year.
-  @Test(arguments: LabelledLog.short)
+  @Test(.sweep, arguments: LabelledLog.short.sample(1))
   func allClocksShifted(label: LabelledLog) throws {
     let baseline = try Baseline(label)
     let start = baseline.outline.incidents.first?.times["start"] ?? 1_795_398_000.0
@@ -24,7 +24,7 @@ import Testing
     }
   }
 
-  @Test(arguments: LabelledLog.few)
+  @Test(.sweep, arguments: LabelledLog.few.sample(1))
   func oneServiceInAnotherZone(label: LabelledLog) throws {
     let baseline = try Baseline(label)
     for service in baseline.log.composeLines?.sources ?? [] {
@@ -38,7 +38,7 @@ import Testing
   }
 
   /// A skewed clock is found and corrected where the order of arrival tells it; small offsets are told as intervals.
-  @Test(arguments: LabelledLog.few)
+  @Test(.sweep, arguments: LabelledLog.few.sample(1))
   func oneServiceSkewed(label: LabelledLog) throws {
     let baseline = try Baseline(label)
     let all: [Int64] = [-100, 100, -500, 500, -2000, 2000, -7000, 7000, -30_000, 30_000, -300_000, 300_000]
@@ -83,7 +83,7 @@ import Testing
   }
 
   /// Separate files have no order of arrival: what is not known must not be claimed.
-  @Test(arguments: LabelledLog.few.fitting { $0.composeLines != nil })
+  @Test(.sweep, arguments: LabelledLog.few.fitting { $0.composeLines != nil }.sample(1))
   func oneServiceSkewedInFiles(label: LabelledLog) throws {
     let baseline = try #require(try Baseline(label, after: SplitByService()))
     let hadTwoPrimaries = try Baseline(label).report.incidents.contains { $0.kind == .splitBrain }

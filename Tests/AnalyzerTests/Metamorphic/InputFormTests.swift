@@ -10,7 +10,7 @@ import Testing
   /// Logs whose fault is a restart of HAProxy, which prints it without a time.
   private static let restarts: Set<String> = ["corpus/haproxy-restart"]
 
-  @Test(arguments: LabelledLog.short.filter { !ordered.contains(where: $0.name.hasSuffix) })
+  @Test(.sweep, arguments: LabelledLog.short.filter { !ordered.contains(where: $0.name.hasSuffix) }.sample(1))
   func rotatedCopiedAndColoured(label: LabelledLog) throws {
     let baseline = try Baseline(label)
     try baseline.expectSame(after: RotatedFiles())

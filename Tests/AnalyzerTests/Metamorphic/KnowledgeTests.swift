@@ -1,9 +1,10 @@
 import Model
+import TestSupport
 import Testing
 
 /// More lines that say nothing change nothing; fewer lines never lead to another story.
 @Suite struct KnowledgeTests {
-  @Test(arguments: LabelledLog.short)
+  @Test(.sweep, arguments: LabelledLog.short.sample(1))
   func noiseAndOtherNames(label: LabelledLog) throws {
     let baseline = try Baseline(label)
     try baseline.expectSame(after: NoiseLines(seed: 7))
@@ -12,7 +13,7 @@ import Testing
   }
 
   /// Without the lines that a finding cites, it is gone, rests on other lines, or is less sure.
-  @Test(arguments: LabelledLog.few)
+  @Test(.sweep, arguments: LabelledLog.few.sample(1))
   func findingsNeedTheirEvidence(label: LabelledLog) throws {
     let baseline = try Baseline(label)
     var seen: Set<FindingCode> = []

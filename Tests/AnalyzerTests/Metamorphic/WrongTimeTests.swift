@@ -4,7 +4,7 @@ import Testing
 
 /// A time that fits nothing around it is no time: it makes no outage longer, and none out of nothing.
 @Suite struct WrongTimeTests {
-  @Test(arguments: LabelledLog.few)
+  @Test(.sweep, arguments: LabelledLog.few.sample(1))
   func oneRedatedLine(label: LabelledLog) throws {
     let baseline = try Baseline(label)
     var generator = SeededGenerator(seed: 11)
@@ -15,7 +15,7 @@ import Testing
     }
   }
 
-  @Test(arguments: LabelledLog.few)
+  @Test(.sweep, arguments: LabelledLog.few.sample(1))
   func linesOutOfOrder(label: LabelledLog) throws {
     let baseline = try Baseline(label)
     for seed: UInt64 in [1, 2] {

@@ -14,7 +14,7 @@ import TestSupport
 private let now = Instant(milliseconds: 1_754_863_200_000)
 
 /// Webhooks posted to a real HTTP server on the loopback address.
-@Suite("Webhooks over HTTP")
+@Suite("Webhooks over HTTP", .slow)
 struct WebhookTests {
   /// What a server answers, and what it was sent.
   private final class Inbox: Sendable {

@@ -298,7 +298,7 @@ struct FollowedInputsTests {
     #expect(String(decoding: try #require(first).prefix(4), as: UTF8.self) == "run ")
   }
 
-  @Test("only the latest files of a long journal are read again, from a whole line on")
+  @Test("only the latest files of a long journal are read again, from a whole line on", .slow)
   func latestLines() throws {
     let scratch = try ScratchDirectory()
     let folder = scratch.path("state")

@@ -78,7 +78,7 @@ struct OracleTests {
     #expect(comparison.differences == [])
   }
 
-  @Test func agreesOnMutatedLines() {
+  @Test(.slow) func agreesOnMutatedLines() {
     var comparison = Comparison(Self.catalogue)
     var generator = LineMutation(seed: 0xFA11)
     let lines = Self.catalogue.messages.flatMap { $0.examples.map { Array($0.line.utf8) } }
@@ -92,7 +92,7 @@ struct OracleTests {
   }
 
   /// Lines after one that begins alike, which the fast way knows without running a layout.
-  @Test func agreesOnLinesThatBeginAlike() {
+  @Test(.slow) func agreesOnLinesThatBeginAlike() {
     var comparison = Comparison(Self.catalogue)
     var generator = LineMutation(seed: 0xA11CE)
     for line in Self.catalogue.messages.flatMap({ $0.examples.map { Array($0.line.utf8) } }) {
@@ -105,7 +105,7 @@ struct OracleTests {
     #expect(comparison.differences == [])
   }
 
-  @Test func agreesForNamedLines() {
+  @Test(.slow) func agreesForNamedLines() {
     var comparison = Comparison(Self.catalogue)
     for message in Self.catalogue.messages {
       for line in message.examples.map(\.line) {

@@ -1,9 +1,11 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Reading
 
 /// What is read of folders and archives, and what is said about the rest.
+@Suite(.slow)
 struct FolderAndArchiveTests {
   private static let lines = (10..<40).map { "2025-08-10 21:57:\($0),333 INFO: line \($0)" }
 

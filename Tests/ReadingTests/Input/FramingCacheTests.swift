@@ -1,6 +1,7 @@
 import CByteScan
 import Model
 @testable import Reading
+import TestSupport
 import Testing
 
 /// A line at the end of its buffer is never read from the cache, so single bytes into new buffers are the oracle.
@@ -40,7 +41,7 @@ import Testing
     }.joined() + "\n"
   }
 
-  @Test(arguments: framings.indices)
+  @Test(.sweep, arguments: framings.indices.sample(2))
   func readsLinesAsWithoutIt(framing: Int) {
     var random = Generator(state: UInt64(framing))
     let bytes = Array((0..<1500).map { _ in Self.line(Self.framings[framing], &random) }.joined().utf8)

@@ -1,6 +1,7 @@
 import Foundation
 import Model
 @testable import Reading
+import TestSupport
 import Testing
 
 /// How the input came to be read does not show in what is read.
@@ -28,7 +29,7 @@ struct ReadAheadTests {
   /// Lines of different lengths, some of them in need of cleaning.
   private static let text = (1...40_000).map { "pg\($0 % 3)  | \u{1B}[3\($0 % 8)mline \($0 * $0)\r\n" }.joined()
 
-  @Test func anotherThreadChangesNothing() throws {
+  @Test(.slow) func anotherThreadChangesNothing() throws {
     let folder = try TemporaryFolder()
     let paths = [
       try folder.write("a.log", Self.text),

@@ -2,6 +2,7 @@ import CByteScan
 import Foundation
 import Model
 @testable import Reading
+import TestSupport
 import Testing
 
 /// One log in the forms in which log stores, viewers and spreadsheets hand it over.
@@ -280,7 +281,7 @@ import Testing
   }
 
   /// The longer log does not fit into the first block, from which the form is detected.
-  @Test(arguments: groupedForms, [3, 300])
+  @Test(.slow, arguments: groupedForms, [3, 300])
   func givesEachWritersLines(form: Form, copies: Int) throws {
     let log = (0..<copies).flatMap { _ in Self.log.filter { !$0.text.hasPrefix("\t") } }
     let texts = Set(log.map(\.text))
@@ -290,7 +291,7 @@ import Testing
     #expect(read.count == written.count)
   }
 
-  @Test func leavesALineWholeWhoseEscapedFeedsBeginNoRecord() throws {
+  @Test(.slow) func leavesALineWholeWhoseEscapedFeedsBeginNoRecord() throws {
     let long = Self.log[0].text + String(repeating: "\\n2025-03-11,", count: 60_000)
     let texts = Array(repeating: Self.log[0].text, count: 60) + [long]
     let text = texts.enumerated().map { "pg\($0 % 3) > \($1)\n" }.joined()
@@ -344,7 +345,7 @@ import Testing
     }
   }
 
-  @Test(arguments: [600, 12_000])
+  @Test(.slow, arguments: [600, 12_000])
   func findsTheWritersBehindALongStream(length: Int) throws {
     let form = try #require(Self.forms.first { $0.name == "a reply with streams and values" })
     let log = [Entry](repeating: Self.log[0], count: length) + [Entry](repeating: Self.log[5], count: 100)
@@ -488,7 +489,7 @@ import Testing
     }
   }
 
-  @Test func readsArchivesWithoutUnpackingThem() throws {
+  @Test(.slow) func readsArchivesWithoutUnpackingThem() throws {
     let folder = try TemporaryFolder()
     let text = Self.log.filter { $0.who == "pg2" }.map { $0.text + "\n" }.joined()
     let script = """

@@ -1,5 +1,6 @@
 import Diagnosis
 import Model
+import TestSupport
 import Testing
 
 @testable import Remediation
@@ -22,7 +23,7 @@ struct DecisionRuleTests {
     }
   }
 
-  @Test("every answer has reasons, and an undecided one says how to find out")
+  @Test("every answer has reasons, and an undecided one says how to find out", .slow)
   func reasons() {
     Self.everyQuestion { question, scenario in
       let decision = question.decision

@@ -19,7 +19,8 @@ struct RedactedReportTests {
 
   @Test(
     "A redacted report equals the report on the redacted log",
-    arguments: ["seed-failover", "switchover", "healthy", "paused-cluster", "postmaster-killed"],
+    .sweep,
+    arguments: ["seed-failover", "switchover", "healthy", "paused-cluster", "postmaster-killed"].sample(1),
     [nil, "a key"]
   )
   func commutes(_ sample: String, _ key: String?) throws {

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Reporting
@@ -107,6 +108,7 @@ struct SecretTests {
 
   @Test(
     "Repetitive text does not take forever",
+    .slow,
     arguments: [
       "://", "token", "invalid input ", "host=", "c-0x", "Key (", "select ", "'", "$a$b", "password='", "update ", "1:",
       "a.",

@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite("Malicious answers")
+@Suite("Malicious answers", .slow)
 struct HostileAnswerTests {
   private func ask(_ kind: String, format: String = "json") async throws -> (run: CheckRun, hits: String) {
     let script = try Script("hostile_server.py", [kind])

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Needs Patroni and etcd, which `scripts/setup test` installs.
-@Suite("A cluster under Patroni")
+@Suite("A cluster under Patroni", .slow)
 struct PatroniTests {
   static let postgres = folder(below: "/usr/lib/postgresql", with: "bin/postgres")
 

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// pg2 is the primary, and pg1 its standby.
-@Suite("Querying servers", .serialized)
+@Suite("Querying servers", .slow, .serialized)
 struct ServerProbeTests {
   /// Waits for up to ten seconds.
   private func waitUntil(_ isTrue: () async throws -> Bool) async throws {
