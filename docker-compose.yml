@@ -182,7 +182,6 @@ services:
     image: failscope-lab/failscope-live:dev
     build:
       context: .
-      dockerfile: lab/failscope.Dockerfile
       target: live
     profiles: ["live"]
     command: ["tail", "--compose", "--format", "text", "--metrics", "0.0.0.0:9187"]
@@ -201,7 +200,6 @@ services:
     image: failscope-lab/failscope:dev
     build:
       context: .
-      dockerfile: lab/failscope.Dockerfile
       target: program
     profiles: ["report"]
     network_mode: none

@@ -1,5 +1,8 @@
 # failscope itself: built with a Swift toolchain, run on plain Debian.
-FROM swift:6.2-bookworm AS build
+#
+#   docker build -t failscope .
+#   docker compose logs | docker run --rm -i failscope
+FROM swift:6.3.1-bookworm AS build
 RUN apt-get update \
     && apt-get install -y --no-install-recommends pkg-config libpcre2-dev libyaml-dev zlib1g-dev libzstd-dev \
         libsodium-dev libpq-dev libarchive-dev \
@@ -15,7 +18,7 @@ RUN scripts/build-release
 
 FROM debian:bookworm-20241223-slim AS program
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends libpcre2-8-0 zlib1g libzstd1 libpq5 libarchive13 \
+    && apt-get install -y --no-install-recommends libpcre2-8-0 zlib1g libzstd1 libpq5 libarchive13 tzdata \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --system failscope
 COPY --from=build /source/.build/release/failscope /usr/local/bin/failscope
@@ -28,3 +31,6 @@ FROM program AS live
 COPY --from=docker /usr/local/bin/docker /usr/local/bin/docker
 COPY --from=docker /usr/local/libexec/docker/cli-plugins/docker-compose /usr/local/libexec/docker/cli-plugins/docker-compose
 USER root
+
+# Without --target, the last stage is the image.
+FROM program
