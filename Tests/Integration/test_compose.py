@@ -53,9 +53,13 @@ class Project(Case):
         with self.subTest("bundle and audit, without passwords"):
             self.failscope("bundle", "--compose", "-o", f"{self.folder}/case.tar.zst")
             self.assertEqual(self.report(f"{self.folder}/case.tar.zst")["incidents"][0]["remediation"][0], start)
-            texts = self.printed("tar -xOf case.tar.zst") + self.failscope("audit", "--compose").stdout + json.dumps(report)
-            self.assertEqual([word for word in ("failscope.settings", "dcs_too_few_members", "swordfish") if word in texts],
-                             ["failscope.settings", "dcs_too_few_members"])
+            manifest = json.loads(self.printed("tar -xOf case.tar.zst --wildcards '*manifest.json'"))
+            cluster, = manifest["options"]["configuration"]["clusters"]
+            self.assertEqual(cluster["scope"], "orders")
+            self.assertIn("retry_timeout: 9", json.dumps(cluster["settings"]))
+            audit = self.failscope("audit", "--compose").stdout
+            self.assertIn("dcs_too_few_members", audit)
+            self.assertNotIn("swordfish", self.printed("tar -xOf case.tar.zst") + audit + json.dumps(report))
         with self.subTest("the commands work as printed"):
             self.shell(" && ".join(start["commands"]))
             self.until(lambda: re.search("alpha .* streaming", self.printed(start["verify"][0].split(" shows ")[0])))
