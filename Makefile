@@ -29,7 +29,7 @@ demo:            ## build failscope and analyze a recorded failover
 	  "For your own logs:" "docker compose logs | $(CURDIR)/.build/debug/failscope"
 
 test: build-tests ## run the quick tests, which need no server (ONLY='DiagnosisTests' for some modules)
-	$(if $(ONLY),,@echo "Running the quick tests: 3 to 8 minutes on two cores. 'make test-slow' runs the rest.")
+	$(if $(ONLY),,@echo "Running the quick tests: 3 to 10 minutes on two cores. 'make test-slow' runs the rest.")
 	@scripts/run-tests quick "$(DEBUG_FOLDER)"/*.xctest $(ONLY)
 
 test-slow: setup-test build-tests ## run the other tests: on real servers, which it installs, and whole sweeps (ONLY=…)
@@ -79,7 +79,7 @@ clean:           ## remove what was built
 ## Release it
 
 build: setup     ## build the optimised program, which can be copied to a server
-	@echo "Building failscope with optimisation: 8 to 20 minutes on two cores the first time."
+	@echo "Building failscope with optimisation: 10 to 30 minutes on two cores the first time."
 	@scripts/build-release
 
 dist: build build-tests ## write a tarball, a .deb and an .rpm into dist/, and test them (DOWNLOADS=URL, MAINTAINER='NAME <ADDRESS>')

@@ -173,7 +173,7 @@ services:
       interval: 3s
       retries: 30
 
-  # The services below are not started by `up`, because their image compiles failscope, which takes 10 to 20 minutes.
+  # The services below are not started by `up`, because their image compiles failscope, which takes 10 to 30 minutes.
 
   # Tells what happens while it happens: `docker compose --profile live up --detach`, then `docker compose logs -f failscope`,
   # and numbers at http://127.0.0.1:9187/metrics.

@@ -115,6 +115,7 @@ struct HabitTests {
 
   @Test(
     "the status says whether all of the input was read",
+    .slow,
     arguments: [
       ("tar -cf ticket.tar incident && failscope analyze ticket.tar/incident/compose.log", 0),
       ("tar -cf ticket.tar incident && failscope analyze ticket.tar/incident/other.log", 1),

@@ -40,7 +40,7 @@ struct TimelineTests {
     #expect(try program.run().output.contains("Failover pg1 → pg2"))
   }
 
-  @Test func aLongLogKeepsTheSpansOfDiscardedLines() throws {
+  @Test(.slow) func aLongLogKeepsTheSpansOfDiscardedLines() throws {
     let start = try #require(Instant(rfc3339: "2026-05-12T10:00:00Z"))
     let log = (0..<15_000).map { round in
       let time = start.advanced(bySeconds: Double(round * 10)).rfc3339.prefix(19).replacing("T", with: " ")

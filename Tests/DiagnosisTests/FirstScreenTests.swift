@@ -1,11 +1,12 @@
 import Foundation
 import Model
 import Reporting
+import TestSupport
 import Testing
 
 @Suite("The rules of the first screen hold for every scenario")
 struct FirstScreenTests {
-  @Test("--full explains nothing twice in an incident", arguments: Scenario.all)
+  @Test("--full explains nothing twice in an incident", .sweep, arguments: Scenario.all.sample(100))
   func full(_ scenario: Scenario) throws {
     let report = try scenario.report()
     guard report.incidents.count == 1, let incident = report.withStoreName.incidents.first else { return }

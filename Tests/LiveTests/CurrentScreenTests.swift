@@ -45,7 +45,7 @@ struct CurrentScreenTests {
     #expect(text.hasPrefix("OUTAGE") && text.contains("10:56:43 pg2") && text.contains("▶ promotion"))
   }
 
-  @Test("a step's commands are shown whole and with its risk, or not at all", arguments: [30, 80], [8, 16, 24])
+  @Test("a step's commands are shown whole and with its risk, or not at all", .slow, arguments: [30, 80], [8, 16, 24])
   func steps(columns: Int, rows: Int) throws {
     var state = try ScreenTests.state(at: .recovered)
     let commands = ["halt-it", "copy-it " + String(repeating: "/a/long/path/to/the/data/directory ", count: 4) + "END"]

@@ -1,5 +1,6 @@
 import Diagnosis
 import Model
+import TestSupport
 import Testing
 
 @testable import Remediation
@@ -57,14 +58,14 @@ struct RepairPlanTests {
     }
   }
 
-  @Test("only a primary without the lock is fenced", arguments: MemberCondition.allCases)
+  @Test("only a primary without the lock is fenced", .slow, arguments: MemberCondition.allCases)
   func fencing(_ condition: MemberCondition) {
     let fenced = RepairStates(condition: condition).filter { $0.plan.contains(.fence) }
     #expect(fenced.isEmpty == (condition != .primary))
     #expect(fenced.allSatisfy { !$0.isLeader })
   }
 
-  @Test("a rewind is never advised after one that failed, and never without the reinit that always works")
+  @Test("a rewind is never advised after one that failed, and never without the reinit that always works", .slow)
   func rewind() {
     for condition in MemberCondition.allCases {
       for state in RepairStates(condition: condition) where state.plan.contains(.rewind) {

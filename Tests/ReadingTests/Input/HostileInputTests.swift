@@ -1,11 +1,12 @@
 import CByteScan
 import Model
 @testable import Reading
+import TestSupport
 import Testing
 
 /// Bytes that nobody should send: nothing may crash, hang or grow without bound.
 @Suite struct HostileInputTests {
-  @Test
+  @Test(.slow)
   func randomBytes() {
     var state: UInt64 = 42
     let alphabet = Array("\n\r\u{1B}[]{}\"\\|: <>@=+-0123456789TZ.,_/abcApg\u{0}é".utf8)

@@ -540,7 +540,7 @@ import Testing
     #expect(lines.map(\.payload) == Self.log.map(\.text))
   }
 
-  @Test func survivesAnythingThatLooksLikeAnExport() throws {
+  @Test(.slow) func survivesAnythingThatLooksLikeAnExport() throws {
     var generator = Generator(state: 25)
     let folder = try TemporaryFolder()
     for round in 0..<200 {
