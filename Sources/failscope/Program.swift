@@ -46,7 +46,10 @@ enum Program {
   /// Prints the help text or the error message that ArgumentParser throws.
   private static func status(ofParsing error: any Error, arguments: [String]) -> ExitStatus {
     guard Failscope.exitCode(for: error) == .success else {
-      let message = Failscope.message(for: error)
+      var message = Failscope.message(for: error)
+      if message.hasPrefix("Unknown option '--json'"), ["tail", "events", "monitor"].contains(arguments.first) {
+        message = "This command writes JSON line by line, with --format ndjson."
+      }
       let isSentence = message.hasSuffix(".") || message.hasSuffix("?")
       Complaint.write("\(message)\(isSentence ? "" : ".") \(hint(arguments))")
       return Failscope.exitCode(for: error) == .validationFailure ? .usage : .notAnalyzed

@@ -19,6 +19,13 @@ struct JSONFlagTests {
     #expect(outputs[0] == outputs[1])
   }
 
+  @Test(arguments: ["tail", "events", "monitor --dsn host=/no/such"])
+  func commandsThatWriteLinesNameTheirFormat(line: String) throws {
+    let outcome = try failscope("\(line) --json")
+    #expect(outcome.status == 64)
+    #expect(outcome.errors.contains("--format ndjson"))
+  }
+
   @Test(arguments: ["analyze", "kube", "stats"])
   func contradictsAnotherFormat(command: String) throws {
     let outcome = try failscope("\(command) --json --format html")
