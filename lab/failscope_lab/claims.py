@@ -1,5 +1,4 @@
 """Compares what failscope says about a recording of `lab/lab chaos` with what the observer saw."""
-import re
 from collections.abc import Iterator
 from datetime import datetime
 from itertools import groupby
@@ -82,14 +81,6 @@ def false_impact(incident: dict, observed: dict) -> Iterator[str]:
         real = max(overlap(gaps, epoch(outage["from"]) - SLACK, last + SLACK) for gaps in (observed["outages"], observed.get("client_gaps", [])))
         if outage["observed_by"] != "client" and (outage["min_s"] or 0) > real + 2 * SLACK:
             yield f"at least {outage['min_s']:.0f} s without writes, but it were {real:.0f} s"
-
-
-def client_gaps(log: bytes, start: float) -> list[tuple[float, float]]:
-    """The pauses between the monitor's confirmed writes, whose lines have only a time of day."""
-    clocks = re.findall(rb"\[(\d\d):(\d\d):(\d\d)\] WRITE: ID=", log)
-    early = start - SLACK
-    times = [early + (int(hours) * 3600 + int(minutes) * 60 + int(seconds) - early) % 86400 for hours, minutes, seconds in clocks]
-    return [(before, after) for before, after in zip(times, times[1:]) if after - before > SLACK]
 
 
 def false_tracks(timeline: dict, observed: dict) -> Iterator[str]:

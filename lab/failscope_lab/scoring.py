@@ -84,8 +84,6 @@ def compare(failscope: str, folder: Path, all_orders: bool = False) -> bool:
     results: dict[str, list[Mistakes]] = {}
     for path in sorted([*folder.glob("observed.json"), *folder.glob("*/observed.json")]):
         observed = json.loads(path.read_text())
-        if "client_gaps" not in observed:
-            observed["client_gaps"] = claims.client_gaps(load(path.parent, {}, None).stream, observed["from"])
         print(f"{path.parent.name}: {'; '.join(step for _, step in observed['steps'])}")
         if "summary" in observed:
             print(f"  {observed['summary']}")
