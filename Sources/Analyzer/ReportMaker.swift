@@ -158,6 +158,13 @@ public struct ReportMaker: Sendable {
   private func withSourcesJudged(_ material: ReportMaterial) -> ReportMaterial {
     guard !material.areSourcesJudged else { return material }
     var judged = material
+    judged.classified = material.classified.withoutRepeatedSaves(in: material.sources)
+    if let dated = judged.classified.withoutSortedAway() {
+      judged.classified = dated
+      judged.complaints.append(
+        "The lines were sorted by their text, so those without a time are left out; give the log as it was written."
+      )
+    }
     judged.classified.judgeOutsiders(among: &judged.sources, given: options.clients, catalogue)
     JoinedFiles.separate(in: &judged, components: components)
     judged.areSourcesJudged = true

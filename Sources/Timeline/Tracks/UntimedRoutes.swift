@@ -38,10 +38,10 @@ struct UntimedRoutes: Sendable {
       let backends = Dictionary(grouping: checks) { $0[.backend] ?? "" }
       readBackends.formUnion(Self.forReads(backends, leaders: leaders, directory))
       // Alerts and stops that a later check has followed are over.
-      let last = run.last { $0[.backend] != nil }?.arrival ?? -1
-      lasting.formUnion(run.filter { $0.arrival > last && $0.kind.routine == .never }.map(\.arrival))
+      lasting.formUnion(run.suffix { $0[.backend] == nil }.filter { $0.kind.routine == .never }.map(\.arrival))
+      let ofRun = Set(run.map(\.arrival))
       for (backend, changes) in backends.sorted(by: { $0.key < $1.key }) {
-        let current = changes.filter { $0.arrival >= run.first?.arrival ?? .max }
+        let current = changes.filter { ofRun.contains($0.arrival) }
         if readBackends.contains(backend) {
           lasting.formUnion(Self.lostStandbys(in: current).map(\.arrival))
         } else if !ProxyHistory.isOfOtherProgram(backend, server: changes.firstNonNil { $0[.server] } ?? "") {

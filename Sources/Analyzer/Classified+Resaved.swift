@@ -1,0 +1,116 @@
+import Algorithms
+import Model
+import Reading
+
+/// Logs that were saved more than once, or sorted by their text.
+extension Classified {
+  private struct Line: Hashable {
+    var writer: String
+    var text: String
+    var outer: Stamp?
+  }
+
+  /// Without the lines that an earlier save of the same service has, too, as after `>>` or beside an extract.
+  func withoutRepeatedSaves(in sources: [Source]) -> Classified {
+    let starts = startsOfSaves(in: sources)
+    guard !starts.isEmpty else { return self }
+    var save: [String: Int] = [:]
+    // Equal lines within one save are separate attempts, so a later save may repeat each of them once.
+    var counts: [Line: (earlier: Int, now: Int, save: Int)] = [:]
+    var (copies, copiedTimes) = (Set<Int>(), Set<Line>())
+    var followsCopy = false
+    for (position, event) in events.enumerated() {
+      let line = Line(writer: Self.writer(event.source, in: sources), text: event.text, outer: event.outer)
+      if starts.contains(position) { save[line.writer] = position }
+      var count = counts[line] ?? (0, 0, 0)
+      if count.save != save[line.writer] ?? 0 { count = (max(count.earlier, count.now), 0, save[line.writer] ?? 0) }
+      count.now += 1
+      let isKnown = counts.updateValue(count, forKey: line) != nil
+      if event.stamp ?? event.outer != nil { followsCopy = count.now <= count.earlier }
+      if followsCopy, isKnown { copies.insert(position) }
+    }
+    copies = confirmed(copies, in: sources)
+    guard !copies.isEmpty else { return self }
+    var rest = removing(copies)
+    let repeated = Set(copies.map { Self.writer(events[$0].source, in: sources) })
+    rest.readings.removeAll { reading in
+      let time = Line(writer: Self.writer(reading.source, in: sources), text: "", outer: reading.stamp ?? reading.outer)
+      return repeated.contains(time.writer) && !copiedTimes.insert(time).inserted
+    }
+    return rest
+  }
+
+  /// A line without a date may come again on another day, so a dated line beside it must be a copy, too, if there is one.
+  private func confirmed(_ copies: Set<Int>, in sources: [Source]) -> Set<Int> {
+    guard !copies.isEmpty else { return copies }
+    let dated = events.indices.filter { events[$0].stamp?.missing == .nothing || events[$0].outer?.missing == .nothing }
+    func input(_ position: Int) -> Int? { sources.dropFirst(max(0, events[position].source.index)).first?.input }
+    return copies.filter { position in
+      let next = dated.partitioningIndex { $0 >= position }
+      let beside = (dated[..<next].suffix(1) + dated[next...].prefix(1)).filter { input($0) == input(position) }
+      return beside.isEmpty || beside.contains(where: copies.contains)
+    }
+  }
+
+  /// Files of one name may be of different hosts, but a prefix names its service in every file.
+  private static func writer(_ id: SourceID, in sources: [Source]) -> String {
+    sources.indices.contains(id.index) && sources[id.index].isNamedByPrefix ? sources[id.index].name : "\n\(id.index)"
+  }
+
+  /// The positions of the events at which a writer's time goes back, other than at midnight or the end of summer time.
+  private func startsOfSaves(in sources: [Source]) -> Set<Int> {
+    let names = sources.indices.map { Self.writer(SourceID($0), in: sources) }
+    let firsts = Dictionary(zip(names, names.indices), uniquingKeysWith: min)
+    let writers = names.map { firsts[$0] ?? 0 }
+    var last = [Stamp?](repeating: nil, count: sources.count)
+    var starts = Set<Int>()
+    for position in events.indices where writers.indices.contains(events[position].source.index) {
+      guard let stamp = events[position].stamp ?? events[position].outer,
+        let before = exchange(&last[writers[events[position].source.index]], with: stamp),
+        before.missing == stamp.missing,
+        case let seconds = (Double(before.milliseconds) - Double(stamp.milliseconds)) / 1000, seconds > 2
+      else { continue }
+      let isNextDay = stamp.missing != .nothing && seconds > 12 * 3600
+      if !isNextDay, abs(seconds - 3600) > 60 { starts.insert(position) }
+    }
+    return starts
+  }
+
+  /// Without the lines that `sort` has moved away from the times beside them; nil if it has moved none.
+  func withoutSortedAway() -> Classified? {
+    let orders: [(String) -> [UInt8]] = [
+      { Array($0.utf8) },
+      // Other locales than C ignore case and punctuation.
+      { Array($0.lowercased().filter { $0.isLetter || $0.isNumber }.utf8) },
+    ]
+    let untimed = Set(events.indices.filter { events[$0].stamp ?? events[$0].outer == nil })
+    guard !untimed.isEmpty, untimed.count < events.count else { return nil }
+    // Routine lines may have been held back, and a remark may quote only a part of its line.
+    let lines = events.lazy.filter { $0.kind != .remark }
+    let pairs = lines.adjacentPairs().lazy.filter { $0.0.source == $0.1.source && $0.0.arrival < $0.1.arrival }
+    guard orders.contains(where: { key in pairs.allSatisfy { !key($1.text).lexicographicallyPrecedes(key($0.text)) } }),
+      case let blocks = lines.sorted(by: { $0.arrival < $1.arrival }).chunked(on: \.source).map(\.0),
+      Set(blocks).count == blocks.count
+    else { return nil }
+    // Times sort a log by themselves, and a few other lines may be in order by chance.
+    let ties = pairs.filter {
+      $0.0.stamp?.milliseconds ?? 0 >= $0.1.stamp?.milliseconds ?? 0 && $0.0.message != $0.1.message
+    }
+    guard Set(ties.map { [$0.0.message, $0.1.message] }).count >= 8 else { return nil }
+    var rest = removing(untimed)
+    // The further lines of a record, which count as recognised below it, have been moved away, too.
+    for (index, tally) in tallies.enumerated() where tally.events > 0 {
+      rest.tallies[index].recognizedLines = tally.lines - tally.unrecognizedErrors
+    }
+    return rest
+  }
+
+  private func removing(_ positions: Set<Int>) -> Classified {
+    var rest = self
+    rest.events = events.indices.filter { !positions.contains($0) }.map { events[$0] }
+    for source in positions.map({ events[$0].source.index }) where tallies.indices.contains(source) {
+      rest.tallies[source].events -= 1
+    }
+    return rest
+  }
+}
