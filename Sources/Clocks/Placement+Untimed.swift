@@ -16,6 +16,7 @@ extension Placement {
     for index in untimed where ofInput.before(index) != nil || ofInput.after(index) != nil {
       times[index] = time(of: index, ofSource, ofInput)
     }
+    placeTablesAfterLinesAbove(untimed)
     let open = table.inputs.indices.filter { input in table.inputs[input].contains { times[$0] == nil } }
     guard !open.isEmpty else { return }
     let ends = table.inputs.indices.compactMap { input -> Ends? in
@@ -41,6 +42,24 @@ extension Placement {
     }
   }
 
+  /// A post tells its parts in order, so a table is not older than anything above it, whichever log ended last.
+  private mutating func placeTablesAfterLinesAbove(_ untimed: [Int]) {
+    let rows = Set(untimed.filter { event(at: $0)?.role == .operation })
+    guard !rows.isEmpty else { return }
+    for input in table.inputs {
+      var newest = Int64.min
+      for index in input {
+        guard let time = times[index] else { continue }
+        newest = max(newest, time.at)
+        if rows.contains(index) {
+          times[index] = Time(at: newest, earliest: time.earliest, latest: max(newest, time.latest))
+        }
+      }
+    }
+  }
+
+  private func event(at mark: Int) -> Event? { table.marks[mark].event.map { events[$0] } }
+
   /// Finds the lines of proxies and clients whose place among other sources' lines says nothing; returns their range.
   private mutating func markUnplaced(among untimed: [Int]) -> Time? {
     let lines = untimed.filter { index in
@@ -50,7 +69,10 @@ extension Placement {
     let ofCluster = zip(times, table.marks).compactMap { table.sources[$1.source].outsider == nil ? $0?.at : nil }
     guard let (first, last) = ofCluster.minAndMax() else { return nil }
     var isTimed = [Bool](repeating: false, count: table.sources.count)
-    for index in times.indices where times[index] != nil { isTimed[table.marks[index].source] = true }
+    // Sessions may be too rare to date the checks between them.
+    for index in times.indices where times[index] != nil && !isTimed[table.marks[index].source] {
+      isTimed[table.marks[index].source] = event(at: index)?.kind != .proxySessionEnded
+    }
     var isSorted: [Int: Bool] = [:]
     for (source, own) in Dictionary(grouping: lines, by: { table.marks[$0].source }) where !isTimed[source] {
       let input = table.inputOfSource[source]

@@ -253,7 +253,7 @@ struct Recognizer: ~Copyable {
       source: SourceID(line.source),
       line: Int(line.reading.number),
       arrival: Int(line.reading.arrival),
-      stamp: found.stamp,
+      stamp: found.stamp ?? (kind == .proxySessionEnded ? line.endOfSession(with: fields) : nil),
       outer: Stamp(line.reading.outer),
       component: rule.component,
       message: rule.id,
