@@ -164,7 +164,8 @@ final class OutsideLog {
     shape.isClient = shape.isClient || isTelling || isWorded && reading.time.map(own.isOverdue) == true
     if let total, !own.advances(to: total) { return (.clientFailed, reading, nil) }
     let isKept = own.add(at: reading.time)
-    return isKept && (reading.time != nil || isReturn || own.count <= Self.proof * 2)
+    // Of a fast client's excerpt, thinning would leave too few lines to show a series.
+    return isKept && reading.time != nil || isReturn || own.count <= Self.proof * 2
       ? (.clientSucceeded, reading, key) : nil
   }
 
