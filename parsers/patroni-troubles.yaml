@@ -203,6 +203,10 @@ troubles:
   - id: reinit_without_leader
     messages: [reinit_no_leader]
     advice: 'Get a leader first: Patroni''s log on each member says why it does not take the lock. Keep this member''s data until then; it may be the best copy left.'
+  - id: cannot_follow_quoted
+    messages: [diverged_quoted, wal_removed_quoted]
+    breaks: replication
+    advice: Keep a copy of this member's data if its last writes matter. Once another member is a running leader, it needs new data (`failscope explain reinit_member`).
   - id: reinit_of_leader
     messages: [reinit_i_am_leader]
     advice: 'Check the member''s name against `patronictl list`: only a replica can be given new data (`failscope explain reinit_member`), and this member is the source for the others.'

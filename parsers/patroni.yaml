@@ -1988,6 +1988,23 @@ messages:
     examples:
       - {line: "2\t0/302E520\tno recovery target specified", fields: {text: "2\t0/302E520\tno recovery target specified"}, real: true}
       - {line: "2\t0/5000060\tno recovery target specified", fields: {text: "2\t0/5000060\tno recovery target specified"}}
+  - id: diverged_quoted
+    meaning: This node's WAL has diverged from the leader's timeline, so the node cannot follow it.
+    versions: '>=1.6.1'
+    origin: PostgreSQL's messages, as people quote them behind Patroni's head
+    pattern: '(?:requested timeline \d+ (?:is not a child of this server|does not contain minimum recovery point)|new timeline \d+ (?:forked off current|is not a child of) database system timeline|(?:according to history file, )?WAL location \S+ belongs to timeline \d+, but previous recovered WAL file|could not start WAL streaming: ERROR: +requested starting point \S+ on timeline \d+ is not in this server)'
+    event: timeline.diverged
+    set: {reason: not_child}
+    examples:
+      - {line: '2025-08-10 21:57:58,721 ERROR: requested timeline 3 is not a child of this server''s history', fields: {reason: not_child}}
+  - id: wal_removed_quoted
+    meaning: The upstream has already removed WAL that this server needs.
+    versions: '>=1.6.1'
+    origin: PostgreSQL's message, as people quote it behind Patroni's head
+    pattern: 'could not receive data from WAL stream: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
+    event: replication.wal_missing
+    examples:
+      - {line: '2025-08-10 21:57:58,721 ERROR: could not receive data from WAL stream: ERROR:  requested WAL segment 000000020000000000000005 has already been removed', fields: {segment: '000000020000000000000005'}}
   - id: reinit_diverged
     meaning: This member's timeline has diverged from the leader's, so Patroni is rebuilding it, as configured.
     versions: ">=1.6.1"

@@ -3,7 +3,8 @@ program: postgresql
 troubles:
   # Timelines that do not fit
   - id: standby_diverged
-    messages: [timeline_not_child, timeline_not_child_detail, timeline_min_recovery, forked_before_recovery_point, start_not_in_history]
+    messages: [timeline_not_child, timeline_not_child_detail, timeline_min_recovery, forked_before_recovery_point, start_not_in_history,
+      timeline_not_child_quoted, timeline_min_recovery_quoted, forked_before_recovery_point_quoted, start_not_in_history_quoted]
     breaks: replication
     advice: 'Keep a copy of this member''s data if its last writes matter, and compare the newest .history file in pg_wal with the leader''s: a stray one from the archive misleads. If they agree, the member needs pg_rewind (use_pg_rewind) or new data (`failscope explain reinit_member`).'
   - id: not_child_of_db_timeline
@@ -74,7 +75,7 @@ troubles:
 
   # Replication, seen by the standby
   - id: upstream_removed_wal
-    messages: [stream_wal_removed, start_wal_removed]
+    messages: [stream_wal_removed, stream_wal_removed_quoted, start_wal_removed]
     breaks: replication
     advice: Set restore_command if an archive has that segment, or copy it and the later ones from another member; otherwise this member needs new data (`failscope explain reinit_member`). For the future, turn on use_slots or raise wal_keep_size and max_slot_wal_keep_size.
   - id: upstream_hung_up

@@ -464,7 +464,7 @@ messages:
     meaning: Recovery found WAL from a different timeline than the history file says, so this node cannot continue replaying.
     versions: '13-18'
     origin: xlogrecovery.c
-    pattern: 'according to history file, WAL location (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) belongs to timeline (?<timeline>\d+), but previous recovered WAL file came from timeline (?<old_timeline>\d+)'
+    pattern: '(?:according to history file, )?WAL location (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) belongs to timeline (?<timeline>\d+), but previous recovered WAL file came from timeline (?<old_timeline>\d+)'
     event: timeline.diverged
     set: {reason: sequence}
     examples:
@@ -480,6 +480,56 @@ messages:
     headless: true
     examples:
       - {line: 'Error: WAL location 0/4000000 belongs to timeline 2, but previous recovered WAL file came from timeline 3', fields: {lsn: '0/4000000', timeline: '2', old_timeline: '3', reason: sequence}, real: true}
+  # The other messages of a standby that cannot follow, as people quote them.
+  - id: timeline_not_child_quoted
+    meaning: This node's WAL has diverged from the requested timeline, so the node cannot follow it.
+    versions: '13-18'
+    origin: xlogrecovery.c
+    pattern: '(?:[Ee]rror: +|ERROR: |FATAL: |LOG: )?(?:requested|new) timeline (?<timeline>\d+) is not a child of (?:this server|database system)'
+    event: timeline.diverged
+    set: {reason: not_child}
+    headless: true
+    examples:
+      - {line: 'Error: requested timeline 3 is not a child of this server''s history', fields: {timeline: '3', reason: not_child}}
+  - id: timeline_min_recovery_quoted
+    meaning: The node replayed past the point where the requested timeline forked off.
+    versions: '13-18'
+    origin: xlogrecovery.c
+    pattern: '(?:[Ee]rror: +|ERROR: |FATAL: |LOG: )?requested timeline (?<timeline>\d+) does not contain minimum recovery point (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
+    event: timeline.diverged
+    set: {reason: min_recovery}
+    headless: true
+    examples:
+      - {line: 'Error: requested timeline 3 does not contain minimum recovery point 0/4015EB0 on timeline 2', fields: {timeline: '3', lsn: '0/4015EB0', reason: min_recovery}}
+  - id: forked_before_recovery_point_quoted
+    meaning: This node has WAL that the new primary lacks, so it has diverged and cannot follow the new timeline.
+    versions: '13-18'
+    origin: xlogrecovery.c
+    pattern: '(?:[Ee]rror: +|ERROR: |FATAL: |LOG: )?new timeline (?<timeline>\d+) forked off current database system timeline (?<old_timeline>\d+) before current recovery point (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
+    event: timeline.diverged
+    set: {reason: forked_before}
+    headless: true
+    examples:
+      - {line: 'Error: new timeline 3 forked off current database system timeline 2 before current recovery point 0/4015EB0', fields: {timeline: '3', old_timeline: '2', lsn: '0/4015EB0', reason: forked_before}}
+  - id: start_not_in_history_quoted
+    meaning: The standby has WAL past the point where its upstream left that timeline, so it has diverged.
+    versions: '13-18'
+    origin: libpqwalreceiver.c
+    pattern: '(?:[Ee]rror: +|ERROR: |FATAL: |LOG: )?could not start WAL streaming: ERROR: +requested starting point (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) on timeline (?<old_timeline>\d+) is not in this server'
+    event: timeline.diverged
+    set: {reason: not_in_history}
+    headless: true
+    examples:
+      - {line: 'Error: could not start WAL streaming: ERROR: requested starting point 0/5000000 on timeline 2 is not in this server''s history', fields: {lsn: '0/5000000', old_timeline: '2', reason: not_in_history}}
+  - id: stream_wal_removed_quoted
+    meaning: The upstream has already removed WAL that this server needs.
+    versions: '13-18'
+    origin: libpqwalreceiver.c
+    pattern: '(?:[Ee]rror: +|ERROR: |FATAL: |LOG: )?could not receive data from WAL stream: ERROR: +requested WAL segment (?<segment>[0-9A-F]{24}) has already been removed'
+    event: replication.wal_missing
+    headless: true
+    examples:
+      - {line: 'Error: could not receive data from WAL stream: ERROR: requested WAL segment 000000020000000000000005 has already been removed', fields: {segment: '000000020000000000000005'}}
   - id: unexpected_timeline
     meaning: A WAL record has a different timeline ID than recovery expected.
     versions: '13-18'

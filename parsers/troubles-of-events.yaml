@@ -317,7 +317,7 @@ troubles:
     events: [timeline.diverged]
     rank: symptom
     severity: critical
-    advice: This member cannot follow the primary without a rewind or new data. With the leader's log, failscope says whether a rebuild (reinit) is safe.
+    advice: This member cannot follow the primary without a rewind or new data. Before a rebuild (reinit), make sure that the leader works and has the data that you want to keep.
     remedies: [rewind_member, reinit_member, rebuild_data_directory, restore_from_backup, fix_configuration]
   - id: replication_broken
     events: [replication.broken]
@@ -348,7 +348,7 @@ troubles:
     events: [replication.wal_missing]
     rank: symptom
     severity: critical
-    advice: Look for that WAL in the archive, and keep more WAL or use replication slots. With the leader's log, failscope says whether a rebuild (reinit) is safe.
+    advice: Look for that WAL in the archive, and keep more WAL or use replication slots. Before a rebuild (reinit), make sure that the leader works and has the data that you want to keep.
     remedies: [rewind_member, reinit_member, rebuild_data_directory, restore_from_backup, fix_configuration]
   # Only other lines show that it is such a consumer which misses WAL.
   - id: replication_consumer_lost
@@ -361,7 +361,7 @@ troubles:
     when: {reason: waiting}
     rank: symptom
     severity: warning
-    advice: Check which server this standby follows. If it is the primary, the standby has WAL that exists nowhere else. With the leader's log, failscope says whether a rebuild (reinit) is safe.
+    advice: Check which server this standby follows. If it is the primary, the standby has WAL that exists nowhere else. Before a rebuild (reinit), make sure that the leader works and has the data that you want to keep.
     remedies: [rewind_member, reinit_member, rebuild_data_directory, restore_from_backup, fix_configuration]
   - id: replication_ahead
     events: [replication.ahead]
@@ -437,7 +437,7 @@ troubles:
     events: [rewind.failed]
     rank: symptom
     severity: critical
-    advice: Read pg_rewind's own output. With the leader's log, failscope says whether a rebuild (reinit) is safe.
+    advice: Read pg_rewind's own output. Before a rebuild (reinit), make sure that the leader works and has the data that you want to keep.
   - id: rewind_impossible_unreachable
     events: [rewind.impossible]
     when: {reason: unreachable}
@@ -456,7 +456,7 @@ troubles:
     events: [rewind.impossible]
     rank: symptom
     severity: warning
-    advice: Make pg_rewind possible (a login, wal_log_hints or checksums). With the leader's log, failscope says whether a rebuild (reinit) is safe.
+    advice: Make pg_rewind possible (a login, wal_log_hints or checksums). Before a rebuild (reinit), make sure that the leader works and has the data that you want to keep.
     remedies: [rewind_member, reinit_member, rebuild_data_directory, restore_from_backup, fix_configuration]
   - id: clone_data_removed
     events: [clone.data_removed]
@@ -528,7 +528,7 @@ troubles:
   - id: fault_data_corrupt
     events: [fault.data_corrupt]
     severity: critical
-    advice: Keep a copy of the data and check the disk. Copy nothing from this member to another. With the leader's log, failscope says whether a rebuild (reinit) is safe.
+    advice: Keep a copy of the data and check the disk. Copy nothing from this member to another. Before a rebuild (reinit), make sure that the leader works and has the data that you want to keep.
     remedies: [rewind_member, reinit_member, rebuild_data_directory, restore_from_backup, fix_configuration]
   - id: fault_name_unresolved
     events: [fault.name_unresolved]

@@ -106,7 +106,10 @@ struct JoinedFiles {
       let (id, role) = (events[index].source, events[index].role)
       guard role == .agent || role == .server, id.index < seen.count, exchange(&seen[id.index], with: role) != role
       else { continue }
-      if role == .agent { hasAgent.insert(sources[id.index].input) }
+      // A line that was added below the output of Compose is not the last container's.
+      if role == .agent, ![.compose, .composeTimestamps].contains(sources[id.index].framing) {
+        hasAgent.insert(sources[id.index].input)
+      }
       if role == .server, !sources[id.index].isNamedByPrefix { unnamed[sources[id.index].input] = id }
     }
     guard unnamed.keys.contains(where: hasAgent.contains) else { return }
