@@ -63,7 +63,7 @@ extension Advice {
       condition: member.condition,
       isLeader: isLeader,
       isLeaderHealthy: context.isLeaderHealthy,
-      isLeaderReported: context.isLeaderReported,
+      isLeaderReported: context.isLeaderReported || context.mayLeaderBeWell && member.cannotFollow,
       lostWrites: incident.lostWrites,
       isPaused: context.isPaused,
       isHealed: isPlan ? !concerned.contains(member) : incident.hasHealed(member),
@@ -73,7 +73,8 @@ extension Advice {
       isSplitHarmless: incident.isSplitHarmless,
       isAgentAlive: member.isAgentAlive,
       isLoginRefused: member.isLoginRefused,
-      cannotConnect: member.cannotConnect || member.isStreamRefused
+      cannotConnect: member.cannotConnect || member.isStreamRefused,
+      cannotFollow: member.cannotFollow
     )
   }
 

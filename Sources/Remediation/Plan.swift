@@ -42,7 +42,7 @@ extension Advice {
     let calm = IncidentOutlook(kind: nil, status: .resolved, findings: [])
     let lost = open.flatMap { incident in incident.troubledMembers.filter { !incident.hasHealed(context.member($0)) } }
     let astray = context.members.filter { member in
-      member.isCutOff
+      member.isCutOff || member.cannotFollow && !member.condition.isGood
         || member.isAgentAlive && member.condition == .running && member.cannotConnect && !context.isLeaderNew
     }
     let broken = (lost + weak + astray.map(\.name)).distinct
@@ -91,6 +91,7 @@ extension [Remedy] {
       case .resumeCluster, .disableStrictMode, .promoteManually: return .decision
       case .restoreDCSMember: return .members
       case _ where step.urgency != .now: return .rest
+      case .reinitMember where step.member == nil: return .copiedMembers
       case _ where step.member == nil || step.member == leader: return .server
       case .salvageDivergedWrites: return .copies
       default: return copied.contains(step.member) ? .copiedMembers : .members

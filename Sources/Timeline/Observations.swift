@@ -34,7 +34,7 @@ public final class Observations: Sendable {
   public let firstAt: Instant
   public let lastAt: Instant
   /// Until the cluster first works, if the log begins with its start.
-  let startup: Window?
+  package let startup: Window?
   /// For each source, the role of the first program that logs in it.
   let firstRoles: [ComponentRole?]
   /// Where the members run, as given or as the log shows it.
@@ -56,7 +56,7 @@ public final class Observations: Sendable {
     var events: [TimedEvent]
     (events, foreignServices) = ForeignServices.removed(from: chronology.events, sources: sources)
     let outsiders = ClientSources(judging: &events, sources: sources, besides: foreignServices)
-    let contents = SourceContent.all(in: events, sources: sources.count)
+    let contents = SourceContent.all(in: events, sources: sources)
     directory = MemberDirectory(events: events, contents: contents, sources: sources, configured: configured)
     configuration = directory.configuration
     self.remarks = Self.placed(remarks, sources: sources, besides: foreignServices, directory)
@@ -75,7 +75,9 @@ public final class Observations: Sendable {
     origin[.namespace] = origin[.namespace] ?? Observations.namespace(in: occurrences, own.compactMap(\.viewer))
     self.origin = origin
     firstAt = first
-    let timing = Timing(occurrences, configured: configuration)
+    let whole = first...max(first, lastAt)
+    let routine = RoutineLines(occurrences, whole: whole)
+    let timing = Timing(occurrences, routine: routine, configured: configuration)
     self.timing = timing
     var roles = [ComponentRole?](repeating: nil, count: sources.count)
     for line in occurrences.all where roles.indices.contains(line.source.index) && roles[line.source.index] == nil {
@@ -84,8 +86,11 @@ public final class Observations: Sendable {
     firstRoles = roles
     startup = Window(firstStartIn: occurrences, sources: sources)
     proxies = ProxyHistory(occurrences, directory: directory, timing: timing, untimed: untimed)
-    leadership = Leadership(LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing), from: first)
-    let coverage = LogCoverage(chronology, contents, sources: sources, whole: first...max(first, lastAt))
+    leadership = Leadership(
+      LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing, routine),
+      from: first
+    )
+    let coverage = LogCoverage(chronology, contents, sources: sources, routine: routine, whole: whole)
     self.coverage = coverage
     agents = Observations.each(directory) { AgentHistory(of: $0, in: occurrences, timing: timing, coverage: coverage) }
     servers = agents.reduce(into: [:]) { servers, agent in

@@ -382,7 +382,7 @@ struct AdviceContextTests {
   @Test("an empty log gives placeholders and no leader")
   func empty() {
     let context = AdviceContext(observations: WrittenLog().observations)
-    #expect(context == AdviceContext(isManagerShown: false))
+    #expect(context == AdviceContext(isManagerShown: false, mayLeaderBeWell: true))
   }
 }
 

@@ -88,7 +88,7 @@ struct SchemaWalk {
     "notable.detail", "notable.cause", "notable.open", "notable.deciding", "schema.plan",
     "verdict.state", "verdict.presumption", "incident.other_outages", "lost_writes.scope", "incident.key",
     "incident.interim_leaders",
-    "verdict.parts", "root_cause.conclusion", "root_cause.presumed", "coverage.command",
+    "verdict.parts", "root_cause.conclusion", "root_cause.presumed", "coverage.command", "coverage.lacks",
   ]
 
   /// Looks for objects that refuse further keys or have optional keys, in the schema itself.

@@ -41,6 +41,7 @@ struct SourceReports: Sendable {
       all[place].firstAt = old.firstAt ?? new.firstAt
       all[place].lastAt = new.lastAt ?? old.lastAt
       if new.firstAt == nil { all[place].wouldChange = old.wouldChange }
+      if old.lacks == .beginning, new.lacks == nil { (all[place].lacks, all[place].command) = (old.lacks, old.command) }
       let gaps = old.gaps.filter { gap in !new.gaps.contains { $0.from <= gap.to && gap.from <= $0.to } }
       all[place].gaps = (gaps + new.gaps).suffix(mostGaps)
     }

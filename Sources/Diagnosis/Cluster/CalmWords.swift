@@ -26,14 +26,19 @@ extension Observations {
       return "\(leader) was working as the leader at this moment; the log shows no other time"
     }
     let since = leadership.terms.last.flatMap { $0.beginning == .acquired ? $0.from.timeOfDay : nil }
-    let span = since.map { "has been the leader since \($0)" } ?? "was the leader throughout"
+    let starts = directory.members.filter(isHeard).map(lateStart)
+    let heard = starts.contains(nil) || startup != nil ? nil : starts.compactMap(\.self).min()
+    let span =
+      since.map { "has been the leader since \($0)" } ?? heard.map {
+        "has been the leader since at least \($0.timeOfDay)"
+      } ?? "was the leader throughout"
     let promoted = promotion(after: .standbyLeader).map {
       "has been a primary since its standby cluster was promoted at \($0.at.timeOfDay)"
     }
     let proof = leader.map { "\($0) \(promoted ?? span)" } ?? "writes work at the end of the log"
-    let early = directory.members.first(where: endsEarly).flatMap { member in
-      lastLine(of: member).map { "; the log of \(member) ends at \($0.timeOfDay)" }
-    }
+    let early = directory.members.lazy.compactMap { member in
+      self.earlyEnd(of: member).map { "; the log of \(member) ends at \($0.timeOfDay)" }
+    }.first
     let idle = clients.writesSucceeded.last.flatMap { last in
       let isSilent =
         coverage.silence(after: last) > max(clients.longestPause, Horizon.trouble)

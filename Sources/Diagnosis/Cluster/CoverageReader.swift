@@ -23,7 +23,7 @@ struct CoverageReader {
         [.agent, .client].contains(component.role) ? observations.coverage.silences(of: summary.source) : []
       let gaps = silences.map { Gap(from: $0.lowerBound, to: $0.upperBound, duration: $0.seconds) }
       let isOfMember = [.agent, .server].contains(component.role)
-      return Coverage(
+      var coverage = Coverage(
         member: isOfMember ? observations.directory.member(ofSource: summary.source) : nil,
         component: component.name,
         source: observations.sources[summary.source]?.name,
@@ -34,7 +34,17 @@ struct CoverageReader {
         gaps: gaps,
         wouldChange: isOfMember ? shortcomings(of: summary.source, component, gaps: gaps) : nil
       )
+      if isOfMember || component.role == .client, let part = missingPart(of: summary.source) {
+        coverage.lacks = part
+        coverage.command = access.wholeCommand(for: summary.source, component: component.name)
+      }
+      return coverage
     }
+  }
+
+  private func missingPart(of source: SourceID) -> MissingPart? {
+    let hasBegun = observations.directory.member(ofSource: source).map(heardEarlier.contains) ?? !heardEarlier.isEmpty
+    return observations.missingPart(of: source, incidents: periods).flatMap { $0 == .beginning && hasBegun ? nil : $0 }
   }
 
   /// The questions that a silent, cut or mixed log leaves open.
@@ -47,8 +57,15 @@ struct CoverageReader {
         + access.command(for: first, component: component.name)
     }
     guard let member = observations.directory.member(ofSource: source) else { return nil }
-    let cut = observations.coverage.cut(of: source, during: periods, hasBegun: heardEarlier.contains(member))
-    let open = cut.map { [$0.question(about: member)] } ?? gaps.compactMap { question($0, about: member) }
+    let times = observations.coverage.times(of: source)
+    let open =
+      switch missingPart(of: source) {
+      case .beginning:
+        times.prefix(1).map { "what \(member) did before \($0.timeOfDay), when the incident had already begun" }
+      case .end: times.suffix(1).map { "what \(member) did after \($0.timeOfDay)" }
+      case .routine: ["whether \(member) was running between its lines"]
+      case nil: gaps.compactMap { question($0, about: member) }
+      }
     guard !open.isEmpty else { return nil }
     return "More of \(member)'s log would show \(open.prefix(3).joined(separator: "; ")): "
       + access.command(for: member, component: component.name)
@@ -114,16 +131,6 @@ struct CoverageReader {
     // A container's output is there already if one of its two logs is.
     if !observations.isHeard(member) { missing.command = access.readyCommand(for: member, component: component) }
     return missing
-  }
-}
-
-extension LogCoverage.Cut {
-  /// The question that the missing part would answer.
-  fileprivate func question(about member: String) -> String {
-    switch self {
-    case .beginning(let at): "what \(member) did before \(at.timeOfDay), when the incident had already begun"
-    case .end(let at): "what \(member) did after \(at.timeOfDay), when the incident was not over"
-    }
   }
 }
 

@@ -55,6 +55,14 @@ final class LogAccess {
       ? command(for: name, component: component) : nil
   }
 
+  /// What fetches a cut log again; one command does that for all services of Compose.
+  func wholeCommand(for source: SourceID, component: String) -> String? {
+    if [.compose, .composeTimestamps].contains(observations.sources[source]?.framing) {
+      return "docker compose\(observations.origin.composeOptions) logs --timestamps | failscope"
+    }
+    return observations.directory.member(ofSource: source).flatMap { readyCommand(for: $0, component: component) }
+  }
+
   /// The name of the member's container or pod if it differs from the member's.
   private func placeName(_ name: String, _ place: MemberPlace) -> String {
     guard observations.directory.canonical(name) != nil else { return Self.isPlainWord(name) ? name : "NAME" }

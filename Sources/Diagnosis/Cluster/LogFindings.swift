@@ -160,18 +160,19 @@ struct LogFindings {
       add(nil, by: all.last) { "The log ends during an incident and does not show how it ended." }
     }
     for member in observations.directory.members {
-      guard let source = observations.directory.source(of: member),
-        let cut = observations.coverage.cut(of: source, during: periods)
+      guard !periods.isEmpty, let source = observations.directory.source(of: member),
+        case let times = observations.coverage.times(of: source), let first = times.first, let last = times.last
       else { continue }
-      switch cut {
-      case .beginning(let at):
+      switch observations.missingPart(of: source, incidents: periods) {
+      case .beginning where options.earlier?.heardMembers.contains(member) != true:
         add(member, by: observations.edges(of: source).first) {
-          "The log of \(member) begins at \(at.timeOfDay), during an incident that other logs show from the beginning."
+          "The log of \(member) begins at \(first.timeOfDay), after the beginning of an incident that other logs show."
         }
-      case .end(let at):
+      case .end where periods.contains { $0.to ?? observations.lastAt > last }:
         add(member, by: observations.edges(of: source).last) {
-          "The log of \(member) ends at \(at.timeOfDay), during an incident that other logs show for longer."
+          "The log of \(member) ends at \(last.timeOfDay), before the end of an incident that other logs show."
         }
+      default: break
       }
     }
     return findings

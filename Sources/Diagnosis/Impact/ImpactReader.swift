@@ -36,7 +36,8 @@ struct ImpactReader {
 
   // MARK: - Outages
 
-  private func windows(_ outages: [ClientOutage]) -> [ImpactWindow] {
+  /// `shownUntil` is the end of the evidence for an outage without an end; nil stands for the end of the log.
+  private func windows(_ outages: [ClientOutage], shownUntil: Instant? = nil) -> [ImpactWindow] {
     outages.filter(\.window.from.isDated).map { outage in
       let earliest = outage.lastGood?.earliest ?? outage.window.from
       let latest = outage.lastGood?.latest ?? outage.window.from
@@ -49,8 +50,9 @@ struct ImpactReader {
       let maximum =
         isOpen ? nil : outage.firstGood?.latest.seconds(since: earliest - (outage.isByShape ? outage.rhythm : 0))
       let proven =
-        outage.failures.last.flatMap { outage.isByShape && !$0.hasTime ? max(latest, $0.at) : nil } ?? facts.lastAt
-      return window(outage.window, minimum ?? proven.seconds(since: latest), maximum, by: .client)
+        outage.failures.last.flatMap { outage.isByShape && !$0.hasTime ? max(latest, $0.at) : nil } ?? shownUntil
+        ?? facts.lastAt
+      return window(outage.window, minimum ?? max(0, proven.seconds(since: latest)), maximum, by: .client)
     }
   }
 
@@ -75,8 +77,12 @@ struct ImpactReader {
   }
 
   func window(of outage: WriteOutage) -> ImpactWindow {
-    if let client = outage.client, client.window == outage.window, let seen = windows([client]).first { return seen }
-    guard let client = outage.client, !client.isByShape else {
+    if let client = outage.client, client.window == outage.window,
+      let seen = windows([client], shownUntil: outage.shownUntil(in: facts.observations)).first
+    {
+      return seen
+    }
+    guard let client = outage.client, !client.isByShape, client.lastGood != nil else {
       return window(outage.window, outage.certainSeconds(in: facts.observations), nil, by: observer(of: outage))
     }
     return window(outage.window, max(0, (outage.window.seconds ?? 0) - client.rhythm), nil, by: .client)
@@ -138,7 +144,8 @@ struct ImpactReader {
     if isShown { return .proven }
     let verdict = DualPrimaryReader(observations: facts.observations).verdict(
       on: facts.draft.changes,
-      overlap: facts.overlap
+      overlap: facts.overlap,
+      during: facts.draft.trouble
     )
     return strays.isEmpty || verdict == .proven ? verdict : .possible
   }

@@ -41,7 +41,16 @@ struct LostWritesReader {
     }
     if let proven = takenBack(change) ?? cleanHandover(change) ?? synchronous(change) { return proven }
     let judged = counted ?? byLastTransaction(change)
-    return judged.verdict == .none ? doubted(judged, change) : judged
+    guard judged.verdict == .none else { return judged }
+    return isUncounted(after: judged) ? unknown : doubted(judged, change)
+  }
+
+  /// Whether the client wrote on after a proof while it could reach two primaries, and its later counts do not add up.
+  private func isUncounted(after proof: LostWrites) -> Bool {
+    guard let overlap = facts.overlap, overlap.isProven, let proven = proof.evidence.compactMap(\.at).max(),
+      let write = facts.clients.writesSucceeded.within(overlap.window).last, write.at > proven
+    else { return false }
+    return !areOwn(facts.clients.readsSucceeded.within(Window(from: proven, to: facts.window.to)))
   }
 
   /// The client in the log lost nothing, but WAL that was discarded may contain writes of other clients.
@@ -268,7 +277,11 @@ struct LostWritesReader {
     let isSame =
       surely.isEmpty && maybe.count == 1
       && maybe.allSatisfy { $0.earliest <= last.earliest + Slack.echo && $0.uncertainty < Slack.stamp }
-    let judged = verdict(surely.count...(isSame ? 0 : maybe.count), change.newPrimary, last: printed, by: evidence)
+    var judged = verdict(surely.count...(isSame ? 0 : maybe.count), change.newPrimary, last: printed, by: evidence)
+    // Further writes may be lost if the client's lines since that commit are not all there.
+    if !facts.clients.showsEachWrite(in: Window(from: last.latest, to: newest.at)), judged.verdict != .none {
+      judged.upper = nil
+    }
     return judged.verdict != .none || isLast(newest, before: change, lastCommit: last.earliest) ? judged : unknown
   }
 
@@ -285,6 +298,9 @@ struct LostWritesReader {
 
   /// Whether a write was the client's last one before the failover, and not only the last before its log breaks off.
   private func isLast(_ write: Occurrence, before change: LeadershipChange, lastCommit: Instant) -> Bool {
+    guard facts.clients.showsEachWrite(in: Window(from: write.at + Slack.tick, to: write.at + Slack.tick)) else {
+      return false
+    }
     if facts.has(.failedWrite, in: Window(from: write.at, to: facts.window.to)) { return true }
     // A commit long after the write may be one of the client's own from a gap in its log.
     let goesOn = !facts.clients.writesSucceeded.after(index: write.index).isEmpty

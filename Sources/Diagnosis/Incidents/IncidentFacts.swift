@@ -201,9 +201,11 @@ extension IncidentFacts {
 
   /// Whether the log continues long enough after the loss to prove that no other member took over.
   var showsNoTakeover: Bool {
-    guard !mayHaveMissedLeader else { return false }
+    let isCovered = observations.directory.members.contains { observations.covers($0, during: draft.trouble) }
+    guard isCovered, !mayHaveMissedLeader else { return false }
     // A leader without a log that others first name after the loss may be the one that took over.
-    if let term = observations.leadership.terms.first, term.beginning == .found, !observations.isHeard(term.member),
+    if let term = observations.leadership.terms.first, term.beginning == .found,
+      !observations.covers(term.member, during: Window(from: start, to: start)),
       term.began?.at ?? start > start
     {
       return false

@@ -85,8 +85,10 @@ public struct Coverage: Codable, Hashable, Sendable {
   public var gaps: [Gap]
   /// What a missing or silent log could change, and the command that fetches it.
   public var wouldChange: String?
-  /// That command alone, if the log is missing and the command needs nothing filled in.
+  /// That command alone, if the log is missing or cut and the command needs nothing filled in.
   public var command: String?
+  /// Nil unless a part of the log is known to be missing.
+  public var lacks: MissingPart?
 
   public init(
     member: String? = nil,
@@ -118,8 +120,15 @@ public struct Coverage: Codable, Hashable, Sendable {
     case unrecognisedLines = "unrecognised_lines"
     case gaps
     case wouldChange = "would_change"
-    case command
+    case command, lacks
   }
+}
+
+/// What a log lacks beside the others.
+public enum MissingPart: String, CaseIterable, Codable, Hashable, Sendable {
+  case beginning, end
+  /// Heartbeats or successes, which a filter or a setting has left out.
+  case routine
 }
 
 /// A time without lines in a log that should have some.

@@ -88,7 +88,7 @@ extension CommandWriter {
   func copyAnew(_ member: MemberOutlook) -> [String]? {
     switch context.manager {
     case .patroni:
-      let reinit = patronictl("reinit \(scope) \(name(member.name)) --force")
+      let reinit = patronictl("reinit \(scope) \(name(member.isNameGuessed ? nil : member.name)) --force")
       return context.isManagerShown ? [reinit] : [reinit] + baseBackup(for: member)
     case .repmgr:
       let source = "--host \(name(context.leader, or: "PRIMARY_HOST")) --username repmgr --dbname repmgr"

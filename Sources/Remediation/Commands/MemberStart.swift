@@ -22,7 +22,10 @@ struct MemberStart {
     case "running" where isUnclear:
       explanation = " Its container runs, but Patroni is silent."
       commands = [advice.commands.list, "# if the list lacks it:", kill, start]
-    case nil where isUnclear && place.isDocker && member.beatsInContainerLog:
+    case nil where isUnclear && member.silence == .unexplained && member.name != advice.context.leader:
+      explanation = " It has only fallen silent; if it runs, the command changes nothing."
+      if place.isDocker { commands = [place.waking("patroni")] }
+    case nil where isUnclear && place.isDocker && member.beatsInContainerLog && member.silence != .unexplained:
       // Docker shows the silence at the time of pasting, so a member that is back is not killed; "Error" is Docker's own.
       let rounds = "\(place.docker) logs --since \(advice.context.ttl)s \(place.word) 2>&1 | grep -cE 'INFO|Error'"
       explanation = " It is stopped or frozen: the command kills it first if Patroni is still silent."

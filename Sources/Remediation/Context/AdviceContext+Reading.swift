@@ -23,9 +23,13 @@ extension AdviceContext {
     }
     leader = observations.leadership.terms.last?.member
     let health = LeaderHealth(observations: observations)
-    let isLeaderStopped = leader.map { member($0).runtime.seemsStopped && !observations.endsEarly($0) } ?? false
+    let isLeaderStopped = leader.map { member($0).runtime.seemsStopped && member($0).silence != .cut } ?? false
     isLeaderHealthy = health.isShown && !isLeaderStopped
     isLeaderReported = health.isReported && !isLeaderStopped
+    mayLeaderBeWell = !health.isInTrouble && !isLeaderStopped
+    stuckPromotion = observations.stuckPromotion
+    rivalLeaders = observations.rivalLeaders
+    hasNamelessStraggler = observations.hasNamelessStraggler
     mayLeaderBeGone = leader != nil && (!health.holdsLock || isLeaderStopped)
     isLeaderNew =
       observations.leadership.terms.dropFirst().last.map {

@@ -24,6 +24,14 @@ public struct AdviceContext: Hashable, Sendable {
   var isLeaderHealthy: Bool = false
   /// Whether others name the leader or got an answer from it at the end of the log.
   var isLeaderReported: Bool = false
+  /// Whether nothing but missing lines puts the leader into doubt.
+  var mayLeaderBeWell = false
+  /// The leader whose promotion does not end.
+  var stuckPromotion: String?
+  /// Whether a standby cannot follow, and no line tells which.
+  var hasNamelessStraggler = false
+  /// The members that all claim the leader lock.
+  var rivalLeaders: [String] = []
   /// Whether no line near the end of the log shows the leader at work with the lock.
   var mayLeaderBeGone = false
   var isLockHeld: Bool { leader != nil && !mayLeaderBeGone }

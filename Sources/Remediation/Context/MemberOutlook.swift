@@ -39,6 +39,12 @@ struct MemberOutlook: Hashable, Sendable {
   var lacksSpace = false
   /// Whether its stream has been broken for longer than a change of leader explains.
   var isStreamBroken = false
+  /// Nil while its Patroni is heard.
+  var silence: Silence.Meaning?
+  /// Whether its own lines show that it cannot follow with its data.
+  var cannotFollow = false
+  /// Whether its name is only a word of a post's heading.
+  var isNameGuessed = false
 
   /// The data directory as a word of a command.
   var dataDirectoryWord: String { ShellWord.word(dataDirectory, or: "DATA_DIRECTORY") }
@@ -60,7 +66,11 @@ extension MemberOutlook {
   init(_ name: String, in observations: Observations, typed: Runtime.Kind?) {
     let end = MemberAtEnd(name, in: observations)
     let (tracks, login) = (observations.end(of: name), end.refusedLogin)
-    let agent = observations.manager == .patroni ? tracks.agent?.value : nil
+    let silence = observations.silence(of: name)?.meaning
+    let isOnlySilent = tracks.agent?.value == .silent && silence != .witnessed
+    // A start does a standby no harm; the leader gets one only if nobody is left who would have missed it.
+    let mayBeStopped = silence == .unexplained && (tracks.part != .leader || observations.hasNoWitnessLeft(name))
+    let agent = observations.manager == .patroni && (!isOnlySilent || mayBeStopped) ? tracks.agent?.value : nil
     let isAgentGone = agent == .silent || agent == .stopped
     let hasLostLock =
       agent == .silent && observations.lastAt > (tracks.agent?.since ?? observations.lastAt) + observations.timing.ttl
@@ -98,6 +108,8 @@ extension MemberOutlook {
         return $0.value == .broken && observations.lastAt > since + observations.timing.lateRound
       } ?? false
     )
+    (self.silence, cannotFollow) = (silence, end.cannotFollow)
+    isNameGuessed = observations.directory.isNamedByRole(name) && observations.agents[name]?.lastRound() == nil
     runtime.seemsStopped = isAgentGone || condition.isStopped && !isAgentAlive
   }
 

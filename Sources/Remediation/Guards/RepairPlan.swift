@@ -56,7 +56,8 @@ extension RepairState {
   /// A stopped member is started; its data is replaced only if it is known to be unusable.
   private var afterStop: RepairPlan {
     if isForeign { return newData.isDisjoint(with: .destructive) ? [] : [.rebuild, .reinit] }
-    return hasDamagedData ? newData.union(.restart) : .restart
+    if hasDamagedData { return newData.union(.restart) }
+    return cannotFollow && !newData.isEmpty ? [.restart, .reinit] : .restart
   }
 
   /// If a server does not start because of settings or a full disk, its data is kept.

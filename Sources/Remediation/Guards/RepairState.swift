@@ -12,7 +12,7 @@ struct RepairState: Hashable, Sendable {
   var isLeader: Bool = false
   /// Whether the log shows another member as a working leader to copy from.
   var isLeaderHealthy: Bool = true
-  /// Whether others name a leader or got an answer from it at the end of the log.
+  /// Whether a leader is likely enough for a step that has it checked first.
   var isLeaderReported: Bool = false
   var lostWrites: LostWritesVerdict = .unknown
   var isPaused: Bool = false
@@ -31,6 +31,8 @@ struct RepairState: Hashable, Sendable {
   var isLoginRefused: Bool = false
   /// Whether it gets no connection to its upstream or is refused a stream, which a restart does not change either.
   var cannotConnect: Bool = false
+  /// Whether its last word is that it has diverged or lacks WAL, even if it has stopped since.
+  var cannotFollow: Bool = false
 
   /// Findings that mean that the member cannot follow the leader with its own data.
   static let unusableData: Set<FindingCode> = [
@@ -43,7 +45,7 @@ struct RepairState: Hashable, Sendable {
     .dataDirectoryLost, .walCorrupt, .historyFileInvalid, .controlFileRewritten,
   ]
 
-  var hasUnusableData: Bool { !codes.isDisjoint(with: Self.unusableData) }
+  var hasUnusableData: Bool { cannotFollow || !codes.isDisjoint(with: Self.unusableData) }
 
   /// Whether the data and the record in the DCS belong to different clusters; Patroni exits until that is corrected.
   var isForeign: Bool { codes.contains(.systemIDMismatch) }
@@ -57,7 +59,8 @@ struct RepairState: Hashable, Sendable {
 
   /// Whether it already has new data from a rewind or reinit, and has not failed again.
   var isReplaced: Bool {
-    !codes.isDisjoint(with: [.reinitRan, .rewindRan]) && condition != .diverged && condition != .startFailed
+    !codes.isDisjoint(with: [.reinitRan, .rewindRan]) && !cannotFollow && condition != .diverged
+      && condition != .startFailed
   }
 
   /// Whether the member may have acknowledged writes that exist nowhere else.

@@ -157,6 +157,10 @@ enum InspectCluster: RemedyDefinition {
         answers: [.promotionFailed]
       )
     }
+    if let member = advice.context.stuckPromotion, advice.isPlan || !advice.isOver {
+      return promotion(of: member, in: advice)
+    }
+    if advice.isPlan, !advice.context.rivalLeaders.isEmpty, !advice.has(.dualPrimary) { return rivalry(in: advice) }
     if let other = advice.finding(.dualPrimary)?.member.map(advice.context.member), other.condition == .unreachable,
       other.name != advice.context.leader, advice.incident.status != .resolved
     {
@@ -229,6 +233,37 @@ enum InspectCluster: RemedyDefinition {
         },
       verify: ["the list shows a running Leader; a server that refuses the query is down or in recovery"],
       answers: isLeaderless ? [.leaderLost] : []
+    )
+  }
+
+  private static func rivalry(in advice: Advice) -> Remedy {
+    let names = Array(advice.context.rivalLeaders.prefix(4))
+    let query = "SELECT pg_is_in_recovery(), system_identifier FROM pg_control_system()"
+    return Remedy(
+      code: code,
+      urgency: .now,
+      summary:
+        "Ask \(listText(names)) for their role. If two answer f with the same identifier, one cluster has two primaries: "
+        + "keep clients away from one, and compare scope and DCS in their configurations.",
+      commands: names.map { advice.commands.psql(query, on: advice.context.member($0)) },
+      verify: ["only one server of the cluster answers f"]
+    )
+  }
+
+  private static func promotion(of member: String, in advice: Advice) -> Remedy {
+    let query =
+      "SELECT backend_type, wait_event, pg_last_wal_replay_lsn() FROM pg_stat_activity "
+      + "WHERE backend_type IN ($$startup$$, $$walreceiver$$)"
+    return Remedy(
+      code: code,
+      urgency: .now,
+      member: member,
+      summary:
+        "See what recovery on \(member) waits for: it has the leader lock, but no line shows the end of its promotion. If the "
+        + "position grows, let it replay. If not, look for a restore_command that hangs, or a WAL receiver that still waits "
+        + "for the old primary.",
+      commands: [advice.commands.psql(query, on: advice.context.member(member))],
+      verify: ["the query shows no row, and a write succeeds"]
     )
   }
 

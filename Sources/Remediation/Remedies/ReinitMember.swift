@@ -20,7 +20,7 @@ enum ReinitMember: DataReplacement {
   static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
     guard let steps = advice.commands.copyAnew(member) else { return nil }
     let state = advice.state(of: member)
-    let isCertain = advice.plan(for: member).isDisjoint(with: [.restart, .rebuild])
+    let isCertain = advice.plan(for: member).isDisjoint(with: state.cannotFollow ? .rebuild : [.restart, .rebuild])
     return Remedy(
       code: code,
       urgency: isCertain ? .now : .soon,
@@ -38,7 +38,27 @@ enum ReinitMember: DataReplacement {
   }
 
   static func remedies(in advice: Advice) -> [Remedy] {
-    repairs(in: advice) + [unnamedStandbys(in: advice)].compactMap(\.self)
+    let named = repairs(in: advice) + [unnamedStandbys(in: advice)].compactMap(\.self)
+    return named.isEmpty ? [namelessStraggler(in: advice)].compactMap(\.self) : named
+  }
+
+  /// The list shows which member does not stream.
+  private static func namelessStraggler(in advice: Advice) -> Remedy? {
+    guard advice.isPlan, advice.context.hasNamelessStraggler, advice.context.mayLeaderBeWell,
+      let steps = advice.commands.copyAnew(MemberOutlook(name: "", condition: .unknown))
+    else { return nil }
+    return Remedy(
+      code: code,
+      urgency: .now,
+      summary: "Rebuild the standby that cannot follow from the leader; the log does not name it.",
+      commands: steps,
+      risk: "Destroys that member's data directory, and with it writes that may exist nowhere else.",
+      preconditions: [
+        "check that another member is a running leader, and that this one does not stream (\(advice.commands.list))",
+        "copy its data directory aside, or decide that nobody needs the writes that exist only there",
+      ],
+      verify: ["\(advice.commands.list) shows the member \(advice.commands.streaming)"]
+    )
   }
 
   /// An upstream names the standbys that lack its WAL by their addresses or slots only.
@@ -76,9 +96,11 @@ enum ReinitMember: DataReplacement {
       } else if state.hasDamagedData {
         "its data is damaged"
       } else if member.condition == .diverged || state.codes.contains(.timelineSplit) {
-        "its data has diverged"
+        "\(member.name) has diverged"
       } else if state.codes.contains(.standbyAhead) {
         "it is ahead of \(advice.leaderName) on the same timeline"
+      } else if state.cannotFollow {
+        "it cannot follow with the data that it has"
       } else {
         "PostgreSQL does not start there"
       }

@@ -38,8 +38,10 @@ enum RestartMember: MemberRepair {
   /// The member that logged last may be gone, too, and a standby that starts without it would take over.
   private static func unprovenLeader(before others: [MemberOutlook], in advice: Advice) -> [Remedy] {
     guard advice.isPlan, advice.context.manager == .patroni, advice.context.mayLeaderBeGone,
-      !advice.context.isLeaderPromoting,
-      let leader = advice.commands.leader,
+      !advice.context.isLeaderPromoting, advice.context.stuckPromotion == nil,
+      let leader = advice.commands.leader, ![.cut, .shared].contains(leader.silence),
+      // A member that runs would have missed it.
+      leader.silence == .witnessed || !advice.context.members.contains(where: { $0.isAgentAlive && $0 != leader }),
       leader.runtime.isDocker, leader.runtime.container?.state == nil, !others.contains(leader),
       others.contains(where: \.condition.isStopped)
     else { return [] }

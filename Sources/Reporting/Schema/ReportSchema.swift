@@ -386,7 +386,8 @@ private let contract = """
     unrecognised_lines count
     gaps [gap]
     would_change text?: Which conclusion the missing part could change, and how to fetch it
-    command text?+: The command that fetches a missing log
+    command text?+: The command that fetches a missing or cut log
+    lacks text?+: What is missing from the log: its beginning, its end, or its routine lines (routine)
   gap: A silence in a log that should have had lines
     from instant
     to instant

@@ -17,6 +17,8 @@ struct Missing {
       main.map { $0.answer(.cause) ?? $0.answer(.trouble) != nil && !$0.incident.hasNewLeader }
       ?? (report.bearing != nil)
     let barely = report.coverage.filter(\.isBarelyRecognised).compactMap(\.source).distinct
+    // Whoever pastes a few lines knows that they are not all.
+    let cut = isPaste ? [] : report.coverage.filter { $0.lacks != nil }
     guard !isPaste || !isAnswered || main?.incident.status == .resolved else { return nil }
     let absent = report.coverage.filter { $0.source == nil }
     let isPresumed =
@@ -34,19 +36,39 @@ struct Missing {
         ? "the logs of all members" : nil,
       Self.names(halves).map { "PostgreSQL's log of \($0)" },
       main?.lacksClient == true ? "a client's log" : nil,
-      helps && main?.incident.rootCause.isTelling != true && report.findings.contains { $0.code == .truncatedLog }
+      helps && cut.isEmpty && main?.incident.rootCause.isTelling != true
+        && report.findings.contains { $0.code == .truncatedLog }
         ? "the minutes around these lines" : nil,
     ].compactMap(\.self)
     let asked = open.isEmpty && !unheard.isEmpty ? ["what the other members did"] : open
     let sentences = [
       asked.isEmpty ? nil : asked.joined(separator: "; ").capitalised + ".",
+      Self.sentence(on: cut),
       Self.names(barely).map { "Most lines of \($0) were not understood." },
       logs.isEmpty ? nil : "Add \(logs.prefix(2).joined(separator: ", and ")).",
     ].compactMap(\.self)
     guard !sentences.isEmpty else { return nil }
     answer = Answer(.missing, sentences.joined(separator: " "), style: .faint)
     let lost = absent.first { $0.member == main?.incident.oldPrimary }?.command
-    command = helps && !unheard.isEmpty ? lost ?? absent.lazy.compactMap(\.command).first : nil
+    let fetch = helps && !unheard.isEmpty ? lost ?? absent.lazy.compactMap(\.command).first : nil
+    command = cut.lazy.compactMap(\.command).first ?? fetch
+  }
+
+  /// Which logs are cut; nil if none is.
+  private static func sentence(on cut: [Coverage]) -> String? {
+    let clauses = MissingPart.allCases.compactMap { part -> String? in
+      let logs = cut.filter { $0.lacks == part }
+      guard let names = names(logs.compactMap { $0.member ?? $0.source }.distinct) else { return nil }
+      func time(_ instant: Instant?) -> Substring { instant?.timeOfDay.prefix(8) ?? "" }
+      let settings =
+        logs.contains { $0.member != nil } ? ", or Patroni's log.level or log.deduplicate_heartbeat_logs" : ""
+      return switch part {
+      case .beginning: "lines of \(names) before \(time(logs.compactMap(\.firstAt).min()))"
+      case .end: "lines of \(names) after \(time(logs.compactMap(\.lastAt).max()))"
+      case .routine: "routine lines of \(names) (a filter\(settings))"
+      }
+    }
+    return clauses.isEmpty ? nil : "The log lacks \(clauses.joined(separator: ", and "))."
   }
 
   private static func names(_ all: [String]) -> String? {

@@ -26,6 +26,8 @@ public struct DualPrimaryReader {
     func gravity(_ overlap: PrimaryOverlap) -> (Int, Double) {
       (overlap.isProven ? 1 : 0, overlap.window.seconds ?? .infinity)
     }
+    // A search for trouble finds promotions, but not the ends of primaries.
+    guard !observations.coverage.routine.isSearchResult else { return nil }
     return changes.flatMap(rivalries).compactMap(overlap).max { gravity($0) < gravity($1) }
   }
 
@@ -114,9 +116,12 @@ public struct DualPrimaryReader {
 
   /// Whether two members accepted writes at once; `excluded` needs the logs of both, with the end of the one before the
   /// beginning of the other.
-  public func verdict(on changes: [LeadershipChange], overlap: PrimaryOverlap?) -> DualPrimaryVerdict {
-    guard !changes.isEmpty else { return isAlone ? .excluded : .unknown }
+  public func verdict(on changes: [LeadershipChange], overlap: PrimaryOverlap?, during trouble: Window)
+    -> DualPrimaryVerdict
+  {
+    guard !changes.isEmpty else { return isAlone(during: trouble) ? .excluded : .unknown }
     if let overlap { return overlap.isProven ? .proven : .possible }
+    guard observations.coversAllHeard(during: trouble) else { return .unknown }
     let verdicts = changes.flatMap(rivalries).map(verdict)
     return [.possible, .unknown].first(where: verdicts.contains) ?? .excluded
   }
@@ -161,11 +166,12 @@ public struct DualPrimaryReader {
     return isLater ? nil : line
   }
 
-  /// Whether the logs of all members are present and at most one of them ever accepted writes.
-  private var isAlone: Bool {
+  /// Whether the logs of all members are present, and show that all but one never accepted writes.
+  private func isAlone(during trouble: Window) -> Bool {
     let members = observations.directory.members
+    let standbys = members.filter { observations.servers[$0]?.writableSpans.isEmpty != false }
     return members.count > 1 && members.allSatisfy { observations.directory.source(of: $0) != nil }
-      && members.count { observations.servers[$0]?.writableSpans.isEmpty == false } <= 1
+      && standbys.count >= members.count - 1 && standbys.allSatisfy { observations.covers($0, during: trouble) }
   }
 
   /// A line that shows the old primary still running as primary after the new one had become writable.
@@ -175,7 +181,9 @@ public struct DualPrimaryReader {
       if [.serverShutdownRequested, .leaderDemoting].contains(occurrence.kind) { return true }
       // A round that had begun before may still end with a leader's heartbeat.
       if occurrence.kind == .agentHeartbeat {
-        return occurrence.statedRole == .leader && occurrence.at > start + observations.timing.lateRound
+        let isSecond =
+          observations.agents[old]?.lastLead(in: Window(from: start, to: occurrence.at - Slack.tick)) != nil
+        return occurrence.statedRole == .leader && (isSecond || occurrence.at > start + observations.timing.lateRound)
       }
       // The end of a demotion shows a primary only if no line shows its beginning.
       if occurrence.kind == .leaderDemoted {

@@ -52,6 +52,10 @@ extension Observations {
     guard change.faultAt.seconds(since: renewed) <= pace.silence,
       !occurrences.contains(.dcsLeaderElected, in: span)
     else { return nil }
+    // Only the successor's own rounds show that it was waiting for the lock all that time.
+    let successor = change.newPrimary
+    let isWatched = agents[successor]?.logsRounds == true && covers(successor, during: span)
+    guard isWatched || !isHeard(successor) || free <= renewed + timing.ttl + timing.lateRound else { return nil }
     // A successor that stood still may have found the lock free long after it had expired.
     if !directory.isMixed(change.newPrimary),
       let pause = agents[change.newPrimary]?.silence(reaching: free - pace.round - Slack.peer),

@@ -93,14 +93,14 @@ extension Observations {
     return recent.last { $0.isPanic || $0.kind == .serverReady }.flatMap { $0.isPanic ? $0 : nil }
   }
 
-  /// The signs without those of earlier trouble: after it the server started, fed a standby or was marked UP, and then
+  /// The signs without those of earlier trouble: after it the server started, fed a standby, was marked UP or took a write, and then
   /// all was quiet.
   fileprivate func sinceLastWork(_ signs: [Occurrence], of member: String, in window: Window) -> [Occurrence] {
     let work =
       occurrences.of(.serverReady, member: member, in: window)
       + occurrences.of(.replicationStreaming, in: window).filter { $0.member != member && !$0.isSaidByUpstream }
       + proxies.transitions.within(window).filter { $0.isUp && proxies.isForWrites($0, to: member) }.map(\.by)
-    let lasting = work.filter { line in
+    let lasting = (work + clients.writesSucceeded.within(window)).filter { line in
       signs.after(index: line.index).first.map { $0.at.seconds(since: line.at) >= Horizon.calm } ?? false
     }
     return lasting.map(\.index).max().map { Array(signs.after(index: $0)) } ?? signs

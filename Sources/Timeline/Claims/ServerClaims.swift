@@ -61,6 +61,7 @@ extension Claim<ServerState> {
     case .recoveryCompleted: Claim(bearsOut: alive, announces: .primary)
     // Only a running standby replicates, even if the lines of its start are missing.
     case .replicationStreaming: found(.recovery, over: [.down])
+    case .timelineDiverged where line.event.cannotFollow: found(.recovery, over: [.primary])
     case .replicationBroken, .replicationConnectFailed:
       line.role == .server ? found(.recovery, over: [.down], lag: lastWords) : nil
     default: nil

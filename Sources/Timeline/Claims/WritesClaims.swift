@@ -26,7 +26,8 @@ extension Observations {
       return nil
     }
     let open = clients.outages.of(.write, overlapping: Window(from: lastAt, to: nil))
-    return clients.isByShape(bad) && open.allSatisfy(\.isBeforeFirstUse) ? nil : StateSpan(.fail, .shown, since: bad)
+    return (clients.isByShape(bad) || clients.isThinned) && open.allSatisfy(\.isBeforeFirstUse)
+      ? nil : StateSpan(.fail, .shown, since: bad)
   }
 
   /// Writes on the old primary prove nothing about the new one, nor does a client that has fallen silent.
@@ -97,7 +98,7 @@ extension Observations {
         ? last.meaning(Writes.fail, .presumed(.links)) : nil
     }
     let ended = term.ended.map { StateSpan(Writes.fail, .presumed(.links), since: $0) }
-    return [down, ended].compactMap(\.self).max { $0.from < $1.from }
+    return [down, ended].compactMap(\.self).filter { !mayHaveEndedUnseen(since: $0.from) }.max { $0.from < $1.from }
   }
 
   /// Whether the log ends as a promotion begins, and no line shows that a primary was lost before it.
@@ -136,7 +137,7 @@ extension Observations {
       outage.member == member && outage.window.to == nil
         && !occurrences.contains(.dcsFailsafe, .leaderKept, member: member, in: outage.window)
     }
-    return lastAt.seconds(since: last.at) <= patience && !isCutOff && isAnswering && !isOverdue(member)
+    return lastAt.seconds(since: last.at) <= patience && !isCutOff && isAnswering && !hasFallenSilent(member)
   }
 
   /// A new primary has left recovery if a standby streams from it, or has read its new timeline.

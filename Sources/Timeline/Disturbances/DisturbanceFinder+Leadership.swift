@@ -9,7 +9,10 @@ extension DisturbanceFinder {
     let spans = observations.servers[change.newPrimary]?.writableSpans ?? []
     // Its own heartbeat may come before the first line in which others name it.
     let isAtWork = spans.last(upTo: change.acquiredAt).map { $0.to == nil && failure == nil } ?? false
-    let writable = spans.within(after).first?.from ?? (isAtWork ? change.acquiredAt : nil)
+    let isBeforeItsLog =
+      observations.lateStart(of: change.newPrimary).map { $0 > change.acquiredAt + Slack.report } ?? false
+    let writable =
+      isBeforeItsLog ? change.acquiredAt : spans.within(after).first?.from ?? (isAtWork ? change.acquiredAt : nil)
     // A member that reads the new timeline from the new primary, or streams from it, proves the promotion.
     let proofs: [EventKind] = [.timelineOfLeader, .replicationStreaming]
     let since = max(change.acquiredAt, observations.stillPromoting(change.newPrimary) ?? change.acquiredAt)
@@ -62,7 +65,11 @@ extension DisturbanceFinder {
         history.writableSpans.first.map({ $0.from >= lock.at }) ?? true
       else { return nil }
       let back = history.writableSpans.first?.from
-      return Disturbance(.primaryInterruption, of: member, in: Window(from: observations.firstAt, to: back), by: [lock])
+      // Without its rounds, nothing shows that it had not been at work until shortly before.
+      let heard = observations.lateStart(of: member) ?? observations.firstAt
+      let isWatched = observations.agents[member]?.logsRounds == true
+      let from = isWatched ? min(heard, lock.at) : max(heard, lock.at - observations.timing.round)
+      return Disturbance(.primaryInterruption, of: member, in: Window(from: from, to: back), by: [lock])
     }
     guard let last = leadership.terms.last else { return anew }
     if let down = leaderFoundDown(last) { return anew + [down] }
@@ -153,8 +160,9 @@ extension DisturbanceFinder {
     // A pooler's lost connection alone can have many reasons, so others have to miss the leader as well.
     let missed = loss.evidence.filter { $0.kind != .poolerServerClosed }
     let seen = observations.lastSeen(term.member) ?? last.at
+    let isWitnessed = observations.silence(of: term.member)?.meaning ?? .witnessed == .witnessed
     guard observations.serverState(of: term.member, at: observations.lastAt).isWritable,
-      observations.isMissedByAll(term) || observations.lastAt.seconds(since: max(last.at, seen)) > agent.pace.silence,
+      observations.isMissedByAll(term) || isWitnessed && observations.lastAt > max(last.at, seen) + agent.pace.silence,
       missed.contains(where: { $0.at > max(last.at, seen) - Slack.stamp })
     else { return [] }
     return [Disturbance(.primaryInterruption, of: term.member, in: Window(from: loss.at, to: nil), by: loss.evidence)]

@@ -53,7 +53,7 @@ extension ReplicaTrouble {
 
   /// A replica that stopped logging for good, and that its leader or a proxy misses.
   var silences: [Disturbance] {
-    guard observations.isSilent(member), let last = observations.agents[member]?.signs.last,
+    guard observations.isLost(member), let last = observations.agents[member]?.signs.last,
       !isLeader(at: last.at), observations.serverState(of: member, at: last.at) == .recovery
     else { return [] }
     // Who misses it later may miss one whose log ended earlier.

@@ -28,9 +28,9 @@ public struct Timing: Sendable {
   /// Recovery counts as stuck after this time without progress, in seconds.
   public static let longestRecovery = 300.0
 
-  init(_ occurrences: Occurrences, configured: ConfiguredCluster = ConfiguredCluster()) {
+  init(_ occurrences: Occurrences, routine: RoutineLines, configured: ConfiguredCluster) {
     func stated(_ trait: Trait) -> Double? { occurrences.stated(trait).map { Double($0.value) } }
-    rhythms = occurrences.members.reduce(into: [:]) {
+    rhythms = occurrences.members.filter { !routine.withoutRounds.contains($0) }.reduce(into: [:]) {
       $0[$1] = Self.rhythm(of: occurrences.of(.agentHeartbeat, member: $1))
     }
     let (rhythm, written) = (rhythms.values.min(), configured.seconds(of: "loop_wait") ?? PatroniDefaults.loopWait)

@@ -25,7 +25,7 @@ struct ClusterReader {
 
   private var primaryAtEnd: String? {
     guard let term = observations.leadership.terms.last, let member = Unnamed.name(term.member),
-      !observations.isSilent(member)
+      !observations.isLongUnseen(member)
     else { return nil }
     guard let history = observations.servers[member], history.hasServerLog else {
       guard term.ended == nil, observations.end(of: member).state != .stopped else { return nil }

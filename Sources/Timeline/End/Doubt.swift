@@ -51,6 +51,18 @@ extension Observations {
     }
   }
 
+  /// Whether others have missed this member since it last logged anything: a standby that follows it, its primary, or a
+  /// candidate that asked it.
+  public func isMissed(_ member: String) -> Bool {
+    let own = occurrences.last(of: member) { $0.role == .agent || $0.role == .server }?.index ?? -1
+    let complaints = occurrences.of(.replicationSenderStopped, .candidatePeerUnreachable).after(index: own)
+    if complaints.contains(where: { $0.member != member && isAbout($0, member) }) { return true }
+    return directory.members.contains { other in
+      let last = occurrences.last(.replicationStreaming, .replicationBroken, .replicationConnectFailed, member: other)
+      return other != member && last.map { $0.kind != .replicationStreaming && $0.index > own } ?? false
+    }
+  }
+
   /// The lines in which servers refuse writes because their transaction IDs are used up.
   var wraparounds: [Occurrence] { occurrences.of(.faultOther).filter { $0.reason == .wraparound } }
 

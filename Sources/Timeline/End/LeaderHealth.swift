@@ -13,6 +13,9 @@ public struct LeaderHealth {
   /// Whether it still holds the lock at the end of the log, even if another member is a primary, too.
   public let holdsLock: Bool
 
+  /// Whether lines show that nobody leads, or that the leader is no safe source of a copy; silence does not.
+  public let isInTrouble: Bool
+
   public init(observations: Observations) {
     let evidence = observations.leadership.terms.last.map { LeaderEvidence(term: $0, observations: observations) }
     let isDoubted =
@@ -20,6 +23,8 @@ public struct LeaderHealth {
       || evidence.map { $0.hasGivenUp || $0.isDamaged } ?? false
     holdsLock = evidence.map { !$0.hasGivenUp && ($0.isSeenWell || $0.isFollowed) } ?? false
     isShown = !isDoubted && holdsLock
+    isInTrouble =
+      isDoubted || evidence?.isOut == true || observations.isLockFree || observations.listing?.lacksLeader == true
     isReported = isShown || !isDoubted && (evidence?.isNamed == true || Self.hasAnswered(observations))
   }
 
@@ -65,6 +70,19 @@ private struct LeaderEvidence {
       member: member
     )
     return ends.contains { $0.index > sign.index }
+  }
+
+  /// Whether its server is shown not to be a primary, or others miss it.
+  var isOut: Bool {
+    let state = observations.servers[member]?.finalState ?? .unknown
+    let attempt = occurrences.last(
+      .replicationConnectFailed,
+      .replicationStreaming,
+      .replicationWALMissing,
+      .timelineDiverged
+    )
+    return [.down, .starting, .stopping, .resetting].contains(state) || observations.stuckPromotion != nil
+      || observations.silence(of: member)?.meaning == .witnessed || attempt?.kind == .replicationConnectFailed
   }
 
   /// Whether its data or its disk has a problem near the end of the log.

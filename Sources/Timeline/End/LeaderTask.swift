@@ -34,6 +34,23 @@ extension Observations {
     return occurrences.last(.leaderRenewed, .agentHeartbeat, member: member, in: later)?.at
   }
 
+  /// The leader, if it runs and its lines or refused writes show that its promotion takes long and has not ended.
+  package var stuckPromotion: String? {
+    guard let term = leadership.terms.last, term.ended == nil, !term.isStandbyLeader,
+      silence(of: term.member)?.meaning != .witnessed,
+      let span = servers[term.member]?.spans.last, span.state == .promoting || abandonedWait != nil
+    else { return nil }
+    // Waiting out one attempt of the WAL receiver is usual.
+    let late = Window(from: span.from + PatroniDefaults.lateRound, to: nil)
+    guard !occurrences.contains(.clientWriteSucceeded, in: late), !mayHaveEndedUnseen(since: span.from) else {
+      return nil
+    }
+    let isRefusing =
+      occurrences.contains(.serverRefusedWrite, member: term.member, in: late)
+      || occurrences.last(.clientWriteFailed, in: late)?.reason == .readOnly
+    return isRefusing || stillPromoting(term.member) != nil || abandonedWait != nil ? term.member : nil
+  }
+
   /// The last line in which Patroni waits for the leader's promotion, if it then gave up waiting and nothing shows the end.
   ///
   /// It waits for one round and wakes up early if the promotion ends; after that it logs the usual heartbeat in any case.

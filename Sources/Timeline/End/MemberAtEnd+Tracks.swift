@@ -44,21 +44,25 @@ extension MemberAtEnd {
     if !isLeader, !observations.isHeard(member), let loss = lossOfHost {
       return StateSpan(.unresponsive, .presumed(.others), since: loss)
     }
-    let silence =
-      observations.isSilent(member)
-      ? presumed(.unresponsive, observations.endsEarly(member) ? .outdated : .silence) : nil
+    let silence = observations.isLost(member) ? presumed(.unresponsive, .silence) : nil
     guard let span = history?.spans.last, span.state != .unknown else {
       if hasGivenUp { return presumed(.down, .outdated) }
       return silence ?? (isReplicating ? presumed(.standby, .outdated) : nil)
     }
+    if span.began?.role != .runtime, observations.mayHaveEndedUnseen(since: span.latest?.at ?? span.from) { return nil }
     switch span.state {
     case .down, .unknown:
+      if span.began?.role == .runtime, isHeard(after: span.from) { return presumed(.standby, .outdated) }
       return observations.leads(member, after: span.from)
         ? presumed(.primary, .others) : span.meaning(.down, .presumed(.lastLine))
     case .starting, .resetting, .stopping:
       return silence == nil
         ? presumed(span.state == .stopping ? .stopping : .starting, .lastLine) : presumed(.down, .outdated)
     case .primary where !isLeader && term?.isStandbyLeader != true:
+      // A former primary that has lived on beyond its log may long be a standby.
+      if observations.silence(of: member)?.meaning == .cut || observations.coverage.routine.isSearchResult {
+        return nil
+      }
       guard outlivesItsTerm else { return silence ?? presumed(.unresponsive, .outdated) }
       return presumed(.primary, silence != nil || isOutdated(span) ? .outdated : .lastLine)
     case .primary, .recovery, .promoting:
@@ -74,11 +78,8 @@ extension MemberAtEnd {
       return true
     }
     guard let agent = observations.agents[member], agent.isRegular, let lastLine else { return false }
-    if observations.coverage.silence(after: lastLine) > agent.pace.expiry,
-      !observations.leads(member, after: lastLine.at) || observations.isMissed(member)
-    {
-      return true
-    }
+    let isUnheard = observations.lastAt > lastLine.at + agent.pace.expiry
+    if observations.isLongUnseen(member) || isUnheard && observations.hasFallenSilent(member) { return true }
     // An agent that is heard again after a silence may have been started without its server.
     return history?.hasServerLog == true && agent.track.shown.last?.from ?? seen > seen
   }
@@ -89,14 +90,14 @@ extension MemberAtEnd {
     let isFormer = observations.leadership.terms.dropLast().last?.member == member
     // Its server may log until the next heartbeat is due.
     let late = isFormer ? term.lateBeat?.advanced(bySeconds: observations.timing.round) : nil
-    return lastLine?.at.seconds(since: late ?? term.from) ?? 0 > Slack.step && !observations.isSilent(member)
+    return lastLine?.at.seconds(since: late ?? term.from) ?? 0 > Slack.step && !observations.isLongUnseen(member)
       || observations.isLeftRunning(member, at: term.from)
   }
 
   /// Only a server in recovery asks another one for WAL.
   private var isReplicating: Bool {
     let last = occurrences.of(.replicationStreaming, .replicationWALMissing, .timelineDiverged, member: member).last
-    return last.map { $0.statedRole != .upstream && $0.role == .server } ?? false
+    return last.map { $0.statedRole != .upstream && $0.role == .server || $0.event.cannotFollow } ?? false
   }
 
   // MARK: - Start
@@ -157,16 +158,16 @@ extension MemberAtEnd {
   }
 
   /// The line in which the server reports that it cannot follow, if no rewind, copy or lasting stream came after that.
-  private var divergence: Occurrence? {
-    let relevant: Set<Reason> = [.forkedBefore, .minRecovery, .notChild, .notInHistory, .behind]
+  var divergence: Occurrence? {
     let reported = occurrences.of(.timelineDiverged, .rewindFailed, .rewindImpossible, member: member).last { line in
       switch line.kind {
-      case .timelineDiverged: relevant.contains(line.reason ?? .other) && !observations.isOvercome(line)
+      case .timelineDiverged: line.reason != .agent && !observations.isOvercome(line)
       case .rewindImpossible: line.isRewindRuledOut
       default: true
       }
     }
-    guard let reported else { return nil }
+    guard let reported, !observations.mayHaveEndedUnseen(since: reported.at) else { return nil }
+    if let row, row.index > reported.index, row.statedRole == .leader, row.state == .running { return nil }
     let healed = occurrences.last(.rewindSucceeded, .cloneSucceeded, member: member)
     let stream = observations.replication[member]?.lastingStream(after: reported.at)
     return (healed?.index ?? -1) < reported.index && stream == nil ? reported : nil
@@ -177,7 +178,9 @@ extension MemberAtEnd {
   var agent: StateSpan<MemberEnd.Agent>? {
     guard listed == nil, let own = observations.agents[member] else { return nil }
     let exit = occurrences.of(.runtimeExited, .agentStopping, member: member).last { !$0.isAgentKilled }
-    if let exit, own.signs.last(where: { $0.kind != .agentStopping })?.index ?? -1 < exit.index {
+    if let exit, own.signs.last(where: { $0.kind != .agentStopping })?.index ?? -1 < exit.index,
+      exit.kind == .agentStopping || exit.isOfAgentUnit || !isHeard(after: exit.at)
+    {
       return StateSpan(.stopped, .presumed(.lastLine), since: exit)
     }
     if let kill = observations.lastingKill(of: member) {
@@ -186,27 +189,12 @@ extension MemberAtEnd {
     guard let last = own.signs.last else { return nil }
     if hasGivenUp, history?.finalState == .unknown { return StateSpan(.stopped, .presumed(.lastLine), since: last) }
     if let round = observations.failingRounds(of: member) { return StateSpan(.failing, .shown, since: round) }
-    // The server may go on logging beside a frozen agent.
-    let isSilent =
-      observations.isOverdue(member) || isDropped
-      || own.pace.isObserved && observations.coverage.silence(after: last) > own.pace.expiry
-    return isSilent && !observations.leads(member, after: last.at + own.pace.expiry)
-      ? StateSpan(.silent, .presumed(.silence), since: last) : nil
+    return observations.hasFallenSilent(member) ? StateSpan(.silent, .presumed(.silence), since: last) : nil
   }
 
-  /// Whether its primary lost a stream after its last line, which a standby that lives would have logged at once.
-  private var isDropped: Bool {
-    guard !isLeader, let lastLine,
-      let loss = occurrences.of(.replicationSenderStopped).after(index: lastLine.index).first,
-      loss.member == term?.member, observations.isAbout(loss, member)
-    else { return false }
-    let delay = loss.at.seconds(since: lastLine.at)
-    if history?.hasServerLog == true, observations.coverage.silence(after: lastLine) > delay + Slack.step {
-      return true
-    }
-    // A file of its own may have been copied earlier, but hardly in the very round in which the stream ended.
-    guard let pace = observations.agents[member]?.pace, pace.isObserved else { return false }
-    return delay < pace.overdue && observations.lastAt.seconds(since: lastLine.at) > pace.silence
+  /// Whether it has logged since its container ended, and so runs again although the lines of its start are missing.
+  private func isHeard(after exit: Instant) -> Bool {
+    lastLine.map { $0.hasTime && $0.event.cannotFollow && $0.at > exit + RuntimeTime.stopGrace } ?? false
   }
 
   /// Whether the agent's last line is the reason for its exit.

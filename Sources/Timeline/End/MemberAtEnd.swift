@@ -18,6 +18,15 @@ public struct MemberAtEnd {
       && observations.replication[member]?.lastingStream(after: full.at) == nil
   }
 
+  /// Whether its last word is that it has left the leader's history or lacks WAL; a newer timeline may be the right one.
+  package var cannotFollow: Bool {
+    if let divergence { return divergence.reason != .behind }
+    let last = occurrences.last(.replicationWALMissing, .serverReady, .cloneStarted, .cloneSucceeded, member: member)
+    guard let last, last.event.cannotFollow, !observations.isOvercome(last) else { return false }
+    return observations.replication[member]?.lastingStream(after: last.at + Slack.tick) == nil
+      && !observations.mayHaveEndedUnseen(since: last.at)
+  }
+
   public var isStreamRefused: Bool { !streamRefusals.isEmpty }
 
   /// Patroni creates a missing slot within two rounds.

@@ -66,7 +66,7 @@ extension Observations {
   }
 
   private func lastWord(of leader: String) -> EndState.Doubt? {
-    if isOverdue(leader), let last = agents[leader]?.signs.last {
+    if hasFallenSilent(leader), let last = agents[leader]?.signs.last {
       let lack = last.marks(.lockRead) ? "not ended the round that it began at" : "logged nothing since"
       return .silence("\(agentName) on \(leader) has \(lack) \(last.at.timeOfDay)")
     }
@@ -89,7 +89,7 @@ extension Observations {
         "see " + (line.at.isDated ? "the line of \(leader) at \(line.at.timeOfDay)" : "line \(line.lineNumber)")
       )
     }
-    guard endsEarly(leader), let end = lastLine(of: leader) else { return nil }
+    guard let end = earlyEnd(of: leader) else { return nil }
     return .silence("the log of \(leader), the leader, ends at \(end.timeOfDay)")
   }
 }

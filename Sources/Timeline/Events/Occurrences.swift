@@ -10,7 +10,8 @@ struct Occurrences: Sendable {
     let others = NeighbourServer(in: events, directory: directory).lines
     let own = others.isEmpty ? events : events.indices.filter { !others.contains($0) }.map { events[$0] }
     let events = Self.withConsumersToldApart(Self.withoutBlindHeartbeats(Self.withCaughtErrors(own)))
-    let members = events.indices.map { events[$0].event.role.isOnNode ? directory.member(on: events[$0].event) : nil }
+    let byPlace = events.indices.map { events[$0].event.role.isOnNode ? directory.member(on: events[$0].event) : nil }
+    let members = StandbyLines(events, members: byPlace, directory: directory).members
     let log = OccurrenceLog(events, members: members)
     var every = OccurrenceIndex()
     var ofMember: [String: OccurrenceIndex] = [:]

@@ -13,7 +13,7 @@ public struct Departure: Sendable {
   public init?(in chronology: Chronology, sources: [Source]) {
     let events = chronology.events
     guard events.indices.contains(where: { events[$0].event.statedRole == .standbyLeader }) else { return nil }
-    let contents = SourceContent.all(in: events, sources: sources.count)
+    let contents = SourceContent.all(in: events, sources: sources)
     let directory = MemberDirectory(events: events, contents: contents, sources: sources, configured: [])
     let occurrences = Occurrences(events, directory: directory)
     let beats = occurrences.of(.agentHeartbeat)

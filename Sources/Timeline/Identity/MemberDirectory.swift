@@ -59,6 +59,18 @@ public struct MemberDirectory: Sendable {
     }
   }
 
+  /// Whether only a heading such as "On the standby:" names a member, so that no tool knows it by that name.
+  package func isNamedByRole(_ member: String) -> Bool {
+    ["standby", "replica", "secondary", "slave", "follower"].contains(member)
+      && source(of: member).flatMap { sources[$0] }?.framing == .plain
+  }
+
+  /// Whether only its place among other lines suggests who wrote a line.
+  func isWriterGuessed(of event: Event) -> Bool {
+    sources[event.source]?.isNamedByPrefix == false && shared[event.source]?.isMixed != true
+      || event.stamp == nil && member(on: event) == nil
+  }
+
   /// Parts of the names of units whose end may be that of a server or of its agent.
   private static let serverUnits = [
     "patroni", "postgres", "pgsql", "pg-", "pg1", "-main", "edb-as", "spilo", "repmgr", "autofailover", "docker",
@@ -141,6 +153,14 @@ extension MemberDirectory {
       for member in known.subtracting(contents.flatMap(\.names)) {
         let name = MemberPlace.renamed(sources[model].name, from: contents[model].name, to: member)
         if let name, ownerOfName[name] == nil, !known.contains(name) { ownerOfName[name] = member }
+      }
+    }
+    // If no agent prints its own name, `shop-db1` is the container of the db1 that the others ask.
+    for member in contents.allSatisfy(\.names.isEmpty) && known.count < Self.most ? known : [] {
+      let names = sources.indices.filter { contents[$0].isAgents && ("-" + sources[$0].name).hasSuffix("-" + member) }
+        .map { sources[$0].name }
+      if let name = names.distinct.only, !known.contains(name), member.count > ownerOfName[name]?.count ?? 0 {
+        ownerOfName[name] = member
       }
     }
     for (index, source) in sources.enumerated() where contents[index].names.isEmpty && contents[index].isServers {

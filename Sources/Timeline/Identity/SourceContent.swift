@@ -18,20 +18,27 @@ struct SourceContent {
   private(set) var hasPooler = false
   private var hasServersTime = false
   private var hasFailedStart = false
+  private var cannotFollow = false
   private var isOperated = false
   /// Whether its server keeps the cluster's state and is no member, such as the monitor of pg_auto_failover.
   private var isStore = false
   private var serverLines = 0
 
-  /// The contents of each source; there are at least `count`.
-  static func all(in events: [TimedEvent], sources count: Int) -> [SourceContent] {
-    var all = Array(repeating: SourceContent(), count: count)
+  /// The contents of each source.
+  static func all(in events: [TimedEvent], sources: [Source]) -> [SourceContent] {
+    var all = Array(repeating: SourceContent(), count: sources.count)
     for index in events.indices {
       let (source, kind, role) = (events[index].event.source.index, events[index].event.kind, events[index].event.role)
       while all.count <= source { all.append(SourceContent()) }
       // Most lines are a client's, and copying one costs a cache miss.
       guard source >= 0, role != .client || !all[source].isClients || kind == .dcsMemberChanged else { continue }
       all[source].add(events[index].event)
+    }
+    // Among lines with names, a quoted message is a member's log only behind its name; else the others tell whose it is.
+    let named = Set(sources.filter(\.isNamedByPrefix).map(\.input))
+    for index in sources.indices
+    where all[index].cannotFollow && !all[index].isAgents && named.contains(sources[index].input) {
+      (all[index].hasServersTime, all[index].serverLines) = (sources[index].isNamedByPrefix, 0)
     }
     return all
   }
@@ -68,6 +75,7 @@ struct SourceContent {
   private mutating func addServerLine(_ event: Event) {
     if hasServersTime { return }
     serverLines += 1
+    cannotFollow = cannotFollow || event.cannotFollow
     hasServersTime = event.isRecord
     hasFailedStart = hasFailedStart || event.kind == .agentStartFailed
   }

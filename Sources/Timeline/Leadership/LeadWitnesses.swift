@@ -9,10 +9,11 @@ struct LeadWitnesses {
   let proxies: ProxyHistory
   let clocks: [SourceClock]
   let timing: Timing
+  let routine: RoutineLines
   /// From the first to the last line of each agent, unless it logs only warnings, which do not show who leads.
   let logged: [String: ClosedRange<Instant>]
-  /// Whether there are only lines of a proxy, whose health checks show the roles.
-  let isProxyAlone: Bool
+  /// The time in which there are only lines of a proxy, whose health checks show the roles; nil if there is none.
+  let proxyAlone: Window?
   /// False for listings of several clusters, and for those of Citus, which have a leader for each group.
   let listsOneGroup: Bool
 
@@ -26,7 +27,8 @@ struct LeadWitnesses {
     _ directory: MemberDirectory,
     _ proxies: ProxyHistory,
     _ clocks: [SourceClock],
-    _ timing: Timing
+    _ timing: Timing,
+    _ routine: RoutineLines
   ) {
     (self.occurrences, self.directory, self.proxies, self.clocks, self.timing) = (
       occurrences, directory, proxies, clocks, timing
@@ -36,9 +38,11 @@ struct LeadWitnesses {
       guard signs.contains(where: \.isVerbose), let first = signs.first, let last = signs.last else { return }
       logged[member] = first.at...max(first.at, last.at)
     }
-    isProxyAlone =
-      directory.members.allSatisfy { directory.source(of: $0) == nil }
-      && occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0.shows(.checkDenied) }
+    self.routine = routine
+    let checksRoles = occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0.shows(.checkDenied) }
+    let heard = occurrences.all.first { $0.isWrittenByMember && $0.member != nil }?.at
+    let isLate = heard.map { $0 > (proxies.transitions.first?.at ?? $0) + timing.slowRound } ?? true
+    proxyAlone = checksRoles && isLate ? Window(from: Window.always.from, to: heard) : nil
     let leaders = occurrences.of(.clusterMemberListed).count { $0.statedRole == .leader }
     listsOneGroup = leaders <= max(1, occurrences.of(.clusterListed).count) && occurrences.listsOneCluster
   }
@@ -47,7 +51,7 @@ struct LeadWitnesses {
 
   /// Whether the member's own agent would tell at that time that it leads; its later file may be missing.
   func isLogging(_ member: String, at instant: Instant) -> Bool {
-    logged[member].map { instant >= $0.lowerBound - Self.absence && instant <= $0.upperBound + Self.absence } ?? false
+    logged[member].map { instant >= $0.lowerBound - Self.race && instant <= $0.upperBound + Self.absence } ?? false
   }
 
   /// Whether its own agent tells a moment later that the member has taken the lock.
@@ -62,6 +66,20 @@ struct LeadWitnesses {
     return occurrences.of(.agentHeartbeat, member: member, in: recent).last {
       $0.index < line.index && $0.isLeadersBeat
     }
+  }
+
+  /// Whether a leader has a heartbeat in the round after another member's, so that it has not lost the lock to that one.
+  func goesOnLeading(_ member: String, after line: Occurrence) -> Bool {
+    let next = Window(from: line.at + Slack.burst, to: line.at + timing.slowRound)
+    return occurrences.last(
+      .agentHeartbeat,
+      .leaderDemoting,
+      .leaderDemoted,
+      .leaderAcquired,
+      member: member,
+      in: next
+    )?.isLeadersBeat == true
+      && !occurrences.contains(.leaderAcquired, member: member, in: next)
   }
 
   /// Whether standbys go on naming a leader without a log, beside another one that has never followed it.

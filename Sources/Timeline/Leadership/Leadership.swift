@@ -44,6 +44,8 @@ extension LeadWitnesses {
     guard first.beginning == .found else { return (member, first) }
     // A leader whose own log does not show it taking the lock has been the leader all the time.
     if race != nil, member == Unnamed.formerPrimary, first.began?.isLeadersBeat == true { return nil }
+    // A leader asks the others, too, before a switchover.
+    if let race, race.member == first.member, first.ended?.reason == .request, sign == race { return nil }
     if race != nil, let lost = lostRace(after: nil, upTo: first.began?.at, against: member) {
       (first.beginning, first.from, first.began) = (.acquired, lost.at, lost)
     } else {
@@ -101,7 +103,12 @@ extension LeadWitnesses {
     let started = occurrences.of(.serverReady).before(index: line.index).compactMap(\.member).filter {
       !hasReplicated($0, before: line)
     }
-    let listed = occurrences.of(.clusterMemberListed).compactMap(\.member)
+    // One that turns to the new timeline at once, without a start, was a standby.
+    let atOnce = Window(from: line.at, to: line.at + Slack.step)
+    let listed = occurrences.of(.clusterMemberListed).compactMap(\.member).distinct.filter { member in
+      occurrences.first(.replicationStreaming, member: member, in: atOnce).map { hasStarted(member, before: $0) }
+        ?? true
+    }
     return [crashed, started, listed].firstNonNil { $0.distinct.filter { $0 != line.member }.only }
       ?? Unnamed.formerPrimary
   }
@@ -118,6 +125,14 @@ extension LeadWitnesses {
   /// The line that shows a member without a name taking over from the last leader.
   fileprivate func succession(of term: LeaderTerm, lastNamedBy naming: Occurrence?) -> Occurrence? {
     if let race = lostRace(after: naming, upTo: nil, against: term.member), term.isSettled(at: race.at) { return race }
+    // A member that tries to follow somebody, long after its lock was last seen, has been replaced.
+    let expired = Window(from: (naming?.at ?? term.from) + timing.ttl, to: nil)
+    let follows = Sign(.timelineDiverged) { $0.event.cannotFollow }
+    if !term.isStandbyLeader, naming != nil, let line = occurrences.first(follows, member: term.member, in: expired),
+      !occurrences.contains(.agentLockOwner, .leaderRenewed, .candidateRefused, .serverReady, in: expired)
+    {
+      return line
+    }
     // A leader that steps down on request does so for another member, unless it keeps the lock, or that stays free.
     guard let step = term.ended, step.reason == .request else { return nil }
     let last = occurrences.last(.leaderRenewed, .leaderReleased, .leaderDemoted, .serverShutDown, member: term.member)

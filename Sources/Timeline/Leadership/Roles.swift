@@ -45,6 +45,13 @@ extension Observations {
     }.first ?? restoredPrimary
   }
 
+  /// The members that call themselves the leader in their last rounds, each before and after one of another's.
+  package var rivalLeaders: [String] {
+    let lately = Window(from: lastAt - timing.ttl, to: nil)
+    let turns = occurrences.of(.agentHeartbeat, in: lately).filter { $0.statedRole == .leader }.compactMap(\.member)
+    return zip(turns, turns.dropFirst()).count { $0 != $1 } >= 3 ? turns.distinct : []
+  }
+
   /// A server outside the cluster that accepts writes at the end of the log, as a clause.
   var restoredPrimary: String? {
     guard let leader = Unnamed.name(leadership.terms.last?.member) else { return nil }

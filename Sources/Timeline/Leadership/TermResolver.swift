@@ -10,6 +10,8 @@ struct TermResolver {
   private(set) var lastNaming: Occurrence?
   /// The last UP or DOWN of each server in each of a proxy's write backends.
   private var checks: [String: [String: Occurrence]] = [:]
+  /// A member that claims the lock beside the leader of the term with this number.
+  private var rivalry: (member: String, term: Int)?
   private let witnesses: LeadWitnesses
   private let start: Instant
 
@@ -71,6 +73,12 @@ struct TermResolver {
     let isGone = last.ended != nil || witnesses.recentBeat(of: last.member, before: line) == nil
     if isOwn {
       if witnesses.isFollowedOn(last.member, beside: member, after: line) { return }
+      if witnesses.goesOnLeading(last.member, after: line) { rivalry = (member, terms.count) }
+      if rivalry?.member == member, rivalry?.term == terms.count,
+        !isGone || witnesses.goesOnLeading(last.member, after: line)
+      {
+        return
+      }
       // One that never paused has not lost the lock in its own DCS, and leads beside the other; one that is back has overwritten it.
       let isBack = last.began != nil && terms.contains { $0.member == member }
       let hasPaused = witnesses.recentBeat(of: member, before: line) == nil
@@ -79,7 +87,8 @@ struct TermResolver {
       begin(member, .implied, by: passedCheck(of: member, replacing: last, before: line) ?? line)
     } else if let log = witnesses.logged[member], line.at > log.upperBound + LeadWitnesses.race {
       // Just after a change, a third member with a fast clock may still seem to name the leader before.
-      if line.member == last.member || isGone && line.at > last.from + ttl { begin(member, .implied, by: line) }
+      let isMissing = isGone && (last.ended != nil || !witnesses.routine.withoutRounds.contains(last.member))
+      if line.member == last.member || isMissing && line.at > last.from + ttl { begin(member, .implied, by: line) }
     }
   }
 
@@ -153,7 +162,7 @@ struct TermResolver {
   private mutating func check(_ member: String, by line: Occurrence) {
     guard let backend = line[.backend], !witnesses.proxies.readBackends.contains(backend) else { return }
     checks[backend, default: [:]][member] = line
-    guard witnesses.isProxyAlone else {
+    guard witnesses.proxyAlone?.contains(line.at) == true else {
       // The new primary may pass its check before the old one fails it.
       guard let last = terms.last, let end = witnesses.logged.values.map(\.upperBound).max(), end < line.at,
         line.integer(.active) == 1, checks[backend]?[last.member]?.kind == .proxyServerDown,
@@ -168,14 +177,17 @@ struct TermResolver {
       return
     }
     if line.kind == .proxyServerDown {
-      if terms.isEmpty, !witnesses.followsProxyStart(line), line.integer(.active) == 0 {
+      // Several servers that fail their checks at once were only taken for UP by a proxy that had just started.
+      let isFirstRound = checks[backend]?.values.contains { $0 != line && $0.at > line.at - Slack.report } == true
+      if terms.isEmpty, !isFirstRound, !witnesses.followsProxyStart(line), line.integer(.active) == 0 {
         begin(member, .found, by: nil)
       }
       end(termOf: member, by: line)
     } else if terms.last?.member == member {
       terms[terms.count - 1].ended = nil
     } else if !line.isUpWithoutCheck {
-      begin(member, .implied, by: line)
+      // Before members' logs that begin late, the first passed check may be that of the cluster's start.
+      begin(member, terms.isEmpty && witnesses.proxyAlone?.to != nil ? .found : .implied, by: line)
     }
   }
 

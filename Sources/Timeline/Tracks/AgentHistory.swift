@@ -8,8 +8,8 @@ public struct AgentHistory: Sendable {
   let signs: [Occurrence]
   /// Its first lines after each start.
   public let starts: [Occurrence]
-  /// Whether it logs each time it looks after its server, so that a silence tells something; only Patroni does.
-  let isRegular: Bool
+  /// Whether the log would have a line for each of its rounds, so that a silence tells something; only Patroni's has.
+  let logsRounds: Bool
   public let pace: Timing.Pace
   public let track: Track<AgentState>
 
@@ -24,7 +24,8 @@ public struct AgentHistory: Sendable {
     )
     heartbeats = signs.filter { $0.kind == .agentHeartbeat }
     starts = zip(signs, signs.dropFirst() + signs.suffix(1)).filter(Self.isStart).map(\.0)
-    isRegular = heartbeats.first?.component.name == ClusterManager.patroni.component
+    logsRounds =
+      signs.last?.component.name == ClusterManager.patroni.component && !coverage.routine.withoutRounds.contains(member)
   }
 
   /// Its last heartbeats, if they come from two agents that lead by turns; two copies of one log have the same times.
@@ -41,6 +42,9 @@ public struct AgentHistory: Sendable {
     let isNew = next.kind == .agentServerDown || next.kind == .dcsLeaseLost && next.reason == .foreign
     return sign.kind == .dcsReconnected && isNew && next.at.seconds(since: sign.at) < Slack.step
   }
+
+  /// Whether it has also been seen at that pace, and not only in trouble.
+  var isRegular: Bool { logsRounds && !heartbeats.isEmpty }
 
   public var isHeard: Bool { !signs.isEmpty }
 

@@ -86,6 +86,8 @@ public struct ClientHistory: Sendable {
   /// The runs of failures of clients that log no writes, which have no ends of their own.
   let errorRuns: [[Occurrence]]
   let outsiders: ClientSources
+  /// The times in which lines of successful writes are missing, in order.
+  private let omissions: [Window]
 
   init(_ occurrences: Occurrences, outsiders: ClientSources, startup: Window?, logEnd: Instant, coverage: LogCoverage) {
     self.outsiders = outsiders
@@ -95,11 +97,12 @@ public struct ClientHistory: Sendable {
     writesSucceeded = occurrences.of(.clientWriteSucceeded)
     writesFailed = occurrences.of(.clientWriteFailed)
     readsSucceeded = occurrences.of(.clientReadSucceeded)
-    let writes = ClientRhythm(of: writesSucceeded)
+    let writes = ClientRhythm(of: writesSucceeded, in: occurrences)
     patience = ClientOutage.patience(writes.seconds)
     longestPause = writes.longest
-    let finder = ClientOutageFinder(
+    var finder = ClientOutageFinder(
       firstUse: Self.firstUse(writesSucceeded, readsSucceeded),
+      restored: occurrences.last(.clientRestored),
       logEnd: logEnd,
       coverage: coverage
     )
@@ -107,18 +110,36 @@ public struct ClientHistory: Sendable {
     let failedReads = occurrences.of(.clientReadFailed, .clientConnectFailed)
     var found =
       finder.outages(of: .write, good: writesSucceeded, writes, bad: failedWrites)
-      + finder.outages(of: .read, good: readsSucceeded, ClientRhythm(of: readsSucceeded), bad: failedReads)
+      + finder.outages(
+        of: .read,
+        good: readsSucceeded,
+        ClientRhythm(of: readsSucceeded, in: occurrences),
+        bad: failedReads
+      )
     if !outsiders.clients.isEmpty {
       let back = occurrences.last(.leaderAcquired, .serverReady, .proxyStarting, .poolerStarting)?.at
       found = found.compactMap { $0.limited(by: outsiders, startup: startup, lastReturn: back, logEnd: logEnd) }
     }
+    omissions = writesSucceeded.isEmpty && coverage.routine.isSearchResult ? [.always] : finder.omissions
     outages = ClientOutages(found.filter(\.isCertain))
     hesitations = ClientOutages(found.filter { !$0.isCertain })
-    gaps = found.filter { $0.operation == .write }.compactMap(\.unwitnessed)
+    gaps =
+      found.filter { $0.operation == .write }.compactMap(\.unwitnessed)
+      + finder.omissions.compactMap { span in
+        span.to.flatMap { coverage.unwitnessed(in: span.from...max(span.from, $0)) }
+      }
   }
 
   /// Whether there are client lines.
   public var isObserved: Bool { !writesSucceeded.isEmpty || !writesFailed.isEmpty }
+
+  /// Whether lines of successful writes were left out.
+  var isThinned: Bool { omissions.contains { $0.seconds ?? .infinity > patience } }
+
+  /// Whether the client's log had begun by the start of a span, and lacks no lines in it.
+  package func showsEachWrite(in span: Window) -> Bool {
+    writesSucceeded.first.map { $0.at <= span.from + longestPause } == true && !omissions.contains(where: span.overlaps)
+  }
 
   /// Whether the client lines cover a span.
   public func areThere(in span: Window) -> Bool {
@@ -132,7 +153,9 @@ public struct ClientHistory: Sendable {
 
   /// Whether clients would have shown an outage in a span; one without a parser may be slow, or have been stopped.
   func wouldShow(_ span: Window) -> Bool {
-    guard areThere(in: span) else { return false }
+    let inner = span.from + Slack.step
+    let omission = omissions[..<omissions.partitioningIndex { $0.from > inner }].last
+    guard areThere(in: span), omission?.contains(span.to ?? inner) != true else { return false }
     guard isByShape(writesSucceeded.last(upTo: span.from) ?? writesSucceeded.first) else { return true }
     let isShort = span.seconds ?? .infinity < Slack.report
     return writesSucceeded.within(span.widened(bySeconds: isShort ? Slack.stamp : -Slack.stamp)).count > 1
@@ -149,11 +172,15 @@ public struct ClientHistory: Sendable {
 private struct ClientOutageFinder {
   /// The position of the first successful write if nothing had worked before.
   let firstUse: Int?
+  /// The last line in which a client says that it works again.
+  let restored: Occurrence?
   let logEnd: Instant
   let coverage: LogCoverage
+  /// The times in which lines of successful writes are missing.
+  var omissions: [Window] = []
 
   /// Finds an outage wherever a failure, or a pause far longer than usual, lies between two successes.
-  func outages(
+  mutating func outages(
     of operation: ClientOperation,
     good: [Occurrence],
     _ usual: ClientRhythm,
@@ -163,6 +190,7 @@ private struct ClientOutageFinder {
     let restlessness = max(rhythm * 1.8, rhythm + 0.8)
     var result: [ClientOutage] = []
     let before = good.first.map { bad.before(index: $0.index) } ?? bad[...]
+    if good.isEmpty, coverage.routine.isSearchResult { return runs(of: operation, bad, rhythm: rhythm, before: nil) }
     if let last = before.last {
       result.append(
         ClientOutage(
@@ -185,6 +213,12 @@ private struct ClientOutageFinder {
       let start = last.at
       let gap = (next?.at ?? logEnd).seconds(since: start)
       guard !failures.isEmpty || gap > restlessness else { continue }
+      let isLeftOut = next.map { usual.hasLinesLeftOut(between: last, and: $0, failures: failures.lineCount) }
+      if isLeftOut ?? hasRecoveredUnseen(after: failures.last, rhythm: rhythm) {
+        if operation == .write { omissions.append(Window(from: start, to: next?.at)) }
+        result += runs(of: operation, failures, rhythm: rhythm, before: next)
+        continue
+      }
       // A silence at the end may only mean that this log was collected earlier than the others.
       let isFolded = next.map { usual.isFolded(from: start, to: $0.at) } ?? false
       let silence = gap > usual.longest && !isFolded && failures.isEmpty ? next.map { start...$0.at } : nil
@@ -210,6 +244,26 @@ private struct ClientOutageFinder {
     return result
   }
 
+  /// Whether the client says that it works again, and no success follows although the log goes on.
+  private func hasRecoveredUnseen(after failure: Occurrence?, rhythm: Double) -> Bool {
+    guard let failure, let restored, restored.index > failure.index else { return false }
+    return logEnd > restored.at + ClientOutage.patience(rhythm)
+  }
+
+  /// Where successes are missing from the log, failures show an outage only for as long as they keep their pace.
+  private func runs(of operation: ClientOperation, _ failures: [Occurrence], rhythm: Double, before next: Occurrence?)
+    -> [ClientOutage]
+  {
+    let pace = failures.adjacentPairs().map { $1.at.seconds(since: $0.at) }.filter { $0 > Slack.echo }.median ?? rhythm
+    let longest = min(pace, Horizon.delay) + Slack.step
+    return failures.chunked { $1.at <= $0.at + longest || $1.folded != nil }.map { run in
+      var outage = ClientOutage(operation: operation, failures: Array(run), rhythm: rhythm, isCertain: true)
+      let end = run[run.endIndex - 1].at
+      outage.heardUntil = next == nil && logEnd <= end + longest ? nil : end
+      return outage
+    }
+  }
+
   private func gap(from earlier: Occurrence, to later: Occurrence) -> ClosedRange<Instant>? {
     later.folded == nil ? coverage.gap(in: earlier.at...max(earlier.at, later.at)) : nil
   }
@@ -225,13 +279,15 @@ private struct ClientOutageFinder {
 private struct ClientRhythm {
   /// In seconds.
   private(set) var seconds = 1.0
+  private let counter: ClientCounter
   /// From the first folded operation to the line that stands for them, merged and in time order.
   private var folds: [(from: Instant, to: Instant)] = []
 
   /// A longer pause is a silence, in seconds.
   var longest: Double { max(seconds * 3, seconds + Slack.step) }
 
-  init(of good: [Occurrence]) {
+  init(of good: [Occurrence], in occurrences: Occurrences) {
+    counter = ClientCounter(of: good, in: occurrences)
     for line in good {
       guard let folded = line.folded else { continue }
       var from = line.at - Double(folded.milliseconds) / 1000
@@ -242,13 +298,22 @@ private struct ClientRhythm {
       folds.append((from, line.at))
     }
     var gaps: [Double] = []
-    var latest: [Instant?] = []
+    var latest: [Occurrence?] = []
     for next in good {
       while latest.count <= next.source.index { latest.append(nil) }
-      guard let last = exchange(&latest[next.source.index], with: next.at), next.at > last else { continue }
-      if !isFolded(from: last, to: next.at) { gaps.append(next.at.seconds(since: last)) }
+      guard let last = exchange(&latest[next.source.index], with: next), next.at > last.at,
+        !isFolded(from: last.at, to: next.at)
+      else { continue }
+      let gap = next.at.seconds(since: last.at)
+      gaps.append(gap > Slack.report ? gap / (1 + counter.unseen(between: last, and: next)) : gap)
     }
     seconds = gaps.median ?? seconds
+  }
+
+  /// Whether the client has worked for a good part of the time between two successes, in lines that are missing.
+  func hasLinesLeftOut(between last: Occurrence, and next: Occurrence, failures: Int) -> Bool {
+    let worked = counter.unseen(between: last, and: next, failures: failures) * seconds
+    return worked > min(Slack.report, next.at.seconds(since: last.at) / 3)
   }
 
   /// Whether operations between two instants were folded into a later line.

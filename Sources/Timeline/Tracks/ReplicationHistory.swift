@@ -20,14 +20,18 @@ public struct ReplicationHistory: Sendable {
     streams = Self.lasting(track.spans, logEnd: occurrences.all.last?.at)
   }
 
-  /// Leaves out streams that ended at once, and one at the end of the log that only follows such streams.
+  /// Leaves out streams that ended at once, and one at the end of the log that only follows such streams of its timeline.
   private static func lasting(_ spans: [StateSpan<ReplicationState>], logEnd: Instant?) -> [Window] {
     var lastFailed = false
+    var lastTimeline: String?
     return spans.indices.filter { spans[$0].state == .streaming }.compactMap { index in
       let (stream, pause) = (spans[index].window, spans[(index + 1)...].prefix { $0.state != .streaming })
       let isShort = stream.seconds.map { $0 < ServerTime.streamTrial } ?? false
+      let timeline = spans[index].began?[.timeline]
+      let isSameAttempt = exchange(&lastTimeline, with: timeline) == timeline
       let isUnproven =
-        lastFailed && stream.to == nil && (logEnd ?? stream.from).seconds(since: stream.from) < ServerTime.streamTrial
+        lastFailed && isSameAttempt && stream.to == nil
+        && (logEnd ?? stream.from).seconds(since: stream.from) < ServerTime.streamTrial
       // A stream that the upstream ends regularly, as at the end of a timeline, or an operator, has not failed.
       let isRegular = [.replicationTerminated, .serverShutdownRequested].contains(pause.first?.began?.kind)
       lastFailed = isShort && (!isRegular || pause.last?.state == .diverged)

@@ -20,8 +20,13 @@ public struct ServerHistory: Sendable {
       .faultAuthentication, .replicationAhead, .timelineEnded,
     ]
     let hasServerLog = all.contains { $0.role == .server && $0.event.isRecord && !others.contains($0.kind) }
-    let isOwnWitness = hasServerLog || occurrences.contains(.serverReadyReadOnly, member: member)
-    func claim(_ line: Occurrence) -> Claim<ServerState>? { .of(line, hasServerLog: isOwnWitness) }
+    let isOwnWitness =
+      hasServerLog && !coverage.routine.isSearchResult || occurrences.contains(.serverReadyReadOnly, member: member)
+    func claim(_ line: Occurrence) -> Claim<ServerState>? {
+      // The line with which a promotion ends has none of the words that people search for.
+      coverage.routine.isSearchResult && line.kind == .timelineSelected
+        ? .becomes(.primary) : .of(line, hasServerLog: isOwnWitness)
+    }
     let lines = ServerLines(among: all, agent: agent).lines
     let before = lines.first { claim($0)?.replaces(nil) == true }.flatMap { first in
       // A heartbeat shows a state that had begun before the log; other lines show a change.
@@ -58,12 +63,13 @@ public struct ServerHistory: Sendable {
       .serverEndedSession,
     ]
     if line.kind == .serverShutdownRequested {
-      // A server that accepts writes after its next start, without a promotion, was a primary.
+      // A server that accepts writes after its next start, without a promotion, was a primary, as was one that is demoted.
       let roles: [EventKind] = [
         .serverReady, .serverReadyReadOnly, .recoveryStandbyEntered, .replicationReceiverStopped,
       ]
       let next = all.after(index: line.index).first { roles.contains($0.kind) || $0.statedRole == .replica }
-      if next?.kind == .serverReady { return .primary }
+      let order = all.before(index: line.index).within(Window(from: line.at - Slack.report, to: nil))
+      if next?.kind == .serverReady || order.contains(where: { $0.kind == .leaderDemoting }) { return .primary }
     }
     if line.kind == .serverStartRequested {
       return line.reason == .crash && line.statedRole == .leader ? .primary : nil

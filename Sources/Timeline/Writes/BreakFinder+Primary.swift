@@ -86,7 +86,10 @@ extension BreakFinder {
     guard observations.serverState(of: old, at: change.acquiredAt).isWritable, !change.endedStream,
       observations.hostFreeze(of: old, around: change.acquiredAt) == nil
     else { return false }
-    return observations.unansweredRequest(to: old, in: Window(from: change.faultAt, to: change.acquiredAt)) != nil
+    let beat = observations.agents[old]?.firstRound(after: change.acquiredAt)
+    let claimsLock = beat.map { $0.isLeadersBeat && observations.leadership.leader(at: $0.at) != old } ?? false
+    return claimsLock
+      || observations.unansweredRequest(to: old, in: Window(from: change.faultAt, to: change.acquiredAt)) != nil
       || observations.isLeftRunning(old, at: change.acquiredAt)
       || observations.agentStall(of: old, around: change.acquiredAt) != nil
       || observations.agents[old]?.track.shown(at: change.acquiredAt) == .running

@@ -27,6 +27,7 @@ struct BreakFinder {
       }
     }
     .filter { $0.window.seconds ?? 0 >= 0 && !observations.isStandbyCluster(at: $0.window.from) }
+    .filter { !mayHaveEndedUnseen($0) }
     .sorted { $0.window.from < $1.window.from }
   }
 
@@ -36,9 +37,10 @@ struct BreakFinder {
     }
     let writer = disturbance.evidence.first?.role
     return switch disturbance.kind {
-    case .leadershipChange, .primaryInterruption: lossOfPrimary(in: disturbance) + waitingCommits(in: disturbance)
+    case .leadershipChange, .primaryInterruption:
+      lossOfPrimary(in: disturbance).flatMap(witnessedParts) + waitingCommits(in: disturbance)
     case .replicaTrouble: waitingCommits(in: disturbance)
-    case .routing: whole(.route, .shown)
+    case .routing: whole(.route, .shown).map(fromCertainStart)
     case .proxyRestart: [stop(of: .proxy, in: disturbance)]
     case .poolerDown: [stop(of: .pooler, in: disturbance)]
     case .poolerFailing: failedLogins(in: disturbance)
@@ -47,6 +49,38 @@ struct BreakFinder {
     case .transactionIDsExhausted where disturbance.window.to == nil: [refusals(in: disturbance)]
     // The sessions that fill a pool or a server can still write, as can a leader without the DCS until it steps down.
     default: []
+    }
+  }
+
+  /// A line without a time may be as late as the next one that has one.
+  private func fromCertainStart(_ part: LinkBreak) -> LinkBreak {
+    guard let line = part.by, !line.hasTime, line.uncertainty > Slack.report, observations.coverage.hasTime(line) else {
+      return part
+    }
+    var part = part
+    part.window.from = min(max(part.window.from, line.latest), part.window.to ?? observations.lastAt)
+    return part
+  }
+
+  /// Whether a break only seems to outlast a failover, as a search for trouble has not found its end.
+  private func mayHaveEndedUnseen(_ part: LinkBreak) -> Bool {
+    guard observations.coverage.routine.isSearchResult else { return false }
+    guard let seconds = part.window.seconds else { return observations.mayHaveEndedUnseen(since: part.window.from) }
+    return part.link != .pooler && part.by?.role != .proxy && seconds > observations.timing.failover
+  }
+
+  /// Where members' lines are missing, a check that a primary passed in between shows that the loss did not last.
+  private func witnessedParts(of loss: LinkBreak) -> [LinkBreak] {
+    guard !observations.coversAllHeard(during: loss.window) else { return [loss] }
+    let inside = Window(from: loss.window.from + Slack.step, to: loss.window.to.map { $0 - ProxyTime.checks })
+    let vacancies = observations.proxies.withoutServer.filter { $0.window.overlaps(loss.window) }
+    // Among the results of a search, the first complaint may be an echo of the failover before.
+    let isUndated = observations.coverage.routine.isSearchResult && !vacancies.isEmpty
+    guard isUndated || vacancies.contains(where: { $0.window.to.map(inside.contains) == true }) else { return [loss] }
+    return vacancies.map { vacancy in
+      let end = [vacancy.window.to, loss.window.to].compactMap(\.self).min()
+      let window = Window(from: max(vacancy.window.from, loss.window.from), to: end)
+      return LinkBreak(link: loss.link, window: window, basis: .presumed(.others), by: vacancy.by)
     }
   }
 
@@ -83,7 +117,8 @@ struct BreakFinder {
     let connections = observations.poolers.serverConnected
     let refusals = disturbance.evidence.filter { ![.waitTimeout, .tooMany].contains($0.reason) }
     let runs = refusals.chunked {
-      $1.at < $0.at + Horizon.delay || connections.first(after: $0.at)?.at ?? $1.at >= $1.at
+      $1.at < $0.at + Horizon.delay
+        || !observations.coverage.routine.isSearchResult && connections.first(after: $0.at)?.at ?? $1.at >= $1.at
     }
     return runs.compactMap { run in
       guard let first = run.first, let last = run.last else { return nil }

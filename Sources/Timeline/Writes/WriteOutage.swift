@@ -21,7 +21,7 @@ package struct WriteOutage: Hashable, Sendable, Timed {
 
   /// The seconds for which some link was certainly broken, or clients failed.
   package func certainSeconds(in observations: Observations) -> Double {
-    let end = window.to ?? observations.lastAt
+    let end = window.to ?? shownUntil(in: observations)
     var parts = breaks.map { part in
       let to = min(part.window.to ?? end, end)
       return min(max(at, part.window.from + part.doubt), to).milliseconds..<to.milliseconds
@@ -34,6 +34,27 @@ package struct WriteOutage: Hashable, Sendable, Timed {
     // An edge in the log may be off by a second, but the log's own edges are not.
     let isCut = window.to == nil || beganUnseen(in: observations)
     return max(0, min(certain, end.seconds(since: at) - (isCut ? 0 : Slack.stamp)))
+  }
+
+  /// Up to when an outage without an end is known to have lasted: while clients fail, or a link is seen to stay broken.
+  package func shownUntil(in observations: Observations) -> Instant {
+    let failed = max(client?.failures.last?.at ?? at, errors.last?.at ?? at)
+    if observations.lastAt <= failed + ClientTime.timeout { return observations.lastAt }
+    return breaks.reduce(failed) { latest, part in max(latest, part.window.to ?? lastSign(of: part, in: observations)) }
+  }
+
+  /// Up to when the source that has shown a break would have shown its end.
+  private func lastSign(of part: LinkBreak, in observations: Observations) -> Instant {
+    guard let line = part.by else { return observations.lastAt }
+    if observations.coverage.routine.isSearchResult { return line.at }
+    // A client that has fallen silent may wait, or its lines and those of the link may have been cut off together.
+    let hasStopped = line.member.flatMap { observations.agents[$0]?.track.last } == .stopped
+    if client != nil, !hasStopped, let heard = observations.coverage.times(of: line.source).last,
+      observations.lastAt > heard + observations.timing.ttl
+    {
+      return heard
+    }
+    return observations.directory.members.compactMap(observations.earlyEnd).min() ?? observations.lastAt
   }
 
   private func beganUnseen(in observations: Observations) -> Bool {

@@ -34,7 +34,8 @@ package struct WritesTrack: Sendable {
       }
     }
     outages = (outages + unseen).sorted { $0.at < $1.at }
-    if !observations.clients.outsiders.clients.isEmpty { completeByLinks() }
+    completeByLinks()
+    if !observations.clients.outsiders.clients.isEmpty { addLooseFailures() }
     end(with: observations.lastWrites)
     for (index, outage) in outages.enumerated() {
       for part in outage.breaks { lastOutage[part.disturbance] = index }
@@ -89,14 +90,25 @@ package struct WritesTrack: Sendable {
     return (certain + waits).map { WriteOutage(window: $0.window, client: $0, breaks: []) }.sorted { $0.at < $1.at }
   }
 
-  /// Where a client shows failures but not their end, the links say when it came.
+  /// Where a client shows failures but not their beginning or their end, the links say when those came.
   private mutating func completeByLinks() {
     for (index, outage) in outages.enumerated() {
-      guard let client = outage.client, client.isByShape, let end = client.heardUntil else { continue }
-      let ends = Window(from: outage.at, to: end).around(outage.breaks.map(\.window))
-      outages[index].window.to = ends.to
+      guard let client = outage.client else { continue }
+      let whole = outage.window.around(outage.breaks.map(\.window))
+      let writes = observations.clients.writesSucceeded
+      if client.lastGood == nil, client.heardFrom == nil, whole.from < outage.at - Slack.step {
+        outages[index].window.from = max(whole.from, writes.last(upTo: outage.at)?.at ?? whole.from)
+      }
+      if let end = client.heardUntil, client.isByShape || client.firstGood == nil {
+        let next = client.isByShape ? nil : writes.first(after: end)?.at
+        outages[index].window.to = [whole.to, next].compactMap(\.self).min()
+      }
     }
     merge()
+  }
+
+  /// Gives the errors of clients without a parser to the outages that account for them.
+  private mutating func addLooseFailures() {
     if let last = outages.last, last.client?.isByShape == true, last.client?.firstGood == nil, last.breaks.isEmpty {
       unexplained.append(last.client?.failures ?? [])
     }
@@ -155,15 +167,22 @@ package struct WritesTrack: Sendable {
   /// Joins outages that have grown into each other, and a client's last failures with the loss that others noticed next.
   private mutating func merge() {
     outages = outages.sorted { $0.at < $1.at }.reduce(into: []) { all, next in
-      guard let last = all.last, last.client == nil || next.client == nil else { return all.append(next) }
+      // A success between two outages keeps them apart.
+      guard let last = all.last, last.client == nil || next.client?.lastGood == nil else { return all.append(next) }
       let isCut = last.breaks.isEmpty && last.client?.isByShape == true && last.client?.heardUntil != nil
       guard last.window.widened(bySeconds: isCut ? ClientTime.timeout : 0).overlaps(next.window) else {
         return all.append(next)
       }
+      var client = last.client ?? next.client
+      if last.client != nil, let later = next.client {
+        client?.failures += later.failures
+        client?.firstGood = later.firstGood
+        client?.heardUntil = later.heardUntil
+      }
       all[all.count - 1] = WriteOutage(
         window: last.window.around([next.window]),
-        client: last.client ?? next.client,
-        breaks: last.breaks + next.breaks,
+        client: client,
+        breaks: (last.breaks + next.breaks).distinct,
         errors: last.errors + next.errors
       )
     }

@@ -1,15 +1,9 @@
 import Algorithms
 public import Model
 
-/// When each source was heard; silence is evidence only while other sources go on speaking.
+/// When each source was heard, and whether its routine lines are there.
 public struct LogCoverage: Sendable {
   public typealias Period = ClosedRange<Instant>
-
-  /// The point at which a file begins later, or ends earlier, than the others.
-  public enum Cut {
-    case beginning(Instant)
-    case end(Instant)
-  }
 
   /// Three rounds of Patroni's default loop, in seconds: a cluster whose logs are there is not silent for longer.
   private static let longestPause = 30.0
@@ -23,10 +17,12 @@ public struct LogCoverage: Sendable {
   private let inputs: [Int]
   private let sourcesByInput: [Int: [Int]]
   private let whole: Period
+  let routine: RoutineLines
   /// Where no source speaks although they did beside it, as between two excerpts that were joined.
   public let gaps: [Period]
 
-  init(_ chronology: Chronology, _ contents: [SourceContent], sources: [Source], whole: Period) {
+  init(_ chronology: Chronology, _ contents: [SourceContent], sources: [Source], routine: RoutineLines, whole: Period) {
+    self.routine = routine
     let bySource = chronology.sightings.enumerated().map { index, times in
       Hearing(times: times, thinned: chronology.spoken[SourceID(index)] ?? [])
     }
@@ -57,21 +53,19 @@ public struct LogCoverage: Sendable {
     return long.filter { $0.seconds > usual * 5 }
   }
 
-  /// Where a source begins or ends inside one of the periods; `hasBegun` says that it has lines in an earlier part.
-  ///
-  /// Only a source with a file of its own can be cut: the sources of one file begin and end together.
-  public func cut(of source: SourceID, during periods: [Window], hasBegun: Bool = false) -> Cut? {
-    guard let first = times(of: source).first, let last = times(of: source).last, let input = inputs[source],
-      sourcesByInput[input]?.count == 1, sourcesByInput.count > 1
-    else { return nil }
-    let isLate = !hasBegun && first.seconds(since: whole.lowerBound) > Self.longestPause
-    let isEarly = whole.upperBound.seconds(since: last) > Self.longestPause
-    for period in periods {
-      let end = period.to ?? whole.upperBound
-      if isLate, first > period.from + Slack.stamp, first < end { return .beginning(first) }
-      if isEarly, last > period.from, last < end { return .end(last) }
-    }
-    return nil
+  /// The first time of a source that begins so many seconds after the log; nil if it does not.
+  func lateStart(of source: SourceID, by seconds: Double = longestPause) -> Instant? {
+    times(of: source).first.flatMap { $0 > whole.lowerBound + seconds ? $0 : nil }
+  }
+
+  /// The last time of a source that ends long before the log; nil if it does not.
+  func earlyEnd(of source: SourceID) -> Instant? {
+    times(of: source).last.flatMap { $0 + Self.longestPause < whole.upperBound ? $0 : nil }
+  }
+
+  /// Whether the source has a file of its own beside others, which may have been copied at another moment.
+  func isApart(_ source: SourceID) -> Bool {
+    sourcesByInput.count > 1 && inputs[source].flatMap { sourcesByInput[$0] }?.count == 1
   }
 
   // MARK: - One line
@@ -107,53 +101,6 @@ public struct LogCoverage: Sendable {
   func gap(in pause: Period) -> Period? {
     guard pause.seconds >= Self.shortestGap else { return nil }
     return unwitnessed(in: pause).flatMap { $0.seconds >= Self.shortestGap ? $0 : nil }
-  }
-}
-
-/// When one source, or any of several, wrote lines.
-private struct Hearing {
-  /// Sorted.
-  var times: [Instant]
-  /// Periods with more lines than times were kept; sorted, and without overlap.
-  var thinned: [LogCoverage.Period]
-
-  /// The silences between its lines.
-  func silences(ofAtLeast seconds: Double) -> [LogCoverage.Period] { silences(ofAtLeast: seconds, between: times) }
-
-  /// The silences that reach into a period, with the endless ones before the first line and after the last.
-  func silences(ofAtLeast seconds: Double, touching period: LogCoverage.Period) -> [LogCoverage.Period] {
-    let first = times.partitioningIndex { $0 > period.lowerBound }
-    let end = max(first, times.partitioningIndex { $0 >= period.upperBound })
-    let before = times[..<first].last ?? period.lowerBound - seconds
-    let after = times[end...].first ?? period.upperBound + seconds
-    return silences(ofAtLeast: seconds, between: [before] + times[first..<end] + [after])
-  }
-
-  func isBusy(in period: LogCoverage.Period) -> Bool {
-    times.partitioningIndex { $0 > period.upperBound } - times.partitioningIndex { $0 >= period.lowerBound } >= 3
-      || isThinned(period)
-  }
-
-  private func silences(ofAtLeast seconds: Double, between times: [Instant]) -> [LogCoverage.Period] {
-    times.adjacentPairs().filter { $1.seconds(since: $0) >= seconds && !isThinned($0 + Slack.stamp...$1 - Slack.stamp) }
-      .map { $0...$1 }
-  }
-
-  private func isThinned(_ period: LogCoverage.Period) -> Bool {
-    thinned[thinned.partitioningIndex { $0.upperBound >= period.lowerBound }...].first?.overlaps(period) ?? false
-  }
-}
-
-extension Hearing {
-  init(merging all: [Hearing]) {
-    self.init(times: all.flatMap(\.times).sorted(), thinned: [])
-    for period in all.flatMap(\.thinned).sorted(by: { $0.lowerBound < $1.lowerBound }) {
-      if let last = thinned.last, last.overlaps(period) {
-        thinned[thinned.count - 1] = last.lowerBound...max(last.upperBound, period.upperBound)
-      } else {
-        thinned.append(period)
-      }
-    }
   }
 }
 

@@ -1,0 +1,121 @@
+import Model
+
+/// What other sources say of a member after its agent's last line.
+struct LossWitnesses {
+  private let member: String
+  private let last: Occurrence
+  private let pace: Timing.Pace
+  private let observations: Observations
+  private let hasLed: Bool
+  /// When its agent last showed itself, to others or in its own log.
+  private var seenAt: Instant
+
+  init(of member: String, after last: Occurrence, in observations: Observations) {
+    (self.member, self.last, self.observations, seenAt) = (member, last, observations, last.at)
+    pace = observations.timing.pace(of: member)
+    hasLed = observations.leadership.leader(at: last.at) == member
+    // Without its rounds, the lines of its server and the lock that it keeps have to stand in.
+    let own = observations.agents[member]?.logsRounds == true ? nil : observations.lastSeen(member)
+    seenAt = signsOfLife.map(\.at).reduce(own ?? last.at, max)
+  }
+
+  private var occurrences: Occurrences { observations.occurrences }
+  /// Who misses it later may miss one whose log had ended before; without its rounds, its last line dates nothing.
+  private var soon: Window {
+    Window(
+      from: seenAt - Slack.stamp,
+      to: observations.agents[member]?.logsRounds == true ? seenAt + ServerTime.lossNoticed : nil
+    )
+  }
+
+  /// The last lines of others that show its agent at work.
+  private var signsOfLife: [Occurrence] {
+    let later = Window(from: last.at, to: nil)
+    let row = occurrences.last(.clusterMemberListed, member: member, in: later)
+    // Only its agent turns a primary into a standby, which then asks for the slot with its name.
+    let slot = String(member.lowercased().map { $0 == "-" || $0 == "." ? "_" : $0 })
+    let follows = Sign(.replicationSlotChanged) {
+      hasLed && $0.role == .server && $0.reason == .missing && $0[.slot] == slot
+    }
+    return [
+      [.running, .streaming].contains(row?.state) ? row : nil,
+      occurrences.last(Sign(.candidatePeerAnswered, if: namesIt), member: nil, in: later),
+      occurrences.last(follows, member: nil, in: later),
+      // Whoever adds such a line to a log leaves out those of the start.
+      occurrences.last(
+        Sign(.timelineDiverged, .replicationWALMissing) { $0.event.cannotFollow },
+        member: member,
+        in: later
+      ),
+      observations.proxies.transitions.within(later).last { $0.member == member && $0.by[.code] != nil }?.by,
+    ].compactMap(\.self)
+  }
+
+  /// Whether its agent was at work when its next line was overdue.
+  var haveSeenItSince: Bool {
+    // The margin is for a longer ttl than assumed, and for a new leader of the DCS, which renews every lease.
+    seenAt > last.at + pace.overdue || observations.leads(member, after: last.at + pace.expiry)
+  }
+
+  /// Whether a request to it or a check of it got no answer, or its lock has expired.
+  var missItByName: Bool {
+    let isLeaderless = occurrences.last(.agentHeartbeat, in: soon)?.statedRole == .leaderless
+    let check = observations.proxies.transitions.within(soon).last { $0.member == member }
+    return check.map { !$0.isUp && !$0.by.shows(.checkDenied) } ?? false
+      || occurrences.first(Sign(.candidatePeerUnreachable, .faultNameUnresolved, if: namesIt), member: nil, in: soon)
+        != nil
+      || hasLed && (observations.leadership.terms.last?.member != member || observations.isLockFree || isLeaderless)
+  }
+
+  /// Whether something broke as it would at the member's loss, or its own server went on without it.
+  var missSomebodyLikeIt: Bool {
+    let isServerHeard = observations.lastSign(of: member, upTo: observations.lastAt).map {
+      $0.role == .server && $0.hasTime && $0.at > last.at + pace.overdue
+    }
+    return isServerHeard == true && pace.isObserved || observations.lostDCSMember(beside: member, at: last.at) != nil
+      || (hasLed ? missPrimary : missStandby)
+  }
+
+  private var missPrimary: Bool {
+    let complaint = Sign(.replicationBroken, .replicationConnectFailed, .replicationReceiverStopped) { line in
+      line[.host].flatMap(observations.directory.canonical) ?? member == member
+        && (line.kind != .replicationReceiverStopped || line.reason == .timeout)
+    }
+    let before = Window(from: last.at - observations.timing.lateRound, to: soon.from)
+    let lastStream = occurrences.last(.replicationStreaming)?.index ?? -1
+    let isStreamBroken = observations.directory.members.contains { other in
+      guard other != member, let line = occurrences.last(complaint, member: other, in: soon) else { return false }
+      // A standby that did not reach it before tells nothing new.
+      return line.index > lastStream && occurrences.first(complaint, member: other, in: before) == nil
+    }
+    let failing = observations.clients.outages.of(.write, overlapping: Window(from: observations.lastAt, to: nil)).last
+    let haveClientsFailed = failing.map {
+      $0.firstGood == nil && abs($0.window.from.seconds(since: last.at)) < pace.overdue
+    }
+    let vacancy = observations.proxies.withoutServer.last?.window
+    return isStreamBroken || vacancy.map { $0.to == nil && $0.from >= soon.from } == true || haveClientsFailed == true
+  }
+
+  private var missStandby: Bool {
+    func isSynchronous(at instant: Instant) -> Bool {
+      observations.synchronousStandbys(upTo: instant)?.contains(member) ?? false
+    }
+    if isSynchronous(at: last.at), !isSynchronous(at: observations.lastAt) { return true }
+    let lostStream = Sign(.replicationSenderStopped, .replicationSyncMissing) {
+      $0.member != member && observations.isAbout($0, member)
+    }
+    guard let loss = occurrences.first(lostStream, member: nil, in: soon) else { return false }
+    // A primary seldom names the standby, which may be one whose own log tells of that break.
+    let around = Window(from: loss.at, to: loss.at).widened(
+      bySeconds: loss.reason == .timeout ? ServerTime.replicationTimeout : Slack.report
+    )
+    let isBack = Sign(.replicationSyncChanged) { $0.reason == .joined && $0[.members] == member }
+    return occurrences.first(isBack, member: nil, in: Window(from: loss.at, to: nil)) == nil
+      && (namesIt(loss)
+        || observations.replication.allSatisfy { $0.key == member || $0.value.breaks.within(around).isEmpty })
+  }
+
+  private func namesIt(_ line: Occurrence) -> Bool {
+    line.member != member && (line[.member] ?? line[.host]).flatMap(observations.directory.canonical) == member
+  }
+}

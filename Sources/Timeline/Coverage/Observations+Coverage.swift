@@ -1,0 +1,65 @@
+package import Model
+
+/// Whether the source that would have told of something covers its time.
+extension Observations {
+  /// Whether the member's own log would show a start, a promotion or a stop of its server in a time.
+  package func covers(_ member: String, during window: Window) -> Bool {
+    guard isHeard(member), !coverage.routine.isSearchResult else { return false }
+    if let start = lateStart(of: member), start > window.from + timing.round { return false }
+    guard let agent = agents[member], agent.logsRounds else { return true }
+    // A standby that follows the same leader before and after a hole has not led in it.
+    let hidesChange = coverage.routine.holes[member]?.filter(window.overlaps).contains { hole in
+      let before = agent.lastRound(in: .upTo(hole.from))?[.leader]
+      return before == nil || agent.firstRound(after: hole.from).map { $0[.leader] != before } ?? true
+    }
+    if hidesChange == true { return false }
+    guard let silence = silence(of: member), agent.track.last == .running else { return true }
+    // A standby that others have seen to be lost has nothing more to tell, but a primary may run on unheard.
+    let isLostStandby = silence.meaning == .witnessed && leadership.leader(at: silence.last.at) != member
+    return isLostStandby || silence.last.at + agent.pace.overdue >= window.to ?? lastAt
+  }
+
+  /// Whether that holds for every member that has a log.
+  package func coversAllHeard(during window: Window) -> Bool {
+    directory.members.allSatisfy { !isHeard($0) || covers($0, during: window) }
+  }
+
+  /// Where the log of a member begins, long after the others; nil if it does not, or if the member may have been idle.
+  package func lateStart(of member: String) -> Instant? {
+    guard let source = agents[member]?.signs.first?.source ?? directory.source(of: member),
+      agents[member]?.logsRounds == true || coverage.isApart(source)
+    else { return nil }
+    return coverage.lateStart(of: source, by: max(timing.pace(of: member).overdue, PatroniDefaults.lateRound))
+  }
+
+  /// What the log of a member or a client lacks; a late beginning matters only after one of the `incidents`, or a proxy's change.
+  package func missingPart(of source: SourceID, incidents: [Window]) -> MissingPart? {
+    func hidesIncident(_ start: Instant?) -> Bool {
+      start.map { start in incidents.contains { $0.from + Slack.stamp < start } } ?? false
+    }
+    guard let member = directory.member(ofSource: source) else {
+      guard source == (clients.writesSucceeded.first ?? clients.writesFailed.first)?.source else { return nil }
+      if clients.isThinned || coverage.routine.isSearchResult { return .routine }
+      return hidesIncident(coverage.lateStart(of: source)) ? .beginning : nil
+    }
+    guard source == agents[member]?.signs.last?.source ?? directory.source(of: member) else { return nil }
+    if coverage.routine.isSearchResult { return .routine }
+    let start = lateStart(of: member)
+    let check = start.flatMap { proxies.transitions.last(upTo: $0 - timing.lateRound) }
+    if hidesIncident(start) || check.map({ startup?.contains($0.at) != true }) == true { return .beginning }
+    let endsInIncident =
+      coverage.isApart(source)
+      && coverage.earlyEnd(of: source).map { end in incidents.contains { $0.contains(end) } } == true
+    if endsInIncident || earlyEnd(of: member) != nil { return .end }
+    // A Patroni that is in trouble from the first line to the last has had no heartbeat to log.
+    let hasPause =
+      !coverage.silences(of: source).isEmpty || silence(of: member) != nil
+      || agents[member]?.heartbeats.isEmpty == false
+    return coverage.routine.withoutRounds.contains(member) && hasPause ? .routine : nil
+  }
+
+  /// Whether lines that would end a state that was last shown at this instant may have been filtered out.
+  func mayHaveEndedUnseen(since instant: Instant) -> Bool {
+    coverage.routine.isSearchResult && lastAt > instant + timing.ttl
+  }
+}

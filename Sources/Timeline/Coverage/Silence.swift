@@ -1,0 +1,129 @@
+package import Model
+
+/// The time from the last line of a member's agent to the end of the log, if a round was due in it.
+package struct Silence {
+  package enum Meaning {
+    /// The lines are missing: the member is known to have lived on, its file has ended, or it logs no rounds.
+    case cut
+    /// The leader or a client fell silent with it, and nobody complains: probably the end of a copy.
+    case shared
+    /// Nothing tells whether the member has ended, or only its log.
+    case unexplained
+    /// A second witness misses it.
+    case witnessed
+  }
+
+  package let meaning: Meaning
+  /// The agent's last line.
+  package let last: Occurrence
+}
+
+/// The one place that says what the end of a source's lines means.
+extension Observations {
+  /// Nil while the member's agent is heard, and if it never was.
+  package func silence(of member: String) -> Silence? {
+    guard let agent = agents[member], let last = agent.signs.last, isOverdue(member, agent, after: last) else {
+      return nil
+    }
+    let witnesses = LossWitnesses(of: member, after: last, in: self)
+    let isShared = agent.logsRounds && endsWithOthers(member, at: last.at)
+    let meaning: Silence.Meaning =
+      if !agent.logsRounds {
+        witnesses.missItByName ? .witnessed : .cut
+      } else if witnesses.haveSeenItSince {
+        .cut
+      } else if isShared, !witnesses.missItByName, leads(member, after: last.at + Slack.report) {
+        .shared
+      } else if witnesses.missItByName || witnesses.missSomebodyLikeIt {
+        .witnessed
+      } else if coverage.silence(after: last) <= Slack.stamp {
+        .cut
+      } else {
+        isShared ? .shared : .unexplained
+      }
+    return Silence(meaning: meaning, last: last)
+  }
+
+  /// Whether the member's agent has stopped logging, and not only as far as the lines were saved.
+  package func hasFallenSilent(_ member: String) -> Bool { silence(of: member).map { $0.meaning != .cut } ?? false }
+
+  /// Whether all other members have stopped, and no client has written since this one's last line.
+  package func hasNoWitnessLeft(_ member: String) -> Bool {
+    let others = directory.members.filter { $0 != member }
+    let since = Window(from: lastSeen(member) ?? firstAt, to: nil)
+    return !others.isEmpty && clients.writesSucceeded.within(since).isEmpty
+      && others.allSatisfy {
+        MemberAtEnd($0, in: self).agent?.state == .stopped || silence(of: $0)?.meaning == .witnessed
+      }
+  }
+
+  /// Whether agent and server have long been silent, and a second witness misses them.
+  func isLost(_ member: String) -> Bool { isLongUnseen(member) && silence(of: member)?.meaning == .witnessed }
+
+  /// Whether the last sign of a member with regular lines is too old to tell of the end of the log.
+  func isLongUnseen(_ member: String) -> Bool {
+    guard let pace = agents[member]?.pace, pace.isObserved, let seen = lastSeen(member) else { return false }
+    let last = max(seen, occurrences.last(.clusterMemberListed, member: member)?.at ?? seen)
+    // Others that still read its name as the leader's after a lock's lifetime know more than its own log.
+    let isRead = lastRenewal(by: member, upTo: lastAt) == last
+    return lastAt.seconds(since: last) > pace.absence + (isRead ? timing.ttl : 0)
+  }
+
+  /// Where the log of a member that nobody misses was cut off; nil if it was not.
+  package func earlyEnd(of member: String) -> Instant? {
+    guard let silence = silence(of: member), [.cut, .shared].contains(silence.meaning),
+      agents[member]?.track.last == .running,
+      agents[member]?.logsRounds == true || coverage.isApart(silence.last.source)
+    else { return nil }
+    return coverage.earlyEnd(of: silence.last.source)
+  }
+
+  private func isOverdue(_ member: String, _ agent: AgentHistory, after last: Occurrence) -> Bool {
+    let seconds = lastAt.seconds(since: last.at)
+    guard last.component.name == ClusterManager.patroni.component else { return false }
+    // Patroni reads who holds the lock at the beginning of a round, and tells the result within retry_timeout.
+    if seconds > (last.kind == .agentLockOwner ? timing.retryTimeout : agent.pace.expiry) { return true }
+    // Lines without an event are signs of life, too.
+    return lastAt > (coverage.times(of: last.source).last ?? last.at) + agent.pace.overdue
+      || hasMissedEndOfStream(member)
+  }
+
+  /// Whether its primary lost a stream after its last line, which a standby that lives would have logged at once.
+  private func hasMissedEndOfStream(_ member: String) -> Bool {
+    guard let leader = leadership.terms.last?.member, leader != member, servers[member]?.hasServerLog == true,
+      let last = occurrences.last(of: member, where: \.isWrittenByMember),
+      let loss = occurrences.first(
+        .replicationSenderStopped,
+        member: leader,
+        in: Window(from: last.at + Slack.tick, to: nil)
+      )
+    else { return false }
+    return isAbout(loss, member) && coverage.end(of: last) > loss.at + Slack.step
+  }
+
+  /// Whether a client or the leader, whose real end others would notice, has fallen silent, too.
+  private func endsWithOthers(_ member: String, at end: Instant) -> Bool {
+    let round = Window(from: end, to: end).widened(bySeconds: timing.pace(of: member).overdue)
+    func hasStopped(_ line: Occurrence?) -> Bool {
+      line.map { round.contains($0.at) && lastAt > $0.at + timing.ttl } ?? false
+    }
+    if hasStopped(occurrences.last(.clientWriteSucceeded, .clientWriteFailed)) { return true }
+    guard let leader = leadership.terms.last?.member, leader != member else {
+      return agents.contains { $0.key != member && hasStopped($0.value.signs.last) }
+    }
+    return silence(of: leader).map { $0.meaning != .witnessed } ?? false
+  }
+
+  /// Whether a line names the member, or nobody.
+  func isAbout(_ line: Occurrence, _ member: String) -> Bool {
+    line[.member].map { directory.canonical($0) == member } ?? true
+  }
+
+  /// Whether the client's file, which was copied earlier than the others, ends in the outage.
+  public func isCut(_ outage: ClientOutage) -> Bool {
+    guard outage.firstGood == nil, let last = outage.failures.last, last.hasTime || !outage.isByShape else {
+      return false
+    }
+    return coverage.silence(after: last) < Slack.stamp && lastAt.seconds(since: last.at) > ClientTime.timeout
+  }
+}

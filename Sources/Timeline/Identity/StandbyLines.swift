@@ -1,0 +1,82 @@
+import Algorithms
+import Model
+
+/// Finds the writers of pasted lines that only a standby logs, which their place would give to the leader or to nobody.
+struct StandbyLines {
+  private let events: [TimedEvent]
+  private(set) var members: [String?]
+
+  /// `members` has the member of each event by its place.
+  init(_ events: [TimedEvent], members: [String?], directory: MemberDirectory) {
+    (self.events, self.members) = (events, members)
+    let pasted = events.indices.filter { events[$0].event.cannotFollow }
+    guard !pasted.isEmpty, let lead = events.indices.last(where: leads), let leader = members[lead] else { return }
+    let takeover = events.lastIndex { $0.event.kind == .leaderAcquired || $0.event.kind == .promotionRequested }
+    let since =
+      events.indices.last { leads($0) && members[$0] != leader || $0 == takeover } ?? events.indices.first(where: leads)
+      ?? 0
+    let writer = onlyStraggler(behind: leader, since: since, directory)
+    let own = events.indices.dropFirst(since).filter { members[$0] == leader }
+    let timeline = own.last { events[$0].event.kind == .timelineSelected }.flatMap { events[$0].event[.timeline] }
+    // Only after a new start can the leader's own server have been a standby.
+    let restart = own.first { Self.restarts.contains(events[$0].event.kind) } ?? .max
+    for index in pasted where index > since {
+      let line = events[index].event
+      let isMisplaced = directory.isWriterGuessed(of: line) || timeline != nil && line[.timeline] == timeline
+      if isMisplaced, members[index] == nil || members[index] == leader && index < restart {
+        self.members[index] = writer
+      }
+    }
+  }
+
+  private static let restarts: Set<EventKind> = [
+    .agentServerDown, .serverStartRequested, .serverStarting, .recoveryStandbyEntered, .leaderDemoting, .leaderDemoted,
+  ]
+
+  private func leads(_ index: Int) -> Bool {
+    switch events[index].event.kind {
+    case .agentHeartbeat, .clusterMemberListed: events[index].event.statedRole == .leader
+    case .leaderAcquired: events[index].event.statedRole != .standbyLeader
+    default: false
+    }
+  }
+
+  /// The only member that no line or table shows on the leader's timeline; nil if there are none or several.
+  private func onlyStraggler(behind leader: String, since: Int, _ directory: MemberDirectory) -> String? {
+    let later = events.indices.dropFirst(since)
+    let rows = later.filter { events[$0].event.kind == .clusterMemberListed }
+    let newest = rows.last { members[$0] == leader }.flatMap { events[$0].event[.timeline] }
+    let following =
+      later.filter { events[$0].event.kind == .replicationStreaming && events[$0].event.stamp != nil }
+      + rows.filter { newest != nil && events[$0].event[.timeline] == newest }
+    // Without a change of the leader or a table, the log may not name the member at all.
+    guard !rows.isEmpty || events.contains(where: { $0.event.kind == .leaderAcquired }) else { return nil }
+    return Set(directory.members).subtracting(following.compactMap { members[$0] } + [leader]).only
+  }
+}
+
+extension Event {
+  /// Whether a standby says here that it cannot follow with the data that it has.
+  var cannotFollow: Bool {
+    kind == .timelineDiverged && reason != .agent && reason != .behind
+      || kind == .replicationWALMissing && statedRole != .upstream
+  }
+}
+
+extension Observations {
+  /// Whether the last word on replication is that a standby cannot follow, and no line tells which member that is.
+  package var hasNamelessStraggler: Bool {
+    let kinds: [EventKind] = [
+      .timelineDiverged, .replicationWALMissing, .replicationAhead, .replicationStreaming, .recoveryRestored,
+      .rewindStarted,
+      .rewindSucceeded, .cloneStarted, .cloneSucceeded,
+    ]
+    let lines = occurrences.of(kinds, in: Window(from: lastAt - Horizon.lately, to: nil))
+    guard let last = lines.last, !mayHaveEndedUnseen(since: last.at),
+      occurrences.last(.operatorCommand, .operatorAnswered)?.action != .reinit
+    else { return false }
+    guard last.isSaidByUpstream else { return last.member == nil && last.event.cannotFollow }
+    // The upstream logs each attempt, and a standby that is ahead on the same timeline may have the right data.
+    return lastAt < last.at + timing.lateRound && last[.endLSN] == nil && !lines.contains { $0.event.cannotFollow }
+  }
+}

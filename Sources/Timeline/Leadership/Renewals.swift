@@ -1,0 +1,38 @@
+public import Model
+
+/// What the others' readings of the lock tell of its holder.
+extension Observations {
+  /// When a member last logged something, or must have renewed the lock that others still read as its own.
+  func lastSeen(_ name: String) -> Instant? {
+    let own = occurrences.last(of: name, where: \.isWrittenByMember)?.at
+    return [own, lastRenewal(by: name, upTo: lastAt)].compactMap { $0 }.max()
+  }
+
+  /// Whether others still read long after an instant that the member leads.
+  public func leads(_ name: String, after instant: Instant) -> Bool {
+    // A DCS that regains its quorum keeps a dead leader's lock for longer, so the member's own log counts first.
+    servers[name]?.track.shown(at: lastAt) != .down && leadership.terms.last?.member == name
+      && lastRenewal(by: name, upTo: lastAt).map { $0 > instant } ?? false
+      // Without a quorum no lock runs out.
+      && !store.withoutQuorum.contains { $0.window.to == nil && $0.window.from < instant && isHeard(name) }
+  }
+
+  /// When a member must have renewed the leader lock at the latest, as others read its name there.
+  public func lastRenewal(by name: String, upTo end: Instant) -> Instant? {
+    // Without a quorum no lock expires, and members go on reading what they had.
+    let loss = store.withoutQuorum.last { $0.window.contains(end) }?.window
+    let end = loss.flatMap { loss in store.unreachable.contains { $0.window.overlaps(loss) } ? loss.from : nil } ?? end
+    // Searching a long log for each of its failovers would take too long.
+    let recent = Window(from: end - Horizon.memory, to: end)
+    let named = directory.members.lazy.filter { $0 != name }.compactMap { other in
+      self.agents[other]?.heartbeats.within(recent).last {
+        $0[.leader].flatMap { self.directory.canonical($0) } == name
+      }?.at
+    }
+    // Old releases name the leader only in the line before their heartbeat.
+    let owner = occurrences.of(.agentLockOwner, in: recent).last {
+      $0.member != name && $0[.leader].flatMap { directory.canonical($0) } == name
+    }
+    return [named.max(), owner?.at].compactMap { $0 }.max()?.advanced(bySeconds: -timing.ttl)
+  }
+}
