@@ -153,9 +153,9 @@ public struct ClientHistory: Sendable {
 
   /// Whether clients would have shown an outage in a span; one without a parser may be slow, or have been stopped.
   func wouldShow(_ span: Window) -> Bool {
-    let inner = span.from + Slack.step
-    let omission = omissions[..<omissions.partitioningIndex { $0.from > inner }].last
-    guard areThere(in: span), omission?.contains(span.to ?? inner) != true else { return false }
+    let middle = span.from + (span.seconds ?? Slack.report) / 2
+    let omission = omissions[..<omissions.partitioningIndex { $0.from > middle }].last
+    guard areThere(in: span), omission?.contains(middle) != true else { return false }
     guard isByShape(writesSucceeded.last(upTo: span.from) ?? writesSucceeded.first) else { return true }
     let isShort = span.seconds ?? .infinity < Slack.report
     return writesSucceeded.within(span.widened(bySeconds: isShort ? Slack.stamp : -Slack.stamp)).count > 1
