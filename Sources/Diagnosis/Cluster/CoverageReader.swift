@@ -61,7 +61,7 @@ struct CoverageReader {
     let open =
       switch missingPart(of: source) {
       case .beginning:
-        times.prefix(1).map { "what \(member) did before \($0.timeOfDay), when the incident had already begun" }
+        times.prefix(1).map { "what \(member) did before \($0.timeOfDay)" }
       case .end: times.suffix(1).map { "what \(member) did after \($0.timeOfDay)" }
       case .routine: ["whether \(member) was running between its lines"]
       case nil: gaps.compactMap { question($0, about: member) }

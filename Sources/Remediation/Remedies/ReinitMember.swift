@@ -50,7 +50,7 @@ enum ReinitMember: DataReplacement {
     return Remedy(
       code: code,
       urgency: .now,
-      summary: "Rebuild the standby that cannot follow from the leader; the log does not name it.",
+      summary: "Find the standby that does not stream, and rebuild it from the leader. The log does not name it.",
       commands: steps,
       risk: "Destroys that member's data directory, and with it writes that may exist nowhere else.",
       preconditions: [

@@ -17,8 +17,10 @@ struct Missing {
       main.map { $0.answer(.cause) ?? $0.answer(.trouble) != nil && !$0.incident.hasNewLeader }
       ?? (report.bearing != nil)
     let barely = report.coverage.filter(\.isBarelyRecognised).compactMap(\.source).distinct
-    // Whoever pastes a few lines knows that they are not all.
-    let cut = isPaste ? [] : report.coverage.filter { $0.lacks != nil }
+    // Whoever pastes a few lines knows that they are not all, but not what an all-clear then overlooks.
+    let cut =
+      isPaste && ![.healthy, .recovered].contains(report.verdict.status)
+      ? [] : report.coverage.filter { $0.lacks != nil }
     guard !isPaste || !isAnswered || main?.incident.status == .resolved else { return nil }
     let absent = report.coverage.filter { $0.source == nil }
     let isPresumed =

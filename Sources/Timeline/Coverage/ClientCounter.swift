@@ -19,12 +19,13 @@ struct ClientCounter {
     let usual = lengths.median ?? 0
     let isSteady = lengths.count { abs($0 - usual) <= Slack.stamp } > max(2, lengths.count / 2)
     if pauses.count * 2 >= successes.count, !isSteady { step = 1 }
+    let hasMembers = occurrences.all.contains(where: \.isWrittenByMember)
     isThinned = pauses.contains { earlier, later in
       let pause = Window(from: earlier.at, to: later.at)
       guard let growth = Self.growth(earlier, later),
         !occurrences.contains(.clientWriteFailed, .clientConnectFailed, in: pause)
       else { return false }
-      let mayHaveStarted = occurrences.contains(.serverReady, .leaderAcquired, .proxyServerUp, in: pause)
+      let mayHaveStarted = !hasMembers || occurrences.contains(.serverReady, .leaderAcquired, .proxyServerUp, in: pause)
       return growth > step * 2 + (mayHaveStarted ? Self.skippedAtStart + later.at.seconds(since: earlier.at) / 2 : 0)
     }
   }
