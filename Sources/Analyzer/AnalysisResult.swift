@@ -21,9 +21,9 @@ public struct AnalysisResult: Sendable {
   public internal(set) var configuration: ConfigurationSummary?
   /// What these lines would hand on, for each cluster.
   var pasts: [Past] = []
-  /// Of the last period, in the cluster that is worst off.
-  var grounds = Grounds()
-  /// Of the same cluster; nil without `AnalysisOptions.keepsOutlook`.
+  /// The number of separate logs; verdict and plan are those of the worst.
+  var logs = 1
+  /// Of the cluster that is worst off; nil without `AnalysisOptions.keepsOutlook`.
   package internal(set) var outlook: Outlook?
   /// For reading the same lines again.
   var reading: (plan: InputPlan, catalogue: ParserCatalogue)?

@@ -1,3 +1,4 @@
+import Configuration
 import Diagnosis
 import Model
 import Reading
@@ -137,20 +138,18 @@ struct ClusterAnalysis {
     var context = past.follow(log)
     context.startAdvice = lines.startAdvice(onlyCauses: false)
     context.causeAdvice = lines.startAdvice(onlyCauses: true)
-    var report = report(on: log, description.input, context)
-    lines.addLines(to: &report)
-    func whole() -> Report {
-      var whole = isLast ? past.whole(report) : report
-      if options.since != nil { whole.incidents.removeAll(where: isOverBeforePeriod) }
-      return whole
-    }
-    let found = whole()
-    let grounds = isLast ? past.grounds(of: log, in: found) : log.grounds
-    report.verdict = Verdict(on: found, grounds)
-    report.remediation = remedies(of: log.findings, besides: report.incidents, context)
-    report.plan = plan(for: log, after: past.open, context: context, advised: report)
-    lines.addSteps(to: &report)
-    report.completePlan(context)
+    var own = report(on: log, description.input, context)
+    lines.addLines(to: &own)
+    var report = isLast ? past.whole(own) : own
+    if options.since != nil { report.incidents.removeAll(where: isOverBeforePeriod) }
+    var grounds = isLast ? past.grounds(of: log, in: report) : log.grounds
+    grounds.whyIncomplete = options.whyIncomplete()
+    // The lines that are missing may not be harmless.
+    if grounds.whyIncomplete != nil { report.findings.removeAll { $0.code == .harmlessMessage } }
+    let faults = isLast && !correlation.goesOn ? options.configuration?.faults ?? [] : []
+    let settings = SettingAnswers(faults: faults).addFindings(to: &report, isAtWork: grounds.end?.isAtWork == true)
+    report.verdict = Verdict(on: report, grounds)
+    Planner(log, after: past.open, context: context, lines: lines).advise(&report, settings: settings)
     let entries = zip(description.sources, log.coverage).map(SourceReports.Entry.init)
     let outlook =
       options.keepsOutlook
@@ -158,13 +157,12 @@ struct ClusterAnalysis {
     // A long silence follows all but the last stretch.
     past.chain = isLast ? outlook?.chain : nil
     let result = AnalysisResult(
-      report: whole(),
+      report: report,
       timelines: options.keepsTimelines ? [log.observations.timeline(named: log.cluster.name, writes: log.writes)] : [],
-      grounds: grounds,
       outlook: outlook,
       sourceReports: SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
     )
-    past.add(report, on: log, context)
+    past.add(own.withLessons(of: report), on: log, context)
     return result
   }
 
@@ -175,13 +173,15 @@ struct ClusterAnalysis {
     if log.needsTimes, let hint = log.observations.timesWarning {
       input.warnings.insert(hint, at: material.complaints.count)
     }
+    let incidents = incidents(of: log, context)
     return Report(
       schema: "failscope.report/1",
       generator: Generator(name: "failscope", version: options.version),
       input: input,
       cluster: log.cluster,
-      incidents: incidents(of: log, context),
+      incidents: incidents,
       findings: log.findings,
+      remediation: followUps(of: log.findings, besides: incidents, context),
       coverage: log.missingLogs,
       settingsObserved: log.settings,
       verdict: Verdict(.unknown, "")
@@ -199,20 +199,15 @@ struct ClusterAnalysis {
     for (index, facts) in log.facts.enumerated() {
       var incident = incidents[index]
       incident.findings += log.findings.filter(Self.concernsEachIncident)
-      incidents[index].remediation = Remediation.remedies(for: incident, facts: facts, context: context)
+      incidents[index].remediation = context.followUps(of: incident, facts: facts)
     }
     return incidents
   }
 
-  /// Advice for findings outside incidents and for stuck archiving, unless an incident or the coverage already has it.
-  private func remedies(of findings: [Finding], besides incidents: [Incident], _ context: AdviceContext) -> [Remedy] {
-    let said = Set(incidents.flatMap(\.remediation).map(\.code))
-    // Archiving must not take the room of the commands that end an outage.
-    let isCalm = !incidents.contains { $0.status == .ongoing }
-    return Remediation.remedies(forTopLevel: findings, context: context).filter { remedy in
-      let isAnswer = remedy.code != .collectMoreLogs && !remedy.answers.isEmpty
-      return (isAnswer || isCalm && remedy.code == .fixArchiving) && !said.contains(remedy.code)
-    }
+  /// Advice for findings outside incidents, unless an incident or the coverage already has it.
+  private func followUps(of findings: [Finding], besides incidents: [Incident], _ context: AdviceContext) -> [Remedy] {
+    let said = Set(incidents.flatMap(\.remediation).map(\.code) + [.collectMoreLogs])
+    return context.followUps(of: findings).filter { !$0.answers.isEmpty && !said.contains($0.code) }
   }
 
   /// Whether a finding on the whole log limits what is known of each incident, or threatens the next one.
@@ -233,6 +228,19 @@ struct ClusterAnalysis {
     }
   }
 
+}
+
+extension Report {
+  /// With what rules advise after its incidents, which later lines do not tell again.
+  fileprivate func withLessons(of advised: Report) -> Report {
+    let steps = Dictionary(advised.incidents.map { ($0.id, $0.remediation) }) { first, _ in first }
+    var report = self
+    for (index, incident) in incidents.enumerated() {
+      let lessons = steps[incident.id, default: []].filter { $0.code == .fixKnownProblem && $0.urgency != .now }
+      report.incidents[index].remediation = lessons + incident.remediation
+    }
+    return report
+  }
 }
 
 extension Chronology {

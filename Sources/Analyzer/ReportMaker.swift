@@ -6,7 +6,7 @@ import Remediation
 
 /// A pure function from the material to a report.
 public struct ReportMaker: Sendable {
-  private let options: AnalysisOptions
+  private var options: AnalysisOptions
   private let catalogue: ParserCatalogue
   private let components: [Component]
 
@@ -18,17 +18,17 @@ public struct ReportMaker: Sendable {
 
   public func result(of material: ReportMaterial, after history: History = History(window: nil)) -> AnalysisResult {
     let material = withSourcesJudged(material)
-    var result = part(of: material, after: history)
-    history.describeInput(of: &result)
-    let before = result.report.findings
     let configuration = options.configuration ?? ConfigurationSummary(material.documents)
+    var configured = self
+    configured.options.configuration = configuration
+    var result = configured.part(of: material, after: history)
+    history.describeInput(of: &result)
     result.configuration = configuration.isEmpty ? nil : configuration
-    SettingAnswers(faults: configuration.faults).add(to: &result.report)
-    result.grounds.whyIncomplete = options.whyIncomplete()
-    // The lines that are missing may not be harmless.
-    if result.grounds.whyIncomplete != nil { result.report.findings.removeAll { $0.code == .harmlessMessage } }
-    if before != result.report.findings || result.grounds.whyIncomplete != nil {
-      result.report.verdict = Verdict(on: result.report, result.grounds)
+    if result.logs > 1 {
+      let opening = "\(result.logs) separate logs. The worst: "
+      let worst = result.report
+      result.report.verdict.headline = opening + worst.verdict.headline
+      result.report.verdict.parts?.title = opening + worst.verdictParts.title
     }
     if let post = material.post, case let (prose, settings) = (post.count(of: .prose), post.count(of: .configuration)),
       prose + settings > 0
@@ -194,14 +194,10 @@ public struct ReportMaker: Sendable {
     func gravity(_ report: Report) -> (Int, Int) {
       (report.incidents.contains { $0.status != .resolved } ? 1 : 0, report.verdict.status.gravity)
     }
-    var grounds = Grounds()
     var outlook: Outlook?
     if let part = parts.max(by: { gravity($0.report) < gravity($1.report) }) {
       let worst = part.report
-      (grounds, outlook) = (part.grounds, part.outlook)
-      grounds.logs = parts.count
-      whole.verdict = Verdict(on: worst, grounds)
-      whole.plan = worst.plan
+      (whole.verdict, whole.plan, outlook) = (worst.verdict, worst.plan, part.outlook)
       for index in whole.notable.indices where !worst.notable.contains(whole.notable[index]) {
         whole.notable[index].deciding = nil
       }
@@ -216,7 +212,7 @@ public struct ReportMaker: Sendable {
     var result = AnalysisResult(
       report: whole,
       events: parts.flatMap(\.events).sorted { $0.at < $1.at },
-      grounds: grounds,
+      logs: parts.count,
       outlook: outlook
     )
     for part in parts { result.sourceReports.add(part.sourceReports) }

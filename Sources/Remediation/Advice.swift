@@ -7,12 +7,12 @@ struct Advice {
   let context: AdviceContext
   let codes: Set<FindingCode>
   let commands: CommandWriter
-  /// Members that the incident or a finding is about, each once; the last leader first, as it has the newest data.
+  /// The members that are broken; the last leader first, as it has the newest data.
   let concerned: [MemberOutlook]
   /// What is advised so far.
   var remedies: [Remedy] = []
   /// For a plan: the last incident of each broken member, which says what only that member has.
-  private let pasts: [String: IncidentOutlook]?
+  private var pasts: [String: IncidentOutlook] = [:]
 
   /// For a plan: whether writes fail at the end of the log.
   var areClientsShutOut = false
@@ -20,17 +20,56 @@ struct Advice {
   var lockWait: LockWait?
   var isLossFresh = false
 
-  /// Whether every broken link counts, and not only those that an incident has a finding for.
-  var isPlan: Bool { pasts != nil }
-
-  init(incident: IncidentOutlook, context: AdviceContext, pasts: [String: IncidentOutlook]? = nil) {
-    self.pasts = pasts
+  /// `broken` is nil for those members that the incident has left broken.
+  init(incident: IncidentOutlook, context: AdviceContext, broken: [String]? = nil) {
     self.incident = incident
     self.context = context
     codes = Set(incident.findings.map(\.code))
     commands = CommandWriter(context: context)
-    let members = (pasts == nil ? incident.troubledMembers : incident.lostMembers).map(context.member)
+    let members = (broken ?? incident.brokenMembers(in: context)).map(context.member)
     concerned = members.filter { $0.name == context.leader } + members.filter { $0.name != context.leader }
+  }
+
+  /// For a plan: the present incident, with all that the others and the findings outside them have left broken.
+  init(atEndOf incidents: [IncidentOutlook], besides findings: [Finding], end: EndState?, _ context: AdviceContext) {
+    let open = incidents.filter { $0.status != .resolved }
+    let outside = IncidentOutlook(outside: findings)
+    let weak = end?.weaknesses.compactMap { Unnamed.name($0.member) } ?? []
+    let astray = context.members.filter { member in
+      let missesLeader = member.isAgentAlive && member.condition == .running && member.cannotConnect
+      return member.isCutOff || member.cannotFollow && !member.condition.isGood || missesLeader && !context.isLeaderNew
+    }
+    let broken = ((open + [outside]).flatMap { $0.brokenMembers(in: context) } + weak + astray.map(\.name)).distinct
+    let latest = open.last { $0.status == .ongoing } ?? open.last ?? incidents.last
+    var present = latest ?? IncidentOutlook(outside: [])
+    for incident in open where incident != latest {
+      present.findings += incident.findings.filter { $0.member.map(broken.contains) ?? false }
+      present.startErrors.merge(incident.startErrors) { own, _ in own }
+      present.failingDisk = present.failingDisk ?? incident.failingDisk
+    }
+    present.findings += findings
+    let doWritesFail = end?.writes?.current == .fail
+    if doWritesFail, latest != nil { present.status = .ongoing }
+    self.init(incident: present, context: context, broken: broken)
+    for name in broken { pasts[name] = open.last { $0.troubledMembers.contains(name) } ?? outside }
+    areClientsShutOut = doWritesFail
+  }
+
+  /// What these definitions advise, with the names from the log, after the gate for harm.
+  func remedies(of definitions: [any RemedyDefinition.Type]) -> [Remedy] {
+    var advice = self
+    for definition in definitions where context.manager == .patroni || !definition.kind.isForPatroni {
+      advice.remedies += definition.remedies(in: advice).map(advice.guarded)
+    }
+    return advice.remedies.map(finished)
+  }
+
+  func finished(_ remedy: Remedy) -> Remedy {
+    var remedy = remedy
+    remedy.commands = commands.placed(remedy.commands)
+    Placeholder.fill(&remedy, with: context.placeholders)
+    Placeholder.explain(in: &remedy, by: context.manager)
+    return remedy
   }
 
   func has(_ codes: FindingCode...) -> Bool { codes.contains { self.codes.contains($0) } }
@@ -50,7 +89,7 @@ struct Advice {
 // MARK: - Members in trouble
 
 extension Advice {
-  func past(of member: String) -> IncidentOutlook { pasts?[member] ?? incident }
+  func past(of member: String) -> IncidentOutlook { pasts[member] ?? incident }
 
   func state(of member: MemberOutlook) -> RepairState {
     let incident = past(of: member.name)
@@ -66,7 +105,7 @@ extension Advice {
       isLeaderReported: context.isLeaderReported || context.mayLeaderBeWell && member.cannotFollow,
       lostWrites: incident.lostWrites,
       isPaused: context.isPaused,
-      isHealed: isPlan ? !concerned.contains(member) : incident.hasHealed(member),
+      isHealed: !concerned.contains(member),
       isRepairOrdered: member.isRepairOrdered,
       isOldPrimary: wasReplaced && !isLeader,
       startFailure: member.startFailure,
@@ -99,7 +138,7 @@ extension Advice {
     let incident = past(of: member)
     let unnamed = incident.oldPrimary ?? incident.lostMembers.first
     let found = incident.findings.codes(about: member, oldPrimary: incident.oldPrimary, unnamed: unnamed)
-    return isPlan && context.member(member).isStreamBroken ? found.union([.replicationBroken]) : found
+    return context.member(member).isStreamBroken ? found.union([.replicationBroken]) : found
   }
 }
 
@@ -112,8 +151,12 @@ extension IncidentOutlook {
     (lostMembers + findings.filter { Self.repairable.contains($0.code) }.compactMap(\.member)).distinct
   }
 
+  func brokenMembers(in context: AdviceContext) -> [String] {
+    troubledMembers.filter { !hasHealed(context.member($0)) }
+  }
+
   /// Whether the member works at the end of the log, or recovered in this incident and did not fail again.
-  func hasHealed(_ member: MemberOutlook) -> Bool {
+  private func hasHealed(_ member: MemberOutlook) -> Bool {
     if member.condition == .streaming { return true }
     guard healedMembers.contains(member.name) else { return false }
     return status == .resolved || [.running, .unknown, .leader].contains(member.condition)

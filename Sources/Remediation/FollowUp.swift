@@ -1,4 +1,20 @@
+package import Diagnosis
 package import Model
+
+/// The advice that can wait, which follows from findings; all that is urgent comes from the `Planner`.
+extension AdviceContext {
+  package func followUps(of incident: Incident, facts: IncidentFacts) -> [Remedy] {
+    followUps(of: IncidentOutlook(incident, facts: facts))
+  }
+
+  package func followUps(of open: OpenIncident) -> [Remedy] { followUps(of: IncidentOutlook(open)) }
+
+  package func followUps(of findings: [Finding]) -> [Remedy] { followUps(of: IncidentOutlook(outside: findings)) }
+
+  private func followUps(of incident: IncidentOutlook) -> [Remedy] {
+    Advice(incident: incident, context: self).remedies(of: followUpDefinitions).filter { $0.urgency != .now }
+  }
+}
 
 extension Incident {
   /// What to do about writes that are or may be lost, which no command repairs.

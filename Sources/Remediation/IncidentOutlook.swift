@@ -3,7 +3,8 @@ import Diagnosis
 
 /// The facts about an incident that decide which remedies are advised.
 struct IncidentOutlook: Hashable, Sendable {
-  /// Nil for findings that belong to no incident.
+  /// Nil, like `kind`, for findings that belong to no incident.
+  var id: String?
   var kind: IncidentKind?
   var status: IncidentStatus
   var findings: [Finding]
@@ -59,10 +60,13 @@ struct IncidentOutlook: Hashable, Sendable {
 }
 
 extension IncidentOutlook {
+  init(outside findings: [Finding]) { self.init(status: .resolved, findings: findings) }
+
   init(_ incident: Incident, facts: IncidentFacts) {
     let findings = incident.findings
     let refused = facts.lackOfConnections
     self.init(
+      id: incident.id,
       kind: facts.kind,
       status: incident.status,
       findings: findings,
@@ -107,6 +111,7 @@ extension IncidentOutlook {
     self =
       open.facts.map { IncidentOutlook(incident, facts: $0) }
       ?? IncidentOutlook(
+        id: incident.id,
         kind: incident.kind,
         status: incident.status,
         findings: incident.findings,

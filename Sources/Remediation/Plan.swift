@@ -1,64 +1,98 @@
+import Algorithms
 package import Diagnosis
 package import Model
 
-/// The steps that make a cluster whole, from its state at the end of the log.
+/// Says what makes a cluster whole, from its state at the end of the log.
 ///
-/// Incidents only add what a state cannot say, such as which writes a member alone has. `advised` is the report
-/// with the advice for its incidents and findings.
-package func plan(for log: CorrelatedLog, after earlier: [OpenIncident], context: AdviceContext, advised: Report)
-  -> [Remedy]
-{
-  let last = log.incidents.indices.last
-  let left = earlier.filter { $0.incident.status != .resolved }.map { open in
-    var outlook = IncidentOutlook(open)
-    if log.grounds.end?.isAtWork == true { outlook.status = .degraded }
-    return outlook
-  }
-  let incidents =
-    left
-    + log.incidents.indices.filter { log.incidents[$0].status != .resolved || $0 == last }.map {
-      IncidentOutlook(log.incidents[$0], facts: log.facts[$0])
+/// Incidents only add what a state cannot say, such as which writes a member alone has.
+package struct Planner {
+  private let lines: NotableLines
+  private let advice: Advice
+  /// Those that are not over, and the last one.
+  private let incidents: [IncidentOutlook]
+
+  package init(_ log: CorrelatedLog, after earlier: [OpenIncident], context: AdviceContext, lines: NotableLines) {
+    let end = log.grounds.end
+    let left = earlier.filter { $0.incident.status != .resolved }.map { open in
+      var outlook = IncidentOutlook(open)
+      if end?.isAtWork == true { outlook.status = .degraded }
+      return outlook
     }
-  let weak = log.grounds.end?.weaknesses.compactMap { Unnamed.name($0.member) } ?? []
-  var advice = Advice(atEndOf: incidents, weak: weak, doWritesFail: log.grounds.end?.writes?.current == .fail, context)
-  advice.lockWait = log.lockWait.flatMap { $0.phase.to == nil && log.observations.lastAt < $0.expiresAt ? $0 : nil }
-  advice.isLossFresh = log.isLossFresh
-  let all = remedies(in: advice)
-  var steps = all.filter { $0.urgency == .now || [.restoreDCSMember, .checkCloneSource].contains($0.code) }
-  if !steps.contains(where: { $0.code.isCure || $0.code == .fixNetwork }) {
-    steps += all.filter { $0.code == .promoteManually }
-    // Without a cure, the next best steps are those that find one.
-    let open = advised.incidents.last { $0.status != .resolved }
-    steps += (open?.looks ?? []).filter { !steps.covers($0) }
+    let own = log.incidents.indices.filter { log.incidents[$0].status != .resolved || $0 == log.incidents.count - 1 }
+    incidents = left + own.map { IncidentOutlook(log.incidents[$0], facts: log.facts[$0]) }
+    var advice = Advice(atEndOf: incidents, besides: log.findings, end: end, context)
+    advice.lockWait = log.lockWait.flatMap { $0.phase.to == nil && log.observations.lastAt < $0.expiresAt ? $0 : nil }
+    advice.isLossFresh = log.isLossFresh
+    (self.advice, self.lines) = (advice, lines)
   }
-  if advice.incident.isCrashLoop { steps += all.filter { $0.code == .investigateCrash && !steps.covers($0) } }
-  let due = advised.remediation.filter { $0.urgency == .now || $0.urgency == .soon && incidents.isEmpty }
-  return (steps + due.filter { !steps.covers($0) }).inOrderOfPlan(leader: context.leader)
+
+  /// Gives a report that has its verdict the plan, and each incident its share of it.
+  package func advise(_ report: inout Report, settings: [KnownStep]) {
+    let all = advice.remedies(of: remedyDefinitions)
+    let due = advice.due(among: all)
+    let ruled = lines.answers(besides: due, in: report)
+    let known = (settings + ruled.steps).filter { new in !due.contains { $0.summary == new.step.summary } }
+      .uniqued(on: \.step.summary)
+    // Who has the step for a cause need not look for one.
+    let cause = ruled.deciding.flatMap { $0.isCause && $0.isOpen && ruled.steps.contains(where: \.isDue) ? $0 : nil }
+    let searches = cause.map { cause in due.filter { InspectCluster.isSearch($0, on: cause.member) } } ?? []
+    let steps = known.filter(\.isDue).map(\.step) + due.filter { !searches.contains($0) }
+    let plan = steps.isEmpty && report.isTroubleOpen ? [advice.lastResort] : advice.inOrder(steps)
+
+    let alternatives = all.filter { other in
+      !due.contains(other) && !followUpDefinitions.contains { $0.code == other.code }
+    }
+    var shares = Dictionary(grouping: plan + alternatives, by: incident)
+    for later in known where !later.isDue { shares[later.incident, default: []].append(later.step) }
+    for (index, incident) in report.incidents.enumerated() {
+      report.incidents[index].remediation = shares[incident.id, default: []].followed(by: incident.remediation)
+    }
+    report.remediation = shares[nil, default: []].followed(by: report.remediation)
+    report.plan = plan
+    if let deciding = ruled.deciding { lines.mark(deciding, in: &report) }
+  }
+
+  /// The id of the incident that a step belongs to; nil if it belongs to none.
+  private func incident(of step: Remedy) -> String? {
+    guard incidents.allSatisfy({ $0.status == .resolved }) else {
+      return step.member.flatMap { advice.past(of: $0).id } ?? advice.incident.id
+    }
+    return incidents.last { $0.findings.contains { step.answers.contains($0.code) } }?.id
+  }
+}
+
+/// A step in the words of a rule for lines or for settings.
+package struct KnownStep {
+  let step: Remedy
+  /// The id of the incident that the trouble is part of; nil if there is none.
+  let incident: String?
+
+  package init(_ step: Remedy, in incident: String?) { (self.step, self.incident) = (step, incident) }
+
+  /// Whether it is a part of the plan, and no lesson from an incident that is over.
+  fileprivate var isDue: Bool { step.urgency == .now || incident == nil }
 }
 
 extension Advice {
-  fileprivate init(atEndOf incidents: [IncidentOutlook], weak: [String], doWritesFail: Bool, _ context: AdviceContext) {
-    let open = incidents.filter { $0.status != .resolved }
-    let calm = IncidentOutlook(kind: nil, status: .resolved, findings: [])
-    let lost = open.flatMap { incident in incident.troubledMembers.filter { !incident.hasHealed(context.member($0)) } }
-    let astray = context.members.filter { member in
-      member.isCutOff || member.cannotFollow && !member.condition.isGood
-        || member.isAgentAlive && member.condition == .running && member.cannotConnect && !context.isLeaderNew
+  /// The urgent remedies, and those that can wait but are all that there is to do.
+  fileprivate func due(among all: [Remedy]) -> [Remedy] {
+    func isUrgent(_ step: Remedy) -> Bool {
+      step.urgency == .now || [.restoreDCSMember, .checkCloneSource].contains(step.code)
     }
-    let broken = (lost + weak + astray.map(\.name)).distinct
-    let pasts = broken.map { name in (name, open.last { $0.troubledMembers.contains(name) } ?? calm) }
+    let hasCure = all.contains { isUrgent($0) && $0.mends }
+    return all.filter { step in
+      // Missing logs are told apart from the plan.
+      guard !isUrgent(step), step.urgency == .soon, step.code != .collectMoreLogs else { return isUrgent(step) }
+      guard incident.kind != nil else { return !step.answers.isEmpty }
+      let findsCure = incident.status == .degraded && step.code.definition.kind.effect == .findsOut
+      let preventsNextCrash = incident.isCrashLoop && step.code == .investigateCrash
+      return preventsNextCrash || !hasCure && (findsCure || step.code == .promoteManually)
+    }
+  }
 
-    let latest = open.last { $0.status == .ongoing } ?? open.last ?? incidents.last ?? calm
-    var present = latest
-    for incident in open where incident != latest {
-      present.findings += incident.findings.filter { $0.member.map(broken.contains) ?? false }
-      present.startErrors.merge(incident.startErrors) { own, _ in own }
-      present.failingDisk = present.failingDisk ?? incident.failingDisk
-    }
-    present.lostMembers = broken
-    if doWritesFail, present.kind != nil { present.status = .ongoing }
-    self.init(incident: present, context: context, pasts: Dictionary(uniqueKeysWithValues: pasts))
-    areClientsShutOut = doWritesFail
+  /// Trouble that is not shown to be over never stands without a step.
+  fileprivate var lastResort: Remedy {
+    finished(ResumeCluster.afterMaintenance(context, commands) ?? InspectCluster.listing(commands))
   }
 }
 
@@ -68,72 +102,27 @@ extension [Remedy] {
     contains { $0.code == remedy.code && $0.member == remedy.member && ($0.code != .fixKnownProblem || $0 == remedy) }
   }
 
-  /// First what endangers data, then the broken links from the client inwards, then redundancy.
-  package func inOrderOfPlan(leader: String?) -> [Remedy] {
-    let copied = filter { $0.code == .salvageDivergedWrites }.map(\.member)
-    let lastFence = lastIndex { $0.code == .fenceOldPrimary } ?? -1
-    func stage(_ index: Int) -> Stage {
-      let step = self[index]
-      switch step.code {
-      case .fenceOldPrimary: return .data
-      // A pod is copied before it is fenced.
-      case .salvageDivergedWrites where index < lastFence: return .data
-      case .inspectCluster where step.answers == [.dualPrimary]: return .data
-      case .fixKnownProblem where step.member == nil && step.urgency == .now: return .pooler
-      case .inspectCluster where step.member == nil && contains(where: { $0.code == .fixKnownProblem }):
-        return .decision
-      case .startPooler: return .pooler
-      // HAProxy exits at its start if the name of a server does not resolve, as that of a stopped container.
-      case .restartProxy: return contains { $0.code == .restartMember } ? .lateRoute : .route
-      // The DCS would otherwise let a standby take over, without the last writes or beside a frozen primary.
-      case .restartMember where step.member == leader && contains(where: { $0.code == .restoreDCS }): return .data
-      case .restoreDCS: return .lock
-      case .resumeCluster, .disableStrictMode, .promoteManually: return .decision
-      case .restoreDCSMember: return .members
-      case _ where step.urgency != .now: return .rest
-      case .reinitMember where step.member == nil: return .copiedMembers
-      case _ where step.member == nil || step.member == leader: return .server
-      case .salvageDivergedWrites: return .copies
-      default: return copied.contains(step.member) ? .copiedMembers : .members
-      }
-    }
-    return indices.sorted { stage($0) < stage($1) }.map { self[$0] }
-  }
-}
-
-/// A copy takes long, so it delays only the member that it is of.
-private enum Stage: Comparable {
-  case data, pooler, route, lock, server, members, lateRoute, copies, copiedMembers, decision, rest
-}
-
-extension Incident {
-  /// Its next steps that only find out more; missing logs are told apart from the plan.
-  fileprivate var looks: [Remedy] {
-    nextSteps.filter { $0.code.definition.kind.effect == .findsOut && $0.code != .collectMoreLogs }
-  }
-
-  /// The urgent steps; if there are none and the incident is not over, those that are due soon.
-  package var nextSteps: [Remedy] {
-    let urgent = remediation.filter { $0.urgency == .now }
-    return urgent.isEmpty && status != .resolved ? remediation.filter { $0.urgency == .soon } : urgent
+  /// With the others that they do not cover, in the order of urgency.
+  func followed(by others: [Remedy]) -> [Remedy] {
+    let all = self + others.filter { !covers($0) }
+    return Urgency.allCases.flatMap { urgency in all.filter { $0.urgency == urgency } }
   }
 }
 
 extension Report {
-  /// Trouble that is not shown to be over never stands without a step.
-  package mutating func completePlan(_ context: AdviceContext) {
-    let isOpen = verdict.status == .unknown ? !incidents.isEmpty : [.degraded, .outage].contains(verdict.status)
-    guard isOpen, steps.isEmpty else { return }
-    let commands = CommandWriter(context: context)
-    var step = ResumeCluster.afterMaintenance(context, commands) ?? InspectCluster.listing(commands)
-    step.finishCommands(context)
-    plan = [step]
+  fileprivate var isTroubleOpen: Bool {
+    verdict.status == .unknown ? !incidents.isEmpty : [.degraded, .outage].contains(verdict.status)
   }
 
   /// The plan; for a report that was stored without one, the next steps that it has.
   package var steps: [Remedy] {
-    plan
-      ?? (incidents.reversed().flatMap(\.nextSteps)
-      + remediation.filter { $0.urgency == .now || $0.urgency == .soon && incidents.isEmpty }).distinct
+    if let plan { return plan }
+    let ofIncidents = incidents.reversed().flatMap { incident in
+      let urgent = incident.remediation.filter { $0.urgency == .now }
+      return urgent.isEmpty && incident.status != .resolved
+        ? incident.remediation.filter { $0.urgency == .soon } : urgent
+    }
+    return (ofIncidents + remediation.filter { $0.urgency == .now || $0.urgency == .soon && incidents.isEmpty })
+      .distinct
   }
 }

@@ -67,20 +67,24 @@ enum RemedyEffect: Sendable {
 }
 
 /// All remedies, in the order in which an operator would carry them out; the last one is advised if no other helps.
-let remedyDefinitions: [any RemedyDefinition.Type] = [
+let remedyDefinitions: [any RemedyDefinition.Type] = repairs + lessons + [RestoreDCSMember.self, InspectCluster.self]
+/// Those that also have advice for an incident that is over.
+let followUpDefinitions: [any RemedyDefinition.Type] = [FreeDiskSpace.self, VacuumDatabases.self] + lessons
+
+private let repairs: [any RemedyDefinition.Type] = [
   FenceOldPrimary.self, SalvageDivergedWrites.self, RestartProxy.self, StartPooler.self, RestoreDCS.self,
   FreeDiskSpace.self, VacuumDatabases.self, RestartMember.self, DisableStrictMode.self, ResumeCluster.self,
-  RestartPatroni.self,
-  ReinitMember.self, RewindMember.self, RebuildDataDirectory.self, PromoteManually.self, RemoveDCSState.self,
-  RestoreFromBackup.self, FixKnownProblem.self, FixConfiguration.self, CheckCloneSource.self, FixNetwork.self,
-  FixDNS.self,
-  RestoreDCSMember.self,
-  InvestigateStall.self, InvestigateCrash.self, FixArchiving.self, AddConnectionHeadroom.self, EnlargePool.self,
-  FixDCSLatency.self, FixClock.self, CollectMoreLogs.self, UseReplicationSlots.self, KeepMoreWAL.self,
-  WalKeepSize.self, MemberSlotsTtl.self, EnableSynchronousMode.self, EnableFailsafe.self, EnableWatchdog.self,
-  EnableRewind.self, RestartOnFailure.self, SetConnectTimeout.self, CheckWritableBeforeRouting.self,
-  RetryInApplication.self, TuneHealthCheck.self, ResolveAtRuntime.self, TunePooler.self, ResizeDCS.self,
-  InspectCluster.self,
+  RestartPatroni.self, ReinitMember.self, RewindMember.self, RebuildDataDirectory.self, PromoteManually.self,
+  RemoveDCSState.self, RestoreFromBackup.self, FixKnownProblem.self, FixConfiguration.self, CheckCloneSource.self,
+]
+
+private let lessons: [any RemedyDefinition.Type] = [
+  FixNetwork.self, FixDNS.self, InvestigateStall.self, InvestigateCrash.self, FixArchiving.self,
+  AddConnectionHeadroom.self, EnlargePool.self, FixDCSLatency.self, FixClock.self, CollectMoreLogs.self,
+  UseReplicationSlots.self, KeepMoreWAL.self, WalKeepSize.self, MemberSlotsTtl.self, EnableSynchronousMode.self,
+  EnableFailsafe.self, EnableWatchdog.self, EnableRewind.self, RestartOnFailure.self, SetConnectTimeout.self,
+  CheckWritableBeforeRouting.self, RetryInApplication.self, TuneHealthCheck.self, ResolveAtRuntime.self,
+  TunePooler.self, ResizeDCS.self,
 ]
 
 extension RemedyCode {

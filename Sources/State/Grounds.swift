@@ -18,8 +18,6 @@ package struct Grounds: Sendable {
   package var past: Past?
   /// Why lines are missing, as a clause.
   package var whyIncomplete: String?
-  /// The number of separate logs of which this is the worst.
-  package var logs = 1
 
   package init() {}
 

@@ -10,10 +10,7 @@ extension Verdict {
       self = Verdict(.unknown, (known.member.map { known.summary.contains($0) ? "" : "\($0): " } ?? "") + known.summary)
         .titled(by: known.evidence)
     }
-    let title = (parts?.title ?? headline) + (report.incidents.count > 1 ? report.harm : "")
-    let opening = grounds.logs > 1 ? "\(grounds.logs) separate logs. The worst: " : ""
-    headline = opening + headline
-    parts?.title = opening + title
+    if report.incidents.count > 1 { parts?.title += report.harm }
   }
 
   fileprivate init(

@@ -69,7 +69,7 @@ struct ClusterSample {
     healed: Set<String> = []
   ) -> [Remedy] {
     let isChange = [.failover, .splitBrain, .switchover].contains(kind)
-    return Remediation.remedies(
+    return RemediationTests.remedies(
       in: IncidentOutlook(
         kind: kind,
         status: status,
@@ -96,4 +96,11 @@ extension [Remedy] {
   func first(_ code: RemedyCode) -> Remedy? { first { $0.code == code } }
 
   func has(_ code: RemedyCode) -> Bool { first(code) != nil }
+}
+
+/// All advice for a log with this one incident: the urgent steps in the plan's order, then the others.
+func remedies(in incident: IncidentOutlook, context: AdviceContext) -> [Remedy] {
+  let advice = Advice(incident: incident, context: context)
+  let all = advice.remedies(of: remedyDefinitions)
+  return advice.inOrder(all.filter { $0.urgency == .now }).followed(by: all)
 }

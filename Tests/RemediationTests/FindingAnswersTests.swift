@@ -63,7 +63,7 @@ struct FindingAnswersTests {
   @Test("clocks and missing logs are answered outside of incidents too")
   func topLevel() {
     let findings = [FindingCode.clockSkew, .missingSource].map { ClusterSample().finding($0) }
-    #expect(remedies(forTopLevel: findings, context: ClusterSample().context).codes == [.fixClock, .collectMoreLogs])
+    #expect(ClusterSample().context.followUps(of: findings).codes == [.fixClock, .collectMoreLogs])
   }
 }
 

@@ -102,7 +102,7 @@ struct RemedyTests {
       lostMembers: ["pg1", "pg2"]
     )
     let starts = remedies(in: outlook, context: context).filter { $0.code == .restartMember }
-    #expect(starts.map(\.commands) == [["docker start pg2"], ["docker start pg1"]])
+    #expect(starts.map(\.commands) == [["docker start pg2"], ["# when pg2 leads again:", "docker start pg1"]])
     #expect(starts.last?.summary.hasPrefix("Start pg1 only when pg2 leads again") == true)
   }
 

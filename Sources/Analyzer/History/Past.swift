@@ -70,7 +70,7 @@ struct Past: Sendable {
     var context = AdviceContext(observations: log.observations)
     let primaries = open.filter { $0.incident.status == .ongoing }.compactMap(\.incident.oldPrimary)
     if let advice { context.recall(Set(losses.keys + primaries), doubted: Set(log.doubted.keys), from: advice) }
-    for index in open.indices { open[index].incident.remediation = remedies(for: open[index], context: context) }
+    for index in open.indices { open[index].incident.remediation = context.followUps(of: open[index]) }
     return context
   }
 

@@ -8,21 +8,20 @@ struct SettingAnswers {
 
   private typealias Answer = (finding: Finding, advice: String, incident: Int?)
 
-  func add(to report: inout Report) {
-    for (finding, advice, incident) in settings(behind: report).reversed() {
-      report.add(finding, to: incident)
-      guard !advice.isEmpty else { continue }
-      let isOpen = incident.map { report.incidents[$0].status != .resolved } ?? true
-      report.add(
-        Remedy(code: .fixKnownProblem, urgency: isOpen ? .now : .soon, summary: advice, answers: [finding.code]),
-        to: incident
-      )
+  /// Adds the findings, and returns the steps that correct them.
+  func addFindings(to report: inout Report, isAtWork: Bool) -> [KnownStep] {
+    let answers = settings(behind: report, isUnclear: report.incidents.isEmpty && !isAtWork)
+    for answer in answers.reversed() { report.add(answer.finding, to: answer.incident) }
+    return answers.filter { !$0.advice.isEmpty }.map { finding, advice, index in
+      let incident = index.map { report.incidents[$0] }
+      let urgency: Urgency = incident?.status == .resolved ? .soon : .now
+      let step = Remedy(code: .fixKnownProblem, urgency: urgency, summary: advice, answers: [finding.code])
+      return KnownStep(step, in: incident?.id)
     }
   }
 
   /// The audit's findings whose consequence an incident shows, or its mistakes if the log explains nothing.
-  private func settings(behind report: Report) -> [Answer] {
-    let isUnclear = report.incidents.isEmpty && report.verdict.status == .unknown
+  private func settings(behind report: Report, isUnclear: Bool) -> [Answer] {
     let answers = faults.compactMap { found -> Answer? in
       guard let rule = found.rule else { return nil }
       let incident = report.incidents.lastIndex { $0.findings.contains { rule.consequences.contains($0.code) } }

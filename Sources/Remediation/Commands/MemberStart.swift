@@ -39,7 +39,7 @@ struct MemberStart {
       explanation = " If its host is frozen, reset it instead of resuming it; if Patroni hangs there, restart that."
     default: break
     }
-    if let leader = RestartMember.leaderToWaitFor(member, in: advice), advice.isPlan {
+    if let leader = RestartMember.leaderToWaitFor(member, in: advice) {
       commands.insert("# when \(advice.commands.name(leader)) leads again:", at: 0)
     }
   }

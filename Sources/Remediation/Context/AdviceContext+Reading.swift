@@ -27,6 +27,7 @@ extension AdviceContext {
     isLeaderHealthy = health.isShown && !isLeaderStopped
     isLeaderReported = health.isReported && !isLeaderStopped
     mayLeaderBeWell = !health.isInTrouble && !isLeaderStopped
+    isLeaderUnlisted = observations.listing?.lacksLeader == true
     stuckPromotion = observations.stuckPromotion
     rivalLeaders = observations.rivalLeaders
     hasNamelessStraggler = observations.hasNamelessStraggler

@@ -20,31 +20,21 @@ package struct NotableLines {
     for trouble in choice.problems.reversed() { report.add(words.finding(trouble), to: choice.incident(of: trouble)) }
   }
 
-  /// Marks the deciding line, and adds the steps that the plan lacks.
-  package func addSteps(to report: inout Report) {
-    let plan = report.steps
+  /// The deciding trouble, and the steps that the guarded remedies lack.
+  func answers(besides plan: [Remedy], in report: Report) -> (deciding: TroubleEpisode?, steps: [KnownStep]) {
     let due = choice.troubles.filter { ($0.isUrgent || $0.isOpen && $0.isUsers) && needsStep($0, besides: plan) }
     // The title and the first step must speak of the same trouble.
     let titled = choice.troubles.first { $0.isCause && $0.isOpen && report.verdictParts.evidence.contains($0.first) }
     let deciding =
       titled ?? (choice.isExplained ? due.first : nil)
       ?? choice.deciding(hasCure: plan.contains(where: \.mends), isClear: report.isClear)
-    if let deciding { mark(deciding, in: &report) }
     let chosen = [deciding].compactMap(\.self) + due + choice.problems.filter { $0.isCause && !$0.answer.isLasting }
     // One node's troubles are mostly one trouble in several words.
     let first = chosen.uniqued {
       [$0.component.role.isOnNode ? $0.member : $0.component.name, $0.isUsers ? $0.answer.rule?.id : nil]
     }
-    for trouble in first.prefix(TroubleChoice.mostProblems).reversed() where needsStep(trouble, besides: plan) {
-      addStep(for: trouble, to: &report)
-    }
-    // Who has the step for a cause need not look for one.
-    if let deciding, deciding.isCause, deciding.isOpen, report.steps.count > plan.count {
-      report.plan = report.steps.filter {
-        $0.summary != InspectCluster.generalLook
-          && !($0.code == .inspectCluster && $0.answers.isEmpty && $0.member != nil && $0.member == deciding.member)
-      }
-    }
+    let unanswered = first.prefix(TroubleChoice.mostProblems).filter { needsStep($0, besides: plan) }
+    return (deciding, unanswered.compactMap { step(for: $0, isClear: report.isClear) })
   }
 
   /// The advice for what keeps each member from starting.
@@ -57,16 +47,16 @@ package struct NotableLines {
     return advice
   }
 
-  private func mark(_ deciding: TroubleEpisode, in report: inout Report) {
+  func mark(_ deciding: TroubleEpisode, in report: inout Report) {
     var line = words.notable(deciding)
     report.notable.removeAll { $0 == line }
     line.deciding = true
     report.notable.insert(line, at: 0)
   }
 
-  private func addStep(for trouble: TroubleEpisode, to report: inout Report) {
-    guard let advice = words.advice(trouble) else { return }
-    let isDue = !report.isClear && (trouble.isOpen || choice.openIncident != nil || report.incidents.isEmpty)
+  private func step(for trouble: TroubleEpisode, isClear: Bool) -> KnownStep? {
+    guard let advice = words.advice(trouble) else { return nil }
+    let isDue = !isClear && (trouble.isOpen || choice.openIncident != nil || choice.log.incidents.isEmpty)
     let answers: [FindingCode] = choice.problems.contains(trouble) ? [.knownProblem] : []
     let step = Remedy(
       code: .fixKnownProblem,
@@ -75,13 +65,7 @@ package struct NotableLines {
       summary: advice,
       answers: answers
     )
-    let incident = choice.incident(of: trouble)
-    // The plan holds back a remedy that does harm, but the incident lists it.
-    if isDue, let incident, report.incidents[incident].remediation.answers(trouble, advice: advice) {
-      report.addToPlan(step)
-    } else {
-      report.add(step, to: incident)
-    }
+    return KnownStep(step, in: choice.incident(of: trouble).map { choice.log.incidents[$0].id })
   }
 
   private func needsStep(_ trouble: TroubleEpisode, besides plan: [Remedy]) -> Bool {
@@ -109,11 +93,18 @@ extension TroubleEpisode {
 }
 
 extension Report {
+  /// `incident` is nil for a finding that belongs to none.
+  package mutating func add(_ finding: Finding, to incident: Int?) {
+    guard let incident else { return findings.insert(finding, at: 0) }
+    let found = incidents[incident].findings
+    incidents[incident].findings.insert(finding, at: found.firstIndex { $0.severity != .critical } ?? found.count)
+  }
+
   fileprivate var isClear: Bool { verdict.status == .healthy || verdict.status == .recovered }
 }
 
 extension Remedy {
-  fileprivate var mends: Bool { code.isCure || code == .fixNetwork }
+  var mends: Bool { code.isCure || code == .fixNetwork }
 }
 
 extension [Remedy] {

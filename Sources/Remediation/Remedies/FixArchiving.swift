@@ -20,7 +20,7 @@ enum FixArchiving: SingleRemedy {
     let full = advice.context.hasArchivingFailures ? advice.finding(.diskFull) : nil
     let stuck = advice.context.stuckArchiver.map(advice.context.member).flatMap { $0.condition.isStopped ? nil : $0 }
     // Unless it has filled a disk, it belongs to no incident.
-    guard full != nil || stuck != nil && advice.incident.kind == nil else { return nil }
+    guard full != nil || stuck != nil && advice.isOver else { return nil }
     let member = stuck ?? full?.member.map(advice.context.member)
     let query =
       "SELECT archived_count, last_archived_wal, failed_count, last_failed_wal, last_failed_time FROM pg_stat_archiver"

@@ -91,7 +91,7 @@ enum FixConfiguration: RemedyDefinition {
   /// The members whose settings are wrong while their data is fine.
   static func membersWithWrongSettings(in advice: Advice) -> [MemberOutlook] {
     let reported = advice.incident.findings.filter { [.memberStartFailed, .recoveryStuck].contains($0.code) }
-    let failing = advice.concerned.filter { advice.isPlan && $0.condition == .startFailed }.map(\.name)
+    let failing = advice.concerned.filter { $0.condition == .startFailed }.map(\.name)
     return (reported.compactMap(\.member) + failing).distinct.map { advice.context.member($0) }.filter {
       $0.startFailure == .environment && !$0.condition.isGood
         && !advice.has(.diskFull, .bootstrapFailed, .patroniStartFailed)

@@ -17,8 +17,10 @@ enum FixNetwork: RemedyDefinition {
     """
 
   static func remedies(in advice: Advice) -> [Remedy] {
-    let store = advice.isPlan ? cutOff(advice) : [towardsStore(advice)].compactMap(\.self)
-    return [towardsMembers(advice)].compactMap(\.self) + store + towardsUpstream(advice).filter { !store.covers($0) }
+    let store = cutOff(advice)
+    let lasting = store + towardsUpstream(advice).filter { !store.covers($0) }
+    return [towardsMembers(advice)].compactMap(\.self)
+      + (lasting.isEmpty ? [towardsStore(advice)].compactMap(\.self) : lasting)
   }
 
   /// Patroni knows its own connection to the DCS, not that of the proxy.
@@ -94,7 +96,7 @@ enum FixNetwork: RemedyDefinition {
         : nil)
     return Remedy(
       code: code,
-      urgency: isCutOff ? .now : .soon,
+      urgency: isCutOff && member?.isAgentAlive == true ? .now : .soon,
       member: finding.member,
       summary: (repair ?? "Find out why \(finding.member ?? "the member") could not \(failure)") + ".",
       commands: StoreCommands.againstRefusal(of: store)
@@ -108,7 +110,7 @@ enum FixNetwork: RemedyDefinition {
   /// A standby that gets no connection although the leader works, which no restart would change.
   private static func towardsUpstream(_ advice: Advice) -> [Remedy] {
     guard
-      advice.context.isLeaderHealthy || advice.context.isLeaderReported || advice.isPlan && advice.context.isLockHeld
+      advice.context.isLeaderHealthy || advice.context.isLeaderReported || advice.context.isLockHeld
     else { return [] }
     let host = advice.commands.name(
       advice.commands.leader.flatMap { $0.runtime.kind == .pod ? nil : $0.runtime.name },
@@ -117,8 +119,8 @@ enum FixNetwork: RemedyDefinition {
     let doubt = advice.context.isLeaderHealthy ? "" : "that PostgreSQL runs there, "
     return advice.concerned.filter { member in
       let state = advice.state(of: member)
-      return member.cannotConnect && !member.isLoginRefused && member.condition == .running && !state.isHealed
-        && (advice.isPlan ? !advice.context.isLeaderNew : state.codes.contains(.replicationBroken))
+      return member.cannotConnect && !member.isLoginRefused && member.condition == .running
+        && !advice.context.isLeaderNew
         && state.plan.subtracting(.salvage).isEmpty
     }.map { member in
       Remedy(
@@ -142,7 +144,7 @@ enum FixNetwork: RemedyDefinition {
   private static func towardsMembers(_ advice: Advice) -> Remedy? {
     let isLost =
       advice.incident.kind == .routingOutage && advice.has(.noServerAvailable) && !advice.context.isRouteBack
-      || advice.isPlan && advice.context.isRouteLost && !advice.context.store.needsRestoring
+      || advice.context.isRouteLost && !advice.context.store.needsRestoring
     guard isLost, advice.context.stoppedProxy == nil, !advice.isOver,
       advice.context.isLeaderHealthy, let leader = advice.context.leader
     else { return nil }

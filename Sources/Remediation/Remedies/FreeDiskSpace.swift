@@ -15,7 +15,7 @@ enum FreeDiskSpace: RemedyDefinition {
 
   static func remedies(in advice: Advice) -> [Remedy] {
     let found = advice.finding(.diskFull).map { [$0.member] } ?? []
-    let full = advice.concerned.filter { advice.isPlan && $0.lacksSpace }.map { Optional($0.name) }
+    let full = advice.concerned.filter(\.lacksSpace).map { Optional($0.name) }
     return (found + full).distinct.map { remedy(for: $0, isFull: full.contains($0), in: advice) }
   }
 

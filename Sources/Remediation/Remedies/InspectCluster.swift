@@ -19,11 +19,19 @@ enum InspectCluster: RemedyDefinition {
 
   static func remedies(in advice: Advice) -> [Remedy] {
     let general = [remedy(in: advice)].compactMap(\.self)
-    guard advice.isPlan else { return general }
     return silentEntrances(in: advice) + general + unhelpedMembers(in: advice, besides: general)
   }
 
-  static let generalLook = "Check which member is the leader and whether each server works."
+  /// Remedies that let no client write.
+  private static let besideClients: [RemedyCode] = [
+    .fixArchiving, .fixClock, .restoreDCSMember, .salvageDivergedWrites,
+  ]
+  private static let generalLook = "Check which member is the leader and whether each server works."
+
+  /// Whether a step only asks what is wrong with the cluster, or with that member.
+  static func isSearch(_ step: Remedy, on member: String?) -> Bool {
+    step.summary == generalLook || step.code == code && step.answers.isEmpty && member != nil && step.member == member
+  }
 
   static func listing(_ commands: CommandWriter) -> Remedy {
     Remedy(
@@ -65,7 +73,7 @@ enum InspectCluster: RemedyDefinition {
     guard advice.context.isLeaderHealthy && !advice.context.store.needsRestoring || steps.isEmpty else { return [] }
     let helped = steps.filter { $0.code != .salvageDivergedWrites }.map(\.member)
     let unhelped = advice.concerned.filter {
-      !helped.contains($0.name)
+      !helped.contains($0.name) && !advice.waitsForResume($0)
         && Unnamed.name($0.name) != nil
         && ($0.name != advice.context.leader || !advice.context.isLeaderHealthy)
     }
@@ -157,10 +165,10 @@ enum InspectCluster: RemedyDefinition {
         answers: [.promotionFailed]
       )
     }
-    if let member = advice.context.stuckPromotion, advice.isPlan || !advice.isOver {
+    if let member = advice.context.stuckPromotion {
       return promotion(of: member, in: advice)
     }
-    if advice.isPlan, !advice.context.rivalLeaders.isEmpty, !advice.has(.dualPrimary) { return rivalry(in: advice) }
+    if !advice.context.rivalLeaders.isEmpty, !advice.has(.dualPrimary) { return rivalry(in: advice) }
     if let other = advice.finding(.dualPrimary)?.member.map(advice.context.member), other.condition == .unreachable,
       other.name != advice.context.leader, advice.incident.status != .resolved
     {
@@ -179,13 +187,13 @@ enum InspectCluster: RemedyDefinition {
     }
     let isReplaced = advice.incident.newPrimary.map { $0 != advice.incident.oldPrimary } ?? false
     let isHelpless = advice.remedies.allSatisfy { remedy in
-      remedy.urgency == .later || [.fixArchiving, .restoreDCSMember, .salvageDivergedWrites].contains(remedy.code)
-        || remedy.code.definition.kind.effect == .findsOut && !(advice.isPlan && remedy.code == .fixNetwork)
+      remedy.urgency == .later || besideClients.contains(remedy.code)
+        || remedy.code.definition.kind.effect == .findsOut && !(remedy.code == .fixNetwork && remedy.urgency == .now)
         // What restores redundancy does not help clients, who need the new primary.
         || isReplaced && remedy.code == .restartMember && remedy.member != advice.context.leader
     }
-    let isLeaderless = advice.incident.kind == nil && advice.has(.leaderLost)
-    guard isLeaderless || advice.incident.kind != nil && !advice.isOver, isHelpless else { return nil }
+    let isLeaderless = advice.isOver && advice.context.isLeaderUnlisted
+    guard isLeaderless || !advice.isOver, isHelpless else { return nil }
     if let (summary, command) = advice.incident.refusal.flatMap({ answer(to: $0, in: advice) }) {
       return Remedy(code: code, urgency: .now, summary: summary, commands: [command], verify: ["a write succeeds"])
     }
@@ -228,7 +236,7 @@ enum InspectCluster: RemedyDefinition {
           : generalLook,
       commands: [advice.commands.list]
         + (advice.context.isManagerShown || running.isEmpty ? [] : ["# or, without Patroni, ask each server:"])
-        + ((advice.isPlan || isLeaderless) && advice.context.isManagerShown ? asked : running).prefix(4).map {
+        + (advice.context.isManagerShown ? asked : running).prefix(4).map {
           advice.commands.psql(state, on: $0)
         },
       verify: ["the list shows a running Leader; a server that refuses the query is down or in recovery"],

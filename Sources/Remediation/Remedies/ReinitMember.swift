@@ -44,7 +44,7 @@ enum ReinitMember: DataReplacement {
 
   /// The list shows which member does not stream.
   private static func namelessStraggler(in advice: Advice) -> Remedy? {
-    guard advice.isPlan, advice.context.hasNamelessStraggler, advice.context.mayLeaderBeWell,
+    guard advice.context.hasNamelessStraggler, advice.context.mayLeaderBeWell,
       let steps = advice.commands.copyAnew(MemberOutlook(name: "", condition: .unknown))
     else { return nil }
     return Remedy(

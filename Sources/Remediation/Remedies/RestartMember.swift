@@ -37,7 +37,7 @@ enum RestartMember: MemberRepair {
 
   /// The member that logged last may be gone, too, and a standby that starts without it would take over.
   private static func unprovenLeader(before others: [MemberOutlook], in advice: Advice) -> [Remedy] {
-    guard advice.isPlan, advice.context.manager == .patroni, advice.context.mayLeaderBeGone,
+    guard advice.context.manager == .patroni, advice.context.mayLeaderBeGone,
       !advice.context.isLeaderPromoting, advice.context.stuckPromotion == nil,
       let leader = advice.commands.leader, ![.cut, .shared].contains(leader.silence),
       // A member that runs would have missed it.
@@ -59,7 +59,7 @@ enum RestartMember: MemberRepair {
 
   /// A stop may leave no line, so the next report could not know that the start is due.
   private static func rejoinsAfterFence(_ member: MemberOutlook, in advice: Advice) -> Bool {
-    advice.isPlan && advice.plan(for: member).contains(.fence) && advice.context.manager == .patroni
+    advice.plan(for: member).contains(.fence) && advice.context.manager == .patroni
       && advice.context.isManagerShown && advice.commands.canStop(member) && advice.context.isLockHeld
   }
 
@@ -72,12 +72,11 @@ enum RestartMember: MemberRepair {
     // Patroni itself starts a server that stopped, unless the cluster is paused.
     let isAtWork =
       member.condition.isStopped && member.isAgentAlive && !advice.context.isPaused && advice.context.manager != .repmgr
-      && (advice.incident.kind != nil || advice.isPlan)
     // It also keeps trying to start the server, so a restart would add nothing to the correction.
     let isRetrying =
       member.isAgentAlive && !advice.context.isPaused && FixConfiguration.obstacle(of: member, in: advice) != nil
     // A standby that has nobody to follow, or cannot learn whom, would be the same afterwards.
-    let isWaiting = member.condition == .running && (member.isCutOff || advice.isPlan && advice.context.mayLeaderBeGone)
+    let isWaiting = member.condition == .running && (member.isCutOff || advice.context.mayLeaderBeGone)
     return !(advice.has(.diskFull) && member.isAgentAlive) && !isGivingUp && !isAtWork && !isRetrying && !isWaiting
       && (member.rewindObstacle == nil || !member.isAgentAlive)
   }

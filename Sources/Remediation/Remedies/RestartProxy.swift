@@ -15,7 +15,7 @@ enum RestartProxy: SingleRemedy {
     """
 
   static func remedy(in advice: Advice) -> Remedy? {
-    if advice.isPlan || !advice.isOver, let stopped = advice.context.stoppedProxy {
+    if let stopped = advice.context.stoppedProxy {
       return Remedy(
         code: code,
         urgency: .now,

@@ -19,9 +19,7 @@ enum RestoreDCS: SingleRemedy {
     let answered = advice.found(.dcsQuorumLost, .demotedWithoutDCS, .failsafeActive, .dcsUnreachable)
     let store = advice.context.store
     // A single failed request at the end of the log is no outage.
-    let isShown =
-      advice.isPlan
-      && (!store.lostMembers.isEmpty || store.cutOff.count > 1 || advice.concerned.contains(where: \.isCutOff))
+    let isShown = !store.lostMembers.isEmpty || store.cutOff.count > 1 || advice.concerned.contains(where: \.isCutOff)
     guard !answered.isEmpty || isShown, store.needsRestoring else { return nil }
     // The Kubernetes API has no members or data directories that a database's operator could reach.
     let isAboutMembers = store.refusal == nil && store.name != "kubernetes"

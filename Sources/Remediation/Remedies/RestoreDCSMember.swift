@@ -14,9 +14,7 @@ enum RestoreDCSMember: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let store = advice.context.store
-    guard advice.has(.dcsMemberLost) || advice.isPlan, !store.lostMembers.isEmpty, !store.needsRestoring else {
-      return nil
-    }
+    guard !store.lostMembers.isEmpty, !store.needsRestoring else { return nil }
     return Remedy(
       code: code,
       urgency: .soon,

@@ -17,7 +17,7 @@ enum ResumeCluster: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let waiting = advice.concerned.first(where: advice.waitsForResume)?.name
-    guard advice.has(.clusterPaused) || waiting != nil || advice.isPlan && advice.incident.kind != nil,
+    guard advice.has(.clusterPaused) || waiting != nil || advice.incident.kind != nil,
       advice.context.isPaused, let command = advice.commands.resume
     else { return nil }
     let agent = advice.context.manager.agent
@@ -26,7 +26,7 @@ enum ResumeCluster: SingleRemedy {
     let isRivalled =
       advice.commands.leader?.condition == .leader && advice.context.members.contains { $0.condition == .primary }
     if !advice.context.isLeaderHealthy, !isRivalled, let old = advice.context.leader {
-      if !advice.isPlan || !advice.remedies.contains(where: { $0.code == .restartMember && $0.member == old }) {
+      if !advice.remedies.contains(where: { $0.code == .restartMember && $0.member == old }) {
         conditions.append(
           "start PostgreSQL on \(old) if it can be started, and wait until it is the leader: it has the newest writes"
         )

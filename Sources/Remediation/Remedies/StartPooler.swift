@@ -13,7 +13,7 @@ enum StartPooler: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let pooler = advice.context.pooler
-    if advice.context.isPoolerPaused, advice.isPlan || [.poolerOutage, .routingOutage].contains(advice.incident.kind) {
+    if advice.context.isPoolerPaused {
       return Remedy(
         code: code,
         urgency: .now,
@@ -23,9 +23,7 @@ enum StartPooler: SingleRemedy {
         verify: ["clients can connect through the pooler"]
       )
     }
-    guard advice.isPlan || advice.incident.kind == .poolerOutage || !advice.isOver, advice.context.isPoolerDown else {
-      return nil
-    }
+    guard advice.context.isPoolerDown else { return nil }
     return Remedy(
       code: code,
       urgency: .now,

@@ -22,10 +22,12 @@ enum VacuumDatabases: SingleRemedy {
   static func remedy(in advice: Advice) -> Remedy? {
     guard let finding = advice.finding(.transactionWraparound) else { return nil }
     // Standbys get the result by replication.
+    // A warning tells of refusals that are yet to come.
+    let isAhead = advice.incident.findings.contains { $0.code == finding.code && $0.severity == .warning }
     let primary = advice.context.member(advice.context.leader ?? finding.member ?? "")
     return Remedy(
       code: code,
-      urgency: advice.incident.kind != nil && advice.isOver ? .soon : .now,
+      urgency: advice.isOver && !isAhead ? .soon : .now,
       member: advice.context.leader ?? finding.member,
       summary: "Run VACUUM on \(advice.context.leader ?? finding.member ?? "the primary"), after ending what keeps old "
         + "transactions alive.",

@@ -76,6 +76,8 @@ extension Observations {
       occurrences.last(.operatorCommand, .operatorAnswered)?.action != .reinit
     else { return false }
     guard last.isSaidByUpstream else { return last.member == nil && last.event.cannotFollow }
+    // The user of a lost logical slot misses WAL in the same words.
+    if has(.lostLogicalSlot) { return false }
     // A backup fails once for removed WAL, and a standby keeps trying.
     if last.kind == .replicationWALMissing, lines.count(where: { $0.segment == last.segment }) < 2 { return false }
     // The upstream logs each attempt, and a standby that is ahead on the same timeline may have the right data.

@@ -1,0 +1,45 @@
+import Model
+
+/// First what endangers data, then the broken links from the client inwards, then redundancy.
+private enum Stage: Comparable {
+  case lastCopy, secondPrimary, data, pooler, route, lock, disk, server, members, lateRoute
+  /// A copy takes long, so it delays only the member that it is of.
+  case copies, copiedMembers
+  case decision, rest
+}
+
+extension Advice {
+  /// Steps of one stage keep their order.
+  func inOrder(_ steps: [Remedy]) -> [Remedy] {
+    func members(_ code: RemedyCode) -> [String?] { steps.filter { $0.code == code }.map(\.member) }
+    func has(_ code: RemedyCode) -> Bool { steps.contains { $0.code == code } }
+    let fencedPods = members(.fenceOldPrimary).filter { $0.map(context.member)?.runtime.kind == .pod }
+    let copied = members(.salvageDivergedWrites)
+    func stage(of step: Remedy) -> Stage {
+      switch step.code {
+      // A fenced pod starts again and may be rewound.
+      case .salvageDivergedWrites where fencedPods.contains(step.member): .lastCopy
+      case .inspectCluster where step.answers == [.dualPrimary]: .secondPrimary
+      case .fenceOldPrimary: .data
+      // The DCS would otherwise let a standby take over, without the last writes or beside a frozen primary.
+      case .restartMember where step.member == context.leader && has(.restoreDCS): .data
+      case .fixKnownProblem where step.member == nil && step.urgency == .now: .pooler
+      case .startPooler: .pooler
+      // HAProxy exits at its start if the name of a server does not resolve, as that of a stopped container.
+      case .restartProxy: has(.restartMember) ? .lateRoute : .route
+      case .restoreDCS: .lock
+      case .restoreDCSMember: .members
+      case .inspectCluster where step.member == nil && has(.fixKnownProblem): .decision
+      case .resumeCluster, .disableStrictMode, .promoteManually: .decision
+      case _ where step.urgency != .now: .rest
+      // Data that is restored or copied onto a failing disk is lost again.
+      case .investigateCrash: .disk
+      case .reinitMember where step.member == nil: .copiedMembers
+      case _ where step.member == nil || step.member == context.leader: .server
+      case .salvageDivergedWrites: .copies
+      default: copied.contains(step.member) ? .copiedMembers : .members
+      }
+    }
+    return steps.map { (stage(of: $0), $0) }.sorted { $0.0 < $1.0 }.map(\.1)
+  }
+}
