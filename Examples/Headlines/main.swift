@@ -4,7 +4,7 @@ let report = try LogAnalyzer().report(onPaths: Array(CommandLine.arguments.dropF
 print("The cluster is \(report.verdict.status).")
 for incident in report.incidents {
   print(incident.title)
-  for step in incident.remediation where step.urgency == .now {
-    print("  \(step.summary)")
-  }
+}
+for step in report.plan ?? [] {
+  print("Next: \(step.summary)")
 }

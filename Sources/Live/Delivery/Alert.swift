@@ -44,9 +44,12 @@ public struct Alert: Sendable, Codable {
   var withStoreName: Alert {
     var alert = self
     alert.report.incidents = [incident]
-    alert.notice.incident.incident = alert.report.withStoreName.incidents[0]
+    alert.report = alert.report.withStoreName
+    alert.notice.incident.incident = alert.report.incidents[0]
     return alert
   }
+
+  var firstStep: Remedy? { report.advice(for: incident).first }
 
   /// Whether the incident is resolved or withdrawn.
   public var isOver: Bool { notice.incident.isClosed }

@@ -54,7 +54,7 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
     func entry(_ severity: Severity, until end: Instant) -> JSONValue {
       [
         "labels": Self.labels(of: alert, severity),
-        "annotations": Self.annotations(of: incident),
+        "annotations": Self.annotations(of: incident, step: alert.firstStep),
         "startsAt": .string(start.rfc3339),
         "endsAt": .string(end.rfc3339),
       ]
@@ -73,14 +73,15 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
     ]
   }
 
-  private static func annotations(of incident: Incident) -> JSONValue {
+  private static func annotations(of incident: Incident, step: Remedy?) -> JSONValue {
     [
       "kind": .string(incident.kind.rawValue),
       "severity": .string(incident.severity.rawValue),
       "status": .string(incident.status.rawValue),
       "summary": .string(incident.title),
       "description": .string(incident.summary),
-      "command": .string(incident.remediation.first?.script.joined(separator: "\n") ?? ""),
+      "next_step": .string(step?.summary ?? ""),
+      "command": .string(step?.script.joined(separator: "\n") ?? ""),
     ]
   }
 
@@ -89,7 +90,7 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
     let state = alert.notice.incident.isWithdrawn ? "withdrawn" : incident.status.rawValue
     var lines = ["*\(Self.escaped(incident.title))* (\(incident.severity.rawValue), \(state))"]
     lines.append(Self.escaped(incident.summary))
-    if let remedy = incident.remediation.first, !alert.isOver {
+    if let remedy = alert.firstStep, !alert.isOver {
       lines.append("To do: \(Self.escaped(remedy.summary))")
       if !remedy.script.isEmpty { lines.append("```\(remedy.script.map(Self.escaped).joined(separator: "\n"))```") }
     }

@@ -1,12 +1,13 @@
 public import Model
+import Reporting
 
 extension LiveMessage {
-  /// The message as a JSON object, with `null` for what is not known.
-  public var json: JSONValue {
+  /// The message as a JSON object, with `null` for what is not known; `report` has the plan.
+  public func json(in report: Report?) -> JSONValue {
     switch self {
     case .event(let event): event.json
     case .phase(let notice): notice.json
-    case .incident(let notice): notice.json
+    case .incident(let notice): notice.json(in: report)
     }
   }
 }
@@ -50,8 +51,9 @@ extension PhaseNotice {
 }
 
 extension IncidentNotice {
-  fileprivate var json: JSONValue {
+  fileprivate func json(in report: Report?) -> JSONValue {
     let subject = incident.incident
+    let advice = report?.advice(for: subject) ?? []
     return [
       "type": "incident",
       "action": .string(action.rawValue),
@@ -77,8 +79,8 @@ extension IncidentNotice {
       "total_write_outage_s": subject.impact.secondsWithoutWrites.map(JSONValue.number) ?? .null,
       "lost_writes": .string(subject.impact.lostWrites.verdict.rawValue),
       "findings": .array(subject.findings.map { .string($0.code.rawValue) }),
-      "remedies": .array(subject.remediation.map { .string($0.code.rawValue) }),
-      "commands": .array((subject.remediation.first?.commands ?? []).map(JSONValue.string)),
+      "remedies": .array(advice.map { .string($0.code.rawValue) }),
+      "commands": .array((advice.first?.commands ?? []).map(JSONValue.string)),
     ]
   }
 }

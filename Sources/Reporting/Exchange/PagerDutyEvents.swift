@@ -37,7 +37,7 @@ extension Incident {
         "component": .visible(rootCause.component ?? "unknown", limit: 200),
         "group": .visible(report.cluster.name ?? "unknown", limit: 200),
         "class": .string(kind.rawValue),
-        "custom_details": try pagerDutyDetails,
+        "custom_details": try pagerDutyDetails(in: report),
       ],
     ]
   }
@@ -45,21 +45,20 @@ extension Incident {
   /// The key facts for the responder.
   ///
   /// The whole report could exceed the API's limit of 512 kB.
-  private var pagerDutyDetails: JSONValue {
-    get throws {
-      let now = remediation.filter { $0.urgency == .now }
-      return [
-        "summary": .visible(summary, limit: 4000),
-        "status": .string(status.rawValue),
-        "root_cause": .visible(rootCause.headline(naming: \.rawValue), limit: 400),
-        "write_outage_s": impact.writeOutage?.statedDuration.map { .number($0) } ?? .null,
-        "total_write_outage_s": impact.secondsWithoutWrites.map { .number($0) } ?? .null,
-        "failed_writes": impact.failedWrites.map { .integer($0) } ?? .null,
-        "lost_writes": .string(impact.lostWrites.verdict.rawValue),
-        "milestones": try JSONValue(encoding: milestones),
-        "findings": .array(findings.prefix(30).map { .string($0.code.rawValue) }),
-        "commands": .array(now.flatMap(\.script).prefix(20).map { .visible($0, limit: 1000) }),
-      ]
-    }
+  private func pagerDutyDetails(in report: Report) throws -> JSONValue {
+    let steps = status == .resolved ? remediation.filter { $0.urgency == .now } : report.shownSteps
+    return [
+      "summary": .visible(summary, limit: 4000),
+      "status": .string(status.rawValue),
+      "root_cause": .visible(rootCause.headline(naming: \.rawValue), limit: 400),
+      "write_outage_s": impact.writeOutage?.statedDuration.map { .number($0) } ?? .null,
+      "total_write_outage_s": impact.secondsWithoutWrites.map { .number($0) } ?? .null,
+      "failed_writes": impact.failedWrites.map { .integer($0) } ?? .null,
+      "lost_writes": .string(impact.lostWrites.verdict.rawValue),
+      "milestones": try JSONValue(encoding: milestones),
+      "findings": .array(findings.prefix(30).map { .string($0.code.rawValue) }),
+      "next_steps": .array(steps.prefix(20).map { .visible($0.summary, limit: 1000) }),
+      "commands": .array(steps.flatMap(\.script).prefix(20).map { .visible($0, limit: 1000) }),
+    ]
   }
 }

@@ -1,6 +1,7 @@
 import Model
 import Live
 import Platform
+import Remediation
 import Reporting
 
 /// Shows a live run on a screen or as lines.
@@ -15,6 +16,10 @@ struct TailOutput {
   private var suppressor = RepeatSuppressor()
   /// The meaning of the deciding line that was printed last.
   private var trouble: String?
+  /// What the steps that were printed last do, and to whom.
+  private var printedSteps: [[String?]] = []
+  /// The plan with which the output ends so far; empty if other lines have followed.
+  private var lastPlan = ""
 
   init(_ options: TailOutputOptions) {
     isJSON = options.format == .ndjson
@@ -43,14 +48,29 @@ struct TailOutput {
     let store = StoreName(of: report)
     var text = ""
     for message in messages where Self.isWanted(message, events) {
-      let line = isJSON ? message.json.line : events == .all ? message.line : suppressor.line(of: message)
+      let line = isJSON ? message.json(in: report).line : events == .all ? message.line : suppressor.line(of: message)
       let isVerbatim = if case .event = message { true } else { isJSON }
       if let line { text += (isVerbatim ? line : store.label(line)) + "\n" }
     }
     if isNew, !isJSON, let deciding {
       text += "TROUBLE  " + visible("\(deciding.evidence.source): \(deciding.meaning) \(deciding.advice ?? "")") + "\n"
     }
-    if !text.isEmpty { try StandardOutput.writeUntilStopped(text) }
+    let steps = report?.steps.map { [$0.code.rawValue, $0.member] } ?? []
+    let hasChanged = !isJSON && exchange(&printedSteps, with: steps) != steps
+    let plan = hasChanged ? report.map(Self.lines) ?? "" : ""
+    guard !(text + plan).isEmpty else { return }
+    lastPlan = plan
+    try StandardOutput.writeUntilStopped(text + plan)
+  }
+
+  private static func lines(ofPlanIn report: Report) -> String {
+    var lines: [String] = []
+    for (index, step) in report.withStoreName.shownSteps.enumerated() {
+      lines.append("NEXT  \(index + 1). \(step.summary)")
+      lines += step.cautions.map { "      # \($0)" }
+      lines += step.block.map { "      \($0)" }
+    }
+    return lines.map { visible($0) + "\n" }.joined()
   }
 
   private static func isWanted(_ message: LiveMessage, _ choice: EventChoice) -> Bool {
@@ -66,7 +86,7 @@ struct TailOutput {
 
   /// Prints the state of the cluster at the end.
   func finish(_ state: LiveState, command: FullReportCommand) throws {
-    guard let verdict = state.report?.verdict else { return }
+    guard let report = state.report, case let verdict = report.verdict else { return }
     let sentence = "\(verdict.status.rawValue): \(visible(StoreName(of: state.report).sentence(verdict.headline)))\n"
     if let screen {
       screen.end()
@@ -74,7 +94,10 @@ struct TailOutput {
     } else if isSummary, let report = state.fullReport {
       try StandardOutput.writeUntilStopped(summaryJSON(report, isOneLine: true))
     } else {
-      try StandardOutput.writeUntilStopped(isJSON ? Self.end(state, verdict).line + "\n" : "END  " + sentence)
+      let plan = Self.lines(ofPlanIn: report)
+      try StandardOutput.writeUntilStopped(
+        isJSON ? Self.end(state, verdict).line + "\n" : (plan == lastPlan ? "" : plan) + "END  " + sentence
+      )
     }
   }
 
@@ -94,7 +117,7 @@ struct TailOutput {
     return terminal(report, options: options)
   }
 
-  private static func end(_ state: LiveState, _ verdict: Verdict) -> JSONValue {
+  private static func end(_ state: LiveState, _ verdict: Verdict) throws -> JSONValue {
     [
       "type": "end",
       "lines": .integer(state.lines),
@@ -102,6 +125,7 @@ struct TailOutput {
       "unrecognised_lines": .integer(state.unrecognizedLines),
       "verdict": .string(verdict.status.rawValue),
       "headline": .string(verdict.headline),
+      "plan": try JSONValue(encoding: state.report?.steps ?? []),
     ]
   }
 }
