@@ -79,7 +79,9 @@ package struct EndState: Sendable {
     if let agent = member.agent, agent.value == .silent {
       return finding(.openQuestion, agent) { "\(agentName) on \(name) has logged nothing since \($0)" }
     }
-    guard !member.state.isFine, member.state != .unknown, let server = member.server else { return nil }
+    guard !member.state.isFine, member.state != .unknown || member.isAgentGone, let server = member.server else {
+      return nil
+    }
     return finding(.openQuestion, server) { _ in "no line shows that \(name) is back" }
   }
 }

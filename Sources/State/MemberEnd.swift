@@ -28,6 +28,16 @@ package struct MemberEnd: Sendable {
     case unreachable
   }
 
+  /// How the leader holds its lock.
+  package enum Lock: Sendable {
+    /// Its own round, a table, or readings for longer than a lock lives show that it renews it.
+    case renewed
+    /// Others have read its name, which outlives a dead leader for a while.
+    case read
+    /// It has given the lock up, or others miss it.
+    case lost
+  }
+
   package enum Part: Sendable {
     case leader, follower
     /// The primary that a standby cluster follows.
@@ -41,6 +51,16 @@ package struct MemberEnd: Sendable {
   package var replication: Belief<Replication>?
   package var agent: Belief<Agent>?
   package var dcs: Belief<Contact>?
+  /// Nil for a follower, and if no line near the end tells.
+  package var lock: Lock?
+  /// Whether its agent is known to run.
+  package var isAgentAlive = false
+  /// Whether its Patroni has ended, or is silent and taken for ended; both are false if only lines are missing.
+  package var isAgentGone = false
+  /// Whether its lines only stop, as those of a stopped and of a frozen member do alike.
+  package var mayBeFrozen = false
+  /// Whether a leader's data or disk has a problem, so that nobody should copy from it.
+  package var isDamaged = false
   package var isNamed = true
   /// Whether its own log is there.
   package var isHeard = false
@@ -65,11 +85,11 @@ package struct MemberEnd: Sendable {
     }
   }
 
-  /// For advice, which has to reckon with an outdated state, and needs a line for a stream.
+  /// The same for advice, which acts on an outdated value where the report says `unknown`, and needs a line for a stream.
   package var condition: MemberCondition {
     if server?.value == .down, agent?.value == .stopped { return .down }
     if start != nil { return .startFailed }
-    if replication?.value == .diverged { return .diverged }
+    if replication?.value == .diverged, !isAgentGone { return .diverged }
     return switch server?.value {
     case .down: .down
     case .unresponsive: .unreachable
@@ -80,6 +100,9 @@ package struct MemberEnd: Sendable {
     case .running, nil: .unknown
     }
   }
+
+  /// Whether it is the leader, and no line shows that it has ceased to work as that.
+  package var mayLead: Bool { condition == .leader && lock != .lost && !isAgentGone }
 
   package var isReplicationShown: Bool { replication.map { $0.basis != .presumed(.heartbeats) } ?? false }
 }

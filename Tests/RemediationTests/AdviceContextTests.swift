@@ -196,7 +196,7 @@ struct AdviceContextTests {
     log.add("shell", .operation, .operatorCommand, [.action: "list"], text: typed.command)
     let context = AdviceContext(observations: log.observations)
     #expect(context.configurationFile == typed.file)
-    #expect(context.member("pg1").runtime == typed.runtime.stopped)
+    #expect(context.member("pg1").runtime == typed.runtime)
   }
 
   @Test("a proxy that was killed is down until it starts again")
@@ -239,7 +239,7 @@ struct AdviceContextTests {
       (.journaldISO, Runtime(kind: .host, name: "pg1")), (.plain, Runtime(kind: .host, name: "pg1")),
     ]
     for (framing, runtime) in expected {
-      #expect(AdviceContext(observations: failover(framing).observations).member("pg1").runtime == runtime.stopped)
+      #expect(AdviceContext(observations: failover(framing).observations).member("pg1").runtime == runtime)
     }
   }
 
@@ -384,8 +384,4 @@ struct AdviceContextTests {
     let context = AdviceContext(observations: WrittenLog().observations)
     #expect(context == AdviceContext(isManagerShown: false, mayLeaderBeWell: true))
   }
-}
-
-extension Runtime {
-  fileprivate var stopped: Runtime { Runtime(kind: kind, name: name, seemsStopped: true) }
 }

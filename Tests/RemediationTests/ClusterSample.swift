@@ -23,7 +23,7 @@ struct ClusterSample {
   var otherCondition = MemberCondition.running
 
   var context: AdviceContext {
-    var lost = MemberOutlook(
+    let lost = MemberOutlook(
       name: name,
       condition: condition,
       runtime: runtime(name),
@@ -31,7 +31,6 @@ struct ClusterSample {
       isAgentAlive: isAgentAlive,
       isRepairOrdered: isRepairOrdered
     )
-    lost.runtime.seemsStopped = condition.isStopped && !isAgentAlive
     let other = MemberOutlook(
       name: "pg2",
       condition: leader == "pg2" ? .leader : otherCondition,

@@ -18,7 +18,7 @@ struct CommandWriter {
   /// A `patronictl` command, run on a working member, preferably the leader.
   func patronictl(_ arguments: String) -> String {
     let arguments = "-c \(configurationFile) \(arguments)"
-    if let place = host?.runtime, place.isHalted, place.container?.state != nil {
+    if let place = host?.runtime, place.isHalted {
       return place.runningBeside("patronictl", arguments)
     }
     return anywhere("patronictl \(arguments)")
@@ -68,8 +68,8 @@ struct CommandWriter {
   var leader: MemberOutlook? { context.leader.map { context.member($0) } }
 
   private var host: MemberOutlook? {
-    if context.isLeaderHealthy, let leader, !leader.runtime.isHalted { return leader }
-    let reachable = context.members.filter { !$0.runtime.isHalted }
+    if context.isLeaderHealthy, let leader, !leader.isHalted { return leader }
+    let reachable = context.members.filter { !$0.isHalted }
     // A second primary is fenced by the first step.
     let running = reachable.filter { !$0.condition.isStopped }
     let staying = running.filter { $0.condition != .primary }

@@ -23,13 +23,11 @@ struct Runtime: Hashable, Sendable {
 
   /// The instances of systemd's templates on its host.
   var units: Set<String> = []
-  /// Whether the log shows its program as ended or silent.
-  var seemsStopped = false
 
   var isDocker: Bool { kind == .container || kind == .composeService }
 
-  /// Whether nothing can be run in it; Docker's word counts more than the log's.
-  var isHalted: Bool { container?.state.map { $0 != "running" } ?? (isDocker && seemsStopped) }
+  /// Whether Docker was asked, and says that it does not run.
+  var isHalted: Bool { container?.state.map { $0 != "running" } ?? false }
 
   /// `patroni@15-shop` for `patroni`, if the log shows that.
   func unit(of program: String) -> String {

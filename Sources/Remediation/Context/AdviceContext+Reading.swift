@@ -14,7 +14,8 @@ extension AdviceContext {
     }
     configurationFile = typed.configurationFile
     origin = observations.origin
-    members = observations.directory.members.map { MemberOutlook($0, in: observations, typed: typed.runtime) }
+    let ends = observations.directory.members.map(observations.end(of:))
+    members = ends.map { MemberOutlook($0, in: observations, typed: typed.runtime) }
     // Debian's unit patroni@15-shop reads /etc/patroni/15-shop.yml.
     if let unit = Set(members.map { $0.runtime.unit(of: "patroni") }).only, unit.hasPrefix("patroni@"),
       placeholders["PATRONI_YML"] == nil
@@ -22,16 +23,18 @@ extension AdviceContext {
       placeholders["PATRONI_YML"] = "/etc/patroni/\(unit.trimmingPrefix("patroni@")).yml"
     }
     leader = observations.leadership.terms.last?.member
-    let health = LeaderHealth(observations: observations)
-    let isLeaderStopped = leader.map { member($0).runtime.seemsStopped && member($0).silence != .cut } ?? false
-    isLeaderHealthy = health.isShown && !isLeaderStopped
-    isLeaderReported = health.isReported && !isLeaderStopped
-    mayLeaderBeWell = !health.isInTrouble && !isLeaderStopped
     isLeaderUnlisted = observations.listing?.lacksLeader == true
     stuckPromotion = observations.stuckPromotion
     rivalLeaders = observations.rivalLeaders
     hasNamelessStraggler = observations.hasNamelessStraggler
-    mayLeaderBeGone = leader != nil && (!health.holdsLock || isLeaderStopped)
+    let lead = ends.first { $0.part == .leader }
+    // Nobody copies from a leader beside a second primary, or with damaged data.
+    let isUnsafe = ends.contains { $0.condition == .primary } || lead?.isDamaged == true
+    let isLeaderless = observations.isLockFree || isLeaderUnlisted || lead?.mayLead == false
+    mayLeaderBeWell = !isUnsafe && !isLeaderless && stuckPromotion == nil
+    mayLeaderBeGone = leader != nil && (isLeaderless || lead?.lock != .renewed)
+    isLeaderHealthy = isLockHeld && !isUnsafe
+    isLeaderReported = mayLeaderBeWell && lead?.lock != nil
     isLeaderNew =
       observations.leadership.terms.dropFirst().last.map {
         observations.lastAt < $0.from + observations.timing.lateRound

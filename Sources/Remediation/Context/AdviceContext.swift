@@ -22,7 +22,7 @@ public struct AdviceContext: Hashable, Sendable {
   var leader: String?
   /// Whether the leader accepts writes at the end of the log, without any contrary sign.
   var isLeaderHealthy: Bool = false
-  /// Whether others name the leader or got an answer from it at the end of the log.
+  /// Whether the leader may be well, and its name is in the lock at the end of the log.
   var isLeaderReported: Bool = false
   /// Whether nothing but missing lines puts the leader into doubt.
   var mayLeaderBeWell = false

@@ -1,7 +1,7 @@
 import Diagnosis
 import Model
 
-/// The state of one member at the end of the log.
+/// A member's `MemberEnd`, with the details that commands need.
 struct MemberOutlook: Hashable, Sendable {
   var name: String
   var condition: MemberCondition
@@ -11,6 +11,7 @@ struct MemberOutlook: Hashable, Sendable {
   var obstacle: StartObstacle?
   /// Whether Patroni was running there at the end of the log.
   var isAgentAlive = true
+  var isAgentGone = false
   /// Whether the upstream refuses its replication login.
   var isLoginRefused = false
   /// The role of that login, if the upstream does not have it.
@@ -46,12 +47,18 @@ struct MemberOutlook: Hashable, Sendable {
   /// Whether its name is only a word of a post's heading.
   var isNameGuessed = false
 
+  /// Whether the whole member has to be started, as no Patroni is there to start its server.
+  var isAway: Bool { isAgentGone || condition.isStopped && !isAgentAlive }
+
+  /// Whether nothing can be run in its container; Docker's word counts more than the log's.
+  var isHalted: Bool { runtime.container?.state == nil ? runtime.isDocker && isAway : runtime.isHalted }
+
   /// The data directory as a word of a command.
   var dataDirectoryWord: String { ShellWord.word(dataDirectory, or: "DATA_DIRECTORY") }
 
   /// Runs a program that reads the data directory, which needs root on a host, and a new container for a stopped one.
   func readingData(_ program: String, _ arguments: String) -> String {
-    runtime.kind == .host || runtime.isHalted
+    runtime.kind == .host || isHalted
       ? runtime.runningBeside(program, arguments) : runtime.runningHere("\(program) \(arguments)")
   }
 }
@@ -63,31 +70,18 @@ extension MemberOutlook {
   }
 
   /// `typed` is where the commands in the log were run.
-  init(_ name: String, in observations: Observations, typed: Runtime.Kind?) {
+  init(_ tracks: MemberEnd, in observations: Observations, typed: Runtime.Kind?) {
+    let (name, condition) = (tracks.name, tracks.condition)
     let end = MemberAtEnd(name, in: observations)
-    let (tracks, login) = (observations.end(of: name), end.refusedLogin)
-    let silence = observations.silence(of: name)?.meaning
-    let isOnlySilent = tracks.agent?.value == .silent && silence != .witnessed
-    // A start does a standby no harm; the leader gets one only if nobody is left who would have missed it.
-    let mayBeStopped = silence == .unexplained && (tracks.part != .leader || observations.hasNoWitnessLeft(name))
-    let agent = observations.manager == .patroni && (!isOnlySilent || mayBeStopped) ? tracks.agent?.value : nil
-    let isAgentGone = agent == .silent || agent == .stopped
-    let hasLostLock =
-      agent == .silent && observations.lastAt > (tracks.agent?.since ?? observations.lastAt) + observations.timing.ttl
-    // What a server did last says little once its Patroni is gone, unless it is a second primary.
-    let isOutdated =
-      tracks.condition == .leader
-      ? hasLostLock || agent == .silent && end.isOffNetwork
-      : isAgentGone && [.streaming, .running, .diverged, .unknown].contains(tracks.condition)
-    let condition = isOutdated ? (agent == .silent ? .unreachable : .down) : tracks.condition
+    let login = end.refusedLogin
     self.init(
       name: name,
       condition: condition,
       runtime: Self.runtime(of: name, in: observations, typed: typed),
       startFailure: end.startFailure(in: condition),
       obstacle: end.obstacle,
-      isAgentAlive: !isAgentGone && (tracks.state != .unreachable || end.beatsInContainerLog)
-        && observations.isAgentAlive(name),
+      isAgentAlive: tracks.isAgentAlive,
+      isAgentGone: tracks.isAgentGone,
       isLoginRefused: login != nil,
       missingRole: login?.value(of: .missingRole),
       lockedRole: login?.value(of: .lockedRole),
@@ -98,8 +92,8 @@ extension MemberOutlook {
       dataDirectory: end.dataDirectory,
       fork: end.fork,
       rewindObstacle: end.rewindObstacle,
-      isCutOff: tracks.dcs != nil && !isAgentGone,
-      mayBeFrozen: agent == .silent && condition != .down && !end.isOffNetwork,
+      isCutOff: tracks.dcs != nil,
+      mayBeFrozen: tracks.mayBeFrozen,
       beatsInContainerLog: end.beatsInContainerLog,
       hasServerLog: observations.servers[name]?.hasServerLog ?? false,
       lacksSpace: !condition.isGood && end.lacksSpace,
@@ -108,9 +102,8 @@ extension MemberOutlook {
         return $0.value == .broken && observations.lastAt > since + observations.timing.lateRound
       } ?? false
     )
-    (self.silence, cannotFollow) = (silence, end.cannotFollow)
+    (silence, cannotFollow) = (observations.silence(of: name)?.meaning, end.cannotFollow)
     isNameGuessed = observations.directory.isNamedByRole(name) && observations.agents[name]?.lastRound() == nil
-    runtime.seemsStopped = isAgentGone || condition.isStopped && !isAgentAlive
   }
 
   private static func runtime(of member: String, in observations: Observations, typed: Runtime.Kind?) -> Runtime {

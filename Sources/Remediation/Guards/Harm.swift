@@ -30,8 +30,7 @@ extension Advice {
       if context.isLockHeld, !has(.noPromotableMember) { return "if the list shows no leader" }
       return started.isEmpty ? nil : "if starting the lost members brings no leader"
     case .allowsFailover:
-      let isAway = commands.leader.map { $0.condition.isStopped && !$0.isAgentAlive } ?? false
-      return isAway ? "when \(leaderWord) leads again, or cannot be started" : nil
+      return commands.leader?.isAway == true ? "when \(leaderWord) leads again, or cannot be started" : nil
     case .lowersSafety: return "if no standby can be brought back"
     case .forgetsCluster: return "if the record is wrong, and Patroni is stopped on all members"
     case .replacesData:
@@ -62,7 +61,7 @@ extension Advice {
   private func outsideStoppedContainers(_ remedy: Remedy) -> Remedy {
     var remedy = remedy
     let pooler = context.isPoolerDown ? context.pooler : nil
-    let stopped = context.members.map(\.runtime).filter(\.isHalted) + [context.stoppedProxy, pooler].compactMap(\.self)
+    let stopped = context.members.filter(\.isHalted).map(\.runtime) + [context.stoppedProxy, pooler].compactMap(\.self)
     for place in stopped + context.store.lostMembers where place.isDocker {
       let inside = place.running("")
       if remedy.preconditions.contains(where: { $0.contains(inside) }) {

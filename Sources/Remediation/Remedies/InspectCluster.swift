@@ -219,7 +219,7 @@ enum InspectCluster: RemedyDefinition {
     let isUnsure =
       isReplaced && (!advice.context.isLeaderHealthy || !advice.context.member(advice.leaderName).hasServerLog)
     let running = advice.context.members.filter {
-      !$0.runtime.isHalted && ($0.name == advice.context.leader || !$0.condition.isStopped)
+      !$0.isHalted && ($0.name == advice.context.leader || !$0.condition.isStopped)
     }
     // The list has every member's state, so a plan asks only a new primary, which it shows as leader too early.
     let asked = running.filter { isUnsure && $0.name == advice.context.leader }

@@ -84,9 +84,7 @@ enum RestartMember: MemberRepair {
   static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
     guard isAdvised(for: member, in: advice) else { return nil }
     let state = advice.state(of: member)
-    let isWhole =
-      advice.context.manager != .patroni || member.condition.isStopped && !member.isAgentAlive
-      || member.condition == .primary || member.runtime.seemsStopped
+    let isWhole = advice.context.manager != .patroni || member.isAway || member.condition == .primary
     let waits = advice.waitsForResume(member)
     guard isWhole || !waits else { return nil }
     // In a paused cluster, Patroni starts without its server.

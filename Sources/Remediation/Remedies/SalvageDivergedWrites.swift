@@ -96,6 +96,6 @@ enum SalvageDivergedWrites: MemberRepair {
 
   /// Nothing runs in a stopped or fenced container, and a new one would not see data that is on no volume.
   private static func isCopiedByDocker(_ member: MemberOutlook) -> Bool {
-    member.runtime.isHalted || member.runtime.isDocker && member.condition == .primary
+    member.isHalted || member.runtime.isDocker && member.condition == .primary
   }
 }

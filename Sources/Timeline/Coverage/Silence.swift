@@ -48,7 +48,7 @@ extension Observations {
   package func hasFallenSilent(_ member: String) -> Bool { silence(of: member).map { $0.meaning != .cut } ?? false }
 
   /// Whether all other members have stopped, and no client has written since this one's last line.
-  package func hasNoWitnessLeft(_ member: String) -> Bool {
+  func hasNoWitnessLeft(_ member: String) -> Bool {
     let others = directory.members.filter { $0 != member }
     let since = Window(from: lastSeen(member) ?? firstAt, to: nil)
     return !others.isEmpty && clients.writesSucceeded.within(since).isEmpty

@@ -108,36 +108,35 @@ package struct ChainReader {
       case .unreachable: (.broken, "does not answer")
       case .startFailed: (.broken, "does not start")
       case .diverged: (.broken, "diverged")
-      case .unknown:
-        (.unknown, tracks?.server?.current.flatMap { [.starting, .stopping].contains($0) ? $0.rawValue : nil } ?? "")
+      case .unknown: (.unknown, tracks.flatMap { agentNote(on: $0) ?? $0.server?.current?.rawValue } ?? "")
       case .running, .streaming: tracks.map(work) ?? (.unknown, "")
       }
     return Chain.Part(name: member.name, health: health, note: note)
   }
 
+  private func agentNote(on member: MemberEnd) -> String? {
+    member.agent.map { "\(end.agentName) \($0.value == .detached ? "killed" : $0.value.rawValue)" }
+  }
+
   private func work(of member: MemberEnd) -> (Chain.Health, String) {
-    guard let server = member.server?.current else { return (.unknown, "") }
-    let role = server.rawValue
-    if member.dcs != nil, member.part == .leader, end.doWritesWork { return (.working, "\(role), no DCS") }
-    if member.dcs != nil { return (.broken, "\(role), no DCS") }
-    if cutOff.contains(member.name) { return (.unknown, "\(role), DCS errors") }
-    if let agent = member.agent?.value {
-      let word = agent == .detached ? "killed" : agent.rawValue
-      return (agent == .silent ? .unknown : .broken, "\(role), \(end.agentName) \(word)")
+    guard let server = member.server?.current, case let role = server.rawValue else { return (.unknown, "") }
+    let open = Set(writes.breaks.filter { $0.window.to == nil }.map(\.link))
+    // Clients are the first to notice a lost primary, so its work shows only in their writes, or in another break.
+    let isServing = end.doWritesWork || !open.isEmpty && open.isSubset(of: [.pooler, .route])
+    if member.dcs != nil { return (member.part == .leader && end.doWritesWork ? .working : .broken, "\(role), no DCS") }
+    if let note = agentNote(on: member) {
+      return (member.agent?.value == .silent ? .unknown : .broken, "\(role), \(note)")
     }
-    if member.condition == .primary { return (.broken, "primary, not the leader") }
-    if member.part == .leader {
-      if server == .standby {
-        return end.isAtWork && !end.doWritesWork ? (.working, "standby leader") : (.unknown, "leader, read-only")
-      }
-      let open = writes.breaks.filter { $0.window.to == nil }.map(\.link)
-      if open.contains(.synchrony) { return (.broken, "\(role), commits wait") }
-      // Clients are the first to notice a lost primary.
-      let isElsewhere = !open.isEmpty && open.allSatisfy { $0 == .pooler || $0 == .route }
-      return (end.doWritesWork || isElsewhere ? .working : .unknown, role)
+    return switch member.condition {
+    case _ where cutOff.contains(member.name): (.unknown, "\(role), DCS errors")
+    case .primary: (.broken, "primary, not the leader")
+    case .leader where server == .standby:
+      end.isAtWork && !end.doWritesWork ? (.working, "standby leader") : (.unknown, "leader, read-only")
+    case .leader where open.contains(.synchrony): (.broken, "\(role), commits wait")
+    case .leader: (isServing ? .working : .unknown, role)
+    case _ where member.replication?.value == .broken: (.unknown, "\(role), not streaming")
+    default: (server == .running ? .unknown : .working, role)
     }
-    if member.replication?.value == .broken { return (.unknown, "\(role), not streaming") }
-    return (server == .running ? .unknown : .working, role)
   }
 
   // MARK: - The DCS

@@ -45,7 +45,7 @@ extension MemberAtEnd {
   }
 
   /// Whether others found its name or its address gone after its last line; a frozen host keeps both.
-  package var isOffNetwork: Bool {
+  var isOffNetwork: Bool {
     let own = occurrences.last(of: member, where: \.isWrittenByMember)?.index ?? -1
     return occurrences.of(.candidatePeerUnreachable, .replicationConnectFailed).after(index: own).contains { line in
       [.dns, .noRoute].contains(line.reason)

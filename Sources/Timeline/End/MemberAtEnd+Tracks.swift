@@ -3,13 +3,13 @@ import Model
 
 /// The last span of each of a member's tracks, which reaches the end of the log; lanes and end state both take it.
 extension MemberAtEnd {
-  private var history: ServerHistory? { observations.servers[member] }
-  private var term: LeaderTerm? { observations.leadership.terms.last }
-  private var isLeader: Bool { term?.member == member }
+  var history: ServerHistory? { observations.servers[member] }
+  var term: LeaderTerm? { observations.leadership.terms.last }
+  var isLeader: Bool { term?.member == member }
   private var lastLine: Occurrence? { occurrences.last(of: member, where: \.isWrittenByMember) }
 
   /// Its row in the last listing, if nothing happened to it after that.
-  private var row: Occurrence? {
+  var row: Occurrence? {
     let later = [history?.spans.last?.began, occurrences.last(.runtimeExited, member: member)]
     return occurrences.last(.clusterMemberListed, member: member).flatMap { row in
       later.allSatisfy { row.index > $0?.index ?? -1 } ? row : nil
@@ -28,7 +28,8 @@ extension MemberAtEnd {
 
   // MARK: - Server
 
-  var server: StateSpan<MemberEnd.Server>? {
+  /// As its lines leave it, whatever has become of its agent.
+  var lastServer: StateSpan<MemberEnd.Server>? {
     if let listed { return listed }
     let own = ownServer
     guard let row, row.state == .running else { return own }
@@ -106,17 +107,17 @@ extension MemberAtEnd {
     if let listed {
       return [.startFailed, .restartFailed].contains(row?.state) ? listed.meaning(.failing, .shown) : nil
     }
-    guard let span = history?.spans.last, ![.primary, .running, .unresponsive, nil].contains(server?.state) else {
+    guard let span = history?.spans.last, ![.primary, .running, .unresponsive, nil].contains(lastServer?.state) else {
       return nil
     }
-    if server?.state == .standby {
+    if lastServer?.state == .standby {
       return !isLeader && divergence == nil && observations.keepsFailingInRedo(member)
         ? span.meaning(.failing, .presumed(.lastLine)) : nil
     }
     let lately = Window(from: span.from - observations.timing.lateRound, to: nil)
     let failure =
       occurrences.first(.serverStartFailed, member: member, in: lately)
-      ?? (server?.state == .starting && divergence == nil ? lackOfWAL(in: span) : nil)
+      ?? (lastServer?.state == .starting && divergence == nil ? lackOfWAL(in: span) : nil)
     return failure.map { StateSpan(.failing, .shown, since: $0) }
   }
 
@@ -132,7 +133,7 @@ extension MemberAtEnd {
 
   var replication: StateSpan<MemberEnd.Replication>? {
     if let listed { return listed.state == .standby ? listed.meaning(.streaming, .shown) : nil }
-    let server = server?.state
+    let server = lastServer?.state
     guard history?.finalState != .primary, server != .primary, let own = observations.replication[member] else {
       return nil
     }
@@ -204,31 +205,16 @@ extension MemberAtEnd {
   }
 
   /// A single request may fail, and the next one succeed.
-  private var contact: StateSpan<MemberEnd.Contact>? {
+  var contact: StateSpan<MemberEnd.Contact>? {
     guard let cut = observations.store.unreachable.last(where: { $0.member == member }), cut.window.to == nil,
       observations.lastAt.seconds(since: cut.window.from) > observations.timing.retryTimeout,
       observations.isAgentAlive(member), observations.storeAtEnd.cutOff.contains(member)
     else { return nil }
     return StateSpan(.unreachable, .shown, since: cut.by)
   }
-
-  fileprivate var end: MemberEnd {
-    let isSource = term?.isStandbyLeader == true && history?.finalState == .primary
-    var end = MemberEnd(name: member, part: isLeader ? .leader : isSource ? .source : .follower)
-    end.server = server.map(observations.belief)
-    end.start = start.map(observations.belief)
-    end.replication = replication.map(observations.belief)
-    end.agent = agent.map(observations.belief)
-    end.dcs = contact.map(observations.belief)
-    end.isNamed = Unnamed.name(member) != nil
-    end.isHeard = observations.isHeard(member)
-    end.isInRepair = !end.state.isFine && isRepairOrdered
-    return end
-  }
 }
 
 extension Observations {
-  package func end(of member: String) -> MemberEnd { MemberAtEnd(member, in: self).end }
 
   /// Whether a standby's last two runs ended in a failure of replay, and the present one has not outlasted them yet.
   public func keepsFailingInRedo(_ name: String) -> Bool {
