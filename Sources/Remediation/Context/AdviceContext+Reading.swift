@@ -35,6 +35,9 @@ extension AdviceContext {
     mayLeaderBeGone = leader != nil && (isLeaderless || lead?.lock != .renewed)
     isLeaderHealthy = isLockHeld && !isUnsafe
     isLeaderReported = mayLeaderBeWell && lead?.lock != nil
+    mayLeaderWriteUnwatched =
+      [.silent, .detached].contains(lead?.agent?.value)
+      && leader.flatMap { observations.servers[$0]?.finalState } == .primary
     isLeaderNew =
       observations.leadership.terms.dropFirst().last.map {
         observations.lastAt < $0.from + observations.timing.lateRound

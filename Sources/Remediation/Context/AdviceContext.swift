@@ -35,6 +35,8 @@ public struct AdviceContext: Hashable, Sendable {
   /// Whether no line near the end of the log shows the leader at work with the lock.
   var mayLeaderBeGone = false
   var isLockHeld: Bool { leader != nil && !mayLeaderBeGone }
+  /// Whether the leader's Patroni is silent or dead, and has left its server a primary.
+  var mayLeaderWriteUnwatched = false
   /// Whether the last table of the members has no leader.
   var isLeaderUnlisted = false
   /// Whether the standbys may not have turned to it yet.

@@ -3,7 +3,7 @@ import Model
 
 /// What a step does that a start or a reload cannot undo.
 enum Harm: Sendable {
-  case stopsPrimary, promotes, allowsFailover, replacesData, lowersSafety, forgetsCluster
+  case stopsPrimary, promotes, allowsFailover, freesLock, replacesData, lowersSafety, forgetsCluster
 }
 
 extension Advice {
@@ -31,6 +31,10 @@ extension Advice {
       return started.isEmpty ? nil : "if starting the lost members brings no leader"
     case .allowsFailover:
       return commands.leader?.isAway == true ? "when \(leaderWord) leads again, or cannot be started" : nil
+    case .freesLock:
+      // A Patroni that hangs has not demoted its server, and only the missing DCS keeps a standby from taking over.
+      return context.mayLeaderWriteUnwatched
+        ? "when \(leaderWord) is stopped or its Patroni logs again, else there may be two primaries" : nil
     case .lowersSafety: return "if no standby can be brought back"
     case .forgetsCluster: return "if the record is wrong, and Patroni is stopped on all members"
     case .replacesData:

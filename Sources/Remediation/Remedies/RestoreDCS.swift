@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 
 enum RestoreDCS: SingleRemedy {
-  static let kind = RemedyKind(.restoreDCS, .changesCluster, isForPatroni: true)
+  static let kind = RemedyKind(.restoreDCS, .changesCluster, harm: .freesLock, isForPatroni: true)
   static let meanings: Glossary = """
     restore_dcs: Bring the DCS back
       What it does: Starts the missing members of etcd, Consul or ZooKeeper, or fixes what keeps them from starting.
@@ -26,11 +26,6 @@ enum RestoreDCS: SingleRemedy {
     // A member that is killed logs nothing, and starting one that runs changes nothing.
     let suspects = isAboutMembers ? store.members.filter { $0.isDocker && $0.container?.state != "running" } : []
     let started = (store.lostMembers + (store.lostMembers.count * 2 > store.members.count ? [] : suspects)).distinct
-    // A Patroni that hangs has not demoted its server, and only the missing DCS keeps a standby from taking over.
-    let silent = advice.commands.leader.flatMap { $0.mayBeFrozen && $0.condition == .unreachable ? $0.name : nil }
-    let fence =
-      silent.map { ["check that \($0) is stopped or its Patroni logs again; else a takeover leaves two primaries"] }
-      ?? []
     return Remedy(
       code: code,
       urgency: .now,
@@ -40,9 +35,8 @@ enum RestoreDCS: SingleRemedy {
       risk: isAboutMembers
         ? "While a majority of its members can still be started, do not use force-new-cluster and do not remove "
           + "their data directories: the DCS would forget the cluster." : store.refusal?.risk,
-      preconditions: fence
-        + (store.lostMembers.isEmpty && isAboutMembers
-          ? ["check that the members of the DCS have free disk space"] : []),
+      preconditions: store.lostMembers.isEmpty && isAboutMembers
+        ? ["check that the members of the DCS have free disk space"] : [],
       verify: (store.name == "kubernetes" ? [] : ["all members of the DCS are healthy and agree on one leader"])
         + ["\(advice.commands.list) shows a leader"],
       answers: answered
