@@ -83,6 +83,9 @@ struct Advice {
 
   var isOver: Bool { incident.status != .ongoing }
 
+  /// A standby's shortage leaves the incident degraded, and still goes on.
+  var isShortageOver: Bool { incident.kind == .saturation ? incident.status == .resolved : isOver }
+
   var leaderName: String { context.leader ?? "the leader" }
 }
 

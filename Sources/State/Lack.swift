@@ -24,7 +24,9 @@ struct Lack {
       member.dcs != nil && member.state.isFine && member.name != second?.name
         && !idle.contains { $0.name == member.name }
     }
+    let short = incident.isShortageOfStandby ? incident.rootCause.member : nil
     let clauses = [
+      short.map { "\($0) is out of \(incident.rootCause.code == .diskFull ? "disk space" : "connections")" },
       second.map { "\($0.name) \($0.server?.current == nil ? "probably " : "")still runs as a second primary" },
       cluster.outOfService, clause(idle.map(\.name), "does not replicate", "do not replicate"),
       clause(cutOff.map(\.name), "cannot reach the DCS", "cannot reach the DCS"),

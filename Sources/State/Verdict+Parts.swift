@@ -68,6 +68,8 @@ extension Finding {
 }
 
 extension Incident {
+  package var isShortageOfStandby: Bool { kind == .saturation && ![nil, oldPrimary].contains(rootCause.member) }
+
   /// Whether the log shows writes failing at its end; a mere lack of successful writes does not count.
   package func isFailing(in report: Report) -> Bool { status == .ongoing && report.verdict.status == .outage }
 }

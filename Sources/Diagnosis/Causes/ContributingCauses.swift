@@ -5,21 +5,25 @@ import Model
 extension RootCauseReader {
   /// Findings that describe something that lengthened the incident, and other trouble during the same outage.
   func contributing(to rootCause: RootCauseCode, _ further: [Hypothesis]) -> [ContributingCause] {
-    let found = findings.compactMap { finding in
+    let ofOthers = findings.filter {
+      [.diskFull, .connectionsExhausted].contains($0.code) && ![nil, facts.subject].contains($0.member)
+    }
+    let found = findings.filter { !ofOthers.contains($0) }.compactMap { finding in
       code(for: finding.code).map { ContributingCause(code: $0, explanation: finding.summary) }
     }
     var known: Set<ContributingCode> = [.cause(rootCause)]
     let later = further.map { ContributingCause(code: .cause($0.code), explanation: $0.explanation) }
-    return (later + laterLosses + found + restarts).filter { known.insert($0.code).inserted }
+    return (later + found).filter { known.insert($0.code).inserted }
   }
 
-  /// The causes of the changes of the leader that the first fault does not explain.
-  private var laterLosses: [ContributingCause] {
-    facts.draft.changes.dropFirst().filter { !$0.isPlanned }.prefix(4).compactMap {
-      change in
-      let causes = LossSigns(of: change.oldPrimary, facts: facts, in: change).causes
-      guard let best = causes.max(by: { $0.confidence < $1.confidence }), best.confidence >= 0.5 else { return nil }
-      return ContributingCause(code: .cause(best.code), explanation: best.explanation)
+  /// The cause of each fault that came after the onset, read by itself.
+  func causes(ofLater faults: [Disturbance]) -> [Hypothesis] {
+    func place(_ fault: Disturbance) -> AnyHashable { fault.member.map(AnyHashable.init) ?? AnyHashable(fault.kind) }
+    return faults.map(place).distinct.prefix(4).compactMap { own in
+      let numbers = Set(faults.filter { place($0) == own }.map(\.number))
+      guard var part = facts.draft.keeping({ numbers.contains($0.number) }) else { return nil }
+      part.outages = []
+      return RootCauseReader(facts: facts.reading(part), findings: []).hypotheses.max { $0.confidence < $1.confidence }
     }
   }
 
@@ -46,16 +50,5 @@ extension RootCauseReader {
   private var isRoutingLast: Bool {
     guard let writable = facts.milestones.writableAt, let routed = facts.milestones.routedAt else { return false }
     return routed.seconds(since: writable) > Slack.step
-  }
-
-  /// Restarts of the pooler or the proxy that did not cause the outage.
-  private var restarts: [ContributingCause] {
-    guard ![.poolerOutage, .routingOutage, .replicaOutage, .bootstrapFailure].contains(facts.kind) else { return [] }
-    let programs: [(Disturbance.Kind, RootCauseCode, String)] = [
-      (.poolerDown, .poolerRestart, "pooler"), (.proxyRestart, .proxyRestart, "proxy"),
-    ]
-    return programs.filter { facts.draft.has($0.0) }.map { _, code, name in
-      ContributingCause(code: .cause(code), explanation: "The \(name) was restarted while clients waited.")
-    }
   }
 }

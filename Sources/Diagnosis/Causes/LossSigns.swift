@@ -8,13 +8,10 @@ struct LossSigns {
 
   var member: String { loss.member }
 
-  init(of member: String, facts: IncidentFacts, in further: LeadershipChange? = nil) {
-    let change = further ?? facts.draft.changes.first
-    // A pooler or a proxy may have gone down long before the member did.
-    let ownFault = facts.draft.disturbances.first { $0.isTrigger && ![.poolerDown, .proxyRestart].contains($0.kind) }?
-      .start
+  init(of member: String, facts: IncidentFacts) {
+    let change = facts.draft.changes.first
     let outage = Window(
-      from: further?.faultAt ?? ownFault ?? facts.milestones.faultAt ?? facts.start,
+      from: facts.milestones.faultAt ?? facts.start,
       to: change?.acquiredAt ?? facts.milestones.writableAt
     )
     self.facts = facts

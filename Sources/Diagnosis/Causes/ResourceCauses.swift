@@ -24,18 +24,10 @@ extension RootCauseReader {
     weight: Double,
     _ text: (Episode) -> String
   ) -> Hypothesis {
-    let episode = timely(trouble)
+    let episode = facts.episodeOnPath(trouble)
     var cause = Hypothesis(code, member: episode?.member ?? facts.subject, component: component)
     cause.support(weight, from: episode, text)
     return cause
-  }
-
-  /// What can explain the incident: not the trouble of another member, nor that after the loss had been overcome.
-  private func timely(_ trouble: Trouble) -> Episode? {
-    guard ![.saturation, .bootstrapFailure].contains(facts.kind) else { return facts.episode(trouble) }
-    let end = facts.change?.acquiredAt ?? facts.milestones.writableAt ?? facts.window.to
-    let episode = facts.episode(trouble, in: Window(from: facts.window.from, to: end))
-    return facts.subject == nil ? episode : episode?.on(facts.subject, nil)
   }
 }
 

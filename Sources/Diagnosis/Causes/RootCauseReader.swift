@@ -1,6 +1,6 @@
 import Model
 
-/// Ranks the hypotheses for this kind of incident and reports the best one with the runners-up.
+/// Ranks the hypotheses for the link that broke first, and reports the best one with the runners-up.
 struct RootCauseReader {
   static let meanings = [
     primaryMeanings, networkMeanings, operatorMeanings, replicaMeanings, startMeanings, routingMeanings, unknown,
@@ -14,27 +14,22 @@ struct RootCauseReader {
   private static let threshold = 0.3
 
   func rootCause() -> RootCause {
-    var hypotheses = hypotheses
+    let (first, later) = BrokenPath(facts.draft, facts.observations).origin
+    let origin = later.isEmpty ? self : RootCauseReader(facts: facts.reading(first), findings: findings)
+    var hypotheses = origin.hypotheses
     // If nothing shows why a primary stopped, the reason why it does not start is the next best.
-    if facts.kind == .primaryOutage, hypotheses.allSatisfy({ $0.confidence < Self.threshold }) {
-      hypotheses += startCauses
+    if origin.facts.kind == .primaryOutage, hypotheses.allSatisfy({ $0.confidence < Self.threshold }) {
+      hypotheses += origin.startCauses
     }
-    // The link that broke first holds the cause, unless it only broke with the primary behind it.
-    if let first = facts.draft.outages.first?.breaks.first, [.pooler, .route].contains(first.link),
-      ![.routingOutage, .poolerOutage].contains(facts.kind),
-      hypotheses.max(by: { $0.confidence < $1.confidence }).map(isLate) == true
-    {
-      hypotheses += routingCauses
-    }
-    let late = hypotheses.indices.filter { isLate(hypotheses[$0]) }
-    let further = late.map { hypotheses[$0] }.filter { $0.confidence >= 0.5 }
+    let late = hypotheses.indices.filter { origin.isLate(hypotheses[$0]) }
+    let further = (causes(ofLater: later) + late.map { hypotheses[$0] }).filter { $0.confidence >= 0.5 }
     for index in late { hypotheses[index].refute(0.75, if: true) { "The trouble had begun before that." } }
     let ranked = hypotheses.filter { $0.confidence > 0 }.sorted { $0.confidence > $1.confidence }
     guard let best = ranked.first, best.confidence >= Self.threshold else {
       return withHostEvents(unknown(ranked, further))
     }
-    // A change of the primary needs its own reason where a pooler or a proxy began the outage.
-    let loss = facts.change == nil || best.member != nil ? nil : further.max { $0.confidence < $1.confidence }
+    // The loss of the primary needs its own reason where a pooler or a proxy began the outage.
+    let loss = best.member == nil && later.contains(where: \.stopsWrites) ? further.first { $0.member != nil } : nil
     var cause = RootCause(
       code: best.code,
       member: Unnamed.name(best.member),
@@ -155,7 +150,7 @@ struct RootCauseReader {
     return facts.episode(.unreachableUpstream, of: member)?.explained.map { ("Connecting to the upstream", $0.last) }
   }
 
-  private var hypotheses: [Hypothesis] {
+  var hypotheses: [Hypothesis] {
     if let cause = facts.refusal?.hypothesis(about: facts.subject) { return [cause] }
     if facts.refusal?.reason == .synchronousStandby, let cut = cutStream { return [cut] }
     return switch facts.kind {

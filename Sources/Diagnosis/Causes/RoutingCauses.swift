@@ -172,6 +172,10 @@ extension RootCauseReader {
     }
     cause.support(0.4, by: [wrong?.by]) { "The proxy had just marked \(wrong?.server ?? "") UP." }
     let isOwn = facts.observations.isAloneInRefusingWrites(leader, in: facts.window)
+    // A standby also refuses the writes of clients that were meant to read there.
+    let failures = facts.episode(.failedWrite)
+    let isOtherError = failures == nil ? facts.draft.isShownByProxy : failures?.because(.readOnly) == nil
+    cause.refute(0.9, if: isOtherError) { "Clients failed for another reason." }
     cause.refute(0.9, if: isOwn) { "\(leader) itself refused the writes." }
     return cause
   }
@@ -224,7 +228,7 @@ extension RootCauseReader {
     let full = facts.episode(.poolerRefusal)?.because(.tooMany)
     let waits = facts.episode(.poolerRefusal)?.because(.waitTimeout)
     let queued = facts.draft.all(.poolExhausted).flatMap(\.evidence)
-    let files = facts.episode(.noDescriptors)
+    let files = facts.episodeOnPath(.noDescriptors)
     cause.support(0.85, from: full?.atLeast(2)) {
       "The pooler reached its own connection limit and rejected \($0.clients) clients."
     }

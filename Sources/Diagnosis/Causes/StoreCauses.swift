@@ -30,7 +30,8 @@ extension RootCauseReader {
 
   /// The DCS works but refuses what an agent asks for.
   private var refused: Hypothesis? {
-    guard let line = facts.storeRefusal, let refusal = StoreRefusal(line) else { return nil }
+    let own = facts.episode(.storeRefusal, of: Unnamed.name(facts.subject)) ?? facts.episode(.fullStore)
+    guard let line = own?.last, let refusal = StoreRefusal(line) else { return nil }
     let member = refusal == .full ? nil : line.member
     var cause = Hypothesis(refusal.cause, member: member, component: facts.storeComponent)
     // A leader can keep its lock in a full database, and be lost for another reason.

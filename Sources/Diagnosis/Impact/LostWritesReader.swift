@@ -72,10 +72,7 @@ struct LostWritesReader {
 
   /// Whether another member may still be promoted, so that even what has survived so far may be lost.
   private var isUndecided: Bool {
-    let isLeaderFull = facts.draft.all(.diskFull).contains { full in
-      full.member.flatMap { facts.servers[$0] }?.state(at: full.start) != .recovery
-        && (facts.kind != .replicaOutage || full.member == facts.leadership.terms.last?.member)
-    }
+    let isLeaderFull = facts.kind == .saturation && facts.draft.has(.diskFull)
     return facts.status == .ongoing && ([.primaryOutage, .dcsOutage].contains(facts.kind) || isLeaderFull)
   }
 

@@ -1,6 +1,6 @@
 import Model
 
-/// Determines the kind of an incident from its problems, the most serious first, and whether it is over.
+/// Determines the kind of an incident from the problems that decide it, the most serious first.
 struct IncidentClassifier {
   let draft: IncidentDraft
   let observations: Observations
@@ -12,8 +12,8 @@ struct IncidentClassifier {
     if draft.has(.strayPrimary) { return .splitBrain }
     if draft.has(.leaderWithoutStore) { return .dcsOutage }
     if draft.has(.bootstrapFailure) { return .bootstrapFailure }
-    if draft.has(.diskFull), isServerDown || isOtherDisk { return .primaryOutage }
-    if draft.has(.diskFull), isReplicaDisk { return .replicaOutage }
+    if isServerDown { return .primaryOutage }
+    if draft.has(.replicaTrouble) || draft.has(.replicaLag) { return .replicaOutage }
     if draft.has(.connectionsExhausted) || draft.has(.diskFull) { return .saturation }
     if draft.has(.primaryInterruption) { return .primaryOutage }
     if draft.has(.descriptorsExhausted) { return kindByPlace }
@@ -21,7 +21,6 @@ struct IncidentClassifier {
     if draft.has(.proxyRestart) { return .routingOutage }
     if draft.has(.routing), isStoreGone { return .dcsOutage }
     if draft.has(.routing) { return primary == .unresponsive ? .primaryOutage : .routingOutage }
-    if draft.has(.replicaTrouble) || draft.has(.replicaLag) { return .replicaOutage }
     return kindOfClientTrouble
   }
 
@@ -39,18 +38,6 @@ struct IncidentClassifier {
         [.down, .starting].contains($0.state)
       } == true
     }
-  }
-
-  /// Whether the primary was lost while only other members' disks were full.
-  private var isOtherDisk: Bool {
-    let lost = draft.all(.primaryInterruption).compactMap(\.member)
-    return !lost.isEmpty && draft.all(.diskFull).allSatisfy { $0.member.map(lost.contains) == false }
-  }
-
-  /// Whether only a replica's disk is full.
-  private var isReplicaDisk: Bool {
-    !draft.has(.primaryInterruption)
-      && draft.all(.diskFull).allSatisfy { full in draft.all(.replicaTrouble).contains { $0.member == full.member } }
   }
 
   /// A shortage of file descriptors counts as an outage of the component that reports it.
@@ -96,17 +83,21 @@ struct IncidentClassifier {
   }
 
   private var isPoolerComplaining: Bool { !observations.poolers.clientsFailed.within(draft.trouble).isEmpty }
+}
 
+extension IncidentDraft {
   /// Whether the incident is over at the end of the log, and since when.
-  func outcome(redundancyRestoredAt restored: Instant?) -> (status: IncidentStatus, end: Instant?) {
-    guard let service = draft.serviceEnd else {
-      return draft.isReplicaOnly ? (.degraded, observations.lastAt) : (.ongoing, nil)
+  func outcome(redundancyRestoredAt restored: Instant?, _ observations: Observations) -> (
+    status: IncidentStatus, end: Instant?
+  ) {
+    guard let service = serviceEnd else {
+      return isReplicaOnly ? (.degraded, observations.lastAt) : (.ongoing, nil)
     }
     // If the former primary has no name, its return cannot be recognised.
-    let isNamed = draft.changes.allSatisfy { $0.isPlanned || $0.isStandby || Unnamed.name($0.oldPrimary) != nil }
-    guard !draft.lostMembers.isEmpty || !isNamed else {
+    let isNamed = changes.allSatisfy { $0.isPlanned || $0.isStandby || Unnamed.name($0.oldPrimary) != nil }
+    guard !lostMembers.isEmpty || !isNamed else {
       // Clients may write again through a failover that the log does not show.
-      let states = draft.openInterruptions.compactMap(\.member).map { observations.end(of: $0).state }
+      let states = openInterruptions.compactMap(\.member).map { observations.end(of: $0).state }
       return (states.contains(.stopped) ? .degraded : .resolved, service)
     }
     return restored.map { (.resolved, max(service, $0)) } ?? (.degraded, service)

@@ -22,6 +22,15 @@ public struct IncidentDraft: Hashable, Sendable {
     start = min(start, disturbance.start)
   }
 
+  /// The same with only some of its problems; nil if none is left.
+  func keeping(_ isKept: (Disturbance) -> Bool) -> IncidentDraft? {
+    var part = self
+    part.disturbances = disturbances.filter(isKept)
+    guard let first = part.disturbances.map(\.start).min() else { return nil }
+    part.start = first
+    return part
+  }
+
   /// The time in which clients could not work.
   var trouble: Window { Window(from: start, to: serviceEnd) }
 

@@ -7,6 +7,14 @@ extension IncidentFacts {
     observations.episode(trouble, of: member, in: span ?? window)
   }
 
+  /// The part of a trouble that is not another member's, if it began by the onset.
+  func episodeOnPath(_ trouble: Trouble) -> Episode? {
+    let overcome = change?.acquiredAt ?? milestones.writableAt ?? window.to
+    let all = episode(trouble, in: Window(from: window.from, to: overcome))
+    let own = subject == nil || kind == .bootstrapFailure ? all : all?.on(subject, nil)
+    return own.flatMap { !draft.isReplicaOnly && isAfterOnset($0.first.at) ? nil : $0 }
+  }
+
   public func has(_ trouble: Trouble, of member: String? = nil, in span: Window? = nil) -> Bool {
     observations.has(trouble, of: member, in: span ?? window)
   }

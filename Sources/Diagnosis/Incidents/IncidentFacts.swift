@@ -32,11 +32,12 @@ public struct IncidentFacts: Sendable {
 
   init(draft whole: IncidentDraft, observations: Observations, writesAtEnd: Writes?, until next: Instant?) {
     self.writesAtEnd = writesAtEnd
-    let draft = next.map { whole.ending(before: $0) } ?? whole
+    let draft = BrokenPath(next.map { whole.ending(before: $0) } ?? whole, observations).withoutBystanders
+    let deciding = BrokenPath(draft, observations).deciding
     self.draft = draft
     self.observations = observations
     change = draft.changes.last
-    let roles = PrimaryRoles(draft: draft, observations: observations)
+    let roles = PrimaryRoles(draft: deciding, observations: observations)
     oldPrimary = roles.old
     newPrimary = roles.new
     subject = roles.subject
@@ -47,13 +48,12 @@ public struct IncidentFacts: Sendable {
     milestones = reader.milestones(writes: writeOutages, reads: readOutages)
     refusal = Refusal(draft, observations)
     overlap = DualPrimaryReader(observations: observations).overlap(in: draft.changes)
-    let classifier = IncidentClassifier(draft: draft, observations: observations, overlap: overlap)
-    kind = refusal?.kind ?? classifier.kind
-    (status, end) = classifier.outcome(redundancyRestoredAt: milestones.redundancyRestoredAt)
+    kind = refusal?.kind ?? IncidentClassifier(draft: deciding, observations: observations, overlap: overlap).kind
+    (status, end) = draft.outcome(redundancyRestoredAt: milestones.redundancyRestoredAt, observations)
     // Any later line may explain an incident that is not over, up to the next one.
     let last = status == .resolved ? end?.advanced(bySeconds: Slack.step) : nil
     let limit = max(next ?? observations.lastAt, end ?? start)
-    window = Window(from: start - Slack.stamp, to: min(last ?? observations.lastAt, limit))
+    window = Window(from: whole.start - Slack.stamp, to: min(last ?? observations.lastAt, limit))
   }
 
   public subscript<Value>(dynamicMember fact: KeyPath<Observations, Value>) -> Value { observations[keyPath: fact] }
@@ -64,12 +64,8 @@ public struct IncidentFacts: Sendable {
     let own = Set(outage.breaks.map(\.disturbance))
     let others = Set(draft.outages.flatMap(\.breaks).map(\.disturbance))
     let earlier = draft.outages.last { $0.at < outage.at }?.window.to ?? Window.always.from
-    let hit = Set(
-      draft.disturbances.filter { own.contains($0.number) }.map(\.member) + [
-        observations.leadership.leader(at: outage.at)
-      ]
-    )
-    let parts = draft.disturbances.filter { part in
+    let leader = observations.leadership.leader(at: outage.at)
+    let parts = draft.keeping { part in
       // A takeover long after writes worked again did not end this outage, though its fault may lie in it.
       if let change = part.change, let end = outage.window.to, let next = draft.outages.first(after: outage.at),
         change.acquiredAt > max(end, next.at)
@@ -81,18 +77,16 @@ public struct IncidentFacts: Sendable {
         return false
       }
       return part.start >= earlier
-        || part.isTrigger && hit.contains(part.member) && part.window.to ?? outage.at >= outage.at
+        || part.isTrigger && [nil, leader].contains(part.member) && part.window.contains(outage.at)
     }
-    guard let first = parts.first else { return self }
-    var narrow = IncidentDraft(first, serviceEnd: outage.window.to)
-    for part in parts.dropFirst() { narrow.add(part) }
-    narrow.outages = [outage]
-    return IncidentFacts(
-      draft: narrow,
-      observations: observations,
-      writesAtEnd: writesAtEnd,
-      until: draft.outages.first(after: outage.at)?.at ?? window.to
-    )
+    guard var narrow = parts else { return self }
+    (narrow.serviceEnd, narrow.outages, narrow.assignedOutages) = (outage.window.to, [outage], [])
+    return reading(narrow, until: draft.outages.first(after: outage.at)?.at)
+  }
+
+  /// The facts of a part of the incident; without a next one, it reaches as far as the whole.
+  func reading(_ part: IncidentDraft, until next: Instant? = nil) -> IncidentFacts {
+    IncidentFacts(draft: part, observations: observations, writesAtEnd: writesAtEnd, until: next ?? window.to)
   }
 
   /// Whether there are client lines for this time.
@@ -171,8 +165,7 @@ struct PrimaryRoles {
         && trouble.evidence.first.map { !observations.shows(.brokenStream, $0) } ?? false
     }
     let named = (draft.isReplicaOnly ? gone : nil)?.member ?? draft.disturbances.first { $0.member != nil }?.member
-    let isLeaderMeant = !draft.isReplicaOnly && !draft.has(.replicaTrouble)
-    subject = draft.all(.primaryInterruption).first?.member ?? (isLeaderMeant ? named ?? leader : named)
+    subject = draft.all(.primaryInterruption).first?.member ?? named ?? (draft.isReplicaOnly ? nil : leader)
     let writable = draft.serviceEnd.flatMap { end in
       leader.flatMap { observations.serverState(of: $0, at: end).isWritable ? $0 : nil }
     }

@@ -51,7 +51,11 @@ struct OutageAccounts {
   /// Whether it has no fault of its own, and follows an earlier one as closely as a pooler's next attempt.
   private static func isEcho(_ outage: WriteOutage, _ narrow: IncidentFacts, in facts: IncidentFacts) -> Bool {
     guard outage.at != facts.draft.outages.first?.at else { return true }
-    let faults = facts.draft.disturbances.filter { $0.isTrigger && !$0.isReplicas }
+    let leader = facts.leadership.leader(at: outage.at)
+    let faults = facts.draft.disturbances.filter { fault in
+      let isOfFormerLeader = fault.kind == .leaderWithoutStore && fault.member != leader
+      return fault.isTrigger && !fault.isReplicas && !isOfFormerLeader
+    }
     return narrow.refusal == nil && !narrow.draft.disturbances.contains(where: \.stopsWrites)
       && (faults.isEmpty
         || faults.contains { $0.window.overlaps(Window(from: outage.at - ProxyTime.poolerAttempt, to: outage.at)) })

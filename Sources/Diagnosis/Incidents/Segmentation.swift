@@ -88,9 +88,11 @@ struct Segmentation {
       }
   }
 
-  /// A failed replica explains only clients that wait because it was the only synchronous standby.
+  /// A replica explains only the readers that it turned away, and commits that wait for it.
   private func mayHold(_ draft: IncidentDraft, _ symptom: Disturbance) -> Bool {
     guard draft.isReplicaOnly else { return true }
+    let isOfReads = symptom.kind == .client && writes.outages(overlapping: symptom.window).isEmpty
+    if isOfReads, draft.disturbances.contains(where: \.isShortage) { return true }
     let span = Window(from: draft.start - Slack.report, to: symptom.window.to)
     let isReplaced = observations.synchrony.values.contains {
       !$0.spans.within(symptom.window.widened(bySeconds: Slack.stamp)).isEmpty
@@ -102,11 +104,13 @@ struct Segmentation {
 
   /// Whether a cause belongs to an existing incident; `overcome` is for `replicaJoins`.
   private func joins(_ disturbance: Disturbance, _ draft: IncidentDraft, _ overcome: inout Instant?) -> Bool {
-    if disturbance.isReplicas { return replicaJoins(disturbance, draft, &overcome) }
+    let isOfLostMember =
+      disturbance.kind == .diskFull && draft.isReplicaOnly && draft.lostMembers == [disturbance.member]
+    if disturbance.isReplicas || isOfLostMember { return replicaJoins(disturbance, draft, &overcome) }
     if draft.isReplicaOnly {
       // An agent finds its server stopped and the lock free in the same round.
       let isLeaderless = disturbance.evidence.first?.marks(.lockRead) == true && disturbance.member == nil
-      return isLeaderless && disturbance.start < draft.start + Slack.step || isFullDisk(disturbance, of: draft)
+      return isLeaderless && disturbance.start < draft.start + Slack.step
     }
     guard let end = draft.serviceEnd else { return true }
     if disturbance.start <= end + Slack.stamp { return true }
@@ -132,8 +136,8 @@ struct Segmentation {
       if !isOut { overcome = loss }
       return isOut
     }
-    guard !draft.isReplicaOnly else { return isFed(disturbance, by: draft) }
     let isFull = draft.all(.diskFull).contains { $0.member == member }
+    guard !draft.isReplicaOnly || isFull else { return isFed(disturbance, by: draft) }
     return draft.serviceEnd.map { disturbance.start <= $0.advanced(bySeconds: isFull ? Horizon.series : 0) } ?? true
   }
 
@@ -148,12 +152,6 @@ struct Segmentation {
   /// Whether an unnamed standby is most likely the member that the incident lost.
   private func isMissingMember(_ draft: IncidentDraft) -> Bool {
     draft.lostMembers.contains { observations.restoration(of: $0, after: draft.lossOf($0)) == nil }
-  }
-
-  /// Whether the full disk belongs to a replica that had already failed.
-  private func isFullDisk(_ disturbance: Disturbance, of draft: IncidentDraft) -> Bool {
-    disturbance.kind == .diskFull && draft.lostMembers.contains(disturbance.member ?? "")
-      && (draft.serviceEnd.map { disturbance.start <= $0 } ?? true)
   }
 
   /// Whether the replica streams from one that failed, or failed at the same moment.

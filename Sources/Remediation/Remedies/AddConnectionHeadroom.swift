@@ -20,7 +20,7 @@ enum AddConnectionHeadroom: SingleRemedy {
     if advice.incident.isPoolerFull {
       return Remedy(
         code: code,
-        urgency: advice.isOver ? .soon : .now,
+        urgency: advice.isShortageOver ? .soon : .now,
         summary: "Find out which clients hold the pooler's connections, or raise its limit, such as max_client_conn.",
         commands: [advice.context.pooler.runningHere("psql -p 6432 -U pgbouncer pgbouncer -c 'show clients'")],
         risk: "The pooler needs an open file for each client: its limit of open files must leave room for them.",
@@ -38,7 +38,7 @@ enum AddConnectionHeadroom: SingleRemedy {
         + "SELECT datname, datconnlimit FROM pg_database WHERE datconnlimit >= 0"
       return Remedy(
         code: code,
-        urgency: advice.isOver ? .soon : .now,
+        urgency: advice.isShortageOver ? .soon : .now,
         summary: "Find out which clients hold the connections, or raise the CONNECTION LIMIT of the role or database.",
         commands: [users, limits].map { advice.commands.psql($0, on: member) },
         risk: "The new limit must leave room below max_connections for all other clients.",
@@ -48,7 +48,7 @@ enum AddConnectionHeadroom: SingleRemedy {
     }
     return Remedy(
       code: code,
-      urgency: advice.isOver ? .soon : .now,
+      urgency: advice.isShortageOver ? .soon : .now,
       summary:
         "Find out which clients hold the connections and put them behind a pooler; only then raise max_connections.",
       commands: (member.map { [advice.commands.psql(users, on: $0)] } ?? []) + [
@@ -57,7 +57,7 @@ enum AddConnectionHeadroom: SingleRemedy {
       ],
       risk: "A change of max_connections needs a restart of every server; if you lower it, restart the primary before "
         + "the standbys. Each connection uses memory.",
-      preconditions: (advice.isOver
+      preconditions: (advice.isShortageOver
         ? []
         : ["if psql is turned away, too, stop one client or its pooler for a moment: that frees its connections"])
         + ["keep the sum of all pool sizes below max_connections minus superuser_reserved_connections"],

@@ -24,7 +24,7 @@ enum FreeDiskSpace: RemedyDefinition {
     return Remedy(
       code: code,
       // While archiving is stuck, the disk fills up again.
-      urgency: advice.isOver && !isFull && advice.context.stuckArchiver == nil ? .soon : .now,
+      urgency: advice.isShortageOver && !isFull && advice.context.stuckArchiver == nil ? .soon : .now,
       member: name,
       summary: "Free space on \(name ?? "the full disk"): delete files that do not belong to PostgreSQL, or "
         + "enlarge the volume.",

@@ -39,6 +39,8 @@ public struct Disturbance: Hashable, Sendable {
   public var evidence: [Occurrence]
   /// Its place among all of the log.
   package internal(set) var number = 0
+  /// Whether a shortage is on a member that was known not to lead.
+  var isOnStandby = false
 
   init(_ kind: Kind, of member: String? = nil, in window: Window, by evidence: [Occurrence?]) {
     self.kind = kind
@@ -55,7 +57,15 @@ public struct Disturbance: Hashable, Sendable {
   public var stopsWrites: Bool { kind == .primaryInterruption || change != nil }
 
   /// Whether it affects only a replica.
-  public var isReplicas: Bool { kind == .replicaTrouble || kind == .replicaLag }
+  public var isReplicas: Bool { kind == .replicaTrouble || kind == .replicaLag || isOnStandby }
+
+  /// Whether something ran out, which need not stop any write.
+  package var isShortage: Bool {
+    [.connectionsExhausted, .diskFull, .descriptorsExhausted, .poolExhausted].contains(kind)
+  }
+
+  /// Whether the pooler or the proxy ended, which no other fault brings about.
+  package var stopsEntrance: Bool { kind == .poolerDown || kind == .proxyRestart }
 
   /// Whether it can start a new incident right after another one; symptoms cannot.
   public var isTrigger: Bool { kind != .routing && kind != .client && kind != .poolerFailing }

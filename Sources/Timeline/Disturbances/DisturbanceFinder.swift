@@ -16,10 +16,10 @@ struct DisturbanceFinder {
       + leadersWithoutStore() + strayPrimaries() + recreations()
       + replicaTroubles() + upstreamComplaints()
       + routing() + proxyRestarts() + poolerDowns() + lostEntrances()
-      + groups(.connectionsExhausted, of: occurrences.of(.faultConnectionsExhausted))
-      + groups(.diskFull, of: occurrences.of(.faultDiskFull).filter { !mayBeForeign($0) })
-      + groups(.transactionIDsExhausted, of: observations.wraparounds)
-      + groups(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
+      + shortages(.connectionsExhausted, of: occurrences.of(.faultConnectionsExhausted))
+      + shortages(.diskFull, of: occurrences.of(.faultDiskFull).filter { !mayBeForeign($0) })
+      + shortages(.transactionIDsExhausted, of: observations.wraparounds)
+      + shortages(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
       + (bootstrapFailure.map { [$0] } ?? []) + clientOutages()
     var all = (leaderless(besides: found) + found).filter { !isOfStartup($0) }.sorted {
@@ -73,6 +73,16 @@ struct DisturbanceFinder {
 
   /// Events of one kind within this time, in seconds, are one disturbance.
   private static let lull = Horizon.trouble
+
+  /// Each member's are its own.
+  private func shortages(_ kind: Disturbance.Kind, of lines: [Occurrence]) -> [Disturbance] {
+    lines.map(\.member).distinct.flatMap { member in groups(kind, of: lines.filter { $0.member == member }) }.map {
+      var shortage = $0
+      let leaders = [$0.start, $0.window.to ?? observations.lastAt].compactMap(leadership.leader)
+      shortage.isOnStandby = $0.member.flatMap(Unnamed.name).map { !leaders.isEmpty && !leaders.contains($0) } == true
+      return shortage
+    }
+  }
 
   func groups(_ kind: Disturbance.Kind, of lines: [Occurrence]) -> [Disturbance] {
     var result: [Disturbance] = []

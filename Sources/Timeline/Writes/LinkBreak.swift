@@ -11,6 +11,9 @@ package struct LinkBreak: Hashable, Sendable {
   var doubt = 0.0
   /// The number of the disturbance that it is part of.
   package var disturbance: Int?
+
+  /// By then the link was certainly broken.
+  package var certainAt: Instant { window.from + doubt }
 }
 
 /// Finds the times in which disturbances broke a link.
@@ -46,7 +49,8 @@ struct BreakFinder {
     case .poolerFailing: failedLogins(in: disturbance)
     case .descriptorsExhausted where writer == .pooler: whole(.pooler, .presumed(.links))
     case .descriptorsExhausted where writer == .proxy: whole(.route, .presumed(.links))
-    case .transactionIDsExhausted where disturbance.window.to == nil: [refusals(in: disturbance)]
+    case .transactionIDsExhausted where disturbance.window.to == nil && !disturbance.isReplicas:
+      [refusals(in: disturbance)]
     // The sessions that fill a pool or a server can still write, as can a leader without the DCS until it steps down.
     default: []
     }

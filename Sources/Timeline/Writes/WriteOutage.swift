@@ -14,7 +14,7 @@ package struct WriteOutage: Hashable, Sendable, Timed {
 
   /// By then writes had certainly stopped.
   package var onset: Instant {
-    guard let client else { return breaks.map { $0.window.from + $0.doubt }.min() ?? at }
+    guard let client else { return breaks.map(\.certainAt).min() ?? at }
     return [client.lastGood.map { $0.latest + 2 * client.rhythm }, client.failures.first?.latest].compactMap(\.self)
       .min() ?? at
   }
@@ -24,7 +24,7 @@ package struct WriteOutage: Hashable, Sendable, Timed {
     let end = window.to ?? shownUntil(in: observations)
     var parts = breaks.map { part in
       let to = min(part.window.to ?? end, end)
-      return min(max(at, part.window.from + part.doubt), to).milliseconds..<to.milliseconds
+      return min(max(at, part.certainAt), to).milliseconds..<to.milliseconds
     }
     for seen in [errors, client?.failures ?? []] {
       guard let first = seen.first, let last = seen.last else { continue }

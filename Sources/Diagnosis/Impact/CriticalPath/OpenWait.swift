@@ -91,10 +91,7 @@ struct OpenWait {
       ? "the pooler to connect to \(member)" : "clients' writes to reach \(member)"
   }
 
-  private var isFull: Bool {
-    facts.kind == .primaryOutage
-      && facts.draft.all(.diskFull).contains { facts.subject == nil || [nil, facts.subject].contains($0.member) }
-  }
+  private var isFull: Bool { facts.kind == .primaryOutage && facts.draft.has(.diskFull) }
 
   /// Why a candidate did not take the lock, by the last reason that it gave.
   var refusal: String? {

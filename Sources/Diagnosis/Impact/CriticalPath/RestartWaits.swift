@@ -6,10 +6,7 @@ extension WaitList {
   /// A resource that ran out did so while the primary was running.
   var restart: [Wait?] { facts.kind == .saturation ? [room] : [notice, recovery] }
 
-  private var member: String {
-    facts.draft.all(.primaryInterruption).last { $0.start <= outage.to ?? $0.start }?.member ?? facts.subject
-      ?? "the primary"
-  }
+  private var member: String { facts.subject ?? "the primary" }
 
   /// When the agent found its server stopped; nil if the server restarted by itself.
   private var found: Instant? {
@@ -39,10 +36,7 @@ extension WaitList {
     }
     func wait(_ goal: String, _ explanation: () -> String) -> Wait {
       let waitingFor = "PostgreSQL\(Unnamed.name(member).map { " on \($0)" } ?? "") to \(goal)"
-      // The outage may be that of an earlier crash.
-      let isEarlier = outage.to.map { end in milestones.writableAt.map { $0 > end + Slack.stamp } ?? true } ?? false
-      let end = (isEarlier ? lastEnd(of: .primaryInterruption) : nil) ?? milestones.writableAt
-      return Wait(.recovery, after: [.fault, .notice], until: end, waitingFor, explanation)
+      return Wait(.recovery, after: [.fault, .notice], until: milestones.writableAt, waitingFor, explanation)
     }
     if isStalled { return wait("answer again") { "PostgreSQL was running but did not answer." } }
     let hasStart = facts.subject.map { subject in
