@@ -32,6 +32,20 @@ extension RootCauseReader {
     [handover, failedHandover, restart ?? stoppedByHand, promotedByHand].compactMap { $0 }
   }
 
+  /// No service is the cause of the others' end.
+  func cause(ofStackStop stop: Disturbance) -> Hypothesis {
+    let isLogged = stop.evidence.contains { $0.marks(.shutdown) || facts.observations.shows(.exit, $0) }
+    let isOfHosts = facts.subject.map { LossSigns(of: $0, facts: facts).loss.isHost } == true
+    let code: RootCauseCode = !isOfHosts ? .containerStopped : isLogged ? .patroniStopped : .hostLost
+    let all = "All members" + (stop.evidence.last?.role == .dcs ? " and the DCS" : "")
+    var cause = Hypothesis(code, component: isOfHosts ? "host" : "docker")
+    if !isLogged { cause.guess = "everything was stopped or killed at once, or lost its power" }
+    cause.support(isLogged ? 0.9 : 0.7, by: stop.evidence) {
+      isLogged ? "\(all) were stopped together." : "\(all) fell silent together, and started anew."
+    }
+    return cause
+  }
+
   /// Patroni promotes only the holder of the leader lock, so a promotion without it was ordered by somebody else.
   private var promotedByHand: Hypothesis? {
     guard facts.change == nil, facts.draft.has(.strayPrimary), let member = facts.subject else { return nil }

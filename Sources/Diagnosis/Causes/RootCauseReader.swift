@@ -21,7 +21,7 @@ struct RootCauseReader {
     if origin.facts.kind == .primaryOutage, hypotheses.allSatisfy({ $0.confidence < Self.threshold }) {
       hypotheses += origin.startCauses
     }
-    let late = hypotheses.indices.filter { origin.isLate(hypotheses[$0]) }
+    let late = hypotheses.indices.filter { first.stackStop == nil && origin.isLate(hypotheses[$0]) }
     let further = (causes(ofLater: later) + late.map { hypotheses[$0] }).filter { $0.confidence >= 0.5 }
     for index in late { hypotheses[index].refute(0.75, if: true) { "The trouble had begun before that." } }
     let ranked = hypotheses.filter { $0.confidence > 0 }.sorted { $0.confidence > $1.confidence }
@@ -151,6 +151,7 @@ struct RootCauseReader {
   }
 
   var hypotheses: [Hypothesis] {
+    if let stop = facts.draft.stackStop { return [cause(ofStackStop: stop)] }
     if let cause = facts.refusal?.hypothesis(about: facts.subject) { return [cause] }
     if facts.refusal?.reason == .synchronousStandby, let cut = cutStream { return [cut] }
     return switch facts.kind {

@@ -21,15 +21,17 @@ struct FindingDetectors {
       patroniStartFailed, patroniKilled, watchdogUnavailable,
       postgresStalled, uncleanStop, crashRestart, standbyAhead, commitsWaiting,
       diskFull, connectionsExhausted, transactionWraparound, poolExhausted, nameResolutionFailed,
-      demotedWithoutStore, failsafeActive, storeQuorumLost, storeUnreachable, storeSlow, storeMemberLost,
+      demotedWithoutStore, failsafeActive,
       readOnlyWrites, slowProxyDetection, noServerAvailable, proxyMissedPrimary, poolerStuck,
       writesLost, sequenceGap, rowCountChanged,
     ]
+    // A DCS that was stopped with everything else has not failed.
+    let ofStore = facts.draft.stackStop == nil ? [storeQuorumLost, storeUnreachable, storeSlow, storeMemberLost] : []
     let several = [
       timelineSplits, rewinds, rebuiltMembers, stuckRecoveries, failedStarts, damagedData,
       removedWAL, foreignData, laggingReplicas, brokenReplication, flappingServers,
     ]
-    return (single.compactMap(\.self) + several.joined()).sorted {
+    return ((single + ofStore).compactMap(\.self) + several.joined()).sorted {
       ($0.severity.rank, Self.places[$0.code] ?? 0) < ($1.severity.rank, Self.places[$1.code] ?? 0)
     }
   }

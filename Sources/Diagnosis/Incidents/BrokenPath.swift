@@ -37,7 +37,7 @@ struct BrokenPath {
   var origin: (draft: IncidentDraft, later: [Disturbance]) {
     let later = draft.disturbances.filter { !$0.isReplicas && !canBegin(draft.outages.first, $0) }
     let numbers = Set(later.map(\.number))
-    guard let next = later.first?.start,
+    guard draft.stackStop == nil, let next = later.first?.start,
       let rest = draft.keeping({ $0.isTrigger ? !numbers.contains($0.number) : $0.start < next }), !rest.isReplicaOnly
     else { return (draft, []) }
     return (rest, later)

@@ -54,6 +54,12 @@ public struct IncidentDraft: Hashable, Sendable {
   /// Whether the primary came back as the leader of a standby cluster.
   var endsAsStandby: Bool { all(.primaryInterruption).last?.evidence.last?.statedRole == .standbyLeader }
 
+  /// Nil if the whole stack was not stopped, or only during trouble; Compose stops pooler and proxy first.
+  var stackStop: Disturbance? {
+    let earlier = disturbances.filter { $0.isTrigger && !$0.stopsEntrance }.map(\.start).min() ?? start
+    return all(.stackStop).first { $0.start <= min(earlier + Slack.report, start + 3 * RuntimeTime.stopGrace) }
+  }
+
   /// Whether it affects only replicas.
   var isReplicaOnly: Bool { disturbances.allSatisfy(\.isReplicas) }
 

@@ -91,9 +91,13 @@ struct IncidentWords {
   }
 
   /// The title where clients are not known to have missed the primary: it answered them, was made a standby,
-  /// or they only read.
+  /// or stopped with everything else, or they only read.
   private func answered(isFailing: Bool) -> String? {
     if let refusal = facts.refusal { return refusal.title(primary: Unnamed.name(facts.subject), isFailing: isFailing) }
+    if facts.draft.stackStop != nil {
+      let verb = facts.first(.foundStopped) == nil ? "stopped" : "restarted"
+      return "Whole cluster \(verb)" + (facts.change == nil ? "" : ", failover" + move)
+    }
     if let count = facts.crashLoop, rootCause.code != .diskFull {
       return "\(primary ?? "Primary") crashed \(count) times"
     }

@@ -31,7 +31,7 @@ extension PhaseReader {
 
   var storeOutages: [Phase] {
     let witness = facts.oldPrimary.flatMap { facts.observations.storeOutage(of: $0, in: facts.window) }
-    guard let member = witness?.member else { return [] }
+    guard let member = witness?.member, facts.draft.stackStop == nil else { return [] }
     return facts.store.unreachable(for: member, in: facts.window).map { span in
       let end = answer(ending: span.window, of: member)
       let to = edge(at: end, .round)

@@ -3,11 +3,18 @@ import Model
 extension RootCause {
   var isOfDCS: Bool { [.dcsQuorumLost, .dcsUnreachable, .dcsSlow, .dcsFull].contains(code) }
 
+  /// A member without a name is not given either, but has no others beside it.
+  private var isOfWholeStack: Bool {
+    member == nil && [.containerStopped, .patroniStopped, .hostLost].contains(code)
+      && Set(evidence.map(\.source)).count > 1
+  }
+
   /// The cause as a row of the timeline; of a guess, only what was seen.
   func sign(proxy: String) -> String? {
     let name = member ?? "a server"
     let place = member.map { " on \($0)" } ?? ""
     return switch code {
+    case _ where isOfWholeStack: "everything stops"
     case .containerStopped: presumed == true ? "\(name) stops" : "\(name)'s container stops"
     case .hostLost: "\(name) is lost"
     case .postmasterCrash, .backendCrash: "PostgreSQL \(presumed == true ? "stops" : "crashes")\(place)"

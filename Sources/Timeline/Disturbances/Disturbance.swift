@@ -14,6 +14,8 @@ public struct Disturbance: Hashable, Sendable {
     case replicaLag
     /// A member accepted writes without the leader lock while another one was the leader.
     case strayPrimary
+    /// All members were stopped or killed together; the last evidence is of the DCS if that ended, too.
+    case stackStop
     /// A write backend had no server.
     case routing
     case proxyRestart

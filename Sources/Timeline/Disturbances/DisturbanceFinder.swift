@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Collects all problems in a log, in time order.
@@ -22,11 +23,30 @@ struct DisturbanceFinder {
       + shortages(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
       + (bootstrapFailure.map { [$0] } ?? []) + clientOutages()
-    var all = (leaderless(besides: found) + found).filter { !isOfStartup($0) }.sorted {
+    var all = withStackStops(leaderless(besides: found) + found).filter { !isOfStartup($0) }.sorted {
       ($0.start, $0.isTrigger ? 0 : 1) < ($1.start, $1.isTrigger ? 0 : 1)
     }
     for index in all.indices { all[index].number = index }
     return all
+  }
+
+  /// Adds each stop of the whole stack, with which the losses of its standbys begin, so that all are one incident.
+  private func withStackStops(_ found: [Disturbance]) -> [Disturbance] {
+    let stops = found.filter { $0.stopsWrites && !$0.isCrash }.compactMap { loss in
+      observations.stackStop(near: loss.start).map { ends in
+        Disturbance(.stackStop, in: Window(from: min(loss.start, ends[0].at), to: loss.window.to), by: ends)
+      }
+    }.sorted { $0.start < $1.start }
+    return stops
+      + found.map { part in
+        let next = stops[stops.partitioningIndex { $0.start > part.start }...].first
+        guard part.kind == .replicaTrouble, let next, part.window.contains(next.start),
+          next.start < part.start + observations.timing.lateRound
+        else { return part }
+        var part = part
+        part.window.from = next.start
+        return part
+      }
   }
 
   /// Whether members or a route were only missing because the stack was being started.

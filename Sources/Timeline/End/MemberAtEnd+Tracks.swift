@@ -184,6 +184,12 @@ extension MemberAtEnd {
     {
       return StateSpan(.stopped, .presumed(.lastLine), since: exit)
     }
+    // Patroni does not log its own end, and after that of the whole stack no later line shows its silence.
+    if let down = history?.spans.last, down.state == .down, down.began?.kind == .serverShutDown,
+      own.starts.after(down.from).isEmpty, observations.stackStop(near: down.from) != nil
+    {
+      return down.meaning(.stopped, .presumed(.others))
+    }
     if let kill = observations.lastingKill(of: member) {
       return StateSpan(.detached, .presumed(.lastLine), since: kill)
     }

@@ -19,7 +19,8 @@ extension WaitList {
   private var notice: Wait? {
     found.map { found in
       let absence = Window(from: facts.start - Slack.step, to: found)
-      if facts.has(.exit, of: member, in: absence) || facts.first(.agentStart, of: member, in: absence) != nil {
+      let hasEnded = facts.has(.exit, of: member, in: absence) || facts.draft.stackStop != nil
+      if hasEnded || facts.first(.agentStart, of: member, in: absence) != nil {
         return Wait(.notice, after: [.fault], until: found, "\(member) to be started again") {
           OpenWait(facts: facts).refusal ?? "No other member took over."
         }
