@@ -279,7 +279,7 @@ struct TerminalTests {
     #expect(Answers.clients(of: report.incidents[0], in: report).contains("not known whether writes failed"))
   }
 
-  @Test("Lost writes matter more than a longer outage, and the table has the incident that is described")
+  @Test("The newest incident is described, and lost writes stay in the headline and in a short table")
   func chiefIncident() {
     var report = Report.failover
     var lossy = Incident.switchover
@@ -287,11 +287,11 @@ struct TerminalTests {
     var long = Incident.switchover
     long.impact.writeOutage?.duration = 60
     report.incidents = [lossy] + Array(repeating: long, count: 9)
-    #expect(report.mainIncidentIndex == 0)
+    #expect(report.incidentTable(most: 3).rows.map(\.first) == ["1", "9", "10"])
     report.verdict = Verdict(on: report, Self.working)
     let text = terminal(report, options: TerminalOptions(width: 120, isBrief: true))
     #expect(text.prefix(240).contains("In all, at least 1"))
-    #expect(text.contains("\nIncident 1 "))
+    #expect(text.contains("\nIncident 10 "))
     report.incidents.append(.failover)
     #expect(report.mainIncidentIndex == 10)
   }

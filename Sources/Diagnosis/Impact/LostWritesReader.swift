@@ -79,12 +79,15 @@ struct LostWritesReader {
   /// Without a visible failover, nothing is lost only if the leader is known, no new timeline began, and no other member
   /// had been a primary before.
   private var withoutChange: LostWrites {
-    let leader = Unnamed.name(facts.leadership.terms.last?.member)
-    // A leader that stepped down for want of the DCS begins a new timeline when it leads again.
-    let forks = facts.observations.tracesOfChange(
-      in: facts.window,
-      besidesPromotionOf: facts.kind == .dcsOutage && areAllHeard ? leader : nil
+    let leader = Unnamed.name(facts.leadership.leader(at: facts.start) ?? facts.leadership.terms.first?.member)
+    // The lead may move in another incident while a replica is away.
+    let next = facts.leadership.terms.after(facts.start).first { $0.member != leader }
+    let own = Window(
+      from: facts.window.from,
+      to: [facts.window.to, next.map { $0.from - Slack.step }].compactMap(\.self).min()
     )
+    // A leader that stepped down or was restarted begins a new timeline when it leads again.
+    let forks = facts.observations.tracesOfChange(in: own, leader: leader, besidesItsPromotion: areAllHeard)
     if let ahead = facts.episode(.standbyAhead)?.last {
       return found(.possible, by: [ahead]) {
         "\(ahead.member ?? "A standby") has WAL that \(leader ?? "the primary") does not have; it may contain "

@@ -2,6 +2,7 @@ import Diagnosis
 import SystemPackage
 import Platform
 public import Model
+import Reporting
 
 /// The state of a live analysis, for the screen, the metrics and the saved report.
 public struct LiveState: Sendable {
@@ -70,10 +71,10 @@ public struct LiveState: Sendable {
 
   /// The index in the report of the incident that matters now; nil if the present trouble is part of none.
   var currentIndex: Int? {
-    let all = report?.incidents ?? []
-    return all.lastIndex { $0.status == .ongoing } ?? all.lastIndex { $0.status == .degraded }
-      ?? (report?.verdict.status == .degraded || report?.bearing == .problem && report?.plan?.isEmpty == false
-        ? nil : all.indices.last)
+    guard let report, let main = report.mainIncidentIndex else { return nil }
+    let hasOtherTrouble =
+      report.verdict.status == .degraded || report.bearing == .problem && report.plan?.isEmpty == false
+    return report.incidents[main].status == .resolved && hasOtherTrouble ? nil : main
   }
 
   mutating func note(_ event: LiveEvent) {

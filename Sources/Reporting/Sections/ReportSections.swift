@@ -1,5 +1,6 @@
-import Model
+package import Model
 import Remediation
+import State
 
 extension Report {
   var incidentTable: Table {
@@ -11,11 +12,10 @@ extension Report {
     return Table(titles: titles, rows: rows, right: [0, 3])
   }
 
-  /// The table with only the latest incidents, and the one with a number.
-  func incidentTable(latest count: Int, and number: Int) -> Table {
+  /// The table with only the most important incidents.
+  func incidentTable(most count: Int) -> Table {
     let all = incidentTable
-    let earlier = number <= all.rows.count - count ? [all.rows[number - 1]] : []
-    return Table(titles: all.titles, rows: earlier + all.rows.suffix(count - earlier.count), right: all.right)
+    return Table(titles: all.titles, rows: rankedIndices.prefix(count).sorted().map { all.rows[$0] }, right: all.right)
   }
 
   /// The time without writes in all incidents, as a sentence with a blank after it; empty if none is known.
@@ -26,17 +26,21 @@ extension Report {
     return total > 0 ? "In all, \(isOpen ? "at least " : "")\(durationText(total)) without writes. " : ""
   }
 
-  /// The most important incident: unresolved ones rank first, then those that harmed data or may have, then the longest.
-  var mainIncidentIndex: Int? {
+  /// The incident that is explained: the open one, else the newest that concerns the primary or its writes.
+  package var mainIncidentIndex: Int? {
     chosenIncident ?? incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight }
   }
 
-  /// The incidents with their numbers: the most important first, then the others, newest first.
+  /// The explained incident first, then those that harmed data, then the others, each newest first.
+  var rankedIndices: [Int] {
+    let newest = incidents.indices.reversed()
+    return ([mainIncidentIndex].compactMap(\.self) + newest.filter { incidents[$0].impact.isDataHarmed } + newest)
+      .distinct
+  }
+
+  /// The incidents with their numbers in that order; only the chosen one if there is one.
   var incidentsByImportance: [(number: Int, incident: Incident)] {
-    guard let main = mainIncidentIndex else { return [] }
-    return ([main] + incidents.indices.reversed().filter { $0 != main && chosenIncident == nil }).map {
-      ($0 + 1, incidents[$0])
-    }
+    rankedIndices.prefix(chosenIncident == nil ? .max : 1).map { ($0 + 1, incidents[$0]) }
   }
 
   /// The title of an incident, with its number if there are several.
@@ -139,13 +143,10 @@ extension Incident {
     return total == 0 && !isExact ? "not known" : durationText(isExact ? total : nil, atLeast: total)
   }
 
-  fileprivate var weight: (Int, Int, Double) {
-    let openness = status == .ongoing ? 2 : status == .degraded ? 1 : 0
-    // Of open incidents with an outage, the latest made the present state.
-    let seconds = impact.secondsWithoutWrites ?? 0
-    return (
-      openness, impact.isDataHarmed ? 2 : impact.isLossSuspected ? 1 : 0,
-      status == .resolved ? seconds : min(1, seconds)
+  fileprivate var weight: (Int, Int) {
+    (
+      status == .ongoing ? 2 : status == .degraded ? 1 : 0,
+      concernsClients && !isShortageOfStandby || concernsData ? 1 : 0
     )
   }
 

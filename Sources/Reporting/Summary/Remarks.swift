@@ -9,6 +9,11 @@ struct Remarks {
   private var lines: LineRows
 
   private static let most = 2
+  /// In seconds.
+  private static let longAgo = 120.0
+  private static let passing: [FindingCode] = [
+    .dcsQuorumLost, .dcsMemberLost, .dcsSlow, .dcsUnreachable, .patroniKilled, .standbyStalled,
+  ]
 
   init(in report: Report, beside main: IncidentSummary?) {
     self.report = report
@@ -48,7 +53,7 @@ struct Remarks {
         && !finding.concernsWholeLog && !lines.isTold(finding)
         && !(finding.evidence.isEmpty && FindingCode.reservations.contains(finding.code)
           && !report.verdictParts.explained)
-        && !isInTitle(finding) && !isCause(finding)
+        && !isInTitle(finding) && !isCause(finding) && !isLongOver(finding)
         && !report.steps.contains {
           $0.answers.contains(finding.code) && ($0.member != nil || report.bearing == .problem)
             && Unnamed.name($0.member) == Unnamed.name(finding.member)
@@ -65,6 +70,14 @@ struct Remarks {
         )
       )
     }
+  }
+
+  /// Whether passing trouble lies minutes before the incident that is explained, and has left nothing to do.
+  private func isLongOver(_ finding: Finding) -> Bool {
+    guard Self.passing.contains(finding.code), let main = report.mainIncidentIndex, let last = finding.evidence.last?.at
+    else { return false }
+    return last + Self.longAgo < report.incidents[main].startedAt
+      && !report.steps.contains { $0.answers.contains(finding.code) }
   }
 
   private func isCause(_ finding: Finding) -> Bool {

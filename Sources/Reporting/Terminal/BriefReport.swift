@@ -65,7 +65,7 @@ struct BriefReport {
   private var overview: TerminalPage {
     var page = TerminalPage(options: options)
     guard let main = summary.main, report.incidents.count > 1, report.chosenIncident == nil else { return page }
-    let table = report.shortIncidentTable(latest: Self.maxListedIncidents, and: main.number)
+    let table = report.shortIncidentTable(most: Self.maxListedIncidents)
     page.table(table)
     page.paragraph(restText(report.incidents.count - table.rows.count, "earlier incident"), indent: 2, style: .faint)
     if report.incidents.count(where: { $0.impact.writeOutage != nil }) > 1 {
@@ -144,10 +144,8 @@ struct BriefReport {
 
 extension Report {
   /// The table in fewer columns, so that a title fits on its row.
-  fileprivate func shortIncidentTable(latest count: Int, and number: Int) -> Table {
-    let first = max(0, incidents.count - count)
-    let indices = number <= first ? [number - 1] + Array(first + 1..<incidents.count) : Array(first..<incidents.count)
-    let rows = indices.map { index in
+  fileprivate func shortIncidentTable(most count: Int) -> Table {
+    let rows = rankedIndices.prefix(count).sorted().map { index in
       let incident = incidents[index]
       let title = (incident.shortTitle ?? incident.title) + (incident.status == .resolved ? "" : " (not over)")
       return [

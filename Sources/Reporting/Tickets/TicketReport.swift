@@ -80,8 +80,8 @@ extension Ticket {
     }
     let rest = Block.text(restText(summary.omittedSteps, "more step"))
     add(Section(title: summary.stepsTitle, importance: .answers, blocks: [.entries(steps), rest]), level: 2)
-    if let main = summary.main, report.incidents.count > 1 {
-      let table = report.incidentTable(latest: maxTicketIncidents, and: main.number)
+    if report.incidents.count > 1 {
+      let table = report.incidentTable(most: maxTicketIncidents)
       add(Section(title: report.overview.title, importance: .causes, blocks: [.table(table)]), level: 2)
     }
     add(Markup.emphasised(Markup.prose((summary.note.map { $0 + " " } ?? "") + "Times are \(zoneName).")))

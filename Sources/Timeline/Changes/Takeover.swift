@@ -37,14 +37,13 @@ extension Observations {
   }
 
   /// Traces of a change of the primary that the log does not show itself; empty without any.
-  public func tracesOfChange(in window: Window, besidesPromotionOf member: String?) -> [Occurrence] {
-    let leader = Unnamed.name(leadership.terms.last?.member)
+  public func tracesOfChange(in window: Window, leader: String?, besidesItsPromotion: Bool) -> [Occurrence] {
     let kinds: [EventKind] = [
       .timelineSelected, .timelineDiverged, .rewindStarted, .rewindDiverged, .rewindSucceeded, .rewindFailed,
     ]
     let former = occurrences.of(.serverWasShutDown, in: window).filter { $0.member != leader && $0.statedRole == nil }
     let traces = occurrences.of(kinds, in: window).filter {
-      member == nil || $0.kind != .timelineSelected || $0.member != member
+      !(besidesItsPromotion && $0.kind == .timelineSelected && $0.member == leader)
     }
     return (traces + former).ends
   }
