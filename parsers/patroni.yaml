@@ -1012,7 +1012,7 @@ messages:
     meaning: Patroni asked another member for its state, and that member answered that it is running as primary.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?'
+    pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "[^"]*", "name": "(?<value>[^"]+)")?'
     event: candidate.peer_answered
     set: {role: leader}
     examples:
@@ -1022,7 +1022,7 @@ messages:
     meaning: Patroni asked another member for its state and got this answer; the WAL positions are in bytes.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?<role>[^"]*)")?(?:.*?"received_location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?'
+    pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?<role>[^"]*)")?(?:.*?"received_location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "[^"]*", "name": "(?<value>[^"]+)")?'
     event: candidate.peer_answered
     examples:
       - line: '2026-11-23 02:06:38,500 INFO: Got response from pg2 http://pg2:8008/patroni: {"state": "running", "postmaster_start_time": "2026-11-23 02:06:20.159243+00:00", "role": "replica", "server_version": 150020, "xlog": {"received_location": 50414528, "replayed_location": 50414528, "replayed_timestamp": "2026-11-23 02:06:38.405712+00:00", "paused": false}, "timeline": 1, "dcs_last_seen": 1795399593, "database_system_identifier": "7711182446534930462", "patroni": {"version": "2.1.7", "scope": "postgres-cluster"}}'

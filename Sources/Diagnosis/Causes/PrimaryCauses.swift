@@ -94,7 +94,9 @@ extension LossSigns {
       from: last.at + agent.pace.round + Slack.step,
       to: loss.change?.acquiredAt ?? facts.draft.outages.first?.at ?? last.at
     )
+    let commit = loss.change.flatMap { facts.observations.lastCommit(of: member, replacedAt: $0.acquiredAt) }
     return facts.clients.writesSucceeded.within(overdue).first
+      ?? commit.flatMap { overdue.contains($0.at) ? $0.by : nil }
   }
 
   /// Why Kubernetes deletes a pod.

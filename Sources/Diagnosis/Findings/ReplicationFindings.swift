@@ -138,8 +138,8 @@ extension FindingDetectors {
 
   var commitsWaiting: Finding? {
     guard let lack = facts.episode(.noSynchronousStandby), let member = lack.member else { return nil }
-    let isLeader = facts.leadership.leader(at: facts.end ?? facts.lastAt) == member
-    let goesOn = isLeader && facts.observations.commitsWait(on: member)
+    let isLeader = facts.observations.leadership.terms.last?.member == member
+    let goesOn = facts.status != .resolved && isLeader && facts.observations.commitsWait(on: member)
     return facts.finding(.commitsWaiting, goesOn ? .critical : .warning, member: member, by: lack.evidence) {
       "Commits on \(member) \(goesOn ? "wait" : "waited") for a synchronous standby."
     }

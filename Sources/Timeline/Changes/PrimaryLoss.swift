@@ -38,6 +38,12 @@ struct PrimaryLoss {
       return
     }
     evidence = Array(signs.prefix(6))
+    /// Its last sign of work; if commits outlast the round, only the agent has failed, after its heartbeat.
+    func silence(after beat: Occurrence) -> Instant {
+      let round = Window(from: beat.at, to: min(end, beat.at + observations.timing.pace(of: member).round + Slack.step))
+      let commit = observations.lastCommit(of: member, replacedAt: end).flatMap { round.contains($0.at) ? $0.at : nil }
+      return max(commit ?? beat.at, renewed)
+    }
     switch (signs.first, agent?.isRegular == true ? healthy : nil) {
     // An agent that gives up the lead or a server that crashes was at work until then, and a leader whose lock was
     // renewed long after its last line has only lost its log.
@@ -46,11 +52,11 @@ struct PrimaryLoss {
       && renewed.seconds(since: healthy.at) <= observations.timing.failover
       && !(sign.member == member
         && (Self.steps.contains(sign.kind) || sign.isPanic || sign.kind == .serverBackendCrashed)):
-      at = min(sign.at, max(healthy.at, renewed))
+      at = min(sign.at, silence(after: healthy))
     case (let sign?, _?):
       at = sign.at
     case (nil, let healthy?):
-      at = max(healthy.at, renewed)
+      at = silence(after: healthy)
     case (let sign, nil):
       // Standbys ask each other for their positions only when the lock is free already.
       let race = Window(from: max(earliest, end - Self.longestRace), to: end)

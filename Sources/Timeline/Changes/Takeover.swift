@@ -64,6 +64,15 @@ extension Observations {
     return (0..<timing.ttl).contains(free.seconds(since: back.at)) ? back : nil
   }
 
+  /// The last commit of a primary that its successor had replayed; nil if that does not say.
+  package func lastCommit(of member: String, replacedAt takeover: Instant) -> (at: Instant, by: Occurrence)? {
+    let promotion = Window(from: takeover - Slack.step, to: takeover + timing.failover)
+    guard let line = first(.lastCommit, of: leadership.leader(at: takeover), in: promotion), line.member != member,
+      let printed = line[.time].flatMap({ Instant(rfc3339: $0) })
+    else { return nil }
+    return (commitTime(printed: printed, by: member).earliest, line)
+  }
+
   /// The earliest and the latest instant at which the last transaction that a standby has replayed was committed.
   ///
   /// PostgreSQL prints the time from the commit's WAL record (`xact_time`), so it comes from the clock of the primary

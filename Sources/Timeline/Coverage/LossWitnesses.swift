@@ -37,9 +37,13 @@ struct LossWitnesses {
     let follows = Sign(.replicationSlotChanged) {
       hasLed && $0.role == .server && $0.reason == .missing && $0[.slot] == slot
     }
+    // Another container may have been given its address; newer versions say in the answer whose it is.
+    let answers = Sign(.candidatePeerAnswered) { line in
+      namesIt(line) && line[.value].map { observations.directory.canonical($0) == member } != false
+    }
     return [
       [.running, .streaming].contains(row?.state) ? row : nil,
-      occurrences.last(Sign(.candidatePeerAnswered, if: namesIt), member: nil, in: later),
+      occurrences.last(answers, member: nil, in: later),
       occurrences.last(follows, member: nil, in: later),
       // Whoever adds such a line to a log leaves out those of the start.
       occurrences.last(

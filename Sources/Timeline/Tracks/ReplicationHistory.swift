@@ -55,15 +55,26 @@ public struct ReplicationHistory: Sendable {
 }
 
 extension Observations {
-  /// Where the new primary's last stream broke, and a round in which the old primary still worked well after that.
-  package func unreplicatedLead(before change: LeadershipChange) -> (broken: Occurrence, beat: Occurrence)? {
-    guard let span = replication[change.newPrimary]?.track.spans.last(upTo: change.faultAt), span.state == .broken,
-      let broken = span.began,
-      !hasStartedStream(on: change.newPrimary, in: Window(from: change.faultAt, to: change.acquiredAt)),
-      let beat = agents[change.oldPrimary]?.heartbeats.last(upTo: change.faultAt), beat.statedRole == .leader,
-      beat.earliest > broken.latest + Slack.report
+  /// Where the new primary stopped or its stream broke, and a line in which the old one still worked well after that.
+  package func unreplicatedLead(before change: LeadershipChange) -> (broken: Occurrence, work: Occurrence)? {
+    let (old, new) = (change.oldPrimary, change.newPrimary)
+    let stream = replication[new]?.track.spans.last(upTo: change.faultAt).flatMap {
+      $0.state == .broken ? $0.began : nil
+    }
+    let stop = servers[new]?.spans.last(upTo: change.faultAt).flatMap { $0.state == .down ? $0.began : nil }
+    let end = change.faultEvidence.first.flatMap { $0.member == old && $0.endsWork ? $0 : nil }
+    guard let work = end ?? agents[old]?.lastLead(in: .upTo(change.faultAt)) else { return nil }
+    // A standby that is killed logs nothing but its next start.
+    let isKilled =
+      agents[new]?.silence(reaching: work.at) != nil
+      && agents[new]?.starts.after(work.at).upTo(change.acquiredAt).isEmpty == false
+    guard let broken = stream ?? stop ?? (isKilled ? lastSign(of: new, upTo: work.at) : nil),
+      work.earliest > broken.latest + Slack.report
     else { return nil }
-    return (broken, beat)
+    // A later stream may have come from another standby, which had no more.
+    let hasNoNewCommit = lastCommit(of: old, replacedAt: change.acquiredAt).map { $0.at <= broken.latest } == true
+    let hasStreamed = hasStartedStream(on: new, in: Window(from: change.faultAt, to: change.acquiredAt))
+    return hasStreamed && !hasNoNewCommit ? nil : (broken, work)
   }
 
   /// The time before each stream in which a standby may be refused, as the leader makes its slot only in the next round.

@@ -121,6 +121,13 @@ extension BreakFinder {
       loss.by = step ?? life
       loss.window.from = (step ?? life).at
       loss.doubt = step == nil ? agent.pace.round : 0
+    } else if observations.lastCommit(of: member, replacedAt: certainAt)?.at == trouble.from,
+      let beat = agent.lastRound(in: .upTo(trouble.from))
+    {
+      // It may have been idle until its next round was due.
+      (loss.basis, loss.doubt) = (
+        .presumed(.silence), max(0, (beat.at + agent.pace.round).seconds(since: trouble.from))
+      )
     } else if isLastRound(of: member, at: trouble.from) {
       let isWatched = agent.track.shown.last(upTo: trouble.from)?.window.contains(certainAt) == true
       loss.basis = .presumed(.silence)
