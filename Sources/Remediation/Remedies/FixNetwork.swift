@@ -59,7 +59,7 @@ enum FixNetwork: RemedyDefinition {
       let task =
         store.needsRestoring
         ? "If the DCS is healthy, repair the network between it and \(names)."
-        : "Repair the network of \(member.name): it runs, but cannot reach the DCS."
+        : "Repair the network of \(member.name): its Patroni runs, but cannot reach the DCS."
       let detached =
         member.runtime.isDocker ? " A container that has left its network needs `docker network connect`." : ""
       return Remedy(

@@ -1,0 +1,135 @@
+import JSON
+@testable import Live
+import Model
+import Reporting
+import TestSupport
+import Testing
+
+@Suite("Recordings that are cut every few seconds have one cause, one state and one plan")
+struct OneStoryTests {
+  private static let bystanders = [
+    "FATAL:  sorry, too many clients already",
+    "ERROR:  could not extend file \"base/5/16400\": No space left on device",
+    "ERROR:  cannot execute DELETE in a read-only transaction",
+    "LOG:  out of file descriptors: Too many open files; release and retry",
+    "ERROR:  out of memory",
+  ]
+
+  @Test(
+    "All channels give the same first step, and no step contradicts its member's state",
+    .sweep,
+    arguments: GrowingLog.names.sample(2)
+  )
+  func plan(_ name: String) throws {
+    let log = try GrowingLog(name)
+    for moment in log.moments(in: try #require(log.state().report)).sample(4) {
+      let state = log.state(upTo: moment)
+      let report = try #require(state.report)
+      let plan = try #require(report.plan)
+      let when = Comment(rawValue: moment.rfc3339)
+      #expect(plan.filter { contradicts($0, report.cluster) }.map(\.summary) == [], when)
+      let others = try channelsWithAnotherStep(state, report)
+      #expect(others == [], when)
+      for incident in report.incidents {
+        let urgent = incident.remediation.filter { $0.urgency == .now }
+        #expect(urgent.map(\.summary) == plan.filter(urgent.contains).map(\.summary), when)
+      }
+    }
+  }
+
+  private func contradicts(_ step: Remedy, _ cluster: Cluster) -> Bool {
+    guard let member = cluster.members.first(where: { $0.name == step.member }) else { return false }
+    let isAway = [.stopped, .unreachable].contains(member.stateAtEnd)
+    return switch step.code {
+    case .restartMember where step.summary.hasPrefix("Restart"): isAway || member.stateAtEnd == .streaming
+    case .restartMember:
+      !step.summary.contains("once it has stopped") && member.stateAtEnd.isFine
+    case .reinitMember, .rewindMember, .rebuildDataDirectory, .salvageDivergedWrites:
+      member.stateAtEnd == .streaming || member.name == cluster.primaryAtEnd
+    case .fenceOldPrimary: isAway || member.name == cluster.primaryAtEnd
+    case .promoteManually: isAway
+    // Patroni runs on while it restarts its server as a standby.
+    case .fixNetwork: member.stateAtEnd == .unreachable && step.urgency == .now
+    default: false
+    }
+  }
+
+  private func channelsWithAnotherStep(_ state: LiveState, _ report: Report) throws -> [String] {
+    let named = report.withStoreName
+    guard let first = named.plan?.first else { return [] }
+    let live = LiveScreen(state: state, view: ViewState(), size: ScreenSize(columns: 200, rows: 200))
+    var texts = [
+      ("screen", terminal(report, options: TerminalOptions(isBrief: true))), ("summary", summaryJSON(report)),
+      ("markdown", markdown(report, isShort: true).replacing(/&#\d+;/, with: "")), ("jira", jira(report)),
+      ("agent", agentText(report)),
+      ("live", live.lines.map(\.text).joined()),
+    ]
+    var others: [String] = []
+    for incident in report.incidents where incident.status != .resolved {
+      let notice = IncidentNotice(action: .revised, incident: TrackedIncident(incident))
+      for format in [WebhookFormat.slack, .alertmanager, .pagerduty] {
+        let body = try format.body(Alert(notice, in: report), secret: nil, now: incident.startedAt)
+        texts.append((format.rawValue, body.line))
+      }
+      let commands = JSONValue.array((report.plan?.first?.commands ?? []).map(JSONValue.string))
+      if LiveMessage.incident(notice).json(in: report)["commands"] != commands { others.append("ndjson") }
+    }
+    func letters(_ text: String) -> [UInt8] {
+      text.utf8.filter { (0x61...0x7A).contains($0) || (0x30...0x39).contains($0) }
+    }
+    let all = ((named.plan ?? []) + named.incidents.flatMap(\.remediation)).map { letters($0.summary) }
+    return others
+      + texts.filter { _, text in
+        let text = letters(text)
+        guard let place = text.firstRange(of: letters(first.summary)) else { return true }
+        return all.contains { text[..<place.lowerBound].contains($0) }
+      }.map(\.0)
+  }
+
+  @Test("A standby's own trouble changes no outage", .sweep, arguments: GrowingLog.names.sample(3))
+  func bystander(_ name: String) throws {
+    let log = try GrowingLog(name)
+    let whole = try #require(log.state().report)
+    var dice = SeededGenerator(seed: 1)
+    for moment in log.moments(in: whole).sample(3) {
+      guard let report = log.state(upTo: moment).report,
+        let incident = report.incidents.last(where: { $0.impact.writeOutage != nil }),
+        let outage = incident.impact.writeOutage, outage.from + 5 < min(moment, report.input.lastAt ?? moment),
+        let standby = report.cluster.members.first(where: { $0.stateAtEnd.isFine && !incident.involves($0.name) }),
+        let message = Self.bystanders.randomElement(using: &dice),
+        let troubled = log.adding(message, to: standby.name, at: outage.from + .random(in: -3...3, using: &dice))
+      else { continue }
+      #expect(
+        troubled.state(upTo: moment).report?.stories == report.stories,
+        "\(moment.rfc3339) \(standby.name) \(message)"
+      )
+    }
+  }
+
+  @Test("A later incident changes no answer of one that was over", .sweep, arguments: GrowingLog.names.sample(3))
+  func earlierAnswers(_ name: String) throws {
+    let log = try GrowingLog(name)
+    let whole = try #require(log.state().report)
+    for (incident, next) in zip(whole.incidents, whole.incidents.dropFirst()) {
+      guard incident.status == .resolved, let end = incident.endedAt, end + 10 < next.startedAt else { continue }
+      let before = log.state(upTo: next.startedAt - 2).report?.incidents.last { $0.id == incident.id }
+      #expect(before?.story == incident.story)
+      #expect(before?.impact.lostWrites.verdict == incident.impact.lostWrites.verdict)
+    }
+  }
+}
+
+extension Incident {
+  fileprivate var story: String {
+    "\(kind) \(rootCause.code) \(rootCause.member ?? "") \(downtime.map(\.waitingFor))"
+  }
+
+  /// Whether the member led or was lost in it.
+  fileprivate func involves(_ member: String) -> Bool {
+    ([oldPrimary, newPrimary] + phases.map(\.member) + (interimLeaders ?? []).map(\.member)).contains(member)
+  }
+}
+
+extension Report {
+  fileprivate var stories: [String] { incidents.filter { $0.impact.writeOutage != nil }.map(\.story) }
+}
