@@ -133,8 +133,7 @@ extension Advice {
     guard context.isPaused, context.manager == .patroni, !member.condition.isAlive || member.condition == .primary
     else { return false }
     let state = state(of: member)
-    return !state.isLeader && !state.isHealed
-      && (state.isOldPrimary || state.codes.contains(.dualPrimary) || member.condition == .primary)
+    return !state.isLeader && (state.isOldPrimary || state.codes.contains(.dualPrimary) || member.condition == .primary)
   }
 
   func codes(about member: String) -> Set<FindingCode> {

@@ -83,7 +83,7 @@ extension Advice {
     return all.filter { step in
       // Missing logs are told apart from the plan.
       guard !isUrgent(step), step.urgency == .soon, step.code != .collectMoreLogs else { return isUrgent(step) }
-      guard incident.kind != nil else { return !step.answers.isEmpty }
+      guard incident.kind != nil else { return !step.answers.isEmpty || step.code == .resumeCluster }
       let findsCure = incident.status == .degraded && step.code.definition.kind.effect == .findsOut
       let preventsNextCrash = incident.isCrashLoop && step.code == .investigateCrash
       return preventsNextCrash || !hasCure && (findsCure || step.code == .promoteManually)
@@ -92,7 +92,10 @@ extension Advice {
 
   /// Trouble that is not shown to be over never stands without a step.
   fileprivate var lastResort: Remedy {
-    finished(ResumeCluster.afterMaintenance(context, commands) ?? InspectCluster.listing(commands))
+    let summary = "Check that there is a leader, that every other member follows it, and that clients can write."
+    var look = InspectCluster.listing(summary, until: "one leader, and all other members \(commands.streaming)", self)
+    look.urgency = .soon
+    return finished(look)
   }
 }
 

@@ -17,7 +17,10 @@ extension IncidentFacts {
 
   /// Whether it was not over when the log ended.
   var endsUnseen: Bool {
-    status == .ongoing || status == .degraded && draft.lostMembers.contains(where: observations.isUnderRepair)
+    guard status == .degraded else { return status == .ongoing }
+    return draft.lostMembers.map(observations.end(of:)).contains {
+      $0.isInRepair || $0.state == .unknown && $0.server?.current == .starting
+    }
   }
 
   /// Whether only text without a time, such as a pasted table, shows that the last member is back.

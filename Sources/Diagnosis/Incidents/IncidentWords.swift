@@ -122,18 +122,10 @@ struct IncidentWords {
     case .splitBrain:
       "The incident began\(when); \(bothPrimaries ?? "two members") were \(isDualProven ? "" : "probably ")primary at "
         + "the same time." + (facts.change == nil ? "" : " The lead went\(move).")
-    case .primaryOutage where rootCause.code == .diskFull: "The disk was full\(place)\(when)."
+    case .primaryOutage where rootCause.code == .diskFull: "\(head)\(when)."
     case .primaryOutage: lossOfPrimary(when)
     case .dcsOutage: "The DCS outage began\(when)" + (reaction.map { "; \($0)." } ?? ".")
-    case .bootstrapFailure: "The cluster could not be initialised\(when)."
-    case .routingOutage:
-      isShownByProxy
-        ? "The primary became unreachable through the proxy\(when)." : "Clients could not reach the primary\(when)."
-    case .poolerOutage where facts.draft.has(.poolerDown): "The pooler went down\(when)."
-    case .poolerOutage:
-      hasPoolerLines ? "The pooler rejected clients\(when)." : "Clients had trouble\(when), probably with the pooler."
-    case .saturation:
-      facts.draft.has(.diskFull) ? "The disk was full\(place)\(when)." : "Connections ran out\(place)\(when)."
+    case .bootstrapFailure, .routingOutage, .poolerOutage, .saturation: "\(head)\(when)."
     }
   }
 

@@ -90,122 +90,88 @@ enum FixConfiguration: RemedyDefinition {
 
   /// The members whose settings are wrong while their data is fine.
   static func membersWithWrongSettings(in advice: Advice) -> [MemberOutlook] {
-    let reported = advice.incident.findings.filter { [.memberStartFailed, .recoveryStuck].contains($0.code) }
-    let failing = advice.concerned.filter { $0.condition == .startFailed }.map(\.name)
-    return (reported.compactMap(\.member) + failing).distinct.map { advice.context.member($0) }.filter {
-      $0.startFailure == .environment && !$0.condition.isGood
-        && !advice.has(.diskFull, .bootstrapFailed, .patroniStartFailed)
-    }
+    guard !advice.has(.diskFull, .bootstrapFailed, .patroniStartFailed) else { return [] }
+    return advice.concerned.filter { $0.startFailure == .environment && !$0.condition.isGood }
   }
 
-  /// A setting prevents a server from starting, or pauses its replay.
+  /// A setting or a file prevents a server from starting, or pauses its replay.
   private static func settings(of member: MemberOutlook, in advice: Advice) -> Remedy {
-    var summary =
-      advice.context.causeAdvice[member.name]
-      ?? "Correct the setting that PostgreSQL on \(member.name) reports: the data is not the problem."
-    switch member.condition == .startFailed ? member.obstacle : nil {
-    case .lockFile?: return lockFile(of: member, in: advice)
-    case .version?: return version(of: member, in: advice)
-    case .rights(let path)?: return rights(of: path, on: member, in: advice)
-    case .mode(let path)?: return mode(of: path, on: member, in: advice)
-    case .port?: return port(of: member, in: advice)
-    case .address(let address)?:
-      summary = "Correct postgresql.listen on \(member.name): PostgreSQL cannot listen on \(address.prefix(200))."
-    case .file(let path)?:
-      summary =
-        "Give \(member.name) the file or library \(path.prefix(200)) and let PostgreSQL's user open it, or correct the "
-        + "setting that names it."
-    case .memory?:
-      summary =
-        "Give \(member.name) more memory or huge pages, or lower shared_buffers: PostgreSQL does not get enough."
-    case .setting(let name)?:
-      summary = "Correct \(name.prefix(200)) on \(member.name): the data is not the problem."
-    case nil: break
-    }
-    let commands = advice.commands
-    // A server that does not start has no pending restart.
-    let options = member.condition == .startFailed ? "--force" : "--pending --force"
-    let restart = commands.patronictl("restart \(commands.scope) \(commands.name(member.name)) \(options)")
-    return Remedy(
+    let (name, place, commands) = (member.name, member.runtime, advice.commands)
+    var step = Remedy(
       code: code,
       urgency: .now,
-      member: member.name,
-      summary: summary,
-      commands: [commands.showConfiguration] + (advice.waitsForResume(member) ? [] : [restart]),
-      preconditions: [
-        "change the value where it is set: patronictl edit-config for the cluster, else \(member.name)'s own Patroni "
-          + "file"
-      ],
-      verify: ["\(commands.list) shows \(member.name) streaming"],
+      member: name,
+      summary: advice.context.causeAdvice[name]
+        ?? "Correct the setting that PostgreSQL on \(name) reports: the data is not the problem.",
+      verify: ["\(commands.list) shows \(name) running"],
       answers: advice.found(.memberStartFailed, .recoveryStuck)
     )
-  }
-
-  /// Another process listens where the server should.
-  private static func port(of member: MemberOutlook, in advice: Advice) -> Remedy {
-    Remedy(
-      code: code,
-      urgency: .now,
-      member: member.name,
-      summary:
-        "Find out which process uses PostgreSQL's port on \(member.name), often a server that was started without "
-        + "Patroni. Stop it, or correct postgresql.listen.",
-      commands: [member.runtime.runningHere(member.runtime.kind == .host ? "sudo ss -ltnp" : "ss -ltnp")],
-      preconditions: ["before you stop the process, check that no clients depend on it"],
-      verify: ["\(advice.commands.list) shows \(member.name) running"],
-      answers: advice.found(.memberStartFailed)
-    )
-  }
-
-  /// The programs and the data are of different major versions.
-  private static func version(of member: MemberOutlook, in advice: Advice) -> Remedy {
-    Remedy(
-      code: code,
-      urgency: .now,
-      member: member.name,
-      summary: "Run \(member.name) with the PostgreSQL version that wrote its data: correct bin_dir or the image. "
-        + "A new major version needs pg_upgrade on the leader, and then a new copy on each standby.",
-      commands: [member.readingData("cat", "\(member.dataDirectoryWord)/PG_VERSION")],
-      verify: ["\(advice.commands.list) shows \(member.name) running"],
-      answers: advice.found(.memberStartFailed)
-    )
-  }
-
-  /// The data directory or the TLS key is open to others, or is not the server's.
-  private static func rights(of path: String, on member: MemberOutlook, in advice: Advice) -> Remedy {
-    let place = (path.hasPrefix("/") ? "" : "\(member.dataDirectoryWord)/") + ShellWord.word(path, or: "FILE")
-    return Remedy(
-      code: code,
-      urgency: .now,
-      member: member.name,
-      summary: "Correct the owner and the permissions of \(path.prefix(200)) on \(member.name): PostgreSQL's user must "
-        + "own the data directory with mode 0700, and a key with 0600."
-        + (member.runtime.kind == .pod ? " Kubernetes sets them at each mount: check fsGroup and defaultMode." : ""),
-      commands: [
-        member.readingData("ls", "-ldL \(place)"), "# if it is PostgreSQL's own, and its user is postgres:",
-        member.runtime.runningBeside("chown", "postgres \(place)"),
-        member.runtime.runningBeside("chmod", "u+rwX,go= \(place)"),
-      ],
-      verify: ["\(advice.commands.list) shows \(member.name) running"],
-      answers: advice.found(.memberStartFailed)
-    )
-  }
-
-  private static func mode(of path: String, on member: MemberOutlook, in advice: Advice) -> Remedy {
-    var remedy = rights(of: path, on: member, in: advice)
-    // A line of the log must not aim chmod at anything but a data directory.
-    let directory = ShellWord.word(path, or: "DATA_DIRECTORY")
-    remedy.commands = [
-      member.readingData("test", "-f \(directory)/PG_VERSION"), member.readingData("chmod", "0700 \(directory)"),
+    switch member.condition == .startFailed ? member.obstacle : nil {
+    case .lockFile:
+      step.summary =
+        "Find out what keeps PostgreSQL on \(name) from taking its lock file: processes of an earlier server, a "
+        + "leftover file, or a directory that it cannot write to."
+      step.commands = [place.runningOnHost("ps -eo pid,ppid,etime,args | grep postgres")]
+      step.risk =
+        "Delete no lock file while a process of the earlier server runs: two servers on one data directory destroy it."
+    case .version:
+      step.summary =
+        "Run \(name) with the PostgreSQL version that wrote its data: correct bin_dir or the image. A new major "
+        + "version needs pg_upgrade on the leader, and then a new copy on each standby."
+      step.commands = [member.readingData("cat", "\(member.dataDirectoryWord)/PG_VERSION")]
+    case .rights(let path), .mode(let path):
+      step.summary =
+        "Correct the owner and the permissions of \(path.prefix(200)) on \(name): PostgreSQL's user must own the "
+        + "data directory with mode 0700, and a key with 0600."
+        + (place.kind == .pod ? " Kubernetes sets them at each mount: check fsGroup and defaultMode." : "")
+      step.commands = correctingRights(of: path, on: member)
+    case .port:
+      step.summary =
+        "Find out which process uses PostgreSQL's port on \(name), often a server that was started without Patroni. "
+        + "Stop it, or correct postgresql.listen."
+      step.commands = [place.runningHere(place.kind == .host ? "sudo ss -ltnp" : "ss -ltnp")]
+      step.preconditions = ["before you stop the process, check that no clients depend on it"]
+    case .address(let address):
+      step.summary = "Correct postgresql.listen on \(name): PostgreSQL cannot listen on \(address.prefix(200))."
+    case .file(let path):
+      step.summary =
+        "Give \(name) the file or library \(path.prefix(200)) and let PostgreSQL's user open it, or correct the "
+        + "setting that names it."
+    case .memory:
+      step.summary = "Give \(name) more memory or huge pages, or lower shared_buffers: PostgreSQL does not get enough."
+    case .setting(let setting): step.summary = "Correct \(setting.prefix(200)) on \(name): the data is not the problem."
+    case nil: break
+    }
+    guard step.commands.isEmpty else { return step }
+    // A server that does not start has no pending restart.
+    let options = member.condition == .startFailed ? "--force" : "--pending --force"
+    let restart = commands.patronictl("restart \(commands.scope) \(commands.name(name)) \(options)")
+    step.commands = [commands.showConfiguration] + (advice.waitsForResume(member) ? [] : [restart])
+    step.preconditions = [
+      "change the value where it is set: patronictl edit-config for the cluster, else \(name)'s own Patroni file"
     ]
-    return remedy
+    return step
+  }
+
+  private static func correctingRights(of path: String, on member: MemberOutlook) -> [String] {
+    if case .mode = member.obstacle {
+      // A line of the log must not aim chmod at anything but a data directory.
+      let directory = ShellWord.word(path, or: "DATA_DIRECTORY")
+      return [
+        member.readingData("test", "-f \(directory)/PG_VERSION"), member.readingData("chmod", "0700 \(directory)"),
+      ]
+    }
+    let place = (path.hasPrefix("/") ? "" : "\(member.dataDirectoryWord)/") + ShellWord.word(path, or: "FILE")
+    return [
+      member.readingData("ls", "-ldL \(place)"), "# if it is PostgreSQL's own, and its user is postgres:",
+      member.runtime.runningBeside("chown", "postgres \(place)"),
+      member.runtime.runningBeside("chmod", "u+rwX,go= \(place)"),
+    ]
   }
 
   /// A rewind that works is much cheaper than a new copy.
   private static func rewind(of member: MemberOutlook, in advice: Advice) -> Remedy? {
-    guard let obstacle = member.rewindObstacle, !member.condition.isGood, !advice.state(of: member).isHealed else {
-      return nil
-    }
+    guard let obstacle = member.rewindObstacle, !member.condition.isGood else { return nil }
     let rules = "SELECT line_number, database, user_name, address, auth_method FROM pg_hba_file_rules"
     var commands = advice.commands.leader.map { [advice.commands.psql(rules, on: $0)] } ?? []
     var summary =
@@ -227,22 +193,6 @@ enum FixConfiguration: RemedyDefinition {
       commands: commands,
       verify: ["\(advice.commands.list) shows \(member.name) streaming"],
       answers: advice.found(.rewindFailed, .rewindImpossible, .timelineSplit)
-    )
-  }
-
-  /// A server cannot take its lock file.
-  private static func lockFile(of member: MemberOutlook, in advice: Advice) -> Remedy {
-    Remedy(
-      code: code,
-      urgency: .now,
-      member: member.name,
-      summary: "Find out what keeps PostgreSQL on \(member.name) from taking its lock file: processes of an earlier "
-        + "server, a leftover file, or a directory that it cannot write to.",
-      commands: [member.runtime.runningOnHost("ps -eo pid,ppid,etime,args | grep postgres")],
-      risk:
-        "Delete no lock file while a process of the earlier server runs: two servers on one data directory destroy it.",
-      verify: ["\(advice.commands.list) shows \(member.name) running"],
-      answers: advice.found(.memberStartFailed)
     )
   }
 
@@ -285,51 +235,40 @@ enum FixConfiguration: RemedyDefinition {
   }
 
   private static func login(of member: MemberOutlook, named names: String, in advice: Advice) -> Remedy {
-    let answered = advice.found(.replicationBroken, .memberStartFailed, .replicaCreationFailed)
+    let summary: String
+    let query: String
+    var conditions: [String] = []
     if let role = member.missingRole {
-      let roles = "SELECT rolname, rolcanlogin FROM pg_roles WHERE rolreplication"
-      return Remedy(
-        code: code,
-        urgency: .now,
-        member: member.name,
-        summary: "Create the role \(role.prefix(200)) on \(advice.leaderName) with LOGIN, REPLICATION and the password "
-          + "in Patroni's configuration, or correct the user name on \(names). Patroni creates it only in a new "
-          + "cluster.",
-        commands: advice.commands.leader.map { [advice.commands.psql(roles, on: $0)] } ?? [],
-        verify: ["\(advice.commands.list) shows \(member.name) streaming"],
-        answers: answered
-      )
-    }
-    if let role = member.lockedRole {
+      summary =
+        "Create the role \(role.prefix(200)) on \(advice.leaderName) with LOGIN, REPLICATION and the password in "
+        + "Patroni's configuration, or correct the user name on \(names). Patroni creates it only in a new cluster."
+      query = "SELECT rolname, rolcanlogin FROM pg_roles WHERE rolreplication"
+    } else if let role = member.lockedRole {
+      summary = "Let the role \(role) log in on \(advice.leaderName), so that \(names) can replicate."
       // In strict synchronous mode, the commit would wait for the standbys that it lets in.
-      let unlock = "SET synchronous_commit = local; ALTER ROLE \"\(role.replacing("\"", with: "\"\""))\" LOGIN"
-      return Remedy(
-        code: code,
-        urgency: .now,
-        member: member.name,
-        summary: "Let the role \(role) log in on \(advice.leaderName), so that \(names) can replicate.",
-        commands: advice.commands.leader.map { [advice.commands.psql(unlock, on: $0)] } ?? [],
-        preconditions: ["check that it is the replication user, and that nobody locked it on purpose"],
-        verify: ["\(advice.commands.list) shows \(member.name) streaming"],
-        answers: answered
-      )
+      query = "SET synchronous_commit = local; ALTER ROLE \"\(role.replacing("\"", with: "\"\""))\" LOGIN"
+      conditions = ["check that it is the replication user, and that nobody locked it on purpose"]
+    } else {
+      summary =
+        "Let \(advice.leaderName) accept the replication login of \(names): correct the password in Patroni's "
+        + "configuration or the entry in pg_hba.conf."
+      query =
+        "SELECT line_number, user_name, address, auth_method, error FROM pg_hba_file_rules "
+        + "WHERE 'replication' = ANY(database)"
+      conditions = [
+        "check that postgresql.authentication.replication is the same in every member's Patroni configuration and "
+          + "matches the role's password"
+      ]
     }
-    let rules =
-      "SELECT line_number, user_name, address, auth_method, error FROM pg_hba_file_rules "
-      + "WHERE 'replication' = ANY(database)"
     return Remedy(
       code: code,
       urgency: .now,
       member: member.name,
-      summary: "Let \(advice.leaderName) accept the replication login of \(names): correct the password in "
-        + "Patroni's configuration or the entry in pg_hba.conf.",
-      commands: advice.commands.leader.map { [advice.commands.psql(rules, on: $0)] } ?? [],
-      preconditions: [
-        "check that postgresql.authentication.replication is the same in every member's Patroni configuration and "
-          + "matches the role's password"
-      ],
+      summary: summary,
+      commands: advice.commands.leader.map { [advice.commands.psql(query, on: $0)] } ?? [],
+      preconditions: conditions,
       verify: ["\(advice.commands.list) shows \(member.name) streaming"],
-      answers: answered
+      answers: advice.found(.replicationBroken, .memberStartFailed, .replicaCreationFailed)
     )
   }
 }

@@ -62,47 +62,41 @@ enum FixNetwork: RemedyDefinition {
         : "Repair the network of \(member.name): its Patroni runs, but cannot reach the DCS."
       let detached =
         member.runtime.isDocker ? " A container that has left its network needs `docker network connect`." : ""
-      return Remedy(
-        code: code,
-        urgency: .now,
-        member: member.name,
-        summary: store.refusal.map { "\($0.repair), on \(member.name)." }
-          ?? "\(task) Check firewall, routes and name resolution until this answers.\(detached)",
-        commands: StoreCommands.againstRefusal(of: store) + [member.runtime.runningHere(StoreCommands.reach(store))],
-        risk: store.refusal?.risk,
-        verify: ["from \(member.name), every member of the DCS answers within a second"],
-        answers: [.dcsUnreachable]
+      return probe(
+        from: member,
+        store,
+        "\(task) Check firewall, routes and name resolution until this answers.\(detached)"
       )
     }
   }
 
+  /// Why a member could not use the DCS for a while.
   private static func towardsStore(_ advice: Advice) -> Remedy? {
-    guard let finding = advice.finding(.dcsUnreachable), !advice.context.store.isOut else { return nil }
-    let member = finding.member.map { advice.context.member($0) }
-    let isCutOff = finding.member.map { advice.context.store.cutOff.contains($0) } ?? false
-    // A member that only lost its connection to a failed DCS member has connected to another one.
-    guard isCutOff || !advice.has(.dcsMemberLost) else { return nil }
     let store = advice.context.store
-    // The lock of a leader that stood still has run out, which is no fault of the DCS.
-    if let frozen = advice.incident.frozen, frozen == finding.member, !isCutOff, !store.isNetworkBlamed { return nil }
+    guard let name = advice.finding(.dcsUnreachable)?.member, !store.isOut else { return nil }
+    // It has turned from a failed member of the DCS to another, or its lock ran out while it stood still.
+    let isExplained = advice.has(.dcsMemberLost) || advice.incident.frozen == name && !store.isNetworkBlamed
+    guard !isExplained || store.cutOff.contains(name) else { return nil }
     let failure =
       store.isNetworkBlamed
       ? "reach the DCS: check the network, firewall and name resolution"
       : "use the DCS: read the log of the DCS for that time, then check the network"
-    let repair =
-      store.refusal?.repair
-      ?? (advice.incident.wasStoreFull && !isCutOff
-        ? "Check the size of etcd's database, and turn on auto-compaction-retention so that it does not fill up again"
-        : nil)
-    return Remedy(
+    let summary =
+      advice.incident.wasStoreFull
+      ? "Check the size of etcd's database, and turn on auto-compaction-retention so that it does not fill up again."
+      : "Find out why \(name) could not \(failure)."
+    return probe(from: advice.context.member(name), store, summary)
+  }
+
+  private static func probe(from member: MemberOutlook, _ store: StoreOutlook, _ summary: String) -> Remedy {
+    Remedy(
       code: code,
-      urgency: isCutOff && member?.isAgentAlive == true ? .now : .soon,
-      member: finding.member,
-      summary: (repair ?? "Find out why \(finding.member ?? "the member") could not \(failure)") + ".",
-      commands: StoreCommands.againstRefusal(of: store)
-        + (member.map { [$0.runtime.runningHere(StoreCommands.reach(store))] } ?? []),
+      urgency: member.isAgentAlive && store.cutOff.contains(member.name) ? .now : .soon,
+      member: member.name,
+      summary: store.refusal.map { "\($0.repair), on \(member.name)." } ?? summary,
+      commands: StoreCommands.againstRefusal(of: store) + [member.runtime.runningHere(StoreCommands.reach(store))],
       risk: store.refusal?.risk,
-      verify: ["from \(finding.member ?? "the member"), every member of the DCS answers within a second"],
+      verify: ["from \(member.name), every member of the DCS answers within a second"],
       answers: [.dcsUnreachable]
     )
   }

@@ -33,13 +33,16 @@ enum InspectCluster: RemedyDefinition {
     step.summary == generalLook || step.code == code && step.answers.isEmpty && member != nil && step.member == member
   }
 
-  static func listing(_ commands: CommandWriter) -> Remedy {
+  /// A look at the list of members; `expected` is what it should show.
+  static func listing(_ summary: String, for member: String? = nil, until expected: String, _ advice: Advice) -> Remedy
+  {
     Remedy(
       code: code,
-      urgency: .soon,
-      summary: "Check that there is a leader, that every other member follows it, and that clients can write.",
-      commands: [commands.list],
-      verify: ["the list shows one leader, and all other members \(commands.streaming)"]
+      urgency: .now,
+      member: member,
+      summary: summary,
+      commands: [advice.commands.list],
+      verify: ["the list shows \(expected)"]
     )
   }
 
@@ -81,41 +84,35 @@ enum InspectCluster: RemedyDefinition {
       advice.context.isLeaderNew && $0.isAgentAlive
         && $0.condition != .unknown && !$0.isRepairOrdered
     }
-    return turn(of: turning.map(\.name), in: advice)
-      + unhelped.filter { !turning.contains($0) }.map { member in
-        Remedy(
-          code: code,
-          urgency: .now,
-          member: member.name,
-          summary: member.isRepairOrdered
-            ? "Wait until \(member.name) has its new data, and check that it replicates."
-            : "Check whether \(member.name) is back."
-              + (member.hasServerLog
-                ? ""
-                : " If it does not stream, analyze its PostgreSQL log, too\(member.runtime.isDocker ? ": failscope --compose fetches it" : "")."),
-          commands: [advice.commands.list],
-          verify: ["the list shows \(member.name) \(advice.commands.streaming) or as leader"]
-        )
-      }
-  }
-
-  private static func turn(of names: [String], in advice: Advice) -> [Remedy] {
-    names.map { name in
-      Remedy(
-        code: code,
-        urgency: .now,
-        member: name,
-        summary: Unnamed.name(advice.context.leader) == nil
-          ? "Check in a moment that another member has taken over, and that all others follow it."
-          : "Check in a moment that \(listText(names)) \(names.count == 1 ? "follows" : "follow") \(advice.leaderName), which has only just taken over.",
-        commands: [advice.commands.list],
-        verify: ["the list shows \(listText(names)) \(advice.commands.streaming)"]
+    return (turning + unhelped.filter { !turning.contains($0) }).map { member in
+      let names = turning.contains(member) ? turning.map(\.name) : [member.name]
+      let fetch = member.runtime.isDocker ? ": failscope --compose fetches it" : ""
+      let summary =
+        if member.isRepairOrdered {
+          "Wait until \(member.name) has its new data, and check that it replicates."
+        } else if !turning.contains(member) {
+          "Check whether \(member.name) is back."
+            + (member.hasServerLog ? "" : " If it does not stream, analyze its PostgreSQL log, too\(fetch).")
+        } else if let leader = Unnamed.name(advice.context.leader), let follow = clause(names, "follows", "follow") {
+          "Check in a moment that \(follow) \(leader), which has only just taken over."
+        } else {
+          "Check in a moment that another member has taken over, and that all others follow it."
+        }
+      return listing(
+        summary,
+        for: member.name,
+        until: "\(listText(names)) \(advice.commands.streaming) or as leader",
+        advice
       )
     }
   }
 
   /// What is likely to end an outage without anybody's help.
   private static func patience(in advice: Advice) -> String? {
+    if let member = advice.incident.restartingLeader {
+      return
+        "See in PostgreSQL's log on \(member) whether it replays WAL. If so, let it: a restart begins the recovery again."
+    }
     if let wait = advice.lockWait,
       advice.context.members.contains(where: {
         $0.name != advice.context.leader && $0.condition.isAlive && $0.isAgentAlive
@@ -154,37 +151,16 @@ enum InspectCluster: RemedyDefinition {
       )
     }
     if let member = advice.incident.vetoed, !advice.isOver {
-      return Remedy(
-        code: code,
-        urgency: .now,
-        member: member,
-        summary:
-          "Find out why the pre_promote script on \(member) fails: until it succeeds, \(member) is not promoted.",
-        commands: [advice.commands.list],
-        verify: ["the list shows a running Leader"],
-        answers: [.promotionFailed]
-      )
+      let summary =
+        "Find out why the pre_promote script on \(member) fails: until it succeeds, \(member) is not promoted."
+      var step = listing(summary, for: member, until: "a running Leader", advice)
+      step.answers = [.promotionFailed]
+      return step
     }
     if let member = advice.context.stuckPromotion {
       return promotion(of: member, in: advice)
     }
-    if !advice.context.rivalLeaders.isEmpty, !advice.has(.dualPrimary) { return rivalry(in: advice) }
-    if let other = advice.finding(.dualPrimary)?.member.map(advice.context.member), other.condition == .unreachable,
-      other.name != advice.context.leader, advice.incident.status != .resolved
-    {
-      let both = [other] + [advice.context.leader].compactMap { $0.map(advice.context.member) }
-      return Remedy(
-        code: code,
-        urgency: .now,
-        member: other.name,
-        summary: "Check whether \(other.name) still accepts writes beside \(advice.leaderName): no line shows that it "
-          + "stopped. If both answer f, there are two primaries.",
-        commands: [advice.commands.list]
-          + both.reversed().map { advice.commands.psql("SELECT pg_is_in_recovery()", on: $0) },
-        verify: ["only the leader answers f"],
-        answers: [.dualPrimary]
-      )
-    }
+    if let step = secondPrimary(in: advice) { return step }
     let isReplaced = advice.incident.newPrimary.map { $0 != advice.incident.oldPrimary } ?? false
     let isHelpless = advice.remedies.allSatisfy { remedy in
       remedy.urgency == .later || besideClients.contains(remedy.code)
@@ -197,24 +173,8 @@ enum InspectCluster: RemedyDefinition {
     if let (summary, command) = advice.incident.refusal.flatMap({ answer(to: $0, in: advice) }) {
       return Remedy(code: code, urgency: .now, summary: summary, commands: [command], verify: ["a write succeeds"])
     }
-    if let member = advice.incident.restartingLeader {
-      return Remedy(
-        code: code,
-        urgency: .now,
-        summary:
-          "See in PostgreSQL's log on \(member) whether it replays WAL. If so, let it: a restart begins the recovery again.",
-        commands: [advice.commands.list],
-        verify: ["the list shows \(member) as a running leader"]
-      )
-    }
     if let summary = patience(in: advice) {
-      return Remedy(
-        code: code,
-        urgency: .now,
-        summary: summary,
-        commands: [advice.commands.list],
-        verify: ["a write succeeds"]
-      )
+      return listing(summary, until: "a running Leader, and a write succeeds", advice)
     }
     let isUnsure =
       isReplaced && (!advice.context.isLeaderHealthy || !advice.context.member(advice.leaderName).hasServerLog)
@@ -244,17 +204,29 @@ enum InspectCluster: RemedyDefinition {
     )
   }
 
-  private static func rivalry(in advice: Advice) -> Remedy {
-    let names = Array(advice.context.rivalLeaders.prefix(4))
+  /// Nil unless several members claim the lock, or no line shows the end of a second primary.
+  private static func secondPrimary(in advice: Advice) -> Remedy? {
+    let second = advice.concerned.first {
+      $0.name == advice.finding(.dualPrimary)?.member && $0.name != advice.context.leader
+    }
+    let silent = second?.condition == .unreachable ? second?.name : nil
+    let rivals = advice.has(.dualPrimary) ? [] : Array(advice.context.rivalLeaders.prefix(4))
+    let names = silent == nil ? rivals : [advice.context.leader, silent].compactMap(\.self)
+    guard !names.isEmpty else { return nil }
     let query = "SELECT pg_is_in_recovery(), system_identifier FROM pg_control_system()"
     return Remedy(
       code: code,
       urgency: .now,
-      summary:
-        "Ask \(listText(names)) for their role. If two answer f with the same identifier, one cluster has two primaries: "
+      member: silent,
+      summary: silent.map {
+        "Check whether \($0) still accepts writes beside \(advice.leaderName): no line shows that it stopped. If both "
+          + "answer f, there are two primaries."
+      }
+        ?? "Ask \(listText(names)) for their role. If two answer f with the same identifier, one cluster has two primaries: "
         + "keep clients away from one, and compare scope and DCS in their configurations.",
       commands: names.map { advice.commands.psql(query, on: advice.context.member($0)) },
-      verify: ["only one server of the cluster answers f"]
+      verify: ["only one server of the cluster answers f"],
+      answers: advice.found(.dualPrimary)
     )
   }
 

@@ -38,49 +38,32 @@ enum ReinitMember: DataReplacement {
   }
 
   static func remedies(in advice: Advice) -> [Remedy] {
-    let named = repairs(in: advice) + [unnamedStandbys(in: advice)].compactMap(\.self)
-    return named.isEmpty ? [namelessStraggler(in: advice)].compactMap(\.self) : named
+    let named = repairs(in: advice)
+    // While writes fail, a standby's data may be the only copy.
+    let addresses = advice.incident.status == .degraded ? advice.incident.standbysWithoutWAL : []
+    let isOneUnnamed = named.isEmpty && advice.context.hasNamelessStraggler && advice.context.mayLeaderBeWell
+    return named + (isOneUnnamed || !addresses.isEmpty ? [unnamed(addresses, in: advice)].compactMap(\.self) : [])
   }
 
-  /// The list shows which member does not stream.
-  private static func namelessStraggler(in advice: Advice) -> Remedy? {
-    guard advice.context.hasNamelessStraggler, advice.context.mayLeaderBeWell,
-      let steps = advice.commands.copyAnew(MemberOutlook(name: "", condition: .unknown))
-    else { return nil }
+  /// For standbys that an upstream names by their addresses or slots, or not at all.
+  private static func unnamed(_ addresses: [String], in advice: Advice) -> Remedy? {
+    guard let steps = advice.commands.copyAnew(MemberOutlook(name: "", condition: .unknown)) else { return nil }
     return Remedy(
       code: code,
       urgency: .now,
-      summary: "Find the standby that does not stream, and rebuild it from the leader. The log does not name it.",
+      summary: addresses.isEmpty
+        ? "Find the standby that does not stream, and rebuild it from the leader. The log does not name it."
+        : "Copy the data anew to \(listText(Array(addresses.prefix(8)))): the primary has removed the WAL needed there.",
       commands: steps,
       risk: "Destroys that member's data directory, and with it writes that may exist nowhere else.",
       preconditions: [
         "check that another member is a running leader, and that this one does not stream (\(advice.commands.list))",
         "copy its data directory aside, or decide that nobody needs the writes that exist only there",
-      ],
-      verify: ["\(advice.commands.list) shows the member \(advice.commands.streaming)"]
-    )
-  }
-
-  /// An upstream names the standbys that lack its WAL by their addresses or slots only.
-  ///
-  /// While writes fail, their data may be the only copy.
-  private static func unnamedStandbys(in advice: Advice) -> Remedy? {
-    let standbys = advice.incident.standbysWithoutWAL
-    guard !standbys.isEmpty, advice.incident.status == .degraded,
-      let steps = advice.commands.copyAnew(MemberOutlook(name: "", condition: .unknown))
-    else { return nil }
-    return Remedy(
-      code: code,
-      urgency: .now,
-      summary:
-        "Copy the data anew to \(listText(Array(standbys.prefix(8)))): the primary has removed the WAL needed there.",
-      commands: steps,
-      risk: "Destroys the standby's data directory. The copy puts load on the primary.",
-      preconditions: [
-        "check that no archive has the missing WAL: with restore_command, the standby would fetch it itself",
-        "check that this is a member, not the leader or a logical subscriber (\(advice.commands.list))",
-      ],
-      verify: ["\(advice.commands.list) shows the standby \(advice.commands.streaming)"],
+      ]
+        + advice.found(.walRemoved).map { _ in
+          "check that no archive has the missing WAL, and that this is no logical subscriber"
+        },
+      verify: ["\(advice.commands.list) shows the member \(advice.commands.streaming)"],
       answers: advice.found(.walRemoved)
     )
   }

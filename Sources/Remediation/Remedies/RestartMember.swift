@@ -23,14 +23,8 @@ enum RestartMember: MemberRepair {
   /// What keeps a server from starting is corrected before its restart.
   static func remedies(in advice: Advice) -> [Remedy] {
     let planned = advice.concerned.filter { advice.plan(for: $0).contains(step) || rejoinsAfterFence($0, in: advice) }
-    // The member that took over may have been lost in turn.
-    let successor = advice.context.members.filter { member in
-      member.name == advice.context.leader && member.name == advice.incident.newPrimary
-        && member.name != advice.incident.oldPrimary && !advice.isOver && member.condition == .down
-        && !member.isAgentAlive && !planned.contains(member)
-    }
-    return unprovenLeader(before: successor + planned, in: advice)
-      + (successor + planned).flatMap { member in
+    return unprovenLeader(before: planned, in: advice)
+      + planned.flatMap { member in
         [FixConfiguration.obstacle(of: member, in: advice), remedy(for: member, in: advice)].compactMap(\.self)
       }
   }

@@ -37,9 +37,7 @@ enum RestartOnFailure: RemedyDefinition {
 
   /// Only for a failure, not for an ordered stop, after which nothing restarted it.
   private static func isAdvised(for member: MemberOutlook, in advice: Advice) -> Bool {
-    guard advice.has(.leaderLost, .patroniKilled), member.condition.isStopped, !advice.state(of: member).isHealed else {
-      return false
-    }
+    guard advice.has(.leaderLost, .patroniKilled), member.condition.isStopped else { return false }
     guard let code = advice.incident.exitCodes[member.name] else { return false }
     return code != 0 && code != 143 && member.runtime.kind != .pod
   }

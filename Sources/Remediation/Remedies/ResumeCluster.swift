@@ -17,9 +17,10 @@ enum ResumeCluster: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let waiting = advice.concerned.first(where: advice.waitsForResume)?.name
-    guard advice.has(.clusterPaused) || waiting != nil || advice.incident.kind != nil,
-      advice.context.isPaused, let command = advice.commands.resume
-    else { return nil }
+    guard advice.context.isPaused, let command = advice.commands.resume else { return nil }
+    // A pause that has harmed nothing may be wanted.
+    let mayBeWanted = !advice.has(.clusterPaused) && waiting == nil && advice.incident.kind == nil
+    if mayBeWanted, !advice.context.isLeaderHealthy { return nil }
     let agent = advice.context.manager.agent
     var conditions = ["check that the reason for the pause no longer applies"]
     // Beside a second primary, not even a running leader counts as healthy.
@@ -42,27 +43,14 @@ enum ResumeCluster: SingleRemedy {
     let rejoin = waiting.map { " \($0) rejoins as a standby, which discards writes that exist only there." } ?? ""
     return Remedy(
       code: code,
-      urgency: .now,
+      urgency: mayBeWanted ? .soon : .now,
       summary: "Resume the cluster: while it is paused, \(agent) promotes no standby and starts no server.",
-      commands: [command],
+      commands: (mayBeWanted ? [advice.commands.list, "# only if the maintenance is over:"] : []) + [command],
       risk: "\(agent) acts at once: without a leader, it promotes the best member that it can reach, and writes that "
         + "exist only on an unreachable member are lost; a primary without the leader lock is demoted." + rejoin,
       preconditions: conditions,
       verify: ["\(advice.commands.list) shows a leader and no maintenance mode"],
       answers: advice.found(waiting == nil ? [.clusterPaused] : [.clusterPaused, .leaderLost])
-    )
-  }
-
-  /// A pause that has harmed nothing may be wanted.
-  static func afterMaintenance(_ context: AdviceContext, _ commands: CommandWriter) -> Remedy? {
-    guard context.isPaused, context.isLeaderHealthy, let command = commands.resume else { return nil }
-    return Remedy(
-      code: code,
-      urgency: .soon,
-      summary: "Resume the cluster when the reason for the pause no longer applies.",
-      commands: [commands.list, "# only if the maintenance is over:", command],
-      risk: "\(context.manager.agent) acts at once, for example on a server that was stopped by hand.",
-      verify: ["the list shows a leader and no maintenance mode"]
     )
   }
 

@@ -3,17 +3,6 @@ import Model
 
 /// How far a member's repair, start or restore has got.
 extension Observations {
-  /// Whether the log ends while the member is being rewound, copied or started; one that stays down is not cut off.
-  public func isUnderRepair(_ member: String) -> Bool {
-    let recent = Window(from: lastAt - timing.ttl, to: nil)
-    let beginnings: [EventKind] = [.rewindStarted, .cloneStarted, .serverStartRequested]
-    let ends: [EventKind] = [
-      .rewindSucceeded, .rewindFailed, .rewindImpossible, .cloneSucceeded, .cloneFailed, .serverReadyReadOnly,
-      .serverStartFailed,
-    ]
-    let last = occurrences.last(beginnings + ends, member: member, in: recent)
-    return last.map { beginnings.contains($0.kind) } ?? false
-  }
 
   /// The line in which the restore of a backup fails: it misses its target, or gets no WAL from the archive.
   public func failedRestore(on subject: String?, in span: Window) -> Occurrence? {
