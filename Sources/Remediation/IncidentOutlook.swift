@@ -78,7 +78,7 @@ extension IncidentOutlook {
       newPrimary: facts.newPrimary,
       interimLeaders: incident.interimNames,
       lostMembers: Self.lostMembers(facts),
-      healedMembers: Self.healedMembers(facts, incident),
+      healedMembers: Set(facts.directory.members.filter { incident.status == .resolved || facts.isBack($0) }),
       isSplitHarmless: findings.first { $0.code == .timelineSplit }?.severity == .info,
       exitCodes: Self.exitCodes(facts),
       standbysWithoutWAL: Self.standbysWithoutWAL(facts, findings),
@@ -160,16 +160,6 @@ extension IncidentOutlook {
     let primary = [.primaryOutage, .dcsOutage, .saturation].contains(facts.kind) ? facts.oldPrimary : nil
     let subject = facts.kind == .bootstrapFailure ? facts.subject : nil
     return (facts.draft.lostMembers + [primary, subject].compactMap(\.self)).distinct
-  }
-
-  /// In a resolved incident all members recovered; else a line has to show that a member did.
-  private static func healedMembers(_ facts: IncidentFacts, _ incident: Incident) -> Set<String> {
-    let named = facts.draft.lostMembers + incident.findings.compactMap(\.member) + [facts.oldPrimary].compactMap { $0 }
-    return Set(named).filter { member in
-      if incident.status == .resolved { return true }
-      let change = facts.draft.changes.first { $0.oldPrimary == member }
-      return facts.observations.restoration(of: member, after: change?.acquiredAt ?? facts.start) != nil
-    }
   }
 }
 

@@ -18,6 +18,7 @@ struct ClusterSample {
   var usesSlots = false
   var store = StoreOutlook()
   var proxiedMembers: Set<String> = []
+  var isRouteLost = false
   var name = "pg1"
   /// How pg2 fares where it does not lead.
   var otherCondition = MemberCondition.running
@@ -47,7 +48,8 @@ struct ClusterSample {
       usesSlots: usesSlots,
       store: store,
       proxy: runtime("lb"),
-      proxiedMembers: proxiedMembers
+      proxiedMembers: proxiedMembers,
+      isRouteLost: isRouteLost
     )
   }
 

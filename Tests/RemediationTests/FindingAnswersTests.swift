@@ -231,7 +231,13 @@ extension FindingAnswersTests {
     Row(finding: .readOnlyWrites, answers: [.checkWritableBeforeRouting, .retryInApplication]),
     Row(finding: .slowProxyDetection, answers: [.tuneHealthCheck]),
     Row(finding: .noServerAvailable, answers: [.tuneHealthCheck]),
-    Row(finding: .noServerAvailable, answers: [.tuneHealthCheck, .fixNetwork], kind: .routingOutage, status: .ongoing),
+    Row(
+      finding: .noServerAvailable,
+      answers: [.tuneHealthCheck, .fixNetwork],
+      kind: .routingOutage,
+      status: .ongoing,
+      sample: ClusterSample(condition: .streaming, isRouteLost: true)
+    ),
     Row(finding: .proxyMissedPrimary, answers: [.resolveAtRuntime]),
     Row(finding: .proxyMissedPrimary, answers: [.restartProxy, .resolveAtRuntime], status: .ongoing),
     Row(finding: .proxyFlapping, answers: [.tuneHealthCheck]),

@@ -15,6 +15,11 @@ extension IncidentFacts {
     return instant > onset + Slack.report
   }
 
+  /// Whether a line shows a member at work again after this incident hit it.
+  package func isBack(_ member: String) -> Bool {
+    observations.restoration(of: member, after: draft.lossOf(member)) != nil
+  }
+
   /// Whether it was not over when the log ended.
   var endsUnseen: Bool {
     guard status == .degraded else { return status == .ongoing }

@@ -303,9 +303,7 @@ struct IncidentWords {
   }
 
   private var stillOut: String {
-    let out = facts.draft.lostMembers.filter {
-      facts.observations.restoration(of: $0, after: facts.draft.lossOf($0)) == nil
-    }
+    let out = facts.draft.lostMembers.filter { !facts.isBack($0) }
     return out.isEmpty ? "a member" : out.joined(separator: ", ")
   }
 

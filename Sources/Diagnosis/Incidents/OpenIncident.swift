@@ -28,8 +28,8 @@ package struct OpenIncident: Sendable {
   init?(_ incident: Incident, by analyst: IncidentAnalyst?) {
     (self.incident, self.analyst) = (incident, analyst)
     let lost = analyst.map(\.facts).map { facts in
-      facts.draft.lostMembers.map { ($0, facts.draft.lossOf($0)) }.filter {
-        incident.status == .degraded && facts.observations.restoration(of: $0, after: $1) == nil
+      facts.draft.lostMembers.filter { incident.status == .degraded && !facts.isBack($0) }.map {
+        ($0, facts.draft.lossOf($0))
       }
     }
     losses = Dictionary(lost ?? incident.losses, uniquingKeysWith: max)

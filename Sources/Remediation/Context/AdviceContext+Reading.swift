@@ -70,10 +70,8 @@ extension AdviceContext {
       observations.proxies.withoutServer.contains { $0.window.to == nil }
       && observations.leadership.terms.last.map { observations.lastAt > $0.from + ProxyTime.checks } ?? false
     let vacancies = observations.proxies.withoutServer
-    isRouteBack = !vacancies.isEmpty && vacancies.allSatisfy { $0.window.to != nil }
     let changes = [observations.leadership.terms.dropFirst().last?.from, vacancies.last?.window.to].compactMap(\.self)
     isRouteNew = changes.contains { observations.lastAt < $0 + ProxyTime.poolerAttempt }
-    isLeaderPromoting = isRouteNew && leader.flatMap { observations.servers[$0]?.finalState } == .promoting
     ttl = Int(min(observations.timing.ttl, Horizon.memory).rounded(.up))
     isPoolerPaused = observations.openPause != nil
     isPoolerDown = pooler.isHalted || observations.poolers.downs.last.map { $0.window.to == nil } ?? false
@@ -140,9 +138,5 @@ extension StoreOutlook {
 }
 
 extension Observations {
-  func pod(of source: SourceID) -> String? { sources.indices.contains(source.index) ? sources[source.index].pod : nil }
-
-  func framing(of source: SourceID) -> Framing {
-    sources.indices.contains(source.index) ? sources[source.index].framing : .plain
-  }
+  func framing(of source: SourceID) -> Framing { sources[source]?.framing ?? .plain }
 }

@@ -75,12 +75,8 @@ public struct AdviceContext: Hashable, Sendable {
   var isPoolerDown: Bool = false
   /// Whether the proxy still has no server for writes, although its checks have had time to find the leader.
   var isRouteLost = false
-  /// Whether the proxy has had no server for writes, and has one again.
-  var isRouteBack = false
   /// Whether the leader or the route to it is so new that a pooler may not have tried again.
   var isRouteNew = false
-  /// Whether the leader has only just taken the lock, and has accepted no write yet.
-  var isLeaderPromoting = false
   /// For how many seconds a silent Patroni keeps the leader lock.
   var ttl = 30
 

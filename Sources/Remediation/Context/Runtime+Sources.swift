@@ -34,7 +34,7 @@ extension Runtime {
       framing: observations.framing(of: source),
       member: observations.areServicesNumbered ? "" : name,
       typed: typed,
-      pod: observations.pod(of: source)
+      pod: observations.sources[source]?.pod
     )
     if kind == .host, !observations.namesHost(source) { self.name = unknown }
     locate(source, in: observations)
@@ -54,9 +54,7 @@ extension Runtime {
 
   /// What a fetcher knows of a source overrides what its name suggests.
   mutating func locate(_ source: SourceID?, in observations: Observations) {
-    let own = source.flatMap {
-      observations.sources.indices.contains($0.index) ? observations.sources[$0.index].origin : nil
-    }
+    let own = source.flatMap { observations.sources[$0]?.origin }
     origin = own ?? observations.origin
     if kind == .host { units = observations.units(on: name) }
     guard let own, own[.pod] == nil, let known = own[.service] ?? own[.container] ?? own[.host] else { return }

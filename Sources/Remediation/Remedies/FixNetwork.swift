@@ -103,9 +103,7 @@ enum FixNetwork: RemedyDefinition {
 
   /// A standby that gets no connection although the leader works, which no restart would change.
   private static func towardsUpstream(_ advice: Advice) -> [Remedy] {
-    guard
-      advice.context.isLeaderHealthy || advice.context.isLeaderReported || advice.context.isLockHeld
-    else { return [] }
+    guard advice.context.isLeaderReported || advice.context.isLockHeld else { return [] }
     let host = advice.commands.name(
       advice.commands.leader.flatMap { $0.runtime.kind == .pod ? nil : $0.runtime.name },
       or: "PRIMARY_HOST"
@@ -136,10 +134,8 @@ enum FixNetwork: RemedyDefinition {
 
   /// A proxy that has no server although the leader works cannot reach Patroni's REST API.
   private static func towardsMembers(_ advice: Advice) -> Remedy? {
-    let isLost =
-      advice.incident.kind == .routingOutage && advice.has(.noServerAvailable) && !advice.context.isRouteBack
-      || advice.context.isRouteLost && !advice.context.store.needsRestoring
-    guard isLost, advice.context.stoppedProxy == nil, !advice.isOver,
+    guard advice.context.isRouteLost, !advice.context.store.needsRestoring, advice.context.stoppedProxy == nil,
+      !advice.isOver,
       advice.context.isLeaderHealthy, let leader = advice.context.leader
     else { return nil }
     let (proxy, place) = (advice.context.proxy, advice.context.member(leader).runtime)

@@ -23,32 +23,9 @@ enum RestartMember: MemberRepair {
   /// What keeps a server from starting is corrected before its restart.
   static func remedies(in advice: Advice) -> [Remedy] {
     let planned = advice.concerned.filter { advice.plan(for: $0).contains(step) || rejoinsAfterFence($0, in: advice) }
-    return unprovenLeader(before: planned, in: advice)
-      + planned.flatMap { member in
-        [FixConfiguration.obstacle(of: member, in: advice), remedy(for: member, in: advice)].compactMap(\.self)
-      }
-  }
-
-  /// The member that logged last may be gone, too, and a standby that starts without it would take over.
-  private static func unprovenLeader(before others: [MemberOutlook], in advice: Advice) -> [Remedy] {
-    guard advice.context.manager == .patroni, advice.context.mayLeaderBeGone,
-      !advice.context.isLeaderPromoting, advice.context.stuckPromotion == nil,
-      let leader = advice.commands.leader, ![.cut, .shared].contains(leader.silence),
-      // A member that runs would have missed it.
-      leader.silence == .witnessed || !advice.context.members.contains(where: { $0.isAgentAlive && $0 != leader }),
-      leader.runtime.isDocker, leader.runtime.container?.state == nil, !others.contains(leader),
-      others.contains(where: \.condition.isStopped)
-    else { return [] }
-    return [
-      Remedy(
-        code: code,
-        urgency: .now,
-        member: leader.name,
-        summary: "Make sure that \(leader.name) runs before you start a standby: it was the last leader.",
-        commands: [advice.commands.start(leader)],
-        verify: ["\(advice.commands.list) shows \(leader.name)"]
-      )
-    ]
+    return planned.flatMap { member in
+      [FixConfiguration.obstacle(of: member, in: advice), remedy(for: member, in: advice)].compactMap(\.self)
+    }
   }
 
   /// A stop may leave no line, so the next report could not know that the start is due.

@@ -141,11 +141,7 @@ package struct ChainReader {
 
   // MARK: - The DCS
 
-  private var cutOff: [String] {
-    observations.storeAtEnd.cutOff.filter { name in
-      !end.members.contains { $0.name == name && $0.agent?.value == .stopped }
-    }
-  }
+  private var cutOff: [String] { observations.storeAtEnd.cutOff.filter { !observations.end(of: $0).isAgentGone } }
 
   private var store: [Chain.Part] {
     let history = observations.store

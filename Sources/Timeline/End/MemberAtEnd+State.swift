@@ -41,8 +41,10 @@ extension MemberAtEnd {
     let last = lastServer
     let isSecondPrimary = last?.state == .primary && !isLeader
     guard let gone = goneAgent, ![.down, .unresponsive].contains(last?.state), !isSecondPrimary else { return last }
+    // A leader is left alone while its lock is valid and a standby could take over.
     let isLockValid = observations.lastAt <= gone.from + observations.timing.ttl && !isOffNetwork
-    if isLeader, gone.state == .silent, isLockValid, ![.starting, .stopping].contains(last?.state) {
+    let awaitsFailover = isLeader && gone.state == .silent && isLockValid && !observations.hasNoWitnessLeft(member)
+    if awaitsFailover, ![.starting, .stopping].contains(last?.state) {
       return last.map { $0.meaning($0.state, .presumed(.outdated)) }
     }
     return gone.meaning(gone.state == .silent ? .unresponsive : .down, .presumed(.outdated))

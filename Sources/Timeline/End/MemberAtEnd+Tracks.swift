@@ -47,7 +47,6 @@ extension MemberAtEnd {
     }
     let silence = observations.isLost(member) ? presumed(.unresponsive, .silence) : nil
     guard let span = history?.spans.last, span.state != .unknown else {
-      if hasGivenUp { return presumed(.down, .outdated) }
       return silence ?? (isReplicating ? presumed(.standby, .outdated) : nil)
     }
     if span.began?.role != .runtime, observations.mayHaveEndedUnseen(since: span.latest?.at ?? span.from) { return nil }
