@@ -59,8 +59,7 @@ extension RootCauseReader {
       if isBack, exit?[.code] != "137" { return "The proxy was restarted." }
       return "The proxy \(exit?.ending ?? "stopped")\(isBack ? " and was started again" : "")."
     }
-    if cause.support.isEmpty, let end = facts.observations.lostEntrance,
-      facts.observations.entrance(endedBy: end) == .proxy, end.earliest <= firstError,
+    if cause.support.isEmpty, let end = facts.observations.lostEntrance(.proxy), end.earliest <= firstError,
       facts.clients.writesSucceeded.after(firstError + Slack.stamp).isEmpty, facts.status != .resolved
     {
       cause.guess = "the proxy stopped"

@@ -193,7 +193,7 @@ struct Reservations {
     )
   }
 
-  /// If the log ends soon after the loss of a member, the whole cluster may have been stopped.
+  /// If the log ends soon after the loss of one member, the whole cluster may have been stopped.
   private var weakDCS: Finding? {
     guard let end = observations.edges().last?.at else { return nil }
     if let loss = observations.store.withoutQuorum.last, loss.window.to == nil,
@@ -202,7 +202,7 @@ struct Reservations {
       return finding(.atRisk, by: loss.by, "the DCS has lost its quorum: until it is back, no member can become leader")
     }
     let lost = observations.store.lostMembers.filter {
-      end.seconds(since: $0.by.at) >= StoreTime.lossNoticed
+      observations.store.lostMembers.count > 1 || end.seconds(since: $0.by.at) >= StoreTime.lossNoticed
         || observations.shows(.exit, $0.by) && observations.isLockKept(after: $0.by.latest)
     }
     guard let first = lost.first else { return nil }

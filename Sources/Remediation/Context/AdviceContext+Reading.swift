@@ -61,7 +61,7 @@ extension AdviceContext {
     } else if let silent = observations.configuration.containers.first(where: { $0.paths["HAPROXY_CFG"] != nil }) {
       proxy = Runtime(containerOf: silent.source, in: observations) ?? proxy
     }
-    stoppedProxy = proxy.isHalted ? proxy : Self.stoppedProxy(in: observations)
+    stoppedProxy = proxy.isHalted ? proxy : Self.stopped(.proxy, in: observations)
     proxiedMembers = Set(observations.proxies.transitions.compactMap(\.member))
     if let source = observations.poolerSource {
       pooler = Runtime(of: source, "pgbouncer", unknown: "POOLER_HOST", in: observations, typed: typed.runtime)
@@ -75,11 +75,13 @@ extension AdviceContext {
     ttl = Int(min(observations.timing.ttl, Horizon.memory).rounded(.up))
     isPoolerPaused = observations.openPause != nil
     isPoolerDown = pooler.isHalted || observations.poolers.downs.last.map { $0.window.to == nil } ?? false
+    if !isPoolerDown, let stopped = Self.stopped(.pooler, in: observations) { (pooler, isPoolerDown) = (stopped, true) }
   }
 
-  private static func stoppedProxy(in observations: Observations) -> Runtime? {
-    guard let exit = observations.lostEntrance, observations.entrance(endedBy: exit) == .proxy else { return nil }
-    if exit.reason == .unit { return Runtime(of: exit.source, "haproxy", unknown: "PROXY_HOST", in: observations) }
+  private static func stopped(_ program: ComponentRole, in observations: Observations) -> Runtime? {
+    guard let exit = observations.lostEntrance(program) else { return nil }
+    let (unit, host) = program == .proxy ? ("haproxy", "PROXY_HOST") : ("pgbouncer", "POOLER_HOST")
+    if exit.reason == .unit { return Runtime(of: exit.source, unit, unknown: host, in: observations) }
     let name = exit[.name] ?? observations.name(of: exit.source)
     let framing = observations.framing(of: exit.source)
     // Compose itself reports the end of a container.

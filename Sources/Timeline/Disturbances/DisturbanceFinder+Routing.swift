@@ -84,16 +84,11 @@ extension DisturbanceFinder {
 
   /// A proxy or a pooler that ended for good, and that clients miss.
   func lostEntrances() -> [Disturbance] {
-    guard let end = observations.lostEntrance, hurtsClients(from: end.at, to: observations.lastAt) == true else {
-      return []
+    [ComponentRole.pooler, .proxy].compactMap { program in
+      guard let end = observations.lostEntrance(program), hurtsClients(from: end.at, to: observations.lastAt) == true
+      else { return nil }
+      return Disturbance(program == .proxy ? .proxyRestart : .poolerDown, in: Window(from: end.at, to: nil), by: [end])
     }
-    return [
-      Disturbance(
-        observations.entrance(endedBy: end) == .proxy ? .proxyRestart : .poolerDown,
-        in: Window(from: end.at, to: nil),
-        by: [end]
-      )
-    ]
   }
 
   /// A pooler that rejects many clients in a short time; wrong passwords and database names are the clients' own

@@ -94,7 +94,7 @@ package struct ChainReader {
     guard let name = programs.first(where: { $0.component.role == role })?.component.name else { return nil }
     let isBroken =
       isBroken || writes.breaks.contains { $0.link == link && $0.window.to == nil }
-      || observations.lostEntrance.flatMap(observations.entrance) == role
+      || observations.lostEntrance(role) != nil
     return Chain.Part(name: name, health: isBroken ? .broken : end.doWritesWork || isBack ? .working : .unknown)
   }
 

@@ -37,12 +37,14 @@ extension Observations {
   }
 
   /// The end of a proxy or a pooler that did not start again, unless the whole cluster was stopped.
-  public var lostEntrance: Occurrence? {
+  public var lostEntrance: Occurrence? { lostEntrance(.proxy) ?? lostEntrance(.pooler) }
+
+  package func lostEntrance(_ program: ComponentRole) -> Occurrence? {
     // After a failed reload, the master process complains, and the old workers go on.
     let reload = occurrences.of(.faultConfiguration).last { $0.role == .proxy }?.index ?? -1
     let failedStarts = occurrences.of(.faultOther).after(index: reload).filter { $0.reason == .noListener }
-    return lost(proxies.stops + failedStarts) { $0[.frontend] == nil }
-      ?? lost(occurrences.of(.runtimeExited)) { entrance(endedBy: $0) != nil }
+    return lost(proxies.stops + failedStarts) { program == .proxy && $0[.frontend] == nil }
+      ?? lost(occurrences.of(.runtimeExited)) { entrance(endedBy: $0) == program }
   }
 
   /// The last of some ends that nothing followed: no start, no further line and no client that works.

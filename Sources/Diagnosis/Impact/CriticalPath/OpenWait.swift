@@ -84,7 +84,7 @@ struct OpenWait {
   /// The next step on the clients' way to a writable primary.
   private func step(to member: String) -> String {
     if facts.draft.all(.poolerDown).contains(where: { $0.window.to == nil }) { return "the pooler to start" }
-    if facts.observations.lostEntrance.flatMap(facts.observations.entrance) == .proxy { return "the proxy to start" }
+    if facts.observations.lostEntrance(.proxy) != nil { return "the proxy to start" }
     if commitsWait(on: member) { return "a synchronous standby" }
     if facts.milestones.routedAt == nil, !facts.proxies.transitions.isEmpty { return "the proxy to mark \(member) UP" }
     return facts.poolers.isHeard
