@@ -29,7 +29,7 @@ extension Advice {
       case .restartProxy: has(.restartMember) ? .lateRoute : .route
       case .restoreDCS: .lock
       case .restoreDCSMember: .members
-      case .inspectCluster where step.member == nil && has(.fixKnownProblem): .decision
+      case .inspectCluster where step.member == nil && has(.fixKnownProblem) && lockWait == nil: .decision
       case .resumeCluster, .disableStrictMode, .promoteManually: .decision
       case _ where step.urgency != .now: .rest
       // Data that is restored or copied onto a failing disk is lost again.

@@ -48,7 +48,7 @@ struct IncidentSummary {
     moments = found.count > 1 && !isOneInstant || isGrowing ? found : []
     let now = [state.flatMap { Self.now($0, hasDoubts: setting == .alone) }, Answers.failedRewind(in: incident)]
     let all =
-      causes(in: report) + [
+      causes(in: report) + shortages + [
         Answer(.clients, clients(in: report, setting), style: incident.isFailing(in: report) ? .critical : .plain),
         Answer(.now, now.compactMap(\.self).joined(separator: " "), style: report.verdict.status.style),
         Answer(.loss, loss(in: report), style: incident.impact.lostWrites.verdict.style),
@@ -88,7 +88,12 @@ struct IncidentSummary {
       return own + known + root.evidence.prefix(isAsked ? 1 : 0).map(lines.quote)
     }
     let rows: [Answer]
-    if line.cause == true, !lines.isTold(line), root.code == .unknown || root.evidence.first == line.evidence {
+    let isOfBystander =
+      incident.impact.writeOutage != nil && incident.kind != .replicaOutage && root.member != nil
+      && ![nil, root.member, incident.newPrimary].contains(line.member)
+    if isOfBystander, line.cause == true {
+      rows = own + lines.rows(.also, line)
+    } else if line.cause == true, !lines.isTold(line), root.code == .unknown || root.evidence.first == line.evidence {
       rows = lines.rows(.cause, line)
     } else if root.code == .unknown {
       rows = (root.evidence.contains(line.evidence) ? [] : own) + lines.rows(.trouble, line)
@@ -103,6 +108,14 @@ struct IncidentSummary {
       rows = own + (isNews || isAsked ? lines.rows(isNews ? .trouble : nil, line) : [])
     }
     return rows + lines.known(among: findings, most: 1, as: .also)
+  }
+
+  /// What ran out at the same time, and is not the cause.
+  private var shortages: [Answer] {
+    incident.findings.filter { finding in
+      [.diskFull, .connectionsExhausted].contains(finding.code)
+        && finding.code.rawValue != incident.rootCause.code.rawValue && !lines.isTold(finding)
+    }.map { Answer(.also, $0.summary, style: $0.severity.style) }
   }
 
   /// What the title and the timeline do not say about clients.
