@@ -31,9 +31,17 @@ extension MemberAtEnd {
     guard agent.state == .silent else { return agent.state == .stopped ? agent : nil }
     return switch observations.silence(of: member)?.meaning {
     case .witnessed: agent
-    case .unexplained where !isLeader || observations.hasNoWitnessLeft(member): agent
+    case .unexplained where isLeader: observations.hasNoWitnessLeft(member) ? agent : nil
+    case .unexplained: mayWaitForLeader(since: agent.from) ? nil : agent
     default: nil
     }
+  }
+
+  /// A standby's round can be late for as long as the leader's is, until the lock runs out.
+  private func mayWaitForLeader(since last: Instant) -> Bool {
+    let pace = observations.timing.pace(of: member)
+    let nextRound = term.flatMap { observations.agents[$0.member]?.firstRound(after: last + pace.round) }
+    return nextRound == nil && observations.lastAt <= last + pace.expiry
   }
 
   /// What a server did last is outdated once its Patroni is gone, unless it is a second primary.
