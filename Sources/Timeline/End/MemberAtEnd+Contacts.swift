@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// What a member's last attempts to reach others, and theirs to reach it, have shown.
@@ -69,7 +70,13 @@ extension MemberAtEnd {
 
   /// Whether `docker logs` has a line for each round of its agent.
   package var beatsInContainerLog: Bool {
-    guard observations.agents.values.contains(where: \.pace.isObserved),
+    // Patroni can be set to leave out a heartbeat that follows another.
+    let repeatsBeats = observations.agents[member].map { agent in
+      agent.signs.suffix(50).adjacentPairs().contains {
+        $0.isLeadersBeat && $1.isLeadersBeat && $1.at <= $0.at + agent.pace.overdue
+      }
+    }
+    guard repeatsBeats == true || observations.agents.values.contains(where: \.pace.isObserved),
       let beat = observations.agents[member]?.heartbeats.last,
       let source = observations.sources[beat.source]
     else { return false }
