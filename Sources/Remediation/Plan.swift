@@ -33,7 +33,7 @@ package struct Planner {
     let ruled = lines.answers(besides: due, in: report)
     let known = (settings + ruled.steps).filter { new in !due.contains { $0.summary == new.step.summary } }
       .uniqued(on: \.step.summary)
-    // Who has the step for a cause need not look for one.
+    // Once a rule has named the cause, steps that only search for it are left out.
     let cause = ruled.deciding.flatMap { $0.isCause && $0.isOpen && ruled.steps.contains(where: \.isDue) ? $0 : nil }
     let searches = cause.map { cause in due.filter { InspectCluster.isSearch($0, on: cause.member) } } ?? []
     let steps = known.filter(\.isDue).map(\.step) + due.filter { !searches.contains($0) }

@@ -7,7 +7,7 @@ struct BrokenPath {
   /// The numbers of the stops of pooler and proxy.
   private let stops: Set<Int?>
   private let firstChange: Disturbance?
-  /// Whether any program reports trouble but the replicas and the clients.
+  /// Whether the primary, the proxy or the pooler had trouble.
   private let isOfPath: Bool
 
   init(_ draft: IncidentDraft, _ observations: Observations) {

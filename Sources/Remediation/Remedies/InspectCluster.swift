@@ -22,7 +22,7 @@ enum InspectCluster: RemedyDefinition {
     return silentEntrances(in: advice) + general + unhelpedMembers(in: advice, besides: general)
   }
 
-  /// Remedies that let no client write.
+  /// Remedies that do not end an outage.
   private static let besideClients: [RemedyCode] = [
     .fixArchiving, .fixClock, .restoreDCSMember, .salvageDivergedWrites,
   ]

@@ -3,7 +3,7 @@ import Model
 extension RootCause {
   var isOfDCS: Bool { [.dcsQuorumLost, .dcsUnreachable, .dcsSlow, .dcsFull].contains(code) }
 
-  /// A member without a name is not given either, but has no others beside it.
+  /// `member` is also nil for one unnamed server, so the evidence has to come from several logs.
   private var isOfWholeStack: Bool {
     member == nil && [.containerStopped, .patroniStopped, .hostLost].contains(code)
       && Set(evidence.map(\.source)).count > 1

@@ -94,7 +94,7 @@ struct DisturbanceFinder {
   /// Events of one kind within this time, in seconds, are one disturbance.
   private static let lull = Horizon.trouble
 
-  /// Each member's are its own.
+  /// Groups the lines by member, so that a standby's shortage is not taken for the primary's.
   private func shortages(_ kind: Disturbance.Kind, of lines: [Occurrence]) -> [Disturbance] {
     lines.map(\.member).distinct.flatMap { member in groups(kind, of: lines.filter { $0.member == member }) }.map {
       var shortage = $0
