@@ -191,7 +191,7 @@ troubles:
   - id: descriptors_low
     signs: ['80% of file descriptors are used | 80% of the file descriptor limit is used']
     says: etcd has used 80% of its file descriptors; at the limit it accepts no more connections.
-    advice: Raise `LimitNOFILE` in etcd's unit, for example to 65536, and see with `ss -tn sport = :2379` whether one client piles up connections.
+    advice: Raise `LimitNOFILE` in etcd's unit, and see with `ss -tn sport = :2379` whether one client piles up connections.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/metrics.go:216","msg":"80% of file descriptors are used"}'
 
   # Other members
@@ -205,11 +205,11 @@ troubles:
   - id: peer_lost
     messages: [peer_inactive, stream_lost, failed_on_stream, failed_reach_url, failed_reach_url_text, failed_get_version, failed_get_version_text, prober_unhealthy, prober_unhealthy_text]
     rank: symptom
-    advice: Find the member's host by its ID in `etcdctl member list`, and start etcd there if it is down; `journalctl -u etcd` there shows why it ended. If it runs, check name resolution and the firewall for its peer URL (port 2380).
+    advice: Find the member that fails `etcdctl endpoint health --endpoints=ALL_URLS`, and start etcd there if it is down; `journalctl -u etcd` there shows why it ended. If it runs, check name resolution and the firewall for its peer URL (port 2380).
   - id: peer_backlog
     messages: [dropped_message, dropped_message_text]
     rank: symptom
-    advice: Find the receiving member by its ID in `etcdctl member list` and check that it runs. If it does, check its disk and the network to its port 2380 for packet loss or saturation.
+    advice: Look for the receiver's ID in `etcdctl endpoint status --endpoints=ALL_URLS`, and start a member that is down. If it runs, check its disk and the network to its port 2380 for packet loss or saturation.
   - id: foreign_cluster
     messages: [cluster_id_mismatch]
     advice: 'Find the odd member by `cluster_id` in `etcdctl endpoint status -w json` on each. If the others are healthy, a majority and hold Patroni''s keys, move its data directory aside, remove and add it, and start it with `initial-cluster-state: existing`.'
@@ -247,12 +247,12 @@ troubles:
     signs: ['^rejecting member add | ^rejecting member remove | ^rejecting member promote | ^not enough started members, rejecting | ^not healthy for reconfigure | ^reconfigure breaks active quorum | ^Reject … member request: the number of started member | re-configuration failed due to not enough started members | Error: etcdserver: unhealthy cluster']
     rank: symptom
     says: etcd refused a change of its members because too few of them are running and connected.
-    advice: Start the members that `etcdctl endpoint health --cluster` shows as down, wait a few seconds and retry. When replacing a dead member, remove it before adding the new one.
+    advice: Start the members that `etcdctl endpoint health --endpoints=ALL_URLS` shows as down, wait a few seconds and retry. When replacing a dead member, remove it before adding the new one.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/server.go:1423","msg":"rejecting member add request; not enough healthy members","error":"etcdserver: re-configuration failed due to not enough started members"}'
   - id: learner_behind
     signs: ['^rejecting promote learner: learner is not ready | can only promote a learner member which is in sync with leader']
     says: An etcd learner cannot become a voter before it has caught up with the leader.
-    advice: Check that the learner runs, wait until its raft index in `etcdctl endpoint status --cluster -w table` is close to the leader's, and repeat the request.
+    advice: Check that the learner runs, wait until its raft index in `etcdctl endpoint status --endpoints=ALL_URLS -w table` is close to the leader's, and repeat the request.
     example: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/server.go:1603","msg":"rejecting promote learner: learner is not ready"}'
   - id: learner_asked
     signs: ['rpc not supported for learner']
@@ -279,7 +279,7 @@ troubles:
     signs: ['NOSPACE']
     breaks: dcs
     says: etcd's database has reached its quota and accepts no writes, so Patroni cannot update its keys.
-    advice: Run `etcdctl compact REVISION` (from `etcdctl endpoint status -w json`), `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set `auto-compaction-retention` to `1h`, and raise `quota-backend-bytes` if it is still tight.
+    advice: Run `etcdctl compact REVISION` (from `etcdctl endpoint status -w json`), `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set `auto-compaction-retention` if it is off, and raise `quota-backend-bytes` if it is still tight.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/apply.go:753","msg":"alarm raised","alarm":"NOSPACE"}'
   - id: alarm
     messages: [alarm_raised, health_alarm]
@@ -289,12 +289,12 @@ troubles:
   - id: quota_reached
     messages: [apply_no_space, space_exceeded]
     breaks: dcs
-    advice: Run `etcdctl compact REVISION` (from `etcdctl endpoint status -w json`), `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set `auto-compaction-retention` to `1h`, and raise `quota-backend-bytes` if it is still tight.
+    advice: Run `etcdctl compact REVISION` (from `etcdctl endpoint status -w json`), `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set `auto-compaction-retention` if it is off, and raise `quota-backend-bytes` if it is still tight.
   - id: quota_reached_error
     signs: ['message exceeded backend quota | ^failed to apply request … etcdserver: no space | Error: etcdserver: mvcc: database space exceeded | ^retrying of unary invoker failed … database space exceeded']
     breaks: dcs
     says: etcd's database has reached its quota and accepts no writes, so Patroni cannot update its keys.
-    advice: Run `etcdctl compact REVISION` (from `etcdctl endpoint status -w json`), `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set `auto-compaction-retention` to `1h`, and raise `quota-backend-bytes` if it is still tight.
+    advice: Run `etcdctl compact REVISION` (from `etcdctl endpoint status -w json`), `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set `auto-compaction-retention` if it is off, and raise `quota-backend-bytes` if it is still tight.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/server.go:2024","msg":"message exceeded backend quota; raising alarm","error":"etcdserver: no space"}'
   - id: data_differs
     messages: [alarm_corrupt_text, data_inconsistent]
@@ -567,7 +567,7 @@ troubles:
     signs: ['^file descriptor limit … of etcd process is too low']
     breaks: dcs
     says: 'etcd does not start: it may open too few files.'
-    advice: Raise `LimitNOFILE` in etcd's unit, or the container's `nofile` limit, for example to 65536.
+    advice: Raise `LimitNOFILE` in etcd's unit, or the container's `nofile` limit.
     example: '{"level":"fatal","ts":"2025-08-10T21:57:31.402117Z","caller":"embed/etcd.go:720","msg":"file descriptor limit of etcd process is too low; please set higher"}'
   - id: bad_auth_token
     signs: ['^problem loading JWT options | ^invalid token option | ^invalid token specific option | ^unknown token specific option | ^unknown token type | ^failed to create token provider | auth: invalid auth options | auth: invalid auth signature method | auth: missing key data | ^failed to read … key ( … for jwt | ^failed to parse public key ( | ^failed to parse private key (']
@@ -840,7 +840,7 @@ troubles:
     signs: ['^failed auto periodic compaction | ^failed auto revision compaction | ^Failed compaction | ^compaction encountered error']
     rank: symptom
     says: etcd could not compact its history; if that goes on, its database grows towards the quota.
-    advice: Check with `etcdctl endpoint status --cluster -w table` that etcd has a leader and how large its database is. Automatic compaction is tried again by itself.
+    advice: Check with `etcdctl endpoint status --endpoints=ALL_URLS -w table` that etcd has a leader and how large its database is. Automatic compaction is tried again by itself.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"v3compactor/periodic.go:154","msg":"failed auto periodic compaction","error":"etcdserver: request timed out"}'
   - id: housekeeping_failed
     signs: ['^failed to remove file | ^remove file failed | ^failed to lock file | ^failed to unlock/close | when purging file ( | ^failed to read files | ^failed to remove temp | ^failed to remove orphaned .snap.db | ^failed to … broken snap | ^cannot rename broken snapshot file | ^failed to read a snap file | snap: cannot read file | ^failed to close WAL | ^failed to unlock during closing wal | ^failed to close: | ^failed to close snapshot | ^error closing snapshot']
@@ -886,7 +886,7 @@ troubles:
     signs: ['^dropped … since sending buffer is full | ^failed to read Raft message | ^failed to read raft message | ^failed to decode Raft message | ^failed to decode raft message | ^failed to get cluster response | ^could not get cluster response from | ^failed to read body of | ^could not read the body of cluster response | ^failed to read out the response body | ^failed to get cluster from remote peers | ^peer … became inactive']
     rank: symptom
     says: An exchange with another etcd member failed or broke off.
-    advice: See with `etcdctl endpoint health --cluster` which member is away, and start it. If all run, check the firewall and packet loss between them on port 2380.
+    advice: See with `etcdctl endpoint health --endpoints=ALL_URLS` which member is away, and start it. If all run, check the firewall and packet loss between them on port 2380.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/cluster_util.go:86","msg":"failed to get cluster response","error":"Get \"http://etcd2:2380/members\": dial tcp 10.0.0.2:2380: connect: connection refused"}'
   - id: peer_traffic_garbled
     signs: ['unmarshal cluster response | ^failed to parse cluster ID | ^could not parse the cluster ID | ^failed to unmarshal response | ^failed to unmarshal the response body | ^failed to unmarshal request | ^failed to unmarshal Raft message | ^failed to unmarshal raft message | ^unexpected Raft message type | ^unexpected raft message type | ^failed to parse … version of remote member | ^cannot understand the … version of member']
@@ -910,7 +910,7 @@ troubles:
     signs: ['^reject downgrade request | ^failed to cancel downgrade | ^Cannot downgrade from | ^failed to update storage version']
     rank: symptom
     says: etcd could not take a step of a version change.
-    advice: Leave the binaries as they are until `etcdctl endpoint status --cluster -w table` shows the target storage version on every member. `etcdctl downgrade validate VERSION` accepts only the next lower minor version.
+    advice: Leave the binaries as they are until `etcdctl endpoint status --endpoints=ALL_URLS -w table` shows the target storage version on every member. `etcdctl downgrade validate VERSION` accepts only the next lower minor version.
     example: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"version/monitor.go:120","msg":"failed to update storage version","error":"cannot downgrade storage, WAL contains newer entries"}'
   - id: token_invalid
     signs: ['^failed to parse a JWT token | ^failed to parse jwt token | ^invalid JWT token | ^invalid jwt token | ^failed to obtain … claims from | ^failed to assign token for lease revoking | ^failed to generate prefix of internally used token']
@@ -946,7 +946,7 @@ troubles:
     signs: ['attempted to restore snapshot … should never happen | invalid format of MsgReadIndexResp | ^pending MsgReadIndex should be released only | ^unimplemented alarm deactivation | ^unimplemented alarm activation (']
     rank: symptom
     says: This etcd member skipped a Raft message that does not fit its state.
-    advice: Check with `etcdctl endpoint status --cluster -w table` that its raft index keeps up, and bring all members to the latest patch release of one minor version.
+    advice: Check with `etcdctl endpoint status --endpoints=ALL_URLS -w table` that its raft index keeps up, and bring all members to the latest patch release of one minor version.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/zap_raft.go:85","msg":"91d25258d70ad868 attempted to restore snapshot as leader; should never happen"}'
 
   # Fallbacks: exits

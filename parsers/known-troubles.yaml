@@ -155,7 +155,7 @@ troubles:
     quote: 2
     breaks: agent
     says: 'PostgreSQL refuses Patroni''s own login: pg_hba.conf has no rule for it.'
-    advice: 'Add a rule for the superuser from the address that the error names to pg_hba.conf and reload PostgreSQL; add it to Patroni''s pg_hba section too.'
+    advice: 'Add a rule for the superuser from the address that the error names to {pg_hba} and reload.'
     example: |
       2025-08-10 21:57:43,740 INFO: establishing a new patroni heartbeat connection to postgres
       psycopg2.OperationalError: FATAL:  no pg_hba.conf entry for host "::1", user "admin"
@@ -340,7 +340,7 @@ troubles:
     signs: ['restore_command … is not set in the target cluster']
     breaks: replication
     says: 'pg_rewind cannot bring {member} back: it is to fetch WAL from the archive, but restore_command is not set.'
-    advice: 'Set restore_command; with CloudNativePG, upgrade the operator. Without that, the instance needs new data; `kubectl cnpg destroy CLUSTER INSTANCE` discards the writes that only it has.'
+    advice: 'Set restore_command; with CloudNativePG, upgrade the operator. Without that, the instance needs {new_data}; save the writes that only it has.'
     example: 'pg_rewind: error: "restore_command" is not set in the target cluster'
   - id: rolling_update
     program: runtime
@@ -372,7 +372,7 @@ troubles:
     signs: ['unable to write to shared memory']
     breaks: agent
     says: 'repmgrd needs its library in the server.'
-    advice: 'Add repmgr to shared_preload_libraries and restart PostgreSQL.'
+    advice: 'Add repmgr to the present entries of shared_preload_libraries and restart PostgreSQL.'
     example: '[2025-08-10 21:57:43] [ERROR] unable to write to shared memory'
 
   # --- Harmless -------------------------------------------------------------------------------------------------------

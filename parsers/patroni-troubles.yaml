@@ -64,7 +64,7 @@ troubles:
     advice: See with `patronictl list` who took over. If PostgreSQL's log on {member} shows that it was still replaying WAL, raise primary_start_timeout, or shorten recovery with more frequent checkpoints.
   - id: primary_in_standby_cluster
     messages: [cannot_be_real_primary]
-    advice: 'Look at the standby_cluster section in `patronictl show-config`: no member accepts writes while it is there. Remove it only if this cluster should lead and its source cluster takes no writes any more.'
+    advice: 'Look at the standby_cluster section in `patronictl show-config`: no member accepts writes while it is there. Send writes to its source cluster; removing the section is a promotion, which makes two primaries while the source runs.'
   - id: paused_lock_released
     messages: [removed_lock_not_running]
     rank: symptom
@@ -206,7 +206,7 @@ troubles:
   - id: cannot_follow_quoted
     messages: [diverged_quoted, wal_removed_quoted]
     breaks: replication
-    advice: Keep a copy of this member's data if its last writes matter. Once another member is a running leader, it needs new data (`failscope explain reinit_member`).
+    advice: Keep a copy of this member's data if its last writes matter. Once another member is a running leader, it needs {new_data}.
   - id: reinit_of_leader
     messages: [reinit_i_am_leader]
     advice: 'Check the member''s name against `patronictl list`: only a replica can be given new data (`failscope explain reinit_member`), and this member is the source for the others.'
@@ -249,7 +249,7 @@ troubles:
   - id: child_killed
     messages: [reaped_killed]
     rank: symptom
-    advice: Look for this PID in `dmesg -T` on the host. If the OOM killer took it, raise the container's memory limit or reduce work_mem and shared_buffers.
+    advice: Look for this PID in `dmesg -T` on the host. If the OOM killer took it, raise the container's memory limit or reduce work_mem and shared_buffers (a restart).
   - id: status_query_slow
     messages: [get_postgresql_status, last_operation_failed, failed_failsafe_slots, running_query_failed]
     signs: ['due to statement timeout']
@@ -294,13 +294,13 @@ troubles:
     messages: [crash_recovery_finished]
     rank: symptom
     breaks: server
-    advice: Read the FATAL or PANIC in Patroni's next "stderr=" line, and mend a full disk or a bad setting. If WAL or data is damaged, keep a copy of the data directory; this member then needs new data (`failscope explain reinit_member`).
+    advice: Read the FATAL or PANIC in Patroni's next "stderr=" line, and mend a full disk or a bad setting. If WAL or data is damaged, keep a copy of the data directory; this member then needs {new_data}.
   - id: crash_recovery_output
     messages: [tool_output]
     signs: ['stderr= … FATAL: | stderr= … PANIC: | ] FATAL: | ] PANIC:']
     rank: symptom
     says: PostgreSQL reported a fatal error during crash recovery or pg_rewind.
-    advice: Mend what the quoted FATAL or PANIC names, such as a full disk, a setting or a login. If it tells of damaged WAL or data, keep a copy of the data directory; this member then needs new data (`failscope explain reinit_member`).
+    advice: Mend what the quoted FATAL or PANIC names, such as a full disk, a setting or a login. If it tells of damaged WAL or data, keep a copy of the data directory; this member then needs {new_data}.
     example: '2025-08-10 21:57:43,740 INFO:  stderr=2025-08-10 21:57:43.700 UTC [77] PANIC:  could not locate a valid checkpoint record'
   - id: already_running
     messages: [already_running]
@@ -420,11 +420,11 @@ troubles:
   - id: system_id_unreadable
     messages: [datadir_invalid_sysid]
     breaks: server
-    advice: 'Run `pg_controldata DATA_DIR` from postgresql.bin_dir as Patroni''s user: a wrong bin_dir or data_dir, or stray files such as lost+found, look the same as damage. If it is an unfinished copy, this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Run `pg_controldata DATA_DIR` from postgresql.bin_dir as Patroni''s user: a wrong bin_dir or data_dir, or stray files such as lost+found, look the same as damage. If it is an unfinished copy, this member needs {new_data}.'
   - id: system_id_mismatch
     messages: [system_id_mismatch]
     breaks: agent
-    advice: Compare `pg_controldata` on each member with the ID in `patronictl list` before you delete anything. Correct data_dir or scope if wrong. If only this member differs, it needs new data (`failscope explain reinit_member`); if all do (initdb, pg_upgrade), the record in the DCS is outdated.
+    advice: Compare `pg_controldata` on each member with the ID in `patronictl list` before you delete anything. Correct data_dir or scope if wrong. If only this member differs, it needs {new_data}; if all do (initdb, pg_upgrade), the record in the DCS is outdated.
   - id: system_id_mismatch_paused
     messages: [system_id_mismatch_paused, released_key_sysid]
     advice: Keep the cluster paused until `pg_controldata` and `patronictl list` show the same ID. After pg_upgrade, the initialize key in the DCS is the outdated one; otherwise check that the right volume is at postgresql.data_dir.
@@ -496,30 +496,30 @@ troubles:
     signs: ['needs to use either data checksums']
     breaks: replication
     says: pg_rewind cannot work on data that was written without checksums and without wal_log_hints.
-    advice: 'Turn wal_log_hints on with `patronictl edit-config` for the next time. It does not help afterwards: save what only this member has, as it needs new data (`failscope explain reinit_member`).'
+    advice: 'Turn wal_log_hints on with `patronictl edit-config` (it needs a restart) for the next time. It does not help afterwards: save what only this member has, as it needs {new_data}.'
     example: '2025-08-10 21:57:43,740 INFO:  stderr=pg_rewind: error: target server needs to use either data checksums or "wal_log_hints = on"'
   - id: rewind_lacks_wal
     messages: [rewind_output_error, rewind_output_diverged]
     signs: ['could not find previous WAL record']
     breaks: replication
     says: pg_rewind lacks this member's WAL back to the last checkpoint before the timelines forked.
-    advice: Copy the missing WAL files from the archive into this member's pg_wal, or set restore_command; if they are gone, this member needs new data (`failscope explain reinit_member`). A higher wal_keep_size prevents it next time.
+    advice: Copy the missing WAL files from the archive into this member's pg_wal, or set restore_command; if they are gone, this member needs {new_data}. A higher wal_keep_size prevents it next time.
     remedies: [reinit_member]
     example: '2025-08-10 21:57:43,740 INFO:  stderr=pg_rewind: error: could not find previous WAL record at 0/3000060'
   - id: rewind_wal_not_archived
     messages: [rewind_fetch_failed]
     breaks: replication
-    advice: Try restore_command for that segment as Patroni's user, and correct it if the archive has the file. If the file exists nowhere, this member needs new data (`failscope explain reinit_member`); a higher wal_keep_size prevents it next time.
+    advice: Try restore_command for that segment as Patroni's user, and correct it if the archive has the file. If the file exists nowhere, this member needs {new_data}; a higher wal_keep_size prevents it next time.
   - id: rewind_failed
     messages: [pg_rewind_exit, rewind_failed_primary, early_rewind_failed]
     rank: symptom
     breaks: replication
-    advice: 'Read pg_rewind''s reason in Patroni''s "stderr=" line on {member}: usually missing WAL, a refused login or a file that it may not write. If it had begun copying or the WAL is gone, save what only this member has; it needs new data (`failscope explain reinit_member`).'
+    advice: 'Read pg_rewind''s reason in Patroni''s "stderr=" line on {member}: usually missing WAL, a refused login or a file that it may not write. If it had begun copying or the WAL is gone, save what only this member has; it needs {new_data}.'
   - id: rewind_error
     messages: [rewind_output_error]
     rank: symptom
     breaks: replication
-    advice: 'Mend what pg_rewind names: its login on the leader (postgresql.authentication.rewind, pg_hba.conf), a file that it may not write, or WAL to fetch from the archive. If it had begun copying, this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Mend what pg_rewind names: its login on the leader (postgresql.authentication.rewind, pg_hba.conf), a file that it may not write, or WAL to fetch from the archive. If it had begun copying, this member needs {new_data}.'
   - id: rewind_needs_checkpoint
     messages: [rewind_leader_unusable]
     signs: ['has not run a checkpoint yet']
@@ -562,7 +562,7 @@ troubles:
     signs: ['from replication connection']
     rank: symptom
     says: Patroni cannot open a replication connection to its own PostgreSQL, so it cannot tell whether this member has diverged.
-    advice: Add a replication line for localhost or the socket to pg_hba.conf (postgresql.pg_hba), and check the password in postgresql.authentication.replication. If the traceback says that the server is starting or stopping, just wait.
+    advice: Add a replication line for localhost or the socket to {pg_hba}, and check the password in postgresql.authentication.replication. If the traceback says that the server is starting or stopping, just wait.
     example: '2025-08-10 21:57:43,740 ERROR: Can not fetch local timeline and lsn from replication connection'
   - id: local_timeline_unreadable
     messages: [local_timeline_failed]
@@ -712,7 +712,7 @@ troubles:
   - id: no_sync_standby
     messages: [sync_no_standbys, sync_no_active_main, sync_factor_low]
     rank: symptom
-    advice: Get a replica without the nosync tag streaming again (`patronictl list`; its PostgreSQL log says why it does not). Turning synchronous_mode_strict off frees the commits, but leaves them on the primary alone.
+    advice: Get a replica without the nosync tag streaming again (`patronictl list`; its PostgreSQL log says why it does not). If none can, see `failscope explain disable_strict_mode`.
   - id: sync_key_not_written
     messages: [sync_key_other, sync_update_failed]
     rank: symptom
@@ -750,12 +750,12 @@ troubles:
     rank: symptom
     severity: info
     says: Patroni drops a slot that belongs to no present member and is not in its configuration.
-    advice: Leave it if the slot has the name of a member. If a backup tool or subscriber needs it, declare it under slots or ignore_slots with `patronictl edit-config`, then set that consumer up anew.
+    advice: Leave it if the slot has the name of a member. If a backup tool or subscriber needs it, add it to `ignore_slots` or {slots} with `patronictl edit-config`, then set that consumer up anew.
     example: '2025-08-10 21:57:43,740 INFO: Dropped unknown replication slot ''debezium'''
   - id: slot_not_dropped
     messages: [slot_drop_active, slot_drop_failed]
     rank: symptom
-    advice: See who uses it with `SELECT slot_name, active_pid FROM pg_replication_slots`. If it is wanted, declare it under slots or ignore_slots with `patronictl edit-config`, or Patroni drops it once idle; if it is a member's, check that Patroni runs there.
+    advice: See who uses it with `SELECT slot_name, active_pid FROM pg_replication_slots`. If it is wanted, add it to `ignore_slots` or {slots} with `patronictl edit-config`, or Patroni drops it once idle; if it is a member's, check that Patroni runs there.
   - id: slots_exhausted
     messages: [slot_create_failed]
     signs: ['all replication slots are in use']
@@ -775,7 +775,7 @@ troubles:
     messages: [slot_create_failed]
     signs: ['could not access file']
     says: The output plugin of a permanent logical slot is not installed.
-    advice: Install the plugin for this PostgreSQL version on every member, or correct its name under slots with `patronictl edit-config`.
+    advice: Install the plugin for this PostgreSQL version on every member, or correct its name under {slots} with `patronictl edit-config`.
     example: '2025-08-10 21:57:43,740 ERROR: Failed to create logical replication slot ''app'' plugin=''wal2json'': UndefinedFile(''could not access file "wal2json": No such file or directory\n'')'
   - id: slot_not_created
     messages: [slot_create_failed]
@@ -784,7 +784,7 @@ troubles:
   - id: slot_expired
     messages: [slot_member_expired]
     rank: symptom
-    advice: 'Bring the absent member back soon: once its WAL is recycled, it needs the archive or new data (`failscope explain reinit_member`). For longer absences, raise member_slots_ttl with `patronictl edit-config` if the disk allows.'
+    advice: 'Bring the absent member back soon: once its WAL is recycled, that standby needs the archive or new data (`failscope explain reinit_member`). For longer absences, raise member_slots_ttl with `patronictl edit-config` if the disk allows.'
   - id: slot_xmin_reset
     messages: [slot_dropping_foreign]
     signs: ['because of its xmin value']
@@ -805,13 +805,13 @@ troubles:
     messages: [slot_config]
     signs: ['Invalid permanent replication slot name | Slot name may only contain']
     says: Patroni does not create a permanent slot because its name is invalid.
-    advice: Rename it under slots with `patronictl edit-config`, using only a-z, 0-9 and underscores, at most 63 characters.
+    advice: Rename it under {slots} with `patronictl edit-config`, using only a-z, 0-9 and underscores, at most 63 characters.
     example: '2025-08-10 21:57:43,740 ERROR: Invalid permanent replication slot name ''App-Slot'''
   - id: slot_named_as_member
     messages: [slot_config]
     signs: ['is conflicting with']
     says: A permanent logical slot has the name of a member's physical slot, and is not created.
-    advice: Give the logical slot a name that no member has, under slots in `patronictl edit-config` and in its consumer.
+    advice: Give the logical slot a name that no member has, under {slots} in `patronictl edit-config` and in its consumer.
     example: '2025-08-10 21:57:43,740 ERROR: Permanent logical replication slot {''pg2'': {''database'': ''shop'', ''plugin'': ''pgoutput''}} is conflicting with physical replication slot for cluster member'
   - id: slot_needs_newer_server
     messages: [slot_config]
@@ -821,7 +821,7 @@ troubles:
     example: '2025-08-10 21:57:43,740 ERROR: Permanent logical replication slots supported by Patroni only starting from PostgreSQL 11. Following slots will not be created: [''app''].'
   - id: slot_definition
     messages: [slot_config]
-    advice: 'Correct the entry under slots with `patronictl edit-config`: it needs `type: physical`, or `type: logical` with both database and plugin.'
+    advice: 'Correct the entry under {slots} with `patronictl edit-config`: it needs `type: physical`, or `type: logical` with both database and plugin.'
   - id: slots_unsafe
     messages: [slots_unsafe_after_promote]
     advice: Check that each listed slot's consumer decodes from the new primary without errors, and compare its data; one that fails or has gaps needs a new snapshot. Before a planned change of leader, wait for "is safe to be used after a failover".
@@ -832,7 +832,7 @@ troubles:
     messages: [slot_errors]
     signs: ['Will not copy the logical slot']
     says: A logical slot on the primary differs from its configuration, so this replica gets no copy of it.
-    advice: Make database and plugin under slots (`patronictl edit-config`) agree with pg_replication_slots on the primary.
+    advice: Make database and plugin under {slots} agree with pg_replication_slots on the primary, using `patronictl edit-config`.
     example: '2025-08-10 21:57:43,740 WARNING: Will not copy the logical slot "app" due to the configuration mismatch: configuration={''plugin'': ''wal2json''}, slot on the primary={''plugin'': ''pgoutput''}'
   - id: slot_source_unreadable
     messages: [slot_errors]
@@ -912,12 +912,12 @@ troubles:
   - id: watchdog_too_fast
     messages: [watchdog_timing]
     says: The watchdog's timeout is shorter than one cycle of Patroni, so it cannot be used.
-    advice: 'Lower loop_wait or raise ttl with `patronictl edit-config`: ttl should be at least twice loop_wait, and the watchdog''s timeout (ttl minus watchdog.safety_margin) well above loop_wait.'
+    advice: 'Raise ttl with `patronictl edit-config`: ttl should be at least twice loop_wait, and the watchdog''s timeout (ttl minus watchdog.safety_margin) well above loop_wait.'
 
   # Settings
   - id: timeouts_do_not_fit
     messages: [ttl_rule]
-    advice: Raise ttl, or lower loop_wait or retry_timeout, with `patronictl edit-config` until loop_wait + 2 * retry_timeout is at most ttl; the defaults are 10, 10 and 30.
+    advice: Raise ttl with `patronictl edit-config` until loop_wait + 2 * retry_timeout is at most ttl; the defaults are 10, 10 and 30.
   - id: timeout_too_small
     messages: [config_adjusted]
     signs: ['can''t be smaller than']
@@ -934,7 +934,7 @@ troubles:
     messages: [config_adjusted]
     signs: ['failed validation, defaulting to']
     says: Patroni does not accept this value for a setting that replication depends on, and uses its default.
-    advice: 'Set a valid value with `patronictl edit-config`: hot_standby on, wal_level replica or logical, and at least max_connections 25, max_wal_senders 3, max_replication_slots 4, max_worker_processes 2, max_locks_per_transaction 32, wal_keep_size 16MB.'
+    advice: 'Give the named setting a valid value with `patronictl edit-config`: hot_standby on, wal_level replica or logical, and at least max_connections 25, max_wal_senders 3, max_replication_slots 4, max_worker_processes 2, max_locks_per_transaction 32, wal_keep_size 16MB.'
     example: '2025-08-10 21:57:43,740 WARNING: postgresql parameter max_connections=10 failed validation, defaulting to 100'
   - id: parameter_out_of_range
     messages: [config_adjusted]
@@ -1398,14 +1398,14 @@ troubles:
     signs: ['etcdserver: no leader | etcdserver: leader changed | EtcdLeaderElectionInProgress']
     rank: symptom
     says: The etcd member that Patroni asked has no leader, or has just got a new one.
-    advice: Run `etcdctl endpoint status --cluster`. If there is no leader, start or reconnect etcd members until they are a majority; if leaders keep changing, look in etcd's log for a slow disk or network.
+    advice: Run `etcdctl endpoint status --endpoints=ALL_URLS`. If there is no leader, start or reconnect etcd members until they are a majority; if leaders keep changing, look in etcd's log for a slow disk or network.
     example: '2025-08-10 21:57:43,740 ERROR: <Unavailable error: ''etcdserver: no leader'', code: 14>'
   - id: etcd_slow
     messages: [etcd_error, etcd_error_raised, etcd_request_failed, retry_exception, store_get_cluster, store_exception]
     signs: ['etcdserver: request timed out | etcdserver: too many requests']
     rank: symptom
     says: 'etcd could not commit a request in time: it is overloaded or has lost its quorum.'
-    advice: Check the quorum with `etcdctl endpoint health --cluster`, and look in etcd's log for "slow fdatasync" or "took too long". If those appear, give etcd a fast disk that PostgreSQL does not share.
+    advice: Check the quorum with `etcdctl endpoint health --endpoints=ALL_URLS`, and look in etcd's log for "slow fdatasync" or "took too long". If those appear, give etcd a fast disk that PostgreSQL does not share.
     example: '2025-08-10 21:57:43,740 ERROR: <Unavailable error: ''etcdserver: request timed out'', code: 14>'
   - id: etcd_all_failed
     messages: [retry_deadline, retry_exception, store_get_cluster, store_exception]
@@ -1413,7 +1413,7 @@ troubles:
     rank: symptom
     breaks: dcs
     says: No etcd server gave Patroni a usable answer.
-    advice: Run `etcdctl endpoint health --cluster` from {member}. Start etcd members until they are a majority, or mend the network to port 2379; their advertise-client-urls must be reachable from here.
+    advice: Run `etcdctl endpoint health --endpoints=ALL_URLS` from {member}. Start etcd members until they are a majority, or mend the network to port 2379; their advertise-client-urls must be reachable from here.
     example: '2025-08-10 21:57:43,740 ERROR: No more machines in the cluster'
   - id: etcd_down
     messages: [waiting_on_store, etcd_no_server_list, etcd_kvcache_dead]
@@ -1427,13 +1427,13 @@ troubles:
   - id: etcd_answered_error
     messages: [etcd_error, etcd_error_raised]
     rank: symptom
-    advice: Run `etcdctl endpoint status --cluster` and `etcdctl alarm list`, and look in etcd's log at this time for an election or a slow disk.
+    advice: Run `etcdctl endpoint status --endpoints=ALL_URLS` and `etcdctl alarm list`, and look in etcd's log at this time for an election or a slow disk.
   - id: etcd_lease_not_renewed
     messages: [store_exception]
     signs: ['refresh_lease']
     rank: symptom
     says: Patroni could not renew its lease in etcd; its keys, a leader lock included, expire after ttl.
-    advice: Run `etcdctl endpoint health --cluster` from {member}, and restore etcd's quorum or the network to it; the traceback's last line has etcd's answer.
+    advice: Run `etcdctl endpoint health --endpoints=ALL_URLS` from {member}, and restore etcd's quorum or the network to it; the traceback's last line has etcd's answer.
     example: '2025-08-10 21:57:43,740 ERROR: refresh_lease'
   - id: etcd_srv_missing
     messages: [etcd_srv_failed]
@@ -1457,7 +1457,7 @@ troubles:
   - id: etcd_member_stale
     messages: [etcd_lower_term]
     rank: symptom
-    advice: Find the member with the lower raft term in `etcdctl endpoint status --cluster`, and mend its connection to its peers. If all are lower because etcd was restored, Patroni keeps the old term until its own restart, which is safest while paused.
+    advice: Find the member with the lower raft term in `etcdctl endpoint status --endpoints=ALL_URLS`, and mend its connection to its peers. If all are lower because etcd was restored, Patroni keeps the old term until its own restart, which is safest while paused.
   - id: etcd_watch_cancelled
     messages: [etcd_watch]
     signs: ['Watch request canceled']
@@ -1476,7 +1476,7 @@ troubles:
     signs: ['watchprefix failed | KVCache.run']
     rank: symptom
     says: Patroni's watch on etcd broke, and Patroni opens a new one.
-    advice: Leave it if it is rare or an etcd member was restarted. If it repeats, check `etcdctl endpoint health --cluster`, and the idle timeout of any proxy or firewall between {member} and etcd.
+    advice: Leave it if it is rare or an etcd member was restarted. If it repeats, check `etcdctl endpoint health --endpoints=ALL_URLS`, and the idle timeout of any proxy or firewall between {member} and etcd.
     example: '2025-08-10 21:57:43,740 ERROR: watchprefix failed: ProtocolError(''Response ended prematurely'')'
   - id: dcs_watch_broken
     messages: [etcd_watch]
@@ -1885,7 +1885,7 @@ troubles:
     signs: ['^etcd.Etcd | ^patroni.dcs.etcd.Etcd | ^patroni.dcs.etcd3.Etcd3 | ^patroni.dcs.etcd3.Unknown | ^patroni.dcs.etcd3.DeadlineExceeded | ^Raft Internal Error']
     rank: symptom
     says: A request from Patroni to etcd failed.
-    advice: Run `etcdctl endpoint health --cluster` from {member}, and restore etcd's quorum or the network to it; etcd's log at this time shows elections or a slow disk.
+    advice: Run `etcdctl endpoint health --endpoints=ALL_URLS` from {member}, and restore etcd's quorum or the network to it; etcd's log at this time shows elections or a slow disk.
     example: 'patroni.dcs.etcd3.Etcd3Error: Etcd is not responding properly'
   - id: consul_acl
     signs: ['ACLPermissionDenied']
@@ -1954,7 +1954,7 @@ troubles:
   - id: cluster_demoted
     messages: [demoting_cluster]
     rank: symptom
-    advice: Remove standby_cluster with `patronictl edit-config` if this cluster should accept writes, and no other site does.
+    advice: Find out who added standby_cluster to `patronictl show-config`. Send writes to its source cluster; removing the section is a promotion, which makes two primaries while the source runs.
   - id: stopped_uncleanly
     messages: [control_in_production, control_in_recovery]
     rank: symptom

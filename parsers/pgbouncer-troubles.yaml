@@ -92,7 +92,7 @@ troubles:
     messages: [login_failed, server_refused, login_failing, server_login_failed, server_closed, client_failed, client_told]
     signs: ['no pg_hba.conf entry | pg_hba.conf rejects | Peer authentication failed for | Ident authentication failed for']
     says: PostgreSQL's pg_hba.conf does not let PgBouncer in as this user.
-    advice: Add a password rule for the address that PostgreSQL sees (PgBouncer's or HAProxy's, or `local`) to `postgresql.pg_hba` in Patroni's configuration. If only `hostssl` rules exist, set `server_tls_sslmode = require`.
+    advice: Add a password rule for the address that PostgreSQL sees (PgBouncer's or HAProxy's, or `local`) to {pg_hba}. If only `hostssl` rules exist, set `server_tls_sslmode = require`.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING server login failed: FATAL no pg_hba.conf entry for host "10.0.0.8", user "app", database "app", no encryption'
   - id: server_lacks_name
     messages: [login_failed, server_refused, login_failing, server_login_failed, server_closed, client_failed, client_told]
@@ -118,7 +118,7 @@ troubles:
   - id: server_method
     signs: ['unknown/unsupported auth method | SASL authentication mechanisms are supported']
     says: PostgreSQL asks for an authentication method that PgBouncer cannot answer, such as GSSAPI.
-    advice: Give PgBouncer's address an earlier rule with `scram-sha-256` or `cert` in `postgresql.pg_hba` of Patroni's configuration.
+    advice: Give PgBouncer's address an earlier rule with `scram-sha-256` or `cert` in {pg_hba}.
     example: '2025-08-10 21:57:39.244 UTC [1] ERROR S-0x562e437d94f0: app/app@10.0.0.7:5432 unknown/unsupported auth method: 7'
   - id: server_challenge
     messages: [server_closed, client_failed, client_told, login_failing]
@@ -341,7 +341,7 @@ troubles:
   - id: startup_options
     signs: ['unsupported startup parameter in options | unsupported options startup parameter | unsupported startup parameter: options']
     says: PgBouncer refuses a client for what it sends in the `options` connection parameter.
-    advice: Take the setting out of the client's `options` or PGOPTIONS and use `ALTER ROLE NAME SET` instead; or add `options` to `ignore_startup_parameters`, which discards what PgBouncer does not track.
+    advice: Take the setting out of the client's `options` or PGOPTIONS and use `ALTER ROLE NAME SET` instead; or add `options` to the present entries of `ignore_startup_parameters`, which discards what PgBouncer does not track.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: unsupported startup parameter in options: statement_timeout'
   - id: startup_replication
     signs: ['unsupported startup parameter: replication']
@@ -351,7 +351,7 @@ troubles:
   - id: startup_parameter
     signs: ['unsupported startup parameter']
     says: PgBouncer refuses clients that send this parameter when they connect.
-    advice: Add it to `ignore_startup_parameters` and run `RELOAD` if its value may be dropped, as with `extra_float_digits`. Otherwise take it out of the client and use `ALTER ROLE NAME SET`.
+    advice: Add it to the present entries of `ignore_startup_parameters` and run `RELOAD` if its value may be dropped, as with `extra_float_digits`. Otherwise take it out of the client and use `ALTER ROLE NAME SET`.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: unsupported startup parameter: extra_float_digits'
   - id: parameter_value
     signs: ['varcache_apply failed: ERROR | ^invalid server parameter | got too long value, skipping']

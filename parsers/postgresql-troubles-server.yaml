@@ -12,7 +12,7 @@ troubles:
     signs: ['superuser_reserved_connections … must be less than … max_connections']
     breaks: server
     says: The reserved connections use up max_connections, so PostgreSQL does not start.
-    advice: Lower `superuser_reserved_connections` and `reserved_connections`, or raise `max_connections` above their sum.
+    advice: Raise `max_connections` above the sum of `superuser_reserved_connections` and `reserved_connections`, unless one of those is a mistake. Under Patroni, use `patronictl edit-config`.
     example: 'postgres: "superuser_reserved_connections" (100) plus "reserved_connections" (0) must be less than "max_connections" (100)'
   - id: process_limits_too_high
     signs: ['^too many server processes configured']
@@ -48,7 +48,7 @@ troubles:
     signs: ['^lock file … contains wrong PID']
     breaks: server
     says: Another process overwrote postmaster.pid, so this server shuts down. Two servers may have used the same data.
-    advice: Find what else starts PostgreSQL on this directory (a systemd unit, a second container) and disable it. Then check the data with `pg_amcheck`.
+    advice: Find what else starts PostgreSQL on this directory (a systemd unit, a second container) and disable it. Then check the data with `pg_amcheck DATABASE`.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  lock file "postmaster.pid" contains wrong PID: 4211 instead of 33'
   - id: descriptor_limit_too_low
     signs: ['^insufficient file descriptors available to start']
@@ -151,7 +151,7 @@ troubles:
   - id: hba_empty
     signs: ['^configuration file … contains no entries']
     says: pg_hba.conf has no entries; a reload keeps the old ones and a start fails.
-    advice: Fill `postgresql.pg_hba` in Patroni's configuration, or the file itself, with lines for the superuser, replication and the applications.
+    advice: Fill {pg_hba} with lines for the superuser, replication and the applications.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  configuration file "/var/lib/postgresql/data/pg_hba.conf" contains no entries'
   - id: hba_address_wrong
     signs: ['^invalid IP address " | ^specifying both host name and CIDR mask | ^invalid CIDR mask in address | ^invalid IP mask " | ^IP address and mask do not match']
@@ -190,7 +190,7 @@ troubles:
     signs: ['^no match in usermap | ^provided user name ( … do not match | ^regular expression match for | ^regular expression " … has no subexpressions | ^certificate validation (clientcert=verify-full) failed']
     rank: symptom
     says: A login was refused because the system user or certificate name does not map to the role.
-    advice: Connect as the role of the same name, or map the name in pg_ident.conf (Patroni's `pg_ident`) and add `map=NAME` to the pg_hba.conf line.
+    advice: Connect as the role of the same name, or map the name in pg_ident.conf (Patroni's `pg_ident` if set) and add `map=NAME` to the pg_hba.conf line.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  no match in usermap "admins" for user "postgres" authenticated as "root"'
 
   # Authentication services
@@ -234,7 +234,7 @@ troubles:
     signs: ['^OAuth is not properly configured | ^validation of OAuth token requested without | ^internal error in OAuth validator | ^OAuth validator module " | ^oauth_validator_libraries must be set | ^validator " … is not permitted by']
     rank: symptom
     says: OAuth logins fail because the validator is not set up or does not work.
-    advice: List a validator built for this version in `oauth_validator_libraries`, check `issuer`, `scope` and `validator` in pg_hba.conf, and that this host reaches the issuer.
+    advice: Add a validator built for this version to the present entries of `oauth_validator_libraries`, check `issuer`, `scope` and `validator` in pg_hba.conf, and that this host reaches the issuer.
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  internal error in OAuth validator module'
   - id: scram_secret_damaged
     signs: ['^invalid SCRAM secret for user | ^invalid SCRAM verifier for user']
@@ -342,7 +342,7 @@ troubles:
   - id: library_needs_preload
     signs: ['^background worker … must be registered in | ^cannot create PGC_POSTMASTER variables after startup | ^cannot register background worker | ^requested tranche is not registered']
     says: An extension was loaded later than it has to be.
-    advice: Add the extension to `shared_preload_libraries` with `patronictl edit-config`; it takes a restart.
+    advice: Add the extension to the present entries of `shared_preload_libraries` with `patronictl edit-config`; it takes a restart.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  cannot create PGC_POSTMASTER variables after startup'
   - id: extension_misbehaves
     signs: ['^cannot request additional … outside shmem_request_hook | ^extensions cannot define GUC_LIST_QUOTE | ^attempt to redefine parameter | ^failed to register custom | ^custom resource manager | ^custom cumulative statistics | ^background worker … without shared memory access | ^background worker … must attach to shared memory | ^cannot request database access if starting | ^invalid restart interval | ^parallel workers may not be configured | ^only dynamic background workers can | ^database connection requirement not indicated | ^invalid processing mode in background worker | ^ShmemIndex entry size is wrong | ^requested DSM segment size does not match | ^out of … _exit slots | ^out of … _callback_list slots | ^cannot add more timeout reasons | ^too many custom wait events']
@@ -420,7 +420,7 @@ troubles:
     signs: ['^out of shared memory ( | ^not enough shared memory for | ^could not create ShmemIndex entry']
     rank: symptom
     says: The shared memory reserved at the start is used up.
-    advice: Check that each extension that needs shared memory is in `shared_preload_libraries`. If `pg_locks` is very large, raise `max_locks_per_transaction`, standbys first.
+    advice: Check that each extension that needs shared memory is in `shared_preload_libraries`. If `pg_locks` is very large, raise `max_locks_per_transaction`, which takes a restart, standbys first. Under Patroni, use `patronictl edit-config`.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  out of shared memory (4096 bytes requested)'
   - id: buffers_all_pinned
     signs: ['^no unpinned buffers available']
@@ -458,7 +458,7 @@ troubles:
   - id: wraparound_passed
     signs: ['^some databases have not been vacuumed in over 2 billion']
     says: A database's freeze limit has wrapped around or is damaged, so rows may have become invisible.
-    advice: Take a file-level backup first. Then find the database by `age(datfrozenxid)` in `pg_database`, test it with `pg_amcheck` and vacuum it.
+    advice: Take a file-level backup first. Then find the database by `age(datfrozenxid)` in `pg_database`, test it with `pg_amcheck DATABASE` and vacuum it.
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  some databases have not been vacuumed in over 2 billion transactions'
   - id: autovacuum_needs_counts
     signs: ['^autovacuum not started because of misconfiguration']
@@ -468,7 +468,7 @@ troubles:
   - id: autovacuum_workers_capped
     signs: ['^"autovacuum_max_workers" ( … should be less than']
     says: Fewer autovacuum workers can run than are set.
-    advice: Raise `autovacuum_worker_slots`, which takes a restart, or lower `autovacuum_max_workers` to it.
+    advice: Raise `autovacuum_worker_slots` to `autovacuum_max_workers`, which takes a restart.
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  "autovacuum_max_workers" (20) should be less than or equal to "autovacuum_worker_slots" (16)'
   - id: relation_at_limit
     signs: ['^cannot extend relation … beyond | ^cannot extend file … beyond | ^still searching for an unused OID in relation | ^out of overflow pages in hash index']
@@ -497,7 +497,7 @@ troubles:
   - id: collation_library_changed
     signs: ['^collation " … has version mismatch | ^database " … has no actual collation version | ^collation " … has no actual version']
     says: This host's collation library is not the one that the indexes were built with, so text look-ups may miss rows.
-    advice: Use the same glibc and ICU versions on all members. Then `REINDEX` the indexes on text, and only afterwards run `ALTER COLLATION NAME REFRESH VERSION` or its `ALTER DATABASE` form.
+    advice: Use the same glibc and ICU versions on all members. Then run `REINDEX INDEX CONCURRENTLY` for the indexes on text, and only afterwards run `ALTER COLLATION NAME REFRESH VERSION` or its `ALTER DATABASE` form.
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  collation "en-US-x-icu" has version mismatch'
 
   # Damaged tables
@@ -505,13 +505,13 @@ troubles:
     signs: ['invalid pages among blocks | ^zeroing … page(s) and ignoring | ^ignoring checksum failure in block | ^ignoring … checksum failures among blocks | ^invalid page header in block']
     breaks: data
     says: Pages of a table or index are damaged; where they are zeroed, their rows are lost.
-    advice: 'Keep a copy of the files, leave `zero_damaged_pages` and `ignore_checksum_failure` off, and look for disk errors in `dmesg`. Test another member with `pg_amcheck`: its copy may be intact.'
+    advice: 'Keep a copy of the files, leave `zero_damaged_pages` and `ignore_checksum_failure` off, and look for disk errors in `dmesg`. Test another member with `pg_amcheck DATABASE`: its copy may be intact.'
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  3 invalid pages among blocks 16..31 of relation "base/16384/16402"'
   - id: page_layout_damaged
     signs: ['^corrupted page pointers | ^corrupted line pointer | ^corrupted item pointer | ^corrupted item lengths | ^dead heap-only tuple … is not linked | ^failed to find parent tuple for heap-only tuple | ^t_xmin … is uncommitted in tuple | ^invalid lock status in tuple']
     breaks: data
     says: A page or a chain of row versions is damaged.
-    advice: Keep a copy of the data directory and find the relation with `pg_amcheck`. `REINDEX` mends an index; a table's rows have to come from an intact member or a backup.
+    advice: Keep a copy of the data directory and find the relation with `pg_amcheck DATABASE`. `REINDEX` mends an index; a table's rows have to come from an intact member or a backup.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  corrupted line pointer: offset = 8190, size = 120'
   - id: row_transaction_ids_damaged
     signs: ['^found multixact … from before relminmxid | ^multixact … found to be still running | ^multixact … contains … from before | ^multixact … has two or more updating members | ^found xmax … from before relfrozenxid | ^found update xid … from before | ^found raw xmax | ^found xmax … not frozen, not multi | ^uncommitted xmin … needs to be frozen | ^cannot freeze committed']
@@ -533,13 +533,13 @@ troubles:
   - id: file_size_unreliable
     signs: ['^unexpected data beyond EOF in block | ^page … of relation … should be empty but is not']
     says: The file system reported a wrong size for a table's file, or something else changed the file.
-    advice: Make sure that no other server or tool writes to the data directory, and update the kernel; on NFS, check the mount options. Then test the table with `pg_amcheck`.
+    advice: Make sure that no other server or tool writes to the data directory, and update the kernel; on NFS, check the mount options. Then test the table with `pg_amcheck DATABASE`.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  unexpected data beyond EOF in block 712 of relation "base/16384/16402"'
   - id: relation_file_short
     signs: ['^could not open file … previous segment is only | ^could not truncate file … blocks: it''s only']
     breaks: data
     says: A relation's file is shorter than expected, or a damaged index points beyond its end.
-    advice: Keep a copy of the files, name the relation with `pg_filenode_relation(0, FILE_NUMBER)` and test it with `pg_amcheck`. `REINDEX` mends an index; lost rows have to come from another member or a backup.
+    advice: Keep a copy of the files, name the relation with `pg_filenode_relation(0, FILE_NUMBER)` and test it with `pg_amcheck DATABASE`. `REINDEX` mends an index; lost rows have to come from another member or a backup.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  could not open file "base/16384/16402.1" (target block 196608): previous segment is only 712 blocks'
   - id: stored_value_damaged
     signs: ['^compressed pglz data is corrupt | ^compressed lz4 data is corrupt | ^compressed data is corrupt | ^invalid compression method id | ^unexpected chunk size | ^found toasted toast chunk | ^pg_largeobject entry for OID … has invalid | ^null field found in pg_largeobject']
@@ -551,7 +551,7 @@ troubles:
     signs: ['^attempted to … invisible tuple | ^unexpected HeapTupleSatisfiesVacuum result | ^concurrent insert in progress within table | ^concurrent delete in progress within table | ^LOCK_ONLY found for Xid | ^wrong tuple length | ^could not parse XML declaration in stored value']
     rank: symptom
     says: A row is in a state that PostgreSQL does not expect, from damage or a bug.
-    advice: Test the table with `pg_amcheck --heapallindexed`. If it is sound, update PostgreSQL and the extensions that the statement uses.
+    advice: Test the table with `pg_amcheck --heapallindexed DATABASE`. If it is sound, update PostgreSQL and the extensions that the statement uses.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  attempted to delete invisible tuple'
 
   # Damaged indexes
@@ -559,13 +559,13 @@ troubles:
     signs: ['^heap tid from index tuple | ^table tid from new index tuple | ^posting list tuple with … cannot be split | ^failed to re-find tuple within index | ^failed to re-find parent key in | ^right sibling … is not next child']
     breaks: data
     says: An index is out of order or disagrees with its table, often after a change of glibc or ICU.
-    advice: Run `REINDEX INDEX CONCURRENTLY NAME` on the primary and test the others with `pg_amcheck --heapallindexed`. Check that all members have the same glibc and ICU versions.
+    advice: Run `REINDEX INDEX CONCURRENTLY NAME` on the primary and test the others with `pg_amcheck --heapallindexed DATABASE`. Check that all members have the same glibc and ICU versions.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  failed to re-find parent key in index "orders_name_idx" for deletion target page 712'
   - id: index_structure_damaged
     signs: ['^version mismatch in index | ^no live root page found in | ^root page … of index … has level | ^fell off the end of index | ^index " … contains a half-dead internal page | ^found deleted block … while following right link | ^valid left sibling for deletion target | ^target … changed status unexpectedly in block | ^half-dead page changed status unexpectedly | ^target page left link unexpectedly changed | ^right sibling … unexpectedly in an inconsistent state | ^could not find left sibling of block | ^btree level … not found in index | ^corrupted BRIN index | ^unexpected page type … in BRIN index | ^right sibling of GIN page | ^number of items mismatch in GIN entry | ^could not find additional pending pages | ^index " … contains an inner tuple marked as invalid | ^invalid GiST tuple found | ^failed to re-find parent of a page | ^index " … has wrong hash version | ^access to noncontiguous page in hash index | ^unexpected hash relation size | ^invalid overflow bit number | ^unexpected SPGiST tuple state | ^SPGiST index page … has wrong nulls flag | ^inconsistent tuple chain links | ^inconsistent counts of deletable tuples | ^redirection leads to root page | ^index " … " is not a btree | ^index " … " is not a hash index | ^index " … " is not an SP-GiST index | ^item order invariant violated | ^high key invariant violated | ^down-link lower bound invariant violated | ^heap tuple … lacks matching index tuple']
     breaks: data
     says: An index is damaged, so queries that use it can fail or miss rows.
-    advice: Run `REINDEX INDEX NAME` on the primary (with CONCURRENTLY, writes go on, except for catalogs). Then test the rest with `pg_amcheck` and look for disk errors in `dmesg`.
+    advice: Run `REINDEX INDEX NAME` on the primary. Then test the rest with `pg_amcheck DATABASE` and look for disk errors in `dmesg`.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  index "orders_pkey" is not a btree'
   - id: index_change_failed
     signs: ['^failed to add … index page | ^failed to add … index root page | ^failed to add … while splitting block | ^failed to add index item | ^failed to add BRIN tuple | ^failed to replace BRIN tuple | ^deduplication failed to add | ^could not find a feasible split point | ^could not … high key … half-dead page | ^cannot insert oversized tuple | ^invalid index offnum | ^incorrect index offsets supplied | ^revmap does not cover heap block | ^missing placeholder tuple | ^Lost path | ^could not split GIN page | ^could not fit vacuumed posting list | ^unexpected GIN leaf action | ^old GIN indexes do not support | ^concurrent GiST page split was incomplete | ^invalid overflow block number | ^failed to find requested node | ^no valid index found for toast relation']

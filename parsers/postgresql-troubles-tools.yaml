@@ -33,11 +33,11 @@ troubles:
   - id: pg_ctl_no_directory
     messages: [pg_ctl_no_directory]
     breaks: server
-    advice: 'Check that postgresql.data_dir is right and that its volume is mounted and readable, before anything is initialised there. If files are really gone, as after an unfinished copy, keep what is left: this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Check that postgresql.data_dir is right and that its volume is mounted and readable, before anything is initialised there. If files are really gone, as after an unfinished copy, keep what is left: this member needs {new_data}.'
   - id: pg_rewind_needs_hints
     messages: [pg_rewind_needs_hints]
     breaks: replication
-    advice: 'Turn on wal_log_hints with `patronictl edit-config` (it needs a restart) for next time. That does not help afterwards: keep a copy of this member''s data if its last writes matter, as it needs new data (`failscope explain reinit_member`).'
+    advice: 'Turn on wal_log_hints with `patronictl edit-config` (it needs a restart) for next time. That does not help afterwards: keep a copy of this member''s data if its last writes matter, as it needs {new_data}.'
   - id: pg_rewind_running
     messages: [pg_rewind_running]
     breaks: replication
@@ -51,7 +51,7 @@ troubles:
     messages: [pg_rewind_error]
     rank: symptom
     breaks: replication
-    advice: 'Read pg_rewind''s first error (after `stderr=` in Patroni''s log): a quoted ERROR is about the leader, any other path about this member. Keep a copy of the data. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Read pg_rewind''s first error (after `stderr=` in Patroni''s log): a quoted ERROR is about the leader, any other path about this member. Keep a copy of the data. If pg_rewind had begun to copy, this member needs {new_data}.'
   - id: pg_basebackup_password
     messages: [pg_basebackup_password, pg_basebackup_no_password]
     breaks: replication
@@ -59,7 +59,7 @@ troubles:
   - id: pg_basebackup_hba
     messages: [pg_basebackup_hba]
     breaks: replication
-    advice: Add `host replication USER ADDRESS/32 scram-sha-256` above any reject rule in the source's postgresql.pg_hba, and reload. The database `all` does not cover replication.
+    advice: Add `host replication USER ADDRESS/32 scram-sha-256` above any reject rule in the source's {pg_hba}, and reload. The database `all` does not cover replication.
   - id: pg_basebackup_error
     messages: [pg_basebackup_error]
     rank: symptom
@@ -95,7 +95,7 @@ troubles:
     signs: ['pg_rewind: … target server needs to use either data checksums']
     breaks: replication
     says: pg_rewind cannot be used because this member ran with neither data checksums nor wal_log_hints.
-    advice: 'Turn on wal_log_hints with `patronictl edit-config` (it needs a restart) for next time. That does not help afterwards: keep a copy of this member''s data if its last writes matter, as it needs new data (`failscope explain reinit_member`).'
+    advice: 'Turn on wal_log_hints with `patronictl edit-config` (it needs a restart) for next time. That does not help afterwards: keep a copy of this member''s data if its last writes matter, as it needs {new_data}.'
     example: 'pg_rewind: error: target server needs to use either data checksums or "wal_log_hints = on"'
   - id: pg_rewind_unclean
     signs: ['pg_rewind: … must be shut down cleanly']
@@ -127,19 +127,19 @@ troubles:
     signs: ['pg_rewind: … clusters are not compatible with this version']
     breaks: replication
     says: pg_rewind, this member's data and the leader are not all of one major version.
-    advice: Compare `pg_rewind --version` with PG_VERSION on both members, and correct postgresql.bin_dir. A member left behind by a major upgrade needs new data (`failscope explain reinit_member`).
+    advice: Compare `pg_rewind --version` with PG_VERSION on both members, and correct postgresql.bin_dir. A member left behind by a major upgrade needs {new_data}.
     example: 'pg_rewind: error: clusters are not compatible with this version of pg_rewind'
   - id: pg_rewind_control_file
     signs: ['pg_rewind: … unexpected control file | pg_rewind: … WAL segment size']
     breaks: replication
     says: pg_control of this member or of the source is damaged, or of another version.
-    advice: 'Run `pg_controldata` on both to see which, and check that postgresql.bin_dir fits PG_VERSION. If this member''s file is damaged, keep a copy of the directory: it needs new data (`failscope explain reinit_member`).'
+    advice: 'Run `pg_controldata` on both to see which, and check that postgresql.bin_dir fits PG_VERSION. If this member''s file is damaged, keep a copy of the directory: it needs {new_data}.'
     example: 'pg_rewind: error: unexpected control file CRC'
   - id: pg_rewind_no_ancestor
     signs: ['pg_rewind: … could not find common ancestor']
     breaks: replication
     says: The timeline histories of this member and the leader have nothing in common.
-    advice: Compare the newest .history files in pg_wal on both, and check that the leader is the right one. Keep a copy of this member's data; unless a file is merely damaged, it needs new data (`failscope explain reinit_member`).
+    advice: Compare the newest .history files in pg_wal on both, and check that the leader is the right one. Keep a copy of this member's data; unless a file is merely damaged, it needs {new_data}.
     example: 'pg_rewind: error: could not find common ancestor of the source and target cluster''s timelines'
   - id: pg_rewind_history_damaged
     signs: ['pg_rewind: … in history file']
@@ -157,14 +157,14 @@ troubles:
     signs: ['pg_rewind: … could not find previous WAL record | pg_rewind: … could not read WAL record | pg_rewind: … could not open file … pg_wal/0 … No such file']
     breaks: replication
     says: pg_rewind cannot read this member's own WAL back to the last checkpoint that it shares with the leader.
-    advice: Copy the missing segments from the archive into this member's pg_wal, or set restore_command; without them this member needs new data (`failscope explain reinit_member`). Raise wal_keep_size so that they are kept next time.
+    advice: Copy the missing segments from the archive into this member's pg_wal, or set restore_command; without them this member needs {new_data}. Raise wal_keep_size so that they are kept next time.
     remedies: [reinit_member]
     example: 'pg_rewind: error: could not find previous WAL record at 0/3000060'
   - id: pg_rewind_wal_not_archived
     signs: ['pg_rewind: … could not restore file']
     breaks: replication
     says: pg_rewind needs a WAL segment that is not in pg_wal and that restore_command does not deliver.
-    advice: Try restore_command for that file as PostgreSQL's user, and look for it on the other members, also as .partial. Without it this member needs new data (`failscope explain reinit_member`); raise wal_keep_size for next time.
+    advice: Try restore_command for that file as PostgreSQL's user, and look for it on the other members, also as .partial. Without it this member needs {new_data}; raise wal_keep_size for next time.
     example: 'pg_rewind: error: could not restore file "000000010000000000000003" from archive'
   - id: pg_rewind_restore_command
     signs: ['pg_rewind: … restore_command … failed | pg_rewind: … invalid value for parameter "restore_command" | pg_rewind: … restore_command with %r']
@@ -188,7 +188,7 @@ troubles:
     signs: ['pg_rewind: … is not a valid end point | pg_rewind: … record type is not recognized | pg_rewind: … could not read file … pg_wal/0 … ": read']
     breaks: replication
     says: This member's WAL is cut short, does not fit its control file, or has a record that pg_rewind cannot handle.
-    advice: Look at that place with `pg_waldump`, and compare the segment with the archive's copy. Keep a copy of the data; unless a sound segment helps, this member needs new data (`failscope explain reinit_member`).
+    advice: Look at that place with `pg_waldump`, and compare the segment with the archive's copy. Keep a copy of the data; unless a sound segment helps, this member needs {new_data}.
     example: 'pg_rewind: error: end pointer 0/4015E88 is not a valid end point; expected 0/4015EB0'
   - id: pg_rewind_as_root
     signs: ['pg_rewind: … cannot be executed by "root"']
@@ -200,7 +200,7 @@ troubles:
     signs: ['pg_rewind: … could not read permissions of directory | pg_rewind: … global/pg_control" for reading']
     breaks: replication
     says: pg_rewind cannot reach the data directory or its pg_control.
-    advice: 'Check that postgresql.data_dir is right and that its volume is mounted and readable, before anything is initialised there. If files are really gone, as after an unfinished copy, keep what is left: this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Check that postgresql.data_dir is right and that its volume is mounted and readable, before anything is initialised there. If files are really gone, as after an unfinished copy, keep what is left: this member needs {new_data}.'
     example: 'pg_rewind: error: could not open file "/data/global/pg_control" for reading: No such file or directory'
 
   # pg_rewind: the source
@@ -208,7 +208,7 @@ troubles:
     signs: ['pg_rewind: … no pg_hba.conf entry | pg_rewind: … pg_hba.conf rejects']
     breaks: replication
     says: The leader's pg_hba.conf does not admit pg_rewind.
-    advice: 'Add a rule for that user and address with the database postgres to postgresql.pg_hba on all members, and reload: pg_rewind makes an ordinary connection, which a replication rule does not cover.'
+    advice: 'Add a rule for that user and address with the database postgres to {pg_hba} on all members, and reload: pg_rewind makes an ordinary connection, which a replication rule does not cover.'
     example: 'pg_rewind: error: connection to server at "10.0.0.1", port 5432 failed: FATAL:  no pg_hba.conf entry for host "10.0.0.2", user "rewinder", database "postgres", no encryption'
   - id: pg_rewind_login
     signs: ['pg_rewind: … authentication failed for user | pg_rewind: … no password supplied | pg_rewind: … role " … does not exist | pg_rewind: … is not permitted to log in | pg_rewind: … permission denied for database']
@@ -220,43 +220,43 @@ troubles:
     signs: ['pg_rewind: … ERROR: … could not … Permission denied']
     breaks: replication
     says: The leader's data directory holds something that its own PostgreSQL may not read, and pg_rewind reads everything there.
-    advice: Give the named file to PostgreSQL's user on the leader, or move it out if it is foreign, like root's copy of a config file or lost+found. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Give the named file to PostgreSQL's user on the leader, or move it out if it is foreign, like root's copy of a config file or lost+found. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not fetch file list: ERROR:  could not open directory "lost+found": Permission denied'
   - id: pg_rewind_source_socket
     signs: ['pg_rewind: … .s.PGSQL. … No such device or address | pg_rewind: … ERROR: … No such device or address']
     breaks: replication
     says: A socket lies in the data directory, and pg_rewind takes it for a file.
-    advice: Set unix_socket_directories to a place outside the data directory on all members. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Set unix_socket_directories to a place outside the data directory on all members, which takes a restart. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: unexpected result while fetching remote files: ERROR:  could not open file ".s.PGSQL.5432" for reading: No such device or address'
   - id: pg_rewind_odd_name
     signs: ['pg_rewind: … invalid byte sequence for encoding | pg_rewind: … malformed array literal | pg_rewind: … path is unsafe for | pg_rewind: … File name too long | pg_rewind: … Too many levels of symbolic links | pg_rewind: … target is too long']
     breaks: replication
     says: A name or link in a data directory is one that pg_rewind cannot handle.
-    advice: Look with `find DATADIR -ls` on both members for foreign files with odd or very long names and for links that loop, and move them out. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Look with `find DATADIR -ls` on both members for foreign files with odd or very long names and for links that loop, and move them out. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not fetch file list: ERROR:  could not stat file "old": Too many levels of symbolic links'
   - id: pg_rewind_cancelled
     signs: ['pg_rewind: … canceling statement due to | pg_rewind: … terminating connection due to … timeout']
     breaks: replication
     says: The source cancelled pg_rewind's query or session.
-    advice: Set statement_timeout, transaction_timeout and idle_session_timeout to 0 for that role on the leader, and exempt it from jobs that cancel long queries. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Set statement_timeout, transaction_timeout and idle_session_timeout to 0 for that role on the leader, and exempt it from jobs that cancel long queries. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not fetch file list: ERROR:  canceling statement due to statement timeout'
   - id: pg_rewind_through_pooler
     signs: ['pg_rewind: … prepared statement " | pg_rewind: … unsupported startup parameter']
     breaks: replication
     says: pg_rewind seems to reach the leader through a connection pooler.
-    advice: Set the leader's postgresql.connect_address to PostgreSQL's own port. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Set the leader's postgresql.connect_address to PostgreSQL's own port. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not prepare statement to fetch file contents: ERROR:  prepared statement "fetch_chunks_stmt" already exists'
   - id: pg_rewind_source_read_only
     signs: ['pg_rewind: … in a read-only transaction | pg_rewind: … recovery is in progress | pg_rewind: … during recovery']
     breaks: replication
     says: pg_rewind's source is a standby or read-only, which it cannot work with here.
-    advice: Check with `patronictl list` that the source is the primary, and that default_transaction_read_only is off for pg_rewind's user. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Check with `patronictl list` that the source is the primary, and that default_transaction_read_only is off for pg_rewind's user. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: error running query (SELECT pg_current_wal_insert_lsn()) on source server: ERROR:  recovery is in progress'
   - id: pg_rewind_source_changed
     signs: ['pg_rewind: … source system was modified while | pg_rewind: … source system was in unexpected state | pg_rewind: … changed concurrently | pg_rewind: … unexpected EOF while reading file']
     breaks: replication
     says: The source was started, shut down or changed while pg_rewind copied from it.
-    advice: 'Check with `patronictl list` that the leader runs steadily. Do not start this member on the half-copied directory: it needs new data (`failscope explain reinit_member`).'
+    advice: 'Check with `patronictl list` that the leader runs steadily. Do not start this member on the half-copied directory: it needs {new_data}.'
     example: 'pg_rewind: error: source system was in unexpected state at end of rewind'
   - id: pg_rewind_source_lost
     messages: [pg_rewind_error]
@@ -264,13 +264,13 @@ troubles:
     rank: symptom
     breaks: replication
     says: pg_rewind lost its connection to the source.
-    advice: Look in the leader's PostgreSQL log for a shutdown or crash at that time, or else at the network in between. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Look in the leader's PostgreSQL log for a shutdown or crash at that time, or else at the network in between. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: unexpected result while fetching remote files: server closed the connection unexpectedly'
   - id: pg_rewind_odd_answer
     signs: ['pg_rewind: … unexpected result set | pg_rewind: … unexpected data types | pg_rewind: … unexpected result format | pg_rewind: … unexpected null values | pg_rewind: … unexpected result length | pg_rewind: … data chunks | pg_rewind: … received data for file | pg_rewind: … received data at offset | pg_rewind: … received more than requested | pg_rewind: … unrecognized result | pg_rewind: … single row mode | pg_rewind: … duplicate source file']
     breaks: replication
     says: The source's answer is not what pg_rewind asked for.
-    advice: Check that connect_address leads straight to PostgreSQL, not to a pooler, and that both members have the latest minor release. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Check that connect_address leads straight to PostgreSQL, not to a pooler, and that both members have the latest minor release. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: unexpected number of data chunks received'
 
   # pg_rewind: files in the data directory
@@ -284,49 +284,49 @@ troubles:
     signs: ['pg_rewind: … lost+found']
     breaks: replication
     says: pg_rewind stumbles over lost+found, because the data directory, pg_wal or a tablespace is the top of a volume.
-    advice: Keep the data in a folder inside the volume on all members; for now, move lost+found away or give it to PostgreSQL's user. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Keep the data in a folder inside the volume on all members; for now, move lost+found away or give it to PostgreSQL's user. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not open directory "/data/lost+found": Permission denied'
   - id: pg_rewind_file_protected
     signs: ['pg_rewind: … could not … ": Permission denied | pg_rewind: … could not … ": Operation not permitted | pg_rewind: … for truncation: Permission denied | pg_rewind: … for reading: Permission denied']
     breaks: replication
     says: pg_rewind may not read or replace a file of this member, typically a read-only key or one that root owns.
-    advice: Make the file writable for PostgreSQL's user, or keep such files outside the data directory on all members. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Make the file writable for PostgreSQL's user, or keep such files outside the data directory on all members. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not open target file "/data/server.key": Permission denied'
   - id: pg_rewind_mount_inside
     signs: ['pg_rewind: … Read-only file system | pg_rewind: … Device or resource busy']
     breaks: replication
     says: pg_rewind cannot change a path that is read-only or a mount point.
-    advice: 'Check it with `findmnt -T PATH`: mount secrets and config files outside the data directory, and see `dmesg -T` if the whole volume is read-only. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Check it with `findmnt -T PATH`: mount secrets and config files outside the data directory, and see `dmesg -T` if the whole volume is read-only. If pg_rewind had begun to copy, this member needs {new_data}.'
     example: 'pg_rewind: error: could not open target file "/data/server.crt": Read-only file system'
   - id: pg_rewind_leftover
     signs: ['pg_rewind: … Directory not empty | pg_rewind: … File exists | pg_rewind: … Is a directory | pg_rewind: … Not a directory']
     breaks: replication
     says: 'Something that pg_rewind did not list is in its way: a socket, a pipe, or a file that appeared meanwhile.'
-    advice: Look at the path with `ls -la`, and keep other programs' files and sockets out of the data directory. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Look at the path with `ls -la`, and keep other programs' files and sockets out of the data directory. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not remove directory "/data/run": Directory not empty'
   - id: pg_rewind_no_space
     signs: ['pg_rewind: … No space left on device | pg_rewind: … Disk quota exceeded']
     breaks: replication
     says: This member's volume filled up during pg_rewind, which also copies the leader's WAL and logs.
-    advice: Enlarge the volume, and keep logs and dumps outside the leader's data directory. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Enlarge the volume, and keep logs and dumps outside the leader's data directory. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not write file "/data/pg_wal/000000020000000000000009": No space left on device'
   - id: pg_rewind_tablespace
     signs: ['pg_rewind: … pg_tblspc/ … No such file | pg_rewind: … could not create symbolic link']
     breaks: replication
     says: pg_rewind cannot reach or link a tablespace on this member.
-    advice: Compare `ls -l pg_tblspc` on both members, and mount or create each location here for PostgreSQL's user. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Compare `ls -l pg_tblspc` on both members, and mount or create each location here for PostgreSQL's user. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not create directory "/data/pg_tblspc/16400/PG_18_202506291": No such file or directory'
   - id: pg_rewind_file_vanished
     signs: ['pg_rewind: … could not open target file … No such file | pg_rewind: … could not remove … No such file | pg_rewind: … for truncation: No such file | pg_rewind: … could not open directory … No such file']
     breaks: replication
     says: A path in this member's data directory vanished under pg_rewind, or is a link that leads nowhere.
-    advice: Look for broken links with `find DATADIR -xtype l`, and for a log rotation or cleanup job that works there. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Look for broken links with `find DATADIR -xtype l`, and for a log rotation or cleanup job that works there. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not remove file "/data/log/old.log": No such file or directory'
   - id: pg_rewind_internal
     signs: ['pg_rewind: … undefined file type | pg_rewind: … unknown file type | pg_rewind: … invalid action (CREATE) | pg_rewind: … could not decide what to do | pg_rewind: … no action decided | pg_rewind: … backup label buffer too small']
     breaks: replication
     says: pg_rewind reached a state that its code does not expect.
-    advice: Install the latest minor release, and report the line to pgsql-bugs with `ls -ld` of the path on both members. If pg_rewind had begun to copy, this member needs new data (`failscope explain reinit_member`).
+    advice: Install the latest minor release, and report the line to pgsql-bugs with `ls -ld` of the path on both members. If pg_rewind had begun to copy, this member needs {new_data}.
     example: 'pg_rewind: error: could not decide what to do with file "base/5/16403"'
   - id: pg_rewind_options
     signs: ['pg_rewind: … unrecognized option | pg_rewind: … invalid option | pg_rewind: … requires an argument | pg_rewind: … allow an argument | pg_rewind: … too many command-line | pg_rewind: … sync method | pg_rewind: … invalid value … for option | pg_rewind: … must be in range | pg_rewind: … no source specified | pg_rewind: … only one of --source | pg_rewind: … no target data directory | pg_rewind: … no source server information']
@@ -364,7 +364,7 @@ troubles:
     signs: ['pg_basebackup: … has already been removed | pg_basebackup: … could not find WAL file | pg_basebackup: … could not find any WAL files | pg_basebackup: … can no longer access replication slot']
     breaks: replication
     says: The source removed WAL that the copy needs before it was fetched.
-    advice: Raise wal_keep_size and max_slot_wal_keep_size on the source for the time of the copy, and let pg_basebackup stream WAL through a slot (`-X stream`, without no-slot).
+    advice: Raise wal_keep_size and max_slot_wal_keep_size on the source for the time of the copy, and let pg_basebackup stream WAL through a slot (`-X stream`, without no-slot). Under Patroni, use `patronictl edit-config`.
     example: 'pg_basebackup: error: unexpected termination of replication stream: ERROR:  requested WAL segment 000000010000000000000003 has already been removed'
   - id: pg_basebackup_checksums
     signs: ['pg_basebackup: … checksum error occurred | pg_basebackup: … checksum verification fail']
@@ -550,7 +550,7 @@ troubles:
     signs: ['pg_ctl: … control file appears to be corrupt']
     breaks: server
     says: pg_control is damaged, or of another version than pg_ctl.
-    advice: 'Run `pg_controldata` of the version in PG_VERSION, and check postgresql.bin_dir. If that finds damage too, keep a copy of the directory and check the disk: this member needs new data (`failscope explain reinit_member`), as another member''s pg_control does not fit.'
+    advice: 'Run `pg_controldata` of the version in PG_VERSION, and check postgresql.bin_dir. If that finds damage too, keep a copy of the directory and check the disk: this member needs {new_data}, as another member''s pg_control does not fit.'
     example: 'pg_ctl: control file appears to be corrupt'
   - id: pg_ctl_no_old_options
     signs: ['pg_ctl: … postmaster.opts']
@@ -665,7 +665,7 @@ troubles:
     signs: ['pg_controldata: … could not open file … No such file']
     rank: symptom
     says: 'There is no pg_control: the directory is the wrong one, is empty, or holds an unfinished copy.'
-    advice: 'Wait if a base backup still runs: it writes that file last. Otherwise check postgresql.data_dir and its mount; after a copy that broke off, this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Wait if a base backup still runs: it writes that file last. Otherwise check postgresql.data_dir and its mount; after a copy that broke off, this member needs {new_data}.'
     example: 'pg_controldata: error: could not open file "/data/global/pg_control" for reading: No such file or directory'
   - id: pg_controldata_forbidden
     signs: ['pg_controldata: … Permission denied']
@@ -676,7 +676,7 @@ troubles:
     signs: ['pg_controldata: … calculated CRC checksum does not match | pg_controldata: … invalid WAL segment size | pg_controldata: … could not read file … ": read | Calculated CRC checksum does not match value stored in file']
     breaks: server
     says: pg_control is damaged, or of another version than pg_controldata.
-    advice: 'Run `pg_controldata` of the version in PG_VERSION, and check postgresql.bin_dir. If that finds damage too, keep a copy of the directory and check the disk: this member needs new data (`failscope explain reinit_member`), as another member''s pg_control does not fit.'
+    advice: 'Run `pg_controldata` of the version in PG_VERSION, and check postgresql.bin_dir. If that finds damage too, keep a copy of the directory and check the disk: this member needs {new_data}, as another member''s pg_control does not fit.'
     example: 'pg_controldata: error: could not read file "/data/global/pg_control": read 0 of 296'
   - id: pg_controldata_byte_order
     signs: ['possible byte ordering mismatch']

@@ -6,7 +6,7 @@ troubles:
     signs: ['^required WAL directory']
     breaks: server
     says: pg_wal or one of its subdirectories is missing or is no directory, so PostgreSQL does not start.
-    advice: 'Run `ls -ld PGDATA/pg_wal PGDATA/pg_wal/*/`, then mount the WAL volume or mend the link. An empty directory does not help: if the WAL files are lost, this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Run `ls -ld PGDATA/pg_wal PGDATA/pg_wal/*/`, then mount the WAL volume or mend the link. An empty directory does not help: if the WAL files are lost, this member needs {new_data}.'
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  required WAL directory "pg_wal" does not exist'
   - id: wal_size_below_segments
     signs: ['^"min_wal_size" must be at least twice | ^"max_wal_size" must be at least twice | ^min_wal_size must be at least twice | ^max_wal_size must be at least twice']
@@ -18,13 +18,13 @@ troubles:
     signs: ['^control file contains invalid | ^invalid WAL segment size in control file | ^WAL segment size must be a power of two … control file | ^invalid next transaction ID | ^invalid redo in checkpoint record | ^invalid redo record in shutdown checkpoint | ^unexpected record type found at redo point | ^invalid checkpoint location']
     breaks: server
     says: pg_control or the checkpoint it points to holds impossible values, so recovery cannot begin.
-    advice: Keep a copy of the data directory, and check with `pg_controldata` that pg_control and pg_wal come from the same copy of the cluster. If they do, this member needs new data (`failscope explain reinit_member`).
+    advice: Keep a copy of the data directory, and check with `pg_controldata` that pg_control and pg_wal come from the same copy of the cluster. If they do, this member needs {new_data}.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  control file contains invalid checkpoint location'
   - id: replayed_wal_is_minimal
     signs: ['^WAL was generated with "wal_level=minimal"']
     breaks: server
     says: The primary ran with wal_level minimal for a time, and recovery cannot pass that part of the WAL.
-    advice: Set `wal_level` to replica or logical on the primary and take a new base backup. This member needs data copied after that change.
+    advice: Set `wal_level` to replica on the primary if it is still minimal (a restart), and take a new base backup. After that change, this member needs {new_data}.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  WAL was generated with "wal_level=minimal", cannot continue recovering'
   - id: restore_command_required
     signs: ['^must specify … restore_command … when standby mode is not enabled']
@@ -52,7 +52,7 @@ troubles:
     signs: ['^online backup was canceled, recovery cannot continue']
     breaks: server
     says: The source server shut down while this backup was taken, so the copy can never become consistent.
-    advice: 'Pick a backup that completed, or take a new one with `pg_basebackup`: this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Pick a backup that completed, or take a new one with `pg_basebackup`: this member needs {new_data}.'
     example: '2025-08-10 21:57:43.740 UTC [77] PANIC:  online backup was canceled, recovery cannot continue'
   - id: tablespace_not_a_link
     signs: ['^unexpected directory entry … found in']
@@ -68,7 +68,7 @@ troubles:
   - id: resource_manager_not_loaded
     signs: ['^resource manager with ID … not registered']
     says: The WAL holds records of an extension that is not loaded here, so it cannot be replayed or decoded.
-    advice: Install the extension that wrote them and list it in `shared_preload_libraries` on every member. `pg_get_wal_resource_managers()` on the primary names it.
+    advice: Install the extension that wrote them and add it to the present entries of `shared_preload_libraries` on every member, which takes a restart. `pg_get_wal_resource_managers()` on the primary names it.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  resource manager with ID 129 not registered'
 
   # Replay
@@ -93,19 +93,19 @@ troubles:
     rank: symptom
     breaks: data
     says: A page does not hold what a change or a WAL record expects, which points to lost writes or an inconsistent copy.
-    advice: Keep a copy of the data directory, look for storage errors in `dmesg`, and check that `fsync` and `full_page_writes` are on. If replay fails at the same record each time, this member needs new data (`failscope explain reinit_member`).
+    advice: Keep a copy of the data directory, look for storage errors in `dmesg`, and check that `fsync` and `full_page_writes` are on. If replay fails at the same record each time, this member needs {new_data}.
     example: '2025-08-10 21:57:43.740 UTC [77] PANIC:  invalid max offset number'
   - id: replay_page_absent
     signs: ['^page … of relation … is uninitialized | ^page … of relation base/ … does not exist | ^page … of relation global/ … does not exist | ^page … of relation pg_tblspc/ … does not exist | ^WAL contains references to invalid pages']
     rank: symptom
     says: WAL refers to a page that is missing or empty in this member's files.
-    advice: Check that all tablespaces are mounted and the latest minor release is installed; otherwise this member needs new data (`failscope explain reinit_member`). `ignore_invalid_pages` only hides the loss.
+    advice: Check that all tablespaces are mounted and the latest minor release is installed; otherwise this member needs {new_data}. `ignore_invalid_pages` only hides the loss.
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  page 1234 of relation base/16384/16402 is uninitialized'
   - id: page_newer_than_wal
     signs: ['^request to flush past end of generated WAL | ^xlog min recovery request | ^xlog write request … is past end of log | ^cannot read past end of generated WAL']
     rank: symptom
     says: Something asked for a position beyond the end of the WAL, usually a data page that is damaged or newer than the WAL.
-    advice: 'Find out whether WAL was reset or the files were copied without their backup_label. If so, keep a copy and save what you can with `pg_dump`: this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Find out whether WAL was reset or the files were copied without their backup_label. If so, keep a copy and save what you can with `pg_dump`: this member needs {new_data}.'
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  xlog min recovery request 2/A5000028 is past current point 0/5000110'
   - id: timeline_outside_history
     signs: ['^requested timeline … is not in this server''s history | ^timeline history was not contiguous | ^unexpected timeline ID … in WAL segment | ^unexpected timeline ID … in log segment | ^unexpected timeline ID … before reaching minimum recovery point']
@@ -123,7 +123,7 @@ troubles:
     signs: ['^too many KnownAssignedXids | ^out-of-order XID insertion in KnownAssignedXids | ^KnownAssignedXids is not empty | ^RecoveryLockHash contains entry | ^RecoveryLockLists contains entry | ^expected to see an XLOG_MULTIXACT_ZERO_OFF_PAGE']
     rank: symptom
     says: The standby's bookkeeping of the primary's transactions overflowed or does not fit the WAL.
-    advice: Install the latest minor release, standbys first. For "too many", a higher `max_connections` on this standby enlarges the table.
+    advice: Install the latest minor release, standbys first. For "too many", a higher `max_connections` enlarges the table after a restart. Under Patroni, use `patronictl edit-config`.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  too many KnownAssignedXids'
   - id: promotion_wait_expired
     signs: ['^server did not promote within']
@@ -142,13 +142,13 @@ troubles:
   - id: prepared_transactions_full
     signs: ['^maximum number of prepared transactions reached']
     says: No further transaction can be prepared.
-    advice: Have the transaction manager resolve the old entries of `pg_prepared_xacts`, or raise `max_prepared_transactions`, which takes a restart, standbys first.
+    advice: Have the transaction manager resolve the old entries of `pg_prepared_xacts`, or raise `max_prepared_transactions`, which takes a restart, standbys first. Under Patroni, use `patronictl edit-config`.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  maximum number of prepared transactions reached'
   - id: two_phase_state_damaged
     signs: ['^corrupted two-phase state | ^could not read two-phase state from WAL | ^expected two-phase state data is not present | ^incorrect size of file "pg_twophase | ^incorrect alignment of CRC offset | ^invalid size stored in file | ^invalid magic number stored in file']
     breaks: data
     says: The saved state of a prepared transaction is unreadable, so it can be neither finished nor recovered.
-    advice: Keep a copy of pg_twophase and pg_wal, and look the transaction up in `pg_prepared_xacts` on another member. If this member no longer starts, it needs new data (`failscope explain reinit_member`).
+    advice: Keep a copy of pg_twophase and pg_wal, and look the transaction up in `pg_prepared_xacts` on another member. If this member no longer starts, it needs {new_data}.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  corrupted two-phase state file for transaction 7421'
   - id: two_phase_state_unexpected
     signs: ['^removing future two-phase state | ^could not recover two-phase state file']
@@ -160,7 +160,7 @@ troubles:
     signs: ['^MultiXactId … does no longer exist | ^MultiXact … has invalid next offset | ^new multixact has more than one updating member | ^pg_subtrans contains invalid entry | ^no pg_subtrans entry for subcommitted']
     breaks: data
     says: Rows refer to transaction state that is gone or damaged.
-    advice: Keep a copy of the data directory, install the latest minor release and find the rows with `pg_amcheck`. Look for intact versions on another member or in a backup.
+    advice: Keep a copy of the data directory, install the latest minor release and find the rows with `pg_amcheck DATABASE`. Look for intact versions on another member or in a backup.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  MultiXactId 4211 does no longer exist -- apparent wraparound'
   - id: commit_failed_halfway
     signs: ['^cannot abort transaction … it was already committed']
@@ -230,7 +230,7 @@ troubles:
   - id: backup_wal_gone
     signs: ['^could not find any WAL files | ^could not find WAL file " | ^unexpected WAL file size']
     says: WAL that a base backup must include was gone or incomplete at its end.
-    advice: Repeat the backup with `pg_basebackup --wal-method=stream`, or raise `wal_keep_size` to cover the time that it takes.
+    advice: Repeat the backup with `pg_basebackup --wal-method=stream`, or raise `wal_keep_size` to cover the time that it takes. Under Patroni, use `patronictl edit-config`.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  could not find WAL file "000000010000000000000007"'
   - id: backup_found_bad_checksums
     signs: ['^checksum verification failed in file | ^checksum verification failure during base backup | total checksum verification failure | ^file " … has a total of … checksum verification failure | ^further checksum verification failures']
@@ -242,7 +242,7 @@ troubles:
     signs: ['^could not verify checksum in file']
     rank: symptom
     says: A backup read only part of a page and stopped verifying that file.
-    advice: Check with `ls -l` that the file's size is a multiple of 8192. If it stays uneven, test its table with `pg_amcheck`.
+    advice: Check with `ls -l` that the file's size is a multiple of 8192. If it stays uneven, test its table with `pg_amcheck DATABASE`.
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  could not verify checksum in file "./base/16384/16402", block 7: read buffer size 4096 and page size 8192 differ'
   - id: backup_name_too_long
     signs: ['^file name too long for tar format | ^symbolic link target too long for tar format | ^symbolic link " … target is too long']
@@ -294,7 +294,7 @@ troubles:
   - id: slots_turned_off
     signs: ['^replication slots can only be used if | ^WAL level not sufficient for making an online backup']
     says: The server's settings rule out replication slots or online backups.
-    advice: Set `wal_level` to replica or logical and `max_replication_slots` above the number of standbys and consumers; both take a restart.
+    advice: 'Raise what the line names: `wal_level` to replica, or `max_replication_slots` above the number of standbys and consumers; both take a restart. Under Patroni, use `patronictl edit-config`.'
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  replication slots can only be used if "max_replication_slots" > 0'
   - id: slot_file_unreadable
     signs: ['^checksum mismatch for replication slot file | ^replication slot file … has unsupported version']
@@ -341,7 +341,7 @@ troubles:
   - id: slot_sync_setting_missing
     signs: ['^replication slot synchronization requires | ^slot synchronization requires']
     says: Logical slots are not copied to this standby because a setting is missing.
-    advice: 'Set what the line names: synchronization needs `wal_level` logical, `hot_standby_feedback` on, a `primary_slot_name`, and a dbname in `primary_conninfo`.'
+    advice: 'Set what the line names: synchronization needs `wal_level` logical (a restart), `hot_standby_feedback` on, a `primary_slot_name`, and a dbname in `primary_conninfo`. Under Patroni, use `patronictl edit-config`.'
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  replication slot synchronization requires "hot_standby_feedback" to be enabled'
   - id: slot_sync_primary_slot_absent
     signs: ['^replication slot … specified by … does not exist on primary server']
@@ -402,7 +402,7 @@ troubles:
   - id: output_plugin_not_listed
     signs: ['^library … may not be used as an output plugin']
     says: A slot's output plugin is not on the list of trusted ones, so its consumer receives nothing.
-    advice: Add the plugin to `output_plugin_libraries` with `patronictl edit-config`, if every role with REPLICATION may use it.
+    advice: Add the plugin to the present entries of `output_plugin_libraries` with `patronictl edit-config`, if every role with REPLICATION may use it.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  library "wal2json" may not be used as an output plugin'
   - id: output_plugin_unfit
     signs: ['^output plugins have to | ^logical streaming … requires a … callback | ^logical replication at prepare time requires | ^output plugin used XID | ^streaming requested, but not supported | ^two-phase commit requested, but not supported | ^client sent proto_version= | ^requested proto_version= | ^unrecognized pgoutput option']
@@ -452,7 +452,7 @@ troubles:
   - id: subscription_workers_full
     signs: ['^out of logical replication worker slots']
     says: A subscription or a table's first copy cannot start for lack of workers.
-    advice: Raise `max_logical_replication_workers`, and `max_worker_processes` with it; both take a restart, standbys first.
+    advice: Raise `max_logical_replication_workers`, and `max_worker_processes` with it; both take a restart, standbys first. Under Patroni, use `patronictl edit-config`.
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  out of logical replication worker slots'
   - id: origins_exceed_setting
     signs: ['^could not find free replication state, increase']
@@ -463,7 +463,7 @@ troubles:
   - id: origins_full
     signs: ['^could not find free replication state slot | ^cannot start logical replication workers when | ^cannot query or manipulate replication origin when']
     says: There is no room to track the progress of another subscription.
-    advice: Raise `max_active_replication_origins` (before PostgreSQL 18, `max_replication_slots`) above the number of subscriptions plus table copies on all members; it takes a restart.
+    advice: Raise `max_active_replication_origins` (before PostgreSQL 18, `max_replication_slots`) above the number of subscriptions plus table copies on all members; it takes a restart. Under Patroni, use `patronictl edit-config`.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  could not find free replication state slot for replication origin with ID 11'
   - id: origin_unavailable
     signs: ['^replication origin with … is already active for PID | ^could not drop replication origin with | ^could not find replication state slot for | ^could not find free replication origin']

@@ -6,11 +6,11 @@ troubles:
     messages: [timeline_not_child, timeline_not_child_detail, timeline_min_recovery, forked_before_recovery_point, start_not_in_history,
       timeline_not_child_quoted, timeline_min_recovery_quoted, forked_before_recovery_point_quoted, start_not_in_history_quoted]
     breaks: replication
-    advice: 'Keep a copy of this member''s data if its last writes matter, and compare the newest .history file in pg_wal with the leader''s: a stray one from the archive misleads. If they agree, the member needs pg_rewind (use_pg_rewind) or new data (`failscope explain reinit_member`).'
+    advice: 'Keep a copy of this member''s data if its last writes matter, and compare the newest .history file in pg_wal with the leader''s: a stray one from the archive misleads. If they agree, the member needs pg_rewind (use_pg_rewind) or {new_data}.'
   - id: not_child_of_db_timeline
     messages: [not_child_of_db_timeline]
     breaks: replication
-    advice: 'Compare the .history files in pg_wal with `patronictl history`: two servers were promoted separately, or share an archive. Keep a copy of this member''s data; if the leader''s branch is the right one, it needs pg_rewind or new data (`failscope explain reinit_member`).'
+    advice: 'Compare the .history files in pg_wal with `patronictl history`: two servers were promoted separately, or share an archive. Keep a copy of this member''s data; if the leader''s branch is the right one, it needs pg_rewind or {new_data}.'
   - id: highest_timeline_behind
     messages: [highest_timeline_behind]
     breaks: replication
@@ -18,11 +18,11 @@ troubles:
   - id: timelines_mixed
     messages: [out_of_sequence_timeline, wal_belongs_timeline, wal_belongs_timeline_quoted]
     breaks: replication
-    advice: Compare the .history files in pg_wal and the archive with the leader's, and make sure that no other cluster writes to that archive. If this member has replayed WAL of an abandoned timeline, it needs new data (`failscope explain reinit_member`).
+    advice: Compare the .history files in pg_wal and the archive with the leader's, and make sure that no other cluster writes to that archive. If this member has replayed WAL of an abandoned timeline, it needs {new_data}.
   - id: unexpected_timeline
     messages: [unexpected_timeline]
     breaks: server
-    advice: 'Compare the .history files in pg_wal and the archive with the leader''s: two servers may have used the same timeline number. Keep a copy of the data; without WAL of a single history this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Compare the .history files in pg_wal and the archive with the leader''s: two servers may have used the same timeline number. Keep a copy of the data; without WAL of a single history this member needs {new_data}.'
   - id: recovery_target_timeline_missing
     messages: [recovery_target_timeline_missing]
     breaks: server
@@ -57,7 +57,7 @@ troubles:
     messages: [start_slot_missing, start_slot_lost]
     signs: ['ERROR … could not start WAL streaming']
     says: A subscription cannot go on because its slot on the publisher is missing or invalid.
-    advice: Check that the subscription connects to the publisher's leader. A new slot skips the changes in between, so the tables must be synchronised again; list it under `slots` with `patronictl edit-config` so that it survives failovers.
+    advice: Check that the subscription connects to the publisher's leader. A new slot skips the changes in between, so the tables must be synchronised again; add it to {slots} with `patronictl edit-config` so that it survives failovers.
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not start WAL streaming: ERROR:  replication slot "orders" does not exist'
   - id: subscriber_cut_off
     messages: [stream_closed, stream_timed_out, stream_broken, could_not_send_wal_stream, could_not_start_streaming, start_slot_active, stream_wal_removed]
@@ -77,7 +77,7 @@ troubles:
   - id: upstream_removed_wal
     messages: [stream_wal_removed, stream_wal_removed_quoted, start_wal_removed]
     breaks: replication
-    advice: Set restore_command if an archive has that segment, or copy it and the later ones from another member; otherwise this member needs new data (`failscope explain reinit_member`). For the future, turn on use_slots or raise wal_keep_size and max_slot_wal_keep_size.
+    advice: Set restore_command if an archive has that segment, or copy it and the later ones from another member; otherwise this member needs {new_data}. For the future, turn on use_slots or raise wal_keep_size and max_slot_wal_keep_size.
   - id: upstream_hung_up
     messages: [stream_closed, could_not_send_wal_stream]
     rank: symptom
@@ -136,7 +136,7 @@ troubles:
     signs: ['no pg_hba.conf entry | pg_hba.conf rejects']
     breaks: replication
     says: The upstream's pg_hba.conf does not admit this standby.
-    advice: Add `host replication USER ADDRESS/32 scram-sha-256` above any reject rule in postgresql.pg_hba on all members, and reload. The database `all` does not cover replication, and hostssl needs TLS.
+    advice: Add `host replication USER ADDRESS/32 scram-sha-256` above any reject rule in {pg_hba} on all members, and reload. The database `all` does not cover replication, and hostssl needs TLS.
     example: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not connect to the primary server: connection to server at "10.0.0.1", port 5432 failed: FATAL:  no pg_hba.conf entry for replication connection from host "10.0.0.2", user "replicator", no encryption'
   - id: standby_sends_no_password
     messages: [connect_not_allowed]
@@ -194,7 +194,7 @@ troubles:
     messages: [start_slot_missing]
     rank: symptom
     breaks: replication
-    advice: Wait one loop of the upstream's Patroni, which creates the slot if use_slots is on. If it stays missing, check max_replication_slots and primary_slot_name; a standby cluster's slot must be listed under `slots` in the source cluster.
+    advice: Wait one loop of the upstream's Patroni, which creates the slot if use_slots is on. If it stays missing, check max_replication_slots and primary_slot_name; a standby cluster's physical slot must be listed under `slots` in the source cluster.
   - id: slot_held_by_other
     messages: [start_slot_active, slot_active]
     rank: symptom
@@ -202,7 +202,7 @@ troubles:
   - id: start_slot_lost
     messages: [start_slot_lost]
     breaks: replication
-    advice: Let this member fetch the missing WAL through restore_command; otherwise it needs new data (`failscope explain reinit_member`). Either way its slot has to be made anew; invalidation_reason in the upstream's pg_replication_slots shows which limit to raise.
+    advice: Let this member fetch the missing WAL through restore_command; otherwise it needs {new_data}. Either way its slot has to be made anew; the upstream's log line about invalidating it shows which limit to raise.
   - id: upstream_lacks_history
     messages: [upstream_lacks_history]
     breaks: replication
@@ -235,7 +235,7 @@ troubles:
   - id: slot_not_exist
     messages: [slot_not_exist]
     rank: symptom
-    advice: 'Check pg_replication_slots after Patroni''s next loop: it creates the members'' slots if use_slots is on. List any other slot under `slots` with `patronictl edit-config`, or it is dropped or lost in a failover.'
+    advice: 'Check pg_replication_slots after Patroni''s next loop: it creates the members'' slots if use_slots is on. Add any other slot to {slots} with `patronictl edit-config`, or it is dropped or lost in a failover.'
   - id: slots_all_used
     messages: [slots_all_used]
     advice: Raise max_replication_slots with `patronictl edit-config`, which needs a restart, or drop an inactive slot in pg_replication_slots if its consumer is gone for good.
@@ -372,17 +372,17 @@ troubles:
     messages: [no_hba]
     signs: ['replication connection']
     says: pg_hba.conf does not admit a standby or a backup tool.
-    advice: Add `host replication USER ADDRESS/32 scram-sha-256` above any reject rule in postgresql.pg_hba and reload, if the host is yours. Patroni needs such a rule for localhost too; the database `all` does not cover replication.
+    advice: Add `host replication USER ADDRESS/32 scram-sha-256` above any reject rule in {pg_hba} and reload, if the host is yours. Patroni needs such a rule for localhost too; the database `all` does not cover replication.
     example: '2025-08-10 21:57:58.721 UTC [33] FATAL:  no pg_hba.conf entry for replication connection from host "10.0.0.2", user "replicator", no encryption'
   - id: hba_reject_rule
     messages: [no_hba]
     signs: ['pg_hba.conf rejects']
     says: A reject rule in pg_hba.conf matches this client.
-    advice: Find the rule in pg_hba_file_rules. If it is hostnossl, connect with sslmode=require; otherwise put a rule for this client above it in postgresql.pg_hba, if the client is wanted.
+    advice: Find the rule in pg_hba_file_rules. If it is hostnossl, connect with sslmode=require; otherwise put a rule for this client above it in {pg_hba}, if the client is wanted.
     example: '2025-08-10 21:57:58.721 UTC [33] FATAL:  pg_hba.conf rejects connection for host "10.0.0.7", user "app", database "shop", no encryption'
   - id: no_hba
     messages: [no_hba]
-    advice: Add a rule for that address, user and database to Patroni's postgresql.pg_hba (or to pg_hba.conf if there is no such section) and reload, if the client is wanted. A hostssl rule matches only clients that use TLS.
+    advice: Add a rule for that address, user and database to {pg_hba} and reload, if the client is wanted. A hostssl rule matches only clients that use TLS.
   - id: login_password_expired
     messages: [password_failed]
     signs: ['has an expired password']
@@ -640,7 +640,7 @@ troubles:
     messages: [io_error]
     signs: ['Stale file handle | Transport endpoint is not connected']
     says: A network or FUSE volume of PostgreSQL has lost its server.
-    advice: Bring back the storage server or its driver, and mount the volume again while PostgreSQL is down. Copy no data from this member until `pg_amcheck` finds it sound.
+    advice: Bring back the storage server or its driver, and mount the volume again while PostgreSQL is down. Copy no data from this member until `pg_amcheck DATABASE` finds it sound.
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not open file "base/5/16403": Stale file handle'
   - id: io_error
     messages: [io_error, io_error_detail]
@@ -648,11 +648,11 @@ troubles:
   - id: wal_record_damaged
     messages: [wal_record_damaged]
     breaks: data
-    advice: Check the segment with `pg_waldump` and the disk with `dmesg -T`. Keep the damaged file and put a sound copy from the archive or another member in its place; without one, whoever reads this WAL needs new data (`failscope explain reinit_member`).
+    advice: Check the segment with `pg_waldump` and the disk with `dmesg -T`. Keep the damaged file and put a sound copy from the archive or another member in its place; without one, a standby that reads this WAL needs new data (`failscope explain reinit_member`).
   - id: wal_record_unreadable
     messages: [incorrect_record_checksum, incorrect_prev_link]
     rank: symptom
-    advice: 'Ignore it if streaming or "redo done" follows. If it repeats at one position, compare that segment with the leader''s and the archive''s using `pg_waldump`: this member needs a sound copy of it, or else new data (`failscope explain reinit_member`).'
+    advice: 'Ignore it if streaming or "redo done" follows. If it repeats at one position, compare that segment with the leader''s and the archive''s using `pg_waldump`: this member needs a sound copy of it, or else {new_data}.'
   - id: wal_unreadable
     messages: [wal_unreadable]
     rank: symptom
@@ -666,7 +666,7 @@ troubles:
     signs: ['read only … of 8192 bytes']
     breaks: data
     says: A file of a table or index is shorter than what refers to it.
-    advice: 'Keep a copy of the data, check the disk, and name the relation with `pg_filenode_relation`. Check it and its indexes with `pg_amcheck`: `REINDEX` mends an index, while lost rows need a sound member or a backup.'
+    advice: 'Keep a copy of the data, check the disk, and name the relation with `pg_filenode_relation`. Check it and its indexes with `pg_amcheck DATABASE`: `REINDEX` mends an index, while lost rows need a sound member or a backup.'
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not read block 7 in file "base/5/16403": read only 0 of 8192 bytes'
   - id: block_unreadable
     messages: [block_unreadable]
@@ -676,21 +676,21 @@ troubles:
     signs: ['^invalid memory alloc request size']
     rank: symptom
     says: 'PostgreSQL was asked for 1 GB or more in one piece: a value is too large, or a stored length is damaged.'
-    advice: Check whether the statement builds a value near 1 GB, and split it if so. If merely reading ordinary rows fails, keep a copy of the data and check the table with `pg_amcheck`.
+    advice: Check whether the statement builds a value near 1 GB, and split it if so. If merely reading ordinary rows fails, keep a copy of the data and check the table with `pg_amcheck DATABASE`.
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  invalid memory alloc request size 1073741824'
   - id: toast_damaged
     messages: [catalog_damaged]
     signs: ['chunk number']
     breaks: data
     says: A part of a large value is missing or out of order in its TOAST table.
-    advice: Keep a copy of the data and run `REINDEX TABLE` on the named table in the schema pg_toast. If the error stays, find the rows with `pg_amcheck` and take them from a sound member or a backup.
+    advice: Keep a copy of the data and run `REINDEX TABLE` on the named table in the schema pg_toast. If the error stays, find the rows with `pg_amcheck DATABASE` and take them from a sound member or a backup.
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  missing chunk number 0 for toast value 16500 in pg_toast_16403'
   - id: transaction_status_unreadable
     messages: [catalog_damaged]
     signs: ['could not access status of transaction']
     rank: symptom
     says: PostgreSQL cannot read or write the file with a transaction's status; the file or a row may be damaged.
-    advice: 'Check the file that the DETAIL line names: its owner, size and volume. If it is missing or short, keep a copy of the data and run `pg_amcheck` here and on another member; a file of zeros in its place loses commits.'
+    advice: 'Check the file that the DETAIL line names: its owner, size and volume. If it is missing or short, keep a copy of the data and run `pg_amcheck DATABASE` here and on another member; a file of zeros in its place loses commits.'
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not access status of transaction 1337'
   - id: page_ahead_of_wal
     messages: [catalog_damaged]
@@ -702,7 +702,7 @@ troubles:
   - id: catalog_damaged
     messages: [catalog_damaged]
     breaks: data
-    advice: Keep a copy of the data, and run `pg_amcheck` here and on another member to see how far the damage goes. Take the affected rows from a sound member or a backup.
+    advice: Keep a copy of the data, and run `pg_amcheck DATABASE` here and on another member to see how far the damage goes. Take the affected rows from a sound member or a backup.
   - id: relation_map_unusable
     messages: [files_damaged]
     signs: ['relation mapping file']
@@ -715,19 +715,19 @@ troubles:
     signs: ['from before relfrozenxid']
     breaks: data
     says: VACUUM fails on a row that should have been frozen long ago, so the table ages towards wraparound.
-    advice: Install the latest minor release, keep a copy of the data, and find the rows with `pg_amcheck`. Reload the table from a dump, or have them repaired with pg_surgery.
+    advice: Install the latest minor release, keep a copy of the data, and find the rows with `pg_amcheck DATABASE`. Reload the table from a dump, or have them repaired with pg_surgery.
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  found xmin 742 from before relfrozenxid 9000'
   - id: index_page_damaged
     messages: [files_damaged]
     breaks: data
-    advice: Run `REINDEX INDEX NAME` on the primary, then check the other relations with `pg_amcheck` and the disk with `dmesg -T`.
+    advice: Run `REINDEX INDEX NAME` on the primary, then check the other relations with `pg_amcheck DATABASE` and the disk with `dmesg -T`.
   - id: collation_version
     messages: [collation_version]
-    advice: 'Give all members the same glibc and ICU version. Then run `REINDEX DATABASE` on the leader, and only after that `ALTER DATABASE NAME REFRESH COLLATION VERSION`: until then text indexes may give wrong results.'
+    advice: 'Give all members the same glibc and ICU version. Then run `REINDEX DATABASE CONCURRENTLY NAME` on the leader, and only after that `ALTER DATABASE NAME REFRESH COLLATION VERSION`: until then text indexes may give wrong results.'
   - id: control_file_damaged
     messages: [control_file_damaged, control_file_short]
     breaks: server
-    advice: 'Run `pg_controldata` of the version in PG_VERSION, and check postgresql.bin_dir. If that finds damage too, keep a copy of the directory and check the disk: this member needs new data (`failscope explain reinit_member`), as another member''s pg_control does not fit.'
+    advice: 'Run `pg_controldata` of the version in PG_VERSION, and check postgresql.bin_dir. If that finds damage too, keep a copy of the directory and check the disk: this member needs {new_data}, as another member''s pg_control does not fit.'
   - id: pid_file_unreadable
     messages: [control_file_missing]
     signs: ['postmaster.pid']
@@ -739,11 +739,11 @@ troubles:
     messages: [control_file_missing]
     rank: symptom
     breaks: server
-    advice: 'Check that the data volume is mounted and that PostgreSQL''s user owns the file. If it is really gone, as after an unfinished copy, keep what is left: this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Check that the data volume is mounted and that PostgreSQL''s user owns the file. If it is really gone, as after an unfinished copy, keep what is left: this member needs {new_data}.'
   - id: invalid_pages
     messages: [invalid_pages]
     breaks: server
-    advice: 'Keep a copy of the data, check the disk, and install the latest minor release; the WARNING lines before name the pages. This member needs new data from a sound leader or backup: ignore_invalid_pages only hides the damage.'
+    advice: 'Keep a copy of the data, check the disk, and install the latest minor release; the WARNING lines before name the pages. This member needs {new_data}: ignore_invalid_pages only hides the damage.'
   - id: origin_file_damaged
     messages: [replication_state_damaged]
     signs: ['replication checkpoint has wrong magic | replication slot checkpoint has wrong checksum']
@@ -760,7 +760,7 @@ troubles:
   - id: no_valid_checkpoint
     messages: [no_valid_checkpoint, invalid_checkpoint]
     breaks: server
-    advice: Keep a copy of the data, check that pg_wal is mounted, and fetch the WAL from the REDO file in `pg_controldata` onwards from the archive or another member. A restored backup needs its backup_label. Otherwise this member needs new data (`failscope explain reinit_member`).
+    advice: Keep a copy of the data, check that pg_wal is mounted, and fetch the WAL from the REDO file in `pg_controldata` onwards from the archive or another member. A restored backup needs its backup_label. Otherwise this member needs {new_data}.
   - id: no_required_checkpoint
     messages: [no_required_checkpoint]
     breaks: server
@@ -768,7 +768,7 @@ troubles:
   - id: backup_label_unusable
     messages: [backup_label_invalid, backup_label_mismatch]
     breaks: server
-    advice: Restore the file unchanged from the very backup that the data came from; do not start without it. If the copy or pg_rewind did not finish, this member needs new data (`failscope explain reinit_member`).
+    advice: Restore the file unchanged from the very backup that the data came from; do not start without it. If the copy or pg_rewind did not finish, this member needs {new_data}.
   - id: wal_ends_early
     messages: [wal_ends_early]
     breaks: server
@@ -803,7 +803,7 @@ troubles:
   - id: minimal_wal
     messages: [minimal_wal, hot_standby_wal_level]
     breaks: replication
-    advice: Set wal_level to replica or logical on the primary and take a new base backup. No standby gets past that stretch of WAL, so this member needs new data (`failscope explain reinit_member`).
+    advice: Set wal_level to replica on the primary if it is still minimal (a restart), and take a new base backup. No standby gets past that stretch of WAL, so this member needs {new_data}.
 
   # The server does not start
   - id: could_not_bind_in_use
@@ -862,7 +862,7 @@ troubles:
   - id: data_directory_missing
     messages: [data_directory_missing, data_directory_invalid, no_database_system]
     breaks: server
-    advice: 'Check that postgresql.data_dir is right and that its volume is mounted and readable, before anything is initialised there. If files are really gone, as after an unfinished copy, keep what is left: this member needs new data (`failscope explain reinit_member`).'
+    advice: 'Check that postgresql.data_dir is right and that its volume is mounted and readable, before anything is initialised there. If files are really gone, as after an unfinished copy, keep what is left: this member needs {new_data}.'
   - id: subdirectory_missing
     messages: [data_directory_unreadable]
     rank: symptom
@@ -995,7 +995,7 @@ troubles:
     signs: ['by signal 9']
     breaks: server
     says: A PostgreSQL process got SIGKILL, usually from the OOM killer, which ends all sessions.
-    advice: Look for the OOM killer in `dmesg -T` or the container's events. If it was that, lower work_mem, shared_buffers or the number of sessions, or raise the memory limit; otherwise find who sent the signal.
+    advice: Look for the OOM killer in `dmesg -T` or the container's events. If it was that, lower work_mem, shared_buffers (a restart) or the number of sessions, or raise the memory limit; otherwise find who sent the signal.
     example: '2025-08-10 21:57:58.721 UTC [33] LOG:  server process (PID 67) was terminated by signal 9: Killed'
   - id: process_segfault
     messages: [child_signal, startup_process_killed]

@@ -80,7 +80,7 @@ reasons:
   - id: no_access_rule
     signs: ['no pg_hba.conf entry | pg_hba.conf rejects']
     says: pg_hba.conf does not allow the login.
-    advice: 'Allow the host, user and database that the line names in pg_hba.conf of the server that refuses them (under Patroni: postgresql.pg_hba), and reload it.'
+    advice: 'Allow the host, user and database that the line names in {pg_hba} of the server that refuses them, and reload it.'
     remedies: [fix_configuration]
     example: '2025-08-10 21:57:43,740 ERROR: The task failed: no pg_hba.conf entry'
   - id: wrong_password

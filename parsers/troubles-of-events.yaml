@@ -192,7 +192,7 @@ troubles:
     events: [dcs.corrupt]
     rank: symptom
     severity: critical
-    advice: Replace the damaged member of the DCS, but keep its data until you know that the others are healthy.
+    advice: Keep the data of the damaged member of the DCS, and replace it only if the others are healthy and a majority.
   - id: dcs_clock_drift
     events: [dcs.clock_drift]
     rank: symptom
@@ -302,7 +302,7 @@ troubles:
     when: {reason: target}
     rank: symptom
     severity: warning
-    advice: Check the restored data. If it is right, run `SELECT pg_wal_replay_resume()` to end recovery.
+    advice: Check the restored data. If it is right, run `SELECT pg_wal_replay_resume()` to end recovery, which makes this server a primary.
   - id: recovery_paused
     events: [recovery.paused]
     rank: symptom
@@ -493,13 +493,13 @@ troubles:
   - id: fault_connections_exhausted
     events: [fault.connections_exhausted]
     severity: critical
-    advice: End idle sessions, or use a connection pooler; raise max_connections only if there is enough memory.
+    advice: End idle sessions, or use a connection pooler; raise max_connections (a restart) only if there is enough memory. Under Patroni, use `patronictl edit-config`.
     remedies: [add_connection_headroom, enlarge_pool]
   - id: fault_out_of_memory_shared_memory
     events: [fault.out_of_memory]
     when: {reason: shared_memory}
     severity: critical
-    advice: For /dev/shm, give the container more (`shm_size`, or a volume in memory); for locks, raise max_locks_per_transaction.
+    advice: For /dev/shm, give the container more (`shm_size`, or a volume in memory); for locks, raise max_locks_per_transaction, which takes a restart. Under Patroni, use `patronictl edit-config`.
   - id: fault_out_of_memory
     events: [fault.out_of_memory]
     severity: critical

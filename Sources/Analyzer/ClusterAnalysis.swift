@@ -131,6 +131,7 @@ struct ClusterAnalysis {
       words: TroubleWords(
         manager: log.observations.manager,
         version: correlation.patroniVersion,
+        leader: log.observations.leadership.terms.last?.member,
         meaning: catalogue.meaning
       ),
       isPost: counts.post?.count(of: .prose) ?? 0 > 0 && Set(counts.sources.map(\.input)).count == 1

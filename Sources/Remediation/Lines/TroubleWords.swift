@@ -5,12 +5,20 @@ package import Model
 package struct TroubleWords {
   private let manager: ClusterManager
   private let version: String?
+  private let leader: String?
   private let meaning: (String) -> String
 
-  /// `meaning` returns the description of a parser's message by its id, and `version` is that of Patroni.
-  package init(manager: ClusterManager = .patroni, version: String? = nil, meaning: @escaping (String) -> String) {
+  /// `meaning` returns the description of a parser's message by its id, `version` is that of Patroni, and `leader` the
+  /// member that led last.
+  package init(
+    manager: ClusterManager = .patroni,
+    version: String? = nil,
+    leader: String? = nil,
+    meaning: @escaping (String) -> String
+  ) {
     self.manager = manager
     self.version = version
+    self.leader = leader
     self.meaning = meaning
   }
 
@@ -18,7 +26,7 @@ package struct TroubleWords {
   package func explanation(of line: Event) -> (meaning: String, advice: String?) {
     let answer = LineAnswer(line)
     return (
-      filled(answer.meaning(meaning(line.message)), line.component), answer.advice.map { filled($0, line.component) }
+      filled(answer.meaning(meaning(line.message)), line.component), answer.advice.map { step($0, line.component) }
     )
   }
 
@@ -58,13 +66,13 @@ package struct TroubleWords {
       return "By its name, this backend does not lead to PostgreSQL: check the program behind it."
     }
     let all = trouble.answer.allAdvice
-    guard manager != .patroni else { return all.first.map { filled($0, trouble.component, trouble) } }
+    guard manager != .patroni else { return all.first.map { step($0, trouble.component, trouble) } }
     // Under another manager, the sentences about Patroni would mislead.
     let plain = all.map { $0.split(separator: ". ").prefix { !$0.contains("atroni") }.joined(separator: ". ") }
     let best = plain.first { !$0.isEmpty }.map { $0.hasSuffix(".") ? $0 : $0 + "." }
     return
       (best ?? all.first.flatMap { trouble.severity == .critical ? "With Patroni, the step would be: " + $0 : nil }).map
-    { filled($0, trouble.component, trouble) }
+    { step($0, trouble.component, trouble) }
   }
 
   private func sentence(_ trouble: TroubleEpisode) -> String {
@@ -74,9 +82,39 @@ package struct TroubleWords {
       + " It is fixed in \(listText(fixes)); \(version.map { "this is \($0)" } ?? "compare `patroni --version`")."
   }
 
+  /// What anyone must know before running a command, whichever rule names it.
+  private static let cautions = [
+    (command: "`pg_amcheck", unless: "EXTENSION", text: "pg_amcheck needs `CREATE EXTENSION amcheck` on the primary."),
+    (command: "`REINDEX", unless: "CONCURRENTLY", text: "REINDEX without CONCURRENTLY locks the table."),
+    (command: "`etcdctl defrag", unless: "not answer", text: "A member does not answer during its defrag."),
+  ]
+
+  private func step(_ advice: String, _ writer: Component, _ trouble: TroubleEpisode? = nil) -> String {
+    let cautions = Self.cautions.filter { advice.contains($0.command) && !advice.contains($0.unless) }
+    return ([filled(advice, writer, trouble)] + cautions.map(\.text)).joined(separator: " ")
+  }
+
+  /// Patroni's list replaces the whole file, so a new list with one rule would lock everybody else out.
+  private var accessRules: String {
+    switch manager {
+    case .patroni: "pg_hba.conf (or Patroni's postgresql.pg_hba, if that list exists already)"
+    case .cloudNativePG: "spec.postgresql.pg_hba"
+    case .repmgr, .autoFailover: "pg_hba.conf"
+    }
+  }
+
+  private func newData(for member: String?) -> String {
+    let remedy = "`failscope explain reinit_member`"
+    guard let leader, let member else { return "new data (only if another member leads: \(remedy))" }
+    return member == leader
+      ? "a sound standby or a backup to take over (it led last, so keep its data)" : "new data (\(remedy))"
+  }
+
   private func filled(_ text: String, _ writer: Component, _ trouble: TroubleEpisode? = nil) -> String {
     guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
     let whole = text.replacing("{listing}", with: (ClusterManager(component: writer.name) ?? manager).listing)
+      .replacing("{pg_hba}", with: accessRules).replacing("{new_data}", with: newData(for: trouble?.member))
+      .replacing("{slots}", with: "`slots` (a logical one restarts the standbys and turns on hot_standby_feedback)")
       .replacing("{count}", with: "\(trouble?.count ?? 1)").replacing(
         "{member}",
         with: trouble?.member ?? "this member"
