@@ -205,7 +205,7 @@ troubles:
   - id: peer_lost
     messages: [peer_inactive, stream_lost, failed_on_stream, failed_reach_url, failed_reach_url_text, failed_get_version, failed_get_version_text, prober_unhealthy, prober_unhealthy_text]
     rank: symptom
-    advice: Find the member that fails `etcdctl endpoint health --endpoints=ALL_URLS`, and start etcd there if it is down; `journalctl -u etcd` there shows why it ended. If it runs, check name resolution and the firewall for its peer URL (port 2380).
+    advice: Find the member that fails `etcdctl endpoint status --endpoints=ALL_URLS`, and start etcd there if it is down; `journalctl -u etcd` there shows why it ended. If it runs, check name resolution and the firewall for its peer URL (port 2380).
   - id: peer_backlog
     messages: [dropped_message, dropped_message_text]
     rank: symptom
@@ -247,7 +247,7 @@ troubles:
     signs: ['^rejecting member add | ^rejecting member remove | ^rejecting member promote | ^not enough started members, rejecting | ^not healthy for reconfigure | ^reconfigure breaks active quorum | ^Reject … member request: the number of started member | re-configuration failed due to not enough started members | Error: etcdserver: unhealthy cluster']
     rank: symptom
     says: etcd refused a change of its members because too few of them are running and connected.
-    advice: Start the members that `etcdctl endpoint health --endpoints=ALL_URLS` shows as down, wait a few seconds and retry. When replacing a dead member, remove it before adding the new one.
+    advice: Start the members that `etcdctl endpoint status --endpoints=ALL_URLS` shows as down, wait a few seconds and retry. When replacing a dead member, remove it before adding the new one.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/server.go:1423","msg":"rejecting member add request; not enough healthy members","error":"etcdserver: re-configuration failed due to not enough started members"}'
   - id: learner_behind
     signs: ['^rejecting promote learner: learner is not ready | can only promote a learner member which is in sync with leader']
@@ -886,7 +886,7 @@ troubles:
     signs: ['^dropped … since sending buffer is full | ^failed to read Raft message | ^failed to read raft message | ^failed to decode Raft message | ^failed to decode raft message | ^failed to get cluster response | ^could not get cluster response from | ^failed to read body of | ^could not read the body of cluster response | ^failed to read out the response body | ^failed to get cluster from remote peers | ^peer … became inactive']
     rank: symptom
     says: An exchange with another etcd member failed or broke off.
-    advice: See with `etcdctl endpoint health --endpoints=ALL_URLS` which member is away, and start it. If all run, check the firewall and packet loss between them on port 2380.
+    advice: See with `etcdctl endpoint status --endpoints=ALL_URLS` which member is away, and start it. If all run, check the firewall and packet loss between them on port 2380.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/cluster_util.go:86","msg":"failed to get cluster response","error":"Get \"http://etcd2:2380/members\": dial tcp 10.0.0.2:2380: connect: connection refused"}'
   - id: peer_traffic_garbled
     signs: ['unmarshal cluster response | ^failed to parse cluster ID | ^could not parse the cluster ID | ^failed to unmarshal response | ^failed to unmarshal the response body | ^failed to unmarshal request | ^failed to unmarshal Raft message | ^failed to unmarshal raft message | ^unexpected Raft message type | ^unexpected raft message type | ^failed to parse … version of remote member | ^cannot understand the … version of member']

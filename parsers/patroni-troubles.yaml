@@ -1413,7 +1413,7 @@ troubles:
     rank: symptom
     breaks: dcs
     says: No etcd server gave Patroni a usable answer.
-    advice: Run `etcdctl endpoint health --endpoints=ALL_URLS` from {member}. Start etcd members until they are a majority, or mend the network to port 2379; their advertise-client-urls must be reachable from here.
+    advice: Run `etcdctl endpoint status --endpoints=ALL_URLS` from {member}. Start etcd members until they are a majority, or mend the network to port 2379; their advertise-client-urls must be reachable from here.
     example: '2025-08-10 21:57:43,740 ERROR: No more machines in the cluster'
   - id: etcd_down
     messages: [waiting_on_store, etcd_no_server_list, etcd_kvcache_dead]
