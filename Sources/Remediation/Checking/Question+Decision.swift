@@ -18,7 +18,7 @@ extension Question {
   /// How commands begin that change nothing.
   private static let looking = [
     "etcdctl --endpoints", "etcdctl member list", "consul ", "curl -sS", "df ", "du ", "getent", "sudo dmesg",
-    "coredumpctl list", "docker inspect", "docker logs", "docker compose logs", "docker compose ps", "kubectl logs",
+    "coredumpctl list", "docker inspect", "docker logs", "docker compose logs", "ps --all", "kubectl logs",
     "kubectl get", "kubectl describe", "journalctl", "chronyc tracking", "timedatectl status", "ls -l", "haproxy -c",
   ]
 

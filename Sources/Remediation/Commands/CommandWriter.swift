@@ -11,6 +11,9 @@ struct CommandWriter {
   /// configuration.
   var knownScope: String { context.scope.map { " " + ShellWord.word($0, or: "CLUSTER") } ?? "" }
 
+  /// With a leading blank; under Citus, `failover` and `remove` do not take the group from Patroni's file.
+  var groupOption: String { context.isCitus ? " --group CITUS_GROUP" : "" }
+
   func name(_ member: String?, or placeholder: String = "MEMBER") -> String {
     ShellWord.word(member, or: placeholder)
   }
@@ -48,10 +51,14 @@ struct CommandWriter {
       "kubectl edit \(resource) \(resourceName)\(context.origin.kubectlOptions)  # set \(options.dropFirst(3)) in the manifest: the operator undoes patronictl's changes"
   }
 
+  /// The present value may be higher than any that is advised, so a paste must not change it.
+  func raising(_ option: String, _ setting: String, to value: String, hint: String = "") -> [String] {
+    ["# only if \(setting) is below \(value) now\(hint):", editConfig("\(option) \(setting)=\(value)")]
+  }
+
   /// A query on one member, run as the superuser.
   func psql(_ query: String, on member: MemberOutlook) -> String {
-    let superuser = ShellWord.word(member.runtime.container?.superuser, or: "postgres")
-    return member.runtime.runningHere("psql -U \(superuser) -c \(ShellWord.quoted(query))")
+    member.runtime.runningAsSuperuser("psql", "-c \(ShellWord.quoted(query))")
   }
 
   /// Commands that validate HAProxy's changed configuration and load it.

@@ -63,7 +63,7 @@ extension CommandWriter {
 
   func promote(_ candidate: String) -> String {
     switch context.manager {
-    case .patroni: patronictl("failover\(knownScope) --candidate \(candidate) --force")
+    case .patroni: patronictl("failover\(knownScope)\(groupOption) --candidate \(candidate) --force")
     case .repmgr:
       "\(repmgrProgram) -f REPMGR_CONF standby promote --siblings-follow  # on \(candidate), after `repmgr service pause`"
     case .autoFailover: autoctl("perform promotion --name \(candidate)")

@@ -37,6 +37,7 @@ enum Placeholder {
     ("PROXY_HOST", "the host that runs HAProxy"),
     ("POOLER_HOST", "the host that runs PgBouncer"),
     ("CANDIDATE", "the member with the least lag in patronictl list"),
+    ("CITUS_GROUP", "the Group of these members in patronictl list"),
     ("OLD_PRIMARY", "the host name of the lost primary"),
     ("PRIMARY_HOST", "the host of the primary"),
     ("REPLICATION_USER", "the user in the standby's primary_conninfo"),

@@ -24,6 +24,8 @@ struct Runtime: Hashable, Sendable {
   /// The instances of systemd's templates on its host.
   var units: Set<String> = []
 
+  var isSpilo = false
+
   var isDocker: Bool { kind == .container || kind == .composeService }
 
   /// Whether Docker was asked, and says that it does not run.
@@ -75,6 +77,12 @@ struct Runtime: Hashable, Sendable {
     return "\(command)  # on \(word)"
   }
 
+  /// Runs a client of PostgreSQL; on a host, `peer` admits only the system user of the same name.
+  func runningAsSuperuser(_ program: String, _ arguments: String) -> String {
+    let user = ShellWord.word(container?.superuser, or: "postgres")
+    return runningHere((kind == .host ? "sudo -u \(user) \(program) " : "\(program) -U \(user) ") + arguments)
+  }
+
   /// A script with pipes or expansions that has to be run at this member.
   func runningScript(_ script: String) -> String {
     guard kind == .host else { return running("sh -c \(ShellWord.quoted(script))") }
@@ -84,17 +92,22 @@ struct Runtime: Hashable, Sendable {
   /// Runs a program with the files, settings and network of a stopped container, in which no command can be run.
   func runningBeside(_ program: String, _ arguments: String) -> String {
     let (program, arguments) = (filling(program), filling(arguments))
+    // Spilo's own entry point would have written Patroni's file from the variables.
+    let script = "python3 /scripts/configure_spilo.py patroni && exec \(program) \"$@\""
+    let (entry, words) =
+      isSpilo && program.hasPrefix("patroni")
+      ? ("sh", "-c \(ShellWord.quoted(script)) sh \(arguments)") : (program, arguments)
     switch kind {
     // Only the server's user may read its data directory.
     case .host where !program.hasPrefix("patroni"): return runningHere("sudo \(program) \(arguments)")
     case .host, .pod: return runningHere("\(program) \(arguments)")
     case .composeService:
-      return "\(compose) run --rm -T --no-deps --user root --entrypoint \(program) \(word) \(arguments)"
+      return "\(compose) run --rm -T --no-deps --user root --entrypoint \(entry) \(word) \(words)"
     case .container:
       // Only Compose gives a new container the variables, which are a part of Patroni's configuration.
       if let container, program.hasPrefix("patroni") {
-        return "\(container.compose) run --rm --no-deps\(container.userOption) --entrypoint \(program) "
-          + "\(ShellWord.word(container.service, or: "SERVICE")) \(arguments)"
+        return "\(container.compose) run --rm --no-deps\(container.userOption) --entrypoint \(entry) "
+          + "\(ShellWord.word(container.service, or: "SERVICE")) \(words)"
       }
       func asked(_ field: String) -> String { "$(docker inspect --format '{{\(field)}}' \(word))" }
       // patronictl asks before it removes anything.

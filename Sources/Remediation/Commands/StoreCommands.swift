@@ -23,12 +23,12 @@ enum StoreCommands {
   /// What shows on a member's host whether it reaches the DCS.
   static func reach(_ store: StoreOutlook) -> String {
     switch store.name {
-    case "consul": "curl -sS --max-time 3 http://DCS_HOST:8500/v1/status/leader"
+    case "consul": "curl -sS --max-time 3 \(store.scheme)://DCS_HOST:8500/v1/status/leader"
     case "zookeeper", "exhibitor": "echo srvr | nc -w 3 DCS_HOST 2181"
     case "kubernetes": "curl -skS --max-time 3 https://DCS_HOST/readyz"
     case "raft": "nc -vz -w 3 DCS_HOST 2222"
     case nil where store.isUnknown: "nc -vz -w 3 DCS_HOST DCS_PORT"
-    default: "curl -sS --max-time 3 http://\(store.failedAddress ?? "DCS_HOST:2379")/health"
+    default: "curl -sS --max-time 3 \(store.scheme)://\(store.failedAddress ?? "DCS_HOST:2379")/health"
     }
   }
 
@@ -41,7 +41,7 @@ enum StoreCommands {
     // The Kubernetes API passes on the errors of an etcd that only its own administrators reach.
     case .api? where store.name ?? "etcd" != "etcd", .full? where store.name ?? "etcd" != "etcd": []
     case .keyFile?: ["sudo -u postgres head -c 0 CERTIFICATE_FILE  # and the same for `key`"]
-    case .api?: ["grep -A 3 '^etcd' PATRONI_YML", "curl -sS --max-time 3 http://DCS_HOST:2379/version"]
+    case .api?: ["grep -A 3 '^etcd' PATRONI_YML", "curl -sS --max-time 3 \(store.scheme)://DCS_HOST:2379/version"]
     case .full?:
       ["endpoint status --write-out=json", "compact DCS_REVISION", "defrag", "alarm disarm"].map {
         "etcdctl --endpoints=DCS_HOSTS \($0)"
@@ -56,7 +56,7 @@ enum StoreCommands {
     // The address that Patroni asked shows the port, and where a single member listens.
     let port = store.failedAddress?.split(separator: ":").last ?? "2379"
     let addresses = names.map { names.count == 1 ? store.failedAddress ?? "\($0):\(port)" : "\($0):\(port)" }
-    let endpoints = areNamed ? addresses.map { "http://" + $0 }.joined(separator: ",") : "DCS_HOSTS"
+    let endpoints = areNamed ? addresses.map { "\(store.scheme)://\($0)" }.joined(separator: ",") : "DCS_HOSTS"
     // If all are lost, the step starts them first.
     let asked = store.members.first { !store.lostMembers.contains($0) } ?? store.members.first
     let command = "etcdctl --endpoints=\(endpoints) endpoint health"

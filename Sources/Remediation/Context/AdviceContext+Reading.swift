@@ -24,6 +24,10 @@ extension AdviceContext {
     }
     leader = observations.leadership.terms.last?.member
     isLeaderUnlisted = observations.listing?.lacksLeader == true
+    if let row = observations.listing?.lastRow {
+      let first = observations.evidence(row).text.split { $0 == "|" || $0 == " " }.first.map(String.init) ?? ""
+      isCitus = Int(first) != nil && first != row.member
+    }
     stuckPromotion = observations.stuckPromotion
     rivalLeaders = observations.rivalLeaders
     hasNamelessStraggler = observations.hasNamelessStraggler
@@ -73,7 +77,7 @@ extension AdviceContext {
     let changes = [observations.leadership.terms.dropFirst().last?.from, vacancies.last?.window.to].compactMap(\.self)
     isRouteNew = changes.contains { observations.lastAt < $0 + ProxyTime.poolerAttempt }
     ttl = Int(min(observations.timing.ttl, Horizon.memory).rounded(.up))
-    isPoolerPaused = observations.openPause != nil
+    poolerPause = observations.openPause.map { observations.evidence($0).text }
     isPoolerDown = pooler.isHalted || observations.poolers.downs.last.map { $0.window.to == nil } ?? false
     if !isPoolerDown, let stopped = Self.stopped(.pooler, in: observations) { (pooler, isPoolerDown) = (stopped, true) }
   }
@@ -131,6 +135,8 @@ extension StoreOutlook {
       failedAddress: observations.failedStoreAddress.flatMap { host, port in
         ShellWord.word(host, or: "") == host && UInt16(port) != nil ? "\(host):\(port)" : nil
       },
+      scheme: observations.store.unreachable.contains { $0.by[.address]?.hasPrefix("https:") == true }
+        ? "https" : "http",
       lacksQuorum: isWithoutQuorum,
       areLossesOnlyWitnessed: observations.store.lostMembers.contains {
         $0.by[.peer] != nil && !$0.by.shows(.dcsUnknownHost)

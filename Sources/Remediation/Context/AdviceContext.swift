@@ -11,6 +11,8 @@ public struct AdviceContext: Hashable, Sendable {
   /// Patroni's configuration file, from a command in the log; nil becomes the placeholder `PATRONI_YML`.
   var configurationFile: String?
   var origin = Origin()
+  /// Whether the last table of the members begins with the column of their groups.
+  var isCitus = false
   /// What the rules advise against the error that keeps a member from working.
   package var startAdvice: [String: String] = [:]
   /// The same, if that error is no mere symptom.
@@ -69,8 +71,8 @@ public struct AdviceContext: Hashable, Sendable {
   var proxiedMembers: Set<String> = []
   /// Where the pooler runs; a placeholder without its log.
   var pooler: Runtime = Runtime(kind: .host, name: "POOLER_HOST")
-  /// Whether somebody paused the pooler and nothing let it go on.
-  var isPoolerPaused: Bool = false
+  /// The line that paused the pooler, if nothing let it go on.
+  var poolerPause: String?
   /// Whether the pooler ended and was not started again.
   var isPoolerDown: Bool = false
   /// Whether the proxy still has no server for writes, although its checks have had time to find the leader.
@@ -128,6 +130,7 @@ struct StoreOutlook: Hashable, Sendable {
   var cutOff: [String] = []
   /// `host:port` of the last request that failed, if it means nothing to a shell.
   var failedAddress: String?
+  var scheme = "http"
   /// Whether its own lines end without a quorum.
   var lacksQuorum = false
   /// Whether a lost member logged no end and has kept its name, so that it may be frozen.

@@ -102,6 +102,7 @@ extension MemberOutlook {
         return $0.value == .broken && observations.lastAt > since + observations.timing.lateRound
       } ?? false
     )
+    runtime.isSpilo = runtime.filling(dataDirectoryWord).hasPrefix("/home/postgres/pgdata/pgroot/")
     (silence, cannotFollow) = (observations.silence(of: name)?.meaning, end.cannotFollow)
     isNameGuessed = observations.directory.isNamedByRole(name) && observations.agents[name]?.lastRound() == nil
   }

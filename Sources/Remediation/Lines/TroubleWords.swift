@@ -89,7 +89,7 @@ package struct TroubleWords {
     (command: "`etcdctl defrag", unless: "not answer", text: "A member does not answer during its defrag."),
   ]
 
-  private func step(_ advice: String, _ writer: Component, _ trouble: TroubleEpisode? = nil) -> String {
+  func step(_ advice: String, _ writer: Component, _ trouble: TroubleEpisode? = nil) -> String {
     let cautions = Self.cautions.filter { advice.contains($0.command) && !advice.contains($0.unless) }
     return ([filled(advice, writer, trouble)] + cautions.map(\.text)).joined(separator: " ")
   }
@@ -103,7 +103,7 @@ package struct TroubleWords {
     }
   }
 
-  private func newData(for member: String?) -> String {
+  func newData(for member: String?) -> String {
     let remedy = "`failscope explain reinit_member`"
     guard let leader, let member else { return "new data (only if another member leads: \(remedy))" }
     return member == leader

@@ -52,7 +52,7 @@ enum AddConnectionHeadroom: SingleRemedy {
       summary:
         "Find out which clients hold the connections and put them behind a pooler; only then raise max_connections.",
       commands: (member.map { [advice.commands.psql(users, on: $0)] } ?? []) + [
-        "# pgbouncer.ini, section [pgbouncer]:", "default_pool_size = 20", "max_db_connections = POOL_LIMIT",
+        "# pgbouncer.ini, section [pgbouncer]:", "max_db_connections = POOL_LIMIT",
         advice.commands.editConfig("-p max_connections=MAX_CONNECTIONS"),
       ],
       risk: "A change of max_connections needs a restart of every server; if you lower it, restart the primary before "

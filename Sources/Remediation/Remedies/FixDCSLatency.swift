@@ -18,7 +18,7 @@ enum FixDCSLatency: SingleRemedy {
     }
     let isEtcd = advice.context.store.name == "etcd"
     let metrics =
-      "curl -sS http://DCS_HOST:2379/metrics"
+      "curl -sS \(advice.context.store.scheme)://DCS_HOST:2379/metrics"
       + " | grep -E 'etcd_disk_(wal_fsync|backend_commit)_duration_seconds_(sum|count)|peer_round_trip'"
     return Remedy(
       code: code,

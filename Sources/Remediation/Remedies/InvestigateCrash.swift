@@ -33,7 +33,9 @@ enum InvestigateCrash: SingleRemedy {
         member: name,
         summary: "Check the disk and its file system\(place): they returned errors, which can stop PostgreSQL.",
         commands: [member?.runtime.runningOnHost(kernel) ?? kernel],
-        verify: ["the kernel logs no more errors, and pg_amcheck --all finds nothing"],
+        verify: [
+          "the kernel logs no more errors, and pg_amcheck --all finds nothing (first on the primary, with --install-missing)"
+        ],
         answers: answered
       )
     }
@@ -74,7 +76,7 @@ enum InvestigateCrash: SingleRemedy {
     case .container:
       let state = "'{{.State.ExitCode}} {{.State.OOMKilled}} {{.State.FinishedAt}}'"
       return ["docker inspect --format \(state) \(place.word)", kernel]
-    case .composeService: return ["docker compose ps --all --format json \(place.word)", kernel]
+    case .composeService: return ["\(place.docker) ps --all --format json \(place.word)", kernel]
     case .pod:
       return [
         "kubectl describe pod \(place.word)",

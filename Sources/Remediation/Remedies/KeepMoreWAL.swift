@@ -20,8 +20,15 @@ enum KeepMoreWAL: RemedyDefinition {
   }
 
   static func remedy(in advice: Advice) -> Remedy {
-    var commands = [advice.commands.editConfig("-p wal_keep_size=2GB")]
-    if advice.context.hasLostSlot { commands.append(advice.commands.editConfig("-p max_slot_wal_keep_size=20GB")) }
+    var commands = [advice.commands.showConfiguration] + advice.commands.raising("-p", "wal_keep_size", to: "2GB")
+    if advice.context.hasLostSlot {
+      commands += advice.commands.raising(
+        "-p",
+        "max_slot_wal_keep_size",
+        to: "20GB",
+        hint: " (unset or -1 is unlimited)"
+      )
+    }
     return Remedy(
       code: code,
       urgency: .later,

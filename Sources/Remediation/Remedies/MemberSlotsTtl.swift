@@ -20,7 +20,7 @@ enum MemberSlotsTtl: SingleRemedy {
       code: code,
       urgency: .later,
       summary: "Keep the slot of an absent member longer than its maintenance takes.",
-      commands: [advice.commands.editConfig("-s member_slots_ttl=24h")],
+      commands: [advice.commands.showConfiguration] + advice.commands.raising("-s", "member_slots_ttl", to: "24h"),
       risk: "An absent member's slot keeps WAL for that long; max_slot_wal_keep_size limits it.",
       preconditions: [
         "check that all members run Patroni 4.0 or later; earlier versions drop the slot as soon as the member's key "

@@ -25,7 +25,8 @@ enum RemoveDCSState: SingleRemedy {
     guard isAllowed(advice) else { return nil }
     // All members' containers are stopped by now, so a new one is used.
     let place = advice.context.members.first?.runtime ?? Runtime(kind: .host, name: "HOST")
-    let removal = "-c \(advice.commands.configurationFile) remove \(advice.commands.scope)"
+    let removal =
+      "-c \(advice.commands.configurationFile) remove \(advice.commands.scope)\(advice.commands.groupOption)"
     return Remedy(
       code: code,
       urgency: advice.has(.waitingForLeader) ? .now : .soon,

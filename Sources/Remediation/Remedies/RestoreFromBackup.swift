@@ -35,7 +35,7 @@ enum RestoreFromBackup: SingleRemedy {
         "stop all members, and keep their data directories",
       ],
       verify: [
-        "the restored server starts and pg_amcheck --all finds nothing",
+        "the restored server starts and pg_amcheck --all --install-missing finds nothing",
         "\(advice.commands.list) shows it as leader",
       ],
       answers: advice.found(

@@ -13,12 +13,12 @@ enum StartPooler: SingleRemedy {
 
   static func remedy(in advice: Advice) -> Remedy? {
     let pooler = advice.context.pooler
-    if advice.context.isPoolerPaused {
+    if let pause = advice.context.poolerPause {
       return Remedy(
         code: code,
         urgency: .now,
         summary: "Let the pooler go on: somebody paused it, and clients wait until then.",
-        commands: [pooler.runningHere("psql -p 6432 -U pgbouncer pgbouncer -c RESUME")],
+        commands: [pooler.runningHere("psql -p 6432 -U pgbouncer pgbouncer -c \(undoing(pause))")],
         preconditions: ["ask who paused it, and whether the work is done"],
         verify: ["clients can connect through the pooler"]
       )
@@ -31,6 +31,14 @@ enum StartPooler: SingleRemedy {
       commands: [pooler.starting("pgbouncer")],
       verify: ["clients can connect through the pooler"]
     )
+  }
+
+  /// What was ordered for one database, as in `PAUSE 'shop' command issued`, ends only with its name.
+  private static func undoing(_ pause: String) -> String {
+    let parts = pause.split(separator: "'").map(String.init)
+    guard parts.count == 3 else { return "RESUME" }
+    let database = ShellWord.word(parts[1], or: "") == parts[1] ? parts[1] : "DATABASE"
+    return ShellWord.quoted("\(parts[0].hasSuffix("DISABLE ") ? "ENABLE" : "RESUME") \"\(database)\"")
   }
 
   static func check(_ question: Question) -> Decision {

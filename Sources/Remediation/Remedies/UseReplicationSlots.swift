@@ -22,11 +22,9 @@ enum UseReplicationSlots: SingleRemedy {
       code: code,
       urgency: .later,
       summary: "Let Patroni use replication slots, so that the leader keeps the WAL that an absent member needs.",
-      commands: [
-        advice.commands.editConfig("-s postgresql.use_slots=true"),
-        advice.commands.editConfig("-p max_slot_wal_keep_size=10GB"),
-      ],
-      risk: "A slot of an absent member keeps WAL until the disk is full, unless max_slot_wal_keep_size limits it.",
+      commands: [advice.commands.editConfig("-s postgresql.use_slots=true")],
+      risk: "A slot of an absent member keeps WAL until the disk is full, unless max_slot_wal_keep_size limits it; "
+        + "a slot beyond that limit is lost. Patroni drops the slots of others unless `slots` or `ignore_slots` lists them.",
       verify: ["pg_replication_slots on the leader has an active slot for each replica"],
       answers: [.walRemoved]
     )

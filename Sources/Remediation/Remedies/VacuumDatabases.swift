@@ -32,7 +32,7 @@ enum VacuumDatabases: SingleRemedy {
       summary: "Run VACUUM on \(advice.context.leader ?? finding.member ?? "the primary"), after ending what keeps old "
         + "transactions alive.",
       commands: [
-        advice.commands.psql(holders, on: primary), primary.runtime.runningHere("vacuumdb -U postgres --all"),
+        advice.commands.psql(holders, on: primary), primary.runtime.runningAsSuperuser("vacuumdb", "--all"),
         advice.commands.psql(ages, on: primary),
       ],
       risk: "VACUUM reads every table that is not frozen, which can take hours. If you drop a replication slot, what "
