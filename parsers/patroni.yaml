@@ -1135,6 +1135,13 @@ messages:
     pattern: 'Ignoring the former leader being ahead of us$'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Ignoring the former leader being ahead of us'}
+  - id: ignore_old_timeline_ahead
+    meaning: Another member has more WAL, but on an older timeline, so Patroni ignores it in the leader race.
+    versions: ">=4.1.6"
+    origin: patroni/ha.py
+    pattern: 'Ignoring \S+ being ahead of us: its timeline '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: Ignoring pg3 being ahead of us: its timeline 2 is behind last known cluster timeline 3'}
   - id: ignore_former_leader_priority
     meaning: The former leader has a higher failover_priority, but Patroni ignores it in the leader race.
     versions: "3.3.7-3.3.11, >=4.0.6"
@@ -1160,6 +1167,15 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: waiting to become primary after promote...'}
       - {line: '2025-08-10 21:57:43,740 INFO: waiting to become master after promote...'}
+  - id: promote_cancelled_dcs
+    meaning: Patroni cancelled the promotion because it cannot reach the DCS.
+    versions: ">=4.1.6"
+    origin: patroni/ha.py
+    pattern: 'cancelled promotion because DCS is not accessible'
+    event: promotion.failed
+    set: {reason: dcs}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: cancelled promotion because DCS is not accessible', fields: {reason: dcs}}
   - id: promote_cancelled
     meaning: Patroni cancelled the promotion because this member lost the leader lock.
     versions: ">=2.0.0"
@@ -1573,11 +1589,18 @@ messages:
     set: {role: leader, reason: start}
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: starting as readonly because i had the session lock', fields: {role: leader, reason: start}}
+  - id: secondary_not_configured
+    meaning: Patroni stepped down without the DCS, and cannot set up its stopped PostgreSQL as a replica.
+    versions: ">=4.1.6"
+    origin: patroni/ha.py
+    pattern: 'failed to configure a secondary after offline demotion'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: failed to configure a secondary after offline demotion'}
   - id: starting_as_secondary
     meaning: Patroni is starting PostgreSQL as a replica.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: '(?:PAUSE: )?starting as a secondary$'
+    pattern: '(?:PAUSE: )?starting as a secondary(?: after offline demotion)?$'
     event: server.start_requested
     set: {role: replica, reason: start}
     examples:
@@ -3037,6 +3060,64 @@ messages:
     pattern: 'Exception happened during processing of request from '
     examples:
       - {line: '2026-11-23 01:43:04,821 WARNING: Exception happened during processing of request from 192.168.100.7:34736', real: true}
+  - id: shutdown_timeout
+    meaning: Patroni was told to stop, but its main loop hung. It now stops PostgreSQL by force, unless the cluster is paused, and does not release the leader lock.
+    versions: ">=4.1.6"
+    origin: patroni/log.py
+    pattern: 'Main loop did not exit within the shutdown timeout'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Main loop did not exit within the shutdown timeout'}
+  - id: api_reload_failed
+    meaning: Patroni could not apply the new settings of its REST API.
+    versions: ">=4.1.6"
+    origin: patroni/__main__.py
+    pattern: 'Failed to reload REST API configuration'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Failed to reload REST API configuration'}
+  - id: api_certificate_undecoded
+    meaning: Patroni cannot read the REST API's certificate or its expiry date.
+    versions: ">=4.1.6"
+    origin: patroni/api.py
+    pattern: '(?:Failed to decode certificate |Failed to get expiry from certificate |Certificate \S+ does not have the "notAfter" field)'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Failed to decode certificate /etc/api.pem: SSLError()'}
+  - id: api_value_unparsed
+    meaning: A setting of the REST API is no valid number, so Patroni uses its default.
+    versions: ">=4.1.6"
+    origin: patroni/api.py
+    pattern: 'Failed to parse restapi\.\w+ value "'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Failed to parse restapi.request_queue_size value "many": ValueError()'}
+  - id: request_interrupted
+    meaning: Patroni interrupted a request on purpose.
+    versions: ">=4.1.6"
+    origin: patroni/api.py, patroni/dcs
+    pattern: '(?:Watch request interrupted|Request from \S+ was interrupted)'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 DEBUG: Watch request interrupted'}
+  - id: directory_not_synced
+    meaning: Patroni wrote a configuration file, but could not flush its directory to disk.
+    versions: ">=4.1.6"
+    origin: patroni/postgresql/config.py
+    pattern: 'Failed to fsync directory of '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Failed to fsync directory of /data/postgresql.conf: OSError(22)'}
+  - id: recovery_timeline_failed
+    meaning: Patroni could not ask PostgreSQL for this member's timeline.
+    versions: ">=4.1.6"
+    origin: patroni/postgresql/__init__.py
+    pattern: 'Can not fetch local timeline from pg_stat_recovery'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Can not fetch local timeline from pg_stat_recovery'}
+  - id: zookeeper_session_late
+    meaning: Patroni has no new ZooKeeper session yet, and keeps trying.
+    versions: ">=4.1.6"
+    origin: patroni/dcs/zookeeper.py
+    pattern: 'Failed to establish a new ZooKeeper session within '
+    event: dcs.unreachable
+    set: {store: zookeeper}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Failed to establish a new ZooKeeper session within 10 seconds, will keep trying in background', fields: {store: zookeeper}}
   - id: api_errors
     meaning: Patroni's REST API could not serve a request, or found a problem in its settings.
     versions: "all (>=1.6)"
@@ -3839,3 +3920,43 @@ messages:
     event: fault.other
     examples:
       - {line: '2025-08-10 21:57:43,740 CRITICAL: something new'}
+
+troubles:
+  - id: promote_cancelled_dcs
+    messages: [promote_cancelled_dcs]
+    rank: symptom
+    remedies: [restore_dcs, fix_network]
+    advice: Check the DCS and the network from {member} to it; the members elect a leader once they reach it.
+  - id: secondary_not_configured
+    messages: [secondary_not_configured]
+    breaks: server
+    advice: 'Check that the data directory on {member} is mounted and has its PG_VERSION, and that Patroni''s user can create standby.signal there. Do not start PostgreSQL by hand: it would run as a primary.'
+  - id: shutdown_timeout
+    messages: [shutdown_timeout]
+    rank: symptom
+    breaks: agent
+    advice: Read in Patroni's lines before it what the loop was waiting for, such as the DCS or a long task, and see with `patronictl list` who leads now.
+  - id: api_reload_failed
+    messages: [api_reload_failed]
+    advice: Correct what the error names in the section restapi, often a certfile and keyfile that are unreadable or do not match, and reload Patroni.
+  - id: api_certificate_undecoded
+    messages: [api_certificate_undecoded]
+    rank: symptom
+    advice: Run `openssl x509 -noout -enddate -in FILE` on restapi.certfile as Patroni's user, mend the path, permissions or PEM format, and reload Patroni.
+  - id: api_value_unparsed
+    messages: [api_value_unparsed]
+    advice: Set the named value in patroni.yml to a whole number, and reload Patroni.
+  - id: directory_not_synced
+    messages: [directory_not_synced]
+    rank: symptom
+    advice: Look for disk errors with `dmesg`, and check that the file system supports fsync on directories.
+  - id: recovery_timeline_failed
+    messages: [recovery_timeline_failed]
+    rank: symptom
+    advice: Check with `pg_isready` that PostgreSQL on {member} accepts connections; the traceback's last line has its error.
+  - id: zookeeper_session_late
+    messages: [zookeeper_session_late]
+    rank: symptom
+    breaks: dcs
+    remedies: [restore_dcs, fix_network]
+    advice: Check that a majority of the ZooKeeper servers runs, and that {member} reaches them.
