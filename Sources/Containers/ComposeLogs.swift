@@ -8,7 +8,7 @@ public final class ComposeLogs {
   public private(set) var files: [(local: String, title: String)] = []
   /// What did not arrive.
   public private(set) var losses: [String] = []
-  public let notes: [String]
+  public private(set) var notes: [String]
   private var folder: ScratchFolder
 
   private static let (mostBytes, mostFiles) = (4 << 30, 1000)
@@ -30,9 +30,11 @@ public final class ComposeLogs {
     let end = until?.advanced(bySeconds: Self.margin)
     let period = [start.map { "--since=\($0.rfc3339)" }, end.map { "--until=\($0.rfc3339)" }].compactMap(\.self)
     do {
-      try project.docker.run(project.compose + ["logs", "--timestamps", "--no-color"] + period, limit: Self.mostBytes) {
+      let arguments = project.compose + ["logs", "--timestamps", "--no-color"] + period
+      let warnings = try project.docker.run(arguments, limit: Self.mostBytes) {
         try append($0, to: "compose/logs/compose.log", title: project.title)
       }
+      addUnreadable(in: warnings, of: project)
     } catch {
       losses.append("lines of the containers are missing: \(error.dockerReason)")
     }
@@ -55,6 +57,21 @@ public final class ComposeLogs {
     guard text.utf8.count > path.utf8.count, text.contains(path) else { return }
     for file in files { text.replace("\(path)/\(file.local)", with: file.title) }
     text.replace(path + "/", with: "")
+  }
+
+  /// Compose only warns of a container whose logging driver cannot be read, and succeeds.
+  private func addUnreadable(in warnings: String, of project: ComposeProject) {
+    let names = warnings.matches(of: #/Can't retrieve logs for \\?"([A-Za-z0-9_.-]+)/#).map { String($0.1) }
+    for name in names.distinct {
+      let survey = project.surveys.first { $0.container.facts.name == name }
+      let member = survey?.container.variable("PATRONI_NAME").flatMap { $0.isName && $0 != name ? "\($0) in " : nil }
+      let text = "the log of \(member ?? "")\(name) is missing: its logging driver cannot be read"
+      if survey?.mayBeOfCluster == false, project.problems.isEmpty {
+        notes.append("Docker: \(text).")
+      } else {
+        losses.append(text)
+      }
+    }
   }
 
   private func append(_ bytes: [UInt8], to local: String, title: String) throws {

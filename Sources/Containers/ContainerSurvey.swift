@@ -20,6 +20,7 @@ struct ContainerSurvey {
   private(set) var logFolders: [LogFolder] = []
   /// What could not be read.
   private(set) var problems: [String] = []
+  private(set) var mayBeOfCluster = false
   private let docker: Docker
   private let others: [Container]
 
@@ -37,6 +38,7 @@ struct ContainerSurvey {
     guard !named.isEmpty || signs.contains(where: { sign in words.contains { sign.lowercased().contains($0) } }) else {
       return
     }
+    mayBeOfCluster = true
     // A script may have a branch for each program, of which its argument chooses one.
     let scripted = named.contains { !$0.arguments.isEmpty } ? [] : launchesOfScript()
     let chosen = named.isEmpty ? scripted : named + scripted.filter { $0.program == named.last?.program }

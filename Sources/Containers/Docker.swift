@@ -45,8 +45,9 @@ final class Docker {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Hands over the output as it arrives.
-  func run(_ arguments: [String], limit: Int, take: ([UInt8]) throws -> Void) throws {
+  /// Hands over the output as it arrives, and returns the warnings.
+  @discardableResult
+  func run(_ arguments: [String], limit: Int, take: ([UInt8]) throws -> Void) throws -> String {
     if let obstacle { throw obstacle }
     guard let child = ChildProcess(program: "docker", arguments: arguments) else {
       throw DockerError("too many files are open")
@@ -74,7 +75,7 @@ final class Docker {
     }
     child.wait(seconds: 5)
     switch child.end {
-    case .exited(0): return
+    case .exited(0): return String(decoding: errors, as: UTF8.self)
     case .notStarted: throw DockerError("this needs the program 'docker', which is not installed or may not be run")
     case let end:
       throw DockerError(complaint: String(decoding: errors, as: UTF8.self), status: end?.reason([]) ?? "it hangs")

@@ -98,6 +98,21 @@ struct ComposeTests {
     #expect(isAdvised)
   }
 
+  @Test(arguments: [("a", "pg1 in shop-a-1", false), ("web", "shop-web-1", true)])
+  func unreadableLoggingDriver(service: String, name: String, isClear: Bool) throws {
+    let docker = try project(
+      state: ["Status": "running", "ExitCode": 0, "FinishedAt": ""],
+      files: ["/data/log/new.log": ""]
+    )
+    try docker.add("web", command: "nginx")
+    try docker.write(Self.logs().split(separator: "\n").suffix(1).joined() + "\n", to: "logs")
+    try docker.write(#"level=warning msg="Can't retrieve logs for \"shop-\#(service)-1\": no reading""#, to: "warning")
+    try docker.write(#"case "$*" in *' logs '*) cat warning >&2 ;; esac"#, to: "before")
+    let output = try docker.run("--compose --format json").output
+    let (isNamed, isHealthy) = (output.contains("the log of \(name) is missing"), output.contains(#""healthy""#))
+    #expect(isNamed && isHealthy == isClear)
+  }
+
   @Test func outOfMemory() throws {
     let output = try project(state: ["OOMKilled": true]).run("--compose").output
     #expect(output.contains("memory"))
