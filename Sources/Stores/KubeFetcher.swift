@@ -196,7 +196,8 @@ public struct KubeFetcher: Sendable {
       defer { try? file.close() }
       _ = try? file.seek(offset: 0, from: .start)
       let stream = Stream(origin(of: task, members))
-      let message = try StampedLines.read(file, isCSV: task.isOfSpilo) { time, text throws(StoreError) in
+      let spilo = task.isOfSpilo ? SpiloLog(since: since) : nil
+      let message = try StampedLines.read(file, spilo: spilo) { time, text throws(StoreError) in
         if let filter = task.filter, !text.contains(filter) || !members.isMeant(by: text) { return }
         try sorter.add(StoredLine(time: time, stream: stream, text: text))
       }

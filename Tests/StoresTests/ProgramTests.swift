@@ -156,8 +156,11 @@ struct ProgramTests {
     #expect(report.input.sources.contains { $0.name == "pg1" && $0.path == "kubernetes/shop" })
   }
 
-  @Test("Spilo's files are cut in the pod, whose command a stand-in for kubectl runs here")
-  func spilo() throws {
+  @Test(
+    "Spilo's files are cut in the pod, whose command a stand-in for kubectl runs here",
+    arguments: [("21:57", "UTC"), ("15:57", "CST"), ("18:27", "-0330"), ("23:57", "CEST")]
+  )
+  func spilo(time: String, zone: String) throws {
     let scratch = try ScratchDirectory()
     let pod =
       #"{"metadata":{"name":"shop-0","labels":{"application":"spilo","cluster-name":"shop"}},"spec":{"containers":[{"name":"postgres"}]}}"#
@@ -173,15 +176,20 @@ struct ProgramTests {
       to: "kubectl"
     )
     let records = ["09", "10"].map {
-      "2025-08-\($0) 21:57:58.763 UTC,,,33,,1.21,11,,,,0,LOG,00000,\"selected new timeline ID: 1\($0)\",,,,,,,,,\"\"\n"
+      "2025-08-10 \(time):\($0).763 \(zone),,,33,,1.21,11,,,,0,LOG,00000,\"selected new timeline ID: 1\($0)\",,,,,,,,,\"\"\n"
     }
-    _ = try scratch.write(records.joined(), to: "postgresql-7.csv")
+    let file = try scratch.write(records.joined(), to: "postgresql-7.csv")
+    try FileManager.default.setAttributes(
+      [.modificationDate: Date(timeIntervalSince1970: 1_754_863_030)],
+      ofItemAtPath: file
+    )
     let outcome = try BuiltProgram(
-      ["kube", "-n", "db", "--since", "2025-08-10", "--format", "json"],
+      ["kube", "-n", "db", "--since", "2025-08-10T21:57:10Z", "--format", "json"],
       environment: ["PATH": "\(scratch.url.path):\(Self.path)", "PGLOG": scratch.url.path]
     ).run()
     let report = try JSONDecoder().decode(Report.self, from: Data(outcome.output.utf8))
     #expect(report.input.lines == 1 && report.cluster.timelineAtEnd == 110, "\(outcome.errors)")
+    #expect(report.input.firstAt?.rfc3339 == "2025-08-10T21:57:10.763Z")
   }
 
   @Test("a redacted report does not name the cluster")

@@ -76,15 +76,9 @@ struct Kubectl: Sendable {
     if let since { arguments.append("--since-time=\(since.rfc3339)") }
     arguments += ["--", log.pod]
     if log.isOfSpilo {
-      // A week of these files may have gigabytes.
-      let start = String(
-        (since ?? Instant(milliseconds: Int64(System.secondsSince1970 - 86_400) * 1000)).rfc3339.prefix(19)
-      ).replacing("T", with: " ")
-      let script =
-        #"cd "${PGLOG:-/home/postgres/pgdata/pgroot/pg_log}" && awk 'FNR == 1 { on = 0 } /^2...-..-.. / && $0 >= "\#(start)" { on = 1 } on' *.csv"#
       arguments =
         ["exec", "--namespace=\(log.namespace)", "--container=\(log.container)"] + access + [
-          "pod/\(log.pod)", "--", "sh", "-c", script,
+          "pod/\(log.pod)", "--", "sh", "-c", SpiloLog(since: since).script,
         ]
     }
     let end = try await ExternalProgram.run("kubectl", arguments, writingTo: file)

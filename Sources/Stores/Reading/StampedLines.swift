@@ -8,11 +8,12 @@ enum StampedLines {
 
   /// Calls `take` with the time and the text of each line, and returns the message of kubectl or the kubelet, if any.
   ///
-  /// With `isCSV`, the lines are those of a csvlog in UTC.
-  static func read(_ file: FileDescriptor, isCSV: Bool, take: (Int64, String) throws(StoreError) -> Void)
+  /// With `spilo`, the lines are the output of its script.
+  static func read(_ file: FileDescriptor, spilo: SpiloLog?, take: (Int64, String) throws(StoreError) -> Void)
     throws(StoreError) -> String?
   {
-    var (message, latest): (String?, Int64?)
+    var message: String?
+    var spilo = spilo
     var block: [UInt8] = []
     var isAtEnd = false
     while !isAtEnd {
@@ -22,11 +23,8 @@ enum StampedLines {
       var end = (block.lastIndex(of: UInt8(ascii: "\n")) ?? -1) + 1
       if isAtEnd || end == 0 && block.count > maxLineBytes { end = block.count }
       for line in block[..<end].split(separator: UInt8(ascii: "\n")) {
-        if isCSV {
-          latest =
-            Instant.nanoseconds(String(decoding: line.prefix(23), as: UTF8.self).replacing(" ", with: "T") + "Z")
-            ?? latest
-          if let latest { try take(latest, String(decoding: line, as: UTF8.self)) }
+        if spilo != nil {
+          if let time = spilo?.time(of: line) { try take(time, String(decoding: line, as: UTF8.self)) }
           continue
         }
         let stamp = line.prefix(40).prefix { $0 != UInt8(ascii: " ") }
@@ -39,6 +37,6 @@ enum StampedLines {
       }
       block.removeFirst(end)
     }
-    return message
+    return message ?? spilo?.problem
   }
 }
