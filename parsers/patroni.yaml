@@ -1008,6 +1008,18 @@ messages:
     pattern: 'Running as a leader$'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Running as a leader'}
+  # No member is its own standby.
+  - id: got_response_misdirected
+    meaning: Patroni asked a standby for its state, but that standby's address led to the primary.
+    versions: "all (>=1.6)"
+    origin: patroni/ha.py
+    pattern: 'Got response from (?<member>\S+) \S+: (?=.*?"application_name": "\k<member>")\{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "[^"]*", "name": "(?<value>[^"]+)")?'
+    event: candidate.peer_answered
+    set: {role: leader}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: Got response from pg2 http://127.0.0.1:8008/patroni: {"state": "running", "role": "primary", "replication": [{"application_name": "pg2"}]}', fields: {role: leader, member: pg2, state: running}}
+    near_misses:
+      - '2025-08-10 21:57:43,740 INFO: Got response from pg2 http://127.0.0.1:8008/patroni: {"state": "running", "role": "primary", "replication": [{"application_name": "pg3"}]}'
   - id: got_response_primary
     meaning: Patroni asked another member for its state, and that member answered that it is running as primary.
     versions: "all (>=1.6)"
@@ -3087,7 +3099,7 @@ messages:
     origin: patroni/api.py
     pattern: 'Failed to parse restapi\.\w+ value "'
     examples:
-      - {line: '2025-08-10 21:57:43,740 WARNING: Failed to parse restapi.request_queue_size value "many": ValueError()'}
+      - {line: '2025-08-10 21:57:43,740 WARNING: Failed to parse restapi.request_timeout value "long": ValueError()'}
   - id: request_interrupted
     meaning: Patroni interrupted a request on purpose.
     versions: ">=4.1.6"
@@ -3760,6 +3772,19 @@ messages:
     set: {reason: candidate_down}
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: manual failover: removing failover key because failover candidate is not running', fields: {reason: candidate_down}}
+  # In synchronous mode, Patroni logs this whatever has ruled the candidate out.
+  - id: candidate_left_out
+    meaning: The candidate is a synchronous standby, but is tagged nofailover or is not registered in the DCS.
+    versions: "all"
+    origin: patroni/ha.py
+    pattern: '[A-Za-z]+(?: [A-Za-z]+)? candidate=(?<member>\S+) does not match with sync_standbys?=(?:\S*,)?\k<member>(?:,|$)'
+    contains: ' does not match with sync_standby'
+    event: operator.refused
+    set: {reason: not_allowed}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Switchover candidate=pg2 does not match with sync_standbys=pg2', fields: {reason: not_allowed, member: pg2}}
+    near_misses:
+      - '2025-08-10 21:57:43,740 WARNING: Switchover candidate=pg2 does not match with sync_standbys=pg22'
   - id: candidate_not_sync
     meaning: The candidate of the requested switchover or failover is not a synchronous standby.
     versions: "all (>=1.6)"
@@ -3960,3 +3985,33 @@ troubles:
     breaks: dcs
     remedies: [restore_dcs, fix_network]
     advice: Check that a majority of the ZooKeeper servers runs, and that {member} reaches them.
+  - id: got_response_misdirected
+    messages: [got_response_misdirected]
+    severity: warning
+    advice: Set restapi.connect_address on each member to its own address as the others reach it (not 0.0.0.0, localhost or a shared address), and reload Patroni.
+  - id: candidate_left_out
+    messages: [candidate_left_out]
+    rank: symptom
+    advice: Check that `patronictl list` shows the candidate, without the tag nofailover (or failover_priority 0).
+  - id: request_not_sync
+    program: patronictl
+    messages: [switchover_failed, failover_failed]
+    signs: ['does not match with sync_standby | can not find sync_standby']
+    says: 'The request was refused: in synchronous mode, the candidate must be a synchronous standby.'
+    advice: Choose the member that `patronictl list` shows as Sync Standby, or wait until there is one.
+    example: 'Switchover failed, details: 412, candidate name does not match with sync_standby'
+  - id: request_no_good_candidate
+    program: patronictl
+    messages: [switchover_failed, failover_failed]
+    signs: ['no good candidates have been found']
+    rank: symptom
+    says: 'The request was refused: each candidate is unreachable, is tagged nofailover, or lacks a required watchdog.'
+    advice: Run `curl http://HOST:8008/patroni` from the leader against the candidate's restapi.connect_address. It must answer with a WAL position, and without nofailover or watchdog_failed.
+    example: 'Switchover failed, details: 412, switchover is not possible: no good candidates have been found'
+  - id: rewind_signalled
+    messages: [pg_rewind_exit]
+    signs: ['pg_rewind exit code=-']
+    breaks: replication
+    says: pg_rewind was ended by a signal before it had finished.
+    advice: 'Find the sender of the signal, whose number is the exit code: Patroni when it stops or cancels the task, systemd, or the OOM killer (`journalctl`). If pg_rewind had begun copying, save what only {member} has; it needs new data from the leader (`failscope explain reinit_member`).'
+    example: '2025-08-10 21:57:43,740 INFO: pg_rewind exit code=-9'

@@ -1,17 +1,41 @@
+import Algorithms
 import Model
 
 extension Observations {
   /// The last switchover that found no candidate, which is what whoever reads a calm log after it asks about.
   var refusedHandover: (sentence: String, evidence: [Evidence])? {
     guard let refusal = episode(.refusedHandover)?.last else { return nil }
-    let unfit = episode(.unfitPeer, in: Window(from: refusal.at - Slack.step, to: refusal.at))?.because(.lag)
-    let why = clause(unfit?.named(.member) ?? [], "lagged too far behind", "lagged too far behind")
+    let round = Window(from: refusal.at - Slack.step, to: refusal.at)
+    let lines = [Trouble.unfitPeer, .excludedCandidate, .silentPeer].compactMap {
+      episode($0, of: refusal.member, in: round)
+    }
+    .flatMap { found in found.named(.member).compactMap { found.about($0)?.last } }
+    .uniqued { $0[.member] }.prefix(3)
+    let why = lines.isEmpty ? "no member could take over" : lines.map(obstacle).joined(separator: "; ")
     let what = refusal.action == .switchover ? "A switchover" : "A change of leader"
     let when = refusal.at.isDated ? " at \(refusal.at.timeOfDay.prefix(8))" : ""
     return (
-      "\(what) was refused\(when): \(why ?? "no member could take over").",
-      [unfit?.first, refusal].compactMap { $0.map { evidence($0) } }
+      "\(what) was refused\(when): \(why).",
+      (lines.map { primaryAnswer(behind: $0) ?? $0 } + [refusal]).map { evidence($0) }
     )
+  }
+
+  private func obstacle(_ line: Occurrence) -> String {
+    let member = line[.member] ?? "the candidate"
+    if shows(.silentPeer, line) { return "Patroni on \(member) did not answer" }
+    if primaryAnswer(behind: line) != nil {
+      return "the address of \(member) answered as a primary, which Patroni takes for lag"
+    }
+    return switch line.reason {
+    case .lag: "\(member) lagged too far behind"
+    case .tag: "\(member) was tagged nofailover"
+    case .notAllowed: "\(member) was tagged nofailover, or not registered"
+    case .watchdog: "\(member) had no working watchdog"
+    case .timeline: "\(member) was on an older timeline"
+    case .sync: "\(member) was not a synchronous standby"
+    case .noPosition: "\(member) did not report its WAL position"
+    default: "\(member) was not fit to lead"
+    }
   }
 
   /// What a log without an incident shows of its leader, and where it has holes, as a clause.

@@ -68,8 +68,18 @@ extension Observations {
       // As in a major upgrade, the record was reset in time: otherwise Patroni exits when the pause ends.
       guard let beat = occurrences.last(.agentHeartbeat, member: line.member) else { return false }
       return beat.index > line.index && beat[.paused] == nil
-    default: return false
+    default: return primaryAnswer(behind: line) != nil
     }
+  }
+
+  /// The answer that makes a candidate seem to lag: Patroni counts the WAL position of a primary as zero.
+  public func primaryAnswer(behind line: Occurrence) -> Occurrence? {
+    guard line.kind == .candidatePeerRefused, line.reason == .lag else { return nil }
+    let round = Window(from: line.at - Slack.peer, to: line.at)
+    let answer = occurrences.of(.candidatePeerAnswered, member: line.member, in: round).first {
+      $0[.member] == line[.member]
+    }
+    return answer?.statedRole == .leader ? answer : nil
   }
 
   /// Whether only Patroni's word shows that a former primary is a standby now.

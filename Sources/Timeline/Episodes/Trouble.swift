@@ -10,6 +10,8 @@ public enum Trouble: CaseIterable, Sendable {
   case unfitPeer
   /// A switchover or a failover is asked for, and no member can take over.
   case refusedHandover
+  /// The candidate of a request is ruled out without being asked.
+  case excludedCandidate
   case silentPeer
   case peerTimeout
   case failedPromotion

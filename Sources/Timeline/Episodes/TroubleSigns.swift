@@ -9,6 +9,7 @@ extension Observations {
     case .renewalFailure: Sign(.leaderRenewFailed)
     case .declinedElection: Sign(.candidateRefused)
     case .unfitPeer: Sign(.candidatePeerRefused)
+    case .excludedCandidate: Sign(.operatorRefused) { [.sync, .notAllowed].contains($0.reason) }
     case .refusedHandover: Sign(.operatorRefused) { $0.reason == .noCandidate }
     case .silentPeer: Sign(.candidatePeerUnreachable)
     case .peerTimeout: Sign(.candidatePeerUnreachable) { $0.reason == .timeout && !$0.shows(.hostAnswered) }
