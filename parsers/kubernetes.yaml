@@ -62,7 +62,7 @@ messages:
     versions: "systemd <=229"
     origin: systemd
     headless: true
-    pattern: '(?<name>[\w@.:\\-]+?)\.service: main process exited, code=exited, status=(?<code>\d+)'
+    pattern: '(?<name>[\w@.:\\-]+?)\.service: main process exited, code=exited, status=(?!2(?:[0-3]\d|4[0-5])/[A-Z])(?<code>\d+)'
     contains: '.service: main process exited, code=exited, '
     event: runtime.exited
     set: {reason: unit}

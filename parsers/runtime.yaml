@@ -774,6 +774,54 @@ messages:
     set: {reason: unit, code: '135', signal: '7'}
     examples:
       - {line: 'patroni.service: Main process exited, code=dumped, status=7/BUS', fields: {reason: unit, code: '135', signal: '7', name: patroni}}
+  - id: unit_not_run
+    meaning: systemd could not start the program of a unit.
+    versions: "all"
+    origin: systemd
+    headless: true
+    pattern: '(?<name>[\w@.:\\-]+?)\.service: [Mm]ain process exited, code=exited, status=(?<code>2(?:[0-3]\d|4[0-5]))/[A-Z]'
+    contains: ['.service: Main process exited, code=exited, ', '.service: main process exited, code=exited, ']
+    event: runtime.exited
+    set: {reason: unit}
+    examples:
+      - {line: 'patroni.service: Main process exited, code=exited, status=203/EXEC', fields: {reason: unit, name: patroni, code: '203'}}
+    near_misses:
+      - 'patroni.service: Main process exited, code=exited, status=255/EXCEPTION'
+  # The command may be that of a reload, after which the program still runs.
+  - id: unit_command_not_run
+    meaning: systemd could not run a command of a unit.
+    versions: "all"
+    origin: systemd
+    headless: true
+    pattern: '(?<name>[\w@.:\\-]+?)\.service: [Cc]ontrol process exited, code=exited,? status=(?<code>2(?:[0-3]\d|4[0-5]))\b'
+    contains: 'ontrol process exited'
+    event: fault.other
+    examples:
+      - {line: 'etcd.service: Control process exited, code=exited, status=217/USER', fields: {name: etcd, code: '217'}}
+  - id: unit_step_failed
+    meaning: systemd could not start a program of the cluster.
+    versions: "all"
+    origin: systemd
+    headless: true
+    pattern: '(?:(?<name>[\w@.:\\-]+?)\.service: )?(?<error>Failed at step [A-Z_]+ spawning \S{0,200}/(?<process>patroni|etcd|haproxy|pgbouncer|postgres|pg_ctl): .{1,100})'
+    contains: 'Failed at step '
+    event: fault.other
+    set: {reason: unit}
+    examples:
+      - {line: 'Failed at step USER spawning /bin/etcd: No such process', fields: {reason: unit, process: etcd, error: 'Failed at step USER spawning /bin/etcd: No such process'}}
+    near_misses:
+      - 'patroni.service: Failed at step EXEC spawning /usr/bin/sudo: No such file or directory'
+  - id: systemctl_not_run
+    meaning: systemd could not start a program of the cluster.
+    versions: "all"
+    origin: systemd
+    headless: true
+    pattern: '\s{0,20}Process: \d+ ExecStart=\S{0,200}/(?<process>patroni|etcd|haproxy|pgbouncer|postgres|pg_ctl) .{0,400}?\(code=exited, status=(?<code>2(?:[0-3]\d|4[0-5]))/'
+    contains: ' ExecStart='
+    event: fault.other
+    set: {reason: unit}
+    examples:
+      - {line: '  Process: 90 ExecStart=/usr/bin/patroni /etc/node.yml (code=exited, status=200/CHDIR)', fields: {reason: unit, process: patroni, code: '200'}}
   - id: unit_exited
     meaning: The main process of a systemd unit exited with the status shown.
     versions: "all"
@@ -857,8 +905,8 @@ messages:
     versions: "all"
     origin: systemd
     headless: true
-    pattern: '(?<name>[\w@.:\\-]+?)\.service: (?:State ''[\w-]+'' timed out|Stopping timed out|start operation timed out|Start operation timed out)\. ?(?:Killing|Terminating)'
-    contains: '.service: '
+    pattern: '(?<name>[\w@.:\\-]+?)\.service:? (?:State ''[\w-]+''|stop-[\w-]+|[Ss]topping|[Ss]tart(?:-pre|-post)? operation) timed out\. ?(?:Killing|Terminating|Aborting|Stopping)'
+    contains: ' timed out.'
     event: runtime.state_changed
     set: {state: killing}
     examples:
@@ -868,8 +916,8 @@ messages:
     versions: "all"
     origin: systemd
     headless: true
-    pattern: '(?<name>[\w@.:\\-]+?)\.service: Watchdog timeout'
-    contains: '.service: Watchdog timeout'
+    pattern: '(?<name>[\w@.:\\-]+?)\.service:? [Ww]atchdog timeout'
+    contains: 'atchdog timeout'
     event: runtime.state_changed
     set: {state: killing}
     examples:
@@ -897,6 +945,16 @@ messages:
     set: {state: stopped}
     examples:
       - {line: 'patroni.service: Start request repeated too quickly.', fields: {state: stopped, name: patroni}}
+  - id: unit_gave_up_219
+    meaning: systemd gave up starting the unit because it was restarted too often in a short time.
+    versions: "systemd 219"
+    origin: systemd
+    headless: true
+    pattern: 'start request repeated too quickly for (?<name>[\w@.:\\-]+?)\.service'
+    event: runtime.state_changed
+    set: {state: stopped}
+    examples:
+      - {line: 'start request repeated too quickly for etcd.service', fields: {state: stopped, name: etcd}}
   - id: unit_started
     meaning: systemd started the unit.
     versions: "all"
@@ -1175,6 +1233,19 @@ messages:
     set: {name: host, state: restarting}
     examples:
       - {line: '-- Reboot --', fields: {name: host, state: restarting}}
+  - id: kernel_boot
+    meaning: The host is booting.
+    versions: "all"
+    origin: Linux
+    headless: true
+    pattern: '(?:\[ *0\.\d+\] )?(?:Linux version \d+\.\d\S* \(|Command line: .{0,300}?\b(?:BOOT_IMAGE|root)=)'
+    contains: ['Linux version ', 'Command line: ']
+    event: runtime.state_changed
+    set: {name: host, state: restarting, process: kernel}
+    examples:
+      - {line: 'Linux version 6.8.0-45-generic (buildd@builder) #45 SMP', fields: {name: host, state: restarting, process: kernel}}
+    near_misses:
+      - 'Linux version 5.4 on all nodes'
   - id: journal_begins
     meaning: This line shows when the journal begins.
     versions: "all"

@@ -368,7 +368,7 @@ traits:
 
   # Containers and hosts
   - trait: service_unit
-    events: [runtime.exited, runtime.state_changed]
+    events: [runtime.exited, runtime.state_changed, fault.other]
     pattern: '\.service'
     examples: ['patroni.service: Main process exited']
     near_misses: ['pg1 exited with code 137']

@@ -99,7 +99,9 @@ struct ScenarioLog {
   /// The line with what a runtime or collector puts around it, and the file that it stands in.
   private func framed(_ line: String, _ entry: Entry) -> (file: String, text: String) {
     let outer = entry.instant.rfc3339.dropLast() + "000"
-    guard entry.source != "-" else { return ("compose.log", line) }
+    guard entry.source != "-" else {
+      return (scenario.value("framing") == "journald" ? "journal.log" : "compose.log", line)
+    }
     switch scenario.value("framing") {
     case "files": return ("\(entry.source).log", line)
     case "no names": return ("all.log", line)

@@ -138,7 +138,12 @@ public struct MemberLoss {
     }
     let reported = states(in: wider).filter { $0.state == .oom }
     memoryKiller = (killers + reported).min { $0.index < $1.index }
-    boot = states(in: later).first { $0[.name] == "host" }
+    // A boot does not explain a fault that the agent has outlived.
+    boot = states(in: later).first { line in
+      line.isBoot
+        && observations.agents[member]?.signs.upTo(line.at).last { $0.index < line.index }?.at ?? fault <= fault
+          + Slack.report
+    }
     framing = observations.directory.source(of: member).flatMap { observations.sources[$0]?.framing }
     restartLines = occurrences.of(.agentStarted, .serverStarting, .serverWasInterrupted, member: member, in: later)
     // A member that is back within a few heartbeats seems never to have stopped, unless its container's end says

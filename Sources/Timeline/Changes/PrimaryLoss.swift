@@ -148,6 +148,7 @@ extension Observations {
     let own = occurrences.list(ofMember: member).within(window).filter { kinds.contains($0.kind) || $0.isPanic }
     let containers = occurrences.of(.runtimeStateChanged, member: member, in: window).filter {
       [.stopping, .stopped, .killing, .killed, .oom, .paused, .disconnected].contains($0.state)
+        || $0.isBoot && $0.event.outer != nil && agents[member]?.isInterrupted(by: $0) == true
     }
     let streams = occurrences.of(.replicationStreaming, in: window).filter { !$0.isSaidByUpstream }
     let rejections = occurrences.of(.replicationConnectFailed, in: window).filter { $0.reason == .authentication }

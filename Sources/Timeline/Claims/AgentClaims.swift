@@ -14,6 +14,7 @@ extension Claim<AgentState> {
     return switch line.kind {
     case .agentStopping, .agentStartFailed, .runtimeExited: becomes(.stopped)
     case .runtimeStateChanged where line.state == .stopped: becomes(.stopped, from: [.running, nil])
+    case .runtimeStateChanged where line.isBoot: becomes(.stopped, from: [.running, .detached])
     default: line.role == .agent ? found(.running) : nil
     }
   }

@@ -14,7 +14,7 @@ enum LeadClaim {
   static let kinds: [EventKind] =
     [
       .leaderAcquired, .bootstrapSucceeded, .agentHeartbeat, .agentLockOwner, .rewindStarted, .cloneStarted,
-      .cloneFailed,
+      .cloneFailed, .rewindFailed,
       .promotionRequested, .timelineSelected, .serverReady, .clusterMemberListed, .proxyServerUp, .proxyServerDown,
     ] + ofPast
   static let ofPast: [EventKind] = [
@@ -30,6 +30,7 @@ enum LeadClaim {
     case .agentHeartbeat where line.isLeadersBeat: about(line.member, .holds)
     case .agentHeartbeat, .agentLockOwner, .rewindStarted, .cloneStarted, .cloneFailed:
       about(line[.leader].flatMap(directory.canonical), .isNamed)
+    case .rewindFailed where line.reason != .unreachable: about(line[.leader].flatMap(directory.canonical), .isNamed)
     case .leaderReleased, .leaderDemoting, .leaderDemoted: about(line.member, .leaves)
     case .leaderLost, .leaderRenewFailed, .leaderKept, .dcsFailsafe: about(line.member, .held)
     case .candidatePeerUnreachable where line.isFailedFailsafe: about(line.member, .held)

@@ -122,7 +122,7 @@ extension Claim<ServerState> {
     case .runtimeExited where !line.isAgentKilled: becomes(.down)
     case .runtimeStateChanged where [.stopped, .killed, .removed, .oom].contains(line.state):
       line.isOfServersUnit ? becomes(.down) : nil
-    case .runtimeStateChanged where line.killsServer: becomes(.down)
+    case .runtimeStateChanged where line.killsServer || line.isBoot: becomes(.down)
     default: nil
     }
   }

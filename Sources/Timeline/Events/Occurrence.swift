@@ -110,13 +110,23 @@ extension Occurrence {
     return reason == .unit || (kind == .runtimeStateChanged && member.map { name.contains($0) } != true)
   }
 
-  /// Whether the OOM killer hit a unit or a container that is no part of the cluster.
+  /// Whether it is about a unit that is no part of the cluster, or the OOM killer hit such a container.
   public var isForeignKill: Bool {
-    guard kind == .runtimeStateChanged, state == .oom, member == nil, let name = self[.name] else {
+    guard role == .runtime, member == nil, state == .oom || event.unit != nil, let name = self[.name] else {
       return false
     }
     return !MemberDirectory.mayRunServer(name) && !StoreHistory.isStoreName(name)
-      && !["haproxy", "pgbouncer"].contains(name)
+      && (name.contains("exporter") || !Self.routingUnits.contains(where: name.contains))
+  }
+
+  private static let routingUnits = [
+    "haproxy", "pgbouncer", "pgpool", "odyssey", "pgcat", "keepalived", "vip-manager", "confd",
+  ]
+
+  /// Whether a host boots here; the output of dmesg begins with the last boot, however long ago that was.
+  var isBoot: Bool {
+    kind == .runtimeStateChanged && self[.state] == "restarting" && self[.name] == "host"
+      && (self[.process] == nil || event.outer != nil)
   }
 
   /// The name of a WAL segment without its timeline, which sorts by position.

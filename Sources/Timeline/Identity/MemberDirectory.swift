@@ -48,6 +48,10 @@ public struct MemberDirectory: Sendable {
       if let owner = member(ofSource: event.source) { return owner }
       let named = event.role == .agent ? event[.name].flatMap { canonical($0) } : nil
       return named ?? shared[event.source]?.member(at: event.arrival)
+    case .runtime where event[.name] == "host" && event.outer == nil && event[.process] == nil:
+      // journalctl's mark of a boot names no host, so it counts only in the journal of a single one.
+      let hosts = sources.filter { $0.framing.isOfHost && $0.path == sources[event.source]?.path }
+      return hosts.isEmpty ? member(ofSource: event.source) : hosts.only.flatMap { canonical($0.name) }
     case .runtime:
       // A line of systemd or of the kernel belongs to the node in whose log it is, unless it is about another program.
       let isOwn = event.unit.map(Self.mayRunServer) ?? true
@@ -286,9 +290,11 @@ extension MemberDirectory {
   private mutating func nameOthers(in events: [TimedEvent]) {
     let naming: [EventKind] = [
       .agentHeartbeat, .agentLockOwner, .candidatePeerAnswered, .candidatePeerUnreachable, .candidatePeerRefused,
-      .clusterMemberListed, .operatorRequested, .operatorProceeding, .cloneStarted, .cloneFailed,
+      .clusterMemberListed, .operatorRequested, .operatorProceeding, .cloneStarted, .cloneFailed, .rewindFailed,
     ]
     for event in events.of(naming) {
+      // A standby cluster rewinds from `remote_member:UUID`.
+      if event.kind == .rewindFailed, event[.leader]?.contains(":") != false { continue }
       // A copy may come from a server that is no member.
       let isCopy = event.kind == .cloneStarted || event.kind == .cloneFailed
       for field in isCopy ? [.leader] : [Field.leader, .candidate, .member, .name] {

@@ -17,6 +17,7 @@ struct ServerLines {
       {
         continue
       }
+      if line.isBoot, !agent.isInterrupted(by: line) { continue }
       if Self.isOfSecondServer(line, among: all) { intruder = line }
       if let intruder, line.at < intruder.at + Slack.step, line.event.processID == intruder.event.processID { continue }
       lines.append(line)
@@ -36,6 +37,14 @@ struct ServerLines {
     return isRefused && (life?.kind == .agentHeartbeat || life?.kind == .serverCheckpoint)
   }
 
+}
+
+extension AgentHistory {
+  /// A host's clock may be wrong while it boots, which puts those lines among the rounds of an agent at work.
+  func isInterrupted(by boot: Occurrence) -> Bool {
+    guard let last = lastSign(upTo: boot.at) else { return false }
+    return heartbeats.after(index: boot.index).first.map { $0.at > last.at + pace.round + Slack.step } ?? true
+  }
 }
 
 extension Occurrence {
