@@ -31,7 +31,7 @@ def reading_along(failscope, lab, folder):
     with open(folder / "live.ndjson", "wb") as output, open(folder / "live.log", "wb") as kept:
         tail = subprocess.Popen([failscope, "tail", "--format", "ndjson", "--report", str(folder / "live.json")],
                                 stdin=subprocess.PIPE, stdout=output)
-        feeder = threading.Thread(target=feed, args=(lab, tail.stdin, kept, ended))
+        feeder = threading.Thread(target=feed, args=(lab, tail.stdin, kept, ended, lab.ready - recorder.LEAD))
         feeder.start()
         try:
             yield
@@ -41,14 +41,14 @@ def reading_along(failscope, lab, folder):
             tail.wait(timeout=60)
 
 
-def feed(lab, pipe, kept, ended):
+def feed(lab, pipe, kept, ended, since):
     """Passes lines on every 50 ms until it is over, then the last ones."""
     width, told = lab.cluster.journal.width, 0
     while True:
         is_last = ended.wait(0.05)
         lines = lab.cluster.journal.snapshot()
         for line in lines[told:]:
-            if line.at >= lab.ready - recorder.LEAD:
+            if line.at >= since:
                 text = (journal.compose_form(line, width) + "\n").encode()
                 kept.write(text)
                 pipe.write(text)
