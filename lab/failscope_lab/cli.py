@@ -9,6 +9,7 @@ from pathlib import Path
 
 from . import cluster as clusters
 from . import chaos, control, cures, drill, faults, forms, managers, programs, recorder, scenario, scoring, tour
+from .alarms import shift, troubles
 from .containers import Compose
 from .heal import trial
 from .lab import Lab
@@ -69,6 +70,7 @@ def parser():
     heal.add_argument("--jobs", type=int, help="how many runs go side by side; default: 6, or 2 in containers")
     heal.add_argument("--containers", action="store_true", help="use docker-compose.yml with Docker or podman, and Compose 2.18 or later")
     heal.set_defaults(run=run_heal)
+    add_alarms(commands)
     play = commands.add_parser("tour", help="run the steps of docs/lab.md with Docker or podman, and check them")
     play.add_argument("--rounds", type=int, default=2, help="how often the steps are played, without `down` between")
     play.add_argument("-o", "--output", default=".build/tour", metavar="FOLDER", help="where the log and what was told live are kept")
@@ -101,6 +103,28 @@ def add_up(commands):
     up.add_argument("--set", action="append", default=[], metavar="PATH=VALUE", dest="settings")
     up.add_argument("--skew", action="append", default=[], metavar="MEMBER=OFFSET")
     up.set_defaults(run=run_up)
+
+
+def add_alarms(commands):
+    alarms = commands.add_parser("alarms", help="make everyday noise, then lasting troubles, and count the alerts of `failscope tail`")
+    alarms.add_argument("-o", "--output", default=".build/alarms", type=Path, metavar="FOLDER", help="default: %(default)s")
+    alarms.add_argument("--name", default="alarms", help="of the lab; default: %(default)s")
+    alarms.add_argument("--troubles", nargs="*", choices=troubles.TROUBLES, default=list(troubles.TROUBLES), metavar="TROUBLE",
+                        help=f"default: {' '.join(troubles.TROUBLES)}")
+    for name, default, unit, meaning in (("noise", 20, "MINUTES", "noise before the first trouble"),
+                                         ("alert-within", 150, "SECONDS", "longest wait for an alert"),
+                                         ("end-within", 400, "SECONDS", "longest wait for its end"),
+                                         ("hold", 0, "SECONDS", "shortest wait after a trouble and after its repair")):
+        alarms.add_argument(f"--{name}", type=float, default=default, metavar=unit, help=f"{meaning}; default: %(default)s")
+    alarms.set_defaults(run=run_alarms)
+
+
+def run_alarms(arguments: argparse.Namespace) -> int:
+    failscope = programs.failscope()
+    require_root()
+    install_what_is_missing({Options().patroni})
+    times = shift.Times(arguments.noise * 60, arguments.alert_within, arguments.end_within, arguments.hold)
+    return shift.run(failscope, arguments.name, arguments.troubles, times, arguments.output)
 
 
 def run_tour(options):
