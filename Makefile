@@ -12,7 +12,7 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
 PYTHON = lab Tests/Integration packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e chaos heal bench bench-live endure stages forms floods instructions lint format golden pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e chaos heal alarms bench bench-live endure stages forms floods instructions lint format golden pictures clean
 
 help:
 	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
@@ -136,6 +136,9 @@ heal: build      ## break random stacks for good, do what the first screen says,
 	@scripts/setup $(if $(CONTAINERS),compose,chaos)
 	$(if $(CONTAINERS),docker info > /dev/null 2>&1 || eval "$$(scripts/podman-without-registry)";) \
 	  lab/lab heal $(if $(CONTAINERS),--containers) $(if $(JOBS),--jobs $(JOBS)) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 6))
+
+alarms: build    ## watch a cluster through everyday noise and lasting troubles, and fail on a missing or extra alert (root; MINUTES=20)
+	lab/lab alarms $(if $(MINUTES),--noise $(MINUTES))
 
 e2e: build       ## break the lab's cluster in ten ways, analyze it live and afterwards, compare with what was seen; then the tour, and all advice as it is printed (root; RUNS=FOLDER)
 	lab/lab drill -o $(or $(RUNS),.build/drills)
