@@ -16,9 +16,14 @@ def archive(shop: Shop) -> Iterator[str]:
 
 
 def replay(shop: Shop) -> Iterator[str]:
+    # Outside its maintenance mode, Patroni resumes the replay in its next loop.
+    shop.perform(f"pause {PRIMARY}")
     shop.sql(STANDBY, "SELECT pg_wal_replay_pause()")
     yield "recovery has paused"
+    if not shop.holds("SELECT pg_is_wal_replay_paused()", STANDBY):
+        raise RuntimeError("the replay went on before its repair")
     shop.sql(STANDBY, "SELECT pg_wal_replay_resume()")
+    shop.perform(f"resume {PRIMARY}")
     await_standby(shop)
 
 
