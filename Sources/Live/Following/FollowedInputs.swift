@@ -76,6 +76,8 @@ public struct FollowedInputs: ~Copyable {
   /// The files and folders that the user's paths stand for now.
   public var paths: [String] { files.paths.current + hosts.followers.map(\.address.text) }
 
+  package func isStream(_ input: Int) -> Bool { input == stream && (pipe != nil || compose != nil) }
+
   public var readsStandardInput: Bool { pipe != nil }
 
   /// The program and the arguments that print the logs of Compose or Kubernetes once; nil for other inputs.

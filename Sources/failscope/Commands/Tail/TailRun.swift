@@ -21,6 +21,7 @@ struct TailRun: ~Copyable {
   private var isBehind = false
   /// The latest notice of each incident until the old lines are analysed: in half of them, any outage may seem to last.
   private var held: [String: IncidentNotice]? = [:]
+  private var backlog = StreamBacklog()
   /// Whether the running pass has all old lines.
   private var isPassWhole = false
   private var isPassRunning = false
@@ -147,6 +148,7 @@ struct TailRun: ~Copyable {
       isBehind = held != nil && !inputs.backlog.isEmpty
       analysis.addInputs(from: inputs.identities)
       for arrival in arrivals { try handle(arrival, uptime) }
+      if backlog.isArriving, !System.isReadable(inputs.descriptors) { backlog.pause(uptime: System.uptime) }
       if isBehind { analysis.keepCatchingUp(uptime: uptime) }
     }
     try advancePass()
@@ -168,7 +170,9 @@ struct TailRun: ~Copyable {
     switch arrival.event {
     case .bytes(let bytes):
       if bytes.count >= Self.largeRead { isBehind = true }
-      try emit(analysis.feed(bytes, to: arrival.input, uptime: uptime))
+      let messages = analysis.feed(bytes, to: arrival.input, uptime: uptime)
+      if held != nil, inputs.isStream(arrival.input) { backlog.note(messages, bytes: bytes.count, uptime: uptime) }
+      try emit(messages)
       // A pipe has no end of file between two lines: it is empty if it is not readable.
       if !System.isReadable(inputs.descriptors) { try emit(analysis.pause(arrival.input, uptime: uptime)) }
     case .paused: try emit(analysis.pause(arrival.input, uptime: uptime))
@@ -216,10 +220,14 @@ struct TailRun: ~Copyable {
       isPassRunning = false
       try conclude(analysis.endPass(outcome, uptime: System.uptime), isWhole: isPassWhole)
     }
-    if held != nil, inputs.isBehind, !analysis.needsCompaction, !analysis.isFull { return }
-    let isReleaseDue = held?.isEmpty == false && !isPassRunning && !inputs.isBehind
+    let isWhole = !inputs.isBehind && !backlog.isArriving
+    // A screen need not wait for the second in which a stream proves to be up to date.
+    if held != nil, output.screen == nil ? !isWhole : inputs.isBehind, !analysis.needsCompaction, !analysis.isFull {
+      return
+    }
+    let isReleaseDue = held?.isEmpty == false && !isPassRunning && isWhole
     guard analysis.isPassDue(uptime: System.uptime) || isReleaseDue else { return }
-    (isPassRunning, isPassWhole) = (true, !inputs.isBehind)
+    (isPassRunning, isPassWhole) = (true, isWhole)
     let next = analysis.beginPass(uptime: System.uptime)
     let (slot, waker) = (passOutcome, waker)
     Task.detached {
