@@ -34,7 +34,7 @@ traits:
     near_misses: ['21:57:22 OK', 'ok: 4 ms']
   - trait: names_postgres
     events: [client.succeeded, client.failed]
-    pattern: '(?i)postgres|psql|pgbench|psycopg|npgsql|\b(?:db|database)\b|\[ \d+s \] thds: |progress: [\d.]+ s, |\(every [\d.]+s\)'
+    pattern: '(?i)postgres|psql|pgbench|psycopg|npgsql|\b(?:db|database)\b|\[ \d+s \] thds: |progress: [\d.]+ s, |\(every [\d.]+s\)|\bpq: |asyncpg|\bpg(?:x|conn|8000|_hba)|sqlstate|sqlalchemy|jdbc|activerecord|sequelize|canceling statement|authentication failed for user|could not (?:extend|access status|read block)|invalid page in|out of shared memory|permission denied for |(?:relation|role|column) "|transaction is aborted|(?-i:(?:ERROR|FATAL):  \w)'
     examples: ['progress: 5.0 s, 340.0 tps', 'write to postgres ok']
     near_misses: ['write ok']
   - trait: names_other_matter
@@ -43,7 +43,7 @@ traits:
     examples: ['write failed: redis: connection refused', 'GET /health 200 OK', 'caller=postgres_exporter.go:731']
     near_misses: ['write failed: timeout expired']
   - trait: names_driver
-    events: [client.failed]
+    events: [client.failed, client.write_failed, client.connect_failed]
     pattern: '^psql:|PG::|PSQLException|psycopg2?\.|Npgsql\.|SQLSTATE\['
     examples: ['psql: error: connection to server was lost', 'PG::ReadOnlySqlTransaction: ERROR:  cannot execute INSERT']
     near_misses: ['app=psql ERROR:  cannot execute INSERT']

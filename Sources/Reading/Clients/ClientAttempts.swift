@@ -25,18 +25,30 @@ struct ClientAttempts {
       return line.kind != .clientReadFailed && (said[.saysRead] == nil || said[.saysWrite] != nil)
     }
     let errors = failed.filter { $0.kind != .clientFailed }
-    let own = failed.filter { $0.kind == .clientFailed && !$0.shows(.namesOtherMatter) }
+    // An error of one statement is the application's own matter, until no statement succeeds any more.
+    let worked = lines.last(where: \.isSuccess)?.arrival ?? .max
+    let refusals = failed.suffix { $0.arrival > worked }.filter { $0.shows(.statementError) }
+    let stop = refusals.count < Self.shortestStall ? .max : worked
+    let own = failed.filter {
+      $0.kind == .clientFailed && (!$0.shows(.namesOtherMatter) || $0.arrival > stop && $0.shows(.statementError))
+    }
+    let isRefusedByDatabase = stop < .max || own.count { $0.shows(.namesPostgres) || $0.shows(.namesDriver) } > 2
     let best = series.filter { $0.stops(during: errors.isEmpty ? own : errors) }.max { $0.rank < $1.rank }
 
-    let isTied = given != nil || !errors.isEmpty || lines.contains { $0.kind == .clientWriteSucceeded }
+    let isTied =
+      given != nil || !errors.isEmpty || isRefusedByDatabase || lines.contains { $0.kind == .clientWriteSucceeded }
     guard let best else {
       let isTimed = errors.count { $0.time != nil } * 2 > errors.count
       let untimed = lines.filter { line in
         guard line.isSuccess, line.time == nil else { return false }
         let isWorded = line.shows(.goodTotal) || line.shows(.saysSuccess)
-        return line.kind != .clientSucceeded || isWorded && (!errors.isEmpty || line.shows(.namesPostgres))
+        return line.kind != .clientSucceeded
+          || isWorded && (!errors.isEmpty || isRefusedByDatabase || line.shows(.namesPostgres))
       }
-      kept = isTimed ? errors + lines.filter { $0.kind != .clientSucceeded && $0.isSuccess } : errors + untimed
+      kept =
+        isTimed
+        ? errors + lines.filter { $0.kind != .clientSucceeded && $0.isSuccess }
+        : errors + untimed + (untimed.isEmpty ? [] : own)
       let isReader = given.map { $0 == .reads } ?? name.contains(.saysRead)
       let isMonitor = errors.contains { $0.kind == .clientWriteFailed && $0.component.name == "monitor" }
       let use: ClientUse = !isTimed ? .untimed : isReader ? .reads : .errors

@@ -65,15 +65,19 @@ private struct Service {
     let good = lines.filter { !$0.event.kind.isClientFailure }
     var client = ClientSources.Client(use: outsider.use, by: good.first ?? lines[0])
     if outsider.use == .untimed, let worked = good.map(\.event.arrival).max() {
-      // The sessions that a failover ends do not try again.
-      let later = lines.map(\.event).filter {
-        $0.arrival > worked && ($0.kind == .clientConnectFailed || $0.reason == .readOnly)
-      }
-      client.lastingFailure = later.count >= ClientSources.fewestRetries ? later.last : nil
+      // The sessions that a failover ends do not try again, while each run of psql does.
+      let later = lines.map(\.event).filter { $0.arrival > worked }
+      let retries = later.count { $0.kind != .clientWriteFailed || $0.reason == .readOnly }
+      let runs = later.count { $0.shows(.namesDriver) }
+      client.lastingFailure = retries >= ClientSources.fewestRetries || runs > 1 ? later.last : nil
     }
     let isOpen = outsider.use == .unclear || outsider.use == .writes && !outsider.isTied
     guard isOpen, isFollowed(by: good, outsider, endsInError: lines.last != good.last) else {
-      return outsider.isTied ? client : nil
+      guard !outsider.isTied else { return client }
+      // It may write to another database, so its lasting failure is a question and no outage.
+      let failures = lines.suffix(while: \.event.kind.isClientFailure).count
+      client.use = .unclear
+      return outsider.use == .writes && failures >= ClientSources.fewestRetries ? client : nil
     }
     // One pause at the right time is too weak a tie to say that writes fail now.
     let isDoubtful = !outsider.isTied && lines.last != good.last
