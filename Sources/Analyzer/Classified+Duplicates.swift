@@ -14,10 +14,12 @@ extension Classified {
     for position in events.indices {
       let (source, time) = (max(0, events[position].source.index), times[position])
       while earlier.count <= source { earlier.append([]) }
-      // Duplicates have the same time, or only one of them has a time.
+      // Duplicates have the same time and process, or only one of them has a time.
       var others: [Event] = []
       for other in earlier[source].suffix(Self.reach) where events[other].kind == events[position].kind {
-        if (time == nil) != (times[other] == nil) || time != nil && time == times[other] {
+        if (time == nil) != (times[other] == nil)
+          || time != nil && time == times[other] && events[other].processID == events[position].processID
+        {
           others.append(events[other])
         }
       }
