@@ -150,6 +150,7 @@ troubles:
     rank: symptom
     advice: Run `etcdctl endpoint status -w table` and `etcdctl alarm list` against this member. Without a leader, bring back a majority of the members; with one and no alarm, look in its log for `slow fdatasync`.
   - id: client_failed
+    session: true
     messages: [client_retry, endpoint_unhealthy]
     rank: symptom
     advice: Check that etcd runs at that address and that the client has the right scheme, `--cacert`, `--cert` and `--key`. If so, `etcdctl endpoint status -w table` shows whether the member has a leader or an alarm.
@@ -619,6 +620,7 @@ troubles:
     advice: Issue etcd's server and peer certificates with both `serverAuth` and `clientAuth`, and Patroni's with `clientAuth`. `openssl x509 -noout -ext extendedKeyUsage -in FILE` shows what one has.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"embed/config_logging.go:161","msg":"rejected connection","remote-addr":"10.0.0.7:41280","server-name":"","error":"tls: failed to verify certificate: x509: certificate specifies an incompatible key usage"}'
   - id: certificate_not_sent
+    session: true
     messages: [refused_certificate]
     signs: ['client didn''t provide a certificate']
     says: etcd requires a client certificate, and the caller sent none.
@@ -648,12 +650,14 @@ troubles:
     advice: Add that source IP address to the subject alternative names of the caller's peer certificate, or make one of its DNS names resolve to it; NAT or a second interface changes the address.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"embed/config_logging.go:161","msg":"rejected connection","remote-addr":"10.0.0.7:41280","server-name":"","error":"tls: \"10.0.0.7\" does not match any of DNSNames [\"etcd2\"]"}'
   - id: plain_caller
+    session: true
     messages: [rejected_connection]
     signs: ['first record does not look like a TLS handshake | oversized record received']
     says: Something speaks plain HTTP to a TLS port of etcd.
     advice: 'Switch the caller at the address in the line to HTTPS: `protocol: https` in Patroni''s `etcd3` section, or `https://` in etcdctl''s endpoints and in probes. Members use the URLs of `etcdctl member list`; `member update` changes them.'
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"embed/config_logging.go:161","msg":"rejected connection","remote-addr":"10.0.0.7:41280","server-name":"","error":"tls: first record does not look like a TLS handshake"}'
   - id: tls_nothing_in_common
+    session: true
     messages: [rejected_connection]
     signs: ['no cipher suite supported by both | client offered only unsupported versions']
     says: etcd and a caller have no TLS version or cipher in common.
@@ -720,6 +724,7 @@ troubles:
 
   # Logins and clients
   - id: login_failed
+    session: true
     signs: ['^invalid authentication was requested | ^invalid authentication request to user | auth: incorrect password for user | "msg":"incorrect password" | authentication failed, invalid user ID or password']
     says: 'etcd refused a login: the user or the password is wrong.'
     advice: Correct `username` and `password` in the client (Patroni's `etcd3` or `etcd` section), or set the password anew with `etcdctl user passwd USER`.
@@ -730,11 +735,13 @@ troubles:
     advice: Compare the name with `etcdctl user list`, and create it with `etcdctl user add` and `user grant-role`, or give the client other credentials.
     example: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"auth/store.go:885","msg":"cannot find a user for permission check","user-name":"patroni"}'
   - id: access_denied
+    session: true
     signs: ['auth: permission denied | etcdserver: permission denied | ^invalid access for | ^a user does not have root role | does not have the … role for resource']
     says: etcd refused a request because the client's user lacks the right.
     advice: See the user's roles with `etcdctl user get USER`. Patroni's needs `etcdctl role grant-permission ROLE --prefix=true readwrite /NAMESPACE/SCOPE/`; administration needs the root role.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"txn/util.go:47","msg":"failed to apply request","error":"auth: permission denied"}'
   - id: login_missing
+    session: true
     signs: ['auth: user name is empty | ^retrying of unary invoker failed … user name is empty | Error: etcdserver: user name is empty']
     says: etcd has authentication on, and a client sent a request without logging in.
     advice: Set `username` and `password` in Patroni's `etcd3` section, or give etcdctl `--user`.
@@ -750,6 +757,7 @@ troubles:
     advice: Add the name to `host-whitelist` if your clients use it, or let them connect over TLS.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"embed/serve.go:460","msg":"rejecting HTTP request to prevent DNS rebinding attacks","host":"etcd1"}'
   - id: request_too_large
+    session: true
     signs: ['etcdserver: request is too large']
     says: etcd refused a request above its size limit, 1.5 MiB by default.
     advice: Make the value smaller (for Patroni's history, set `max_timelines_history`), or raise `max-request-bytes` on all members.
@@ -913,6 +921,7 @@ troubles:
     advice: Leave the binaries as they are until `etcdctl endpoint status --endpoints=ALL_URLS -w table` shows the target storage version on every member. `etcdctl downgrade validate VERSION` accepts only the next lower minor version.
     example: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"version/monitor.go:120","msg":"failed to update storage version","error":"cannot downgrade storage, WAL contains newer entries"}'
   - id: token_invalid
+    session: true
     signs: ['^failed to parse a JWT token | ^failed to parse jwt token | ^invalid JWT token | ^invalid jwt token | ^failed to obtain … claims from | ^failed to assign token for lease revoking | ^failed to generate prefix of internally used token']
     rank: symptom
     says: etcd could not verify or issue a login token.
@@ -937,6 +946,7 @@ troubles:
     advice: See with `etcdctl --endpoints=ALL_MEMBERS endpoint status -w table` whether a majority answers and has a leader, and bring back missing members. If all are there, look for `slow fdatasync` in their logs and for packet loss on port 2380.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdhttp/utils.go:71","msg":"v2 response error","internal-server-error":"etcdserver: request timed out"}'
   - id: connection_rejected
+    session: true
     signs: ['^rejected connection']
     rank: symptom
     says: etcd could not set up a TLS connection with a caller.

@@ -223,18 +223,21 @@ troubles:
     messages: [session_queued_too_long, raw_session_queued_too_long]
     advice: Raise `maxconn` on the `server` line as far as PostgreSQL's `max_connections` allows, or shrink the clients' pools; `pg_stat_activity` shows who holds the connections.
   - id: proxy_header_missing
+    session: true
     messages: [session_refused]
     signs: ['does not look like a PROXY protocol | invalid PROXY protocol header | unhandled protocol in the PROXY']
     says: The listener demands a PROXY protocol header, and this client sent no valid one.
     advice: Remove `accept-proxy` from the `bind` line that clients use directly, or switch the PROXY protocol on in the load balancer before it.
     example: '<134>Aug 10 21:57:41 haproxy[8]: 10.0.0.8:59828 [10/Aug/2025:21:27:41.204] write/1: Received something which does not look like a PROXY protocol header'
   - id: client_certificate
+    session: true
     messages: [session_refused]
     signs: ['SSL client CA chain cannot be verified | SSL client certificate not trusted']
     says: HAProxy did not accept a client's certificate.
     advice: Test it with `openssl verify -CAfile CA_FILE CERT` against the `ca-file` of the `bind` line; renew the certificate or add its CA.
     example: '<134>Aug 10 21:57:41 haproxy[8]: 10.0.0.8:59828 [10/Aug/2025:21:27:41.204] write/1: SSL client certificate not trusted'
   - id: client_handshake
+    session: true
     messages: [session_refused]
     signs: ['SSL handshake failure']
     rank: symptom
@@ -528,6 +531,7 @@ troubles:
     advice: Start HAProxy again unless its supervisor has. Code 137 is a kill (see `journalctl -k`), 134 or 139 a crash; for 1, run `haproxy -c -f FILE` and read the alerts before.
     example: '[WARNING]  (1) : All workers exited. Exiting... (137)'
   - id: load_failed
+    risk: configuration
     messages: [load_failed]
     rank: symptom
     says: 'HAProxy could not start a worker with this configuration: after a reload the old worker goes on with the old one, at a first start nothing runs.'
@@ -899,6 +903,7 @@ troubles:
     advice: Compare the `server` address with what this host supports (`resolve-prefer ipv4` without IPv6), and look at `ss -s`. For a Unix socket, raise the server's backlog.
     example: '<128>Aug 10 21:57:41 haproxy[8]: Proxy primary cannot create a server socket: Address family not supported by protocol'
   - id: reload_failed
+    risk: configuration
     signs: ['Master failed to load new configuration | Master failed to parse new configuration | Failed to reexecute the master process']
     rank: symptom
     says: A reload failed, and the old worker goes on with the old configuration.

@@ -390,6 +390,13 @@ troubles:
     signs: ['incomplete startup packet']
     says: 'Something opens the port and closes it again, usually a health check. It does no harm.'
     example: 'LOG:  incomplete startup packet'
+  - id: client_reset
+    program: postgresql
+    rank: harmless
+    messages: [client_io]
+    signs: ['could not receive data from client: Connection reset by peer']
+    says: A client hung up without saying so. At a steady pace it is a TCP health check, which does no harm; one that asks Patroni's REST API leaves no such lines.
+    example: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not receive data from client: Connection reset by peer'
   - id: end_of_wal
     program: postgresql
     rank: harmless

@@ -1018,6 +1018,7 @@ troubles:
     says: Patroni could not apply its configuration; only a part of the changes may be in effect.
     advice: Check the file with `patroni --validate-config FILE` and the last change in `patronictl show-config`; the traceback's last line names the value or file at fault. Then reload Patroni again.
   - id: reload_file_unusable
+    risk: configuration
     messages: [config_exceptions]
     signs: ['Exception when reloading local configuration']
     rank: symptom
@@ -1211,6 +1212,7 @@ troubles:
     says: A restart that was requested through the REST API ended with an exception.
     advice: See with `patronictl list` whether PostgreSQL runs on {member}. The traceback's last line names what failed, often the DCS or a configuration file that Patroni cannot write; mend that before asking again.
   - id: api_plain_client
+    session: true
     messages: [api_exception, traceback_record]
     signs: ['[SSL: HTTP_REQUEST] | [SSL: WRONG_VERSION_NUMBER]']
     says: A client speaks plain HTTP to the REST API, which expects TLS; if it is a health check, that check fails.
@@ -1219,6 +1221,7 @@ troubles:
       2025-08-10 21:57:43,740 WARNING: Traceback (most recent call last):
       ssl.SSLError: [SSL: HTTP_REQUEST] http request (_ssl.c:1000)
   - id: api_client_certificate
+    session: true
     messages: [api_exception, traceback_record]
     signs: ['PEER_DID_NOT_RETURN_A_CERTIFICATE | CERTIFICATE_VERIFY_FAILED | ALERT_UNKNOWN_CA | ALERT_BAD_CERTIFICATE | ALERT_CERTIFICATE_EXPIRED']
     says: The REST API and one of its clients do not accept each other's certificates.

@@ -4013,5 +4013,5 @@ troubles:
     signs: ['pg_rewind exit code=-']
     breaks: replication
     says: pg_rewind was ended by a signal before it had finished.
-    advice: 'Find the sender of the signal, whose number is the exit code: Patroni when it stops or cancels the task, systemd, or the OOM killer (`journalctl`). If pg_rewind had begun copying, save what only {member} has; it needs new data from the leader (`failscope explain reinit_member`).'
+    advice: 'Find the sender of the signal, whose number is the exit code: Patroni when it stops or cancels the task, systemd, or the OOM killer (`journalctl`). If pg_rewind had begun copying, save what only {member} has; it needs {new_data}.'
     example: '2025-08-10 21:57:43,740 INFO: pg_rewind exit code=-9'

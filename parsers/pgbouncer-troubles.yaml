@@ -31,6 +31,7 @@ troubles:
     rank: symptom
     advice: Look in PostgreSQL's log at this time for a shutdown, crash or terminated session; PgBouncer replaces the connection by itself. If it is `idle_session_timeout`, set `server_idle_timeout` below it.
   - id: server_dirty
+    session: true
     messages: [server_closed, client_failed, client_told]
     signs: ['server got dirty | terminating connection due to']
     rank: symptom
@@ -68,6 +69,7 @@ troubles:
     advice: Run `patronictl list`, and follow that member's PostgreSQL log if it does not reach running. PgBouncer tries again every `server_login_retry` by itself.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING server login failed: FATAL the database system is starting up'
   - id: role_limit
+    session: true
     messages: [login_failed, server_refused, login_failing, server_login_failed, server_closed, client_failed, client_told, login_failed_full]
     signs: ['too many connections for']
     says: The role or database has reached its own connection limit in PostgreSQL.
@@ -151,6 +153,7 @@ troubles:
     rank: symptom
     advice: Look for long or idle transactions in `pg_stat_activity`. If `SHOW POOLS` often has `cl_waiting` without those, raise `default_pool_size` within PostgreSQL's `max_connections`.
   - id: client_quota
+    session: true
     messages: [too_many]
     signs: ['client connections exceeded']
     says: This database or user has reached its own limit of clients in PgBouncer.
@@ -160,10 +163,12 @@ troubles:
     messages: [too_many]
     advice: 'Raise `max_client_conn`, and the limit of open files with it. First run `SHOW POOLS`: many in `cl_waiting` mean that clients pile up behind a slow or missing server, and `SHOW CLIENTS` shows an application that leaks connections.'
   - id: query_timeout
+    session: true
     messages: [server_query_timeout]
     rank: symptom
     advice: Look for the slow or blocked query in `pg_stat_activity`, and see whether the server still answers. Keep `query_timeout` a little above PostgreSQL's `statement_timeout`, or at 0.
   - id: query_timeout_client
+    session: true
     messages: [client_failed, client_told]
     signs: ['^query timeout']
     rank: symptom
@@ -171,16 +176,19 @@ troubles:
     advice: Look for the slow or blocked query in `pg_stat_activity`, and see whether the server still answers. Keep `query_timeout` a little above PostgreSQL's `statement_timeout`, or at 0.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: query timeout'
   - id: idle_transaction
+    session: true
     signs: ['^idle transaction timeout']
     says: A client left a transaction open and idle for too long; PgBouncer closed the session, which rolls it back.
     advice: Make that application commit or roll back before it waits for other things, or raise `idle_transaction_timeout`.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: idle transaction timeout'
   - id: long_transaction
+    session: true
     signs: ['^transaction timeout']
     says: A transaction lasted longer than PgBouncer's transaction_timeout, and its session was closed.
     advice: Split the transaction, or raise `transaction_timeout` for this user in `[users]`.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: transaction timeout'
   - id: login_unfinished
+    session: true
     messages: [login_unfinished]
     rank: symptom
     advice: Ignore it if the address is a probe that only opens the port. For real clients, see whether the server for `auth_query`, LDAP or PAM answers and whether PgBouncer's one CPU is saturated, before raising `client_login_timeout`.
@@ -202,10 +210,12 @@ troubles:
     advice: Run `ENABLE DATABASE_NAME` on PgBouncer's console when the work is done.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: database "app" is disabled'
   - id: no_database
+    session: true
     messages: [no_database]
     says: A client asked for a database that is not in PgBouncer's configuration.
     advice: Add it, or a `*` entry, to `[databases]` and run `RELOAD`; or correct the client's database name, which defaults to its user name.
   - id: user_unknown
+    session: true
     messages: [authentication, login_echo, client_failed, client_told]
     signs: ['no such user | "trust" authentication failed']
     says: PgBouncer does not know the user that a client logs in as.
@@ -217,21 +227,25 @@ troubles:
     advice: Set the role's password again with `password_encryption` at scram-sha-256, copy the whole new secret from `pg_authid` into `auth_file` unless `auth_query` fetches it, and run `RELOAD`.
     example: '2025-08-10 21:57:39.244 UTC [1] ERROR C-0x562e437743f0: app/app@10.0.0.9:60898 SCRAM authentication failed: user has MD5 secret'
   - id: client_needs_tls
+    session: true
     signs: ['^SSL required | ^TLS connection required']
     says: A client connected without TLS, which PgBouncer requires.
     advice: Set `sslmode=require` or stricter in that client; if plain connections are meant to work, set `client_tls_sslmode = prefer`.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: SSL required'
   - id: client_certificate
+    session: true
     signs: ['TLS client certificate required | TLS certificate name mismatch | ^certificate authentication failed | ident map: … does not have a match']
     says: A client sent no certificate, or one whose name does not match its user.
     advice: Give the client `sslcert` and `sslkey` with the user's name as common name, or map the name in `auth_ident_file`.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: certificate authentication failed'
   - id: client_peer
+    session: true
     signs: ['unix socket login rejected | ident map … cannot be matched']
     says: "Peer authentication failed: the client's system user does not match the user it logs in as."
     advice: Connect as the system user of that name, map it in `auth_ident_file`, or give the `local` rule in `auth_hba_file` a password method.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: unix socket login rejected'
   - id: client_hba
+    session: true
     signs: ['^login rejected | no authentication method is found']
     says: No rule in PgBouncer's own HBA file admits this client.
     advice: Add a rule for its address, database and user to `auth_hba_file`, above any `reject`, and run `RELOAD`.
@@ -244,9 +258,11 @@ troubles:
     advice: Read the LDAP or `pam_` warning just before. If all users fail, test the directory with `ldapwhoami` or review /etc/pam.d/pgbouncer; if one does, it is that user's password or account.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: LDAP authentication failed'
   - id: authentication
+    session: true
     messages: [authentication]
     advice: Compare the client's password with the user's entry in `auth_file`, or with what `auth_query` returns; a missing user fails the same way. After a change of password, update the file and run `RELOAD`.
   - id: channel_binding
+    session: true
     signs: ['client requires SCRAM channel binding | unexpected SCRAM channel-binding attribute']
     says: A client wants SCRAM channel binding, which PgBouncer does not offer.
     advice: Set `channel_binding=disable` in the client, and use `sslmode=verify-full` to authenticate PgBouncer.
@@ -339,31 +355,37 @@ troubles:
 
   # What clients ask for
   - id: startup_options
+    session: true
     signs: ['unsupported startup parameter in options | unsupported options startup parameter | unsupported startup parameter: options']
     says: PgBouncer refuses a client for what it sends in the `options` connection parameter.
     advice: Take the setting out of the client's `options` or PGOPTIONS and use `ALTER ROLE NAME SET` instead; or add `options` to the present entries of `ignore_startup_parameters`, which discards what PgBouncer does not track.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: unsupported startup parameter in options: statement_timeout'
   - id: startup_replication
+    session: true
     signs: ['unsupported startup parameter: replication']
     says: A replication client connected to a PgBouncer that cannot pass replication through.
     advice: Point that client at PostgreSQL's own port, as Patroni's `postgresql.connect_address` must do too. PgBouncer carries replication from 1.23 on.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: unsupported startup parameter: replication'
   - id: startup_parameter
+    session: true
     signs: ['unsupported startup parameter']
     says: PgBouncer refuses clients that send this parameter when they connect.
     advice: Add it to the present entries of `ignore_startup_parameters` and run `RELOAD` if its value may be dropped, as with `extra_float_digits`. Otherwise take it out of the client and use `ALTER ROLE NAME SET`.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: unsupported startup parameter: extra_float_digits'
   - id: parameter_value
+    session: true
     signs: ['varcache_apply failed: ERROR | ^invalid server parameter | got too long value, skipping']
     says: A client's session setting could not be applied on the server.
     advice: Correct the value that the client sends, often `TimeZone` or `client_encoding`; PostgreSQL's log has the failed SET at this time.
     example: '2025-08-10 21:57:39.244 UTC [1] ERROR varcache_apply failed: ERROR: invalid value for parameter "TimeZone": "Europe/Kiev"'
   - id: statement_mode
+    session: true
     signs: ['transaction blocks not allowed in statement pooling']
     says: A client began a transaction in a pool that allows single statements only.
     advice: Set `pool_mode = transaction` for this database or user, or switch the client to autocommit.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: transaction blocks not allowed in statement pooling mode'
   - id: prepared_statement
+    session: true
     signs: ['prepared statement … was already prepared | prepared statement name is already in use | prepared statement … not found | prepared statement did not exist']
     says: A client prepared a statement's name twice, or used one that PgBouncer does not know, and was disconnected.
     advice: 'Let the driver alone prepare and close statements: PgBouncer does not track SQL `PREPARE` or `DEALLOCATE NAME`. Otherwise switch them off in the driver, or give it `pool_mode = session`.'
@@ -374,6 +396,7 @@ troubles:
     advice: Set `disable_pqexec = 0`, or make the client use the extended protocol only.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: PQexec disallowed'
   - id: credentials_too_long
+    session: true
     signs: ['^username too long | ^password too long | ^too long db name']
     says: A user name, password or database name is longer than PgBouncer can hold.
     advice: Shorten it; for long tokens as passwords, update PgBouncer, whose newer releases take longer ones.
@@ -384,6 +407,7 @@ troubles:
     advice: Give every process its own `peer_id` and the same complete `[peers]` section.
     example: '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: app/app@10.0.0.9:60898 closing because: could not find peer to forward request to (age=0s)'
   - id: cancel_undelivered
+    session: true
     messages: [server_closed, client_failed, client_told]
     signs: ['cancel_wait_timeout | cancel request query_ | failed to send cancel req']
     rank: symptom
@@ -445,11 +469,13 @@ troubles:
     advice: Raise `suspend_timeout`, or replace online restarts by several processes with `so_reuseport` that restart in turn.
     example: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: app/app@10.0.0.7:5432 closing because: suspend_timeout (age=0s)'
   - id: console_denied
+    session: true
     signs: ['admin access needed | closing because: not allowed | pooler error: not allowed']
     says: A user may not use PgBouncer's console, or this command on it.
     advice: Add the user to `admin_users`, or to `stats_users` for SHOW only, and reload PgBouncer.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING C-0x562e437743f0: app/app@10.0.0.9:60898 pooler error: not allowed'
   - id: console_protocol
+    session: true
     signs: ['not supported by admin console | unsupported packet type for admin console']
     says: A client, often a monitoring tool, used the extended query protocol on PgBouncer's console.
     advice: Switch that client to simple queries (`preferQueryMode=simple` in JDBC), or use `psql`.
@@ -486,10 +512,12 @@ troubles:
     says: The other side closed a TLS connection abruptly or was not ready, as with probes and exiting clients; a lost server has a line of its own.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING tls_sbufio_recv: read failed: error:0A000126:SSL routines::unexpected eof while reading'
   - id: tls_failed
+    session: true
     messages: [tls_failed]
     rank: symptom
     advice: Try `openssl s_client -starttls postgres -connect HOST:PORT` against PgBouncer and the server, and compare versions, ciphers and required certificates with the `client_tls_` and `server_tls_` settings.
   - id: tls_closed
+    session: true
     messages: [server_closed, client_failed, client_told]
     signs: ['TLS startup failed | sslreq processing failed | failed to accept SSL']
     rank: symptom
@@ -778,10 +806,12 @@ troubles:
     rank: symptom
     advice: "Look in PostgreSQL's log at this time for the same words: PgBouncer passes on the server's errors. `SHOW SERVERS` on its console shows whether the pool has connections again."
   - id: client_failed
+    session: true
     messages: [client_failed, client_told]
     rank: symptom
     advice: Look for an `S-` line of the same database and time in PgBouncer's log, and for the same words in PostgreSQL's. Connecting with `psql` directly to the server tells which of the two refuses.
   - id: reload_failed
+    risk: configuration
     signs: ['config file loading failed | RELOAD Failed | RELOAD failed | error processing include file | fill_defaults fail']
     rank: symptom
     says: PgBouncer could not load all of its configuration; after a reload it runs on, with the lines before the faulty one applied.
@@ -806,6 +836,7 @@ troubles:
     advice: Find the same error in PostgreSQL's log at this time, with its statement; try an `auth_query` in `psql` as `auth_user`.
     example: '2025-08-10 21:57:39.244 UTC [1] ERROR S: error in auth_query: ERROR: canceling statement due to statement timeout'
   - id: password_wrong
+    session: true
     signs: ['^password authentication failed']
     rank: symptom
     says: A client's password does not match what PgBouncer has for the user.
@@ -818,6 +849,7 @@ troubles:
     advice: Raise the memory limit of PgBouncer's service or container, or lower `max_client_conn`, `pkt_buf` and `max_prepared_statements`; `SHOW MEM` shows its caches.
     example: '2025-08-10 21:57:39.244 UTC [1] WARNING cannot allocate client struct'
   - id: scram_exchange
+    session: true
     signs: ['malformed SCRAM message | invalid SCRAM response | characters in SCRAM nonce | could not read proof | could not decode proof | protocol error: … AuthenticationSASL']
     rank: symptom
     says: A login failed because the other side broke the rules of SCRAM.

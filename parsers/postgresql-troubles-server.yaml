@@ -136,6 +136,7 @@ troubles:
     advice: Find it with `SELECT * FROM pg_file_settings WHERE error IS NOT NULL`, or in the start or connection options, and mend it with `patronictl edit-config`. Switches take on or off, lists take commas.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  parameter "hot_standby_feedback" requires a Boolean value'
   - id: stored_setting_refused
+    session: true
     signs: ['^could not parse setting for parameter | ^parameter " … could not be set']
     rank: symptom
     says: A setting stored for a role, database or function, or passed to a worker, could not be applied.
@@ -149,11 +150,13 @@ troubles:
     advice: Set `ssl` to on with `ssl_cert_file` and `ssl_key_file`, or install a build with the encryption that the line names. If the entry is not needed, take it out of `pg_hba`.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  hostssl record cannot match because SSL is disabled'
   - id: hba_empty
+    risk: configuration
     signs: ['^configuration file … contains no entries']
     says: pg_hba.conf has no entries; a reload keeps the old ones and a start fails.
     advice: Fill {pg_hba} with lines for the superuser, replication and the applications.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  configuration file "/var/lib/postgresql/data/pg_hba.conf" contains no entries'
   - id: hba_address_wrong
+    risk: configuration
     signs: ['^invalid IP address " | ^specifying both host name and CIDR mask | ^invalid CIDR mask in address | ^invalid IP mask " | ^IP address and mask do not match']
     says: An address in pg_hba.conf is malformed; a reload keeps the old rules and a start fails.
     advice: Write the address in the line that CONTEXT names as 10.0.0.5/32, or as a host name with no mask. If Patroni writes the file, change `postgresql.pg_hba`.
@@ -164,11 +167,13 @@ troubles:
     advice: Mend the line that CONTEXT names, in Patroni's `pg_hba` or `pg_ident` if set. The fields of pg_hba.conf are type, database, user, address (not for local) and method; `pg_hba_file_rules` shows errors.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  end-of-line before authentication method'
   - id: hba_method_wrong
+    risk: configuration
     signs: ['^invalid authentication method " | ^gssapi authentication is not supported on local | ^peer authentication is only supported | ^peer authentication is not supported | ^cert authentication is only supported']
     says: A pg_hba.conf line has a method that is unknown or does not fit its connection type.
     advice: 'Use a fitting method in the line that CONTEXT names, such as `scram-sha-256`: peer needs a local line, cert a hostssl line, and a local line has no address. Mend it before the next start.'
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  invalid authentication method "scram-sha256"'
   - id: hba_option_wrong
+    risk: configuration
     signs: ['^authentication option " … is only valid for | ^authentication method " … requires argument | ^unrecognized authentication option name | ^clientcert can | ^clientcert only accepts | ^clientname can only | ^invalid value for clientcert | ^invalid value for clientname | ^map cannot be used in combination with | ^cannot mix options for simple bind | ^cannot use ldap | ^could not parse LDAP URL | ^unsupported LDAP URL scheme | ^LDAP URLs not supported | ^invalid ldapscheme value | ^invalid LDAP port number | ^list of RADIUS | ^the number of RADIUS | ^could not parse RADIUS | ^invalid RADIUS port number']
     says: An option of a pg_hba.conf line is missing or wrong, which can keep the file from loading.
     advice: Mend the named option in the line that CONTEXT gives, in Patroni's `pg_hba` if set, and check `pg_hba_file_rules`. Since PostgreSQL 14, `clientcert` takes only verify-ca or verify-full.
@@ -187,6 +192,7 @@ troubles:
     advice: Find the bad line in the `error` column of `pg_ident_file_mappings` or `pg_hba_file_rules`, mend it and reload.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  /var/lib/postgresql/data/pg_ident.conf was not reloaded'
   - id: user_map_refuses
+    session: true
     signs: ['^no match in usermap | ^provided user name ( … do not match | ^regular expression match for | ^regular expression " … has no subexpressions | ^certificate validation (clientcert=verify-full) failed']
     rank: symptom
     says: A login was refused because the system user or certificate name does not map to the role.
@@ -219,12 +225,14 @@ troubles:
     advice: Replace `ident` by `scram-sha-256` in the matching pg_hba.conf line and give the role a password, unless you do run an Ident service.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  could not connect to Ident server at address "127.0.0.1", port 113: Connection refused'
   - id: peer_user_unknown
+    session: true
     signs: ['^could not get peer credentials | ^could not look up local user ID | ^local user with ID … does not exist']
     rank: symptom
     says: Peer authentication cannot name the system user who connects.
     advice: Make `getent passwd UID` work where PostgreSQL runs, or use a password method in the local line of pg_hba.conf.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  local user with ID 1001 does not exist'
   - id: kerberos_failed
+    session: true
     signs: ['^accepting GSS security context failed | ^could not accept GSSAPI security context | ^retrieving GSS user name failed | ^GSSAPI wrap error | ^GSSAPI unwrap error | ^GSSAPI size check error | ^outgoing GSSAPI message | ^incoming GSSAPI message | ^server tried to send oversize GSSAPI']
     rank: symptom
     says: A Kerberos login or encrypted connection failed.
@@ -242,6 +250,7 @@ troubles:
     advice: Set the password anew with `\password ROLE` in psql on the primary.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  invalid SCRAM secret for user "app"'
   - id: channel_binding_failed
+    session: true
     signs: ['^SCRAM channel binding check failed | ^SCRAM channel binding negotiation error | ^could not get server certificate hash | ^could not generate server certificate hash | ^could not determine server certificate signature | ^could not find digest for NID']
     rank: symptom
     says: A password login could not be tied to this server's TLS certificate.
@@ -310,12 +319,14 @@ troubles:
     advice: Set `ssl_ca_file` to the certificate of the authority that signs the clients' certificates, and reload.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  client certificates can only be checked if a root certificate store is available'
   - id: tls_not_reloaded
+    risk: configuration
     signs: ['^SSL configuration was not reloaded | ^SSL configuration could not be loaded | ^could not initialize SSL connection | ^could not set SSL socket']
     rank: symptom
     says: The TLS settings were not put into effect, and the next start may fail on them.
     advice: Mend the file or setting that PostgreSQL named just after the last "received SIGHUP" line, then run `SELECT pg_reload_conf()`.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  SSL configuration was not reloaded'
   - id: tls_session_broke
+    session: true
     signs: ['^SSL error: | ^unrecognized SSL error code']
     rank: symptom
     says: A TLS connection broke, most often because the other end left without closing it.
@@ -483,6 +494,7 @@ troubles:
     advice: 'Ask who began to drop it: only a repeated `DROP DATABASE` clears the entry, and its contents can only come from a backup. `datconnlimit` is -2 in `pg_database` for such databases.'
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  cannot connect to invalid database "shop_old"'
   - id: connect_right_missing
+    session: true
     signs: ['FATAL:  permission denied for database']
     rank: symptom
     says: A role may not connect to this database.

@@ -176,16 +176,19 @@ troubles:
     advice: 'Run `restore_command` by hand for that file: it must decompress what the archiver compressed. Replace a truncated archive copy with the whole segment from another member.'
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  archive file "000000010000000000000007" has wrong size: 8192 instead of 16777216'
   - id: archive_set_twice
+    risk: archiving
     signs: ['^both … archive_command … archive_library … set']
     says: Two archiving methods are set, so nothing is archived and pg_wal grows.
     advice: Empty either `archive_command` or `archive_library` with `patronictl edit-config`; check postgresql.auto.conf too.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  both "archive_command" and "archive_library" set'
   - id: archive_library_unfit
+    risk: archiving
     signs: ['^archive modules have to define | ^archive modules must register']
     says: archive_library names no working archive module, so nothing is archived and pg_wal grows.
     advice: Set `archive_library` to an archive module built for this major version, or empty it and use `archive_command`.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  archive modules have to define the symbol _PG_archive_module_init'
   - id: archive_command_odd_exit
+    risk: archiving
     signs: ['^archive command was terminated by exception | ^archive command exited with unrecognized status']
     rank: symptom
     says: archive_command ended abnormally; WAL piles up until it succeeds.
@@ -472,6 +475,7 @@ troubles:
     advice: Look up the PID in `pg_stat_activity` and the origin in `pg_replication_origin`. The worker tries again by itself once the origin is free.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  replication origin with ID 1 is already active for PID 4211'
   - id: publisher_unreachable
+    risk: subscription
     signs: ['^could not connect to the publisher | ^apply worker for subscription … could not connect | ^table synchronization worker for subscription … could not connect | ^data stream from publisher has ended']
     rank: symptom
     says: A subscription has no connection to its publisher, whose slot holds WAL meanwhile.
@@ -483,6 +487,7 @@ troubles:
     advice: Check that the publisher is reachable with `pg_isready`. If this happens while it decodes large transactions, raise `wal_receiver_timeout` here.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  terminating logical replication worker due to timeout'
   - id: subscriber_table_differs
+    risk: subscription
     signs: ['^logical replication target relation … does not exist | ^logical replication target relation … is missing | ^logical replication target relation … has incompatible generated | ^incorrect binary data format in logical replication column']
     says: A table on the subscriber is missing or differs from the published one, so the subscription stands still.
     advice: Create or alter the table here to match `\d TABLE` on the publisher; schema changes are not replicated. The worker then goes on by itself.
@@ -493,6 +498,7 @@ troubles:
     advice: Give the subscriber's table the same primary key or `REPLICA IDENTITY` index as the publisher's.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  publisher did not send replica identity column expected by the logical replication target relation "public.orders"'
   - id: subscriber_key_conflict
+    risk: subscription
     signs: ['^conflict detected on relation … conflict=insert_exists | ^conflict detected on relation … conflict=update_exists | ^conflict detected on relation … conflict=multiple_unique_conflicts']
     says: A replicated row collides with a local one, so the subscription stands still.
     advice: Compare the two rows in the DETAIL line and change the local one so that the key is free. `ALTER SUBSCRIPTION NAME SKIP` also gets past it, but loses the whole remote transaction.
@@ -525,6 +531,14 @@ troubles:
     says: The first copy of a subscribed table failed and will be tried again.
     advice: Check on the publisher that the table exists and the subscription's user has SELECT on it. If it was dropped there, run `ALTER SUBSCRIPTION NAME REFRESH PUBLICATION`.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  could not start initial contents copy for table "public.orders": ERROR:  permission denied for table orders'
+  - id: apply_worker_failed
+    risk: subscription
+    messages: [worker_exit]
+    signs: ['"logical replication worker" | "logical replication apply worker" | "logical replication tablesync worker"']
+    rank: symptom
+    says: A worker of a subscription ended with an error, and tries the same change again.
+    advice: Read the ERROR that the worker with this PID logged just before, and mend what it names, such as a local row with the same key. `pg_stat_subscription` shows when the worker stays up.
+    example: '2025-08-10 21:57:58.721 UTC [33] LOG:  background worker "logical replication worker" (PID 812) exited with exit code 1'
   - id: apply_worker_lost
     signs: ['^lost connection to the logical replication | ^logical replication parallel apply worker exited due to error | ^logical replication parallel apply worker for subscription … will stop | ^could not send data to shared-memory queue | ^logical replication worker slot … cannot attach']
     rank: symptom

@@ -54,12 +54,14 @@ troubles:
 
   # Subscribers, which log a standby's messages as ERROR
   - id: subscriber_lost_its_slot
+    risk: subscription
     messages: [start_slot_missing, start_slot_lost]
     signs: ['ERROR … could not start WAL streaming']
     says: A subscription cannot go on because its slot on the publisher is missing or invalid.
     advice: Check that the subscription connects to the publisher's leader. A new slot skips the changes in between, so the tables must be synchronised again; add it to {slots} with `patronictl edit-config` so that it survives failovers.
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not start WAL streaming: ERROR:  replication slot "orders" does not exist'
   - id: subscriber_cut_off
+    session: true
     messages: [stream_closed, stream_timed_out, stream_broken, could_not_send_wal_stream, could_not_start_streaming, start_slot_active, stream_wal_removed]
     signs: ['ERROR … could not receive data from WAL stream | ERROR … could not send data to WAL stream | ERROR … could not start WAL streaming']
     rank: symptom
@@ -67,6 +69,7 @@ troubles:
     advice: See in pg_stat_subscription whether its worker is back. If not, read the WAL sender's error in the publisher's log at that time, and check its slot and publication there.
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not receive data from WAL stream: server closed the connection unexpectedly'
   - id: subscriber_lacks_table
+    risk: subscription
     messages: [sql_object_missing]
     signs: ['logical replication target relation']
     says: A subscription is stuck because a published table does not exist here, and its slot keeps WAL on the publisher.
@@ -222,10 +225,12 @@ troubles:
     rank: symptom
     advice: See in pg_stat_replication which standby or subscriber is missing, and check its host, disk and network at that time. Raise wal_sender_timeout if it was only busy.
   - id: eof_standby
+    session: true
     messages: [eof_standby]
     rank: symptom
     advice: See in pg_stat_replication whether the standby is back. If not, look in its own log for a shutdown or crash at that time, and check the network to it.
   - id: commit_not_confirmed
+    session: true
     messages: [sync_wait_cancelled, sync_wait_terminated]
     rank: symptom
     advice: Check that a standby of synchronous_standby_names streams (sync_state in pg_stat_replication), and bring it back if not. Before repeating the transaction, see whether it exists on the current leader.
@@ -310,11 +315,13 @@ troubles:
     messages: [recovery_conflict_statement, recovery_conflict_session]
     advice: Retry the query. If it happens often, raise max_standby_streaming_delay (more lag), or turn on hot_standby_feedback if pg_stat_database_conflicts counts snapshot conflicts.
   - id: recovery_still_waiting
+    session: true
     messages: [recovery_still_waiting]
     advice: Look up the PIDs of the DETAIL line in this standby's pg_stat_activity, and end those queries if the lag matters more. With max_standby_streaming_delay at -1, replay waits for ever.
 
   # Sessions cut or turned away
   - id: session_admin
+    session: true
     messages: [session_admin]
     rank: symptom
     advice: 'Look just before for "received fast shutdown request": then Patroni''s log says why. Without that line, somebody called pg_terminate_backend or sent the session SIGTERM. Clients have to reconnect.'
@@ -360,12 +367,15 @@ troubles:
     rank: symptom
     advice: Run `SELECT pg_is_in_recovery()` over the client's route. If true, send writes to the leader (health check /primary, or target_session_attrs=read-write) and renew pooled connections; if false, check default_transaction_read_only.
   - id: connections_used_up
+    session: true
     messages: [too_many_clients, slots_reserved]
     advice: Count the sessions in pg_stat_activity by user and state, end idle ones, and shrink the clients' pools or use a pooler. Raise max_connections (`patronictl edit-config`, then a restart) only if memory allows.
   - id: too_many_for_role
+    session: true
     messages: [too_many_for_role]
     advice: Shrink that user's connection pools, or raise its limit with `ALTER ROLE NAME CONNECTION LIMIT N`; pg_stat_activity shows who holds the sessions.
   - id: too_many_for_database
+    session: true
     messages: [too_many_for_database]
     advice: Shrink the clients' pools, or raise the limit with `ALTER DATABASE NAME CONNECTION LIMIT N`; pg_stat_activity shows who holds the sessions.
   - id: hba_lacks_replication
@@ -427,6 +437,7 @@ troubles:
     rank: symptom
     advice: Read the LOG line of the same process just before, which has the answer of LDAP, PAM or Kerberos. Check the user's credentials there, and the options of the pg_hba rule that the DETAIL line quotes.
   - id: certificate_missing
+    session: true
     messages: [certificate_missing]
     advice: Give the client sslcert and sslkey, signed by an authority in the server's ssl_ca_file; for Patroni's users set them under postgresql.authentication.
   - id: role_without_login
@@ -445,12 +456,15 @@ troubles:
     messages: [database_unknown]
     advice: Correct the database name in the client (without one, the user's name is taken), or create it. If it existed before, check that the client reaches the right cluster and that the right volume is mounted.
   - id: database_closed
+    session: true
     messages: [database_closed]
     advice: Run `ALTER DATABASE NAME ALLOW_CONNECTIONS true` from another database on the leader, once the work for which it was closed is done.
   - id: ssl_certificate
+    session: true
     messages: [ssl_certificate]
     advice: Check both certificates with `openssl x509 -noout -issuer -enddate -in FILE`, renew an expired one and reload. With "alert" in the line the client refused the server's (see its sslrootcert); otherwise see the server's ssl_ca_file.
   - id: tls_versions_differ
+    session: true
     messages: [ssl_accept]
     signs: ['unsupported protocol | no shared cipher']
     says: A client and the server have no TLS version or cipher in common.
@@ -553,6 +567,7 @@ troubles:
     breaks: server
     advice: End old transactions (pg_stat_activity, pg_prepared_xacts), and drop a slot with an old xmin if its consumer is gone. Then run plain `VACUUM` as a superuser in the named database; single-user mode is not needed.
   - id: wraparound_near
+    risk: wraparound
     messages: [wraparound_near]
     advice: End old transactions (pg_stat_activity, pg_prepared_xacts), and drop a slot with an old xmin if its consumer is gone. Then run plain `VACUUM` as a superuser in the named database; single-user mode is not needed.
   - id: multixact_members
@@ -589,6 +604,7 @@ troubles:
     rank: symptom
     advice: 'Read archive_command''s own output just before in the server''s log: its target is usually full, unreachable, not writable or has the file already. Watch the space for pg_wal until pg_stat_archiver advances, and delete nothing there.'
   - id: archive_not_configured
+    risk: archiving
     messages: [archive_not_configured]
     advice: Set archive_command or archive_library with `patronictl edit-config`, or turn archive_mode off (a restart) if no archive is wanted. Until then all WAL stays in pg_wal.
   - id: restore_program_not_run
@@ -789,6 +805,7 @@ troubles:
     breaks: server
     advice: Change recovery_target_action or take out the recovery_target settings before the next start, or the server shuts down at the same point again.
   - id: recovery_paused
+    risk: replay
     messages: [recovery_paused]
     rank: symptom
     advice: 'Look just before for "insufficient parameter settings": then raise that setting and restart this standby. Otherwise somebody paused replay, and `SELECT pg_wal_replay_resume()` continues it.'
@@ -938,6 +955,7 @@ troubles:
     rank: symptom
     advice: Run `SELECT * FROM pg_file_settings WHERE error IS NOT NULL`. A setting that only waits for a restart is no fault; mend any other now, or the next start fails.
   - id: config_syntax
+    risk: configuration
     messages: [config_syntax]
     advice: Mend that line of the file, usually by putting the value in single quotes; the server cannot start with it. If Patroni writes the file, change the setting with `patronictl edit-config` or in patroni.yml.
   - id: setting_locale_absent
@@ -947,9 +965,11 @@ troubles:
     advice: Generate that locale on every member (locale-gen, or the glibc-langpack package), or set the parameter to one that `locale -a` lists.
     example: '2025-08-10 21:57:58.721 UTC [33] LOG:  invalid value for parameter "lc_messages": "en_US.UTF-8"'
   - id: config_value_invalid
+    risk: configuration
     messages: [config_value_invalid, config_value_range]
     advice: 'Give the setting a value and unit that pg_settings allows, where it is set: `patronictl edit-config`, patroni.yml or postgresql.auto.conf. If only logins fail, it comes from the client''s options.'
   - id: config_unknown
+    risk: configuration
     messages: [config_unknown]
     advice: 'Correct the name or take the setting out (`patronictl edit-config`, patroni.yml, the file in the line, or a client''s options). It may belong to another version: wal_keep_segments became wal_keep_size in 13.'
   - id: hba_blocks_start
@@ -961,6 +981,7 @@ troubles:
     advice: Mend the rule that the LOG and CONTEXT lines just before name, in postgresql.pg_hba if Patroni writes the file, and check that hba_file is readable.
     example: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not load /data/pg_hba.conf'
   - id: hba_not_loaded
+    risk: configuration
     messages: [hba_not_loaded]
     rank: symptom
     advice: Find the rule with `SELECT * FROM pg_hba_file_rules WHERE error IS NOT NULL`, mend it (in postgresql.pg_hba if Patroni writes the file) and reload; otherwise the next start fails.

@@ -3072,10 +3072,10 @@ messages:
     meaning: A consumer of logical replication began to read from its slot.
     versions: '13-18'
     origin: logical.c
-    pattern: 'starting logical decoding for '
+    pattern: 'starting logical decoding for (?:slot "(?<slot>[^"]+)")?'
     event: replication.decoding
     examples:
-      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  starting logical decoding for slot "cdc"'}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  starting logical decoding for slot "cdc"', fields: {slot: cdc}}
   - id: logical_decoding
     meaning: This is a message about logical replication or logical decoding.
     versions: '13-18'

@@ -267,6 +267,7 @@ troubles:
     severity: warning
     advice: The server was not ready for clients; the lines before show whether it was starting or stopping.
   - id: server_ended_session_conflict
+    session: true
     events: [server.ended_session]
     when: {reason: conflict}
     rank: symptom
@@ -278,6 +279,7 @@ troubles:
     severity: warning
     advice: Check whether the clients connected again; the lines before show who ended their sessions.
   - id: server_refused_write
+    session: true
     events: [server.refused_write]
     rank: symptom
     severity: warning
@@ -375,6 +377,7 @@ troubles:
     severity: warning
     advice: 'Find out what slows the standby down: its disk, a long query, or the network.'
   - id: replication_slot_lost
+    risk: slot
     events: [replication.slot_lost]
     rank: symptom
     severity: critical
@@ -392,6 +395,7 @@ troubles:
     when: {reason: dropped}
     rank: harmless
   - id: replication_slot_changed_active
+    session: true
     events: [replication.slot_changed]
     when: {reason: active}
     rank: symptom
@@ -423,6 +427,7 @@ troubles:
     advice: 'Restore a synchronous standby: until then, commits wait or exist only on the primary.'
     remedies: [disable_strict_mode, restart_member]
   - id: replication_conflict
+    session: true
     events: [replication.conflict]
     rank: symptom
     severity: info
@@ -485,6 +490,7 @@ troubles:
     advice: Free space on that volume. Never delete files from pg_wal yourself.
     remedies: [free_disk_space]
   - id: fault_connections_exhausted_pool
+    session: true
     events: [fault.connections_exhausted]
     when: {reason: pool}
     severity: warning
@@ -537,12 +543,14 @@ troubles:
     advice: Check DNS and the host names in the configuration.
     remedies: [fix_dns, fix_network, restart_member]
   - id: fault_authentication_role
+    session: true
     events: [fault.authentication]
     when: {reason: role}
     severity: warning
     advice: Create the role on the primary or give it the right that it lacks, or correct the user name in the client.
     remedies: [fix_configuration]
   - id: fault_authentication
+    session: true
     events: [fault.authentication]
     severity: warning
     advice: Check the user, its password and pg_hba.conf.
@@ -559,6 +567,7 @@ troubles:
     severity: warning
     advice: Give Patroni access to the watchdog device, or set its mode to off.
   - id: fault_archiving_repository_full
+    risk: archiving
     events: [fault.archiving]
     when: {reason: repository_full}
     rank: symptom
@@ -566,6 +575,7 @@ troubles:
     advice: Expire old backups or enlarge the repository. Until then, pg_wal grows.
     remedies: [fix_archiving]
   - id: fault_archiving_dropped
+    risk: archiving
     events: [fault.archiving]
     when: {reason: dropped}
     rank: symptom
@@ -573,6 +583,7 @@ troubles:
     advice: Make a new full backup as soon as archiving works again.
     remedies: [fix_archiving]
   - id: fault_archiving
+    risk: archiving
     events: [fault.archiving]
     rank: symptom
     severity: warning
@@ -588,6 +599,7 @@ troubles:
     when: {reason: 'command | upgrade | frozen_disk | clock_step'}
     rank: harmless
   - id: fault_other_no_database
+    session: true
     events: [fault.other]
     when: {reason: no_database}
     severity: warning
@@ -599,6 +611,7 @@ troubles:
     advice: Free the address, or correct the bind line, and start the proxy again.
     remedies: [restart_proxy]
   - id: fault_other_storage
+    risk: storage
     events: [fault.other]
     when: {reason: storage}
     severity: critical
@@ -756,18 +769,21 @@ troubles:
     severity: warning
     advice: 'Check SHOW POOLS: the pool is full, or its server does not answer.'
   - id: pooler_client_failed_no_database
+    session: true
     events: [pooler.client_failed]
     when: {reason: no_database}
     rank: symptom
     severity: warning
     advice: Add the database to the pooler's configuration, or correct the client's setting.
   - id: pooler_client_failed_authentication
+    session: true
     events: [pooler.client_failed]
     when: {reason: authentication}
     rank: symptom
     severity: warning
     advice: Check the user and its password in the pooler's user list and in the client.
   - id: pooler_client_failed
+    session: true
     events: [pooler.client_failed]
     rank: symptom
     severity: warning

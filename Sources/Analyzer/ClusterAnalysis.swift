@@ -113,7 +113,9 @@ struct ClusterAnalysis {
   private func result(of stretch: Stretch, in all: LogSummary, after past: inout Past, isLast: Bool) -> AnalysisResult {
     let counts = material.counts(of: stretch.sources)
     var correlation = options.correlation
-    (correlation.earlier, correlation.openTroubles) = (past.context, past.troubles)
+    (correlation.earlier, correlation.openTroubles, correlation.earlierRisks) = (
+      past.context, past.troubles, past.risks
+    )
     let log = CorrelatedLog(
       observations: observations(of: stretch),
       summaries: summaries(of: counts.classified.tallies),
@@ -142,6 +144,8 @@ struct ClusterAnalysis {
     var own = report(on: log, description.input, context)
     lines.addLines(to: &own)
     var report = isLast ? past.whole(own) : own
+    let risks = lines.riskIncidents(in: report.cluster.name)
+    if !risks.isEmpty { report.incidents = (report.incidents + risks).sorted { $0.startedAt < $1.startedAt } }
     if options.since != nil { report.incidents.removeAll(where: isOverBeforePeriod) }
     var grounds = isLast ? past.grounds(of: log, in: report) : log.grounds
     grounds.whyIncomplete = options.whyIncomplete()
@@ -163,7 +167,8 @@ struct ClusterAnalysis {
       outlook: outlook,
       sourceReports: SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
     )
-    past.add(own.withLessons(of: report), on: log, context)
+    let ids = Set(risks.map(\.id))
+    past.add(own.withLessons(of: report), risks: report.incidents.filter { ids.contains($0.id) }, on: log, context)
     return result
   }
 

@@ -16,6 +16,7 @@ public struct CorrelatedLog: Sendable {
   public let settings: [ObservedSetting]
   package let grounds: Grounds
   package let troubles: [TroubleEpisode]
+  package let risks: [RiskSpan]
   /// When members came back that an earlier part of the log had lost.
   public let returns: [String: Instant]
   /// For the `CorrelationContext` of later lines.
@@ -63,8 +64,18 @@ public struct CorrelatedLog: Sendable {
     self.facts = facts
     self.incidents = incidents
     self.cluster = cluster
+    let lines = TroubleReader(observations, version: options.patroniVersion)
+    let risks = RiskReader(observations, lines).spans(after: options.earlierRisks).map { span in
+      var span = span
+      let isPasted =
+        observations.isExcerpt && writes.atEnd != .work && observations.lastAt < span.began + Horizon.series
+      span.isIncident =
+        span.earlier != nil || span.began.isDated && !isPasted && !zip(incidents, facts).contains(where: span.isPart)
+      return span
+    }
+    self.risks = risks
     let found = LogFindings(observations: observations, incidents: facts, writes: writes.atEnd, options: options)
-      .findings()
+      .findings(beside: risks)
     let reader = CoverageReader(
       observations: observations,
       hasStoreLog: whole.store != nil,
@@ -89,16 +100,22 @@ public struct CorrelatedLog: Sendable {
           doubt: whole.doubt
         ).all
       } ?? []
+    grounds.risks = risks.filter { $0.isIncident && $0.end == nil }.map(\.reservation)
     grounds.calm = observations.calm
     grounds.refusal = observations.refusedHandover
     grounds.foreignServices = observations.foreignServices
     self.grounds = grounds
     findings = found + Self.untold(grounds.objections, besides: found, facts, members: cluster.members.map(\.name))
-    troubles = TroubleReader(observations, version: options.patroniVersion).episodes(
+    troubles = lines.episodes(
       after: options.openTroubles,
       citing: Self.evidence(of: incidents, findings),
       incidents: incidents
-    )
+    ).filter { trouble in
+      // An open incident may have the same lines for its reason.
+      !risks.contains {
+        $0.isIncident && $0.has(trouble) && ($0.end != nil || incidents.allSatisfy { $0.status == .resolved })
+      }
+    }
   }
 
   private static func evidence(of incidents: [Incident], _ findings: [Finding]) -> [Evidence] {

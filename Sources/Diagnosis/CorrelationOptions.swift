@@ -22,6 +22,8 @@ public struct CorrelationOptions: Hashable, Sendable {
   package var patroniVersion: String?
   /// The troubles that earlier lines left open.
   package var openTroubles: [TroubleEpisode] = []
+  /// The lasting troubles of earlier lines.
+  package var earlierRisks: [Incident] = []
 
   public init(quietPeriod: Double = 30, hypotheses: [HypotheticalSetting] = []) {
     self.quietPeriod = quietPeriod

@@ -26,7 +26,7 @@ extension Incident {
 
   /// What keeps it from happening again, for a reader who has nothing left to repair.
   package var followUps: [String] {
-    let isOfDCS = [.dcsQuorumLost, .dcsUnreachable, .dcsSlow].contains(rootCause.code)
+    let isOfDCS = risk == nil && [.dcsQuorumLost, .dcsUnreachable, .dcsSlow].contains(rootCause.code)
     let isOfNetwork = isOfDCS || [.networkPartition, .networkDegraded, .unknown].contains(rootCause.code)
     let due = remediation.first {
       $0.urgency == .soon && $0.code != .collectMoreLogs && ($0.code != .fixNetwork || isOfNetwork)

@@ -54,6 +54,7 @@ struct IncidentOutlook: Hashable, Sendable {
   var isCopyTargetInUse = false
   /// The leader that keeps its lock while its server starts.
   var restartingLeader: String?
+  var areClientsAnswered = false
   var isCrashLoop = false
   /// The last signal that ended a process.
   var crashSignal: String?
@@ -101,6 +102,7 @@ extension IncidentOutlook {
       frozen: incident.rootCause.code == .patroniStalled ? incident.rootCause.member : facts.frozenLeader,
       isCopyTargetInUse: facts.has(.occupiedCopyTarget),
       restartingLeader: facts.restartingLeader,
+      areClientsAnswered: facts.areClientsAnswered,
       isCrashLoop: facts.episode(.crashRestart, of: facts.subject)?.atLeast(3) != nil,
       crashSignal: facts.episode(.crash, of: facts.subject)?.named(.signal).last
     )

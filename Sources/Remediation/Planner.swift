@@ -36,13 +36,22 @@ package struct Planner {
     // Once a rule has named the cause, steps that only search for it are left out.
     let cause = ruled.deciding.flatMap { $0.isCause && $0.isOpen && ruled.steps.contains(where: \.isDue) ? $0 : nil }
     let searches = cause.map { cause in due.filter { InspectCluster.isSearch($0, on: cause.member) } } ?? []
-    let steps = known.filter(\.isDue).map(\.step) + due.filter { !searches.contains($0) }
-    let plan = steps.isEmpty && report.isTroubleOpen ? [advice.lastResort] : advice.inOrder(steps)
+    let steps = advice.inOrder(known.filter(\.isDue).map(\.step) + due.filter { !searches.contains($0) })
+    let lasting = lines.risks.filter { $0.span.end == nil }.map { span, line in
+      (risk: span.risk, step: advice.step(for: span, among: steps, ruled: line?.advice))
+    }
+    let further = lasting.map(\.step).filter { new in !steps.contains { new.summary.hasPrefix($0.summary) } }
+    var plan = steps
+    plan.insert(contentsOf: further, at: steps.lastIndex { $0.urgency == .now }.map { $0 + 1 } ?? 0)
+    if plan.isEmpty, report.isTroubleOpen { plan = [advice.lastResort] }
 
     let alternatives = all.filter { other in
       !due.contains(other) && !followUpDefinitions.contains { $0.code == other.code }
     }
-    var shares = Dictionary(grouping: plan + alternatives, by: incident)
+    var shares = Dictionary(grouping: plan.filter { !lasting.map(\.step).contains($0) } + alternatives, by: incident)
+    for open in report.incidents where open.risk != nil && open.status != .resolved {
+      shares[open.id] = lasting.filter { $0.risk == open.risk }.map(\.step)
+    }
     for later in known where !later.isDue { shares[later.incident, default: []].append(later.step) }
     for (index, incident) in report.incidents.enumerated() {
       report.incidents[index].remediation = shares[incident.id, default: []].followed(by: incident.remediation)

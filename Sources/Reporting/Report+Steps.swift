@@ -4,7 +4,7 @@ import Remediation
 extension Report {
   /// What an alert for an incident advises: while it is open, the whole plan comes first, since its order protects data.
   package func advice(for incident: Incident) -> [Remedy] {
-    let plan = incident.status == .resolved ? [] : shownSteps
+    let plan = incident.status == .resolved || incident.risk != nil ? [] : shownSteps
     return plan + incident.remediation.filter { plan.isEmpty || $0.urgency != .now && !plan.covers($0) }
   }
 

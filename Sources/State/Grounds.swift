@@ -8,6 +8,8 @@ package struct Grounds: Sendable {
   package var incidents: [Incident] = []
   /// Findings with the codes of `FindingCode.reservations`, besides the members' weaknesses.
   package var reservations: [Finding] = []
+  /// One for each lasting trouble that is not over.
+  package var risks: [Finding] = []
   /// What a log without an incident shows, as a clause.
   package var calm = ""
   /// A change of leader that was asked for in vain.
@@ -38,7 +40,11 @@ package struct Grounds: Sendable {
     let weak = end.flatMap { $0.isAtWork ? $0.weaknesses : nil } ?? []
     // That a member misses the DCS may only be a symptom of the DCS's own trouble.
     let cutOff = weak.filter { finding in end?.members.contains { $0.dcs?.evidence == finding.evidence } == true }
-    let all = weak.filter { !cutOff.contains($0) } + reservations + cutOff
+    let lasting = risks.reversed().filter { risk in
+      end?.isAtWork == true
+        && !(weak + reservations).contains { $0.code == .atRisk && $0.evidence.contains(where: risk.evidence.contains) }
+    }
+    let all = weak.filter { !cutOff.contains($0) } + reservations + lasting + cutOff
     let sorted = FindingCode.reservations.flatMap { code in all.filter { $0.code == code } }
     // Writes depend on the leader now, and on the others only at the next fault.
     let leader = end?.members.first { $0.part == .leader }?.name

@@ -5,6 +5,7 @@ extension Verdict {
   package init(on report: Report, _ grounds: Grounds) {
     self =
       grounds.end.map { Judge(report: report, grounds: grounds, end: $0).verdict }
+      ?? grounds.risks.last.map { Verdict(.degraded, $0.summary.capitalised).titled(by: $0.evidence) }
       ?? report.withoutState("The log does not show the state of a cluster.")
     if status == .unknown, report.incidents.isEmpty, let known = report.findings.first(where: \.code.isAnswer) {
       self = Verdict(.unknown, (known.member.map { known.summary.contains($0) ? "" : "\($0): " } ?? "") + known.summary)
@@ -58,6 +59,10 @@ private struct Judge {
       return obstacle == nil ? verdict.explained(doubts: [Verdict.writesDoubt]) : verdict
     }
     if end.isAtWork, let unhealed = grounds.past?.unhealed { return verdict(lacking: unhealed) }
+    if !end.isAtWork, let risk = grounds.risks.last {
+      let service = obstacle.map { "Writes may not work: \($0)" } ?? "It is not known whether writes work"
+      return Verdict(.degraded, "\(risk.summary.capitalised) \(service).").titled(by: risk.evidence)
+    }
     if let objection = grounds.objections.first { return verdict(but: objection) }
     guard let clear = AllClear(end) else { return withoutService }
     return report.problem(adding: " The last lines show a working primary.") ?? doubtFromOtherLines ?? verdict(clear)
@@ -145,7 +150,8 @@ private struct Judge {
     let isOfClient = report.input.sources.contains { $0.client != nil && $0.name == objection.evidence.first?.source }
     let work =
       end.doWritesWork ? (isOfClient ? "A primary is running" : "Writes work") : "The standby cluster is replicating"
-    let quiet = objection.code == .partialView || !end.isAtWork ? "The log shows no incident" : work
+    let calm = report.incidents.isEmpty ? "The log shows no incident" : "The log shows no outage"
+    let quiet = objection.code == .partialView || !end.isAtWork ? calm : work
     let opening = grounds.incidents.isEmpty ? quiet : "\(work) after \(count)"
     let isAtRisk = objection.code != .partialView && grounds.objections.contains { $0.code == .atRisk }
     return Verdict(isAtRisk ? .degraded : .unknown, "\(opening), but \(objection.summary)")

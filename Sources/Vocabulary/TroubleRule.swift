@@ -21,6 +21,12 @@ public struct TroubleRule: Hashable, Sendable {
   public var rank = Rank.cause
   public var breaks: Part?
   public var severity: Severity?
+  /// Whether it concerns only one session, statement, role or request.
+  public var isOfSession = false
+  /// The lasting trouble that its lines show.
+  public var risk: RiskCode?
+  /// The lasting trouble whose repair its lines show.
+  public var ends: RiskCode?
   /// Empty if the message's meaning says it.
   public var says = ""
   public var advice = ""

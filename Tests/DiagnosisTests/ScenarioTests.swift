@@ -120,7 +120,7 @@ extension Scenario {
   fileprivate var isStreamOfWholeCluster: Bool {
     func has(_ text: String) -> Bool { lines.contains { $0.contains(text) } }
     return value("framing") == nil && has("the leader with the lock") && has("following a leader (")
-      && !has(" monitor ") && !has(" raw ")
+      && !has(" monitor ") && !has(" raw ") && !has(" probe app")
   }
 }
 

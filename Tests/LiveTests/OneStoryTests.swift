@@ -1,6 +1,7 @@
 import JSON
 @testable import Live
 import Model
+import Remediation
 import Reporting
 import TestSupport
 import Testing
@@ -66,6 +67,10 @@ struct OneStoryTests {
     ]
     var others: [String] = []
     for incident in report.incidents where incident.status != .resolved {
+      guard incident.risk == nil else {
+        if report.advice(for: incident).first.map(report.steps.contains) != true { others.append("lasting trouble") }
+        continue
+      }
       let notice = IncidentNotice(action: .revised, incident: TrackedIncident(incident))
       for format in [WebhookFormat.slack, .alertmanager, .pagerduty] {
         let body = try format.body(Alert(notice, in: report), secret: nil, now: incident.startedAt)

@@ -68,6 +68,23 @@ private struct RestartedRun: ~Copyable {
 
 @Suite("Runs that are continued")
 struct RestartedRunTests {
+  @Test("A lasting trouble has one alert and one end, although its line is discarded", arguments: [nil, 0, 3])
+  func lastingTrouble(piecesLeft: Int?) {
+    var run = RestartedRun(eventLimit: 60)
+    for minute in 10..<40 {
+      let beats = (0..<6).map {
+        "db1 | 2026-05-12 10:\(minute):\($0)0,000 INFO: no action. I am (db1), the leader with the lock\n"
+      }
+      let line = [11: "pg_hba.conf was not reloaded", 30: "received SIGHUP, reloading configuration files"][minute]
+      run.feed(beats.joined() + (line.map { "db1 | 2026-05-12 10:\(minute):55.000 UTC [7] LOG:  \($0)\n" } ?? ""))
+      if minute == 25, let piecesLeft { run.restart(piecesLeft: piecesLeft) }
+      if minute == 29 { #expect(run.reported.map(\.isOver) == [false]) }
+    }
+    run.finish()
+    #expect(run.reported.map(\.isOver) == [false, true])
+    #expect(Set(run.reported.map(\.id)).count == 1)
+  }
+
   @Test("each incident is reported once and ends once, although its events were discarded", .slow, arguments: 0..<2)
   func longLog(seed: Int) throws {
     var chance = Chance(seed: seed)

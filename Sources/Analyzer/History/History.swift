@@ -112,7 +112,8 @@ public struct History: Sendable {
     }
     let old = earlier.filter { $0.startedAt < beginning }
     // The first lines may show the rest of a restored incident.
-    let isCutInTwo = old.contains { incident in incident.endedAt.map { $0 >= beginning } ?? true }
+    let isCutInTwo = old.contains { incident in incident.risk == nil && incident.endedAt.map { $0 >= beginning } ?? true
+    }
     let marks = [
       old.isEmpty ? nil : beginning.advanced(bySeconds: isCutInTwo ? 30 : 0), latest?.advanced(bySeconds: 30),
     ]

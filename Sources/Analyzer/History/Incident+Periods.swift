@@ -25,6 +25,7 @@ extension Incident {
   ///
   /// Other incidents may happen while a member stays away for hours, so that time is left out.
   var busyTimes: [(from: Instant, to: Instant?)] {
+    guard risk == nil else { return [] }
     guard status != .ongoing, let endedAt else { return [(startedAt, nil)] }
     guard endedAt.seconds(since: startedAt) > Self.aftermath else { return [(startedAt, endedAt)] }
     return ([(startedAt, startedAt)] + outages).map { ($0, $1?.advanced(bySeconds: Self.aftermath)) }

@@ -10,6 +10,8 @@ struct Past: Sendable {
   var closed: [Incident] = []
   private(set) var open: [OpenIncident] = []
   private(set) var troubles: [TroubleEpisode] = []
+  /// The lasting troubles that are not over, which the next lines tell again.
+  private var lasting: [Incident] = []
   /// The members and the findings that are over, without incidents.
   private var frame: Report?
   /// For the last states of lost members.
@@ -38,11 +40,14 @@ struct Past: Sendable {
   private var losses: [String: Instant] { open.reduce(into: [:]) { $0.merge($1.losses, uniquingKeysWith: max) } }
 
   private mutating func add(_ incident: Incident, _ unfinished: OpenIncident?) {
+    if incident.risk != nil, incident.status != .resolved { return lasting.append(incident) }
     if let unfinished, incident.status != .resolved { open.append(unfinished) } else { closed.append(incident) }
     if open.count > Self.mostOpen { closed.append(open.removeFirst().incident) }
   }
 
   // MARK: - For the next lines
+
+  var risks: [Incident] { closed.filter { $0.risk != nil } + lasting }
 
   var context: CorrelationContext? {
     guard !isEmpty else { return nil }
@@ -68,6 +73,7 @@ struct Past: Sendable {
   mutating func follow(_ log: CorrelatedLog) -> AdviceContext {
     open = open.map { $0.followed(by: log, afterSilence: isBeforeSilence) }
     var context = AdviceContext(observations: log.observations)
+    context.stuckArchiver = log.risks.last { $0.risk.code == .archiving && $0.end == nil }?.member
     let primaries = open.filter { $0.incident.status == .ongoing }.compactMap(\.incident.oldPrimary)
     if let advice { context.recall(Set(losses.keys + primaries), doubted: Set(log.doubted.keys), from: advice) }
     for index in open.indices { open[index].incident.remediation = context.followUps(of: open[index]) }
@@ -118,7 +124,9 @@ struct Past: Sendable {
 
   // MARK: - When those are old, too
 
-  mutating func add(_ report: Report, on log: CorrelatedLog, _ context: AdviceContext) {
+  mutating func add(_ report: Report, risks: [Incident], on log: CorrelatedLog, _ context: AdviceContext) {
+    lasting = []
+    for incident in risks { add(incident, nil) }
     let news = report.incidents.enumerated().filter { lacks($1) }
     for earlier in exchange(&open, with: []) { add(earlier.incident, earlier) }
     for (index, incident) in news { add(incident, log.open(incident, at: index)) }
@@ -132,12 +140,14 @@ struct Past: Sendable {
   /// Leaves out the incidents that will be found again in the events that stay.
   mutating func end(at instant: Instant) {
     closed.removeAll { $0.startedAt >= instant }
+    lasting.removeAll { $0.startedAt >= instant }
     open.removeAll { $0.incident.startedAt >= instant }
   }
 
   /// For two whose later lines are no longer told apart.
   mutating func merge(_ other: Past) {
     chain = other.chain ?? chain
+    lasting += other.lasting
     (closed, open, troubles) = (closed + other.closed, open + other.open, troubles + other.troubles)
     (sources, heard) = (sources.union(other.sources), heard.union(other.heard))
     doubted.merge(other.doubted) { own, _ in own }

@@ -164,7 +164,7 @@ struct RootCauseReader {
     // Patroni exits when a bootstrap fails, and its container stops; causes of a stopped container would only mislead.
     case .bootstrapFailure: replicaCauses + startCauses + resourceCauses
     case .routingOutage, .poolerOutage: routingCauses + [networkDegraded]
-    case .saturation: resourceCauses
+    case .saturation, .lastingTrouble: resourceCauses
     }
   }
 }

@@ -83,9 +83,9 @@ struct LogFindings {
     outages = incidents.compactMap { $0.kind == .replicaOutage ? nil : $0.window }
   }
 
-  func findings() -> [Finding] {
+  func findings(beside risks: [RiskSpan]) -> [Finding] {
     skewedClocks + missingSources + truncatedLogs + store + killedAgents + frozenStandbys
-      + [standbyLeader, nearWraparound].compactMap { $0 }
+      + [standbyLeader, nearWraparound(among: risks)].compactMap { $0 }
       + rebuiltMembers + listedTroubles
   }
 
@@ -224,10 +224,16 @@ struct LogFindings {
     return findings.compactMap { $0 }
   }
 
+  /// Whether one server failed one request, which Patroni then sent to the next.
+  private func isOneRequest(_ cut: StoreHistory.Unreachable) -> Bool {
+    cut.by[.host] != nil && observations.episode(.storeDenial, of: cut.member, in: cut.window)?.atLeast(2) == nil
+  }
+
   /// The only member that could not use the DCS.
   private func unusableStore(_ cuts: [StoreHistory.Unreachable]) -> Finding? {
     guard Set(cuts.map(\.member)).count == 1,
-      let cut = cuts.first(where: { $0.window.to == nil }) ?? cuts.first(where: { !observations.isOfStartup($0.by) })
+      let cut = cuts.first(where: { $0.window.to == nil })
+        ?? cuts.first(where: { !observations.isOfStartup($0.by) && !isOneRequest($0) })
     else { return nil }
     let denials = observations.episode(.storeDenial, of: cut.member, in: cut.window)
     let isOpen = cut.window.to == nil
@@ -287,8 +293,10 @@ struct LogFindings {
     }
   }
 
-  private var nearWraparound: Finding? {
-    guard let warnings = observations.wraparoundWarnings, case let last = warnings.last else { return nil }
+  private func nearWraparound(among risks: [RiskSpan]) -> Finding? {
+    guard risks.contains(where: { $0.risk.code == .wraparound && $0.end == nil }), !observations.has(.wraparound),
+      let warnings = observations.episode(.nearWraparound), case let last = warnings.last
+    else { return nil }
     let member = Unnamed.name(last.member)
     return observations.finding(.transactionWraparound, .warning, member: member, by: warnings.evidence) {
       "\(member ?? "the primary") will soon refuse all writes: \(last[.error]?.prefix(200) ?? "")."

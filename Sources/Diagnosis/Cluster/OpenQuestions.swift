@@ -91,7 +91,7 @@ struct OpenQuestions {
       ["whether \(member) followed \(incident.newPrimary ?? "the new primary"), and why it was not promoted itself"]
     case .primaryOutage, .dcsOutage:
       ["why \(member) did not take over at \(incident.startedAt.timeOfDay)"]
-    case .replicaOutage, .bootstrapFailure, .routingOutage, .poolerOutage, .saturation: []
+    case .replicaOutage, .bootstrapFailure, .routingOutage, .poolerOutage, .saturation, .lastingTrouble: []
     }
   }
 

@@ -30,16 +30,6 @@ extension Reservations {
     )
   }
 
-  var stuckArchiving: Finding? {
-    guard let first = observations.stuckArchiving else { return nil }
-    let name = Unnamed.name(first.member) ?? "the server"
-    return finding(
-      .atRisk,
-      by: first,
-      "WAL archiving on \(name) has failed since \(first.at.timeOfDay): pg_wal grows, and backups lack that WAL"
-    )
-  }
-
   /// A pod that is named like the members and kept failing, unless its agent is at work.
   var failingPod: Finding? {
     (observations.episode(.failingPod)?.named(.name) ?? []).first { pod in
@@ -65,16 +55,6 @@ extension Reservations {
   var failingDisk: Finding? {
     incidents.compactMap { $0.episode(.failingDisk)?.last }.last.flatMap {
       finding(.atRisk, by: $0, "the disk of \($0.member ?? "the server") reported an error at \($0.at.timeOfDay)")
-    }
-  }
-
-  var nearWraparound: Finding? {
-    observations.wraparoundWarnings.flatMap {
-      finding(
-        .atRisk,
-        by: $0.first,
-        "\(Unnamed.name($0.last.member) ?? "the primary") will soon refuse them: its transaction IDs run out"
-      )
     }
   }
 
@@ -162,14 +142,5 @@ extension Reservations {
         by: drop,
         "\(leader) dropped its last synchronous standby at \(time), and the log ends before it has another"
       )
-  }
-}
-
-extension Observations {
-  /// Every write gets the warning, so that later ones without it prove that it is over.
-  var wraparoundWarnings: Episode? {
-    guard let warnings = episode(.nearWraparound), !has(.wraparound) else { return nil }
-    return clients.writesSucceeded.last.map { $0.at.seconds(since: warnings.last.at) < Horizon.series } ?? true
-      ? warnings : nil
   }
 }

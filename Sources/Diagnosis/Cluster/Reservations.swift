@@ -42,7 +42,7 @@ struct Reservations {
       finding(.partialView, by: observations.lock.spans.last?.latest, observations.disagreement),
       unmanagedLeader, weakDCS, lostSynchrony,
       finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
-      recreation, failingDisk, crashLoop, stuckArchiving, nearWraparound, refusedReplication ?? lockedOutRole,
+      recreation, failingDisk, crashLoop, refusedReplication ?? lockedOutRole,
       failingContact, clientErrors,
       untimedClientErrors,
     ].compactMap(\.self)

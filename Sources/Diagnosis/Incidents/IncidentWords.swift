@@ -81,7 +81,9 @@ struct IncidentWords {
       ([.networkPartition, .dcsUnreachable].contains(rootCause.code) ? "No contact with the DCS" : "DCS outage")
         + (reaction.map { ", \($0)" } ?? "")
     case .replicaOutage: facts.draft.has(.replicaTrouble) ? "Outage of \(replica)" : "Replication lag on \(replica)"
+    case .lastingTrouble: "Lasting trouble"
     case .bootstrapFailure: "Cluster could not be initialised"
+    case .routingOutage where facts.areClientsAnswered: "Clients got errors from the database"
     case .routingOutage:
       isShownByProxy ? "Primary unreachable through the proxy" : "Clients could not reach the primary"
     case .poolerOutage where facts.draft.has(.poolerDown): "Pooler down"
@@ -125,7 +127,7 @@ struct IncidentWords {
     case .primaryOutage where rootCause.code == .diskFull: "\(head)\(when)."
     case .primaryOutage: lossOfPrimary(when)
     case .dcsOutage: "The DCS outage began\(when)" + (reaction.map { "; \($0)." } ?? ".")
-    case .bootstrapFailure, .routingOutage, .poolerOutage, .saturation: "\(head)\(when)."
+    case .bootstrapFailure, .routingOutage, .poolerOutage, .saturation, .lastingTrouble: "\(head)\(when)."
     }
   }
 

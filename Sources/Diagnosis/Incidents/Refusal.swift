@@ -156,3 +156,12 @@ public struct Refusal: Hashable, Sendable {
     }
   }
 }
+
+extension IncidentFacts {
+  /// Whether clients failed with the database's own errors, so that they had reached it.
+  package var areClientsAnswered: Bool {
+    let failures = draft.all(.client).flatMap(\.evidence).filter { observations.shows(.failedWrite, $0) }
+    return draft.isClientsOnly && !failures.isEmpty
+      && failures.allSatisfy { !$0.shows(.connectionError) && ($0.shows(.namesPostgres) || $0.isStatementError) }
+  }
+}

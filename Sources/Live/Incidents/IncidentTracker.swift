@@ -60,7 +60,8 @@ struct IncidentTracker: Sendable {
   /// An ongoing incident overlaps all later ones, so the start time counts for more than the kind.
   private func distance(_ tracked: TrackedIncident, _ reported: Incident) -> Double? {
     if tracked.id == reported.id { return -1 }
-    guard Self.overlap(tracked.incident, reported) else { return nil }
+    guard [nil, tracked.incident.risk?.code].contains(reported.risk?.code), Self.overlap(tracked.incident, reported)
+    else { return nil }
     let distance = abs(tracked.incident.startedAt.seconds(since: reported.startedAt))
     return tracked.incident.kind == reported.kind ? distance : distance + Self.kindPenalty
   }
@@ -108,7 +109,7 @@ struct IncidentTracker: Sendable {
   }
 
   private mutating func withdraw(_ index: Int, in reported: [Incident], _ matches: [Int?]) -> [LiveMessage] {
-    let successor = zip(reported, matches).first { Self.overlap(incidents[index].incident, $0.0) }
+    let successor = zip(reported, matches).first { $0.0.risk == nil && Self.overlap(incidents[index].incident, $0.0) }
     incidents[index].mergedInto = successor.map { incident, match in match.map { incidents[$0].id } ?? incident.id }
     incidents[index].isWithdrawn = true
     incidents[index].isClosed = true

@@ -9,6 +9,7 @@ public enum IncidentKind: String, Codable, CaseIterable, Hashable, Sendable {
   case routingOutage = "routing_outage"
   case poolerOutage = "pooler_outage"
   case saturation
+  case lastingTrouble = "lasting_trouble"
 }
 
 public enum PhaseName: String, Codable, CaseIterable, Hashable, Sendable {

@@ -4,6 +4,8 @@ public struct Incident: Codable, Hashable, Sendable {
   /// Names a change of leader whichever other sources were read; nil for other incidents.
   public var key: String?
   public var kind: IncidentKind
+  /// Nil unless the kind is `lastingTrouble`.
+  public var risk: Risk?
   public var status: IncidentStatus
   public var severity: Severity
   /// Fit for a ticket's title.
@@ -93,7 +95,7 @@ public struct Incident: Codable, Hashable, Sendable {
   }
 
   private enum CodingKeys: String, CodingKey {
-    case id, key, kind, status, severity, title
+    case id, key, kind, risk, status, severity, title
     case shortTitle = "short_title"
     case summary
     case startedAt = "started_at"
@@ -110,6 +112,18 @@ public struct Incident: Codable, Hashable, Sendable {
     case otherOutages = "other_outages"
     case whatIf = "what_if"
     case timeline, findings, remediation
+  }
+}
+
+/// Which trouble lasts, and where.
+public struct Risk: Codable, Hashable, Sendable {
+  public var code: RiskCode
+  /// A member, a slot or a program.
+  public var subject: String
+
+  package init(_ code: RiskCode, of subject: String) {
+    self.code = code
+    self.subject = subject
   }
 }
 

@@ -21,6 +21,8 @@ public struct Notable: Codable, Hashable, Sendable {
   public var open: Bool?
   /// True for the one line that says most about what is wrong.
   public var deciding: Bool?
+  /// True if nothing of the cluster failed with it.
+  public var noise: Bool?
 
   public init(
     evidence: Evidence,
@@ -45,7 +47,7 @@ public struct Notable: Codable, Hashable, Sendable {
   public func isGrave(besides incidents: [Incident]) -> Bool {
     severity == .critical
       && !incidents.contains { incident in
-        if open == true, cause == true, incident.status == .resolved { return false }
+        if incident.risk != nil || open == true && cause == true && incident.status == .resolved { return false }
         // A line without a time may be from after an incident that is over.
         guard let at = evidence.at else { return incident.status != .resolved }
         return at.seconds(since: incident.startedAt) >= -30

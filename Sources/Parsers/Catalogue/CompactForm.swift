@@ -128,7 +128,7 @@ extension TroubleRule {
   fileprivate var row: [[String]] {
     let words = [
       rank.rawValue, breaks?.rawValue ?? "", severity?.rawValue ?? "", "\(quoted)", "\(times)", "\(isWeak)",
-      "\(isReason)",
+      "\(isReason)", "\(isOfSession)", risk?.rawValue ?? "", ends?.rawValue ?? "",
     ]
     let values = conditions.sorted { $0.key.number < $1.key.number }.flatMap { field, values in
       values.map { FieldValue(field: field, value: $0) }
@@ -147,6 +147,7 @@ extension TroubleRule {
     severity = Severity(rawValue: words[2])
     (quoted, times) = (Int(words[3]) ?? 0, Int(words[4]) ?? 1)
     (isWeak, isReason) = (words[5] == "true", words[6] == "true")
+    (isOfSession, risk, ends) = (words[7] == "true", RiskCode(rawValue: words[8]), RiskCode(rawValue: words[9]))
     events = row[2].compactMap(EventKind.init)
     for value in [FieldValue](row[3]) { conditions[value.field, default: []].append(value.value) }
   }

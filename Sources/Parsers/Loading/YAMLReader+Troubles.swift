@@ -5,7 +5,7 @@ extension YAMLReader {
   static let troubleLists = ["troubles", "problems", "reasons"]
   private static let troubleKeys = [
     "id", "program", "messages", "events", "when", "signs", "quote", "times", "until", "rank", "kind", "breaks",
-    "severity",
+    "severity", "session", "risk", "ends",
     "says", "advice", "remedies", "fixed_in", "since", "weak", "example", "near_misses",
   ]
 
@@ -32,6 +32,9 @@ extension YAMLReader {
     rule.rank = choice(node, "rank") ?? (kind == .harmless ? .harmless : .cause)
     rule.breaks = choice(node, "breaks")
     rule.severity = choice(node, "severity")
+    rule.isOfSession = flag(node, "session")
+    rule.risk = choice(node, "risk") ?? (rule.breaks == .data && !rule.isUsers ? .damage : nil)
+    rule.ends = choice(node, "ends")
     rule.says = text(node, "says") ?? ""
     rule.advice = text(node, "advice") ?? ""
     rule.remedies = texts(node, "remedies")

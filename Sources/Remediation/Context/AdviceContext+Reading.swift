@@ -55,7 +55,6 @@ extension AdviceContext {
     isRewindEnabled = observations.isRewindEnabled || isOn("postgresql.use_pg_rewind")
     hasLostSlot = observations.has(.lostSlot)
     hasArchivingFailures = observations.has(.failedArchiving)
-    stuckArchiver = observations.stuckArchiving?.member
     withoutWatchdog = observations.directory.members.filter { MemberAtEnd($0, in: observations).lacksWatchdog }
     store = StoreOutlook(observations: observations)
     if let source = observations.proxySource {

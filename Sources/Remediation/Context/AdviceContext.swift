@@ -59,7 +59,7 @@ public struct AdviceContext: Hashable, Sendable {
   var hasLostSlot: Bool = false
   var hasArchivingFailures: Bool = false
   /// The member that still cannot archive WAL at the end of the log.
-  var stuckArchiver: String?
+  package var stuckArchiver: String?
   /// Members whose last leader race ended at the watchdog that they must have.
   var withoutWatchdog: [String] = []
   var store: StoreOutlook = StoreOutlook()

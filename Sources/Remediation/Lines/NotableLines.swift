@@ -16,8 +16,23 @@ package struct NotableLines {
 
   /// Adds what a verdict rests on: the lines that nothing else cites, and the known problems.
   package func addLines(to report: inout Report) {
-    report.notable = choice.listed.map(words.notable)
+    report.notable =
+      choice.listed.map(words.notable)
+      + choice.noise.prefix(Self.most).map { trouble in
+        var line = words.notable(trouble)
+        (line.severity, line.noise) = (.info, true)
+        return line
+      }
     for trouble in choice.problems.reversed() { report.add(words.finding(trouble), to: choice.incident(of: trouble)) }
+  }
+
+  /// The lasting troubles, without their steps.
+  package func riskIncidents(in cluster: String?) -> [Incident] {
+    risks.map { $0.span.incident(in: cluster, meaning: $0.line?.meaning) }
+  }
+
+  var risks: [(span: RiskSpan, line: Notable?)] {
+    choice.log.risks.filter(\.isIncident).map { ($0, $0.trouble.map(words.notable)) }
   }
 
   /// The deciding trouble, and the steps that the guarded remedies lack.

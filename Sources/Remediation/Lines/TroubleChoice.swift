@@ -6,6 +6,8 @@ struct TroubleChoice {
   let log: CorrelatedLog
   /// The most telling first.
   let troubles: [TroubleEpisode]
+  /// The most frequent first.
+  let noise: [TroubleEpisode]
   /// Whether somebody chose the lines, and may be asking about any of them.
   private let isPaste: Bool
 
@@ -13,8 +15,18 @@ struct TroubleChoice {
 
   init(_ log: CorrelatedLog, isPost: Bool) {
     self.log = log
-    isPaste = isPost || log.observations.isExcerpt
-    troubles = log.troubles.map { ($0.order, $0) }.sorted { $0.0.lexicographicallyPrecedes($1.0) }.map(\.1)
+    let isPaste = isPost || log.observations.isExcerpt
+    self.isPaste = isPaste
+    var (told, noise) = ([TroubleEpisode](), [TroubleEpisode]())
+    for var trouble in log.troubles {
+      let weight = log.weight(of: trouble, isPaste: isPaste)
+      if weight != .full {
+        (trouble.isMinor, trouble.isOpen) = (true, weight == .repeated && trouble.isOpen)
+      }
+      if weight == .noise { noise.append(trouble) } else { told.append(trouble) }
+    }
+    self.noise = noise.filter { $0.isAside && !$0.isCited && $0.severity != .info }.sorted { $0.count > $1.count }
+    troubles = told.map { ($0.order, $0) }.sorted { $0.0.lexicographicallyPrecedes($1.0) }.map(\.1)
   }
 
   var openIncident: Incident? { log.incidents.last { $0.status != .resolved } }
@@ -26,6 +38,7 @@ struct TroubleChoice {
   func deciding(hasCure: Bool, isClear: Bool) -> TroubleEpisode? {
     let told = troubles.filter {
       $0.answer.rank != .harmless && !$0.isPassing && ($0.severity != .info || $0.answer.rule != nil)
+        && !($0.isMinor && $0.isOpen && !isClear)
     }
     let open = told.filter { $0.isOpen && !isPartOfRecovery($0) && !isEchoOfLoss($0) }
     guard let incident = openIncident ?? log.incidents.last else {

@@ -191,9 +191,11 @@ enum InspectCluster: RemedyDefinition {
         ? "Check whether \(advice.leaderName) accepts writes, and whether the pooler and the proxy send clients to it."
           + (advice.has(.readOnlyWrites)
             ? " If it is still in recovery, see what its startup process waits for, often restore_command." : "")
-        : (isReplaced || advice.incident.kind == .routingOutage) && advice.context.isLeaderHealthy
-          ? "Check that the proxy or pooler in front of \(advice.leaderName) runs, and sends clients to it: \(advice.leaderName) itself leads."
-          : generalLook,
+        : advice.incident.areClientsAnswered
+          ? "Read the client's last error, and PostgreSQL's log on \(advice.leaderName) at that time."
+          : (isReplaced || advice.incident.kind == .routingOutage) && advice.context.isLeaderHealthy
+            ? "Check that the proxy or pooler in front of \(advice.leaderName) runs, and sends clients to it: \(advice.leaderName) itself leads."
+            : generalLook,
       commands: [advice.commands.list]
         + (advice.context.isManagerShown || running.isEmpty ? [] : ["# or, without Patroni, ask each server:"])
         + (advice.context.isManagerShown ? asked : running).prefix(4).map {

@@ -59,7 +59,7 @@ struct HTMLIncident {
     case .now: incident.timeline.suffix(2).map(\.evidence)
     case .waits: incident.phases.filter { $0.slack == 0 || $0.to == nil }.compactMap(\.evidence.last)
     case .known, .line: incident.findings.filter(\.code.isAnswer).flatMap(\.evidence)
-    case .soon, .also, .missing, .advice, .witness, .trouble, .detail: []
+    case .soon, .also, .noise, .missing, .advice, .witness, .trouble, .detail: []
     }
   }
 

@@ -112,7 +112,7 @@ private struct SchemaBuilder {
 
   private static let words: [Substring: [String]] = [
     "IncidentKind": words(IncidentKind.self), "IncidentStatus": words(IncidentStatus.self),
-    "PhaseName": words(PhaseName.self), "RootCauseCode": words(RootCauseCode.self),
+    "RiskCode": words(RiskCode.self), "PhaseName": words(PhaseName.self), "RootCauseCode": words(RootCauseCode.self),
     "ContributingCode": words(ContributingCode.self), "FindingCode": words(FindingCode.self),
     "RemedyCode": words(RemedyCode.self), "Severity": words(Severity.self), "Urgency": words(Urgency.self),
     "VerdictStatus": words(VerdictStatus.self), "MemberRole": words(MemberRole.self),
@@ -163,6 +163,7 @@ private let contract = """
     id text: The same in every run over the same incident
     key text?+: Of a change of leader: the new leader and the minute, whichever other sources were read
     kind IncidentKind
+    risk risk?+: Of a lasting trouble: which one it is
     status IncidentStatus
     severity Severity
     title text
@@ -190,6 +191,9 @@ private let contract = """
     from instant
     cause root_cause
     downtime [downtime_segment]
+  risk: A trouble that lasts while writes may work
+    code RiskCode
+    subject text: A member, a slot or a program
   interim_leader: A member that took over and was replaced in turn
     member text?
     from instant
@@ -376,6 +380,7 @@ private let contract = """
     cause flag?+: True if it names what has to be mended, and is no mere symptom
     open flag?+: True if it lasts, and false if a later line shows that it is over
     deciding flag?+: True for the one line that says most about what is wrong
+    noise flag?+: True if nothing of the cluster failed with it
   coverage: What the log of one component of one member covers
     member text?
     component text

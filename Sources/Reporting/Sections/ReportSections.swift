@@ -28,7 +28,12 @@ extension Report {
 
   /// The incident that is explained: the open one, else the newest that concerns the primary or its writes.
   package var mainIncidentIndex: Int? {
-    chosenIncident ?? incidents.indices.reversed().max { incidents[$0].weight < incidents[$1].weight }
+    // The title and the plan tell a lasting trouble, so it does not hide an outage of the last minutes.
+    let isFresh = incidents.contains { $0.risk == nil && ($0.endedAt.map { $0 + 300 >= input.lastAt ?? $0 } ?? true) }
+    return chosenIncident
+      ?? incidents.indices.reversed().filter { !isFresh || incidents[$0].risk == nil }.max {
+        incidents[$0].weight < incidents[$1].weight
+      }
   }
 
   /// The explained incident first, then those that harmed data, then the others, each newest first.
@@ -138,6 +143,7 @@ extension Report {
 extension Incident {
   /// The time without writes, for a table.
   var outageText: String {
+    guard risk == nil else { return "-" }
     guard let total = impact.secondsWithoutWrites else { return impact.failedWrites == nil ? "not known" : "none seen" }
     let isExact = !impact.writeOutages.contains(where: \.isLowerBound)
     return total == 0 && !isExact ? "not known" : durationText(isExact ? total : nil, atLeast: total)

@@ -16,6 +16,7 @@ struct Answer {
     case detail = "Detail:"
     case line = "Line:"
     case also = "Also:"
+    case noise = "Noise:"
     case missing = "Not shown:"
   }
 

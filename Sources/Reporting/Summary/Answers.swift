@@ -75,7 +75,7 @@ enum Answers {
   private static func withoutOutage(_ incident: Incident) -> String {
     let harms: Set<FindingCode> = [.diskFull, .crashRestart, .connectionsExhausted, .transactionWraparound]
     let harm = incident.findings.first { harms.contains($0.code) }
-    guard let harm, ![.replicaOutage, .bootstrapFailure].contains(incident.kind) else {
+    guard let harm, ![.replicaOutage, .bootstrapFailure, .lastingTrouble].contains(incident.kind) else {
       return "No client in the log shows a write outage."
     }
     let isInCause = harm.evidence.contains { incident.rootCause.evidence.contains($0) }
@@ -184,12 +184,13 @@ extension Incident {
 
   /// False for the trouble of a replica that no client noticed.
   var concernsClients: Bool {
-    ![.replicaOutage, .bootstrapFailure].contains(kind) || impact.writeOutage != nil || !impact.errors.isEmpty
+    ![.replicaOutage, .bootstrapFailure, .lastingTrouble].contains(kind) || impact.writeOutage != nil
+      || !impact.errors.isEmpty
   }
 
   /// False if the primary was never in question, and nothing points to a loss.
   var concernsData: Bool {
-    ![.replicaOutage, .bootstrapFailure, .poolerOutage, .routingOutage, .saturation].contains(kind)
+    ![.replicaOutage, .bootstrapFailure, .poolerOutage, .routingOutage, .saturation, .lastingTrouble].contains(kind)
       || [.possible, .confirmed].contains(impact.lostWrites.verdict)
       || [.possible, .proven].contains(impact.dualPrimary)
   }

@@ -83,7 +83,8 @@ struct IncidentSummary {
       let known = lines.known(among: findings, most: 2, as: root.code == .unknown ? .known : .also)
       // Who pastes a few lines needs to see which one of them says why, and a shortage has no timeline to show.
       let isAsked =
-        known.isEmpty && (report.input.isPost || incident.kind == .saturation && moments.isEmpty)
+        known.isEmpty
+        && (report.input.isPost || [.saturation, .lastingTrouble].contains(incident.kind) && moments.isEmpty)
         && incident.status != .resolved
       return own + known + root.evidence.prefix(isAsked ? 1 : 0).map(lines.quote)
     }

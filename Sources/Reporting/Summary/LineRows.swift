@@ -68,6 +68,7 @@ extension Report {
   /// It stands with the incident that is open, or else with the last one, unless it is of new trouble.
   func decidingLine(of incident: Incident?) -> Notable? {
     guard let line = notable.first(where: { $0.deciding == true }) else { return nil }
+    let incidents = incidents.filter { $0.risk == nil }
     let current =
       line.open == true && isPastBesideTrouble ? nil : incidents.last { $0.status != .resolved } ?? incidents.last
     return incident?.id == current?.id ? line : nil

@@ -20,7 +20,12 @@ struct Remarks {
     lines = main?.lines ?? LineRows(report)
     if main == nil || report.isPastBesideTrouble { addReasons() }
     addFindings()
-    if main == nil { addOtherLines() } else { addGraveLines() }
+    if main == nil {
+      addOtherLines()
+      addNoise()
+    } else {
+      addGraveLines()
+    }
     if let clients = report.input.clientsText, main != nil || report.bearing == nil || !report.input.isPost {
       rows.append(Answer(.witness, clients, style: .faint))
     }
@@ -102,15 +107,24 @@ struct Remarks {
     let isAnswered = report.bearing == .harmless || report.decidingLine(of: nil) != nil && !report.steps.isEmpty
     let isBlank = report.verdict.status == .unknown && report.bearing == nil
     let others = report.notable.filter { line in
-      !lines.isTold(line) && (line.severity != .info || isBlank)
+      !lines.isTold(line) && (line.severity != .info || isBlank && line.noise != true)
         && (!isAnswered || line.cause == true && line.open != false || line.advice == nil && line.severity == .critical)
     }
     for line in others.prefix(Self.most) {
-      rows += lines.rows(.also, line) + (line.open == true ? advice(for: line) : [])
+      rows +=
+        lines.rows(.also, line) + (line.open ?? (line.cause == true || report.input.isPost) ? advice(for: line) : [])
     }
     if others.count > Self.most {
       rows.append(Answer(.also, "\(countText(others.count - Self.most, "more line")) worth checking.", style: .faint))
     }
+  }
+
+  private mutating func addNoise() {
+    let noise = report.notable.filter { $0.noise == true }
+    guard !noise.isEmpty else { return }
+    let count =
+      (noise.count < NotableLines.most ? "" : "At least ") + countText(noise.reduce(0) { $0 + $1.count }, "line")
+    rows.append(Answer(.noise, "\(count) on single sessions or passing trouble.", style: .faint))
   }
 
   /// The plan has already judged the lines of a member that it repairs.

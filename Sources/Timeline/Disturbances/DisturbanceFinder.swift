@@ -17,7 +17,7 @@ struct DisturbanceFinder {
       + leadersWithoutStore() + strayPrimaries() + recreations()
       + replicaTroubles() + upstreamComplaints()
       + routing() + proxyRestarts() + poolerDowns() + lostEntrances()
-      + shortages(.connectionsExhausted, of: occurrences.of(.faultConnectionsExhausted))
+      + shortages(.connectionsExhausted, of: observations.lackOfConnections())
       + shortages(.diskFull, of: occurrences.of(.faultDiskFull).filter { !mayBeForeign($0) })
       + shortages(.transactionIDsExhausted, of: observations.wraparounds)
       + shortages(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))

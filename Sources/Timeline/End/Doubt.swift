@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 extension Observations {
@@ -17,8 +18,16 @@ extension Observations {
       $0[.signal] != nil && directory.member(ofSource: $0.source) == member
     }
     let lines = Self.doubtful.compactMap { occurrences.last($0, member: member) } + unowned + killed
-    let open = lines.filter { $0.index > health?.index ?? -1 && Self.isDoubtful($0) }
+    let open = lines.filter {
+      $0.index > health?.index ?? -1 && Self.isDoubtful($0) && (health == nil || !isPassing($0))
+    }
     return (open + [harm(to: member)].compactMap { $0 }).max { $0.index < $1.index }
+  }
+
+  /// Whether only one session failed, or one request that the next server of the DCS has answered.
+  private func isPassing(_ line: Occurrence) -> Bool {
+    line.event.isOfSession
+      || line.kind == .dcsReconnected && store.unreachable.last { $0.member == line.member }?.window.to == line.at
   }
 
   /// The last line that shows a server unable to write or to take clients, if no later one shows that it can.
@@ -35,7 +44,8 @@ extension Observations {
     let lock = occurrences.last(.leaderAcquired, member: member)?.index ?? -1
     let refusals = occurrences.of(.serverRefusedWrite, member: member).after(index: lock)
     let harms =
-      occurrences.of(.faultDiskFull, .faultConnectionsExhausted, .faultFileDescriptors, .faultOther, member: member)
+      occurrences.of(.faultDiskFull, .faultFileDescriptors, .faultOther, member: member)
+      + lackOfConnections(on: member)
       + occurrences.of(.serverRefusedSession, member: member).after(index: lock)
     let repeated = (waits.count > 2 ? waits : []) + (refusals.count > 1 ? Array(refusals) : [])
     // A server that stopped for want of space says nothing more.
@@ -48,6 +58,22 @@ extension Observations {
       // A checkpoint waits for no standby.
       let proof = line.kind == .replicationSyncMissing ? started : saved
       return (!isOver || line == waits.last && goesOn(waits)) && (line.reason == .wraparound || line.index > proof)
+    }
+  }
+
+  /// The refusals for want of connections that are more than a few sessions' bad luck or one role's own limit.
+  func lackOfConnections(on member: String? = nil) -> [Occurrence] {
+    let lines = occurrences.of(.faultConnectionsExhausted, member: member)
+    guard occurrences.contains(.agentHeartbeat, .clientWriteSucceeded) || !isExcerpt else { return lines }
+    return lines.chunked { $1.at <= $0.at + Horizon.trouble || $1.folded != nil }.flatMap { run in
+      let span = Window(from: run[run.startIndex].at, to: run.last?.at).widened(bySeconds: Slack.step)
+      if occurrences.contains(.clientWriteFailed, .clientConnectFailed, .clientFailed, in: span) { return Array(run) }
+      // Without a client's log, steady refusals of a role are all that shows an application shut out.
+      let seconds = span.seconds ?? 0
+      let isSteady =
+        seconds > Horizon.trouble && Double(run.count) * Slack.client > seconds && !clients.areThere(in: span)
+      let shared = run.filter { (isSteady || !$0.shows(.ownLimit)) && $0.role != .pooler }
+      return shared.lineCount > 2 ? shared : []
     }
   }
 
@@ -82,7 +108,7 @@ extension Observations {
     .recoveryPaused,
     // The server is not well.
     .serverLaunched, .serverRefusedSession, .serverRefusedWrite, .serverEndedSession, .serverShuttingDown,
-    .recoveryStandbyEntered, .recoveryStarted, .recoveryProgress, .faultDiskFull, .faultConnectionsExhausted,
+    .recoveryStandbyEntered, .recoveryStarted, .recoveryProgress, .faultDiskFull,
     .faultOutOfMemory, .faultFileDescriptors, .faultDataLost, .faultDataCorrupt, .faultSystemIDMismatch, .faultWatchdog,
     .faultOther,
   ]

@@ -32,7 +32,7 @@ extension Observations {
     clients.outsiders.clients.values.compactMap(\.lastingFailure).min { $0.arrival < $1.arrival }.map(untimedEvidence)
   }
 
-  private func untimedEvidence(_ line: Event) -> Evidence {
+  func untimedEvidence(_ line: Event) -> Evidence {
     Evidence(source: name(of: line.source), line: line.line, at: nil, text: line.text)
   }
 
@@ -55,6 +55,7 @@ extension Observations {
 
   /// Whether a proxy or a pooler ended, also in a container whose name does not tell; nil for other programs.
   public func entrance(endedBy end: Occurrence) -> ComponentRole? {
+    if end.event.unit != nil, end.isOfOtherService { return nil }
     if let role = end.entrance { return role }
     guard end.member == nil, let source = sources.firstIndex(where: { $0.name == end[.name] }) else { return nil }
     if proxies.untimed.source?.index == source { return .proxy }

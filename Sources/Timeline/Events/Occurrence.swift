@@ -111,7 +111,7 @@ extension Occurrence {
   }
 
   /// Whether it is about a unit that is no part of the cluster, or the OOM killer hit such a container.
-  public var isForeignKill: Bool {
+  public var isOfOtherService: Bool {
     guard role == .runtime, member == nil, state == .oom || event.unit != nil, let name = self[.name] else {
       return false
     }

@@ -171,8 +171,28 @@ public struct StoreHistory: Sendable {
         if occurrence.kind != .dcsReconnected { open[member] = nil }
       }
     }
-    for index in open.values where !hasFallenQuiet(spans[index], occurrences, timing) { spans[index].window.to = nil }
+    for index in open.values
+    where !hasFallenQuiet(spans[index], occurrences, timing) && !hasMovedOn(spans[index], occurrences, timing) {
+      spans[index].window.to = nil
+    }
     return spans
+  }
+
+  /// Whether an agent has just gone on with another server, after one failed request or after the wait at its start.
+  private static func hasMovedOn(_ span: Unreachable, _ occurrences: Occurrences, _ timing: Timing) -> Bool {
+    let lines = occurrences.of(
+      .dcsUnreachable,
+      .leaderRenewFailed,
+      .dcsFailsafe,
+      .dcsReconnected,
+      member: span.member,
+      in: span.window
+    )
+    guard let last = lines.last, last.kind == .dcsReconnected, let end = occurrences.all.last?.at else { return false }
+    guard let beat = occurrences.last(.agentHeartbeat, member: span.member) else {
+      return occurrences.contains(.bootstrapStarted, in: span.window.widened(bySeconds: timing.round))
+    }
+    return lines.count == 2 && span.by[.host] != nil && end < beat.at + timing.lateRound
   }
 
   /// An agent that logs only warnings repeats its failure in every round, and does not say when the DCS is back.

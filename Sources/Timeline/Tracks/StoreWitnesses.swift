@@ -64,14 +64,16 @@ struct StoreWitnesses {
     return losses
   }
 
-  /// A single witness may be cut off itself, unless the other one's name is gone, or its log has fallen silent.
+  /// A single witness may be cut off itself, unless it goes on missing only this one, whose name or log may be gone.
   private func isLoss(_ line: Occurrence, followedBy later: ArraySlice<Occurrence>) -> Bool {
     guard let end = occurrences.all.last?.at, end.seconds(since: line.at) >= StoreTime.lossNoticed else { return false }
     let soon = later.prefix { $0.at.seconds(since: line.at) <= StoreTime.lossNoticed }
     guard !soon.contains(where: { $0.kind == .dcsPeerRestored }) else { return false }
     if soon.contains(where: { $0.source != line.source && $0.at <= line.at + Self.agreement }) { return true }
     guard let own = line[.peer].flatMap({ names[$0] }).flatMap({ logs[$0] }) else {
+      let isLasting = later.lazy.prefix { $0.kind == .dcsPeerLost }.contains { $0.at >= line.at + Horizon.trouble }
       return soon.contains { $0.shows(.dcsUnknownHost) }
+        || isLasting && reports.values.count { $0.last?.kind == .dcsPeerLost } <= 1
     }
     return own.first(after: line.at + Slack.stamp).map { $0.kind == .dcsStarting } ?? !soon.isEmpty
   }

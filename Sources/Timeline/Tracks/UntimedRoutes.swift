@@ -14,6 +14,8 @@ struct UntimedRoutes: Sendable {
 
   private(set) var source: SourceID?
   private(set) var readBackends: Set<String> = []
+  /// The servers that were marked UP or DOWN since the last start.
+  private(set) var checks: [Event] = []
   /// The last loss of the route that no primary's start accounts for.
   private(set) var unexplained: Event?
   /// The losses that a member ended by becoming the leader at this time.
@@ -40,6 +42,7 @@ struct UntimedRoutes: Sendable {
       // Alerts and stops that a later check has followed are over.
       lasting.formUnion(run.suffix { $0[.backend] == nil }.filter { $0.kind.routine == .never }.map(\.arrival))
       let ofRun = Set(run.map(\.arrival))
+      self.checks += checks.filter { ofRun.contains($0.arrival) }
       for (backend, changes) in backends.sorted(by: { $0.key < $1.key }) {
         let current = changes.filter { ofRun.contains($0.arrival) }
         if readBackends.contains(backend) {

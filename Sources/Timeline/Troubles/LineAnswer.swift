@@ -10,10 +10,16 @@ package struct LineAnswer: Hashable, Sendable {
   /// A shared reason, or an error that it quotes.
   package let reason: TroubleRule?
   package let level: Level?
-  /// Whether its program seldom goes on after such a line, and no track judges it.
+  /// Whether its program may not go on after such a line, and no track judges it.
   package let isFatal: Bool
   /// Whether its program logs it as plain news.
   private let isNews: Bool
+  /// Whether it concerns only one session, statement, role or request.
+  package let isOfSession: Bool
+  /// Whether it tells of more than passing trouble, however seldom it comes.
+  package let isGrave: Bool
+  /// The lasting trouble that it shows.
+  let risk: RiskCode?
 
   /// `details` are the further lines of the record, and `sequence` is a rule that it fulfils with other records.
   package init(_ line: Event, details: [Event] = [], sequence: TroubleRule? = nil, version: String? = nil) {
@@ -32,7 +38,10 @@ package struct LineAnswer: Hashable, Sendable {
       own.removeAll { !$0.events.contains(line.kind) }
     }
     let quoted = all.first { $0.isQuoted && $0.rule.rank != .harmless }?.rule
-    let shared = all.first(where: \.rule.isReason)?.rule
+    let hasStatement = line.role == .server && line.level ?? .info <= .error && details.contains(where: \.text.isEmpty)
+    // The error of a statement may quote any text, while the server's own failures begin alike.
+    let isClientsText = hasStatement && line.kind == .remark && line[.error]?.hasPrefix("could not") == false
+    let shared = isClientsText ? nil : all.first(where: \.rule.isReason)?.rule
     general = own.first { !$0.events.isEmpty && $0.signs.isEmpty && !$0.isUsers }
     var exact = own.first(where: \.isUsers) ?? sequence ?? own.first { $0.events.isEmpty || !$0.signs.isEmpty }
     // A full disk is no mistake of the statement that it stops.
@@ -42,6 +51,16 @@ package struct LineAnswer: Hashable, Sendable {
     let why = !isUnknown && quoted?.rank == .cause ? quoted : shared
     reason = (rule ?? general)?.rank ?? .symptom == .symptom ? why : nil
     level = line.level
+    // A session's own settings are refused in the words of a file's.
+    let isOwnSetting = line.role == .server && line.level ?? .info >= .warning
+    risk = (exact?.risk ?? (exact?.isOfSession == true ? nil : general?.risk)).flatMap {
+      $0 == .configuration && isOwnSetting ? nil : $0
+    }
+    isGrave =
+      [rule, rule?.isOfSession == true ? nil : general, reason].contains { $0?.severity == .critical }
+      || line.level == .panic
+      || line.role != .server && line.level == .fatal
+    isOfSession = line.isOfSession || hasStatement && line.level == .error && risk == nil && !isGrave
     isFatal =
       [.remark, .faultConfiguration, .faultOther].contains(line.kind) && line.role.isOfCluster
       && line.reason != .noDatabase
@@ -93,7 +112,7 @@ package struct LineAnswer: Hashable, Sendable {
     let (own, usual) = (
       rule?.severity.map(Severity.init), general?.severity.map(Severity.init) ?? (isNews && breaks == nil ? .info : nil)
     )
-    if let own { return own }
+    if let own { return own == .critical && breaks != nil && !isOpen ? .warning : own }
     if rank == .harmless { return .info }
     let isBroken =
       rule?.isUsers == true || reason?.severity == .critical || breaks != nil && (rank == .cause || usual == nil)
@@ -104,4 +123,13 @@ package struct LineAnswer: Hashable, Sendable {
 
 extension Severity {
   fileprivate init(_ severity: TroubleRule.Severity) { self = Severity(rawValue: severity.rawValue) ?? .warning }
+}
+
+extension Event {
+  /// Whether it concerns only one session, as a rule for it or for its kind says.
+  var isOfSession: Bool {
+    if kind == .faultOutOfMemory, role == .server, level == .error { return true }
+    let own = matches.whole.filter { !$0.rule.isReason && !$0.isQuoted }.map(\.rule)
+    return own.first?.isOfSession == true || own.first { !$0.events.isEmpty }?.isOfSession == true
+  }
 }

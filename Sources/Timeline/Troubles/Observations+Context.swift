@@ -8,7 +8,7 @@ extension Observations {
 
   /// Whether it is no trouble of this cluster where it stands.
   func isExpected(_ line: Occurrence, isEntranceClosed: Bool) -> Bool {
-    isOfNewData(line) || isOvercome(line) || proxies.isForeign(line) || line.isForeignKill
+    isOfNewData(line) || isOvercome(line) || proxies.isForeign(line) || line.isOfOtherService
       || isOfStartup(line) && !(isEntranceClosed && line.role == .pooler)
       || isEndOfJob(line) || isOutdated(line)
   }
@@ -78,6 +78,10 @@ extension Observations {
       .dcsUnreachable, .cloneFailed, .cloneDataRemoved, .serverRefusedSession, .agentServerDown, .agentException,
       .candidateRefused,
     ]
+    if line.kind == .dcsUnreachable, let member = line.member, agents[member]?.heartbeats.isEmpty != false {
+      return store.unreachable.allSatisfy { $0.member != member || $0.window.to != nil }
+    }
+    if line.kind == .bootstrapWaiting, occurrences.contains(.bootstrapStarted), startup.contains(lastAt) { return true }
     if waits.contains(line.kind), let first = line.member.flatMap({ agents[$0]?.heartbeats.first }) {
       return first.index > line.index && (line.kind != .cloneDataRemoved || occurrences.contains(.bootstrapSucceeded))
     }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Decides whether a trouble lasts when the log ends.
@@ -22,7 +23,9 @@ struct TroubleEnds {
       guard let line else { return false }
       return line.at == latest ? line.arrival > lines.last?.arrival ?? -1 : line.at > latest
     }
-    let isWorking = follows(lastWork(of: answer.breaks ?? episode.component.role.part, in: episode))
+    let work = lastWork(of: answer.breaks ?? episode.component.role.part, in: episode)
+    let isWorking = follows(work)
+    (episode.isUnrelieved, episode.pace) = (work == nil, pace(of: lines))
     // In a loop, every round shows some work before it fails; an unknown traceback beside such work is a script's.
     let isLoop = observations.goesOn(lines) && (answer.isKnown || lines[0].event.isRecord)
     if answer.rank == .harmless || follows(stated[[answer.rule?.id ?? "", episode.last.source]]) {
@@ -38,6 +41,16 @@ struct TroubleEnds {
       episode.isOpen = !isSettled && (isLoop || !isWorking && observations.lastAt <= latest + Horizon.lately)
     }
     episode.isLastWord = episode.isOpen && !isWorking
+  }
+
+  private func pace(of lines: [Occurrence]) -> Double? {
+    guard let last = lines.last else { return nil }
+    let seconds = lines.within(Window(from: last.at - Horizon.lately, to: nil)).map { $0.at.milliseconds / 1000 }
+    let pauses = seconds.adjacentPairs().map { Double($1 - $0) }.filter { $0 > 0 }.suffix(8)
+    guard pauses.count > 1, pauses.reduce(0, +) >= Horizon.delay, let usual = Array(pauses).median,
+      observations.lastAt <= last.at + 2 * usual + Slack.report
+    else { return nil }
+    return usual / Double(1 + (last.folded?.count ?? 0))
   }
 
   /// Whether the tracks have weighed its lines, and found the part working.
@@ -63,7 +76,7 @@ struct TroubleEnds {
         let sign = Sign(kind) {
           (!isOwnLog || $0.role == .client || observations.name(of: $0.source) == episode.last.source) && condition($0)
         }
-        return occurrences.last(sign, member: member, in: Window(from: episode.latest, to: nil))
+        return occurrences.last(sign, member: member, in: Window(from: episode.began, to: nil))
       }
       return lasts.max { $0.index < $1.index }
     }

@@ -39,6 +39,12 @@ package struct TroubleEpisode: Hashable, Sendable {
   package var isMended = false
   /// Whether it is open, and no later line shows its program at work.
   var isLastWord = false
+  /// Whether no line has shown its program at work since it began.
+  package var isUnrelieved = false
+  /// The seconds between its lines; nil unless they go on up to the end of the log.
+  package var pace: Double?
+  /// Whether the cluster works in spite of it.
+  package var isMinor = false
   /// False for the last words of a program that crashes, which have no head.
   var isRecord = true
   /// Whether a server says it of one of its standbys.
@@ -60,7 +66,9 @@ package struct TroubleEpisode: Hashable, Sendable {
   }
   package var member: String? { Unnamed.name(key.member) }
   package var severity: Severity {
-    closesEntrance || isLastWord && (isAside || answer.rank == .cause) && answer.isFatal && answer.isKnown
-      ? .critical : answer.severity(isOpen: isOpen)
+    let usual = answer.severity(isOpen: isOpen)
+    guard !isMinor else { return usual == .info ? .info : .warning }
+    return closesEntrance || isLastWord && (isAside || answer.rank == .cause) && answer.isFatal && answer.isKnown
+      ? .critical : usual
   }
 }

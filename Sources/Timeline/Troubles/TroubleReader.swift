@@ -39,7 +39,11 @@ package struct TroubleReader {
   private let ends: TroubleEnds
   private let isEntranceClosed: Bool
   /// The events in time order, then the remarks.
-  private let records: [Record]
+  private var records: [Record] = []
+  private let details: [Place: [Occurrence]]
+  private(set) var groups: [(episode: TroubleEpisode, lines: [Occurrence])] = []
+  /// The lines that a rule names as the end of a lasting trouble.
+  private(set) var repairs: [RiskCode: [Occurrence]] = [:]
 
   /// `version` is that of Patroni.
   package init(_ observations: Observations, version: String?) {
@@ -51,7 +55,7 @@ package struct TroubleReader {
     let linked = lines.filter { $0.matches.contains { $0.needsOthers } }.sorted { $0.at < $1.at }
     sequences = RuleSequences(linked.map(\.event), version: version)
     ends = TroubleEnds(observations, among: linked)
-    let details = Dictionary(grouping: lines.filter { $0.record != nil }.sorted { $0.arrival < $1.arrival }) {
+    details = Dictionary(grouping: lines.filter { $0.record != nil }.sorted { $0.arrival < $1.arrival }) {
       Place(source: $0.source, line: $0.record ?? 0)
     }
     // A routine line with a user's sign is a remark first, and may become an event later.
@@ -59,13 +63,19 @@ package struct TroubleReader {
       observations.remarks.contains { $0.matches.contains(where: \.rule.isUsers) } ? events.map(\.arrival) : []
     )
     records = (events + observations.remarks.filter { $0.record == nil && !twice.contains($0.arrival) }).map { line in
-      let own = details.isEmpty ? nil : details[Place(source: line.source, line: line.lineNumber)]
-      // Each piece of a rotated log counts its lines anew.
-      return Record(
-        line: line,
-        details: own?.filter { $0 != line && (0...Self.longestRecord).contains($0.arrival - line.arrival) } ?? []
-      )
+      Record(line: line, details: details(of: line))
     }
+    groups = grouped()
+    for line in lines where line.matches.contains(where: { $0.rule.ends != nil }) {
+      for code in line.matches.whole.compactMap(\.rule.ends) { repairs[code, default: []].append(line) }
+    }
+  }
+
+  /// The further lines of a record.
+  func details(of line: Occurrence) -> [Occurrence] {
+    let own = details.isEmpty ? nil : details[Place(source: line.source, line: line.lineNumber)]
+    // Each piece of a rotated log counts its lines anew.
+    return own?.filter { $0 != line && (0...Self.longestRecord).contains($0.arrival - line.arrival) } ?? []
   }
 
   /// In the order of their first lines; `earlier` are those that were open before these lines.
@@ -111,7 +121,10 @@ package struct TroubleReader {
         $0.key.member == episode.key.member && $0.key.details == episode.key.details
       }
     }
-    own.removeAll { !$0.hasEvent && !$0.isOpen && observations.startup?.contains($0.latest) == true }
+    own.removeAll {
+      !$0.hasEvent && (!$0.isOpen || $0.pace == nil && !$0.answer.isLasting && $0.answer.level == .warning)
+        && observations.startup?.contains($0.latest) == true
+    }
     for var old in earlier {
       if let index = own.firstIndex(where: { $0.key == old.key }) {
         own[index].count =
@@ -148,7 +161,7 @@ package struct TroubleReader {
     }
   }
 
-  private var groups: [(episode: TroubleEpisode, lines: [Occurrence])] {
+  private func grouped() -> [(episode: TroubleEpisode, lines: [Occurrence])] {
     let closing = [observations.lostEntrance, observations.openPause]
     var (groups, places): ([(episode: TroubleEpisode, lines: [Occurrence])], [TroubleEpisode.Key: Int]) = ([], [:])
     var known: [Repetition: Int] = [:]
@@ -207,6 +220,7 @@ package struct TroubleReader {
     let line = record.line
     let sequence = ([line] + record.details).firstNonNil { sequences.rules[$0.arrival] }
     let answer = LineAnswer(line.event, details: record.details.map(\.event), sequence: sequence, version: version)
+    if answer.rule?.ends != nil { return nil }
     if sequence != nil || answer.rule?.isUsers == true { return answer }
     let level = line.event.level ?? .info
     guard line.kind == .remark else {

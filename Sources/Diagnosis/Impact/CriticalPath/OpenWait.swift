@@ -16,7 +16,8 @@ struct OpenWait {
     case .poolerOutage: "the pooler"
     case .saturation: "free disk space or connections"
     case .replicaOutage where facts.has(.noSynchronousStandby): "a synchronous standby"
-    case .failover, .switchover, .splitBrain, .primaryOutage, .dcsOutage, .replicaOutage, .bootstrapFailure:
+    case .failover, .switchover, .splitBrain, .primaryOutage, .dcsOutage, .replicaOutage, .bootstrapFailure,
+      .lastingTrouble:
       isFull
         ? "free space on the primary's disk"
         : primary.map(step) ?? facts.restartingLeader.map { "PostgreSQL on \($0) to finish starting" }

@@ -21,7 +21,7 @@ struct WaitList {
       case .routingOutage: [proxyStart, proxyWithoutServer, pooling]
       case .poolerOutage: facts.draft.has(.poolExhausted) ? [freeConnection] : [poolerStart, poolingAfterStart]
       case .replicaOutage: [standby]
-      case .bootstrapFailure: []
+      case .bootstrapFailure, .lastingTrouble: []
       }
     let waits = (specific.isEmpty ? [] : [fault]) + specific.compactMap { $0 }
     return waits + clients(after: waits)
@@ -86,7 +86,7 @@ extension WaitList {
       case .routingOutage:
         (facts.draft.isShownByProxy ? "The proxy had a working server again" : "Clients could reach the primary again")
           + ", and the next attempt succeeded."
-      case .replicaOutage, .bootstrapFailure, .saturation:
+      case .replicaOutage, .bootstrapFailure, .saturation, .lastingTrouble:
         "The resource was available again, and the client's next attempt succeeded."
       }
     }.bounded(.clientRetry(rhythm: rhythm), by: [advice.clientRetry(rhythm)])

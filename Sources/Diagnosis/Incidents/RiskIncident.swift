@@ -1,0 +1,118 @@
+import Algorithms
+package import Model
+
+/// Lasting troubles as incidents, which run beside the others and never join them.
+extension RiskSpan {
+  static let meanings: Glossary = """
+    lasting_trouble: Something stays broken, although writes may work
+      Archiving or a subscription keeps failing, data is damaged, a slot is lost, replay is paused, transaction IDs run
+      out, a configuration does not load, or the DCS or the proxy lacks a member.
+      Why it happens: Patroni repairs none of these, and its heartbeats go on as usual.
+      In the logs: The incident cites the first and the last line; its `risk` says which trouble it is.
+      What to do next: Take the incident's step. Where PostgreSQL does not log the repair, the step says how to note it.
+      See at_risk, degraded
+    """
+
+  private var words: (title: String, harm: String, cause: RootCauseCode) {
+    let name = risk.subject
+    func verb(_ present: String, _ past: String) -> String { end == nil ? present : past }
+    let (fails, be) = (verb("fails", "failed"), verb("is", "was"))
+    return switch risk.code {
+    case .archiving: ("WAL archiving \(fails) on \(name)", "pg_wal grows, and backups lack that WAL", .unknown)
+    case .subscription:
+      ("a subscription \(fails) on \(name)", "its tables fall behind, and its slot keeps WAL", .unknown)
+    case .wraparound:
+      (
+        "transaction IDs \(verb("run", "were running")) out on \(name)", "it will soon refuse all writes",
+        .transactionWraparound
+      )
+    case .damage: ("data \(be) damaged on \(name)", "queries may fail or give wrong results", .dataCorruption)
+    case .storage: ("the disk of \(name) \(verb("reports", "reported")) errors", "data may not be saved", .unknown)
+    case .slot: ("the replication slot \(name) \(be) lost", "its consumer cannot go on from it", .walRemoved)
+    case .replay: ("replay \(be) paused on \(name)", "it serves old data, and takes long to promote", .replicaLag)
+    case .configuration:
+      ("the configuration of \(name) \(verb("has", "had")) errors", "its next start would fail", .configurationError)
+    case .dcsMember:
+      (
+        "the DCS \(verb("lacks", "lacked")) its member \(name)", "losing another one may stop the cluster",
+        .dcsUnreachable
+      )
+    case .dcsContact: ("the DCS \(be) out of reach for \(name)", "it cannot lead", .dcsUnreachable)
+    case .route:
+      (
+        "the proxy \(verb("has not seen", "did not see")) \(name) come back",
+        "clients may not reach it after a failover", .healthCheckFailure
+      )
+    case .entrance: ("the service \(name) \(be) stopped", "clients that use it reach no server", .unknown)
+    }
+  }
+
+  /// For those that no rule explains.
+  private var sign: String {
+    switch risk.code {
+    case .route:
+      "The proxy lost \(risk.subject), and did not mark it UP when it was at work again. It may have a new address."
+    case .dcsContact: "The requests of \(risk.subject) to the DCS kept failing."
+    case .dcsMember: "\(risk.subject) stopped, or the other members could not reach it."
+    default: "\(risk.subject) stopped."
+    }
+  }
+
+  /// Why there is no all-clear while it lasts.
+  var reservation: Finding {
+    Finding(.atRisk, member: member, by: evidence, words.title + (end == nil ? ": \(words.harm)" : ""))
+  }
+
+  /// Whether it began as a part of an incident, and has not outlasted that.
+  func isPart(of incident: Incident, _ facts: IncidentFacts) -> Bool {
+    let over = incident.status == .resolved ? incident.endedAt : nil
+    // A member that is cut off misses the DCS well before its stream times out.
+    let lead = risk.code == .dcsContact ? Horizon.recent : Horizon.trouble
+    guard began >= incident.startedAt - lead,
+      over.map({ over in end.map { min($0, expiresQuietly ? latest : $0) <= over + Horizon.trouble } ?? false }) ?? true
+    else { return false }
+    let concerned = risk.code == .slot || risk.code == .dcsMember ? facts.directory.canonical(risk.subject) : member
+    if facts.draft.lostMembers.contains(where: { Unnamed.name($0) == concerned }) { return true }
+    // An upstream does not name the standby that misses WAL.
+    guard !facts.draft.isReplicaOnly else { return risk.code == .slot && facts.draft.lostMembers.isEmpty }
+    return began <= facts.draft.serviceEnd ?? began
+  }
+
+  private var expiresQuietly: Bool { repair == nil }
+
+  /// Without remedies; `meaning` is that of its most telling line.
+  package func incident(in cluster: String?, meaning: String?) -> Incident {
+    let (title, code) = (words.title.capitalised, words.cause)
+    let explanation = earlier?.rootCause.explanation ?? meaning ?? sign
+    let ending = end.map {
+      "It was over by \($0.dateAndTime)\(expiresQuietly ? ", as its lines had stopped" : "")."
+    }
+    var cause = RootCause(code: code, member: member, confidence: 0.9, explanation: explanation, evidence: evidence)
+    if code == .unknown { cause.confidence = 0 } else { cause.conclusion = explanation }
+    var finding = reservation
+    finding.summary = finding.summary.capitalised
+    finding.evidence += [repair].compacted()
+    let name = "\(cluster ?? "")|\(risk.code.rawValue)|\(risk.subject)"
+    var incident = Incident(
+      id: earlier?.id ?? Incident.identifier(cluster: name, kind: .lastingTrouble, startedAt: began),
+      kind: .lastingTrouble,
+      status: end == nil ? .degraded : .resolved,
+      severity: .warning,
+      title: title,
+      shortTitle: title,
+      summary: "\(finding.summary) It began at \(began.dateAndTime). \(ending ?? "No line shows its end.")",
+      startedAt: began,
+      endedAt: end,
+      duration: end?.seconds(since: began),
+      rootCause: cause,
+      milestones: Milestones(faultAt: began),
+      impact: Impact(
+        lostWrites: LostWrites(verdict: .unknown, explanation: "These lines say nothing about lost writes."),
+        dualPrimary: .unknown
+      ),
+      findings: [finding]
+    )
+    incident.risk = risk
+    return incident
+  }
+}

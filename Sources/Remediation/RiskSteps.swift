@@ -1,0 +1,58 @@
+import Diagnosis
+import Model
+
+/// The step for each lasting trouble.
+extension Advice {
+  /// The guarded remedy if the plan has one; `ruled` is the advice for the trouble's most telling line.
+  func step(for span: RiskSpan, among plan: [Remedy], ruled: String?) -> Remedy {
+    let cures: [RemedyCode] =
+      switch span.risk.code {
+      case .archiving: [.fixArchiving]
+      case .wraparound: [.vacuumDatabases]
+      case .dcsMember: [.restoreDCSMember, .restoreDCS]
+      case .dcsContact: [.fixNetwork, .restoreDCS]
+      case .entrance: [.restartProxy, .startPooler]
+      case .subscription, .damage, .storage, .slot, .replay, .configuration, .route: []
+      }
+    return plan.first { cures.contains($0.code) } ?? span.earlier?.remediation.first
+      ?? finished(ownStep(for: span, ruled: ruled))
+  }
+
+  private func ownStep(for span: RiskSpan, ruled: String?) -> Remedy {
+    let (name, member) = (span.risk.subject, context.member(span.member ?? ""))
+    var step = Remedy(
+      code: .fixKnownProblem,
+      urgency: .now,
+      member: span.member,
+      summary: ruled ?? "Check that \(name) runs, and that the network lets it through.",
+      answers: [.atRisk]
+    )
+    func note(_ words: String) -> String {
+      commands.psql("DO $$BEGIN RAISE LOG USING MESSAGE = $m$failscope: \(words)$m$; END$$", on: member)
+    }
+    switch span.risk.code {
+    case .route:
+      step.code = .restartProxy
+      step.summary = "Reload the proxy, so that it looks up the address of \(name) anew."
+      step.commands = [context.proxy.reloading("haproxy")]
+      step.risk = context.proxy.reloadRisk.isEmpty ? nil : String(context.proxy.reloadRisk.dropFirst())
+      step.verify = ["the proxy does not mark \(name) DOWN for standbys again; if it does, check the network"]
+    case .replay where span.trouble?.answer.rank != .cause:
+      step.summary = "Resume replay on \(name), and note that in its log, as PostgreSQL does not."
+      step.preconditions = ["nobody has paused it to save data from before a mistake"]
+      step.commands = [commands.psql("SELECT pg_wal_replay_resume()", on: member), note("replay resumed")]
+    case .configuration where span.trouble?.component.role == .server:
+      if !step.summary.contains("reload") { step.summary += " Then reload." }
+      let errors =
+        "SELECT $$pg_hba.conf$$, line_number, error FROM pg_hba_file_rules WHERE error IS NOT NULL UNION ALL "
+        + "SELECT sourcefile, sourceline, error FROM pg_file_settings WHERE error IS NOT NULL"
+      step.commands = [commands.psql(errors, on: member)]
+    case .damage, .storage, .slot:
+      // It stands in no command block, where it would be pasted before the repair.
+      let line = "failscope: \(span.risk.code.rawValue) repaired"
+      step.summary += " PostgreSQL may not log the repair; afterwards, `DO $$BEGIN RAISE LOG '\(line)'; END$$` does."
+    default: break
+    }
+    return step
+  }
+}

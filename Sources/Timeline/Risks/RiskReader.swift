@@ -1,0 +1,63 @@
+import Algorithms
+package import Model
+
+/// Joins the signs of lasting troubles and of their repairs into spans.
+package struct RiskReader {
+  let observations: Observations
+  let troubles: TroubleReader
+
+  /// Each takes a pass over its repairs, and names come from the log.
+  private static let mostRisks = 64
+
+  package init(_ observations: Observations, _ troubles: TroubleReader) {
+    (self.observations, self.troubles) = (observations, troubles)
+  }
+
+  /// In time order; `earlier` are the incidents of lines that were discarded.
+  package func spans(after earlier: [Incident]) -> [RiskSpan] {
+    let all = signs.sorted { $0.line.precedes($1.line) }
+    let (signs, known) = (Dictionary(grouping: all, by: \.risk), Dictionary(grouping: earlier, by: \.risk))
+    let open = earlier.filter { $0.status != .resolved }.compactMap(\.risk)
+    return (open + all.map(\.risk).distinct.suffix(Self.mostRisks)).distinct.flatMap { risk in
+      spans(of: risk, signs[risk] ?? [], after: known[risk]?.max { $0.startedAt < $1.startedAt })
+    }.filter { $0.earlier != nil || $0.hasLasted(until: observations.lastAt) }.sorted { $0.began < $1.began }
+  }
+
+  private func spans(of risk: Risk, _ signs: [RiskSign], after earlier: Incident?) -> [RiskSpan] {
+    var repairs = repairs(of: risk, on: signs.first?.line.member ?? earlier?.rootCause.member)[...]
+    var open = earlier.flatMap { $0.status == .resolved ? nil : RiskSpan(risk, of: $0) }
+    let told = earlier?.endedAt ?? open?.latest ?? Window.always.from
+    var spans: [RiskSpan] = []
+    for next in signs.filter({ $0.line.at > told }).map(Optional.some) + [nil] {
+      if let ended = open.flatMap({ end($0, before: next, by: repairs) }) {
+        spans.append(ended)
+        open = nil
+      }
+      guard let next else { break }
+      repairs = repairs.drop { $0.precedes(next.line) }
+      if open == nil { open = RiskSpan(next, observations) } else { open?.add(next, observations) }
+    }
+    return spans + [open].compacted()
+  }
+
+  /// Nil if it lasts until the next sign, or else until the end of the log.
+  private func end(_ span: RiskSpan, before next: RiskSign?, by repairs: ArraySlice<Occurrence>) -> RiskSpan? {
+    guard next?.line.folded == nil else { return nil }
+    // A reload is logged before its errors.
+    let repair = repairs.lazy.prefix { line in next.map { line.at + Slack.step < $0.line.at } ?? true }.first {
+      $0.at >= span.latest && proves($0, endOf: span)
+    }
+    var expiry = span.expiry
+    if let task = next?.task, span.task != nil { expiry = span.latest + (task == span.task ? Horizon.lately : 0) }
+    let now = next?.line.at ?? observations.lastAt
+    var ended = span
+    ended.end = [repair?.at, expiry.flatMap { $0 < now ? $0 : nil }].compacted().min()
+    ended.repair = ended.end == repair?.at ? repair.map(observations.evidence) : nil
+    return ended.end == nil ? nil : ended
+  }
+}
+
+extension Occurrence {
+  /// Events and remarks are numbered apart.
+  func precedes(_ other: Occurrence) -> Bool { (at, arrival) < (other.at, other.arrival) }
+}

@@ -1,0 +1,81 @@
+package import Model
+
+/// One time in which a trouble lasted that need not stop any write.
+package struct RiskSpan: Sendable {
+  package let risk: Risk
+  package let member: String?
+  package let began: Instant
+  package private(set) var latest: Instant
+  /// The first and the last line.
+  package private(set) var evidence: [Evidence]
+  /// The most telling of its lines that have a rule.
+  package private(set) var trouble: TroubleEpisode?
+  /// The incident that it continues.
+  package private(set) var earlier: Incident?
+  package internal(set) var end: Instant?
+  /// Nil if it is open, or if its lines have only stopped.
+  package internal(set) var repair: Evidence?
+  /// False if another incident tells it, or if a few pasted lines are all that there is.
+  package var isIncident = true
+  private(set) var task: String?
+  /// Between its last lines, in seconds.
+  private var pauses: [Double] = []
+
+  init(_ sign: RiskSign, _ observations: Observations) {
+    (risk, member, task, trouble) = (sign.risk, Unnamed.name(sign.line.member), sign.task, sign.trouble)
+    (began, latest, evidence) = (sign.line.at, sign.line.at, [sign.origin ?? observations.evidence(sign.line)])
+  }
+
+  init(_ risk: Risk, of incident: Incident) {
+    (self.risk, member, earlier) = (risk, incident.rootCause.member, incident)
+    (began, evidence) = (incident.startedAt, incident.rootCause.evidence)
+    latest = evidence.last?.at ?? began
+  }
+
+  mutating func add(_ sign: RiskSign, _ observations: Observations) {
+    let pause = sign.line.at.seconds(since: latest)
+    if pause > Slack.burst, sign.line.folded == nil { pauses = pauses.suffix(5) + [pause] }
+    (latest, task) = (max(latest, sign.line.at), sign.task ?? task)
+    evidence = evidence.prefix(1) + [observations.evidence(sign.line)]
+    if trouble?.answer.rank != .cause, sign.trouble?.answer.rank == .cause { trouble = sign.trouble }
+  }
+
+  /// When it is over if no further line has come, because its program would have logged another failure by then.
+  var expiry: Instant? {
+    let longest = pauses.max() ?? 0
+    return switch risk.code {
+    case .archiving, .subscription: latest + max(ServerTime.archiveRetry, longest) + ServerTime.archiveAttempts
+    case .wraparound where latest > began + Slack.report: latest + max(Horizon.lately, 3 * longest)
+    case .route where !hasLasted(until: latest): latest + PatroniDefaults.lateRound
+    default: nil
+    }
+  }
+
+  /// A task has to go on failing, and a program to stay away for longer than a restart takes; other states count at once.
+  func hasLasted(until now: Instant) -> Bool {
+    switch risk.code {
+    case .archiving, .subscription, .dcsContact: latest >= began + Horizon.series
+    case .route: latest >= began + Horizon.trouble
+    case .dcsMember, .entrance: end ?? now >= began + Horizon.trouble
+    // Patroni may resume it in its next round.
+    case .replay: end ?? now >= began + PatroniDefaults.lateRound
+    case .wraparound, .damage, .storage, .slot, .configuration: true
+    }
+  }
+
+  /// Whether the lines of a rule are among its own.
+  package func has(_ trouble: TroubleEpisode) -> Bool {
+    trouble.answer.risk == risk.code && trouble.member == member && (began...latest).contains(trouble.latest)
+  }
+}
+
+/// A line that shows a lasting trouble.
+struct RiskSign {
+  let risk: Risk
+  let line: Occurrence
+  var trouble: TroubleEpisode?
+  /// What is being tried, such as a WAL file; if the next one fails, this one has succeeded.
+  var task: String?
+  /// An earlier line without which this one would mean nothing.
+  var origin: Evidence?
+}

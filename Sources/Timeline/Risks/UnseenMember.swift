@@ -1,0 +1,45 @@
+import Algorithms
+import Model
+
+/// A proxy that has lost a member logs nothing more about it, as when the member comes back at another address.
+extension Observations {
+  /// The rounds in which a standby was at work while a proxy could not reach it.
+  ///
+  /// Only a backend for standbys that has the member would mark it UP.
+  func roundsUnseenByProxy(of member: String) -> [RiskSign] {
+    guard let agent = agents[member] else { return [] }
+    let lines = proxyLines(about: member)
+    let untimed = proxies.untimed.checks.filter { isAbout(member, $0) }
+    let backends = (lines.map(\.event) + untimed).compactMap { $0[.backend] }
+    guard backends.contains(where: { proxies.readBackends.contains($0) || ProxyHistory.isForReads($0) }) else {
+      return []
+    }
+    let contacts = proxyContacts(with: member)
+    let losses = lines.filter(\.event.losesServer).map { ($0, contacts.after(index: $0.index).first?.at) }
+    var spans = losses.uniqued(on: \.1).map { (evidence($0), Window(from: $0.at, to: $1 ?? coverage.end(of: $0))) }
+    if let last = untimed.last, let start = agent.starts.last {
+      spans = last.losesServer ? [(untimedEvidence(last), Window(from: start.at, to: nil))] : []
+    }
+    return spans.flatMap { loss, span in
+      agent.heartbeats.within(span).filter { $0.statedRole == .replica }.map {
+        RiskSign(risk: Risk(.route, of: member), line: $0, origin: loss)
+      }
+    }
+  }
+
+  /// The lines in which a proxy gets an answer from a member, or starts and looks it up anew.
+  func proxyContacts(with member: String) -> [Occurrence] {
+    (proxyLines(about: member).filter { !$0.event.losesServer } + proxies.starts).sorted { $0.index < $1.index }
+  }
+
+  private func proxyLines(about member: String) -> [Occurrence] {
+    proxies.transitions.filter { $0.member == member }.map(\.by)
+  }
+
+  private func isAbout(_ member: String, _ line: Event) -> Bool { line[.server].flatMap(directory.canonical) == member }
+}
+
+extension Event {
+  /// Whether a server is DOWN without having answered, and not by anybody's wish.
+  fileprivate var losesServer: Bool { kind == .proxyServerDown && self[.code] == nil && reason != .maintenance }
+}

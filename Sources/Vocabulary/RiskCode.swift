@@ -1,0 +1,7 @@
+/// The kinds of trouble that last while writes may still work.
+public enum RiskCode: String, Codable, CaseIterable, Hashable, Sendable {
+  case archiving, subscription, wraparound, damage, storage, slot, replay, configuration
+  case dcsMember = "dcs_member"
+  case dcsContact = "dcs_contact"
+  case route, entrance
+}
