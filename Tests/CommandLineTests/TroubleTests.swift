@@ -73,7 +73,7 @@ struct TroubleTests {
         "db2 | ssl.SSLError: certificate has expired",
       ], "Renew the certificate"
     ),
-    (["db2 | gadget: FATAL:  could not open critical system index 2662"], "PROBLEM"),
+    (["db2 | gadget: FATAL:  could not open critical system index 2662"], "data is damaged on db2"),
     (
       ["db2 | Traceback (most recent call last):", "db2 |   File \"ha.py\"", "db2 | KeyError: 'gadget'"],
       "KeyError: 'gadget'"

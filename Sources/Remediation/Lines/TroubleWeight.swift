@@ -33,7 +33,8 @@ extension CorrelatedLog {
     if trouble.pace != nil && !struggling.isEmpty || isOfBroken && !answer.isOfSession { return .full }
     // HAProxy logs an alert only if something of it does not work, and often without a time.
     let goesOn = trouble.pace != nil && trouble.isUnrelieved || trouble.component.role == .proxy
-    if !answer.isOfSession, answer.isFatal, goesOn { return .full }
+    let endsProgram = answer.level == .fatal && answer.rank == .cause && !trouble.hasEvent
+    if !answer.isOfSession, answer.isFatal, goesOn || endsProgram { return .full }
     if isPaste { return trouble.count > 2 ? .repeated : .passing }
     if answer.isOfSession { return isBurst ? .repeated : .noise }
     if trouble.pace != nil { return .repeated }
