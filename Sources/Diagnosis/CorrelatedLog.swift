@@ -105,7 +105,8 @@ public struct CorrelatedLog: Sendable {
     grounds.refusal = observations.refusedHandover
     grounds.foreignServices = observations.foreignServices
     self.grounds = grounds
-    findings = found + Self.untold(grounds.objections, besides: found, facts, members: cluster.members.map(\.name))
+    let objections = grounds.objections.filter { !grounds.risks.contains($0) }
+    findings = found + Self.untold(objections, besides: found, facts, members: cluster.members.map(\.name))
     troubles = lines.episodes(
       after: options.openTroubles,
       citing: Self.evidence(of: incidents, findings),

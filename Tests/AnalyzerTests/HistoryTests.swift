@@ -89,7 +89,9 @@ struct HistoryTests {
     let text = damage + lines[..<place].joined() + (isMended ? copy : "") + lines[place...].joined()
     let (result, held) = try Self.analysis([text], window: 600, portion: 4000)
     #expect(held < 1500)
-    #expect(result.report.notable.contains { $0.severity == .critical } == !isMended)
+    #expect(
+      result.report.incidents.filter { $0.risk?.code == .damage }.map(\.status) == [isMended ? .resolved : .degraded]
+    )
     #expect((result.report.plan ?? []).contains { $0.summary.contains("pg_amcheck") } == !isMended)
   }
 
