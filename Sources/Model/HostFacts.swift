@@ -9,6 +9,8 @@ public struct HostFacts: Codable, Hashable, Sendable {
   public var patroniVersion: String?
   /// Set if it stands for a Compose project, whose sources are named after these.
   public var containers: [ContainerFacts]?
+  /// Holds only on the machine that fetched the logs, so it is not stored.
+  package var access = Access()
 
   public init(name: String, address: String?) { (self.name, self.address) = (name, address) }
 
@@ -17,11 +19,13 @@ public struct HostFacts: Codable, Hashable, Sendable {
     if let containers {
       guard let own = containers.first(where: { $0.source == source.name }) else { return nil }
       var origin = Origin([.name: source.name, .container: own.name, .project: name, .time: "written"])
-      origin.containers = containers
+      (origin.containers, origin.access) = (containers, access)
       return origin
     }
     guard source.name == name || name.hasPrefix(source.name + ".") else { return nil }
-    return Origin([.name: source.name, .host: address ?? name, .time: "written"])
+    var origin = Origin([.name: source.name, .host: address ?? name, .time: "written"])
+    origin.access = access
+    return origin
   }
 
   private enum CodingKeys: String, CodingKey {

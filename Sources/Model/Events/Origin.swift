@@ -15,6 +15,7 @@ public struct Origin: Hashable, Sendable {
   private var values: [Key: String] = [:]
   /// Those of its Compose project, if Docker was asked; no prefix has them.
   public var containers: [ContainerFacts] = []
+  package var access = Access()
 
   public init(_ values: [Key: String?] = [:]) { for (key, value) in values { self[key] = value } }
 

@@ -9,6 +9,8 @@ public struct Verdict: Codable, Hashable, Sendable {
   public var presumption: String?
   /// Nil in a report that was stored without it.
   public var parts: Parts?
+  /// When `failscope check` asked the cluster; nil if the verdict rests on the log alone.
+  public var asked: Instant?
 
   public init(status: VerdictStatus, headline: String, state: String? = nil) {
     self.status = status

@@ -7,6 +7,14 @@ public struct ServerFacts: Hashable, Sendable {
   /// The end of its WAL: written on a primary, received on a standby.
   public var position: LSN?
   public var isReplayPaused: Bool?
+  /// How far a standby has replayed.
+  public var replayed: LSN?
+  /// Whether a second look found it at the same place, although it had whole records to replay and no delay is set.
+  public var isReplayStuck = false
+  /// Whether a primary has fewer synchronous standbys than it needs, or two looks found the same commit waiting for one.
+  public var doCommitsWait = false
+  /// Whether the server's configuration makes transactions read-only.
+  public var isReadOnly = false
   /// `pg_stat_wal_receiver`; nil if there is no receiver, or the role may not see it.
   public var receiver: Receiver?
   /// Whether the standby receives WAL; nil on a primary, or if the role may not see it.
