@@ -1013,7 +1013,7 @@ messages:
     meaning: Patroni asked a standby for its state, but that standby's address led to the primary.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Got response from (?<member>\S+) \S+: (?=.*?"application_name": "\k<member>")\{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "[^"]*", "name": "(?<value>[^"]+)")?'
+    pattern: 'Got response from (?<member>\S+) \S+: (?=.*?"application_name": "\k<member>")\{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "(?<scope>[^"]*)"(?:, "name": "(?<value>[^"]+)")?)?'
     event: candidate.peer_answered
     set: {role: leader}
     examples:
@@ -1024,7 +1024,7 @@ messages:
     meaning: Patroni asked another member for its state, and that member answered that it is running as primary.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "[^"]*", "name": "(?<value>[^"]+)")?'
+    pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "(?<scope>[^"]*)"(?:, "name": "(?<value>[^"]+)")?)?'
     event: candidate.peer_answered
     set: {role: leader}
     examples:
@@ -1034,11 +1034,11 @@ messages:
     meaning: Patroni asked another member for its state and got this answer; the WAL positions are in bytes.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?<role>[^"]*)")?(?:.*?"received_location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "[^"]*", "name": "(?<value>[^"]+)")?'
+    pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?<role>[^"]*)")?(?:.*?"received_location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "(?<scope>[^"]*)"(?:, "name": "(?<value>[^"]+)")?)?'
     event: candidate.peer_answered
     examples:
       - line: '2026-11-23 02:06:38,500 INFO: Got response from pg2 http://pg2:8008/patroni: {"state": "running", "postmaster_start_time": "2026-11-23 02:06:20.159243+00:00", "role": "replica", "server_version": 150020, "xlog": {"received_location": 50414528, "replayed_location": 50414528, "replayed_timestamp": "2026-11-23 02:06:38.405712+00:00", "paused": false}, "timeline": 1, "dcs_last_seen": 1795399593, "database_system_identifier": "7711182446534930462", "patroni": {"version": "2.1.7", "scope": "postgres-cluster"}}'
-        fields: {member: "pg2", state: running, role: replica, lsn: "50414528", timeline: "1"}
+        fields: {member: "pg2", state: running, role: replica, lsn: "50414528", timeline: "1", scope: postgres-cluster}
         real: true
   - id: got_response_other
     meaning: Patroni asked another member for its state and got an answer in an unexpected format.

@@ -3475,6 +3475,17 @@ messages:
     block: true
     examples:
       - {line: 'The files belonging to this database system will be owned by user "postgres".', real: true}
+  - id: initdb_directory
+    meaning: initdb names the data directory, and after it a separate directory for WAL.
+    versions: '13-18'
+    origin: initdb.c
+    pattern: '(?:creating|fixing permissions on existing) directory (?<path>\S+) \.\.\. ok$'
+    event: bootstrap.started
+    headless: true
+    block: true
+    examples:
+      - {line: 'creating directory /home/postgres/data ... ok', fields: {path: /home/postgres/data}, real: true}
+      - {line: 'fixing permissions on existing directory /data ... ok', fields: {path: /data}}
   - id: initdb_succeeded
     meaning: initdb created a new data directory.
     versions: '13-18'

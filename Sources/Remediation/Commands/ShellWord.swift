@@ -15,6 +15,9 @@ enum ShellWord {
     return isHarmless ? value : quoted(value)
   }
 
+  /// Whether it can replace a placeholder, which may stand inside quotes, where more quotes would not protect.
+  static func isPlain(_ value: String) -> Bool { !value.isEmpty && word(value, or: "") == value }
+
   /// Quotes a script as one argument, such as that of `sh -c`.
   static func quoted(_ script: String) -> String {
     let parts = script.utf8.split(separator: UInt8(ascii: "'"), omittingEmptySubsequences: false)

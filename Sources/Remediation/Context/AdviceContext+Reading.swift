@@ -8,7 +8,7 @@ extension AdviceContext {
     manager = observations.manager
     isManagerShown = observations.isManagerShown
     scope = observations.scope
-    placeholders = observations.configuration.placeholders
+    placeholders = observations.placeholders
     func isOn(_ name: String) -> Bool {
       observations.configuration.settings.contains { $0.setting == name && $0.value != "false" }
     }

@@ -94,6 +94,7 @@ public struct AdviceContext: Hashable, Sendable {
       members = members.filter { $0.name != old.name } + [old]
     }
     scope = scope ?? earlier.scope
+    placeholders.merge(earlier.placeholders) { now, _ in now }
     configurationFile = configurationFile ?? earlier.configurationFile
   }
 

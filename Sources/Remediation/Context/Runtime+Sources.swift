@@ -74,6 +74,12 @@ extension TypedCommands {
 }
 
 extension Observations {
+  /// The values of placeholders that files give, or else lines.
+  var placeholders: [String: String] {
+    ["CLUSTER": mentionedScope, "HAPROXY_CFG": mentionedProxyFile].compactMapValues(\.self)
+      .filter { ShellWord.isPlain($1) }.merging(configuration.placeholders) { $1 }
+  }
+
   /// Compose numbers all containers of a project or none, so the members' names show whether the others have a number.
   var areServicesNumbered: Bool {
     directory.members.contains { member in

@@ -116,8 +116,6 @@ extension Observations {
 extension Occurrence {
   /// Whether a proxy or a pooler ended, as far as the line or a container's name tells; nil for other programs.
   fileprivate var entrance: ComponentRole? {
-    let name = self[.name]?.lowercased() ?? ""
-    if role == .proxy || name.contains("haproxy") { return .proxy }
-    return ["pgbouncer", "pgpool", "odyssey", "pgcat"].contains { name.contains($0) } ? .pooler : nil
+    role == .proxy ? .proxy : ComponentRole(entranceNamed: self[.name] ?? "")
   }
 }

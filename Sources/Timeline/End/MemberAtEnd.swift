@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Finds the facts about one member at the end of the log.
@@ -132,7 +133,11 @@ public struct MemberAtEnd {
   }
 
   public var dataDirectory: String? {
-    occurrences.of(.cloneDataRemoved, member: member).last { $0.reason != .renamed && $0[.path] != nil }?[.path]
+    let removed = occurrences.of(.cloneDataRemoved, member: member).last { $0.reason != .renamed && $0[.path] != nil }
+    // An image's own initdb may fill a directory that Patroni does not use.
+    let created = occurrences.of(.bootstrapStarted, member: member).drop { $0.role != .agent }
+      .suffix { $0.role != .agent }.firstNonNil { $0[.path] }
+    return removed?[.path] ?? created.flatMap { $0.hasPrefix("/") ? $0 : nil }
   }
 
   public var fork: ForkPoint? {
