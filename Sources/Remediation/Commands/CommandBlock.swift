@@ -38,7 +38,7 @@ public struct CommandBlock: Hashable, Sendable {
 
   /// The other lines after a comment are for a file.
   private static func isShell(_ line: String) -> Bool {
-    ["docker ", "kubectl ", "patronictl ", "pg_autoctl ", "repmgr ", "sudo "].contains(where: line.hasPrefix)
+    ["docker ", "kubectl ", "patronictl ", "pg_autoctl ", "repmgr ", "ssh ", "sudo "].contains(where: line.hasPrefix)
       || !line.hasPrefix("#") && line.contains("  # on ")
   }
 

@@ -13,13 +13,5 @@ extension ContainerFacts {
     return "docker compose" + options.joined()
   }
 
-  /// A command with this container's paths in place of placeholders.
-  func filling(_ command: String) -> String {
-    let bare =
-      paths["PATRONI_YML"] == ""
-      ? command.replacing("-c PATRONI_YML ", with: "").replacing("-config PATRONI_YML", with: "-config") : command
-    // A placeholder may stand inside quotes, where more quotes would not protect.
-    let plain = paths.filter { Placeholder.words.contains($0) && $1.hasPrefix("/") && ShellWord.word($1, or: "") == $1 }
-    return Placeholder.filled(bare, with: plain)
-  }
+  var serviceWord: String { ShellWord.word(service, or: "SERVICE") }
 }

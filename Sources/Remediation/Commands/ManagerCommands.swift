@@ -81,7 +81,8 @@ extension CommandWriter {
     let source = "host=\(isPlain ? leader : "PRIMARY_HOST") user=repmgr dbname=repmgr"
     return member.runtime.runningHere(
       "\(repmgrProgram) -f REPMGR_CONF node rejoin --dbname \(ShellWord.quoted(source)) --force-rewind"
-    ) + "; needs wal_log_hints or checksums, and overwrites settings in the data directory"
+    ) + (member.runtime.isRemote ? "  # " : "; ")
+      + "needs wal_log_hints or checksums, and overwrites settings in the data directory"
   }
 
   /// Copies the primary's data to a member in place of its own; nil if the manager has no single step for it.

@@ -21,6 +21,7 @@ enum Placeholder {
     ("PATRONI_YML", "Patroni's file in ps -ef, such as /etc/patroni/config.yml"),
     ("DATA_DIRECTORY", "postgresql.data_dir in Patroni's configuration"),
     ("PG_BIN", "/usr/lib/postgresql/VERSION/bin or /usr/pgsql-VERSION/bin"),
+    // Only stored reports have it.
     ("BACKUP_DIRECTORY", "a folder with room for all data of the member"),
     ("OLD_TIMELINE", "the second timeline in the member's line `… forked off …`"),
     ("FORK_LSN", "where the timelines part; patronictl history lists it"),

@@ -5,7 +5,7 @@ import Diagnosis
 struct Runtime: Hashable, Sendable {
   /// The values are the placeholders for a name that cannot be used.
   enum Kind: String {
-    /// On a host under systemd; commands have to be typed there.
+    /// On a host under systemd; commands go through ssh, or have to be typed there.
     case host = "HOST"
     case container = "CONTAINER"
     /// In the container of a compose service; the container's own name also contains the project.
@@ -31,8 +31,18 @@ struct Runtime: Hashable, Sendable {
   /// Whether Docker was asked, and says that it does not run.
   var isHalted: Bool { container?.state.map { $0 != "running" } ?? false }
 
+  /// Whether the user reaches its host with ssh.
+  var isRemote: Bool { kind == .host && !origin.access.ssh.isEmpty }
+
+  /// Nil for a host that gave no log, as that has the origin of another.
+  private var access: Access? { kind == .host && origin[.host] == name ? origin.access : nil }
+
+  /// Nil unless its service has no container any more.
+  var removed: ContainerFacts? { container?.state == "removed" ? container : nil }
+
   /// `patroni@15-shop` for `patroni`, if the log shows that.
   func unit(of program: String) -> String {
+    if let unit = access?.units[program] { return ShellWord.word(unit, or: "UNIT") }
     let instances = units.filter { $0.hasPrefix(program + "@") }
     return instances.isEmpty ? program : ShellWord.word(instances.only, or: "UNIT")
   }
@@ -50,8 +60,28 @@ struct Runtime: Hashable, Sendable {
   /// `docker`, or `docker compose` for a service.
   var docker: String { kind == .composeService ? compose : "docker" }
 
-  /// A command with the paths that this container has.
-  func filling(_ command: String) -> String { container?.filling(command) ?? command }
+  /// A command with the paths that this container or host has.
+  func filling(_ command: String) -> String {
+    guard let paths = container?.paths ?? access?.paths else { return command }
+    let bare =
+      paths["PATRONI_YML"] == ""
+      ? command.replacing("-c PATRONI_YML ", with: "").replacing("-config PATRONI_YML", with: "-config") : command
+    let plain = paths.filter {
+      Placeholder.words.contains($0) && ($0 == "CLUSTER" || $1.hasPrefix("/")) && ShellWord.isPlain($1)
+    }
+    return Placeholder.filled(bare, with: plain)
+  }
+
+  /// Without `-n`, ssh would swallow the lines that are pasted after it.
+  private func ssh(_ command: String, isInteractive: Bool = false) -> String {
+    let given = origin.access.check.first {
+      $0.hasPrefix("ssh://") && $0.split { "/@:".contains($0) }.contains(name[...])
+    }
+    let target = (access?.ssh ?? given.map { [$0] })?.map(ShellWord.argument).joined(separator: " ") ?? word
+    // Patroni's file has passwords, so an ordinary user may not read it.
+    let rights = command.hasPrefix("patroni") ? "sudo " : ""
+    return "ssh \(isInteractive ? "-t" : "-n") \(target) \(ShellWord.remote(rights + filling(command)))"
+  }
 
   private var compose: String { "docker compose" + origin.composeOptions }
 
@@ -64,17 +94,16 @@ struct Runtime: Hashable, Sendable {
   /// A command that is run at the member.
   func running(_ command: String) -> String {
     switch kind {
-    case .host: command
+    case .host: isRemote ? ssh(command) : filling(command)
     case .container: "docker exec\(container?.userOption ?? "") \(word) \(filling(command))"
     case .composeService: "\(compose) exec \(word) \(filling(command))"
     case .pod: "kubectl exec \(word) -- \(command)"
     }
   }
 
-  /// A command that has to be run at this member; on a host, a comment names it.
+  /// A command that has to be run at this member; on a host without ssh, a comment names it.
   func runningHere(_ command: String) -> String {
-    guard kind == .host else { return running(command) }
-    return "\(command)  # on \(word)"
+    running(command) + (kind == .host && !isRemote ? "  # on \(word)" : "")
   }
 
   /// Runs a client of PostgreSQL; on a host, `peer` admits only the system user of the same name.
@@ -97,7 +126,14 @@ struct Runtime: Hashable, Sendable {
     let (entry, words) =
       isSpilo && program.hasPrefix("patroni")
       ? ("sh", "-c \(ShellWord.quoted(script)) sh \(arguments)") : (program, arguments)
+    if let removed {
+      return
+        "\(removed.compose) run --rm -T --no-deps --user root --entrypoint \(entry) \(removed.serviceWord) \(words)"
+    }
+    // patronictl asks before it removes anything.
+    let isInteractive = program == "patronictl"
     switch kind {
+    case .host where isRemote && isInteractive: return ssh("\(program) \(arguments)", isInteractive: true)
     // Only the server's user may read its data directory.
     case .host where !program.hasPrefix("patroni"): return runningHere("sudo \(program) \(arguments)")
     case .host, .pod: return runningHere("\(program) \(arguments)")
@@ -107,13 +143,13 @@ struct Runtime: Hashable, Sendable {
       // Only Compose gives a new container the variables, which are a part of Patroni's configuration.
       if let container, program.hasPrefix("patroni") {
         return "\(container.compose) run --rm --no-deps\(container.userOption) --entrypoint \(entry) "
-          + "\(ShellWord.word(container.service, or: "SERVICE")) \(words)"
+          + "\(container.serviceWord) \(words)"
       }
       func asked(_ field: String) -> String { "$(docker inspect --format '{{\(field)}}' \(word))" }
-      // patronictl asks before it removes anything.
-      let options = program == "patronictl" ? " --interactive --tty" : ""
+      let options = isInteractive ? " --interactive --tty" : ""
+      let network = program.hasPrefix("patroni") ? asked(".HostConfig.NetworkMode") : "none"
       return
-        "docker run --rm\(options) --volumes-from \(word) --network \(asked(".HostConfig.NetworkMode")) --user root "
+        "docker run --rm\(options) --volumes-from \(word) --network \(network) --user root "
         + "--entrypoint \(program) \(asked(".Config.Image")) \(arguments)"
     }
   }
@@ -127,7 +163,8 @@ struct Runtime: Hashable, Sendable {
   /// Starts a component, by its systemd unit; in Kubernetes the controller does that, so the command shows why it does
   /// not.
   func starting(_ unit: String = "patroni") -> String {
-    switch kind {
+    if let removed { return "\(removed.compose) up --detach --no-deps \(removed.serviceWord)" }
+    return switch kind {
     case .host: runningHere("sudo systemctl start \(self.unit(of: unit))")
     case .container: "docker \(container?.state == "paused" ? "unpause" : "start") \(word)"
     // Plain `up` may replace this service and all that it depends on, and `start` starts and awaits those.
@@ -181,6 +218,9 @@ struct Runtime: Hashable, Sendable {
 
   private func log(of unit: String, into file: String) -> String {
     switch kind {
+    case .host where isRemote:
+      ssh("sudo journalctl --unit \(self.unit(of: unit)) --output short-iso-precise --since 'SINCE' --until 'UNTIL'")
+        + " > \(file)"
     case .host:
       "journalctl --unit \(self.unit(of: unit)) --output short-iso-precise --since SINCE --until UNTIL > \(file)  # on \(word)"
     case .container: "docker logs --timestamps \(word) > \(file) 2>&1"

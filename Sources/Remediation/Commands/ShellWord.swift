@@ -24,6 +24,22 @@ enum ShellWord {
     return "'" + parts.map { String(Substring($0)) }.joined(separator: "'\\''") + "'"
   }
 
+  /// An argument that the user gave, which may be an option.
+  static func argument(_ text: String) -> String {
+    !text.isEmpty && text.allSatisfy(isLiteral) ? text : quoted(text)
+  }
+
+  /// A command as `ssh` takes it, so that only the remote shell interprets it.
+  static func remote(_ command: String) -> String {
+    if command.allSatisfy({ $0 == " " || isLiteral($0) }) { return command }
+    let fitsDoubleQuotes = !command.utf8.contains(where: "\"$`\\!".utf8.contains)
+    return fitsDoubleQuotes ? "\"\(command)\"" : quoted(command)
+  }
+
+  private static func isLiteral(_ character: Character) -> Bool {
+    character.isASCII && (character.isLetter || character.isNumber || "._/-@:=,".contains(character))
+  }
+
   private static let longestName = 255
 
   private static func isName(_ value: String) -> Bool {

@@ -256,8 +256,7 @@ enum InspectCluster: RemedyDefinition {
     let shell = leader.runtime.runningHere
     switch refusal {
     case .storage, .corruption:
-      let kernel =
-        "sudo dmesg --ctime --level err,crit,alert,emerg  # on the host of \(advice.commands.name(leader.name))"
+      let kernel = leader.runtime.runningOnHost("sudo dmesg --ctime --level err,crit,alert,emerg")
       return (
         "Check the disk of \(name). If it fails, switch over to a standby; do not rebuild any from \(name).", kernel
       )

@@ -85,9 +85,13 @@ enum SalvageDivergedWrites: MemberRepair {
     let directory = place.filling(member.dataDirectoryWord)
     if isCopiedByDocker(member) { return "\(place.docker) cp \(place.word):\(directory) - > \(file)" }
     // `pg_wal` and tablespaces often lie behind a link, and a reinit deletes its target.
-    let archive = "tar --create --dereference --directory \(directory)"
+    let options = "--create --dereference --directory \(directory)"
+    if place.removed != nil { return place.runningBeside("tar", "\(options) . > \(file)") }
+    let archive = "tar \(options)"
     return switch place.kind {
-    case .host: place.runningHere("sudo \(archive) --file BACKUP_DIRECTORY/\(file) .")
+    case .host where place.isRemote: place.running("sudo \(archive) .") + " > \(file)"
+    // The current folder may be the data directory.
+    case .host: place.runningHere("sudo \(archive) . > ~/\(file)")
     // A terminal would change the archive's bytes.
     case .composeService: "\(place.docker) exec -T \(place.word) \(archive) . > \(file)"
     case .container, .pod: place.running("\(archive) . > \(file)")
@@ -96,6 +100,6 @@ enum SalvageDivergedWrites: MemberRepair {
 
   /// Nothing runs in a stopped or fenced container, and a new one would not see data that is on no volume.
   private static func isCopiedByDocker(_ member: MemberOutlook) -> Bool {
-    member.isHalted || member.runtime.isDocker && member.condition == .primary
+    member.runtime.removed == nil && (member.isHalted || member.runtime.isDocker && member.condition == .primary)
   }
 }
