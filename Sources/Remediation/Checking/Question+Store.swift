@@ -18,8 +18,7 @@ extension Question {
   var storeNotQueried: Decision { notQueried("\(cluster.store) itself", tell: "Check the health of its members.") }
 
   var storeCommands: [String] {
-    remedy.commands.filter {
-      $0.contains("endpoint health") || $0.contains("curl -sS") || $0.contains("nc -") || $0.contains("raft list-peers")
-    }
+    let looks = ["endpoint health", "curl -sS", "nc -", " list", CommandBlock.check]
+    return remedy.commands.filter { command in !command.hasPrefix("#") && looks.contains { command.contains($0) } }
   }
 }

@@ -5,12 +5,16 @@ import Model
 ///
 /// The block stops at the first command that fails, and runs nothing until every placeholder is set as a variable.
 /// What belongs on another host, in a file or after a decision is a comment.
+/// A closing `failscope check` runs in any case, as it explains a failure.
 public struct CommandBlock: Hashable, Sendable {
   public let lines: [String]
 
+  static let check = "failscope check "
+
   /// Takes the `commands` of a remedy, in which everything after the first comment needs a person.
   public init(_ commands: [String]) {
-    let leading = commands.prefix { !$0.hasPrefix("#") }.map(Command.init)
+    let leading = commands.prefix { !$0.hasPrefix("#") && !$0.hasPrefix(Self.check) }.map(Command.init)
+    let checks = commands.dropFirst(leading.count).prefix { $0.hasPrefix(Self.check) }
     let place = leading.lazy.compactMap(\.place).first
     let chain = leading.prefix { $0.place == nil || $0.place == place }
     let inFiles = commands.dropFirst(leading.count).filter { !$0.hasPrefix("#") && !Self.isShell($0) }
@@ -20,6 +24,7 @@ public struct CommandBlock: Hashable, Sendable {
     lines =
       Self.chained(Array(chain), place: place, needing: needed)
       + zip(commands, commands.dropFirst() + ["#"]).dropFirst(chain.count).map { line, next in
+        if checks.contains(line) { return line }
         if variables.contains(where: { line.hasPrefix("# \($0): ") }) { return "# export" + line.dropFirst() }
         guard Self.isShell(line) else { return line.hasPrefix("#") ? line : "#   " + line }
         // Whoever removes the marks needs the block to stop at a failure, too.

@@ -18,6 +18,20 @@ struct CommandWriter {
     ShellWord.word(member, or: placeholder)
   }
 
+  /// The command that asks the running cluster; nil if it cannot be asked.
+  var check: String? {
+    let given = context.origin.access.check
+    let arguments = given.isEmpty ? context.checkArguments : given
+    guard context.manager == .patroni, !arguments.isEmpty else { return nil }
+    return CommandBlock.check + arguments.map(ShellWord.argument).joined(separator: " ")
+  }
+
+  /// The same, unless it has just been run.
+  var dueCheck: String? { context.isAsked ? nil : check }
+
+  /// What best shows the present state.
+  var look: String { dueCheck ?? list }
+
   /// A `patronictl` command, run on a working member, preferably the leader.
   func patronictl(_ arguments: String) -> String {
     let arguments = "-c \(configurationFile) \(arguments)"
@@ -71,6 +85,13 @@ struct CommandWriter {
 
   /// The name of the cluster for its operator.
   var resourceName: String { context.origin[.cluster] ?? "CLUSTER" }
+
+  var isRemote: Bool { !context.origin.access.ssh.isEmpty }
+
+  /// Whether a command needs a value that neither lines nor files give.
+  func isIncomplete(_ command: String) -> Bool {
+    !CommandBlock.placeholders(in: Placeholder.filled(command, with: context.placeholders)).isEmpty
+  }
 
   var leader: MemberOutlook? { context.leader.map { context.member($0) } }
 

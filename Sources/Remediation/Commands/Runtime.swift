@@ -173,15 +173,6 @@ struct Runtime: Hashable, Sendable {
     }
   }
 
-  /// Starts a component that may be paused instead, and takes no harm from going on where it was.
-  func waking(_ unit: String) -> String {
-    isDocker && container?.state == nil
-      ? "docker unpause \(containerWord) 2>/dev/null || \(starting(unit))" : starting(unit)
-  }
-
-  /// For plain `docker`, as Compose overlooks a paused container on podman.
-  var containerWord: String { kind == .composeService ? "$(\(compose) ps --all --quiet \(word))" : word }
-
   /// Stops a component and keeps it stopped.
   func stopping(_ unit: String = "patroni") -> String { controlling("stop", unit) }
 

@@ -1,4 +1,5 @@
 import Diagnosis
+import Model
 
 /// Commands for the type of DCS in the log.
 enum StoreCommands {
@@ -8,13 +9,6 @@ enum StoreCommands {
     case "zookeeper", "exhibitor": ["echo srvr | nc DCS_HOST 2181"]
     case "kubernetes": ["kubectl get --raw /readyz"]
     case "raft": ["syncobj_admin -conn DCS_HOST:2222 -status"]
-    case nil where store.isUnknown:
-      [
-        "grep -A 3 -E '^(etcd|consul|zookeeper|exhibitor|kubernetes|raft)' PATRONI_YML",
-        "# with etcd: etcdctl --endpoints=DCS_HOSTS endpoint health",
-        "# with Consul: consul operator raft list-peers -stale=true", "# with ZooKeeper: echo srvr | nc DCS_HOST 2181",
-        "# with raft: syncobj_admin -conn DCS_HOST:2222 -status",
-      ]
     // With --cluster, etcdctl would first ask for the list of members, which needs the quorum that may be missing.
     default: [endpointHealth(of: store)]
     }
@@ -61,6 +55,31 @@ enum StoreCommands {
     let asked = store.members.first { !store.lostMembers.contains($0) } ?? store.members.first
     let command = "etcdctl --endpoints=\(endpoints) endpoint health"
     return asked?.running(command) ?? command
+  }
+}
+
+extension CommandWriter {
+  /// Shows whether the DCS works; where the log does not say how to ask it, Patroni's own configuration does.
+  var storeHealth: [String] {
+    let health = StoreCommands.health(of: context.store)
+    guard !health.contains(where: isIncomplete) else { return [look] }
+    return health.map { isRemote && !$0.hasPrefix("ssh ") ? anywhere($0) : $0 }
+  }
+
+  /// Starts members of the DCS and shows the result, which only a check explains for one that is frozen.
+  func startingStore(_ members: [Runtime], then repairs: [String] = []) -> [String] {
+    let store = context.store
+    let mayBeFrozen = members.contains {
+      $0.isDocker && $0.container?.state == nil && (store.areLossesOnlyWitnessed || !store.lostMembers.contains($0))
+    }
+    let check = mayBeFrozen ? dueCheck : nil
+    return members.map { $0.starting(store.unit) } + repairs + (check.map { [$0] } ?? storeHealth)
+  }
+
+  /// Shows whether a member reaches the DCS.
+  func reachingStore(from member: MemberOutlook) -> String {
+    let probe = StoreCommands.reach(context.store)
+    return member.runtime.runningHere(isIncomplete(probe) ? "patronictl -c \(configurationFile) list" : probe)
   }
 }
 

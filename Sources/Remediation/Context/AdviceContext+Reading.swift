@@ -16,6 +16,7 @@ extension AdviceContext {
     origin = observations.origin
     let ends = observations.directory.members.map(observations.end(of:))
     members = ends.map { MemberOutlook($0, in: observations, typed: typed.runtime) }
+    checkArguments = observations.checkArguments(for: members.map(\.runtime))
     // Debian's unit patroni@15-shop reads /etc/patroni/15-shop.yml.
     if let unit = Set(members.map { $0.runtime.unit(of: "patroni") }).only, unit.hasPrefix("patroni@"),
       placeholders["PATRONI_YML"] == nil
@@ -63,11 +64,15 @@ extension AdviceContext {
       proxy = Runtime(kind: .container, name: silent.name, container: silent)
     } else if let silent = observations.configuration.containers.first(where: { $0.paths["HAPROXY_CFG"] != nil }) {
       proxy = Runtime(containerOf: silent.source, in: observations) ?? proxy
+    } else if let missed = Runtime(missed: .proxy, in: observations) {
+      proxy = missed
     }
     stoppedProxy = proxy.isHalted ? proxy : Self.stopped(.proxy, in: observations)
     proxiedMembers = Set(observations.proxies.transitions.compactMap(\.member))
     if let source = observations.poolerSource {
       pooler = Runtime(of: source, "pgbouncer", unknown: "POOLER_HOST", in: observations, typed: typed.runtime)
+    } else if let missed = Runtime(missed: .pooler, in: observations) {
+      pooler = missed
     }
     isRouteLost =
       observations.proxies.withoutServer.contains { $0.window.to == nil }

@@ -11,6 +11,10 @@ public struct AdviceContext: Hashable, Sendable {
   /// Patroni's configuration file, from a command in the log; nil becomes the placeholder `PATRONI_YML`.
   var configurationFile: String?
   var origin = Origin()
+  /// The arguments with which `failscope check` asks this cluster; empty if it cannot.
+  var checkArguments: [String] = []
+  /// Whether the plan rests on the answers to `failscope check`, which then is no step of it.
+  var isAsked = false
   /// Whether the last table of the members begins with the column of their groups.
   var isCitus = false
   /// What the rules advise against the error that keeps a member from working.
@@ -136,10 +140,6 @@ struct StoreOutlook: Hashable, Sendable {
   var lacksQuorum = false
   /// Whether a lost member logged no end and has kept its name, so that it may be frozen.
   var areLossesOnlyWitnessed = false
-
-  func start(_ member: Runtime) -> String {
-    lostMembers.contains(member) && !areLossesOnlyWitnessed ? member.starting(unit) : member.waking(unit)
-  }
 
   /// Its lost members, for a sentence.
   var lostNames: String {

@@ -35,7 +35,6 @@ struct MemberOutlook: Hashable, Sendable {
   var isCutOff = false
   /// Whether its lines only stop, as those of a stopped and of a frozen member do alike.
   var mayBeFrozen = false
-  var beatsInContainerLog = false
   var hasServerLog = true
   var lacksSpace = false
   /// Whether its stream has been broken for longer than a change of leader explains.
@@ -94,7 +93,6 @@ extension MemberOutlook {
       rewindObstacle: end.rewindObstacle,
       isCutOff: tracks.dcs != nil,
       mayBeFrozen: tracks.mayBeFrozen,
-      beatsInContainerLog: end.beatsInContainerLog,
       hasServerLog: observations.servers[name]?.hasServerLog ?? false,
       lacksSpace: !condition.isGood && end.lacksSpace,
       isStreamBroken: tracks.replication.map {

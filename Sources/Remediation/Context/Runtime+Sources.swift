@@ -52,6 +52,15 @@ extension Runtime {
     self.init(kind: .container, name: container, container: known)
   }
 
+  /// The proxy or pooler that only a client's error names; under Compose, a host's name is that of its service.
+  init?(missed program: ComponentRole, in observations: Observations) {
+    guard observations.isOfCompose, let host = observations.missedEntrance(program) else { return nil }
+    let isContainer = observations.sources.contains { $0.name == host }
+    self =
+      Runtime(containerOf: host, in: observations)
+      ?? Runtime(kind: isContainer ? .container : .composeService, name: host, origin: observations.origin)
+  }
+
   /// What a fetcher knows of a source overrides what its name suggests.
   mutating func locate(_ source: SourceID?, in observations: Observations) {
     let own = source.flatMap { observations.sources[$0]?.origin }
@@ -78,6 +87,23 @@ extension Observations {
   var placeholders: [String: String] {
     ["CLUSTER": mentionedScope, "HAPROXY_CFG": mentionedProxyFile].compactMapValues(\.self)
       .filter { ShellWord.isPlain($1) }.merging(configuration.placeholders) { $1 }
+  }
+
+  /// A store of logs also has containers that belong to no project.
+  fileprivate var isOfCompose: Bool {
+    guard origin[.project] == nil else { return true }
+    return origin[.container] == nil
+      && directory.members.contains { [.compose, .composeTimestamps].contains(place(of: $0).framing) }
+  }
+
+  func checkArguments(for members: [Runtime]) -> [String] {
+    guard manager == .patroni else { return [] }
+    guard origin.access.check.isEmpty, isManagerShown else { return origin.access.check }
+    if members.allSatisfy({ $0.kind == .host }) {
+      return memberHosts.filter(ShellWord.isPlain).sorted().map { "ssh://" + $0 }
+    }
+    guard isOfCompose, members.contains(where: \.isDocker) else { return [] }
+    return ["--compose"] + (origin[.project].map { ["--", "-p", $0] } ?? [])
   }
 
   /// Compose numbers all containers of a project or none, so the members' names show whether the others have a number.

@@ -25,7 +25,7 @@ enum FixDCSLatency: SingleRemedy {
       urgency: .soon,
       summary:
         "Give the DCS its own fast disk and a network with low latency: Patroni treats a slow answer like a failure.",
-      commands: (isEtcd ? [metrics] : []) + StoreCommands.health(of: advice.context.store),
+      commands: (isEtcd ? [metrics] : []) + advice.commands.storeHealth,
       preconditions: ["if you raise retry_timeout for now, keep loop_wait + 2 × retry_timeout ≤ ttl"],
       verify: ["99 % of its disk writes take less than 10 ms", "no further warnings about slow requests"],
       answers: [.dcsSlow]

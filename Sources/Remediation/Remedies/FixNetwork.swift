@@ -62,11 +62,9 @@ enum FixNetwork: RemedyDefinition {
         : "Repair the network of \(member.name): its Patroni runs, but cannot reach the DCS."
       let detached =
         member.runtime.isDocker ? " A container that has left its network needs `docker network connect`." : ""
-      return probe(
-        from: member,
-        store,
-        "\(task) Check firewall, routes and name resolution until this answers.\(detached)"
-      )
+      var step = probe(from: member, "\(task) Check firewall, routes and name resolution.\(detached)", advice)
+      if member.runtime.isDocker, store.refusal == nil, let check = advice.commands.dueCheck { step.commands = [check] }
+      return step
     }
   }
 
@@ -85,16 +83,17 @@ enum FixNetwork: RemedyDefinition {
       advice.incident.wasStoreFull
       ? "Check the size of etcd's database, and turn on auto-compaction-retention so that it does not fill up again."
       : "Find out why \(name) could not \(failure)."
-    return probe(from: advice.context.member(name), store, summary)
+    return probe(from: advice.context.member(name), summary, advice)
   }
 
-  private static func probe(from member: MemberOutlook, _ store: StoreOutlook, _ summary: String) -> Remedy {
-    Remedy(
+  private static func probe(from member: MemberOutlook, _ summary: String, _ advice: Advice) -> Remedy {
+    let store = advice.context.store
+    return Remedy(
       code: code,
       urgency: member.isAgentAlive && store.cutOff.contains(member.name) ? .now : .soon,
       member: member.name,
       summary: store.refusal.map { "\($0.repair), on \(member.name)." } ?? summary,
-      commands: StoreCommands.againstRefusal(of: store) + [member.runtime.runningHere(StoreCommands.reach(store))],
+      commands: StoreCommands.againstRefusal(of: store) + [advice.commands.reachingStore(from: member)],
       risk: store.refusal?.risk,
       verify: ["from \(member.name), every member of the DCS answers within a second"],
       answers: [.dcsUnreachable]
@@ -140,11 +139,12 @@ enum FixNetwork: RemedyDefinition {
     else { return nil }
     let (proxy, place) = (advice.context.proxy, advice.context.member(leader).runtime)
     let host = advice.commands.name(place.isDocker ? place.name : leader)
-    // HAProxy's image has no curl, and the names of containers resolve only inside them.
+    let request = "curl -sS --max-time 3 http://\(host):8008/primary"
+    // HAProxy's image has no curl, and its log says why a check fails.
     let probe =
       proxy.isDocker
-      ? proxy.running("timeout 3 bash -c \(ShellWord.quoted("echo > /dev/tcp/\(host)/8008 && echo reached"))")
-      : "curl -sS --max-time 3 -o /dev/null -w '%{http_code}\\n' http://\(host):8008/primary  # on the proxy's host"
+      ? advice.commands.dueCheck ?? "\(proxy.docker) logs --tail 20 \(proxy.word)"
+      : proxy.isRemote ? proxy.running(request) : "\(request)  # on the proxy's host"
     return Remedy(
       code: code,
       urgency: .now,
@@ -152,7 +152,7 @@ enum FixNetwork: RemedyDefinition {
         "Find out why the proxy's health checks do not reach \(leader), which accepts writes: check the network, "
         + "firewall and Patroni's REST API.",
       commands: [probe],
-      verify: ["the command prints \(proxy.isDocker ? "reached" : "200")", "the proxy marks \(leader) UP"],
+      verify: ["the proxy marks \(leader) UP"],
       answers: [.noServerAvailable]
     )
   }

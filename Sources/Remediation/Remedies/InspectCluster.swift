@@ -5,7 +5,8 @@ enum InspectCluster: RemedyDefinition {
   static let kind = RemedyKind(.inspectCluster, .findsOut)
   static let meanings: Glossary = """
     inspect_cluster: Check the current state of the cluster
-      What it does: Lists the members and asks each server whether it is primary, how far it has replayed, and since
+      What it does: Runs failscope check where that reaches the cluster.
+      Otherwise it lists the members and asks each server whether it is primary, how far it has replayed, and since
       when it runs. If a server answers writes with an error, it looks for the reason of that error instead.
       Why it helps: Writes still fail at the end of the log, and the log does not show what would help. That depends on
       the current state of the cluster.
@@ -33,7 +34,7 @@ enum InspectCluster: RemedyDefinition {
     step.summary == generalLook || step.code == code && step.answers.isEmpty && member != nil && step.member == member
   }
 
-  /// A look at the list of members; `expected` is what it should show.
+  /// A look at the members; `expected` is what it should show.
   static func listing(_ summary: String, for member: String? = nil, until expected: String, _ advice: Advice) -> Remedy
   {
     Remedy(
@@ -41,8 +42,8 @@ enum InspectCluster: RemedyDefinition {
       urgency: .now,
       member: member,
       summary: summary,
-      commands: [advice.commands.list],
-      verify: ["the list shows \(expected)"]
+      commands: [advice.commands.look],
+      verify: ["it shows \(expected)"]
     )
   }
 
@@ -63,8 +64,8 @@ enum InspectCluster: RemedyDefinition {
         code: code,
         urgency: .now,
         summary:
-          "Start the \(name) if it is stopped or paused: clients do not get through, and no line shows a fault of \(advice.leaderName).",
-        commands: [place.waking(name)],
+          "Start the \(name) if it is stopped: clients do not get through, and no line shows a fault of \(advice.leaderName).",
+        commands: [place.starting(name)],
         verify: ["clients can connect through the \(name)"]
       )
     }
@@ -184,6 +185,10 @@ enum InspectCluster: RemedyDefinition {
     // The list has every member's state, so a plan asks only a new primary, which it shows as leader too early.
     let asked = running.filter { isUnsure && $0.name == advice.context.leader }
     let state = "SELECT pg_is_in_recovery(), pg_last_wal_replay_lsn(), now() - pg_postmaster_start_time() AS up"
+    let otherwise = advice.context.isManagerShown || running.isEmpty ? [] : ["# or, without Patroni, ask each server:"]
+    let queries = (advice.context.isManagerShown ? asked : running).prefix(4).map {
+      advice.commands.psql(state, on: $0)
+    }
     return Remedy(
       code: code,
       urgency: .now,
@@ -196,12 +201,8 @@ enum InspectCluster: RemedyDefinition {
           : (isReplaced || advice.incident.kind == .routingOutage) && advice.context.isLeaderHealthy
             ? "Check that the proxy or pooler in front of \(advice.leaderName) runs, and sends clients to it: \(advice.leaderName) itself leads."
             : generalLook,
-      commands: [advice.commands.list]
-        + (advice.context.isManagerShown || running.isEmpty ? [] : ["# or, without Patroni, ask each server:"])
-        + (advice.context.isManagerShown ? asked : running).prefix(4).map {
-          advice.commands.psql(state, on: $0)
-        },
-      verify: ["the list shows a running Leader; a server that refuses the query is down or in recovery"],
+      commands: advice.commands.dueCheck.map { [$0] } ?? [advice.commands.list] + otherwise + queries,
+      verify: ["it shows a running leader; a server that refuses queries is down or in recovery"],
       answers: isLeaderless ? [.leaderLost] : []
     )
   }

@@ -154,8 +154,11 @@ enum RestartMember: MemberRepair {
             + "\(member.name) starts as a second primary"
       )
     }
-    if state.isLeader, member.condition.isStopped, advice.context.members.count > 1 {
-      let check = "check that no other member leads by now (\(advice.commands.list))"
+    let mayOthersRun = advice.context.members.contains { $0.name != member.name && !$0.runtime.isHalted }
+    if state.isLeader, member.condition.isStopped, mayOthersRun {
+      // The list would wait for the DCS, which a later step starts.
+      let how = advice.context.store.needsRestoring ? "" : " (\(advice.commands.list))"
+      let check = "check that no other member leads by now\(how)"
       conditions.append("\(check); if one does, copy \(member.name)'s data aside")
     }
     if state.codes.contains(.diskFull) { conditions.append("free space on its disk") }

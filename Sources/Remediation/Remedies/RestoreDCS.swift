@@ -30,8 +30,7 @@ enum RestoreDCS: SingleRemedy {
       code: code,
       urgency: .now,
       summary: summary(for: answered, store),
-      commands: started.map(store.start) + StoreCommands.againstRefusal(of: store)
-        + StoreCommands.health(of: store),
+      commands: advice.commands.startingStore(started, then: StoreCommands.againstRefusal(of: store)),
       risk: isAboutMembers
         ? "While a majority of its members can still be started, do not use force-new-cluster and do not remove "
           + "their data directories: the DCS would forget the cluster." : store.refusal?.risk,

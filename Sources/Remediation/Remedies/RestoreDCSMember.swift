@@ -22,8 +22,7 @@ enum RestoreDCSMember: SingleRemedy {
         ? "Replace the member of the DCS that was removed: add it as a new one, and start it with an empty data directory."
         : "Start \(store.lostNames) again: "
           + "if another one fails, the DCS may lose its quorum." + (store.repair.map { " Before that: " + $0 } ?? ""),
-      commands: (store.isMemberRemoved ? [] : store.lostMembers.map(store.start))
-        + StoreCommands.health(of: store),
+      commands: advice.commands.startingStore(store.isMemberRemoved ? [] : store.lostMembers),
       verify: ["all members of the DCS are healthy"],
       answers: [.dcsMemberLost]
     )

@@ -67,22 +67,6 @@ extension MemberAtEnd {
     }
     return contact?.kind == .candidatePeerUnreachable ? loss : nil
   }
-
-  /// Whether `docker logs` has a line for each round of its agent.
-  package var beatsInContainerLog: Bool {
-    // Patroni can be set to leave out a heartbeat that follows another.
-    let repeatsBeats = observations.agents[member].map { agent in
-      agent.signs.suffix(50).adjacentPairs().contains {
-        $0.isLeadersBeat && $1.isLeadersBeat && $1.at <= $0.at + agent.pace.overdue
-      }
-    }
-    guard repeatsBeats == true || observations.agents.values.contains(where: \.pace.isObserved),
-      let beat = observations.agents[member]?.heartbeats.last,
-      let source = observations.sources[beat.source]
-    else { return false }
-    // What failscope has fetched may be from a file in the container.
-    return beat.event.level == .info && source.origin == nil && [.compose, .composeTimestamps].contains(source.framing)
-  }
 }
 
 extension Observations {
