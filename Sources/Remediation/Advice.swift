@@ -68,6 +68,7 @@ struct Advice {
     var remedy = remedy
     remedy.commands = commands.placed(remedy.commands)
     Placeholder.fill(&remedy, with: context.placeholders)
+    commands.avoidVariables(in: &remedy)
     Placeholder.explain(in: &remedy, by: context.manager)
     return remedy
   }

@@ -21,11 +21,11 @@ extension Report {
   var patronictl: String {
     for command in incidents.flatMap(\.remediation).flatMap({ $0.commands + $0.verify }) {
       let words = command.split(separator: " ")
-      guard let index = words.firstIndex(of: "patronictl"), index + 2 < words.count, words[index + 1] == "-c" else {
-        continue
-      }
-      return words[...(index + 2)].joined(separator: " ")
+      guard let index = words.firstIndex(of: "patronictl"), words[0] != "#", !words.contains("--entrypoint"),
+        !words[..<index].joined().contains(where: "\"'(".contains)
+      else { continue }
+      return words.prefix(index + (words.dropFirst(index + 1).first == "-c" ? 3 : 1)).joined(separator: " ")
     }
-    return "patronictl -c /etc/patroni.yml"
+    return "patronictl"
   }
 }

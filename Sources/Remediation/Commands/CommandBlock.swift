@@ -13,14 +13,14 @@ public struct CommandBlock: Hashable, Sendable {
 
   /// Takes the `commands` of a remedy, in which everything after the first comment needs a person.
   public init(_ commands: [String]) {
-    let leading = commands.prefix { !$0.hasPrefix("#") && !$0.hasPrefix(Self.check) }.map(Command.init)
+    let leading = commands.prefix { !$0.hasPrefix("#") && !$0.hasPrefix(Self.check) }.map { Command($0) }
     let checks = commands.dropFirst(leading.count).prefix { $0.hasPrefix(Self.check) }
     let place = leading.lazy.compactMap(\.place).first
     let chain = leading.prefix { $0.place == nil || $0.place == place }
     let inFiles = commands.dropFirst(leading.count).filter { !$0.hasPrefix("#") && !Self.isShell($0) }
       .flatMap { Command($0).placeholders }
     let needed = chain.flatMap(\.placeholders).distinct
-    let variables = Placeholder.words.subtracting(inFiles).union(needed)
+    let variables = Placeholder.words.subtracting(inFiles).subtracting(Placeholder.askable).union(needed)
     lines =
       Self.chained(Array(chain), place: place, needing: needed)
       + zip(commands, commands.dropFirst() + ["#"]).dropFirst(chain.count).map { line, next in
@@ -29,8 +29,19 @@ public struct CommandBlock: Hashable, Sendable {
         guard Self.isShell(line) else { return line.hasPrefix("#") ? line : "#   " + line }
         // Whoever removes the marks needs the block to stop at a failure, too.
         let goesOn = Self.isShell(next) && Command(next).place == Command(line).place
-        return "#   " + (goesOn ? Command(line).text { "${\($0):?}" } + " &&" : Command(line).alone)
+        let command = Command(line, variables: Placeholder.words.subtracting(Placeholder.askable).union(needed))
+        return "#   " + (goesOn ? command.text { "${\($0):?}" } + " &&" : command.alone)
       }
+  }
+
+  static let fileHint = "# if patronictl finds no cluster, "
+
+  static func placeholders(in command: String) -> [String] { Command(command).placeholders }
+
+  /// Whether a line says what to add to commands, which a page needs only once.
+  package static func isHint(_ line: String) -> Bool {
+    line.hasPrefix("# export ") || line.hasPrefix(fileHint)
+      || Placeholder.askable.contains { line.hasPrefix("# \($0): ") }
   }
 
   /// A condition or a check, with the variables of the commands in place of its placeholders.
@@ -78,7 +89,7 @@ private struct Command {
   /// The closing comment, which says where to run it.
   private(set) var place: String?
 
-  init(_ line: String) {
+  init(_ line: String, variables: Set<String> = Placeholder.words) {
     // A shell sees a quotation mark also if a combining character follows it.
     var rest = line.unicodeScalars[...]
     var quote: Unicode.Scalar?
@@ -91,7 +102,7 @@ private struct Command {
       // `MEMBER.log` and `DATA_DIRECTORY.aside` begin with a placeholder, while `HOST-1` is somebody's host.
       let stem = String(word.prefix { $0 != "-" && $0 != "." })
       let name = stem == "MEMBER" || stem.contains("_") ? stem : String(word)
-      if Placeholder.words.contains(name) {
+      if variables.contains(name) {
         pieces.append(.placeholder(name, quote: quote))
         rest.removeFirst(name.count)
         continue

@@ -13,11 +13,39 @@ extension Advice {
   func guarded(_ remedy: Remedy) -> Remedy {
     var remedy = withRiskOfRejoining(remedy)
     if let harm = remedy.code.definition.kind.harm, let condition = openCondition(for: harm, of: remedy) {
-      let looks = remedy.commands.prefix { $0 == commands.list || $0.contains("pg_controldata ") }.count
+      let looks = remedy.commands.prefix(while: isLook).count
       if looks < remedy.commands.count { remedy.commands.insert("# only \(condition):", at: looks) }
       if harm == .replacesData, !has(.systemIDMismatch) { remedy.urgency = .soon }
     }
-    return outsideStoppedContainers(remedy)
+    return outsideStoppedContainers(afterCopy(remedy))
+  }
+
+  /// A paste goes on after a copy that lacks a value, so what may overwrite that data waits for a person.
+  private func afterCopy(_ remedy: Remedy) -> Remedy {
+    let endangered = concerned.filter { member in
+      switch remedy.code {
+      case .resumeCluster: true
+      case .fenceOldPrimary: member.name == remedy.member && !commands.canStop(member)
+      case .restartMember, .restartPatroni, .reinitMember, .rewindMember, .rebuildDataDirectory, .fixConfiguration:
+        member.name == remedy.member
+      default: false
+      }
+    }
+    let uncopied = endangered.first {
+      $0.name != context.leader && plan(for: $0).contains(.salvage)
+        && commands.isIncomplete(SalvageDivergedWrites.copy($0, as: "diverged"))
+    }
+    guard uncopied != nil, let first = remedy.commands.firstIndex(where: { !isLook($0) }),
+      !remedy.commands[first].hasPrefix("#")
+    else { return remedy }
+    var remedy = remedy
+    remedy.commands.insert("# only after the copy, or if you need none:", at: first)
+    return remedy
+  }
+
+  private func isLook(_ command: String) -> Bool {
+    command == commands.list || command == commands.check || command.contains("pg_controldata ")
+      || command.contains("'SELECT ")
   }
 
   /// Nil if the log shows all that the step needs.

@@ -209,7 +209,9 @@ extension Question {
       )
     }
     var decision = Decision.needed("\(summary).")
-    if remedy.commands.contains(where: { $0.contains("patronictl") }), member.agentProblem?.failure == .refused {
+    if remedy.commands.contains(where: { !$0.hasPrefix("#") && $0.contains("patronictl") }),
+      member.agentProblem?.failure == .refused
+    {
       decision.reasons.append("Its Patroni is stopped, too, so patronictl cannot start it: do it on its host.")
     }
     return decision

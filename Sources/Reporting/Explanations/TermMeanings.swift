@@ -277,8 +277,8 @@ let terms: Glossary = """
     patronictl list shows all members with their roles, states, timelines and lag.
     See patroni_yml
   patroni_yml: The configuration file that Patroni was started with
-    On Debian it is /etc/patroni/config.yml; elsewhere, ps -ef shows it. Commands have PATRONI_YML in its place if the
-    log does not show it.
+    On Debian it is /etc/patroni/config.yml; elsewhere, ps -ef shows it. If the log does not show it, patronictl is
+    printed without -c, and other commands have PATRONI_YML in its place.
     See placeholder
   stepped_down: The leader stopped being the primary
     Patroni demotes its PostgreSQL when it cannot renew the leader lock, or for a switchover.

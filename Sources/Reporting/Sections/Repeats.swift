@@ -1,4 +1,5 @@
 import Model
+import Remediation
 
 /// Takes out of sections what a reader of the whole report has read before.
 struct Repeats {
@@ -60,7 +61,7 @@ struct Repeats {
     steps[key] = place
     var short = entry
     short.commands.removeAll {
-      $0.hasPrefix("# export ") && !placeholders.insert($0).inserted && entry.style != Urgency.now.style
+      CommandBlock.isHint($0) && !placeholders.insert($0).inserted && entry.style != Urgency.now.style
     }
     return short
   }

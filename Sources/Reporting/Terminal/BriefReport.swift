@@ -1,5 +1,6 @@
 import Diagnosis
 import Model
+import Remediation
 
 /// The first screen: what happened, the current state, and what to do next.
 struct BriefReport {
@@ -135,7 +136,7 @@ struct BriefReport {
     var explained: Set<String> = []
     for (index, step) in steps.enumerated() {
       var entry = step.entry
-      entry.commands.removeAll { $0.hasPrefix("# export ") && !explained.insert($0).inserted }
+      entry.commands.removeAll { CommandBlock.isHint($0) && !explained.insert($0).inserted }
       (entry.lead, entry.style) = ("  \(index + 1).", .strong)
       page.entry(entry, column: 5, indent: 5)
     }
