@@ -26,6 +26,9 @@ struct BriefReport {
     }
     page.append(rows)
     page.blank()
+    if report.isUnaskedAllClear {
+      page.paragraph("A log shows no dead proxy or frozen replay; failscope check --compose asks.", style: .faint)
+    }
     page.paragraph("All phases, evidence and advice: \(options.rest).", style: .faint)
     if let command = options.restCommand { page.command(command, indent: 2) }
     return page
@@ -144,6 +147,12 @@ struct BriefReport {
 }
 
 extension Report {
+  /// Whether all seems well with a Compose project, by its logs alone.
+  fileprivate var isUnaskedAllClear: Bool {
+    [.healthy, .recovered].contains(verdict.status) && verdict.asked == nil
+      && input.sources.contains { $0.framing.hasPrefix(Framing.compose.rawValue) && $0.components.contains("patroni") }
+  }
+
   /// The table in fewer columns, so that a title fits on its row.
   fileprivate func shortIncidentTable(most count: Int) -> Table {
     let rows = rankedIndices.prefix(count).sorted().map { index in
