@@ -48,9 +48,9 @@ extension Advice {
         + "SELECT sourcefile, sourceline, error FROM pg_file_settings WHERE error IS NOT NULL"
       step.commands = [commands.psql(errors, on: member)]
     case .damage, .storage, .slot:
-      // It stands in no command block, where it would be pasted before the repair.
-      let line = "failscope: \(span.risk.code.rawValue) repaired"
-      step.summary += " PostgreSQL may not log the repair; afterwards, `DO $$BEGIN RAISE LOG '\(line)'; END$$` does."
+      step.commands = [
+        "# after the repair, which PostgreSQL may not log:", note("\(span.risk.code.rawValue) repaired"),
+      ]
     default: break
     }
     return step
