@@ -17,6 +17,23 @@ public struct NameCollector: Sendable {
     let covered = report.coverage.flatMap { [$0.member, $0.source] }
     for name in members + (sources + covered).compactMap(\.self) { addAlias(name) }
     paths.formUnion(report.input.sources.map(\.path).filter { $0.contains("/") })
+    let steps = (report.plan ?? []) + report.remediation + report.incidents.flatMap(\.remediation)
+    for command in Set(steps.flatMap { $0.commands + $0.verify }).sorted() { addArguments(of: command) }
+  }
+
+  /// Commands have names that no other part of a report needs: the scope, the project, and the way to a host.
+  private mutating func addArguments(of command: String) {
+    let words = command.split { " \"'".contains($0) }.map(String.init)
+    let scope = words.drop { $0 != "patronictl" }.drop { !["reinit", "restart", "remove"].contains($0) }.dropFirst()
+    let project = words.drop { $0 != "--compose" }.drop { $0 != "-p" }.dropFirst()
+    for name in scope.prefix(1) + project.prefix(1) where name != "CLUSTER" { addName(name, .cluster) }
+    guard words.first == "ssh" else { return }
+    for (before, word) in zip(words.dropFirst(), words.dropFirst(2)) where !word.hasPrefix("-") {
+      let isTarget = !before.hasPrefix("-") || ["-n", "-t", "--"].contains(before)
+      if before == "-l" { addName(word, .user) }
+      if isTarget || before == "-J" { take("ssh://\(word.trimmingPrefix("ssh://"))/") }
+      if isTarget { return }
+    }
   }
 
   public mutating func take(_ text: String) { take(ByteText(text), depth: 4) }
