@@ -116,8 +116,10 @@ struct ClusterAnalysis {
     (correlation.earlier, correlation.openTroubles, correlation.earlierRisks) = (
       past.context, past.troubles, past.risks
     )
+    let (observations, answers) = (observations(of: stretch), isLast && !correlation.goesOn ? options.answers : nil)
+    correlation.present = answers.flatMap { Present($0, about: observations) }
     let log = CorrelatedLog(
-      observations: observations(of: stretch),
+      observations: observations,
       summaries: summaries(of: counts.classified.tallies),
       options: correlation,
       whole: all
@@ -139,6 +141,7 @@ struct ClusterAnalysis {
       isPost: counts.post?.count(of: .prose) ?? 0 > 0 && Set(counts.sources.map(\.input)).count == 1
     )
     var context = past.follow(log)
+    context.learn(fromAnswersTo: log)
     context.startAdvice = lines.startAdvice(onlyCauses: false)
     context.causeAdvice = lines.startAdvice(onlyCauses: true)
     var own = report(on: log, description.input, context)
@@ -148,7 +151,8 @@ struct ClusterAnalysis {
     if !risks.isEmpty { report.incidents = (report.incidents + risks).sorted { $0.startedAt < $1.startedAt } }
     if options.since != nil { report.incidents.removeAll(where: isOverBeforePeriod) }
     var grounds = isLast ? past.grounds(of: log, in: report) : log.grounds
-    grounds.whyIncomplete = options.whyIncomplete()
+    let unasked = correlation.present == nil ? answers.map { $0.unasked.first ?? "no Patroni was found to ask" } : nil
+    grounds.whyIncomplete = unasked ?? options.whyIncomplete()
     // The lines that are missing may not be harmless.
     if grounds.whyIncomplete != nil { report.findings.removeAll { $0.code == .harmlessMessage } }
     let faults = isLast && !correlation.goesOn ? options.configuration?.faults ?? [] : []

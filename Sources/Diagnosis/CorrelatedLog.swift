@@ -54,12 +54,20 @@ public struct CorrelatedLog: Sendable {
         options: options
       )
     }
-    let incidents = analysts.map { $0.incident() }
+    let present = options.present
+    var end = observations.endState(with: writes) ?? present.map { _ in EndState(agentName: observations.agentName) }
+    if let present { end?.learn(present) }
+    let incidents = analysts.map { analyst in
+      let incident = analyst.incident()
+      return present?.ending(incident, lost: analyst.facts.draft.lostMembers, isAtWork: end?.isAtWork == true)
+        ?? incident
+    }
     let lost = LostMembers(observations, incidents: facts, earlier: earlier, goesOn: options.goesOn)
     (returns, doubted) = (lost.returns, lost.doubted)
     for (index, member) in cluster.members.enumerated() {
       cluster.members[index].stateAtEnd = lost.doubted[member.name] ?? member.stateAtEnd
     }
+    if let present, let end { cluster.learn(present, end) }
     self.observations = observations
     self.facts = facts
     self.incidents = incidents
@@ -67,6 +75,7 @@ public struct CorrelatedLog: Sendable {
     let lines = TroubleReader(observations, version: options.patroniVersion)
     let risks = RiskReader(observations, lines).spans(after: options.earlierRisks).map { span in
       var span = span
+      if let present, span.end == nil, present.isOver(span) == true { span.end = max(present.at, span.latest) }
       let isPasted =
         observations.isExcerpt && writes.atEnd != .work && observations.lastAt < span.began + Horizon.series
       span.isIncident =
@@ -87,7 +96,7 @@ public struct CorrelatedLog: Sendable {
     (coverage, missingLogs) = (summaries.map(reader.present), reader.missingLogs)
     self.settings = settings
     var grounds = Grounds()
-    grounds.end = observations.endState(with: writes)
+    grounds.end = end
     grounds.incidents = incidents
     grounds.reservations =
       grounds.end.map {
@@ -100,18 +109,30 @@ public struct CorrelatedLog: Sendable {
           doubt: whole.doubt
         ).all
       } ?? []
-    grounds.risks = risks.filter { $0.isIncident && $0.end == nil }.map(\.reservation)
+    grounds.risks = risks.filter { $0.isIncident && $0.end == nil && present?.isOver($0) == nil }.map(\.reservation)
     grounds.calm = observations.calm
     grounds.refusal = observations.refusedHandover
     grounds.foreignServices = observations.foreignServices
     self.grounds = grounds
     let objections = grounds.objections.filter { !grounds.risks.contains($0) }
-    findings = found + Self.untold(objections, besides: found, facts, members: cluster.members.map(\.name))
+    let faults = present?.faults.map(\.finding) ?? []
+    findings =
+      found + faults
+      + Self.untold(
+        objections.filter { !faults.contains($0) },
+        besides: found,
+        facts,
+        members: cluster.members.map(\.name)
+      )
     troubles = lines.episodes(
       after: options.openTroubles,
       citing: Self.evidence(of: incidents, findings),
       incidents: incidents
-    ).filter { trouble in
+    ).map { trouble in
+      var trouble = trouble
+      if trouble.isOpen, present?.isOver(trouble) == true { trouble.isOpen = false }
+      return trouble
+    }.filter { trouble in
       // An open incident may have the same lines for its reason.
       !risks.contains {
         $0.isIncident && $0.has(trouble) && ($0.end != nil || incidents.allSatisfy { $0.status == .resolved })

@@ -24,6 +24,8 @@ public struct CorrelationOptions: Hashable, Sendable {
   package var openTroubles: [TroubleEpisode] = []
   /// The lasting troubles of earlier lines.
   package var earlierRisks: [Incident] = []
+  /// What the cluster answered after the last line.
+  package var present: Present?
 
   public init(quietPeriod: Double = 30, hypotheses: [HypotheticalSetting] = []) {
     self.quietPeriod = quietPeriod

@@ -40,6 +40,7 @@ struct Advice {
       return member.isCutOff || member.cannotFollow && !member.condition.isGood || missesLeader && !context.isLeaderNew
     }
     let broken = ((open + [outside]).flatMap { $0.brokenMembers(in: context) } + weak + astray.map(\.name)).distinct
+      .filter { context.present?.needsNoRepair($0) != true }
     let latest = open.last { $0.status == .ongoing } ?? open.last ?? incidents.last
     var present = latest ?? IncidentOutlook(outside: [])
     for incident in open where incident != latest {
@@ -111,7 +112,7 @@ extension Advice {
       isPaused: context.isPaused,
       isHealed: !concerned.contains(member),
       isRepairOrdered: member.isRepairOrdered,
-      isOldPrimary: wasReplaced && !isLeader,
+      isOldPrimary: (wasReplaced || context.replacedLeader == member.name) && !isLeader,
       startFailure: member.startFailure,
       isSplitHarmless: incident.isSplitHarmless,
       isAgentAlive: member.isAgentAlive,

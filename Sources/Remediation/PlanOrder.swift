@@ -5,7 +5,7 @@ private enum Stage: Comparable {
   case lastCopy, secondPrimary, data, pooler, route, lock, disk, server, members, lateRoute
   /// A copy takes long, so it delays only the member that it is of.
   case copies, copiedMembers
-  case decision, rest
+  case lastRoute, decision, rest
 }
 
 extension Advice {
@@ -22,10 +22,15 @@ extension Advice {
       case .inspectCluster where step.answers == [.dualPrimary]: .secondPrimary
       case .fenceOldPrimary: .data
       // The DCS would otherwise let a standby take over, without the last writes or beside a frozen primary.
-      case .restartMember where step.member == context.leader && has(.restoreDCS): .data
+      case .restartMember where step.member == context.leader && has(.restoreDCS),
+        .restartPatroni where step.member == context.leader && has(.restoreDCS):
+        .data
       case .fixKnownProblem where step.member == nil && step.urgency == .now: .pooler
       case .startPooler: .pooler
       // HAProxy exits at its start if the name of a server does not resolve, as that of a stopped container.
+      case .restartProxy where context.present != nil:
+        context.members.contains { $0.isHalted || $0.runtime.container?.lostNetworks?.isEmpty == false }
+          ? .lastRoute : .route
       case .restartProxy: has(.restartMember) ? .lateRoute : .route
       case .restoreDCS: .lock
       case .restoreDCSMember: .members

@@ -29,7 +29,8 @@ package struct Planner {
   /// Gives a report that has its verdict the plan, and each incident its share of it.
   package func advise(_ report: inout Report, settings: [KnownStep]) {
     let all = advice.remedies(of: remedyDefinitions)
-    let due = advice.due(among: all)
+    let faults = advice.context.present.map { FaultSteps(advice: advice, present: $0) }
+    let due = faults?.plan(with: advice.due(among: all)) ?? advice.due(among: all)
     let ruled = lines.answers(besides: due, in: report)
     let known = (settings + ruled.steps).filter { new in !due.contains { $0.summary == new.step.summary } }
       .uniqued(on: \.step.summary)
@@ -43,10 +44,12 @@ package struct Planner {
     let further = lasting.map(\.step).filter { new in !steps.contains { new.summary.hasPrefix($0.summary) } }
     var plan = steps
     plan.insert(contentsOf: further, at: steps.lastIndex { $0.urgency == .now }.map { $0 + 1 } ?? 0)
+    if let look = faults?.look(after: plan) { plan.append(look) }
     if plan.isEmpty, report.isTroubleOpen { plan = [advice.lastResort] }
 
     let alternatives = all.filter { other in
-      !due.contains(other) && !followUpDefinitions.contains { $0.code == other.code }
+      !due.contains(other) && (faults == nil || other.urgency != .now)
+        && !followUpDefinitions.contains { $0.code == other.code }
     }
     var shares = Dictionary(grouping: plan.filter { !lasting.map(\.step).contains($0) } + alternatives, by: incident)
     for open in report.incidents where open.risk != nil && open.status != .resolved {

@@ -12,10 +12,28 @@ extension Advice {
       case .dcsMember: [.restoreDCSMember, .restoreDCS]
       case .dcsContact: [.fixNetwork, .restoreDCS]
       case .entrance: [.restartProxy, .startPooler]
-      case .subscription, .damage, .storage, .slot, .replay, .configuration, .route: []
+      case .route: [.restartProxy]
+      case .subscription, .damage, .storage, .slot, .replay, .configuration: []
       }
     return plan.first { cures.contains($0.code) } ?? span.earlier?.remediation.first
       ?? finished(ownStep(for: span, ruled: ruled))
+  }
+
+  func resumingReplay(on member: MemberOutlook) -> Remedy {
+    Remedy(
+      code: .fixKnownProblem,
+      urgency: .now,
+      member: Unnamed.name(member.name),
+      summary:
+        "Resume replay on \(Unnamed.name(member.name) ?? "the server"), and note that in its log, as PostgreSQL does not.",
+      commands: [commands.psql("SELECT pg_wal_replay_resume()", on: member), note("replay resumed", on: member)],
+      preconditions: ["nobody has paused it to save data from before a mistake"],
+      answers: [.atRisk]
+    )
+  }
+
+  private func note(_ words: String, on member: MemberOutlook) -> String {
+    commands.psql("DO $$BEGIN RAISE LOG USING MESSAGE = $m$failscope: \(words)$m$; END$$", on: member)
   }
 
   private func ownStep(for span: RiskSpan, ruled: String?) -> Remedy {
@@ -27,9 +45,6 @@ extension Advice {
       summary: ruled ?? "Check that \(name) runs, and that the network lets it through.",
       answers: [.atRisk]
     )
-    func note(_ words: String) -> String {
-      commands.psql("DO $$BEGIN RAISE LOG USING MESSAGE = $m$failscope: \(words)$m$; END$$", on: member)
-    }
     switch span.risk.code {
     case .route:
       step.code = .restartProxy
@@ -37,10 +52,7 @@ extension Advice {
       step.commands = [context.proxy.reloading("haproxy")]
       step.risk = context.proxy.reloadRisk.isEmpty ? nil : String(context.proxy.reloadRisk.dropFirst())
       step.verify = ["the proxy does not mark \(name) DOWN for standbys again; if it does, check the network"]
-    case .replay where span.trouble?.answer.rank != .cause:
-      step.summary = "Resume replay on \(name), and note that in its log, as PostgreSQL does not."
-      step.preconditions = ["nobody has paused it to save data from before a mistake"]
-      step.commands = [commands.psql("SELECT pg_wal_replay_resume()", on: member), note("replay resumed")]
+    case .replay where span.trouble?.answer.rank != .cause: return resumingReplay(on: member)
     case .configuration where span.trouble?.component.role == .server:
       if !step.summary.contains("reload") { step.summary += " Then reload." }
       let errors =
@@ -49,7 +61,7 @@ extension Advice {
       step.commands = [commands.psql(errors, on: member)]
     case .damage, .storage, .slot:
       step.commands = [
-        "# after the repair, which PostgreSQL may not log:", note("\(span.risk.code.rawValue) repaired"),
+        "# after the repair, which PostgreSQL may not log:", note("\(span.risk.code.rawValue) repaired", on: member),
       ]
     default: break
     }

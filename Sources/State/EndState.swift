@@ -37,6 +37,8 @@ package struct EndState: Sendable {
   package var leaderTask: String?
   /// Whether any member's own log is there.
   package var isHeard = false
+  /// Nil unless the cluster was asked.
+  package internal(set) var present: Present?
 
   package init(agentName: String) {
     self.agentName = agentName
@@ -55,7 +57,7 @@ package struct EndState: Sendable {
   }
 
   /// For each member on which a failover could not rely, why; a summary can follow "but".
-  package var weaknesses: [Finding] { members.compactMap(weakness) }
+  package var weaknesses: [Finding] { present?.faults.map(\.finding) ?? members.compactMap(weakness) }
 
   private func weakness(of member: MemberEnd) -> Finding? {
     func finding<Value>(_ code: FindingCode, _ belief: Belief<Value>, _ clause: (_ time: String) -> String) -> Finding {

@@ -45,7 +45,7 @@ package struct MemberEnd: Sendable {
   }
 
   package let name: String
-  package let part: Part
+  package internal(set) var part: Part
   package var server: Belief<Server>?
   package var start: Belief<Start>?
   package var replication: Belief<Replication>?

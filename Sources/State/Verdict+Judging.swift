@@ -7,11 +7,18 @@ extension Verdict {
       grounds.end.map { Judge(report: report, grounds: grounds, end: $0).verdict }
       ?? grounds.risks.last.map { Verdict(.degraded, $0.summary.capitalised).titled(by: $0.evidence) }
       ?? report.withoutState("The log does not show the state of a cluster.")
-    if status == .unknown, report.incidents.isEmpty, let known = report.findings.first(where: \.code.isAnswer) {
+    if status == .unknown, report.incidents.isEmpty, grounds.end?.present == nil,
+      let known = report.findings.first(where: \.code.isAnswer)
+    {
       self = Verdict(.unknown, (known.member.map { known.summary.contains($0) ? "" : "\($0): " } ?? "") + known.summary)
         .titled(by: known.evidence)
     }
     if report.incidents.count > 1 { parts?.title += report.harm }
+    guard let present = grounds.end?.present else { return }
+    let untold = present.unasked.filter { !headline.contains($0) }
+    asked = present.at
+    parts?.service = present.standing + (untold.isEmpty ? "" : " But \(untold.joined(separator: "; ")).")
+    parts?.explained = false
   }
 
   fileprivate init(
@@ -36,6 +43,7 @@ private struct Judge {
   let end: EndState
 
   var verdict: Verdict {
+    if let verdict = end.present.flatMap(verdict(answering:)) { return verdict }
     let incidents = grounds.incidents
     if let ongoing = incidents.last(where: { $0.status == .ongoing }) { return verdict(during: ongoing) }
     if let degraded = incidents.last(where: { $0.status == .degraded }) { return verdict(lacking: degraded) }
@@ -59,7 +67,7 @@ private struct Judge {
       return obstacle == nil ? verdict.explained(doubts: [Verdict.writesDoubt]) : verdict
     }
     if end.isAtWork, let unhealed = grounds.past?.unhealed { return verdict(lacking: unhealed) }
-    if !end.isAtWork, let risk = grounds.risks.last {
+    if !end.isAtWork, let risk = grounds.risks.last, withoutService.status != .outage {
       let service = obstacle.map { "Writes may not work: \($0)" } ?? "It is not known whether writes work"
       return Verdict(.degraded, "\(risk.summary.capitalised) \(service).").titled(by: risk.evidence)
     }
@@ -77,6 +85,18 @@ private struct Judge {
   }
 
   // MARK: - Not over
+
+  /// Nil if the answers show nothing wrong, so that only the log can object.
+  private func verdict(answering present: Present) -> Verdict? {
+    let faults = present.faults.map(\.clause)
+    guard !faults.isEmpty else {
+      guard writes == .fail, present.unasked.isEmpty, let leader = present.leader else { return nil }
+      return Verdict(.outage, "Writes fail at the end of the log, although new sessions reach the primary \(leader).")
+    }
+    let broken = (faults + grounds.risks.map { String($0.summary.prefix { $0 != ":" }) }).joined(separator: "; ")
+    if writes == .fail { return Verdict(.outage, "Writes fail: \(broken).") }
+    return Verdict(.degraded, (end.isAtWork ? "\(end.service), but" : "Writes may not work:") + " \(broken).")
+  }
 
   private func verdict(during incident: Incident) -> Verdict {
     if incident.impact.writeOutage == nil, incident.impact.readOutage == nil, case .standby = end.kind {
@@ -156,7 +176,8 @@ private struct Judge {
     let isAtRisk = objection.code != .partialView && grounds.objections.contains { $0.code == .atRisk }
     return Verdict(isAtRisk ? .degraded : .unknown, "\(opening), but \(objection.summary)")
       .titled(
-        grounds.incidents.isEmpty ? nil : "\(isOfClient ? work : end.service), but \(objection.summary)",
+        grounds.incidents.isEmpty && (quiet == calm || end.writes?.basis == .shown)
+          ? nil : "\(isOfClient ? work : end.service), but \(objection.summary)",
         by: objection.evidence
       )
   }
@@ -183,6 +204,12 @@ private struct Judge {
 
   /// What earlier parts of a long log, or lines that did not arrive, leave open.
   private var doubtFromOtherLines: Verdict? {
+    let incomplete = grounds.whyIncomplete.map {
+      Verdict(.unknown, "The lines that arrived show no open trouble, but \($0).")
+    }
+    if let present = end.present {
+      return present.unasked.first.map { Verdict(.unknown, "The answers show no trouble, but \($0).") } ?? incomplete
+    }
     let cluster = report.cluster
     if let open = report.incidents.last(where: { $0.impact.writeOutages.contains { $0.to == nil } }) {
       return Verdict(unknownAfter: open, "No line shows that clients can write again.")
@@ -197,7 +224,7 @@ private struct Judge {
     {
       return Verdict(.unknown, "Writes work again, but no line shows that \(absent.name) is back.")
     }
-    return grounds.whyIncomplete.map { Verdict(.unknown, "The lines that arrived show no open trouble, but \($0).") }
+    return incomplete
   }
 
   private var silence: String? {
@@ -213,7 +240,7 @@ private struct Judge {
       } ?? ""
     guard let last = report.incidents.last else {
       let calm = silence.map { "The log shows no incident, and the primary is working; \($0)" } ?? grounds.calm
-      let doubts = end.members.count < 2 ? ["whether a standby replicates"] : []
+      let doubts = end.members.count < 2 && end.present == nil ? ["whether a standby replicates"] : []
       guard let refusal = grounds.refusal else { return clear.verdict(.healthy, calm + aside).titled(doubts: doubts) }
       return clear.verdict(.healthy, "\(refusal.sentence) \(calm)\(aside)")
         .titled(silence == nil && aside.isEmpty ? "\(refusal.sentence) \(clear.standing)" : nil, by: refusal.evidence)
@@ -227,7 +254,9 @@ private struct Judge {
 
   /// Small writes fit on a disk that is still almost full.
   private var diskDoubt: String? {
-    grounds.incidents.flatMap(\.findings).last { $0.code == .diskFull }.map {
+    grounds.incidents.flatMap(\.findings).last {
+      $0.code == .diskFull && end.present?.member($0.member)?.isDiskFull == nil
+    }.map {
       "whether \($0.member ?? "the server") has enough disk space again"
     }
   }

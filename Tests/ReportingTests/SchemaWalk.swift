@@ -86,7 +86,8 @@ struct SchemaWalk {
   static let laterKeys: Set = [
     "sources.client", "incident.short_title", "remedy.member", "input.prose_lines", "input.configuration_lines",
     "notable.detail", "notable.cause", "notable.open", "notable.deciding", "schema.plan",
-    "verdict.state", "verdict.presumption", "incident.other_outages", "lost_writes.scope", "incident.key",
+    "verdict.asked", "verdict.state", "verdict.presumption", "incident.other_outages", "lost_writes.scope",
+    "incident.key",
     "incident.interim_leaders", "incident.risk", "notable.noise",
     "verdict.parts", "root_cause.conclusion", "root_cause.presumed", "coverage.command", "coverage.lacks",
   ]

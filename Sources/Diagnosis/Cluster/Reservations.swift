@@ -36,6 +36,10 @@ struct Reservations {
   var leader: String? { Unnamed.name(observations.leadership.terms.last?.member) }
 
   var all: [Finding] {
+    // No answer shows these.
+    guard end.present == nil else {
+      return [lostSynchrony, recreation, failingDisk, crashLoop, lockedOutRole, clientErrors].compactMap(\.self)
+    }
     guard end.isAtWork else { return incidents.isEmpty ? listed : [] }
     let present = [
       namesakes, finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,
@@ -96,7 +100,10 @@ struct Reservations {
 
   private var clientErrors: Finding? {
     let open = writes.unexplained.last { run in
-      run.last.map { last in !incidents.contains { $0.window.widened(bySeconds: ProxyTime.checks).contains(last.at) } }
+      guard end.present == nil else { return observations.goesOn(run) }
+      return run.last.map { last in
+        !incidents.contains { $0.window.widened(bySeconds: ProxyTime.checks).contains(last.at) }
+      }
         == true || observations.goesOn(run)
         || run.last == writes.outages.last?.client?.failures.last
     }

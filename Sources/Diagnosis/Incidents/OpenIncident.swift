@@ -65,6 +65,10 @@ package struct OpenIncident: Sendable {
     // Rules are matched while lines are read, so the facts alone do not give these.
     let problems = incident.findings.filter { $0.code == .knownProblem && !next.incident.findings.contains($0) }
     next.incident.findings.insert(contentsOf: problems, at: 0)
+    if let present = state.present {
+      next.losses = next.losses.filter { !present.needsNoRepair($0.key) }
+      next.incident = present.ending(next.incident, lost: next.losses.keys, isAtWork: state.isAtWork)
+    }
     return next
   }
 
@@ -84,8 +88,8 @@ extension Incident {
     }
   }
 
-  /// A stored incident cannot be described anew, but its alert must end.
-  fileprivate func closed(at end: Instant) -> Incident {
+  /// For an end that none of its lines show, so that it cannot be described anew.
+  func closed(at end: Instant) -> Incident {
     var closed = self
     (closed.status, closed.endedAt, closed.duration) = (.resolved, end, end.seconds(since: startedAt))
     if status == .ongoing { closed.title = shortTitle ?? title }

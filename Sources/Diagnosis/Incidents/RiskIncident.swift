@@ -85,7 +85,7 @@ extension RiskSpan {
     let (title, code) = (words.title.capitalised, words.cause)
     let explanation = earlier?.rootCause.explanation ?? meaning ?? sign
     let ending = end.map {
-      "It was over by \($0.dateAndTime)\(expiresQuietly ? ", as its lines had stopped" : "")."
+      "It was over by \($0.dateAndTime)\(expiresQuietly ? ", as no sign of it was left" : "")."
     }
     var cause = RootCause(code: code, member: member, confidence: 0.9, explanation: explanation, evidence: evidence)
     if code == .unknown { cause.confidence = 0 } else { cause.conclusion = explanation }

@@ -12,11 +12,11 @@ public struct CheckMaker {
 
   /// Checks all remedies of a report; `now` is when the cluster was queried.
   public static func check(_ report: Report, answers: ClusterAnswers, at now: Instant, generator: Generator) -> Check {
-    let cluster = ObservedCluster(answers, report: report, askedAt: now)
+    let cluster = ObservedCluster(answers, reported: report.cluster, askedAt: now)
     let leader = cluster.leader
     let comparison = IdentityComparison(reported: report.cluster, cluster: cluster, leader: leader)
     let maker = CheckMaker(report: report, answers: answers, cluster: cluster, leader: leader, comparison: comparison)
-    let unmentioned = comparison.identity == .other ? [] : cluster.unmentioned(of: report)
+    let unmentioned = comparison.identity == .other ? [] : cluster.unmentioned(of: report.cluster)
     let checked = CheckedCluster(cluster, leader: leader, unmentioned: unmentioned)
     let asked = maker.asked
     let notes = maker.notes(asked: asked)
@@ -43,7 +43,7 @@ public struct CheckMaker {
   var isAnswered: Bool { cluster.members.contains(where: \.hasAnswered) || cluster.listedBy != nil }
 
   private var asked: [AskedSource] {
-    let naming = MemberNaming(report: report, answers: answers)
+    let naming = MemberNaming(reported: report.cluster, answers: answers)
     let servers = answers.servers.map { server in
       AskedSource(
         kind: .postgresql,

@@ -14,7 +14,7 @@ public struct AdviceContext: Hashable, Sendable {
   /// The arguments with which `failscope check` asks this cluster; empty if it cannot.
   var checkArguments: [String] = []
   /// Whether the plan rests on the answers to `failscope check`, which then is no step of it.
-  var isAsked = false
+  var isAsked: Bool { present != nil }
   /// Whether the last table of the members begins with the column of their groups.
   var isCitus = false
   /// What the rules advise against the error that keeps a member from working.
@@ -85,6 +85,10 @@ public struct AdviceContext: Hashable, Sendable {
   var isRouteNew = false
   /// For how many seconds a silent Patroni keeps the leader lock.
   var ttl = 30
+  /// Nil unless the cluster was asked.
+  var present: Present?
+  /// The last leader in the log, if the answers name another.
+  var replacedLeader: String?
 
   /// Keeps what earlier lines showed of lost members that have since been silent, or are among the `doubted`.
   package mutating func recall(_ lost: Set<String>, doubted: Set<String>, from earlier: AdviceContext) {

@@ -45,6 +45,8 @@ struct MemberOutlook: Hashable, Sendable {
   var cannotFollow = false
   /// Whether its name is only a word of a post's heading.
   var isNameGuessed = false
+  /// Whether its last lines show a standby, for one that cannot answer.
+  var wasStandby = false
 
   /// Whether the whole member has to be started, as no Patroni is there to start its server.
   var isAway: Bool { isAgentGone || condition.isStopped && !isAgentAlive }

@@ -33,7 +33,7 @@ enum FixNetwork: RemedyDefinition {
         look: question.storeCommands
       )
     }
-    switch question.storeIsSeen(by: question.member) {
+    switch question.cluster.isStoreSeen(by: question.member) {
     case true?: return .done("Patroni on \(question.name) reaches \(question.cluster.store).")
     case false?: return .needed("Patroni on \(question.name) cannot reach \(question.cluster.store).")
     case nil:

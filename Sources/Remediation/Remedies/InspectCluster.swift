@@ -251,7 +251,7 @@ enum InspectCluster: RemedyDefinition {
   }
 
   /// Where to look if a server answers writes with an error: the list of members would show nothing wrong.
-  private static func answer(to refusal: Refusal.Reason, in advice: Advice) -> (summary: String, command: String)? {
+  static func answer(to refusal: Refusal.Reason, in advice: Advice) -> (summary: String, command: String)? {
     let (name, leader) = (advice.leaderName, advice.context.member(advice.context.leader ?? ""))
     func psql(_ query: String) -> String { advice.commands.psql(query, on: leader) }
     let shell = leader.runtime.runningHere

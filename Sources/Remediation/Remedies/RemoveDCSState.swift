@@ -85,7 +85,7 @@ enum RemoveDCSState: SingleRemedy {
     // Members that only the report mentions may be running, too.
     let silent =
       question.cluster.members.filter { $0.isOutOfReach || !$0.wasQueried }.map(\.name)
-      + question.cluster.unmentioned(of: question.report)
+      + question.cluster.unmentioned(of: question.report.cluster)
     guard !question.cluster.members.isEmpty, silent.isEmpty else {
       return question.unclear(
         silent.isEmpty ? "No member is known." : "\(listText(silent)) may be running.",

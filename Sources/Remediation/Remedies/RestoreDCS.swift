@@ -67,7 +67,7 @@ enum RestoreDCS: SingleRemedy {
         look: question.storeCommands
       )
     }
-    let cutOff = agents.filter { question.storeIsSeen(by: $0) == false }.map(\.name)
+    let cutOff = agents.filter { question.cluster.isStoreSeen(by: $0) == false }.map(\.name)
     guard cutOff.isEmpty else {
       return .needed("Patroni on \(listText(cutOff)) cannot reach \(question.cluster.store).")
     }

@@ -412,6 +412,7 @@ private let contract = """
     state text?+: The headline without the title of an incident or a step
     presumption text?+: What an all-clear only presumes; the headline ends with it
     parts verdict_parts?+
+    asked instant?+: When `failscope check` asked the cluster; `parts.service` then has what works
   verdict_parts: The verdict in pieces, so that a screen can say each fact once
     title text: The worst that is true now
     explained flag: Whether an incident accounts for the state

@@ -128,7 +128,8 @@ struct IncidentSummary {
     let isNews =
       if let outage = impact.writeOutage {
         outage.to == nil
-          ? (incident.isFailing(in: report) ? setting != .belowState : outage.observedBy != .cluster)
+          ? (incident.isFailing(in: report)
+            ? setting != .belowState || report.verdict.asked != nil : outage.observedBy != .cluster)
           : moments.isEmpty || outage.isOpenAtStart || outage.isEndVague
             || impact.writeOutages.count > Answers.mostOutages
       } else {

@@ -163,7 +163,8 @@ struct Remarks {
 extension Report {
   /// Whether several incidents are over, and the title tells of something else.
   var isPastBesideTrouble: Bool {
-    incidents.count > 1 && chosenIncident == nil && !verdictParts.explained && !steps.isEmpty
+    incidents.count > (verdict.asked == nil ? 1 : 0) && chosenIncident == nil && !verdictParts.explained
+      && !steps.isEmpty
       && incidents.allSatisfy { $0.status == .resolved }
   }
 

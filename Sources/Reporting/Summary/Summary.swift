@@ -64,13 +64,17 @@ struct Summary {
   var title: String {
     if let main, !opensWithState { return main.title }
     let state = report.verdictParts
-    guard let open = main?.incident, open.isFailing(in: report), open.impact.writeOutage.map({ $0.to == nil }) == true
+    guard report.verdict.asked == nil, let open = main?.incident, open.isFailing(in: report),
+      open.impact.writeOutage.map({ $0.to == nil }) == true
     else {
       let isPast = report.bearing == .problem && main != nil && report.titleLine.map { $0.open != true } == true
       return (isPast ? "Logged earlier: " : "") + state.title
     }
     return Answers.clients(of: open, in: report) + (state.service.map { " " + $0 } ?? "")
   }
+
+  /// What works by the answers of the cluster; nil if it was not asked.
+  var now: Answer? { report.verdict.asked.flatMap { _ in report.verdictParts.service }.map { Answer(.now, $0) } }
 
   /// The title for a list of tickets, where the state alone would not say what happened.
   var subject: String { opensWithState ? (main.map { "\($0.title). " } ?? "") + title : title }

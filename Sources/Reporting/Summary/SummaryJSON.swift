@@ -34,7 +34,10 @@ private struct SummaryDocument {
     let now = report.incidents.count == 1 ? report.verdict.parts?.title ?? report.verdict.state : nil
     let notes =
       summary.remarks.map(\.text)
-      + [summary.main?.incident.stepAfterLoss, summary.main?.answer(.soon), summary.missing?.answer.text, summary.note]
+      + [
+        summary.now?.text, summary.main?.incident.stepAfterLoss, summary.main?.answer(.soon),
+        summary.missing?.answer.text, summary.note,
+      ]
       .compactMap(\.self)
     return [
       "schema": .string(ReportSchema.summaryIdentifier), "cluster": text(report.cluster.name),

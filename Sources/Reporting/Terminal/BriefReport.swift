@@ -24,6 +24,10 @@ struct BriefReport {
       let word = summary.word ?? report.verdict.status.rawValue.uppercased()
       page.title(Run(word + "  ", report.verdict.status.style), Run(summary.title), note: when)
     }
+    if let now = summary.now {
+      page.blank()
+      page.labelled(now.label, now.text, style: now.style, most: 12)
+    }
     page.append(rows)
     page.blank()
     if report.isUnaskedAllClear {

@@ -12,7 +12,7 @@ package struct RiskSpan: Sendable {
   package private(set) var trouble: TroubleEpisode?
   /// The incident that it continues.
   package private(set) var earlier: Incident?
-  package internal(set) var end: Instant?
+  package var end: Instant?
   /// Nil if it is open, or if its lines have only stopped.
   package internal(set) var repair: Evidence?
   /// False if another incident tells it, or if a few pasted lines are all that there is.

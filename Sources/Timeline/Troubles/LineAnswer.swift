@@ -19,7 +19,7 @@ package struct LineAnswer: Hashable, Sendable {
   /// Whether it tells of more than passing trouble, however seldom it comes.
   package let isGrave: Bool
   /// The lasting trouble that it shows.
-  let risk: RiskCode?
+  package let risk: RiskCode?
 
   /// `details` are the further lines of the record, and `sequence` is a rule that it fulfils with other records.
   package init(_ line: Event, details: [Event] = [], sequence: TroubleRule? = nil, version: String? = nil) {

@@ -132,7 +132,7 @@ struct ReadingTests {
   func naming() {
     var report = Samples.report()
     report.cluster.members[0].aliases = ["10.0.0.1"]
-    let naming = MemberNaming(report: report, answers: ClusterAnswers())
+    let naming = MemberNaming(reported: report.cluster, answers: ClusterAnswers())
     func name(_ host: String, receiver: ServerFacts.Receiver? = nil, given: String? = nil) -> String? {
       var facts = ServerFacts()
       facts.receiver = receiver

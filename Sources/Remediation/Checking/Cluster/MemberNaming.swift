@@ -5,8 +5,8 @@ struct MemberNaming {
   private let reported: [Member]
   private let listed: [ListedMember]
 
-  init(report: Report, answers: ClusterAnswers) {
-    reported = report.cluster.members
+  init(reported: Cluster, answers: ClusterAnswers) {
+    self.reported = reported.members
     listed = (answers.agents.compactMap(\.listing) + answers.files.compactMap(\.listing)).flatMap(\.members)
   }
 

@@ -26,9 +26,9 @@ struct ObservedCluster: Hashable, Sendable {
   }
 
   /// Members of the report that no source mentions.
-  func unmentioned(of report: Report) -> [String] {
+  func unmentioned(of reported: Cluster) -> [String] {
     let seen = Set(members.map(\.name))
-    return report.cluster.members.map(\.name).filter { !seen.contains($0) }
+    return reported.members.map(\.name).filter { !seen.contains($0) }
   }
 
   /// Changes a member, or adds it.
@@ -43,12 +43,12 @@ struct ObservedCluster: Hashable, Sendable {
 
 extension ObservedCluster {
   /// Combines all answers; the report helps to match addresses with members.
-  init(_ answers: ClusterAnswers, report: Report, askedAt: Instant? = nil) {
+  init(_ answers: ClusterAnswers, reported: Cluster, askedAt: Instant? = nil) {
     let live = answers.agents.compactMap(\.listing)
     let saved = answers.files.compactMap(\.listing)
-    let naming = MemberNaming(report: report, answers: answers)
+    let naming = MemberNaming(reported: reported, answers: answers)
     self.init(askedAt: askedAt)
-    store = report.cluster.dcs ?? store
+    store = reported.dcs ?? store
     addLists(live, from: .dcs, naming: naming)
     addLists(saved, from: .file, naming: naming)
     if live.isEmpty { listAge = answers.files.filter { $0.listing != nil }.compactMap(\.age).max() }
@@ -57,7 +57,7 @@ extension ObservedCluster {
     let histories = answers.agents.compactMap(\.history) + answers.files.compactMap(\.history)
     history = histories.max { $0.count < $1.count } ?? []
     // Without a list, the primary's standbys are the only sign of members that were not queried.
-    addStreams(of: members.map(\.name) + (listedBy == nil ? unmentioned(of: report) : []))
+    addStreams(of: members.map(\.name) + (listedBy == nil ? unmentioned(of: reported) : []))
     let places =
       answers.servers.filter { naming.knownName(of: $0) == nil }.map(\.place)
       + answers.agents.filter { naming.knownName(of: $0) == nil }.map(\.place)

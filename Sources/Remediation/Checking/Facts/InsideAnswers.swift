@@ -15,6 +15,8 @@ package struct InsideAnswers: Sendable {
     package var server: ServerAnswers?
     /// Whether any member of the DCS takes a connection from here.
     package var reachesStore: Bool?
+    /// On the disk of its data or of its WAL, whichever has less.
+    package var freeBytes: Int?
     /// By other member, the `host:port` of its PostgreSQL if that takes no connection from here.
     package var unreached: [String: String] = [:]
 

@@ -1,0 +1,142 @@
+package import Model
+
+/// Something that the answers show to be broken, and that is no mere symptom of another fault.
+package struct Fault: Sendable {
+  package enum Kind: Sendable {
+    /// A proxy, a pooler or a member of the DCS is stopped, frozen, hung or off its network.
+    case halted(AskedProgram)
+    case haltedMember(AskedMember)
+    /// New sessions do not reach the primary.
+    case misrouted(AskedEntrance)
+    /// A proxy's checks miss these standbys.
+    case unchecked(AskedEntrance, [String])
+    case cutOffStore(AskedProgram)
+    case cutOff, secondPrimary, silentAgent, server, stream
+    case replay(AskedMember.Replay)
+    case refusal(AskedMember.Refusal)
+    case noQuorum, noPrimary, paused
+  }
+
+  package let kind: Kind
+  package var member: String?
+  package let clause: String
+
+  package var finding: Finding {
+    var finding = Finding(.atRisk, member: member, by: [], clause)
+    if case .secondPrimary = kind { (finding.code, finding.severity) = (.dualPrimary, .critical) }
+    return finding
+  }
+}
+
+extension Present {
+  /// Those on the way of a write come first.
+  package var faults: [Fault] {
+    let own = members.compactMap(fault)
+    let urgent = own.filter { $0.member == leader || member($0.member)?.isPrimary == true }
+    let isVacant = primary == nil && !own.contains { $0.member == leader } && (isLockRead || hasNoPrimary)
+    let vacancy = hasNoPrimary ? "there is no primary" : "nobody holds the leader lock"
+    let all: [[Fault]] = [
+      urgent, isVacant ? [Fault(kind: .noPrimary, clause: vacancy)] : [],
+      isStoreOut ? [Fault(kind: .noQuorum, clause: storeOutage)] : [], entrances.compactMap(fault),
+      own.filter { !urgent.map(\.member).contains($0.member) }, stores.compactMap(fault),
+      isPaused == true ? [Fault(kind: .paused, clause: "the cluster is paused, so no standby would take over")] : [],
+    ]
+    return all.flatMap(\.self)
+  }
+
+  /// A member that was not asked can be one only if it holds the lock.
+  var hasNoPrimary: Bool {
+    primary == nil
+      && members.allSatisfy { !$0.isPrimary && ($0.postgres.process != .unknown || isLockRead && $0.name != leader) }
+  }
+
+  private var storeOutage: String {
+    if stores.contains(where: { $0.health == .full }) { return "the DCS is full" }
+    let isSeen = stores.contains { $0.health == .leaderless || $0.program.trouble != nil }
+    return isSeen ? "the DCS has no quorum" : "no member can use the DCS"
+  }
+
+  func fault(of member: AskedMember) -> Fault? {
+    let name = member.name
+    func fault(_ kind: Fault.Kind, _ clause: String) -> Fault { Fault(kind: kind, member: name, clause: clause) }
+    if member.condition == .primary, members.count(where: \.isPrimary) > 1 {
+      return fault(.secondPrimary, "\(name) runs as a second primary")
+    }
+    if let trouble = member.patroni.trouble {
+      let isWhole = member.patroni.containerTrouble != nil || member.postgres.trouble == trouble
+      return fault(.haltedMember(member), "\(isWhole ? "" : "Patroni on ")\(name) \(trouble)")
+    }
+    if member.postgres.isFrozen {
+      let part = member.condition.isAlive ? "a process of " : ""
+      return fault(.haltedMember(member), "\(part)PostgreSQL on \(name) is frozen")
+    }
+    if member.isDiskFull == true { return fault(.server, "the disk of \(name) is full") }
+    if member.usesStore == false, !isStoreOut { return fault(.cutOff, "\(name) cannot reach the DCS") }
+    if let task = member.task { return fault(.server, "\(name) is not ready (\(task))") }
+    return switch (member.condition, member.replay, member.refusal) {
+    case (.down, _, _): fault(.server, "PostgreSQL on \(name) is stopped")
+    case (.startFailed, _, _): fault(.server, "PostgreSQL on \(name) does not start")
+    case (.unreachable, _, _) where member.postgres.process == .unknown:
+      fault(.server, "\(name) is not in Patroni's list")
+    case (.unreachable, _, _): fault(.server, "PostgreSQL on \(name) does not answer")
+    case (.diverged, _, _): fault(.stream, "\(name) has diverged")
+    case (.leader, _, _) where primary == nil: fault(.server, "\(name) holds the leader lock, but is still a standby")
+    case (_, .paused, _): fault(.replay(.paused), "replay is paused on \(name)")
+    case (.running, _, _) where isServing: fault(.stream, "\(name) does not replicate")
+    case (.streaming, .stuck, _): fault(.replay(.stuck), "\(name) receives WAL, but does not replay it")
+    case (.streaming, .behind(let bytes), _):
+      fault(.replay(.behind(bytes: bytes)), "\(name) is \(bytesText(bytes)) behind")
+    case (.leader, _, .commitsWait): fault(.refusal(.commitsWait), "commits on \(name) wait for a synchronous standby")
+    case (.leader, _, .readOnly): fault(.refusal(.readOnly), "\(name) is set to be read-only")
+    case _ where member.isAgentSilent && !isStoreOut: fault(.silentAgent, "Patroni on \(name) does not answer")
+    default: nil
+    }
+  }
+
+  /// Whether the primary itself gives nobody a reason to miss it.
+  private var isServing: Bool { primary.map { $0.patroni.trouble == nil && !$0.postgres.isFrozen } ?? false }
+
+  private func fault(of store: AskedStore) -> Fault? {
+    let program = store.program
+    if let trouble = program.trouble { return Fault(kind: .halted(program), clause: "\(program.title) \(trouble)") }
+    let isAnyHeard = stores.contains { $0.health == .healthy || $0.health == .leaderless }
+    return switch store.health {
+    case .silent where isAnyHeard: Fault(kind: .cutOffStore(program), clause: "\(program.title) does not answer")
+    case .leaderless where !isStoreOut:
+      Fault(kind: .cutOffStore(program), clause: "\(program.title) has no contact with the rest of the DCS")
+    default: nil
+    }
+  }
+
+  private func fault(of entrance: AskedEntrance) -> Fault? {
+    let (program, title) = (entrance.program, entrance.program.title)
+    if let trouble = program.trouble { return Fault(kind: .halted(program), clause: "\(title) \(trouble)") }
+    guard let primary, isServing, !primary.isAgentSilent else { return nil }
+    if entrance.followsPrimary, isShut(entrance) {
+      // A pooler stands before the proxy, or behind it beside each member.
+      let behind = entrances.filter {
+        program.isProxy ? !$0.followsPrimary && $0.members == [primary.name] : $0.program.isProxy
+      }
+      if entrance.way != .closed, behind.contains(where: isShut) { return nil }
+      let words =
+        switch entrance.way {
+        case .member(let other): "leads to \(other), and not to \(primary.name)"
+        case .closed: "takes no connections"
+        default:
+          entrance.unreached[primary.name] == nil
+            ? "does not lead to \(primary.name)" : "is cut off from \(primary.name)"
+        }
+      return Fault(kind: .misrouted(entrance), clause: "\(title) \(words)")
+    }
+    let missed = (entrance.lost + entrance.disabled + entrance.unreached.keys.sorted()).distinct.filter(isWell)
+    return missed.isEmpty
+      ? nil : Fault(kind: .unchecked(entrance, missed), clause: "\(title) has lost \(listText(missed))")
+  }
+
+  /// Whether it is known to bring no session to a primary.
+  func isShut(_ entrance: AskedEntrance) -> Bool {
+    guard entrance.program.trouble == nil else { return true }
+    guard case .member(let name) = entrance.way else { return entrance.way != .unknown }
+    return entrance.followsPrimary && name != leader && (primary != nil || member(name)?.isPrimary != true)
+  }
+}

@@ -1,0 +1,127 @@
+import Model
+import Reporting
+import State
+import TestSupport
+import Testing
+
+@testable import Remediation
+
+@Suite("What the running cluster answers decides state and plan")
+struct AnswerTests {
+  private func expect(
+    _ status: VerdictStatus,
+    _ words: String,
+    pastes: [String],
+    on whole: AnsweringStack = AnsweringStack(),
+    at place: SourceLocation = #_sourceLocation,
+    after fault: (inout AnsweringStack) -> Void
+  ) throws {
+    var stack = whole
+    fault(&stack)
+    let report = try stack.report()
+    let screen = terminal(report, options: TerminalOptions(width: 600, isBrief: true))
+    #expect(report.verdict.status == status && screen.contains(words), "\(screen)", sourceLocation: place)
+    #expect(report.pasted == pastes, "\(screen)", sourceLocation: place)
+  }
+
+  private let check = "failscope check --compose"
+
+  @Test func wholeCluster() throws {
+    try expect(
+      .healthy,
+      "pg2 streams; 3 of 3 members of etcd are healthy; haproxy and pgbouncer lead to pg1",
+      pastes: []
+    ) { _ in }
+    try expect(.recovered, "pg1 streams", pastes: [], on: .afterFailover) { _ in }
+  }
+
+  @Test func whatWasNotAskedIsNoAllClear() throws {
+    try expect(.unknown, "pg2 has no shell", pastes: [check]) { $0.answers.unasked = ["pg2 has no shell"] }
+    try expect(.unknown, "pg2 was not asked", pastes: [check]) { $0.answers.members.removeLast() }
+    try expect(.unknown, "where haproxy leads", pastes: [check]) { $0.answers.entrances[0].way = .unknown }
+    try expect(.unknown, "no Patroni was found", pastes: []) { $0.answers.members = [] }
+  }
+
+  @Test func deadEntrances() throws {
+    try expect(.outage, "Writes fail: haproxy is stopped.", pastes: ["docker start shop-haproxy-1"]) {
+      $0.halt("haproxy")
+      $0.answers.entrances[1].way = .nowhere
+    }
+    try expect(.outage, "pgbouncer is paused", pastes: ["docker unpause shop-pgbouncer-1"]) {
+      $0.halt("pgbouncer", as: "paused")
+    }
+  }
+
+  @Test func proxyIsRestartedOnlyIfThatHelps() throws {
+    try expect(.outage, "does not lead to pg1", pastes: ["docker restart shop-haproxy-1"]) {
+      $0.answers.entrances[0].way = .nowhere
+    }
+    try expect(.degraded, "has lost pg2", pastes: ["docker restart shop-haproxy-1"]) {
+      $0.answers.entrances[0].lost = ["pg2"]
+    }
+    try expect(.outage, "network between haproxy and pg1", pastes: [check]) {
+      $0.answers.entrances[0].way = .nowhere
+      $0.answers.entrances[0].unreached = ["pg1": "pg1:8008"]
+    }
+    try expect(.outage, "ask again", pastes: [check]) {
+      $0.answers.entrances[0].way = .nowhere
+      $0.answers.entrances[0].program.age = 2
+    }
+  }
+
+  @Test func standbyThatLogsNothing() throws {
+    try expect(.degraded, "on pg2 is frozen", pastes: ["docker exec shop-pg2-1 sh -c 'kill -CONT 42'"]) {
+      $0.answers.members[1].postgres.process = .frozen([42])
+    }
+    try expect(.degraded, "pg2 has left", pastes: ["docker network connect --alias pg2 shop_default shop-pg2-1"]) {
+      $0.change("pg2") { $0.container?.lostNetworks = [.init(name: "shop_default", aliases: ["pg2"])] }
+      $0.answers.members[1].reachesStore = false
+    }
+    var stack = AnsweringStack()
+    stack.answers.members[1].freeBytes = 0
+    #expect(try stack.report().steps.map(\.code) == [.freeDiskSpace])
+  }
+
+  @Test func frozenPrimaryIsNeverWoken() throws {
+    let kill = ["docker kill shop-pg1-1 &&", "docker start shop-pg1-1"]
+    try expect(.outage, "pg1 is paused", pastes: kill) { $0.halt("pg1", as: "paused") }
+    try expect(.degraded, "discarded", pastes: kill, on: .afterFailover) { $0.halt("pg1", as: "paused") }
+    try expect(.degraded, "pg2 is paused", pastes: ["docker unpause shop-pg2-1"]) { $0.halt("pg2", as: "paused") }
+  }
+
+  @Test func secondPrimaryIsFencedAndCopied() throws {
+    var stack = AnsweringStack.afterFailover
+    stack.answers.members[0].server?.facts = ServerFacts(isInRecovery: false, timeline: 1)
+    let steps = try stack.report().steps
+    #expect(steps.map(\.code) == [.fenceOldPrimary, .salvageDivergedWrites, .restartMember])
+    #expect(steps.allSatisfy { $0.member == "pg1" })
+  }
+
+  @Test(
+    "Whichever containers are halted, each gets its command, and none waits for a later one",
+    arguments: 0..<24 as Range<UInt64>
+  )
+  func anyHalts(seed: UInt64) throws {
+    var (random, stack) = (SeededGenerator(seed: seed), AnsweringStack())
+    let nodes = ["pg1", "pg2", "etcd1", "etcd2", "etcd3", "haproxy", "pgbouncer"].shuffled(using: &random)
+    let halted = nodes.prefix(Int.random(in: 1...7, using: &random))
+    for node in halted { stack.halt(node, as: Bool.random(using: &random) ? "exited" : "paused") }
+    let report = try stack.report()
+    #expect([.degraded, .outage].contains(report.verdict.status))
+    let lines = report.steps.flatMap(\.script)
+    #expect(!lines.contains { $0.contains("${") || $0.contains("patronictl") || $0.contains("||") }, "\(lines)")
+    for node in nodes {
+      let isRevived = lines.contains { $0.contains("start shop-\(node)-1") || $0.contains("unpause shop-\(node)-1") }
+      #expect(isRevived == halted.contains(node), "\(node): \(lines)")
+    }
+    #expect(
+      !lines.drop { !$0.contains("start shop-haproxy") }.contains {
+        $0.contains("start shop-pg1") || $0.contains("start shop-pg2")
+      }
+    )
+  }
+}
+
+extension Report {
+  fileprivate var pasted: [String] { shownSteps.flatMap(\.block).filter { !$0.hasPrefix("#") } }
+}
