@@ -58,6 +58,7 @@ extension ObservedCluster {
     history = histories.max { $0.count < $1.count } ?? []
     // Without a list, the primary's standbys are the only sign of members that were not queried.
     addStreams(of: members.map(\.name) + (listedBy == nil ? unmentioned(of: reported) : []))
+    for index in members.indices { members[index].addUnreplayedToLag() }
     let places =
       answers.servers.filter { naming.knownName(of: $0) == nil }.map(\.place)
       + answers.agents.filter { naming.knownName(of: $0) == nil }.map(\.place)

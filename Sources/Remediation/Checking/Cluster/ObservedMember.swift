@@ -54,6 +54,14 @@ struct ObservedMember: Hashable, Sendable {
       && agree(\.timeline) && agree(\.systemIdentifier)
   }
 
+  /// Patroni's lag counts what a standby has received, even if it replays none of it.
+  mutating func addUnreplayedToLag() {
+    let (received, replayed) = server.map { ($0.position, $0.replayed) } ?? (agent?.position, agent?.replayed)
+    guard let received, let replayed, received > replayed else { return }
+    let backlog = Int(clamping: received.bytes - replayed.bytes)
+    if backlog > lag?.value ?? 0 { lag = Fact(backlog, server == nil ? .patroni : .postgresql) }
+  }
+
   mutating func learn(_ facts: ServerFacts) {
     server = facts
     isInRecovery.improve(facts.isInRecovery, from: .postgresql)

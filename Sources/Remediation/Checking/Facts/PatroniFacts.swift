@@ -12,6 +12,8 @@ public struct AgentFacts: Hashable, Sendable {
   public var replicationState: String?
   public var timeline: Int?
   public var position: LSN?
+  /// How far a standby has replayed.
+  public var replayed: LSN?
   public var isReplayPaused: Bool?
   public var systemIdentifier: String?
   public var isPaused: Bool = false

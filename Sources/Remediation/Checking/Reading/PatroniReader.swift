@@ -21,6 +21,7 @@ public enum PatroniReader {
     facts.timeline = timeline(json["timeline"])
     let log = json["xlog"]
     facts.position = (log?["location"] ?? log?["received_location"] ?? log?["replayed_location"])?.lsn
+    facts.replayed = log?["replayed_location"]?.lsn
     facts.isReplayPaused = log?["paused"]?.boolean
     facts.systemIdentifier = json["database_system_identifier"]?.shortText
     facts.isPaused = json["pause"]?.boolean ?? false
@@ -49,7 +50,7 @@ public enum PatroniReader {
       role: role,
       state: json["state"]?.shortText ?? "",
       timeline: timeline(json["timeline"]),
-      lag: (json["lag"] ?? json["receive_lag"] ?? json["replay_lag"])?.byteCount,
+      lag: ["lag", "receive_lag", "replay_lag"].compactMap { json[$0]?.byteCount }.max(),
       place: json["host"]?.shortText.map { Place(host: $0, port: port(json["port"]) ?? 5432) },
       agentPlace: json["api_url"]?.shortText.flatMap { place(ofURL: $0) },
       isRestartPending: json["pending_restart"]?.boolean ?? false
@@ -68,7 +69,7 @@ public enum PatroniReader {
   /// Here, keys are column titles, roles are words (`Sync Standby`), and the lag is in MB.
   private static func row(_ json: JSONValue) -> ListedMember? {
     guard let name = json["Member"]?.shortText, let role = json["Role"]?.shortText else { return nil }
-    let megabytes = json["Lag in MB"]?.integer ?? json["Receive Lag"]?.integer
+    let megabytes = ["Lag in MB", "Receive Lag", "Replay Lag"].compactMap { json[$0]?.integer }.max()
     let pending = json["Pending restart"]?.shortText
     return ListedMember(
       name: name,

@@ -8,11 +8,18 @@ public enum ServerQuestions {
       'in_recovery', pg_is_in_recovery(),
       'position', CASE WHEN pg_is_in_recovery()
         THEN GREATEST(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) ELSE pg_current_wal_lsn() END,
+      'replayed', CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() END,
+      'replay_waits_for', (SELECT max(wait_event_type || ' ' || wait_event)
+        FROM pg_stat_activity WHERE backend_type = 'startup'),
+      'waiting_commits', (SELECT json_agg(w.pid || ' ' || w.query_start)
+        FROM (SELECT * FROM pg_stat_activity WHERE wait_event = 'SyncRep' ORDER BY query_start LIMIT 20) AS w),
+      'read_only', (SELECT setting = 'on' FROM pg_settings
+        WHERE name = 'default_transaction_read_only' AND source IN ('configuration file', 'command line', 'global')),
       'replay_paused', CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END,
       'wal_file', CASE WHEN NOT pg_is_in_recovery() THEN pg_walfile_name(pg_current_wal_lsn()) END,
       'receiver', (SELECT to_json(r) FROM pg_stat_wal_receiver AS r LIMIT 1),
       'standbys', (SELECT json_agg(json_build_object(
-          'application_name', s.application_name, 'state', s.state,
+          'application_name', s.application_name, 'state', s.state, 'sync_state', s.sync_state,
           'lag', CASE WHEN NOT pg_is_in_recovery() THEN pg_wal_lsn_diff(pg_current_wal_lsn(), s.replay_lsn)::bigint END
         )) FROM (SELECT * FROM pg_stat_replication LIMIT 500) AS s),
       'slots', (SELECT json_agg(to_json(l)) FROM (SELECT * FROM pg_replication_slots LIMIT 500) AS l),
@@ -48,9 +55,12 @@ public enum ServerQuestions {
     ]
   }
 
-  private static let settings = [
+  private static let settings = settingNames.map { "'\($0)'" }.joined(separator: ", ")
+
+  package static let settingNames = [
     "wal_keep_size", "max_slot_wal_keep_size", "max_connections", "max_prepared_transactions",
     "max_locks_per_transaction", "max_wal_senders", "max_worker_processes", "wal_log_hints", "data_checksums",
-    "archive_mode", "synchronous_standby_names", "cluster_name",
-  ].map { "'\($0)'" }.joined(separator: ", ")
+    "archive_mode", "synchronous_standby_names", "cluster_name", "synchronous_commit", "recovery_min_apply_delay",
+    "max_standby_streaming_delay",
+  ]
 }

@@ -21,7 +21,38 @@ public enum ServerReader {
     facts.lastArchived = instant(json["last_archived"])
     facts.lastArchivingFailure = instant(json["last_failed"])
     facts.sessions = json["sessions"]?.integer
+    facts.replayed = json["replayed"]?.lsn
+    facts.isReadOnly = json["read_only"]?.boolean ?? false
+    // Without `pg_monitor`, neither sessions nor the states of standbys are seen.
+    if !isInRecovery, facts.sessions != nil {
+      let ready = json["standbys"]?.elements?.count { ["sync", "quorum"].contains($0["sync_state"]?.string) }
+      facts.doCommitsWait = ready ?? 0 < neededStandbys(facts.settings)
+    }
     return facts
+  }
+
+  /// Compares two results of `ServerQuestions.facts` that are more than a second apart, unless they differ.
+  package static func addSecondLook(_ later: JSONValue, after first: JSONValue, to facts: inout ServerFacts) {
+    func commits(_ json: JSONValue) -> Set<String> {
+      Set(json["waiting_commits"]?.elements?.compactMap(\.string) ?? [])
+    }
+    if !commits(first).isDisjoint(with: commits(later)) { facts.doCommitsWait = true }
+    guard let replayed = facts.replayed, later["replayed"]?.lsn == replayed, let received = first["position"]?.lsn,
+      received > replayed, facts.isStreaming == true, facts.settings["recovery_min_apply_delay"] ?? "0" == "0"
+    else { return }
+    // WAL is sent up to the end of a record or of a page, and only the latter can leave a record unfinished.
+    let hasWholeRecord = received.bytes % 8192 != 0 || received.bytes - replayed.bytes > 1 << 20
+    let wait = later["replay_waits_for"]?.string ?? ""
+    let yieldsToQuery = wait.contains("RecoveryConflict") || wait.hasPrefix("Lock ") || wait.hasPrefix("BufferPin")
+    facts.isReplayStuck = hasWholeRecord && (!yieldsToQuery || facts.settings["max_standby_streaming_delay"] == "-1")
+  }
+
+  /// From `pg2`, `2 (pg2, pg3)` or `ANY 2 (pg2, pg3)`.
+  private static func neededStandbys(_ settings: [String: String]) -> Int {
+    guard let names = settings["synchronous_standby_names"], !names.isEmpty,
+      !["off", "local"].contains(settings["synchronous_commit"])
+    else { return 0 }
+    return names.firstIndex(of: "(").flatMap { Int(names[..<$0].filter(\.isNumber)) } ?? 1
   }
 
   /// Adds the result of `ServerQuestions.controlData`.
