@@ -99,6 +99,11 @@ let package = Package(
     module("WebClient", on: ["Platform"]),
     module("Hosts", on: ["Reading", "Secrets", "WebClient"], embedding: ["collect.sh", "secrets.sh"]),
     module("Containers", on: ["Bundles", "Hosts"]),
+    module(
+      "Inside",
+      on: ["Containers"],
+      embedding: ["Scripts/survey.sh", "Scripts/ask.sh", "Scripts/member.py"]
+    ),
     module("Live", on: ["Analyzer", "Reporting", "Hosts"] + nio),
     module("Stores", on: ["Hashing", "Analyzer", "WebClient"]),
     module("Servers", on: ["Reporting", "WebClient"]),
@@ -117,7 +122,7 @@ let package = Package(
     .executableTarget(
       name: "failscope",
       dependencies: [
-        "Live", "Containers", "MCP", "Stores", "Servers",
+        "Live", "Inside", "MCP", "Stores", "Servers",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings

@@ -10,6 +10,8 @@ public struct ComposeProject {
   let compose: [String]
   let surveys: [ContainerSurvey]
   let history: ContainerHistory
+  let model: ComposeModel
+  let removed: [Container]
 
   private static let mostContainers = 200
 
@@ -44,7 +46,12 @@ public struct ComposeProject {
     }
     // Each copy of a file is an event, which pushes an older one out of Docker's memory.
     history = ContainerHistory(of: all, project: name)
+    model = ComposeModel(of: all[0], docker: docker)
+    for index in all.indices {
+      if case let lost = model.lostNetworks(of: all[index]), !lost.isEmpty { all[index].facts.lostNetworks = lost }
+    }
     surveys = all.map { ContainerSurvey($0, among: all, docker: docker) }
+    removed = model.removed(beside: surveys.map(\.container))
     if let obstacle = docker.obstacle { throw obstacle }
   }
 
@@ -71,9 +78,10 @@ public struct ComposeProject {
     facts.files = Dictionary(documents.map { ($0.path, $0.extract) }) { $1 }
     facts.containers = surveys.map { survey in
       var container = survey.container.facts
-      if isLive { container.state = nil }
+      if isLive { (container.state, container.lostNetworks) = (nil, nil) }
       return container
     }
+    if !isLive { facts.containers? += removed.map(\.facts) }
     return facts
   }
 

@@ -51,6 +51,10 @@ struct Container {
   var startsAsRoot: Bool { ["", "0", "root"].contains(self["User"].prefix { $0 != ":" }) }
   var createdAt: Instant? { inspection["Created"]?.string.flatMap { Instant(rfc3339: $0) } }
 
+  var networks: JSONValue? { inspection["NetworkSettings"]?["Networks"] }
+  /// The name of its first network, or how it does without.
+  var networkMode: String { inspection["HostConfig"]?["NetworkMode"]?.string ?? "" }
+
   /// The source of each mount by its place.
   var mounts: [String: String] {
     let all = inspection["Mounts"]?.elements ?? []
@@ -59,12 +63,10 @@ struct Container {
 
   /// The keys of a Compose file that say by which names and addresses it is reached.
   var addressing: [String: String] {
-    let networks = inspection["NetworkSettings"]?["Networks"]
     let fixed = networks?.keys.compactMap { networks?[$0]?["IPAMConfig"]?["IPv4Address"]?.string }.first { !$0.isEmpty }
-    let mode = inspection["HostConfig"]?["NetworkMode"]?.string ?? ""
     return [
       "container_name": facts.name, "hostname": self["Hostname"], "ipv4_address": fixed,
-      "network_mode": mode == "host" || mode.hasPrefix("container:") ? mode : nil,
+      "network_mode": networkMode == "host" || networkMode.hasPrefix("container:") ? networkMode : nil,
     ].compactMapValues(\.self)
   }
 

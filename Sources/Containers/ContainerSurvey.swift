@@ -30,7 +30,7 @@ struct ContainerSurvey {
 
   init(_ container: Container, among others: [Container], docker: Docker) {
     (self.container, self.others, self.docker) = (container, others, docker)
-    let named = Launch.all(in: container.command.joined(separator: " "), variable: container.variable)
+    let named = container.launches
     let signs =
       [container["Image"], container.facts.service] + container.mounts.keys
       + container.variables.map { String($0.prefix { $0 != "=" }) }
@@ -44,6 +44,7 @@ struct ContainerSurvey {
     let chosen = named.isEmpty ? scripted : named + scripted.filter { $0.program == named.last?.program }
     let launches = Dictionary(chosen.map { ($0.program, $0) }) { $1 }
     if named.isEmpty || launches[.patroni] != nil { readMember(launches[.patroni], isCertain: !named.isEmpty) }
+    self.container.facts.programs = container.programs(scripted: scripted, isMember: !documents.isEmpty)
     guard documents.isEmpty || !named.isEmpty else { return }
     if let etcd = launches[.etcd] { readStore(etcd) }
     if let proxy = launches[.haproxy] {

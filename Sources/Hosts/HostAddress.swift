@@ -1,4 +1,4 @@
-import Model
+package import Model
 
 /// `ssh://[user@]host[:port]`; all else is left to the user's configuration of ssh.
 public struct HostAddress: Hashable, Sendable {
@@ -6,12 +6,14 @@ public struct HostAddress: Hashable, Sendable {
   public let host: String
   /// For `ssh` or `docker`, up to the command.
   let arguments: [String]
+  /// The arguments of `ssh` as a person would type them.
+  private(set) var typed: [String] = []
   private(set) var isContainer = false
 
   /// A container, which `docker exec` reaches as `ssh` does a host.
-  init(_ container: ContainerFacts) {
+  package init(_ container: ContainerFacts, as user: String?) {
     (text, host, isContainer) = ("docker://\(container.source)", container.source, true)
-    arguments = ["exec", "--interactive"] + (container.user.map { ["--user=\($0)"] } ?? []) + [container.name]
+    arguments = ["exec", "--interactive"] + (user.map { ["--user=\($0)"] } ?? []) + [container.name]
   }
 
   public static func isAddress(_ text: String) -> Bool { text.hasPrefix("ssh://") }
@@ -31,5 +33,6 @@ public struct HostAddress: Hashable, Sendable {
     if let user = found.1 { words += ["-l", String(user)] }
     if let port = found.4 { words += ["-p", String(port)] }
     arguments = words + ["--", host]
+    typed = (found.4.map { ["-p", String($0)] } ?? []) + [found.1.map { "\($0)@\(host)" } ?? host]
   }
 }

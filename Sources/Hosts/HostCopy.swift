@@ -5,7 +5,7 @@ import Platform
 public struct HostCopy {
   /// The address or file that it came from.
   public let title: String
-  public private(set) var facts: HostFacts
+  public internal(set) var facts: HostFacts
   public var name: String { facts.name }
   /// Its logs below the scratch folder, and on the host.
   public private(set) var files: [(local: String, remote: String)] = []
@@ -33,6 +33,9 @@ public struct HostCopy {
   private static let (mostConfigurations, largestConfiguration) = (32, 256 << 10)
 
   init(title: String, facts: HostFacts) { (self.title, self.facts) = (title, facts) }
+
+  /// Whether the script has begun to run there.
+  package var hasAnswered: Bool { clock != nil }
 
   /// What did not arrive, and the cure.
   public var losses: [String] {

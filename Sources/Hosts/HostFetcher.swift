@@ -38,11 +38,15 @@ public final class HostFetcher {
   }
 
   /// Asks all at once, for at most `timeout` seconds or until Ctrl-C; `progress` gets the bytes so far.
+  ///
+  /// A host that has not begun to answer after `patience` seconds is given up; `check` is that of `Access`.
   public func fetch(
     _ addresses: [HostAddress],
     script: String,
     usesSudo: Bool,
     timeout: Int,
+    patience: Int? = nil,
+    check: [String] = [],
     progress: (Int) -> Void
   ) {
     let (began, deadline) = (
@@ -51,6 +55,7 @@ public final class HostFetcher {
     var open: [Int: HostConnection] = [:]
     for address in addresses {
       let place = add(address.text, host: address.host)
+      (copies[place].facts.access.ssh, copies[place].facts.access.check) = (address.typed, check)
       open[place] = HostConnection(address, script: script, usesSudo: usesSudo)
       if open[place] == nil { copies[place].end(because: "too many files are open; ask fewer hosts") }
     }
@@ -68,6 +73,9 @@ public final class HostFetcher {
         {
           copies[place].clockNote =
             "The clock of \(copies[place].name) is \(Int(error)) s \(clock > began ? "ahead of" : "behind") this machine's."
+        }
+        if let patience, !copies[place].hasAnswered, System.uptime > deadline - Double(timeout - patience) {
+          copies[place].end(because: "no answer within \(patience) s; check that the host runs, or raise --timeout")
         }
         if copies[place].isOver { open[place] = nil }
       }

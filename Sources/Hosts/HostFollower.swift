@@ -37,7 +37,7 @@ public final class HostFollower {
 
   /// Follows only the logs in `folders`, whose names, like that of the data directory, must need no escapes.
   public convenience init(_ container: ContainerFacts, folders: [String], since: Instant) {
-    self.init(HostAddress(container), since: since, usesSudo: false)
+    self.init(HostAddress(container, as: container.user), since: since, usesSudo: false)
     variables["only"] = folders.joined(separator: "\n")
     variables["pgdata"] = container.paths["DATA_DIRECTORY"]
     // Docker lets a program run on when its client is gone.

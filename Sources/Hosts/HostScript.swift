@@ -13,11 +13,16 @@ public enum HostScript {
   /// The configuration, also the files that only an audit needs.
   public static var auditing: String { text("audit", [:]) }
 
-  /// The values must need no escapes.
-  static func text(_ task: String, _ variables: [String: String]) -> String {
-    let values = variables.map { "\($0)='\($1)'\n" }.sorted().joined()
+  static func text(_ task: String, _ variables: [String: String], adding more: String = "") -> String {
+    let values = variables.map { "\($0)='\(escaped($1))'\n" }.sorted().joined()
     let functions = String(decoding: PackageResources.collect_sh + [0x0A] + PackageResources.secrets_sh, as: UTF8.self)
     let rule = SecretRule.lists.map { ([$0.name] + $0.words).joined(separator: " ") }.joined(separator: "\n")
-    return "#!/bin/sh\n\(values)secret_rule='\(rule)'\n\(functions)\nmain \(task) < /dev/null\n"
+    return "#!/bin/sh\n\(values)secret_rule='\(rule)'\n\(functions)\(more)\nmain \(task) < /dev/null\n"
+  }
+
+  /// By bytes, since a quote and an accent behind it are one character.
+  private static func escaped(_ value: String) -> String {
+    let parts = value.utf8.split(separator: UInt8(ascii: "'"), omittingEmptySubsequences: false)
+    return String(decoding: Array(parts.joined(separator: #"'\''"#.utf8)), as: UTF8.self)
   }
 }

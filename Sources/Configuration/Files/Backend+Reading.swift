@@ -62,7 +62,7 @@ private struct Section {
   var targets: Set<String> = []
 
   private static let directiveKeys: Set = [
-    "mode", "timeout client", "timeout server", "timeout tunnel", "option httpchk", "option pgsql-check",
+    "mode", "bind", "timeout client", "timeout server", "timeout tunnel", "option httpchk", "option pgsql-check",
     "option tcp-check",
     "option external-check", "http-check send", "http-check connect", "http-check expect", "tcp-check send",
     "tcp-check send-binary", "tcp-check connect", "tcp-check expect",
@@ -88,7 +88,7 @@ private struct Section {
       )
     default:
       let rest = words.drop { $0 == "no" }
-      let length = rest.first == "mode" ? 1 : 2
+      let length = ["mode", "bind"].contains(rest.first) ? 1 : 2
       let key = rest.prefix(length).joined(separator: " ")
       guard Self.directiveKeys.contains(key), key != "tcp-check send" || directives[key] == nil else { return }
       // The last kind of check replaces an inherited one.

@@ -32,7 +32,8 @@ struct AnalysisRun {
     pipe: OpenPipe? = nil
   ) throws {
     let (input, reading) = (fetched.input, fetched.reading)
-    let (readable, isUnreadable) = try Self.readablePaths(input)
+    let answers = fetched.answers
+    let (readable, isUnreadable) = try answers != nil && input.paths.isEmpty ? ([], false) : Self.readablePaths(input)
     let isIncomplete = isUnreadable || fetched.isIncomplete
     if let bundle = try fetched.local.onlyBundle.map(CaseBundle.at) {
       self.isIncomplete = isIncomplete
@@ -50,6 +51,7 @@ struct AnalysisRun {
     if let selection { (options.keepsRoutine, options.isSelected) = (true, { selection.hasKindAndComponent(of: $0) }) }
     options.keepsTimelines = keepsTimelines || listsEvents
     (options.survey, options.cutsSpans) = (fetched.local.survey, keepsTimelines)
+    options.answers = answers
     period = (options.since, options.until)
     var saved: ScratchFolder? = listsEvents && readable.contains("-") ? try ScratchFolder() : nil
     try saved?.keepStandardInput()

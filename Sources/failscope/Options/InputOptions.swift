@@ -1,6 +1,7 @@
 import Analyzer
 import ArgumentParser
 import Diagnosis
+import Hosts
 import Model
 import Platform
 
@@ -74,6 +75,14 @@ struct InputOptions: ParsableArguments {
       throw Failure("there is no input. Name log files, or pipe a log into failscope.", status: .usage)
     }
     return ["-"]
+  }
+
+  /// The arguments with which `failscope check` asks the same containers and hosts.
+  var checkArguments: [String] {
+    let options = compose ? ComposeArguments(paths).options : []
+    let hosts = paths.filter(HostAddress.isAddress).distinct
+    let flags = (compose ? ["--compose"] : []) + (sudo && !hosts.isEmpty ? ["--sudo"] : [])
+    return flags + hosts + (options.isEmpty ? [] : ["--"] + options)
   }
 
   /// With `21:57` and `1h` counted back from the end of a log.

@@ -5,6 +5,7 @@ import Diagnosis
 import Analyzer
 import Platform
 import Reading
+import Remediation
 import Reporting
 import Model
 import Stores
@@ -21,6 +22,8 @@ struct FetchedLogs: ~Copyable {
   private var logs: [(path: String, name: String, file: FileDescriptor)] = []
   private var hosts: HostFetcher?
   private var containers: ComposeLogs?
+  private(set) var project: ComposeProject?
+  private(set) var answers: InsideAnswers?
   private var notes: [String] = []
   /// What could not be fetched from which store.
   private var losses: [(store: String, text: String)] = []
@@ -29,12 +32,18 @@ struct FetchedLogs: ~Copyable {
   var isIncomplete: Bool { !losses.isEmpty }
   var whyIncomplete: String? { losses.first?.text }
 
+  var copies: [HostCopy] { hosts?.copies ?? [] }
+
   private static let defaultRange = 86_400.0
 
   /// Reads every store that the input names.
   ///
+  /// A check waits only so many seconds for a host or for Docker, and needs no lines.
   /// Throws `Failure` if the arguments are wrong, and `ExitStatus` if nothing is left to analyse.
-  init(_ input: InputOptions, _ reading: ReadingOptions, surveyed: LocalInputs? = nil) throws {
+  init(_ input: InputOptions, _ reading: ReadingOptions, surveyed: LocalInputs? = nil, patienceOfCheck: Int? = nil)
+    throws
+  {
+    let check = input.checkArguments
     self.input = input
     self.reading = reading
     var input = input
@@ -57,8 +66,14 @@ struct FetchedLogs: ~Copyable {
       if input.since != nil { self.input.since = .exact(range.start) }
       if input.until != nil { self.input.until = .exact(range.end) }
     }
-    if !addresses.isEmpty || !replies.isEmpty { try add(addresses, replies) }
-    if let compose { try add(compose.project()) }
+    if !addresses.isEmpty || !replies.isEmpty { try add(addresses, replies, patience: patienceOfCheck, check: check) }
+    if let compose {
+      try add(
+        compose.project(patience: Double(patienceOfCheck ?? 60)),
+        needsLines: patienceOfCheck == nil,
+        check: check
+      )
+    }
     for path in input.paths where StoreAddress.isAddress(path) {
       let range = try Self.range(of: self.input)
       guard let address = StoreAddress(path) else {
@@ -80,7 +95,7 @@ struct FetchedLogs: ~Copyable {
       }
       add(log, name: address.displayName)
     }
-    if self.input.paths.isEmpty { throw ExitStatus.notAnalyzed }
+    if self.input.paths.isEmpty, patienceOfCheck == nil { throw ExitStatus.notAnalyzed }
   }
 
   /// Wraps a log that was already fetched, for example with kubectl.
@@ -110,7 +125,7 @@ struct FetchedLogs: ~Copyable {
     }
   }
 
-  private mutating func add(_ addresses: [HostAddress], _ replies: [String]) throws {
+  private mutating func add(_ addresses: [HostAddress], _ replies: [String], patience: Int?, check: [String]) throws {
     let (fetcher, options) = (try HostFetcher(), input)
     for path in replies { fetcher.read(repliesAt: path) }
     if !addresses.isEmpty {
@@ -121,7 +136,9 @@ struct FetchedLogs: ~Copyable {
           addresses,
           script: HostScript.collecting(from: range.start, to: range.end),
           usesSudo: options.sudo,
-          timeout: options.sshTimeout ?? 60
+          timeout: options.sshTimeout ?? 60,
+          patience: patience,
+          check: check
         ) { progress.update(AnalysisProgress(bytes: $0, lines: 0)) }
       }
       progress.erase()
@@ -136,7 +153,7 @@ struct FetchedLogs: ~Copyable {
     hosts = fetcher
   }
 
-  private mutating func add(_ project: ComposeProject) throws {
+  private mutating func add(_ project: ComposeProject, needsLines: Bool, check: [String]) throws {
     let (since, until) = (input.since?.exactInstant, input.until?.exactInstant)
     var progress = ProgressLine()
     let logs = try System.catchingInterrupt {
@@ -148,13 +165,21 @@ struct FetchedLogs: ~Copyable {
       }
     }.get()
     let missing =
-      logs.files.isEmpty && logs.losses.isEmpty ? ["the containers have no lines; check --since"] : logs.losses
+      needsLines && logs.files.isEmpty && logs.losses.isEmpty
+      ? ["the containers have no lines; check --since"] : logs.losses
     for text in project.problems + missing { Complaint.write("--compose: \(text).") }
     notes += logs.notes + (project.problems + missing).map { "Docker: \($0)." }
     losses += missing.map { ("docker", $0) }
     input.paths += logs.files.map { "\(logs.path)/\($0.local.prefix { $0 != "/" })" }.distinct
-    reading.hosts = (reading.hosts ?? []) + [project.facts(isLive: false)]
-    containers = logs
+    var facts = project.facts(isLive: false)
+    facts.access.check = check
+    reading.hosts = (reading.hosts ?? []) + [facts]
+    (containers, self.project) = (logs, project)
+  }
+
+  mutating func learn(_ answers: InsideAnswers, completing complete: (HostFacts) -> HostFacts) {
+    self.answers = answers
+    reading.hosts = reading.hosts?.map(complete)
   }
 
   // MARK: - Reading

@@ -1,5 +1,6 @@
 import ArgumentParser
 import FailscopeKit
+import Hosts
 import Platform
 import Remediation
 import Model
@@ -9,18 +10,29 @@ enum CheckFormat: String, OutputFormat {
   case terminal
   case json
   case markdown
+  case summary
 }
 
 struct CheckCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
-    abstract: "Check on the live cluster which remedies of a report are still needed.",
+    abstract: "Ask the running cluster what is true now, and what to do.",
+    usage: """
+      failscope check --compose [<options>] [-- <options of Compose>]
+      failscope check [<options>] ssh://<host> ...
+      failscope check --report <report> [<options>]
+      """,
     discussion: """
-      A report describes the cluster at the end of its log. Before you act on it, 'check' queries PostgreSQL and Patroni, \
-      and says which remedies are still needed, already done, or have become dangerous. It changes nothing: its queries \
-      run in read-only transactions with a time limit. The role pg_monitor is enough.
+      Fetches the logs as 'analyze' does. Then it asks Patroni, PostgreSQL, etcd, HAProxy and PgBouncer from inside their \
+      containers or hosts, and prints the report that follows from both. It changes nothing.
+
+      With --report, it queries the given addresses instead, and says which remedies of that report are still needed, \
+      already done, or have become dangerous. The role pg_monitor is enough for that.
 
       EXAMPLES:
+        failscope check --compose
+        failscope check --compose -- -p shop
+        failscope check --sudo ssh://db1 ssh://db2 ssh://proxy
         failscope analyze incident/ --format json > incident.json
         failscope check --report incident.json --patroni pg1:8008 --patroni pg2:8008
         failscope check --report incident.json --dsn 'host=pg1 user=failscope'
@@ -31,23 +43,48 @@ struct CheckCommand: ParsableCommand {
       EXIT STATUS:
         0   nothing is left to do, there is a leader, and all other members stream
         1   a file could not be read, or is not a report
-        2   a remedy is still needed
-        3   a remedy has become dangerous, or the cluster is in danger
-        4   no source answered
-        5   a remedy or the leader is in doubt, or a member may be out of service
+        2   the cluster is degraded, or a remedy is still needed
+        3   the cluster is down or in danger, or a remedy has become dangerous
+        4   nothing could be asked
+        5   a remedy, the leader or another part of the cluster is in doubt
         64  wrong arguments
         69  libpq or curl is needed, but not installed
       """
   )
 
+  @Argument(help: ArgumentHelp("The hosts of the cluster, each as ssh://host.", valueName: "host"))
+  var hosts: [String] = []
+
+  @Flag(help: "Ask the containers of a Compose project. Give Compose's options after --.")
+  var compose = false
+
+  @Flag(help: "Ask hosts with 'sudo -n'.")
+  var sudo = false
+
+  @Option(
+    help: ArgumentHelp("Leave out the logs before TIME: 21:57, 1h or '2026-11-23 01:54'.", valueName: "time"),
+    transform: OptionValues.time
+  )
+  var since: TimeBound?
+
+  @Flag(help: "Show all phases, evidence, settings and advice.")
+  var full = false
+
+  @Option(
+    name: [.customShort("o"), .long],
+    help: ArgumentHelp("Write the report to FILE instead of standard output.", valueName: "file"),
+    completion: .file()
+  )
+  var output: String?
+
   @Option(help: "Report from 'failscope analyze --format json', or - for standard input.", completion: .file())
-  var report: String
+  var report: String?
 
   @OptionGroup(title: "Sources")
   var sources: CheckSources
 
-  @Option(help: "Format of the result.")
-  var format = CheckFormat.terminal
+  @Option(help: "Format of the result. (default: by the name of the output file, else terminal)")
+  var format: CheckFormat?
 
   @Flag(name: .customLong("json"), help: .json)
   var wantsJSON = false
@@ -68,14 +105,38 @@ struct CheckCommand: ParsableCommand {
   var ascii = false
 
   mutating func validate() throws {
-    if wantsJSON { format = try format.replacedByJSON() }
+    if wantsJSON { format = try format?.replacedByJSON() ?? .json }
+    guard report == nil else { return try validateForReport() }
+    guard !sources.needsReport else { throw ValidationError("Addresses, certificates and saved lists need --report") }
+    guard compose || !hosts.isEmpty else {
+      throw ValidationError("Name what to ask: --compose, ssh://host or --report")
+    }
+    guard (compose ? ComposeArguments(hosts).paths : hosts).allSatisfy(HostAddress.isAddress) else {
+      throw ValidationError("Write a host as ssh://db1; saved logs are for 'failscope analyze'")
+    }
+  }
+
+  private func validateForReport() throws {
+    let others = [
+      ("hosts", !hosts.isEmpty), ("--compose", compose), ("--sudo", sudo), ("--since", since != nil), ("--full", full),
+      ("--output", output != nil), ("--format summary", format == .summary),
+    ]
+    if let (name, _) = others.first(where: \.1) { throw ValidationError("--report does not work with \(name)") }
     guard !sources.isEmpty else {
       throw ValidationError("Name what to query: --dsn, --patroni or --patronictl-list")
     }
   }
 
   func run() throws {
-    let report = try ReportInput.report(report)
+    if let report { return try check(ReportInput.report(report)) }
+    var (input, options) = (try InputOptions.parse([]), try ReportOptions.parse([]))
+    (input.paths, input.compose, input.sudo, input.since) = (hosts, compose, sudo, since)
+    (options.chosenFormat, options.output) = (format.flatMap { ReportFormat(rawValue: $0.rawValue) }, output)
+    (options.full, options.color, options.width, options.ascii) = (full, color, width, ascii)
+    try InsideCheck(input: input, reading: .parse([]), output: options, patience: sources.timeout ?? 3).run()
+  }
+
+  private func check(_ report: Report) throws {
     let answers = try sources.ask(for: report)
     let check = CheckMaker.check(
       report,
@@ -96,7 +157,7 @@ struct CheckCommand: ParsableCommand {
   private func text(of check: Check) throws -> String {
     let display = Display.standardOutput
     switch format {
-    case .terminal:
+    case .terminal, .summary, nil:
       let options = TerminalOptions(width: display.width(width), color: display.isColored(color), ascii: ascii)
       return terminal(check, options: options)
     case .json: return try json(check)

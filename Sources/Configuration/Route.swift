@@ -1,0 +1,81 @@
+import Algorithms
+
+/// A way to PostgreSQL through HAProxy or PgBouncer; what a placeholder hides is nil.
+package struct Route: Hashable, Sendable {
+  package struct Target: Hashable, Sendable {
+    /// That of HAProxy's server.
+    package let name: String?
+    /// Nil for a Unix socket, too.
+    package let host: String?
+    package let port: Int?
+    package let isLocal: Bool
+  }
+
+  /// That of the backend or the database.
+  package let name: String
+  /// Where it listens; nil for everywhere.
+  package let host: String?
+  package let port: Int?
+  package let isForWrites: Bool
+  package let targets: [Target]
+
+  /// Those for writes come first.
+  package static func all(in documents: [Document]) -> [Route] {
+    let backends = Backend.withPurposes(Backend.all(in: documents.of(.haproxy)).filter(\.carriesSQL), isStandby: nil)
+    let hasWrites = backends.contains { $0.purpose == .writes }
+    let proxied = backends.map { Route($0, isForWrites: $0.purpose == (hasWrites ? .writes : .unclear)) }
+    let (reads, writes) = (proxied + documents.of(.pgbouncer).flatMap(pooled)).partitioned(by: \.isForWrites)
+    return writes + reads
+  }
+
+  /// One for each place that its databases lead to.
+  private static func pooled(by pooler: Document) -> [Route] {
+    let hosts = pooler.settings["listen_addr"]?.addresses ?? []
+    let groups = pooler.settings.below("databases").all.grouped { String($0.key.prefix { $0 != "." }) }
+    let routes = groups.sorted { $0.key < $1.key }.map { key, all in
+      let database = Settings(all).below(key)
+      let port = database["port"].map(\.number) ?? 5432
+      return Route(
+        name: database["name"]?.text ?? key,
+        host: hosts.contains { $0.boundHost == nil } ? nil : (hosts.first { !$0.isLocal } ?? hosts.first)?.host,
+        port: pooler.settings["listen_port"].map(\.number) ?? 6432,
+        isForWrites: !key.namesReads,
+        targets: (database["host"]?.text ?? "/").split(separator: ",").map {
+          Target(name: nil, host: Address($0).host, port: port, isLocal: $0.hasPrefix("/") || Address($0).isLocal)
+        }
+      )
+    }
+    return (routes.filter(\.isForWrites) + routes).uniqued(on: \.targets)
+  }
+}
+
+extension Route {
+  private init(_ backend: Backend, isForWrites: Bool) {
+    let bind = backend.entrances.firstNonNil { $0.directives["bind"]?.text.words.first?.split(separator: ",").first }
+    let address = bind.map { Address($0) }
+    self.init(
+      name: backend.name,
+      host: address?.boundHost,
+      port: address?.port,
+      isForWrites: isForWrites,
+      targets: backend.servers.filter { !$0.isTemplate }.map {
+        Target(name: $0.name, host: $0.address.host, port: $0.address.port, isLocal: $0.address.isLocal)
+      }
+    )
+  }
+}
+
+extension Address {
+  fileprivate var boundHost: String? { ["*", "0.0.0.0", "::"].contains(host) ? nil : host }
+}
+
+extension Backend {
+  /// Patroni's REST API may stand behind the same checks, but is then checked on its own port.
+  fileprivate var carriesSQL: Bool {
+    guard let path = checkPath?.text, !servers.isEmpty else { return mayLeadToPostgreSQL }
+    let asksForRole = Self.leaderPaths.union(Self.replicaPaths).contains(path) && directives["mode"]?.text != "http"
+    return servers.contains {
+      $0.address.port == 5432 || (mayLeadToPostgreSQL || asksForRole) && checkPort(of: $0) != $0.address.port
+    }
+  }
+}

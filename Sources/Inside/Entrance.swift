@@ -1,0 +1,67 @@
+import Configuration
+import Hosts
+import Model
+import State
+
+/// One way through a proxy or a pooler.
+struct Entrance {
+  let site: Site
+  let program: AskedProgram
+  /// Nil if its configuration is not known.
+  let route: Route?
+
+  var id: String { "\(site.node) \(program.name) \(route?.port ?? 0) \(route?.name ?? "")" }
+  var isProxy: Bool { program.name == "haproxy" }
+  var title: String { site.node.contains(program.name) ? site.node : "\(program.name) on \(site.node)" }
+
+  /// None for a program whose configuration leads to no PostgreSQL.
+  static func all(at site: Site) -> [Entrance] {
+    [Document.Kind.haproxy, .pgbouncer].filter { site.isMeant(toRun: $0.rawValue) }.flatMap { kind in
+      let live = (site.survey?.configurations[kind.rawValue] ?? []).prefix(8).compactMap {
+        Document($0, path: kind.rawValue)
+      }
+      let documents = (live.isEmpty ? site.documents : live).filter { $0.kind == kind }
+      let routes: [Route?] = documents.isEmpty ? [nil] : Array(Route.all(in: documents).prefix(16))
+      return routes.map { Entrance(site: site, program: site.program(kind.rawValue), route: $0) }
+    }
+  }
+
+  /// Where a member at `other` opens a session through it; nil if it cannot.
+  func host(from other: Site) -> String? {
+    guard let route, route.isForWrites, route.port != nil, program.isRunning else { return nil }
+    guard let bound = route.host else { return site.host(from: other) }
+    return bound.isLoopback && site.loopback != other.loopback ? nil : bound
+  }
+}
+
+/// What `ask.sh` has found beside a proxy or a pooler.
+struct EntranceReply {
+  /// A row of HAProxy's statistics.
+  struct Server {
+    let backend: String
+    let name: String
+    let status: String
+    let check: String
+
+    var isUp: Bool { status.hasPrefix("UP") || status == "no check" }
+    var isLost: Bool { status.contains("resolution") || ["L4CON", "TOUT", "SOCKERR"].contains(where: check.hasSuffix) }
+    var isDisabled: Bool { ["MAINT", "DRAIN"].contains(where: status.hasPrefix) && !status.contains("resolution") }
+  }
+
+  let unreached: Set<String>
+  let servers: [Server]
+
+  init(_ reply: ScriptRun.Reply) {
+    unreached = Set(reply.sections.filter { $0.word == "unreached" }.map(\.value))
+    servers = (reply["statistics"] ?? "").split(whereSeparator: \.isNewline).prefix(2000).compactMap { line in
+      let cells = line.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
+      guard cells.count == 4, !["svname", "FRONTEND", "BACKEND"].contains(cells[1]) else { return nil }
+      return Server(backend: cells[0], name: cells[1], status: cells[2], check: cells[3])
+    }
+  }
+}
+
+extension Route.Target {
+  /// Nil unless a connection can be tried.
+  var address: String? { host.flatMap { host in port.flatMap { host.isHarmless ? "\(host):\($0)" : nil } } }
+}

@@ -1,0 +1,95 @@
+package import Containers
+package import Hosts
+package import Model
+package import Remediation
+
+/// Asks a running cluster from inside: first all places what runs there, and then all those programs.
+package struct Inquiry {
+  var sites: [Site]
+  var members: [Member] = []
+  var entrances: [Entrance] = []
+  /// By node.
+  var replies: [String: EntranceReply] = [:]
+
+  /// Seconds for a login, and again for the start of Python.
+  package static let allowance = 3
+
+  init(sites: [Site]) { self.sites = sites }
+
+  package init(project: ComposeProject?, hosts: [HostCopy]) {
+    sites =
+      (project?.parts ?? []).map(Site.init)
+      + hosts.compactMap { copy in HostAddress(copy.title).map { Site(copy, at: $0) } }
+  }
+
+  /// `patience` is the seconds that each answer may take.
+  package mutating func ask(patience: Int, usesSudo: Bool) {
+    let questions = Questions(patience: patience)
+    learn(surveys: ScriptRun.all(sites.map(questions.survey), usesSudo: usesSudo, seconds: patience + Self.allowance))
+    let runs =
+      members.map { questions.questions(for: $0, among: members, entrances: entrances, sites: sites) }
+      + sites.map { questions.questions(for: entrances, at: $0) }
+    learn(answers: ScriptRun.all(runs, usesSudo: usesSudo, seconds: patience + 2 * Self.allowance))
+  }
+
+  /// One for each site.
+  mutating func learn(surveys: [ScriptRun.Reply?]) {
+    for case (let index, let reply?) in surveys.enumerated() { sites[index].learn(reply) }
+    (members, entrances) = (sites.flatMap(Member.all), sites.flatMap(Entrance.all))
+  }
+
+  /// One for each member, and then one for each site.
+  mutating func learn(answers: [ScriptRun.Reply?]) {
+    for case (let index, let reply?) in zip(members.indices, answers) {
+      members[index].failure = reply.failure
+      if let read = reply["answers"].flatMap(MemberReply.init) { members[index].learn(read) }
+    }
+    for case (let site, let reply?) in zip(sites, answers.dropFirst(members.count)) where reply.failure == nil {
+      replies[site.node] = EntranceReply(reply)
+    }
+    sites = sites.map { site in members.filter { $0.site.node == site.node }.only?.site ?? site }
+  }
+
+  /// False if nothing at all is known of the present.
+  package var hasAnswers: Bool { sites.contains { $0.failure == nil } }
+
+  package func answers(at instant: Instant) -> InsideAnswers {
+    let ways = Ways(members: members, entrances: entrances, replies: replies)
+    let stores = StoreHealth(sites: sites, members: members)
+    var answers = InsideAnswers(at: instant)
+    (answers.members, answers.stores, answers.entrances) = (members.map(\.answer), stores.answers, ways.answers)
+    // Other containers are asked through the network, and need no shell.
+    let silent = sites.filter { $0.container == nil || $0.isMeant(toRun: "patroni") }.compactMap { site in
+      site.failure.map { "\(site.node) could not be asked: \($0.prefix { $0 != ";" })" }
+    }
+    let clauses = [silent, members.flatMap(\.unasked), strangers(to: answers), stores.unasked, ways.unasked]
+    answers.unasked = clauses.joined().distinct
+    return answers
+  }
+
+  /// Clauses on the members that run somewhere else.
+  private func strangers(to answers: InsideAnswers) -> [String] {
+    if members.isEmpty, sites.allSatisfy({ $0.failure == nil || $0.container != nil }) {
+      return ["no member could be asked: Patroni was found nowhere"]
+    }
+    let known = Set(members.map(\.name))
+    let listed = answers.members.flatMap { $0.agent?.listing?.members ?? [] }.filter { member in
+      let hosts = [member.name, member.place?.host].compactMap(\.self)
+      return !known.contains(member.name) && !sites.contains { $0.failure != nil && hosts.contains(where: $0.isCalled) }
+    }
+    let reason =
+      sites.contains { $0.container == nil } ? "it is on none of the hosts that answered" : "it is not in this project"
+    return listed.map { "\($0.name.isHarmless ? $0.name : "a member") could not be asked: \(reason)" }
+  }
+
+  /// Adds the real paths, users and units.
+  package func complete(_ host: HostFacts) -> HostFacts {
+    var host = host
+    if let containers = host.containers {
+      host.containers = containers.map { old in sites.compactMap(\.container).first { $0.name == old.name } ?? old }
+    } else if let site = sites.first(where: { $0.container == nil && $0.node == host.name }) {
+      host.access = site.access
+    }
+    return host
+  }
+}

@@ -1,0 +1,106 @@
+# Asks the programs that survey.sh has found; patience is the seconds that each answer may take.
+
+variable_of() { [ -z "$pid" ] || tr '\000' '\n' < "/proc/$pid/environ" | grep -E "^($1)="; } 2> /dev/null
+
+# The Python in which Patroni is installed.
+interpreter() {
+  {
+    [ -z "$pid" ] || arguments_of "$pid" | head -n 1
+    head -n 1 "${launcher:-$(command -v patroni)}" 2> /dev/null | sed -n 's/^#! *//p' | tr ' ' '\n'
+    echo python3
+  } | grep -E 'python[0-9.]*$' | head -n 1
+}
+
+# The owner of a process chooses its interpreter and its modules, so these never run with anybody else's rights.
+member() {
+  cd / || exit
+  set -- env $(variable_of 'HOME|PATH|PYTHONPATH|LD_LIBRARY_PATH') "$(interpreter)" -B -
+  if [ -z "$in_container" ]; then
+    [ -n "$uid" ] || { account=$(id -nu postgres 2> /dev/null || echo nobody); uid=$(id -u "$account") gid=$(id -g "$account"); }
+    if [ "$(id -u)" = "$uid" ]; then :
+    elif [ "$(id -u)" != 0 ]; then set -- python3 -B -
+    elif setpriv --help 2>&1 | grep -q init-groups; then set -- setpriv --reuid "$uid" --regid "$gid" --init-groups env -u HOME "$@"
+    else set -- runuser -u "$(id -nu "$uid")" -- "$@"
+    fi
+  fi
+  mark answers
+  printf '%s\n' "$probe" | "$@" && mark end
+}
+
+# BusyBox's timeout would leave an orphan to the container's first process.
+limited() {
+  { "$@" <&3 & } 3<&0
+  job=$! turns=$((patience * 10))
+  while kill -0 "$job"; do
+    [ $((turns -= 1)) -ge 0 ] || kill -9 "$job"
+    sleep 0.1 || { sleep 1; turns=$((turns - 9)); }
+  done
+  wait "$job"
+} 2> /dev/null
+
+relay='import socket, sys
+if sys.argv[2:]: link = socket.create_connection(tuple(sys.argv[1:]))
+else: link = socket.socket(socket.AF_UNIX); link.connect(sys.argv[1])
+request = sys.stdin.buffer.read()
+if request: link.sendall(request); sys.stdout.buffer.write(link.makefile("rb").read())'
+
+# Succeeds as well if there is no tool that could tell.
+knock() {
+  if has bash; then limited bash -c 'exec 4<> "/dev/tcp/$0/$1"' "$@"
+  elif has python3; then limited python3 -Ic "$relay" "$@"
+  elif nc -h 2>&1 | grep -q -e '-z'; then limited nc -z "$@"
+  fi
+}
+
+talk_to_port() {
+  if has bash; then limited bash -c 'exec 4<> "/dev/tcp/$0/$1" && cat >&4 && exec cat <&4' "$@"
+  elif has python3; then limited python3 -Ic "$relay" "$@"
+  else limited nc "$@"
+  fi
+}
+
+talk_to_socket() {
+  if has socat; then limited socat - "UNIX-CONNECT:$1"
+  elif has perl; then limited perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new($ARGV[0]) or exit 1; print $s <STDIN>; print <$s>' "$1"
+  elif has python3; then limited python3 -Ic "$relay" "$1"
+  else limited nc "local:$1"
+  fi
+}
+
+# The address, the path and the login of the first page of statistics without TLS.
+statistics_page() {
+  contents "$@" | awk '
+    function close_section() { if (path && bind && !done++) print bind "\n" path "\n" login; bind = path = login = "" }
+    $1 ~ /^(global|defaults|listen|frontend|backend)$/ { close_section() }
+    $1 == "bind" && !/ ssl/ && !bind { bind = $2; sub(/,.*/, "", bind) }
+    $1 == "stats" && $2 == "enable" && !path { path = "/haproxy?stats" }
+    $1 == "stats" && $2 == "uri" { path = $3 }
+    $1 == "stats" && $2 == "auth" { login = $3; gsub(/"/, "", login) }
+    END { close_section() }'
+}
+
+statistics() {
+  found=$(processes) files=$(proxy_files)
+  for socket in $(contents $files | awk '$1 == "stats" && $2 == "socket" { sub(/^unix@/, "", $3); print $3; exit }'); do
+    [ -S "$socket" ] || continue
+    echo 'show stat' | talk_to_socket "$socket"
+    case $? in 0 | 137) return ;; esac
+  done
+  set -- $(statistics_page $files)
+  [ $# -ge 2 ] || return
+  case ${1%:*} in '' | '*' | 0.0.0.0 | :: | '[::]') host=127.0.0.1 ;; *) host=${1%:*} ;; esac
+  {
+    printf 'GET %s;csv HTTP/1.0\r\n' "$2"
+    [ $# = 2 ] || printf 'Authorization: Basic %s\r\n' "$(printf %s "$3" | base64 | tr -d '\n')"
+    printf '\r\n'
+  } | talk_to_port "$host" "${1##*:}"
+}
+
+entrance() {
+  for target in $targets; do knock "${target%:*}" "${target##*:}" || mark unreached "$target" & done
+  table=$([ -z "$has_proxy" ] || statistics | cut -d, -f1,2,18,37 | head -n 2000)
+  wait
+  mark statistics
+  printf '%s\n' "$table"
+  mark end
+}

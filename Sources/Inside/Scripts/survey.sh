@@ -1,0 +1,113 @@
+# Tells which programs of a cluster run here. It reads only, connects to nothing, and uses the functions of collect.sh.
+
+arguments_of() { tr '\000' '\n' < "/proc/$1/cmdline"; } 2> /dev/null
+
+# Sets program to what the process $pid with the name $name is; Python may run Patroni under its own name.
+identify() {
+  case $name in
+    patroni | patroni.py) program=patroni ;;
+    python* | platform-python*) arguments_of "$pid" | sed -n 2,4p | grep -qE '(^|/)patroni(\.py)?$' && program=patroni ;;
+    postgres | postmaster)
+      title= program=postgresql
+      { read -r title < "/proc/$pid/cmdline"; } 2> /dev/null
+      case $title in 'postgres: '*) program=backend && [ "$state" = T -o "$state" = t ] ;; esac
+      ;;
+    etcd | haproxy | pgbouncer) program=$name ;;
+    *) return 1 ;;
+  esac
+}
+
+# A host also sees the processes of its containers.
+is_here() {
+  for space in pid net; do
+    [ ! -e "/proc/$pid/ns/$space" ] || [ "/proc/$pid/ns/$space" -ef "/proc/$$/ns/$space" ] || return 1
+  done
+}
+
+# Anybody on a host can call a process pgbouncer, and would then be sent Patroni's login.
+is_trusted() {
+  [ -n "$in_container$unit" ] || [ "$uid" -lt 1000 ] || [ "$uid" = "${SUDO_UID:-$(id -u)}" ] ||
+    id -nu "$uid" 2> /dev/null | grep -qxE 'postgres|patroni|etcd|haproxy|pgbouncer'
+}
+
+# "PROGRAM PID PARENT STATE AGE UID GID UNIT" of each process.
+processes() (
+  set +f
+  IFS=' 	'
+  read -r uptime _ < /proc/uptime
+  for folder in /proc/[0-9]*; do
+    set -f
+    { read -r line < "$folder/stat"; } 2> /dev/null || continue
+    pid=${folder##*/} name=${line#*(} uid= gid= unit=
+    name=${name%)*}
+    set -- ${line##*)}
+    state=${1:-Z}
+    [ "$state" != Z ] && [ $# -ge 20 ] && identify && is_here || continue
+    while read -r key value _; do case $key in Uid:) uid=$value ;; Gid:) gid=$value && break ;; esac; done < "$folder/status"
+    [ -n "$in_container" ] || unit=$(sed -n 's#.*:/system.slice/\(.*/\)*\([^/]*\)\.service$#\2#p' "$folder/cgroup" | head -n 1)
+    case $unit in cron* | atd | ssh* | supervisor* | rc-local | *runsvdir) unit= ;; esac
+    [ -n "$gid" ] && is_trusted && echo "$program $pid $2 $state $((${uptime%.*} - ${20} / 100)) $uid $gid $unit"
+  done
+)
+
+pids_of() { printf '%s\n' "$found" | sed -n "s/^$1 \([0-9]*\).*/\1/p"; }
+
+# The paths that match the script $2 among the arguments of the program $1, or else $3 on a host.
+paths_of() {
+  for pid in $(pids_of "$1"); do arguments_of "$pid" | sed -n "$2" | rooted "$(readlink "/proc/$pid/cwd" || pwd)"; done | distinct
+  [ -n "$in_container$(pids_of "$1")" ] || existing "$root$3"
+}
+
+proxy_paths() { paths_of haproxy '/^-f$/{n;p;}' /etc/haproxy/haproxy.cfg; }
+proxy_files() { for path in $(proxy_paths); do if [ -d "$path" ]; then existing "$path/*.cfg"; else echo "$path"; fi; done; }
+
+show() {
+  program=$1
+  shift
+  for file; do [ -r "$file" ] || { mark closed "$program"; return; }; done
+  mark configuration "$program"
+  contents "$@" | head -c 262144 | without_secrets "$1"
+}
+
+pooler() {
+  set -- "$1" $(contents "$1" | sed -n 's/^%include[[:space:]]*//p' | rooted "${1%/*}")
+  show pgbouncer "$@"
+  # A login that is sure to fail is not tried, as the log would show it.
+  logins=$(setting auth_file "$@" | rooted "${1%/*}")
+  if [ -r "$logins" ] && [ -z "$(setting auth_user "$@")" ] && [ "$(setting auth_type "$@")" != any ]; then
+    mark logins
+    sed -n 's/^"\([^"]*\)".*/\1/p' "$logins"
+  fi
+}
+
+# What a host is set up to run.
+installed() {
+  find_places
+  for program in patroni etcd haproxy pgbouncer; do
+    unit=$(set +f; for link in "$root"/etc/systemd/system/*.wants/"$program"@*.service; do [ -L "$link" ] && basename "$link" .service && break; done)
+    wish=$(briefly systemctl is-enabled "${unit:=$program}")
+    [ "$wish" != disabled ] || [ "$(briefly systemctl is-failed "$unit")" != failed ] || wish=enabled
+    case $wish in enabled* | disabled | masked*) mark unit "$program" "$unit ${wish%-*}" ;; esac
+  done
+  for file in $agents; do
+    [ ! -r "$file" ] || [ -n "$(setting data_dir "$file" $variables $units)" ] || continue
+    mark path PATRONI_YML "$file"
+    break
+  done
+  for file in $(named patroni.dynamic.json $data | head -n 1); do mark owner "$(stat -c '%u %g' "$file")"; done
+  mark path PATRONI "$(contents $units | sed -n 's#^ExecStart=\(/[^ ]*/patroni\)\( .*\)*$#\1#p' | head -n 1)"
+}
+
+survey() {
+  mark user "$(id -u)"
+  [ -r /proc/1/stat ] || mark closed processes
+  found=$(processes)
+  for process in $found; do mark process "$process"; done
+  for address in $(contents /proc/net/fib_trie | awk '/32 host/ { print last } { last = $2 }' | distinct); do mark address "$address"; done
+  for port in $(contents /proc/net/tcp /proc/net/tcp6 | awk '$4 == "0A" { sub(/.*:/, "", $2); print $2 }' | distinct); do mark port "$port"; done
+  [ -n "$in_container" ] || installed
+  files=$(proxy_files)
+  [ -z "$files" ] || { mark path HAPROXY_CFG "$(proxy_paths | head -n 1)"; show haproxy $files; }
+  for main in $(paths_of pgbouncer '/\.ini$/p' /etc/pgbouncer/pgbouncer.ini); do pooler "$main"; done
+  mark end
+}

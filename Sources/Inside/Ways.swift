@@ -1,0 +1,140 @@
+import Configuration
+import Model
+import Remediation
+import State
+
+/// Works out where proxies and poolers lead.
+struct Ways {
+  let members: [Member]
+  let entrances: [Entrance]
+  /// By node.
+  let replies: [String: EntranceReply]
+
+  /// A way for reads counts only if its program has no other.
+  private var relevant: [Entrance] {
+    entrances.filter { entrance in
+      let own = entrances.filter { $0.program == entrance.program }
+      return own.contains { followsPrimary($0) } ? followsPrimary(entrance) : entrance.id == own.first?.id
+    }
+  }
+
+  var answers: [AskedEntrance] { relevant.map(answer).distinct }
+
+  var unasked: [String] {
+    guard members.contains(where: { $0.reply?.serverAnswer?.identity != nil }) else { return [] }
+    return relevant.filter { $0.program.isRunning && followsPrimary($0) && way(of: $0) == .unknown }.map {
+      "\($0.title) could not be asked where it leads: \(obstacle(of: $0))"
+    }
+  }
+
+  private func answer(_ entrance: Entrance) -> AskedEntrance {
+    var answer = AskedEntrance(entrance.program, way(of: entrance))
+    answer.followsPrimary = followsPrimary(entrance)
+    for target in entrance.route?.targets ?? [] {
+      let (proxy, member) = (proxy(at: target, from: entrance), member(at: target, from: entrance))
+      answer.members += proxy.map { self.answer($0).members } ?? member.map { [$0] } ?? []
+      if isUnreached(target, from: entrance), let name = proxy?.site.node ?? member ?? target.host {
+        answer.unreached[name] = target.address
+      }
+    }
+    for (server, target) in statistics(of: entrance) {
+      guard let name = target.flatMap({ member(at: $0, from: entrance) }) else { continue }
+      if server.isDisabled { answer.disabled.append(name) } else if server.isLost { answer.lost.append(name) }
+    }
+    return answer
+  }
+
+  // MARK: - What the configuration names
+
+  private func isAt(_ site: Site, _ target: Route.Target, from entrance: Entrance) -> Bool {
+    target.isLocal ? site.loopback == entrance.site.loopback : target.host.map(site.isCalled) == true
+  }
+
+  private func proxy(at target: Route.Target, from pooler: Entrance) -> Entrance? {
+    guard !pooler.isProxy else { return nil }
+    return entrances.first { $0.isProxy && $0.route?.port == target.port && isAt($0.site, target, from: pooler) }
+  }
+
+  private func member(at target: Route.Target, from entrance: Entrance) -> String? {
+    let exact = members.filter { $0.address != nil && $0.address == target.address }.only
+    let near = members.filter { isAt($0.site, target, from: entrance) }.only
+    let behindPooler = entrances.lazy.filter {
+      entrance.isProxy && !$0.isProxy && isAt($0.site, target, from: entrance)
+    }.compactMap { pooler in pooler.route?.targets.only.flatMap { member(at: $0, from: pooler) } }
+    return (exact ?? near)?.name ?? behindPooler.first ?? members.first { $0.name == target.name }?.name
+  }
+
+  private func followsPrimary(_ entrance: Entrance) -> Bool {
+    guard let route = entrance.route else { return true }
+    guard route.isForWrites, !entrance.isProxy, let target = route.targets.only else { return route.isForWrites }
+    if let proxy = proxy(at: target, from: entrance) { return followsPrimary(proxy) }
+    return !target.isLocal && member(at: target, from: entrance) == nil
+  }
+
+  // MARK: - What was answered
+
+  private func isUnreached(_ target: Route.Target, from entrance: Entrance) -> Bool {
+    target.address.flatMap { replies[entrance.site.node]?.unreached.contains($0) } == true
+  }
+
+  private func statistics(of entrance: Entrance) -> [(server: EntranceReply.Server, target: Route.Target?)] {
+    guard entrance.isProxy, let route = entrance.route else { return [] }
+    return (replies[entrance.site.node]?.servers ?? []).filter { $0.backend == route.name }.map { server in
+      (server, route.targets.first { $0.name == server.name })
+    }
+  }
+
+  private func sessions(through entrance: Entrance) -> [MemberReply.Answer] {
+    members.compactMap(\.reply).compactMap { reply in
+      reply.way(entrance.id).flatMap { $0.connects || $0.isUnasked || !reply.mayBeCutOff ? $0 : nil }
+    }
+  }
+
+  private func way(of entrance: Entrance) -> AskedEntrance.Way {
+    switch entrance.program.process {
+    case .absent: return .closed
+    case .frozen: return .nowhere
+    case .unknown: return .unknown
+    case .running: break
+    }
+    let sessions = sessions(through: entrance)
+    let ended = sessions.filter { $0.identity != nil }
+    // One session on a standby shows that writes may fail, wherever the others end.
+    if let session = ended.first(where: { $0.json["in_recovery"]?.boolean == true }) ?? ended.first {
+      let member = members.filter { $0.reply?.serverAnswer?.identity == session.identity }.only
+      return member.map { .member($0.name) } ?? .unknown
+    }
+    if sessions.contains(where: { $0.connects && !$0.isUnasked }) { return .nowhere }
+    if entrance.site.container?.lostNetworks?.isEmpty == false { return .closed }
+    if let port = entrance.route?.port, let open = entrance.site.survey?.ports, !open.isEmpty, !open.contains(port) {
+      return .closed
+    }
+    guard sessions.isEmpty || sessions.contains(where: \.isUnasked) else {
+      // Between hosts, a firewall may let in only clients.
+      return entrance.site.container == nil ? presumedWay(of: entrance) : .closed
+    }
+    return presumedWay(of: entrance)
+  }
+
+  /// Without a session: by a proxy's own statistics, and by the target that a pooler reaches.
+  private func presumedWay(of entrance: Entrance) -> AskedEntrance.Way {
+    guard replies[entrance.site.node] != nil else { return .unknown }
+    let rows = statistics(of: entrance)
+    let open = rows.filter(\.server.isUp)
+    if !rows.isEmpty, open.isEmpty { return .nowhere }
+    guard let target = entrance.isProxy ? open.only?.target : entrance.route?.targets.only else { return .unknown }
+    if isUnreached(target, from: entrance) { return .nowhere }
+    if let next = proxy(at: target, from: entrance).map(way) { return next == .closed ? .nowhere : next }
+    return member(at: target, from: entrance).map { .member($0) } ?? .unknown
+  }
+
+  private func obstacle(of entrance: Entrance) -> String {
+    if entrance.site.survey?.closed.contains(entrance.program.name) == true {
+      return "its configuration may not be read" + (entrance.site.container == nil ? "; add --sudo" : "")
+    }
+    guard entrance.route?.port != nil else { return "its port for writes was not found" }
+    let sessions = sessions(through: entrance)
+    if sessions.contains(where: { $0.identity != nil }) { return "a session ends on a server that was not asked" }
+    return sessions.first(where: \.isUnasked)?.unanswered.words ?? "no member reaches it"
+  }
+}
