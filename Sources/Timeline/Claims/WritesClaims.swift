@@ -9,7 +9,7 @@ extension Observations {
     let claim =
       failingClient(hasPrimary: primary != nil) ?? writingClient(after: loss?.from) ?? closedRoute ?? refusal
       ?? (primary == nil
-        ? followedPrimary ?? loss.flatMap { isSeenByOthers($0.from) ? $0 : nil } ?? listedOutage : work(of: primary))
+        ? followedPrimary ?? loss.flatMap { isSeenByOthers($0) ? $0 : nil } ?? listedOutage : work(of: primary))
     let isDoubted = claim?.state == .fail ? hasOnlyTrouble : closedEntrance != nil
     return isDoubted ? nil : claim
   }
@@ -75,7 +75,10 @@ extension Observations {
 
   /// Whether nobody can have taken over unseen: the log ends soon after the loss, or somebody else tells of the time after
   /// it.
-  private func isSeenByOthers(_ loss: Instant) -> Bool {
+  private func isSeenByOthers(_ span: StateSpan<Writes>) -> Bool {
+    // A boot is logged long after the loss that it shows.
+    let booted = span.began.flatMap { $0.isBoot ? $0.member : nil }
+    let loss = booted.flatMap { agents[$0]?.lastSign(upTo: span.from)?.at } ?? span.from
     let logging = agents.values.count { !$0.signs.isEmpty }
     return lastAt.seconds(since: loss) < timing.ttl || logging != 1 || !store.storeSources.isEmpty
       || !proxies.withoutServer.isEmpty || isLeaderRead(after: loss)
