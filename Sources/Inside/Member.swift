@@ -46,6 +46,7 @@ struct Member {
     var member = InsideAnswers.Member(name, patroni: patroni, postgres: site.program("postgresql", mains: postmasters))
     member.cluster = reply?.cluster ?? scope.map { $0 + (site.patroniFile?["citus.group"].map { "/" + $0 } ?? "") }
     (member.agent, member.server) = (reply?.agent(named: name), reply?.server(named: name))
+    member.freeBytes = reply?.freeBytes
     (member.reachesStore, member.unreached) = (reply?.reachesStore, reply?.unreached ?? [:])
     return member
   }

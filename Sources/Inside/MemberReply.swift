@@ -50,6 +50,7 @@ struct MemberReply {
 
   var cluster: String? { self["scope"].map { $0 + (json["group"]?.integer.map { "/\($0)" } ?? "") } }
   var postmaster: Int? { json["postmaster"]?.integer }
+  var freeBytes: Int? { json["disk"]?["free"]?.integer }
   var usesEtcd: Bool { json["is_etcd"]?.boolean == true }
   var serverAnswer: Answer? { json["server"].flatMap { $0.keys.isEmpty ? nil : Answer(json: $0) } }
   var stores: [Answer] { answers("stores").map(\.answer) }

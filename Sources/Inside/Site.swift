@@ -107,10 +107,6 @@ struct Site {
   }
 }
 
-extension AskedProgram {
-  var isRunning: Bool { if case .running = process { true } else { false } }
-}
-
 extension String {
   /// Whether it is short, and means nothing to a shell or a terminal.
   var isHarmless: Bool {

@@ -152,6 +152,10 @@ class Probe:
         accounts = [line.split(":") for line in contents("/etc/passwd").splitlines()]
         self.answers["user"] = next((row[0] for row in accounts if row[2:3] == [str(os.getuid())]), str(os.getuid()))
 
+    def disk(self, answer):
+        disks = [os.statvfs(path) for path in (self.data, f"{self.data}/pg_wal") if os.path.isdir(path)]
+        answer["free"] = min(disk.f_bavail * disk.f_frsize for disk in disks if disk.f_blocks)
+
     # Patroni
 
     def ask_patroni(self, *paths):
@@ -308,6 +312,7 @@ class Probe:
         self.describe()
         if self.request["servers"]:
             self.start(self.answers["server"], self.server)
+        self.answers["disk"] = self.start({}, self.disk)
         self.ask_patroni("patroni")
         for peer in self.request["peers"]:
             if peer["scope"] == self.config.get("scope"):
