@@ -22,3 +22,35 @@ RUN apt-get update \
     && rm -rf /var/lib/apt/lists/*
 USER postgres
 CMD ["pgbouncer", "/etc/pgbouncer/pgbouncer.ini"]
+
+# For the random stacks of `make heal`: a member with its own pooler, and what lab/clients needs.
+FROM member AS pooled
+USER root
+RUN apt-get update && apt-get install -y --no-install-recommends pgbouncer && rm -rf /var/lib/apt/lists/*
+USER postgres
+
+FROM member AS client
+USER root
+RUN mkdir -p /usr/share/man/man1 \
+    && apt-get update \
+    && apt-get install -y --no-install-recommends default-jdk-headless libpostgresql-jdbc-java libhikaricp-java libslf4j-java \
+        python3-psycopg python3-psycopg2 tzdata \
+    && rm -rf /var/lib/apt/lists/*
+USER postgres
+
+# For `make heal HOSTS=1`: a Debian host with the units of its packages, which the lab starts.
+FROM member AS host
+USER root
+RUN apt-get update \
+    && apt-get install -y --no-install-recommends systemd dbus openssh-server sudo procps iproute2 \
+        patroni python3-etcd etcd-server etcd-client haproxy pgbouncer \
+    && rm -rf /var/lib/apt/lists/* /opt/patroni /var/lib/dbus/machine-id \
+    && : > /etc/machine-id \
+    && systemctl disable patroni etcd haproxy pgbouncer postgresql \
+    && systemctl mask timers.target getty.target systemd-sysctl systemd-binfmt systemd-modules-load proc-sys-fs-binfmt_misc.automount \
+    && printf '[Journal]\nReadKMsg=no\nAudit=\n' > /etc/systemd/journald.conf \
+    && useradd --create-home --password '*' --shell /bin/bash dba \
+    && echo 'dba ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/dba
+ENV container=docker
+# systemd needs to write to the container's own control group, of version 1 or 2, and no further right to mount.
+CMD ["sh", "-c", "mount -o remount,bind,rw /sys/fs/cgroup/systemd || mount -o remount,bind,rw /sys/fs/cgroup; exec setpriv --bounding-set -sys_admin /lib/systemd/systemd"]
