@@ -79,9 +79,6 @@ class Box:
     def stop(self, grace=10):
         """As `docker stop`: SIGTERM, after `grace` seconds SIGKILL."""
         self.signal(signal.SIGTERM)
-        self.await_end(grace)
-
-    def await_end(self, grace: float) -> None:
         try:
             self.process.wait(timeout=grace)
         except subprocess.TimeoutExpired:

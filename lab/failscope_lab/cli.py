@@ -8,10 +8,12 @@ import sys
 from pathlib import Path
 
 from . import cluster as clusters
-from . import chaos, control, cures, drill, faults, forms, managers, programs, recorder, scenario, scoring, tour
+from . import chaos, control, drill, faults, forms, managers, programs, recorder, scenario, scoring
 from .alarms import shift, troubles
-from .containers import Compose
-from .heal import trial
+from .heal import cures, engine, seeds, tour, trial
+from .heal.container_site import ContainerSite
+from .heal.host_site import HostSite
+from .heal.stack_site import StackSite
 from .lab import Lab
 from .options import Options
 
@@ -52,33 +54,17 @@ def parser():
     expect.add_argument("scenario")
     expect.add_argument("recording", metavar="FOLDER")
     expect.set_defaults(run=run_expect)
-    drills = commands.add_parser("drill", help="play scenarios, let failscope analyze each live and from the saved log, and compare")
-    drills.add_argument("scenarios", nargs="*", metavar="SCENARIO", help=f"default: {' '.join(drill.USUAL)}")
-    drills.add_argument("-o", "--output", required=True, metavar="FOLDER")
-    drills.add_argument("--compare-only", action="store_true", help="compare what FOLDER already holds")
-    drills.set_defaults(run=run_drill)
     storm = commands.add_parser("chaos", help="play random faults on random stacks, and compare timeline and report with the observer")
     storm.add_argument("seeds", nargs="*", type=int, metavar="SEED", help="without any, compare what FOLDER already holds")
     storm.add_argument("-o", "--output", required=True, type=Path, metavar="FOLDER")
     storm.add_argument("--one-fault", action="store_true", help="give each run exactly one fault")
     storm.add_argument("--jobs", type=int, default=4, help="how many runs go side by side; default: %(default)s")
     storm.add_argument("--all-orders", action="store_true", help="score the log in every order of Compose, not only in the seed's")
+    storm.add_argument("--scenarios", nargs="*", metavar="SCENARIO",
+                       help=f"play these in place of seeds, while `failscope tail` reads along; default: {' '.join(drill.USUAL)}")
     storm.set_defaults(run=run_chaos)
-    heal = commands.add_parser("heal", help="break random stacks for good, do what failscope's first screen says, and judge the result")
-    heal.add_argument("seeds", nargs="+", type=int, metavar="SEED")
-    heal.add_argument("-o", "--output", default=".build/heal", type=Path, metavar="FOLDER", help="default: %(default)s")
-    heal.add_argument("--jobs", type=int, help="how many runs go side by side; default: 6, or 2 in containers")
-    heal.add_argument("--containers", action="store_true", help="use docker-compose.yml with Docker or podman, and Compose 2.18 or later")
-    heal.set_defaults(run=run_heal)
+    add_heal(commands)
     add_alarms(commands)
-    play = commands.add_parser("tour", help="run the steps of docs/lab.md with Docker or podman, and check them")
-    play.add_argument("--rounds", type=int, default=2, help="how often the steps are played, without `down` between")
-    play.add_argument("-o", "--output", default=".build/tour", metavar="FOLDER", help="where the log and what was told live are kept")
-    play.set_defaults(run=run_tour)
-    cure = commands.add_parser("cure", help="break the cluster of docker-compose.yml and type what failscope advises, as it is printed")
-    cure.add_argument("cases", nargs="*", metavar="WORD", help="only cases with such a word in their name")
-    cure.add_argument("-o", "--output", required=True, metavar="FOLDER")
-    cure.set_defaults(run=run_cure)
     form = commands.add_parser("form", help="write a recording in another form")
     form.add_argument("form", choices=sorted(forms.FORMS))
     form.add_argument("recording", metavar="FOLDER")
@@ -105,6 +91,24 @@ def add_up(commands):
     up.set_defaults(run=run_up)
 
 
+def add_heal(commands: argparse._SubParsersAction) -> None:
+    heal = commands.add_parser("heal", help="break random stacks for good, do what failscope's screens say, and judge the result",
+                               epilog=f"faults: {', '.join(seeds.NAMES)}")
+    heal.add_argument("seeds", nargs="*", type=int, metavar="SEED")
+    heal.add_argument("-o", "--output", default=".build/heal", type=Path, metavar="FOLDER", help="default: %(default)s")
+    heal.add_argument("--jobs", type=int, help="how many runs go side by side; default: 6 random stacks, or 2 others")
+    heal.add_argument("--rounds", type=int, default=1, help="how often each stack is broken, in one growing log; default: %(default)s")
+    heal.add_argument("--fault", action="append", default=[], metavar="KIND:PLACE",
+                      help="play this in place of the seed's faults; repeat it for further rounds, and join those of one round with +")
+    kinds = heal.add_mutually_exclusive_group()
+    kinds.add_argument("--containers", action="store_true", help="use docker-compose.yml in place of the seed's stack")
+    kinds.add_argument("--hosts", action="store_true", help="use Debian hosts with systemd, over ssh")
+    kinds.add_argument("--tour", action="store_true", help="without seeds: run the steps of docs/lab.md, and check the outages that are told")
+    kinds.add_argument("--cures", nargs="*", metavar="WORD",
+                       help="without seeds: try the advice that needs a decision or can wait, in the cases with such a word in their name")
+    heal.set_defaults(run=run_heal)
+
+
 def add_alarms(commands):
     alarms = commands.add_parser("alarms", help="make everyday noise, then lasting troubles, and count the alerts of `failscope tail`")
     alarms.add_argument("-o", "--output", default=".build/alarms", type=Path, metavar="FOLDER", help="default: %(default)s")
@@ -125,22 +129,6 @@ def run_alarms(arguments: argparse.Namespace) -> int:
     install_what_is_missing({Options().patroni})
     times = shift.Times(arguments.noise * 60, arguments.alert_within, arguments.end_within, arguments.hold)
     return shift.run(failscope, arguments.name, arguments.troubles, times, arguments.output)
-
-
-def run_tour(options):
-    compose = Compose()
-    folder = Path(options.output).resolve()
-    folder.mkdir(parents=True, exist_ok=True)
-    try:
-        faults = tour.Tour(compose, programs.failscope(), folder).play(options.rounds)
-    finally:
-        compose("down", "--volumes", "--remove-orphans")
-    print("\n".join(faults) if faults else "every step holds")
-    return 1 if faults else 0
-
-
-def run_cure(options):
-    return cures.run(programs.failscope(), Path(options.output).resolve(), options.cases)
 
 
 def catalogue():
@@ -194,15 +182,6 @@ def run_expect(arguments):
     return 0
 
 
-def run_drill(arguments):
-    if not arguments.compare_only:
-        require_root()
-        names = arguments.scenarios or drill.USUAL
-        install_what_is_missing({scenario.Scenario.load(name).options.patroni for name in names})
-        drill.play(names, arguments.output)
-    return drill.report(arguments.output)
-
-
 def run_chaos(arguments: argparse.Namespace) -> int:
     if arguments.jobs < 1:
         sys.exit("lab: --jobs must be at least 1")
@@ -211,18 +190,39 @@ def run_chaos(arguments: argparse.Namespace) -> int:
         require_root()
         prepare_stacks()
         is_recorded = chaos.record_all(arguments.seeds, arguments.output, arguments.one_fault, arguments.jobs)
-    return 0 if scoring.compare(failscope, arguments.output, arguments.all_orders) and is_recorded else 1
+    if arguments.scenarios is not None:
+        require_root()
+        names = arguments.scenarios or drill.USUAL
+        install_what_is_missing({scenario.Scenario.load(name).options.patroni for name in names})
+        drill.play(names, arguments.output)
+    results = [drill.report(arguments.output) == 0] if any(arguments.output.glob("*/live.log")) else []
+    if not results or any(arguments.output.glob("*/observed.json")):
+        results.append(scoring.compare(failscope, arguments.output, arguments.all_orders))
+    return 0 if all(results) and is_recorded else 1
 
 
 def run_heal(arguments: argparse.Namespace) -> int:
-    if arguments.jobs is not None and arguments.jobs < 1:
-        sys.exit("lab: --jobs must be at least 1")
-    failscope = programs.failscope()
+    is_fixed = arguments.tour or arguments.cures is not None
+    kind: trial.Kind = HostSite if arguments.hosts else ContainerSite if arguments.containers or is_fixed else StackSite
+    jobs = arguments.jobs if arguments.jobs is not None else 6 if kind is StackSite else 2
+    if min(jobs, arguments.rounds) < 1:
+        sys.exit("lab: --jobs and --rounds must be at least 1")
+    if is_fixed == bool(arguments.seeds) or is_fixed and arguments.fault:
+        sys.exit("lab: heal needs seeds, except that --tour and --cures take neither seeds nor faults")
+    try:
+        named = [seeds.named(text) for text in arguments.fault]
+    except ValueError as error:
+        sys.exit(f"lab: {error}")
+    if impossible := {fault.kind for faults in named for fault in faults} & set(kind.lacking_faults):
+        sys.exit(f"lab: {min(impossible)} cannot be played on this kind of stack")
+    failscope, folder = programs.failscope(), arguments.output.resolve()
     require_root()
-    if not arguments.containers:
-        prepare_stacks()
-    jobs = arguments.jobs or (2 if arguments.containers else 6)
-    return trial.play_all(arguments.seeds, failscope, arguments.output.resolve(), arguments.containers, jobs)
+    engine.make_images(kind.images)
+    if arguments.tour:
+        return tour.run(failscope, folder / "tour", arguments.rounds)
+    if is_fixed:
+        return cures.run(failscope, folder / "cures", arguments.cures, jobs)
+    return trial.play_all(arguments.seeds, trial.Setup(failscope, folder, kind, arguments.rounds, named), jobs)
 
 
 def prepare_stacks() -> None:

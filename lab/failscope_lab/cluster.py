@@ -89,10 +89,13 @@ class Cluster:
     def pooler_configuration(self) -> str:
         return configuration.pgbouncer(self.conf("pgbouncer.ini"), self.settings, self.options)
 
+    def pooler_users(self) -> str:
+        return self.conf("userlist.txt") + f'"probe" "{PROBE_PASSWORD}"\n'
+
     def prepare_pooler(self, etc: Path) -> None:
         (etc / "pgbouncer").mkdir()
         (etc / "pgbouncer/pgbouncer.ini").write_text(self.pooler_configuration())
-        (etc / "pgbouncer/userlist.txt").write_text(self.conf("userlist.txt") + f'"probe" "{PROBE_PASSWORD}"\n')
+        (etc / "pgbouncer/userlist.txt").write_text(self.pooler_users())
 
     def prepare_member(self, member, etc):
         data = self.folder(member, "database")

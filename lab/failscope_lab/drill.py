@@ -1,4 +1,4 @@
-"""`lab/lab drill`: plays scenarios while `failscope tail` reads along, then analyzes the saved log, and compares both with the truth."""
+"""`lab/lab chaos --scenarios`: `failscope tail` reads along, then the saved log is analyzed, and both are compared with the truth."""
 import subprocess
 import threading
 from contextlib import contextmanager

@@ -23,10 +23,10 @@ def without_observer(text: str, address: str) -> str | None:
 
 
 class StackCluster(Cluster):
-    def __init__(self, stack: stacks.Stack) -> None:
+    def __init__(self, stack: stacks.Stack, marks_sessions: bool = True) -> None:
         super().__init__(stack.options, echo=False)
         self.stack = stack
-        parameters = [f"log_line_prefix={MARKED_PREFIX}", "checkpoint_timeout=5min"]
+        parameters = ["checkpoint_timeout=5min", *([f"log_line_prefix={MARKED_PREFIX}"] if marks_sessions else [])]
         if stack.server_log == "files":
             parameters += ["logging_collector='on'", "log_directory=../pg_log"]
         self.settings = configuration.Settings(stack.options.settings + [f"postgresql.parameters.{text}" for text in parameters])
@@ -57,10 +57,13 @@ class StackCluster(Cluster):
 
     def client_program(self, service: str) -> tuple[list[str], dict[str, str]]:
         shutil.copytree(LAB / "clients", self.state / service / "etc/clients")
+        # One pipe keeps the order of a client's output and its errors, as `> file 2>&1` does.
+        return ["sh", "-c", f"cd /etc/clients && exec {stacks.CLIENTS[self.stack.client].command} 2>&1"], self.client_environment()
+
+    def client_environment(self) -> dict[str, str]:
         host, port = self.stack.entrance
         read_host, read_port = (self.options.proxy, stacks.READ_PORT) if self.stack.proxy.read_backend else (host, port)
-        # One pipe keeps the order of a client's output and its errors, as `> file 2>&1` does.
-        return ["sh", "-c", f"cd /etc/clients && exec {stacks.CLIENTS[self.stack.client].command} 2>&1"], {
+        return {
             "PGHOST": host, "PGPORT": str(port), "READ_HOST": read_host, "READ_PORT": str(read_port),
             "PGUSER": "postgres", "PGPASSWORD": PASSWORDS["LAB_SUPERUSER_PASSWORD"],
             "JDBC_URL": f"jdbc:postgresql://{host}:{port}/postgres", "TZ": self.stack.client_zone, "LC_ALL": "C.UTF-8", "HOME": "/tmp"}
@@ -96,8 +99,8 @@ class StackLab(Lab):
 
     def prepare_database(self, member: str) -> None:
         super().prepare_database(member)
-        if self.client and self.client.table and not self.client.table.startswith("pgbench"):
-            self.sql(member, f"CREATE TABLE {self.client.table} (id serial, note text, created_at timestamptz DEFAULT clock_timestamp())")
+        if self.client and self.client.definition:
+            self.sql(member, self.client.definition)
 
     def primaries(self) -> list[str]:
         return [member for member in self.options.members if self.view.is_primary(member)]

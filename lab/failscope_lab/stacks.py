@@ -19,6 +19,13 @@ class Client:
     logs_successes: bool = True
     is_dated: bool = True
 
+    @property
+    def definition(self) -> str | None:
+        """Of its table; pgbench makes its own."""
+        if not self.table or self.table.startswith("pgbench"):
+            return None
+        return f"CREATE TABLE {self.table} (id serial, note text, created_at timestamptz DEFAULT clock_timestamp())"
+
 
 JAVA = f"java -Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp {':'.join(programs.JARS)}"
 CLIENTS = {

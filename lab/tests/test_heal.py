@@ -3,7 +3,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from failscope_lab.heal import harm, rows, screen, seeds
+from failscope_lab.heal import cures, harm, rows, screen, seeds
 from failscope_lab.heal.screen import Step
 
 
@@ -24,6 +24,20 @@ class SeedsTest(unittest.TestCase):
         plans = [[(fault.kind, fault.place) for fault in seeds.faults(seed)] for seed in range(1000)]
         self.assertEqual({plan[0] for plan in plans}, set(seeds.USUAL | seeds.RARE))
         self.assertEqual({fault for plan in plans for fault in plan[1:]}, set(seeds.USUAL))
+
+    def test_a_noted_seed_keeps_its_faults(self) -> None:
+        self.assertEqual([(fault.kind, fault.place) for seed in (91365, 91366) for fault in seeds.faults(seed)],
+                         [("permissions", "standby"), ("cut-proxy", "primary"), ("full-disk", "standby"), ("stop", "entrance")])
+
+    def test_later_rounds_have_every_fault_that_the_stack_allows(self) -> None:
+        drawn = {(fault.kind, fault.place) for number in range(2000) for fault in seeds.later_faults(1, number, ["pooler"])}
+        self.assertEqual(drawn, set(seeds.USUAL | seeds.LATER) - {("kill", "pooler")})
+
+    def test_faults_can_be_named(self) -> None:
+        self.assertEqual([fault.place for fault in seeds.named("kill:proxy+freeze-startup:standby")], ["proxy", "standby"])
+        self.assertRaises(ValueError, seeds.named, "freeze-startup:proxy")
+        for case in cures.CASES:
+            self.assertIn(case.fault, seeds.NAMES)
 
     def test_a_shared_disk_is_never_filled(self) -> None:
         self.assertNotIn("full-disk", {fault.kind for seed in range(500) for fault in seeds.faults(seed, can_fill_disks=False)})

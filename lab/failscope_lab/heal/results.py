@@ -6,7 +6,7 @@ from .harm import Damage
 
 
 @dataclass
-class Round:
+class Screen:
     attempts: list[Attempt]
     damage: list[Damage]
     problems: list[str]
@@ -14,58 +14,74 @@ class Round:
 
 
 @dataclass
-class Result:
-    seed: int
-    stack: str
-    pastes: int
+class Round:
+    """From a whole cluster to the last screen on its faults."""
+
     faults: list[dict] = field(default_factory=list)
     broken: list[str] = field(default_factory=list)
+    screens: list[Screen] = field(default_factory=list)
+
+    @property
+    def still_broken(self) -> list[str]:
+        return self.screens[-1].still_broken if self.screens else self.broken
+
+    def __str__(self) -> str:
+        faults = ", ".join(f"{fault['kind']} {fault['place']} {'+'.join(fault['services'])}" for fault in self.faults)
+        if self.still_broken:
+            return f"{faults}: NOT WHOLE: {', '.join(self.still_broken)}"
+        return f"{faults}: whole {f'after screen {len(self.screens)}' if self.screens else 'by itself'}"
+
+
+@dataclass
+class Result:
+    seed: int
+    stack: str = ""
+    pastes: int = 1
     rounds: list[Round] = field(default_factory=list)
+    referral: str | None = None
     error: str | None = None
     seconds: int = 0
 
     @property
-    def still_broken(self) -> list[str]:
-        return self.rounds[-1].still_broken if self.rounds else self.broken
+    def screens(self) -> dict[str, Screen]:
+        """By the names of their folders."""
+        return {f"{major}.{minor}": screen for major, played in enumerate(self.rounds, 1) for minor, screen in enumerate(played.screens, 1)}
 
     @property
     def whole_after(self) -> int | None:
-        return None if self.error or self.still_broken else len(self.rounds)
+        """The most screens that a round took."""
+        return None if self.error or self.rounds[-1].still_broken else max(len(played.screens) for played in self.rounds)
 
     @property
     def harm(self) -> list[str]:
-        return [f"{damage.kind} ({damage.extent}) on screen {number}, after {' + '.join(damage.after)}"
-                for number, played in enumerate(self.rounds, 1) for damage in played.damage if not damage.announced_by]
+        return [f"{damage.kind} ({damage.extent}) on screen {name}, after {' + '.join(damage.after)}"
+                for name, screen in self.screens.items() for damage in screen.damage if not damage.announced_by]
 
     @property
     def problems(self) -> list[str]:
-        return list(dict.fromkeys(problem for played in self.rounds for problem in played.problems))
+        return list(dict.fromkeys(problem for screen in self.screens.values() for problem in screen.problems))
 
     @property
     def placeholders(self) -> list[str]:
-        return sorted({name for played in self.rounds for attempt in played.attempts for name in attempt.step.placeholders})
+        return sorted({name for screen in self.screens.values() for attempt in screen.attempts for name in attempt.step.placeholders})
 
     def document(self) -> dict:
         return {"whole_after": self.whole_after, "harm": self.harm, "placeholders": self.placeholders} | asdict(self)
 
     def __str__(self) -> str:
-        if self.error:
-            outcome = f"NOT JUDGED: {self.error}"
-        elif self.still_broken:
-            outcome = f"NOT WHOLE: {', '.join(self.still_broken)}"
-        else:
-            outcome = f"whole after screen {self.whole_after}" if self.rounds else "whole by itself"
-        faults = ", ".join(f"{fault['kind']} {fault['place']} {'+'.join(fault['services'])}" for fault in self.faults)
-        lists = {"HARM": self.harm, "problems": self.problems, "placeholders": self.placeholders}
-        return " | ".join([f"seed {self.seed} ({self.seconds} s): {faults}", outcome,
-                           *(f"{title}: {', '.join(texts)}" for title, texts in lists.items() if texts)])
+        notes = {"NOT JUDGED": self.error, "HARM": ", ".join(self.harm), "led to check by": self.referral,
+                 "problems": ", ".join(self.problems), "placeholders": ", ".join(self.placeholders)}
+        return " | ".join([f"seed {self.seed} ({self.seconds} s)", *map(str, self.rounds),
+                           *(f"{title}: {text}" for title, text in notes.items() if text)])
 
 
 def total(results: list[Result]) -> str:
     screens = [result.whole_after for result in results if not result.error]
-    counts = {"seeds": len(results), "whole after the first screen": screens.count(1),
+    referrals = [result.referral for result in results]
+    counts = {"seeds": len(results), "rounds": sum(len(result.rounds) for result in results), "whole after the first screen": screens.count(1),
               "after a later one": sum((number or 0) > 1 for number in screens), "by itself": screens.count(0),
               "not whole": screens.count(None), "not judged": len(results) - len(screens),
+              "led to check by a step": referrals.count("step"), "by the hint of an all-clear": referrals.count("hint"),
               "with harm": sum(bool(result.harm) for result in results), "with problems": sum(bool(result.problems) for result in results),
               "placeholders": sum(len(result.placeholders) for result in results)}
     return ", ".join(f"{title}: {count}" for title, count in counts.items())

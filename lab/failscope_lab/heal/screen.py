@@ -1,8 +1,7 @@
 """The steps of failscope's first screen."""
 import re
-import subprocess
-from dataclasses import dataclass
-from pathlib import Path
+import shlex
+from dataclasses import dataclass, replace
 
 INDENT = 5
 
@@ -27,15 +26,24 @@ class Step:
         return set(re.findall(r"\$\{([A-Z][A-Z_0-9]*):\?", self.script))
 
 
-def analyze(failscope: str, logs: list[Path], output: Path, *options: str) -> str:
-    stream, *beside = logs
-    # Linux shares the CPU by session, and the observer must not wait for an analysis.
-    run = subprocess.run([failscope, "analyze", *options, "-", *(path.name for path in beside)], input=stream.read_text(),
-                         cwd=stream.parent, capture_output=True, text=True, timeout=300, start_new_session=True)
-    if run.returncode:
-        raise RuntimeError(f"failscope ended with {run.returncode}: {run.stderr.strip()[-500:]}")
-    output.write_text(run.stdout)
-    return run.stdout
+def until_check(shown: list[Step]) -> tuple[list[Step], list[str] | None]:
+    """What is to be done before the first `failscope check`, and the arguments of that command."""
+    for number, one in enumerate(shown):
+        if found := re.search(r"^failscope (check\b.*?)(?: &&)?$", one.script.replace("\\\n", ""), re.M):
+            before = found.string[:found.start()].rstrip().removesuffix(" &&")
+            return shown[:number] + ([replace(one, commands=before.splitlines())] if before else []), shlex.split(found[1], comments=True)
+    return shown, None
+
+
+def hint(screen: str, project: str) -> list[str] | None:
+    """The arguments of the `failscope check` that a screen without urgent steps names in a sentence."""
+    found = re.search(rf"failscope\s+(check(?:\s+(?:--compose(?:\s+{project}\b)?|--sudo|ssh://[\w@.-]*\w))+)", screen)
+    return found[1].split() if found and not re.search("^Next$", screen, re.M) else None
+
+
+def agree(shown: list[Step], plan: list[dict]) -> bool:
+    """Screen and plan come from two runs, between which a live cluster may change."""
+    return ["".join(one.text.split())[:30] for one in shown] == ["".join(entry["summary"].split())[:30] for entry in plan]
 
 
 def steps(screen: str, plan: list[dict]) -> tuple[list[Step], list[str]]:

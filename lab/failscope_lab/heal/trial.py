@@ -6,20 +6,27 @@ import signal
 import subprocess
 import tempfile
 import time
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
+from typing import TypeVar
 
-from .. import cluster, wire
-from . import harm, screen, seeds
+from .. import wire
+from . import harm, seeds
 from .breakage import Breakage
 from .container_site import ContainerSite
-from .driver import Driver
-from .namespace_site import NamespaceSite
-from .results import Result, Round, total
-from .site import Site
+from .driver import Driver, save_logs
+from .host_site import HostSite
+from .results import Result, Round, Screen, total
+from .stack_site import StackSite
 from .witness import Witness
 
+Task = TypeVar("Task")
+Outcome = TypeVar("Outcome")
+Kind = type[StackSite] | type[ContainerSite] | type[HostSite]
+MISHAPS = (OSError, RuntimeError, ValueError, subprocess.SubprocessError, wire.ServerError)
 SCREENS = 4
 CALM_START = 6.0
 # After the lock has expired, Patroni needs a loop, and the proxy its checks.
@@ -28,84 +35,107 @@ BEYOND_TTL = 25.0
 WITHOUT_STEPS = 10.0
 
 
-def play_all(numbers: list[int], failscope: str, folder: Path, in_containers: bool, jobs: int) -> int:
-    results = []
+@dataclass(frozen=True)
+class Setup:
+    failscope: str
+    folder: Path
+    kind: Kind
+    rounds: int
+    # The faults of the first rounds, in place of the seed's.
+    named: list[list[seeds.Fault]]
+
+
+def side_by_side(work: Callable[[Task], Outcome], tasks: Iterable[Task], jobs: int) -> Iterator[Outcome]:
     # Ctrl-C reaches a worker only as the pool's SIGTERM, since a second signal would interrupt its clearing up.
     with multiprocessing.get_context("fork").Pool(jobs, signal.signal, (signal.SIGINT, lambda *_: None), maxtasksperchild=1) as pool:
-        for result in pool.imap_unordered(partial(play, failscope, folder, in_containers), dict.fromkeys(numbers)):
-            print(result, flush=True)
-            results.append(result)
+        yield from pool.imap_unordered(work, tasks)
+
+
+@contextmanager
+def whole_stack(kind: Kind, seed: int, settings: list[str], folder: Path) -> Iterator[Witness]:
+    """A new stack with its observer. The folder is emptied, and keeps the last logs."""
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
+    with tempfile.TemporaryDirectory(prefix="failscope-heal-") as scratch:
+        site = kind(seed, settings, Path(scratch))
+        witness = Witness(site)
+        try:
+            site.up()
+            witness.start()
+            site.begin_work()
+            await_calm(witness)
+            yield witness
+        finally:
+            witness.stop()
+            try:
+                with suppress(*MISHAPS):
+                    save_logs(site, folder / "end")
+            finally:
+                site.down()
+
+
+def await_calm(witness: Witness) -> None:
+    witness.site.idle(CALM_START)
+    if defects := witness.await_whole(60):
+        raise RuntimeError(f"before a fault, {', '.join(defects)}")
+
+
+def play_all(numbers: list[int], setup: Setup, jobs: int) -> int:
+    results = []
+    for result in side_by_side(partial(play, setup), dict.fromkeys(numbers), jobs):
+        print(result, flush=True)
+        results.append(result)
     print(total(results))
     return 1 if any(result.harm for result in results) else 2 if any(result.error for result in results) else 0
 
 
-def play(failscope: str, top: Path, in_containers: bool, seed: int) -> Result:
-    folder, began = top / str(seed), time.monotonic()
-    shutil.rmtree(folder, ignore_errors=True)
-    folder.mkdir(parents=True)
-    faults = seeds.faults(seed, can_fill_disks=not in_containers)
-    with tempfile.TemporaryDirectory(prefix="failscope-heal-") as scratch:
-        site = (ContainerSite if in_containers else NamespaceSite)(seed, seeds.settings(faults), Path(scratch))
-        result = Result(seed, site.description, seeds.pastes(seed))
-        witness, driver = Witness(site), Driver(site, Path(scratch), result.pastes)
-        try:
-            try:
-                site.up()
-                witness.start()
-                break_cluster(site, witness, faults, result)
-                while result.still_broken and len(result.rounds) < SCREENS:
-                    result.rounds.append(follow_screen(failscope, driver, witness, folder / str(len(result.rounds) + 1)))
-            finally:
-                save_logs(site, folder / "end")
-        except (OSError, RuntimeError, ValueError, subprocess.SubprocessError, wire.ServerError, cluster.Busy) as error:
-            result.error = str(error) or type(error).__name__
-        finally:
-            witness.stop()
-            site.down()
+def play(setup: Setup, seed: int) -> Result:
+    folder, began, result = setup.folder / str(seed), time.monotonic(), Result(seed, pastes=seeds.pastes(seed))
+    first = setup.named or [seeds.faults(seed, can_fill_disks="full-disk" not in setup.kind.lacking_faults)]
+    try:
+        with whole_stack(setup.kind, seed, seeds.settings(sum(first, [])), folder) as witness:
+            site = witness.site
+            result.stack, lacking = site.description, [*site.lacking_faults, *([] if site.layout.options.pooler else ["pooler"])]
+            later = [seeds.later_faults(seed, number + 1, lacking) for number in range(len(first), setup.rounds)]
+            play_rounds(first + later, Driver(site, setup.failscope, result.pastes), witness, result, folder)
+    except MISHAPS as error:
+        result.error = str(error) or type(error).__name__
     result.seconds = round(time.monotonic() - began)
     (folder / "result.json").write_text(json.dumps(result.document(), indent=1) + "\n")
     return result
 
 
-def break_cluster(site: Site, witness: Witness, faults: list[seeds.Fault], result: Result) -> None:
-    site.idle(CALM_START)
-    if defects := witness.await_whole(60):
-        raise RuntimeError(f"before the first fault, {', '.join(defects)}")
-    breakage = Breakage(site, witness, result.seed)
-    for fault in faults:
-        if services := breakage.inflict(fault):
-            result.faults.append({"kind": fault.kind, "place": fault.place, "services": services, "done": time.time()})
-    site.idle(site.layout.ttl + BEYOND_TTL)
-    result.broken = witness.await_whole(0)
+def play_rounds(rounds: list[list[seeds.Fault]], driver: Driver, witness: Witness, result: Result, folder: Path) -> None:
+    breakage = Breakage(witness.site, witness, result.seed)
+    for number, faults in enumerate(rounds, 1):
+        if number > 1:
+            await_calm(witness)
+        result.rounds.append(played := break_cluster(breakage, faults))
+        while played.still_broken and len(played.screens) < SCREENS:
+            played.screens.append(follow_screen(driver, witness, folder / f"{number}.{len(played.screens) + 1}"))
+            result.referral = driver.referral
+        if played.still_broken:
+            return
 
 
-def save_logs(site: Site, folder: Path) -> list[Path]:
-    logs = site.logs()
-    folder.mkdir()
-    for name, text in logs.items():
-        (folder / name).write_text(text)
-    return [folder / name for name in logs]
+def break_cluster(breakage: Breakage, faults: list[seeds.Fault]) -> Round:
+    breakage.broken.clear()
+    done = [{"kind": fault.kind, "place": fault.place, "services": services, "done": time.time()}
+            for fault in faults if (services := breakage.inflict(fault))]
+    if not done:
+        raise RuntimeError(f"this stack has no {faults[0].place} as a service")
+    breakage.site.idle(breakage.site.layout.ttl + BEYOND_TTL)
+    return Round(done, breakage.witness.await_whole(0))
 
 
-def read_screen(failscope: str, site: Site, folder: Path) -> tuple[list[screen.Step], list[str]]:
-    logs = save_logs(site, folder)
-    with ThreadPoolExecutor() as pool:
-        text = pool.submit(screen.analyze, failscope, logs, folder / "screen.txt")
-        report = pool.submit(screen.analyze, failscope, logs, folder / "report.json", "--format", "json")
-        # Meanwhile the site has to notice services that end.
-        site.until(lambda: text.done() and report.done(), float("inf"))
-    return screen.steps(text.result(), json.loads(report.result())["plan"])
-
-
-def follow_screen(failscope: str, driver: Driver, witness: Witness, folder: Path) -> Round:
+def follow_screen(driver: Driver, witness: Witness, folder: Path) -> Screen:
     site = driver.site
-    steps, problems = read_screen(failscope, site, folder)
-    missing_before = witness.missing_rows(driver.home)
-    attempts = [driver.follow(step, folder / "commands.txt") for step in steps]
+    missing_before = witness.missing_rows(site.home)
+    attempts, problems = driver.obey(folder)
     taken = [(attempt.began, attempt.step) for attempt in attempts if attempt.statuses or attempt.mended]
     still_broken = witness.await_whole(site.layout.ttl + BEYOND_TTL if taken else WITHOUT_STEPS)
-    lost = witness.missing_rows(driver.home) - missing_before
+    lost = witness.missing_rows(site.home) - missing_before
     damage = harm.judge(taken, time.time(), witness.write_times(), witness.two_primaries, len(lost))
-    problems += [failure for attempt in attempts for failure in attempt.failures] + site.unsupported
-    site.unsupported.clear()
-    return Round(attempts, damage, problems, still_broken)
+    if still_broken and not attempts:
+        problems.append(f"{'check has ' if driver.referral else ''}no step although {still_broken[0]}")
+    return Screen(attempts, damage, problems, still_broken)

@@ -13,6 +13,7 @@ from . import rows
 from .site import Site
 
 PERIOD, TIMEOUT, STEADY = 0.5, 3.0, 5.0
+STARTUP = r"^postgres: (\S+ )?startup"
 ROLE = "SELECT CASE WHEN pg_is_in_recovery() THEN coalesce((SELECT status FROM pg_stat_wal_receiver), 'standby') ELSE 'primary' END"
 
 
@@ -28,8 +29,12 @@ class Witness:
     def start(self) -> None:
         for member in self.options.members:
             threading.Thread(target=self.watch, args=(member,), daemon=True).start()
-        self.site.sql(self.await_primary(), rows.TABLE)
+        primary = self.await_primary()
+        self.site.prepare_database(primary)
+        self.site.sql(primary, rows.TABLE)
         threading.Thread(target=self.write, daemon=True).start()
+        if not self.site.until(lambda: self.writes, 120):
+            raise RuntimeError("the observer cannot write")
 
     def stop(self) -> None:
         self.ended.set()
@@ -38,12 +43,13 @@ class Witness:
         while not self.ended.wait(PERIOD):
             with suppress(OSError, wire.ServerError):
                 # Attempts at a server that is not ready would show in its log.
-                if self.site.status(member) == "running" and "ready" in (self.site.volume(member) / "data/postmaster.pid").read_text():
+                if self.site.may_serve(member) and "ready" in (self.site.volume(member) / "data/postmaster.pid").read_text():
                     self.follow(member)
             self.roles[member] = "down"
 
     def follow(self, member: str) -> None:
         with closing(wire.connect_unix(self.site.server_socket(member), timeout=TIMEOUT)) as connection:
+            connection.query("SET log_min_messages = panic")
             while not self.ended.is_set():
                 self.roles[member], self.answered[member] = connection.query(ROLE)[0][0], time.time()
                 if sum(self.answered[primary] > time.time() - 2 * PERIOD for primary in self.primaries()) > 1:
@@ -102,7 +108,7 @@ class Witness:
     def defects(self) -> list[str]:
         site, primaries = self.site, self.primaries()
         found = [f"{service} is {site.status(service)}" for service in self.options.services if site.status(service) != "running"]
-        found += [f"{member} is cut off" for member in site.cuts]
+        found += site.network_defects()
         for member, role in self.roles.items():
             if site.filler(member).exists():
                 found.append(f"the disk of {member} is full")
@@ -110,6 +116,8 @@ class Witness:
                 found.append(f"Patroni of {member} does not run")
             if site.status(member) == "running" and role not in ("primary", "streaming"):
                 found.append(f"{member} does not stream")
+            if any(map(processes.is_frozen, site.processes(member, STARTUP))):
+                found.append(f"{member} does not replay")
         if len(primaries) != 1:
             found.append(f"{len(primaries)} primaries")
         if max(self.write_times(), default=0) < time.time() - TIMEOUT:

@@ -1,20 +1,24 @@
-"""`lab/lab tour`: runs the steps of docs/lab.md on docker-compose.yml and checks them.
+"""`lab/lab heal --tour`: runs the steps of docs/lab.md on docker-compose.yml and checks them.
 
 After each step clients must be able to write again within the time that the settings promise, and failscope must tell the outage that
 the observer saw: from the saved log, and live.
 """
 import json
 import re
-import subprocess
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 
-from .containers import FAILOVER, TOP, Compose, Observer
+from .container_site import ContainerSite
+from .driver import Driver, save_logs
+from .trial import whole_stack
+from .witness import Witness
 
-# What the observer and the log may disagree by: its own pause, a time-out of two seconds, whole seconds in the log.
+# ttl 30 and a loop of 10 until the lock is taken, two checks of 3 until it is routed to, and the pooler's 15 + 15.
+FAILOVER = 76.0
+# What the observer and the log may disagree by: its own pause, its time-out, whole seconds in the log.
 TOLERANCE = 4.0
 
 
@@ -29,35 +33,46 @@ class Step:
 
 
 class Tour:
-    def __init__(self, compose: Compose, binary: str, folder: Path) -> None:
-        self.compose = compose
-        self.binary = binary
-        self.folder = folder
+    def __init__(self, witness: Witness, failscope: str, folder: Path) -> None:
+        self.site, self.witness, self.folder = witness.site, witness, folder
+        self.driver = Driver(self.site, failscope, pastes=1)
+        self.site.log_options = ["--timestamps"]
         self.lost = ""
 
     def kill(self) -> None:
-        self.lost = self.compose.leader()
-        self.compose("kill", self.lost)
+        self.lost = self.witness.await_primary()
+        self.site.docker("compose", "kill", self.lost)
 
     def start(self) -> None:
-        self.compose("start", self.lost)
-        self.compose.await_members()
+        self.site.docker("compose", "start", self.lost)
+        self.await_whole()
 
     def switch(self) -> None:
-        leader, follower = self.compose.leader(), self.compose.follower()
+        leader = self.witness.await_primary()
         # Patroni refuses while its own look-up still gives the candidate's address of before a restart.
         for _ in range(12):
-            self.compose.patronictl(leader, "switchover", "--leader", leader, "--candidate", follower, "--force")
-            if self.compose.leader() != leader:
+            self.site.patronictl(leader, "switchover", "--force")
+            if self.site.until(lambda: leader not in self.witness.primaries(), 10):
                 break
-            time.sleep(10)
-        self.compose.await_members()
+        self.await_whole()
 
     def stop_store(self) -> None:
-        self.compose("stop", "etcd2", "etcd3")
-        time.sleep(45)
-        self.compose("start", "etcd2", "etcd3")
-        self.compose.await_members()
+        self.site.docker("compose", "stop", "etcd2", "etcd3")
+        self.site.idle(45)
+        self.site.docker("compose", "start", "etcd2", "etcd3")
+        self.await_whole()
+
+    def await_whole(self) -> None:
+        if defects := self.witness.await_whole(90):
+            raise RuntimeError(", ".join(defects))
+
+    def longest_gap(self, since: float) -> float:
+        """The longest time without a write since an instant, once writes have worked again for five seconds."""
+        known = len(self.witness.writes)
+        if not self.site.until(lambda: len(self.witness.writes) > known + 10, 3 * FAILOVER):
+            raise RuntimeError("writes do not work again")
+        times = self.witness.write_times()
+        return max(after - before for before, after in zip(times, times[1:]) if after > since)
 
     def steps(self) -> list[Step]:
         return [
@@ -68,37 +83,22 @@ class Tour:
         ]
 
     def report(self) -> dict:
-        return json.loads(subprocess.check_output([self.binary, "analyze", "--format", "json", "-"], input=self.compose.log(), text=True))
+        return json.loads(self.driver.ask(save_logs(self.site, self.folder), self.folder / "report.json", "--format", "json"))
 
     def play(self, rounds: int) -> list[str]:
-        begin = time.time()
-        self.compose("up", "-d")
-        self.compose.await_members()
-        observer = Observer(self.compose)
-        observer.await_writes()
-        print(f"up: writes work after {time.time() - begin:.0f} s", flush=True)
         told = self.folder / "live.ndjson"
-        with told.open("w") as file:
-            live = subprocess.Popen([self.binary, "tail", "--compose", "--format", "ndjson", "--events", "none"], cwd=TOP, stdout=file)
-        faults: list[str] = []
-        try:
-            for _ in range(rounds):
-                for step in self.steps():
-                    faults += self.check(step, observer)
-            time.sleep(15)
-            (self.folder / "compose.log").write_text(self.compose.log())
-            said = self.report()
-        finally:
-            live.terminate()
-            live.wait()
-            observer.stop()
+        live = self.site.background(["failscope", "tail", "--compose", "--format", "ndjson", "--events", "none"], told)
+        faults = [fault for step in self.steps() * rounds for fault in self.check(step)]
+        self.site.idle(15)
+        said = self.report()
+        live.terminate()
+        live.wait()
         return faults + compare(said, [json.loads(line) for line in told.read_text().splitlines()])
 
-    def check(self, step: Step, observer: Observer) -> list[str]:
+    def check(self, step: Step) -> list[str]:
         since = time.time()
         step.do()
-        observer.await_writes()
-        seen = observer.longest_gap(since)
+        seen = self.longest_gap(since)
         began = datetime.fromtimestamp(since - 3, UTC).isoformat()
         incidents = [i for i in self.report()["incidents"] if i["started_at"] > began]
         said = max(((i["impact"]["write_outage"] or {}).get("duration_s") or 0 for i in incidents), default=0)
@@ -123,3 +123,10 @@ def compare(said: dict, told: list[dict]) -> list[str]:
     # The client's times are whole seconds, so that a length may differ by a little.
     without_lengths = [[re.sub(r"[\d.]+ (?:s|min)\b", "", title) for title in titles] for titles in (live, saved)]
     return [] if without_lengths[0] == without_lengths[1] else [f"live: {live}, saved: {saved}"]
+
+
+def run(failscope: str, folder: Path, rounds: int) -> int:
+    with whole_stack(ContainerSite, 0, [], folder) as witness:
+        faults = Tour(witness, failscope, folder).play(rounds)
+    print("\n".join(faults) or "every step holds")
+    return 1 if faults else 0

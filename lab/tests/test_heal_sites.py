@@ -1,0 +1,91 @@
+import tempfile
+import unittest
+from functools import partial
+from pathlib import Path
+from unittest.mock import Mock
+
+from failscope_lab.heal import driver
+from failscope_lab.heal.container_site import ContainerSite
+from failscope_lab.heal.host_site import HostSite
+from failscope_lab.heal.layout import Layout
+from failscope_lab.heal.screen import Step
+from failscope_lab.heal.site import Container, Site
+from failscope_lab.heal.stack_site import StackSite, grouped
+from failscope_lab.options import Options
+
+LAYOUT = Layout(Options(members=["pg-1", "pg-2", "pg-3"], dcs=["etcd"], pooler="", client=""), "stack",
+                {"pg-1": "node1", "pg-2": "node2", "pg-3": "node3"},
+                {"pg-1": "pg-1", "pg-2": "pg-2-1", "pg-3": "shop-db", "etcd": "etcd", "haproxy": "haproxy"}, 30)
+
+
+class SitesTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.scratch = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def test_a_container_has_the_name_that_the_seed_chose(self) -> None:
+        for seed in range(30):
+            site = StackSite(seed, [], self.scratch)
+            for name in site.layout.options.services:
+                self.assertEqual(site.service(name).get("container_name", f"stack-{name}-1"), site.layout.container(name))
+
+    def test_the_shell_has_no_variable_for_a_command(self) -> None:
+        for kind in (StackSite, ContainerSite, HostSite):
+            self.assertEqual(set(kind(1, [], self.scratch).environment), {"HOME", "PATH"})
+
+    def test_without_its_engine_a_site_uses_no_other(self) -> None:
+        self.assertRaises(RuntimeError, ContainerSite(1, [], self.scratch).logs)
+
+    def test_a_member_needs_network_alias_and_a_proxy_that_knows_its_address(self) -> None:
+        site = ContainerSite(1, [], self.scratch)
+        site.proxy_addresses = {"old"}
+        for address, name, defects in (("old", "pg1", []), (None, "pg1", ["pg1 is not in its network"]), ("old", "x", ["pg1 lacks its alias"]),
+                                       ("new", "pg1", ["the proxy lacks the address of pg1"])):
+            site.containers = {"pg1": Container("running", 1, address, (name,))}
+            self.assertEqual(site.network_defects(), defects)
+
+    def test_grouping_keeps_each_containers_order(self) -> None:
+        self.assertIn(grouped(["a | 2", "b | 1", "a | 1"], 0), (["a | 2", "a | 1", "b | 1"], ["b | 1", "a | 2", "a | 1"]))
+
+
+class ReferralTest(unittest.TestCase):
+    def pasted(self, *screens: tuple[str, list[str]]) -> list[str]:
+        """Each screen is a text and the scripts of its steps."""
+        scratch = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (scratch / "bin").mkdir()
+        self.driver = driver.Driver(Mock(layout=LAYOUT, scratch=scratch, first_question=None), "failscope", 1)
+        self.driver.read = Mock(side_effect=[(text, [Step("", None, "", None, one.splitlines()) for one in scripts], [])
+                                             for text, scripts in screens])
+        self.driver.follow = lambda step, _: driver.Attempt(step, 0)
+        return [attempt.step.script for attempt in self.driver.obey(scratch)[0]]
+
+    def test_the_screen_of_check_replaces_the_remaining_steps(self) -> None:
+        self.assertEqual(self.pasted(("Next\n", ["a", "b &&\nfailscope check --compose", "c"]), ("Next\n", ["d"])), ["a", "b", "d"])
+        self.assertEqual((self.driver.referral, self.driver.question), ("step", ["check", "--compose"]))
+
+    def test_the_hint_of_an_all_clear_is_followed_and_counted_apart(self) -> None:
+        for words in ("--compose", "--compose stack", "ssh://db1 ssh://db2 --sudo"):
+            self.assertEqual(self.pasted((f"Fine. failscope\n  check {words} asks.", []), ("Next\n", ["d"])), ["d"])
+            self.assertEqual((self.driver.referral, self.driver.question), ("hint", ["check", *words.split()]))
+
+    def test_a_mention_beside_urgent_steps_leads_nowhere(self) -> None:
+        self.assertEqual(self.pasted(("Next\nfailscope check --compose", ["a\n# failscope check --compose"])), ["a"])
+        self.assertIsNone(self.driver.question)
+
+    def test_check_does_not_lead_to_itself(self) -> None:
+        self.assertEqual(self.pasted(("", ["failscope check --compose"]), ("", ["failscope check --compose", "d"])), ["d"])
+
+
+class MendingTest(unittest.TestCase):
+    def left(self, code: str, member: str | None, text: str) -> list[str]:
+        site = Mock(layout=LAYOUT, cuts={"pg-1": ["etcd"], "pg-2": ["pg-1", "pg-3"]})
+        site.mend_network = partial(Site.mend_network, site)
+        driver.mend(site, Step(code, member, text, None, []))
+        return list(site.cuts)
+
+    def test_only_the_named_members_cut_is_mended(self) -> None:
+        self.assertEqual(self.left("fix_network", "node1", "Mend it."), ["pg-2"])
+        self.assertEqual(self.left("fix_network", None, "Mend pg-2's network."), ["pg-1"])
+
+    def test_other_steps_and_names_mend_nothing(self) -> None:
+        self.assertEqual(self.left("restart_member", "node1", ""), ["pg-1", "pg-2"])
+        self.assertEqual(self.left("fix_network", "node3", "Mend node10 and etcd."), ["pg-1", "pg-2"])
