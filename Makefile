@@ -12,7 +12,7 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
 PYTHON = lab Tests/Integration packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp containers lab lab-test e2e chaos heal alarms bench bench-live endure stages forms floods instructions lint format golden pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms bench bench-live endure stages forms floods instructions lint format golden pictures clean
 
 help:
 	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
@@ -101,7 +101,7 @@ integration: build ## fetch from real sshd, journald, Patroni, OpenSearch, Kuber
 	@scripts/setup test integration
 	test -d .build/integration || micromamba create --quiet --yes --prefix $(CURDIR)/.build/integration --channel conda-forge \
 	  opensearch kubernetes-server kubernetes-client docker-compose
-	docker info > /dev/null 2>&1 || eval "$$(scripts/podman-without-registry)"; \
+	scripts/docker-engine with \
 	  unshare --net sh -c 'ip link set lo up && python3 -B -m unittest discover --verbose --start-directory Tests/Integration'
 
 check-reports: build ## read the reports on the samples in every format as their consumers would, and the page in Chromium
@@ -125,25 +125,22 @@ lab: build       ## run the cluster in network namespaces and print its log as c
 	lab/lab install --patroni $(or $(PATRONI),4.0.5) --tools
 	lab/lab up --patroni $(or $(PATRONI),4.0.5)
 
-containers: build ## start docker-compose.yml with Docker or podman, run the steps of docs/lab.md and check them (ROUNDS=2)
-	lab/lab tour --rounds $(or $(ROUNDS),2)
-
 chaos: build     ## play random faults on random stacks, four side by side, and compare with the observer (root; SEEDS='1 2 3 4', ONE_FAULT=1)
 	@scripts/setup chaos
 	lab/lab chaos -o .build/chaos $(if $(ONE_FAULT),--one-fault) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 4))
 
-heal: build      ## break random stacks for good, do what the first screen says, and fail on harm (root; SEEDS='1 2 3', JOBS=6, CONTAINERS=1)
-	@scripts/setup $(if $(CONTAINERS),compose,chaos)
-	$(if $(CONTAINERS),docker info > /dev/null 2>&1 || eval "$$(scripts/podman-without-registry)";) \
-	  lab/lab heal $(if $(CONTAINERS),--containers) $(if $(JOBS),--jobs $(JOBS)) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 6))
+heal: build      ## break stacks on a Docker engine, do what the screens say, and fail on harm (root; SEEDS='1 2 3', JOBS=6, ROUNDS=3, FAULTS=kill:proxy, CONTAINERS=1, HOSTS=1)
+	@scripts/setup $(if $(HOSTS),hosts)
+	lab/lab heal $(if $(CONTAINERS),--containers) $(if $(HOSTS),--hosts) $(if $(JOBS),--jobs $(JOBS)) $(if $(ROUNDS),--rounds $(ROUNDS)) \
+	  $(addprefix --fault ,$(FAULTS)) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 6))
 
 alarms: build    ## watch a cluster through everyday noise and lasting troubles, and fail on a missing or extra alert (root; MINUTES=20)
 	lab/lab alarms $(if $(MINUTES),--noise $(MINUTES))
 
-e2e: build       ## break the lab's cluster in ten ways, analyze it live and afterwards, compare with what was seen; then the tour, and all advice as it is printed (root; RUNS=FOLDER)
-	lab/lab drill -o $(or $(RUNS),.build/drills)
-	docker info > /dev/null 2>&1 || eval "$$(scripts/podman-without-registry)"; \
-	  lab/lab tour && lab/lab cure -o $(or $(RUNS),.build/drills)/cures
+e2e: build       ## play the fixed cases of chaos and heal: ten scenarios, the steps of docs/lab.md, and the advice beyond the first screen (root; RUNS=FOLDER)
+	lab/lab chaos -o $(or $(RUNS),.build/e2e) --scenarios
+	lab/lab heal -o $(or $(RUNS),.build/e2e) --tour --rounds 2
+	lab/lab heal -o $(or $(RUNS),.build/e2e) --cures
 
 lab-test:        ## test the parts of lab/ that need neither root nor a cluster, and docker-compose.yml
 	@scripts/setup lab

@@ -1,12 +1,10 @@
-"""Compose, the engine behind it, Patroni, PostgreSQL and etcd are real."""
+"""Compose, the engine behind it, Patroni, PostgreSQL and etcd are real. It runs under `scripts/docker-engine with`."""
 import json
 import os
 import re
 import subprocess
 
-from support import BINARY, TOOLS, TOP, Case
-
-IMAGE = "failscope-lab/member:4.0.5"
+from support import BINARY, TOP, Case
 
 
 class Project(Case):
@@ -14,10 +12,7 @@ class Project(Case):
         super().setUp()
         self.name = f"shop{os.getpid()}"
         self.environment |= {"COMPOSE_FILE": str(TOP / "Tests/Integration/shop/compose.yaml"), "COMPOSE_PROJECT_NAME": self.name,
-                             "DOCKER_HOST": os.environ.get("DOCKER_HOST", ""), "PATH": os.environ["PATH"]}
-        plugins = [str(path.parent) for path in TOOLS.rglob("docker-compose")] + [os.path.expanduser("~/.docker/cli-plugins")]
-        self.write(".docker/config.json", json.dumps({"cliPluginsExtraDirs": plugins}))
-        self.shell(f"docker image inspect {IMAGE} || DOCKER_BUILDKIT=0 docker build --network host --target member --tag {IMAGE} '{TOP}/lab'")
+                             **{name: os.environ[name] for name in ("DOCKER_HOST", "DOCKER_CONFIG", "PATH")}}
         self.addCleanup(self.shell, "docker compose down --volumes --timeout 0")
         self.shell("docker compose create")
 
