@@ -121,7 +121,7 @@ class Breakage:
         standbys = [member for member in self.options.members if member != primary]
         for member in standbys:
             self.site.control("pause", member)
-        self.site.sql(primary, ONLY_HERE)
+        self.site.sql(primary, ONLY_HERE, timeout=180)
         self.site.idle(13)  # Until the leader has told the DCS its position.
         self.site.control("kill", primary)
         for member in standbys:

@@ -63,7 +63,7 @@ class Driver:
         words = self.question or ["analyze", "-", *(path.name for path in beside)]
         # Linux shares the CPU by session, and the observer must not wait for an analysis.
         run = subprocess.run([*site.enclosure, self.failscope, words[0], *options, *words[1:]], env=site.environment,
-                             input="" if self.question else stream.read_text(), cwd=site.home if self.question else stream.parent,
+                             input="" if self.question else stream.read_bytes().decode(), cwd=site.home if self.question else stream.parent,
                              capture_output=True, text=True, timeout=300, start_new_session=True)
         output.write_text(run.stdout)
         if run.stderr:

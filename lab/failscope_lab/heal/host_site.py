@@ -74,7 +74,9 @@ class HostSite(Site):
         self.docker("compose", "start")
         known = self.write("known_hosts", "* " + self.docker("exec", "db1", "cat", "/etc/ssh/ssh_host_ed25519_key.pub"))
         config = self.write("ssh_config", "".join(f"Host {host}\n HostName {self.layout.options.address(host)}\n" for host in self.units)
-                            + f"Host *\n User dba\n IdentityFile {self.home}/key\n UserKnownHostsFile {known}\n UpdateHostKeys no\n")
+                            + f"Host *\n User dba\n IdentityFile {self.home}/key\n UserKnownHostsFile {known}\n UpdateHostKeys no\n"
+                            # The default takes a good part of a second of CPU time.
+                            " KexAlgorithms curve25519-sha256\n")
         self.write("../bin/ssh", f'#!/bin/sh\nexec {shutil.which("ssh")} -F {config} "$@"\n', 0o755)
         for host, unit in self.units.items():
             self.docker("exec", host, "timeout", "60", "sh", "-c", "until systemctl is-active ssh; do sleep 0.5; done")

@@ -217,8 +217,8 @@ class Site(ABC):
         handle.connect((address, port))
         return handle
 
-    def sql(self, member: str, text: str) -> list[list[str]]:
-        with closing(wire.connect_unix(self.server_socket(member), timeout=20)) as connection:
+    def sql(self, member: str, text: str, timeout: float = 20) -> list[list[str]]:
+        with closing(wire.connect_unix(self.server_socket(member), timeout=timeout)) as connection:
             return connection.query(text)
 
     def processes(self, service: str, pattern: str) -> list[int]:
