@@ -1,9 +1,7 @@
 """`lab/lab chaos`: plays a seed's faults on its stack, and keeps the log with what the observer saw."""
 import gzip
 import json
-import multiprocessing
 import random
-import signal
 import sys
 import time
 from dataclasses import asdict, dataclass, replace
@@ -13,6 +11,7 @@ from pathlib import Path
 from . import printing, stacks, truth, wire
 from .journal import Line
 from .stack_lab import StackLab, without_observer
+from .workers import side_by_side
 
 # How something breaks and is mended, and where; `heal` mends the whole network at once.
 FAULTS = [
@@ -86,9 +85,8 @@ def play(lab: StackLab, faults: list[Fault], dice: random.Random) -> None:
 
 def record_all(seeds: list[int], folder: Path, one_fault: bool, jobs: int) -> bool:
     """Whether every seed was recorded."""
-    # Ctrl-C reaches a worker only as the pool's SIGTERM, since a second signal would interrupt its clearing up.
-    with multiprocessing.get_context("fork").Pool(jobs, signal.signal, (signal.SIGINT, lambda *_: None), maxtasksperchild=1) as pool:
-        return all(pool.map(partial(record, folder=folder, one_fault=one_fault), dict.fromkeys(seeds), chunksize=1))
+    recorded = list(side_by_side(partial(record, folder=folder, one_fault=one_fault), dict.fromkeys(seeds), jobs))
+    return all(recorded)
 
 
 def record(seed: int, folder: Path, one_fault: bool) -> bool:

@@ -16,11 +16,12 @@ from functools import partial
 from pathlib import Path
 
 from .. import processes
+from ..workers import side_by_side
 from . import rows, seeds
 from .breakage import SERVER, Breakage
 from .container_site import ContainerSite
 from .driver import Driver, save_logs
-from .trial import MISHAPS, side_by_side, whole_stack
+from .trial import MISHAPS, whole_stack
 from .witness import Witness
 
 PLACEHOLDERS = {

@@ -1,19 +1,17 @@
 """One seed from a new stack to its last screen, and many of them side by side."""
 import json
-import multiprocessing
 import shutil
-import signal
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
 
 from .. import wire
+from ..workers import side_by_side
 from . import harm, seeds
 from .breakage import Breakage
 from .container_site import ContainerSite
@@ -23,8 +21,6 @@ from .results import Result, Round, Screen, total
 from .stack_site import StackSite
 from .witness import Witness
 
-Task = TypeVar("Task")
-Outcome = TypeVar("Outcome")
 Kind = type[StackSite] | type[ContainerSite] | type[HostSite]
 MISHAPS = (OSError, RuntimeError, ValueError, subprocess.SubprocessError, wire.ServerError)
 SCREENS = 4
@@ -43,12 +39,6 @@ class Setup:
     rounds: int
     # The faults of the first rounds, in place of the seed's.
     named: list[list[seeds.Fault]]
-
-
-def side_by_side(work: Callable[[Task], Outcome], tasks: Iterable[Task], jobs: int) -> Iterator[Outcome]:
-    # Ctrl-C reaches a worker only as the pool's SIGTERM, since a second signal would interrupt its clearing up.
-    with multiprocessing.get_context("fork").Pool(jobs, signal.signal, (signal.SIGINT, lambda *_: None), maxtasksperchild=1) as pool:
-        yield from pool.imap_unordered(work, tasks)
 
 
 @contextmanager
