@@ -91,5 +91,9 @@ class ScreenTest(unittest.TestCase):
         self.assertEqual(screen.steps("Next\n  1. Start a.\n     # docker start a\n", self.plan)[0][0].script, "")
         self.assertEqual(screen.steps("All is well.", self.plan)[0], [])
 
+    def test_a_cut_is_mended_before_the_check_that_closes_its_step(self) -> None:
+        [kept], question = screen.until_check([Step("fix_network", "a", "Mend it.", None, ["failscope check --compose"]), step()])
+        self.assertEqual((kept.code, kept.script, question), ("fix_network", "", ["check", "--compose"]))
+
     def test_comments_need_no_placeholders(self) -> None:
         self.assertEqual(Step("", None, "", None, ['ls "${PG_BIN:?}"', '# ls "${HOST:?}"']).placeholders, {"PG_BIN"})

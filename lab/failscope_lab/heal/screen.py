@@ -4,6 +4,8 @@ import shlex
 from dataclasses import dataclass, replace
 
 INDENT = 5
+# Steps whose sentence the driver carries out, with or without a command.
+BY_HAND = ("fix_network", "free_disk_space")
 
 
 @dataclass(frozen=True)
@@ -31,7 +33,8 @@ def until_check(shown: list[Step]) -> tuple[list[Step], list[str] | None]:
     for number, one in enumerate(shown):
         if found := re.search(r"^failscope (check\b.*?)(?: &&)?$", one.script.replace("\\\n", ""), re.M):
             before = found.string[:found.start()].rstrip().removesuffix(" &&")
-            return shown[:number] + ([replace(one, commands=before.splitlines())] if before else []), shlex.split(found[1], comments=True)
+            rest = [replace(one, commands=before.splitlines())] if before or one.code in BY_HAND else []
+            return shown[:number] + rest, shlex.split(found[1], comments=True)
     return shown, None
 
 
