@@ -57,6 +57,11 @@ struct MemberOutlook: Hashable, Sendable {
   /// The data directory as a word of a command.
   var dataDirectoryWord: String { ShellWord.word(dataDirectory, or: "DATA_DIRECTORY") }
 
+  func asRoot(_ program: String, _ arguments: String) -> String {
+    guard runtime.isDocker, !isHalted else { return runtime.runningBeside(program, arguments) }
+    return "\(runtime.docker) exec --user root \(runtime.word) \(program) \(runtime.filling(arguments))"
+  }
+
   /// Runs a program that reads the data directory, which needs root on a host, and a new container for a stopped one.
   func readingData(_ program: String, _ arguments: String) -> String {
     runtime.kind == .host || isHalted

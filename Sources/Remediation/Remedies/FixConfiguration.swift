@@ -164,8 +164,8 @@ enum FixConfiguration: RemedyDefinition {
     let place = (path.hasPrefix("/") ? "" : "\(member.dataDirectoryWord)/") + ShellWord.word(path, or: "FILE")
     return [
       member.readingData("ls", "-ldL \(place)"), "# if it is PostgreSQL's own, and its user is postgres:",
-      member.runtime.runningBeside("chown", "postgres \(place)"),
-      member.runtime.runningBeside("chmod", "u+rwX,go= \(place)"),
+      member.asRoot("chown", "postgres \(place)"),
+      member.asRoot("chmod", "u+rwX,go= \(place)"),
     ]
   }
 
