@@ -55,10 +55,10 @@ struct ContainerSurvey {
 
   // MARK: - Files
 
-  private mutating func files(at path: String?) -> [Docker.File] {
+  private mutating func files(at path: String?, isOfImage: Bool = false) -> [Docker.File] {
     guard let path = container.resolved(path) else { return [] }
     do {
-      return try docker.files(at: path, in: container)
+      return try docker.files(at: path, in: container, isOfImage: isOfImage)
     } catch {
       // podman cannot copy a mounted file out of a stopped container, but another may have the same one.
       if let source = container.mounts[path],
@@ -95,8 +95,10 @@ struct ContainerSurvey {
   private func launchesOfScript() -> [Launch] {
     let scripts = container.command.filter { $0.hasSuffix(".sh") || $0.contains("entrypoint") }.prefix(2)
     let paths = scripts.flatMap { $0.contains("/") ? [$0] : [$0, "/usr/local/bin/" + $0] }
-    return paths.compactMap { container.resolved($0) }.flatMap { (try? docker.files(at: $0, in: container)) ?? [] }
-      .flatMap { Launch.all(in: $0.text, variable: container.variable) }
+    return paths.compactMap { container.resolved($0) }.flatMap {
+      (try? docker.files(at: $0, in: container, isOfImage: true)) ?? []
+    }
+    .flatMap { Launch.all(in: $0.text, variable: container.variable) }
   }
 
   private mutating func readStore(_ launch: Launch) {
@@ -177,7 +179,7 @@ struct ContainerSurvey {
 
   /// The name of the data's owner; podman calls every file root's.
   private mutating func user(_ id: Int) -> String? {
-    let accounts = files(at: "/etc/passwd").flatMap { $0.text.split(separator: "\n") }.map {
+    let accounts = files(at: "/etc/passwd", isOfImage: true).flatMap { $0.text.split(separator: "\n") }.map {
       $0.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
     }
     let account = accounts.first { $0.count > 2 && $0[0].isName && (id == 0 ? $0[0] == "postgres" : $0[2] == "\(id)") }

@@ -1,5 +1,6 @@
 import Bundles
 import Configuration
+import Model
 
 /// Reads files with `docker cp`, which runs nothing in a container, and so works on stopped and paused ones.
 extension Docker {
@@ -12,7 +13,18 @@ extension Docker {
   }
 
   /// A small file, or the files directly in a folder; empty if there is no such path.
-  func files(at path: String, in container: Container) throws -> [File] {
+  ///
+  /// Each copy pushes an event out of Docker's memory, so what comes from one mount, or `isOfImage`, is copied once.
+  func files(at path: String, in container: Container, isOfImage: Bool = false) throws -> [File] {
+    let mount = container.mounts.filter { (path + "/").hasPrefix($0.key + "/") }.max { $0.key.count < $1.key.count }
+    let origin = mount?.value ?? (isOfImage ? container.inspection["Image"]?.string : nil) ?? ""
+    let key = "\(origin.isEmpty ? container.id : origin) \(mount?.key ?? "") \(path)"
+    let files = try commonFiles[key] ?? copies(at: path, in: container)
+    commonFiles[key] = files
+    return files
+  }
+
+  private func copies(at path: String, in container: Container) throws -> [File] {
     var files: [File] = []
     try copy(path, from: container, limit: 4 << 20) { name, header in
       guard header.size <= Document.largest, files.count < 32 else {

@@ -35,6 +35,8 @@ final class Docker {
   /// Set once further questions are useless.
   private(set) var obstacle: DockerError?
   private var received = 0
+  /// The files that several containers have in common, by where they come from.
+  var commonFiles: [String: [File]] = [:]
   var progress: (Int) -> Void = { _ in }
 
   init(patience: Double) { self.patience = patience }

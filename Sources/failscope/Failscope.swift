@@ -34,6 +34,7 @@ struct Failscope: ParsableCommand {
         failscope events incident.log --kind leader | tail
         failscope explain timeline_split
         failscope audit /etc/patroni /etc/haproxy
+        failscope check --compose
         failscope check --report incident.json --patroni pg2:8008
         failscope monitor --dsn 'host=haproxy user=app dbname=shop' | tee monitor.log
         failscope --generate-completion-script bash > failscope.bash
@@ -46,6 +47,8 @@ struct Failscope: ParsableCommand {
         PAGER                        program that shows 'analyze --full'
         ~/.config/failscope/parsers  your own parser files; $XDG_CONFIG_HOME is
                                      used instead of ~/.config if it is set
+        ~/.cache/failscope/events    when containers ended and started, which
+                                     Docker soon forgets; or in $XDG_CACHE_HOME
       """,
     version: Version.current,
     subcommands: [

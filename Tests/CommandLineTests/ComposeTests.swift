@@ -118,6 +118,22 @@ struct ComposeTests {
     #expect(output.contains("memory"))
   }
 
+  @Test("an exit code outlasts Docker's memory, and a pause whose end was missed does not")
+  func forgottenEvents() throws {
+    let docker = try project()
+    try docker.write(
+      #"{"Action":"pause","Actor":{"ID":"\#(StandInDocker.id("b"))"},"timeNano":1778580045000000000}"#,
+      to: "events"
+    )
+    _ = try docker.run("--compose")
+    try docker.write("", to: "events")
+    let restarted = ["Status": "running", "StartedAt": "2026-05-12T10:00:50Z"]
+    try docker.add("a", command: "patroni /srv/node.yml", state: restarted)
+    let events = try docker.run("events --compose").output
+    #expect(events.contains("exitCode=137") && events.contains("10:00:50.000000000Z container start"))
+    #expect(!events.contains("container pause"))
+  }
+
   @Test func endBeforeThePeriod() throws {
     let output = try project().run("--compose --format json --since 2026-05-12T10:00:35Z").output
     let isNoted = output.contains("shop-a-1 ended before this period")

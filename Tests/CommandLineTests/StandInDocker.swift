@@ -29,7 +29,9 @@ struct StandInDocker: ~Copyable {
     self.scratch = scratch
   }
 
-  var environment: [String: String] { ["PATH": "\(scratch.url.path):/usr/bin:/bin"] }
+  var environment: [String: String] {
+    ["PATH": "\(scratch.url.path):/usr/bin:/bin", "XDG_CACHE_HOME": scratch.path("cache")]
+  }
   var calls: [Substring] {
     ((try? String(contentsOfFile: scratch.path("calls"), encoding: .utf8)) ?? "").split(separator: "\n")
   }
@@ -46,7 +48,7 @@ struct StandInDocker: ~Copyable {
     let words = command.split(separator: " ").map(String.init)
     let labels = ["com.docker.compose.project": "shop", "com.docker.compose.service": service]
     let inspection: [String: Any] = [
-      "Id": Self.id(service), "Name": "/shop-\(service)-1",
+      "Id": Self.id(service), "Name": "/shop-\(service)-1", "Created": "2026-05-01T00:00:00Z",
       "State": state, "Config": ["Cmd": words, "Env": variables, "Labels": labels] as [String: Any],
     ]
     let text = String(decoding: try JSONSerialization.data(withJSONObject: inspection), as: UTF8.self)
