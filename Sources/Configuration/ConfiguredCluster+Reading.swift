@@ -99,11 +99,13 @@ extension ClusterConfiguration {
 extension Setting {
   /// Without the value of a whole line, which may hold a password.
   public var evidence: Evidence {
-    Evidence(
+    let value = text.words.first?.known ?? ""
+    let pair = isDefault ? "(\(key) is not set; its default is \(value))" : "\(key): \(value)"
+    return Evidence(
       source: path,
       line: line,
       at: nil,
-      text: key.isEmpty ? text.words.prefix(2).joined(separator: " ") : "\(key): \(text.words.first?.known ?? "")"
+      text: key.isEmpty ? text.words.prefix(2).joined(separator: " ") : pair
     )
   }
 }

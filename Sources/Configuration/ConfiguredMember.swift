@@ -41,7 +41,7 @@ struct ConfiguredMember: Sendable {
 
   /// The same, or the default at the place where the setting is missing; nil if the cluster's settings are not known.
   func inForce(_ key: String) -> Setting? {
-    self[key] ?? (cluster == nil ? nil : Self.defaults[key].flatMap { anchor?.with(key: key, text: $0) })
+    self[key] ?? (cluster == nil ? nil : Self.defaults[key].flatMap { anchor?.implying(key, $0) })
   }
 
   /// Nil if a placeholder hides it.

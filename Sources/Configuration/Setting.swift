@@ -10,6 +10,8 @@ public struct Setting: Hashable, Sendable {
   public let path: String
   public let line: Int
   var form = Form.key
+  /// Whether the file lacks it, so that its place is only where it would stand.
+  var isDefault = false
   /// Of a hidden value, so that two can be compared; each host has a series of its own.
   private(set) var fingerprint: Fingerprint?
 
@@ -44,9 +46,16 @@ public struct Setting: Hashable, Sendable {
 
   func with(key: String? = nil, text: String? = nil, form: Form? = nil) -> Setting {
     var changed = Setting(key ?? self.key, text ?? self.text, path: path, line: line)
-    changed.form = form ?? self.form
+    (changed.form, changed.isDefault) = (form ?? self.form, isDefault)
     if text == nil { changed.fingerprint = fingerprint }
     return changed
+  }
+
+  /// A value that is in force because no line beside this one sets it.
+  func implying(_ key: String, _ text: String) -> Setting {
+    var implied = with(key: key, text: text)
+    implied.isDefault = true
+    return implied
   }
 
   var unknown: Setting { with(text: String(Template.mark)) }

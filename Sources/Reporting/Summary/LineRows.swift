@@ -55,6 +55,8 @@ struct LineRows {
     guard let path = paths.first, paths.count == 1, path != "-", let name = path.split(separator: "/").last else {
       return line.source
     }
+    // The lines of a whole Compose project are in no file that the user could open.
+    if path == "docker://\(name)" { return line.source }
     return sources.contains { $0.path != path && $0.path.split(separator: "/").last == name } ? path : String(name)
   }
 }

@@ -37,7 +37,7 @@ struct Missing {
       main?.incident.hasNewLeader ?? !open.isEmpty && report.cluster.members.count < 2
         ? "the logs of all members" : nil,
       Self.names(halves).map { "PostgreSQL's log of \($0)" },
-      main?.lacksClient == true ? "a client's log" : nil,
+      main?.lacksClient == true ? Self.clientLog(lackedBy: report) : nil,
       helps && cut.isEmpty && main?.incident.rootCause.isTelling != true
         && report.findings.contains { $0.code == .truncatedLog }
         ? "the minutes around these lines" : nil,
@@ -54,6 +54,16 @@ struct Missing {
     let lost = absent.first { $0.member == main?.incident.oldPrimary }?.command
     let fetch = helps && !unheard.isEmpty ? lost ?? absent.lazy.compactMap(\.command).first : nil
     command = cut.lazy.compactMap(\.command).first ?? fetch
+  }
+
+  /// Nil if the log of a client that may write is there, with times.
+  private static func clientLog(lackedBy report: Report) -> String? {
+    let clients = report.input.sources.filter { [.writes, .unclear, .errors, .untimed].contains($0.client?.shows) }
+    guard let names = names(clients.map(\.name).distinct) else { return "a client's log" }
+    guard clients.allSatisfy({ $0.client?.shows == .untimed }) else { return nil }
+    let option =
+      clients.allSatisfy { $0.framing == Framing.compose.rawValue } ? " (docker compose logs --timestamps)" : ""
+    return "times to the lines of \(names)\(option)"
   }
 
   /// Which logs are cut; nil if none is.
