@@ -15,6 +15,10 @@ extension Advice {
     if let harm = remedy.code.definition.kind.harm, let condition = openCondition(for: harm, of: remedy) {
       let looks = remedy.commands.prefix(while: isLook).count
       if looks < remedy.commands.count { remedy.commands.insert("# only \(condition):", at: looks) }
+      // Whether a silent leader still writes is no decision for a person, but a question for the cluster.
+      if harm == .freesLock, looks == 0, let check = commands.dueCheck {
+        remedy.commands = [check] + remedy.commands.filter { $0 != check }
+      }
       if harm == .replacesData, !has(.systemIDMismatch) { remedy.urgency = .soon }
     }
     return outsideStoppedContainers(afterCopy(remedy))

@@ -28,6 +28,7 @@ extension AdviceContext {
     isPaused = present.isPaused ?? isPaused
     if present.primary != nil { (stuckPromotion, rivalLeaders, isLeaderUnlisted) = (nil, [], false) }
     hasNamelessStraggler = false
+    mayLeaderWriteUnwatched = present.members.contains { $0.isPrimary && $0.patroni.trouble != nil }
     (store.isOut, store.hasMajority) = (present.isStoreOut, !present.isStoreOut)
     store.cutOff = members.filter(\.isCutOff).map(\.name)
     if present.stores.contains(where: { $0.health == .full }) { store.refusal = .full }

@@ -65,7 +65,7 @@ enum InspectCluster: RemedyDefinition {
         urgency: .now,
         summary:
           "Start the \(name) if it is stopped: clients do not get through, and no line shows a fault of \(advice.leaderName).",
-        commands: [place.starting(name)],
+        commands: [place.starting(name)] + [advice.commands.dueCheck].compactMap(\.self),
         verify: ["clients can connect through the \(name)"]
       )
     }

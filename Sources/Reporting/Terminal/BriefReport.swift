@@ -27,6 +27,7 @@ struct BriefReport {
     if let now = summary.now {
       page.blank()
       page.labelled(now.label, now.text, style: now.style, most: 12)
+      page.blank()
     }
     page.append(rows)
     page.blank()
