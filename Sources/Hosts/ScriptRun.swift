@@ -14,7 +14,7 @@ package struct ScriptRun {
 
     package private(set) var sections: [Section] = []
     /// Nil once it has arrived whole.
-    package fileprivate(set) var failure: String? = "it gave no answer in time"
+    package fileprivate(set) var failure: String? = "it gave no answer in time (see --timeout)"
     private(set) var isOver = false
     private var size = 0
 

@@ -10,6 +10,8 @@ package struct Inquiry {
   var entrances: [Entrance] = []
   /// By node.
   var replies: [String: EntranceReply] = [:]
+  /// Why a node has no such reply.
+  private var failures: [String: String] = [:]
 
   /// Seconds for a login, and again for the start of Python.
   package static let allowance = 3
@@ -44,8 +46,12 @@ package struct Inquiry {
       members[index].failure = reply.failure
       if let read = reply["answers"].flatMap(MemberReply.init) { members[index].learn(read) }
     }
-    for case (let site, let reply?) in zip(sites, answers.dropFirst(members.count)) where reply.failure == nil {
-      replies[site.node] = EntranceReply(reply)
+    for case (let site, let reply?) in zip(sites, answers.dropFirst(members.count)) {
+      if let failure = reply.failure {
+        failures[site.node] = failure
+      } else {
+        replies[site.node] = EntranceReply(reply)
+      }
     }
     sites = sites.map { site in members.filter { $0.site.node == site.node }.only?.site ?? site }
   }
@@ -58,13 +64,18 @@ package struct Inquiry {
     let stores = StoreHealth(sites: sites, members: members)
     var answers = InsideAnswers(at: instant)
     (answers.members, answers.stores, answers.entrances) = (members.map(\.answer), stores.answers, ways.answers)
-    // Other containers are asked through the network, and need no shell.
-    let silent = sites.filter { $0.container == nil || $0.isMeant(toRun: "patroni") }.compactMap { site in
-      site.failure.map { "\(site.node) could not be asked: \($0.prefix { $0 != ";" })" }
+    let silent = sites.filter(needsScript).compactMap { site in
+      (site.failure ?? failures[site.node]).map { "\(site.node) could not be asked: \($0.prefix { $0 != ";" })" }
     }
     let clauses = [silent, members.flatMap(\.unasked), strangers(to: answers), stores.unasked, ways.unasked]
     answers.unasked = clauses.joined().distinct
     return answers
+  }
+
+  /// etcd is asked through the network, and so is a proxy or pooler without a shell.
+  private func needsScript(_ site: Site) -> Bool {
+    site.container == nil || site.isMeant(toRun: "patroni")
+      || !site.lacksShell && entrances.contains { $0.site.node == site.node }
   }
 
   /// Clauses on the members that run somewhere else.

@@ -38,6 +38,10 @@ struct Site {
     if copy.hasAnswered { self.address = address } else { failure = copy.losses.first }
   }
 
+  /// Docker ends with one of these statuses if the image has no `sh`.
+  var lacksShell: Bool {
+    ["exit status 126", "exit status 127", "not found"].contains { failure?.contains($0) == true }
+  }
   var patroniFile: Document? { documents.first { $0.kind == .patroni && $0["name"] != nil } }
 
   /// A name may come with or without its domain.

@@ -93,9 +93,10 @@ struct Ways {
   private func way(of entrance: Entrance) -> AskedEntrance.Way {
     switch entrance.program.process {
     case .absent: return .closed
-    case .frozen: return .nowhere
+    case .frozen where !sessions(through: entrance).contains { $0.identity != nil }: return .nowhere
     case .unknown: return .unknown
-    case .running: break
+    // HAProxy's workers serve without their master.
+    case .running, .frozen: break
     }
     let sessions = sessions(through: entrance)
     let ended = sessions.filter { $0.identity != nil }
@@ -104,7 +105,10 @@ struct Ways {
       let member = members.filter { $0.reply?.serverAnswer?.identity == session.identity }.only
       return member.map { .member($0.name) } ?? .unknown
     }
-    if sessions.contains(where: { $0.connects && !$0.isUnasked }) { return .nowhere }
+    if sessions.contains(where: { $0.connects && !$0.isUnasked }) {
+      // After a refused login, a pooler lets the next sessions of that user wait.
+      return !entrance.isProxy && sessions.contains { $0.connects && $0.isUnasked } ? .unknown : .nowhere
+    }
     if entrance.site.container?.lostNetworks?.isEmpty == false { return .closed }
     if let port = entrance.route?.port, let open = entrance.site.survey?.ports, !open.isEmpty, !open.contains(port) {
       return .closed

@@ -3,6 +3,7 @@
 Prints one JSON object. Errors are told in fixed words, since their texts may quote a password. Runs on Python 3.6.
 """
 import http.client
+import ipaddress
 import json
 import logging
 import os
@@ -65,6 +66,25 @@ def tls(authority, certificate, key, password=None, verifies=True):
     if certificate:
         context.load_cert_chain(certificate, key, password or "")
     return context
+
+
+def may_admit(rules, user, source):
+    """False only if this text of pg_hba.conf is sure to refuse the user from that address."""
+    for words in (line.partition("#")[0].replace('"', "").split() for line in rules.splitlines()):
+        if not words or words[0] == "local" or words[1:2] == ["replication"]:
+            continue
+        if len(words) < 5:
+            return True
+        is_named = {"all", user} & set(words[2].split(","))
+        try:
+            is_near = ipaddress.ip_address(source) in ipaddress.ip_network(words[3], strict=False) or "/" not in words[3]
+        except ValueError:
+            is_near = True
+        if is_near and words[4] != "reject" and (is_named or re.search("[+@/]", words[2])):
+            return True
+        if is_near and is_named and words[:2] == ["host", "all"]:
+            return False
+    return not rules
 
 
 def adopt(pid):
@@ -285,8 +305,22 @@ class Probe:
             last = facts()
         answer["later"] = last
 
+    def may_log_in(self, entrance):
+        """A login that is sure to fail is not tried, as the next report would take its lines for a client's trouble."""
+        if not self.login or entrance["logins"] is not None and self.user not in entrance["logins"]:
+            return False
+        own, end = self.answers["server"], time.monotonic() + self.patience / 6
+        while own.get("failure") == "timeout" and "identity" not in own and time.monotonic() < end:
+            time.sleep(0.02)
+        host = entrance["host"]
+        if host == "127.0.0.1":
+            host, _ = address(str(self.postgres.get("connect_address", host)), 5432)
+        folder = self.postgres.get("config_dir") or self.data
+        rules = contents((self.postgres.get("parameters") or {}).get("hba_file") or f"{folder}/pg_hba.conf")
+        return own.get("failure") != "login" and may_admit(rules, self.user, socket.getaddrinfo(host, None)[0][4][0])
+
     def way(self, answer, entrance):
-        if entrance["logins"] is not None and self.user not in entrance["logins"] or not self.login:
+        if not self.may_log_in(entrance):
             return "login"
         place = entrance["host"], entrance["port"]
         # libpq does not tell a port that is silent from a session that waits.

@@ -38,7 +38,7 @@ struct FetchedLogs: ~Copyable {
 
   /// Reads every store that the input names.
   ///
-  /// A check waits only so many seconds for a host or for Docker, and needs no lines.
+  /// A check waits only so many seconds for a host, and needs no lines.
   /// Throws `Failure` if the arguments are wrong, and `ExitStatus` if nothing is left to analyse.
   init(_ input: InputOptions, _ reading: ReadingOptions, surveyed: LocalInputs? = nil, patienceOfCheck: Int? = nil)
     throws
@@ -69,7 +69,7 @@ struct FetchedLogs: ~Copyable {
     if !addresses.isEmpty || !replies.isEmpty { try add(addresses, replies, patience: patienceOfCheck, check: check) }
     if let compose {
       try add(
-        compose.project(patience: Double(patienceOfCheck ?? 60)),
+        compose.project(),
         needsLines: patienceOfCheck == nil,
         check: check
       )
