@@ -146,6 +146,7 @@ let package = Package(
     tests(of: "JSON", with: ["Model"]),
     tests(of: "Hashing"),
     tests(of: "Hosts"),
+    tests(of: "Inside", exclude: ["Replies"]),
     tests(of: "Live", exclude: ["Golden"]),
     tests(of: "Model"),
     tests(of: "Parsers", with: ["Analyzer"]),

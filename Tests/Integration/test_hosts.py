@@ -2,6 +2,8 @@
 import json
 import os
 import pathlib
+import subprocess
+import time
 
 from support import BINARY, TOP, Case, request
 
@@ -73,6 +75,24 @@ class Hosts(Case):
         self.new_leader()
         self.until(lambda: START in self.steps(status=0), seconds=30)
         self.assertEqual([each["root_cause"]["code"] for each in self.report(*ADDRESSES, "--sudo")["incidents"]], ["patroni_stopped"])
+
+    def test_check_sees_what_no_log_shows(self):
+        def check(*options):
+            run = subprocess.run([BINARY, "check", *ADDRESSES, "--json", *options], env=self.environment, capture_output=True, text=True)
+            self.assertNotIn("rep-pass", run.stdout)
+            return run.returncode
+
+        self.until(lambda: check("--sudo") == 0, seconds=5)
+        self.assertEqual(check(), 5)
+        self.shell("ssh db2 'sudo kill -STOP $(pgrep -f \"^postgres: .*startup\")'")
+        self.shell("ssh db1 'sudo -u postgres psql -c \"CREATE TABLE unreplayed ()\"'")
+        self.assertEqual(check("--sudo"), 2)
+        self.shell("ssh db3 'sudo kill -KILL $(pgrep -x haproxy)'")
+        self.assertEqual(check("--sudo"), 3)
+        self.kill(2)
+        began = time.monotonic()
+        self.assertEqual(check("--sudo"), 3)
+        self.assertLess(time.monotonic() - began, 20)
 
     def test_each_account_gets_what_it_may_read(self):
         self.until(lambda: self.report(*ADDRESSES, "--sudo")["verdict"]["status"] == "healthy", seconds=15)

@@ -8,6 +8,15 @@ import Testing
 struct ReadingTests {
   private func json(_ text: String) throws -> JSONValue { try #require(JSONValue(parsing: text.utf8)) }
 
+  @Test("WAL that is received and not replayed is lag")
+  func frozenReplay() throws {
+    let answer = try json(#"{"state": "running", "xlog": {"received_location": 900, "replayed_location": 200}}"#)
+    var member = ObservedMember(name: "pg2", lag: Fact(0, .dcs))
+    member.learn(try #require(PatroniReader.agent(answer)))
+    member.addUnreplayedToLag()
+    #expect(member.lag?.value == 700)
+  }
+
   @Test("GET /cluster of Patroni 4.1")
   func cluster() throws {
     let listing = try #require(
