@@ -14,10 +14,10 @@ extension Advice {
     var remedy = withRiskOfRejoining(remedy)
     if let harm = remedy.code.definition.kind.harm, let condition = openCondition(for: harm, of: remedy) {
       let looks = remedy.commands.prefix(while: isLook).count
-      if looks < remedy.commands.count { remedy.commands.insert("# only \(condition):", at: looks) }
-      // Whether a silent leader still writes is no decision for a person, but a question for the cluster.
-      if harm == .freesLock, looks == 0, let check = commands.dueCheck {
-        remedy.commands = [check] + remedy.commands.filter { $0 != check }
+      if looks < remedy.commands.count {
+        remedy.commands.insert("# only \(condition):", at: looks)
+      } else {
+        remedy.preconditions.insert("do this only \(condition)", at: 0)
       }
       if harm == .replacesData, !has(.systemIDMismatch) { remedy.urgency = .soon }
     }
@@ -62,7 +62,10 @@ extension Advice {
       if context.isLockHeld, !has(.noPromotableMember) { return "if the list shows no leader" }
       return started.isEmpty ? nil : "if starting the lost members brings no leader"
     case .allowsFailover:
-      return commands.leader?.isAway == true ? "when \(leaderWord) leads again, or cannot be started" : nil
+      // A paste goes on after a start that lacks a value.
+      let isUnstarted = started.contains { $0 == context.leader } && commands.isIncomplete(commands.scope)
+      return commands.leader?.isAway == true || isUnstarted
+        ? "when \(leaderWord) leads again, or cannot be started" : nil
     case .freesLock:
       // A Patroni that hangs has not demoted its server, and only the missing DCS keeps a standby from taking over.
       return context.mayLeaderWriteUnwatched
