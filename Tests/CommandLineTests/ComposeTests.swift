@@ -149,7 +149,7 @@ struct ComposeTests {
     let (report, events) = (try docker.run("--compose --full").output, try docker.run("events --compose").output)
     // Thawed, the former primary would accept writes beside its successor.
     #expect(
-      report.contains("| grep paused && docker kill shop-a-1; docker start shop-a-1") && !report.contains("unpause")
+      report.contains(#/ docker kill shop-a-1 &&\s+docker start shop-a-1/#) && !report.contains("unpause")
     )
     #expect(events.contains("10:00:05.000000000Z container pause"))
   }

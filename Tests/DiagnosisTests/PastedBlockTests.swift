@@ -43,8 +43,11 @@ struct PastedBlockTests {
     let variables = block.filter { !$0.hasPrefix("#") }.joined().matches(of: /\$\{(\w+)/).map { String($0.1) }.distinct
     let steps = block.indices.filter { !block[$0].hasPrefix("#") && !block[$0].hasPrefix(":") }.map { $0 + 1 }
     #expect(try paste(block, set: variables) == (Set(steps), true))
+    let check = steps.first { block[$0 - 1].hasPrefix("failscope check ") }
+    #expect(check == nil || check == steps.last)
     for step in steps {
-      #expect(try paste(block, failing: step, set: variables) == (Set(steps.filter { $0 <= step }), false))
+      let ran = steps.filter { $0 <= step || $0 == check }
+      #expect(try paste(block, failing: step, set: variables) == (Set(ran), step < check ?? 0))
     }
     for missing in variables { #expect(try paste(block, set: variables.filter { $0 != missing }) == ([], false)) }
     let words = steps.flatMap {
@@ -67,23 +70,36 @@ struct PastedBlockTests {
     }
   }
 
-  @Test(arguments: [
-    ("", "kill start"), ("LOG:  checkpoint starting", "kill start"), ("INFO: no action.", "start"),
-    ("Error response from daemon", "start"),
-  ])
-  func aMemberIsKilledOnlyWhileItIsSilent(log: String, calls: String) throws {
-    let block = try #require(Self.blocks.first { $0[0].hasPrefix("docker logs --since") })
-    let docker = "docker() { if [ $1 = logs ]; then echo '\(log)' >&2; else echo called $1; fi; }"
-    let output = try runTool(["bash", "-o", "pipefail", "-c", "\(docker)\n\(block[0])"]).output
-    #expect(output.matches(of: /called (\w+)/).map(\.1).joined(separator: " ") == calls)
+  @Test func noStepHasShellLogicOrAVariableForPatronictlsFile() {
+    #expect(Self.blocks.joined().filter { $0.contains(#/\|\| docker|/dev/tcp|patronictl -c "\$/#) } == [])
   }
 
-  @Test func checksAndCommentsHaveTheVariablesOfCommands() {
+  @Test func nothingOverwritesDataAfterACopyThatCannotRun() throws {
+    var held = 0
+    for scenario in Scenario.all {
+      let steps = try scenario.report().steps
+      for copy in steps where copy.code == .salvageDivergedWrites && copy.commands.joined().contains("DATA_DIRECTORY") {
+        let later = steps.drop { $0 != copy }.dropFirst().filter {
+          $0.member == copy.member || $0.code == .resumeCluster
+        }
+        let pasted = later.flatMap { CommandBlock($0.commands).lines }.filter { !$0.hasPrefix("#") }
+        #expect(
+          pasted.filter { $0.contains(#/ (reinit|start|restart|up|resume|delete|mv) /#) } == [],
+          "\(scenario.title)"
+        )
+        held += later.count
+      }
+    }
+    #expect(held > 10)
+  }
+
+  @Test func checksHaveVariablesAndCommentsOnlyWhereABareWordCouldHarm() {
     let command = #"patronictl -c "${PATRONI_YML:?}" list"#
     #expect(
       CommandBlock.withVariables("patronictl -c PATRONI_YML list (CLUSTER: a name)") == command + " (CLUSTER: a name)"
     )
-    #expect(CommandBlock(["# then:", "patronictl -c PATRONI_YML list"]).lines == ["# then:", "#   " + command])
+    let change = CommandBlock(["# then:", "patronictl edit-config CLUSTER -p max_connections=MAX_CONNECTIONS"])
+    #expect(change.lines.last == ##"#   patronictl edit-config CLUSTER -p max_connections="${MAX_CONNECTIONS:?}""##)
   }
 
   @Test func whatNeedsAPersonIsAComment() {

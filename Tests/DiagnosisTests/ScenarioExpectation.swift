@@ -51,9 +51,12 @@ struct ScenarioExpectation {
     case "all_top": return all(of: report.findings.map(\.code.rawValue))
     case "top_remedy": return one(of: report.remediation.first?.code.rawValue ?? "none")
     case "plan": return kinds((report.plan ?? []).map { $0.code.rawValue + ($0.member.map { "=\($0)" } ?? "") })
-    case "pastes", "no_pastes":
-      let lines = (report.plan ?? []).flatMap { CommandBlock($0.commands).lines }.filter { !$0.hasPrefix("#") }
-      return lines.contains { $0.contains(value) } == (key == "pastes") ? [] : ["\(key) \(value): \(lines)"]
+    case "pastes", "no_pastes", "pastes_at_once", "no_pastes_at_once":
+      // What only waits for a value counts, too, unless it has to run at once.
+      let waits = key.hasSuffix("at_once") ? [] : ["failscope check ", "# the check prints", "# only after the copy"]
+      let blocks = (report.plan ?? []).map { $0.commands.filter { !waits.contains(where: $0.hasPrefix) } }
+      let lines = blocks.flatMap { CommandBlock($0).lines }.filter { !$0.hasPrefix("#") }
+      return lines.contains { $0.contains(value) } != key.hasPrefix("no_") ? [] : ["\(key) \(value): \(lines)"]
     case "members": return present(in: report.cluster.members.map { "\($0.name)=\($0.stateAtEnd.rawValue)" })
     default:
       guard report.incidents.indices.contains(index) else { return ["there is no incident \(index + 1)"] }

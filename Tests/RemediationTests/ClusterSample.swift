@@ -20,6 +20,7 @@ struct ClusterSample {
   var proxiedMembers: Set<String> = []
   var isRouteLost = false
   var name = "pg1"
+  var dataDirectory: String? = "/data"
   /// How pg2 fares where it does not lead.
   var otherCondition = MemberCondition.running
 
@@ -30,7 +31,8 @@ struct ClusterSample {
       runtime: runtime(name),
       startFailure: startFailure,
       isAgentAlive: isAgentAlive,
-      isRepairOrdered: isRepairOrdered
+      isRepairOrdered: isRepairOrdered,
+      dataDirectory: dataDirectory
     )
     let other = MemberOutlook(
       name: "pg2",

@@ -111,8 +111,15 @@ struct RemedyTests {
     var sample = ClusterSample(condition: .running)
     sample.store.isOut = true
     let restore = try #require(sample.remedies(.dcsOutage, [.dcsUnreachable], status: .ongoing).first(.restoreDCS))
-    #expect(restore.commands.first?.hasPrefix("grep ") == true)
-    #expect(restore.commands.dropFirst().allSatisfy { $0.hasPrefix("# ") })
+    #expect(restore.commands == ["docker exec pg2 patronictl -c /etc/patroni.yml list postgres-cluster"])
+  }
+
+  @Test("a paste does not resume the cluster after a start of its leader that lacks a value", arguments: [nil, "shop"])
+  func resumeAfterStart(scope: String?) throws {
+    let sample = ClusterSample(condition: .down, scope: scope, leader: "pg1", isLeaderHealthy: false, isPaused: true)
+    let steps = sample.remedies(.primaryOutage, [.leaderLost, .clusterPaused], status: .ongoing)
+    let resume = try #require(steps.first(.resumeCluster))
+    #expect(resume.commands[0].hasPrefix("# only when pg1 leads") == (scope == nil))
   }
 
   @Test("a member that is back needs nothing", arguments: [MemberCondition.streaming, .running, .leader])
@@ -334,7 +341,7 @@ struct RemedyTests {
 
   @Test("a placeholder is explained, and a command that a container cannot run is not sent into it")
   func placeholders() throws {
-    let stopped = ClusterSample(condition: .down, isAgentAlive: false)
+    let stopped = ClusterSample(condition: .down, isAgentAlive: false, dataDirectory: nil)
     let copy = try #require(stopped.failover(.timelineSplit).first(.salvageDivergedWrites))
     #expect(copy.commands.contains { $0.hasPrefix("# DATA_DIRECTORY: ") })
     #expect(copy.commands.first == "docker cp pg1:DATA_DIRECTORY - > pg1-diverged-$(date +%Y%m%d-%H%M%S).tar")
