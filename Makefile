@@ -9,7 +9,7 @@ DEBUG_FOLDER = $$(swift build --show-bin-path $(DEBUG_OPTIONS))
 TEST_PATH = PATH="$(CURDIR)/.build/python/bin:$$PATH"
 
 SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
-PYTHON = lab Tests/Integration packaging/man-pages $(SCRIPTS)
+PYTHON = lab Sources/Inside/Scripts Tests/Integration packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
 .PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms bench bench-live endure stages forms floods instructions lint format golden pictures clean

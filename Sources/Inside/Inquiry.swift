@@ -13,8 +13,10 @@ package struct Inquiry {
   /// Why a node has no such reply.
   private var failures: [String: String] = [:]
 
-  /// Seconds for a login, and again for the start of Python.
+  /// Seconds for a login.
   package static let allowance = 3
+  /// The scripts end by themselves when a program hangs, so only a machine that is overloaded needs so many seconds more.
+  private static let slack = 15
 
   init(sites: [Site]) { self.sites = sites }
 
@@ -27,11 +29,11 @@ package struct Inquiry {
   /// `patience` is the seconds that each answer may take.
   package mutating func ask(patience: Int, usesSudo: Bool) {
     let questions = Questions(patience: patience)
-    learn(surveys: ScriptRun.all(sites.map(questions.survey), usesSudo: usesSudo, seconds: patience + Self.allowance))
+    learn(surveys: ScriptRun.all(sites.map(questions.survey), usesSudo: usesSudo, seconds: patience + Self.slack))
     let runs =
       members.map { questions.questions(for: $0, among: members, entrances: entrances, sites: sites) }
       + sites.map { questions.questions(for: entrances, at: $0) }
-    learn(answers: ScriptRun.all(runs, usesSudo: usesSudo, seconds: patience + 2 * Self.allowance))
+    learn(answers: ScriptRun.all(runs, usesSudo: usesSudo, seconds: patience + Self.slack))
   }
 
   /// One for each site.

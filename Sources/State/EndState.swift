@@ -57,7 +57,12 @@ package struct EndState: Sendable {
   }
 
   /// For each member on which a failover could not rely, why; a summary can follow "but".
-  package var weaknesses: [Finding] { present?.faults.map(\.finding) ?? members.compactMap(weakness) }
+  package var weaknesses: [Finding] {
+    let unanswered = members.filter {
+      present?.member($0.name).map { $0.condition == .unknown && $0.patroni.process == .unknown } ?? true
+    }
+    return (present?.faults.map(\.finding) ?? []) + unanswered.compactMap(weakness)
+  }
 
   private func weakness(of member: MemberEnd) -> Finding? {
     func finding<Value>(_ code: FindingCode, _ belief: Belief<Value>, _ clause: (_ time: String) -> String) -> Finding {

@@ -208,7 +208,7 @@ private struct Judge {
       Verdict(.unknown, "The lines that arrived show no open trouble, but \($0).")
     }
     if let present = end.present {
-      return present.unasked.first.map { Verdict(.unknown, "The answers show no trouble, but \($0).") } ?? incomplete
+      return present.unasked.first.map { Verdict(.unknown, "Not all is known: \($0).") } ?? incomplete
     }
     let cluster = report.cluster
     if let open = report.incidents.last(where: { $0.impact.writeOutages.contains { $0.to == nil } }) {

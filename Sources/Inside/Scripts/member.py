@@ -14,6 +14,7 @@ import ssl
 import sys
 import threading
 import time
+from contextlib import suppress
 from urllib.parse import urlsplit
 
 LARGEST_ANSWER = 1 << 20
@@ -105,6 +106,14 @@ def configuration(path):
         return Config(path or "", validator=None).copy()
     except Exception:
         return {}
+
+
+def driver():
+    try:
+        from psycopg2 import connect
+    except ImportError:
+        from psycopg import connect
+    return connect
 
 
 class Probe:
@@ -247,10 +256,7 @@ class Probe:
     # PostgreSQL
 
     def connect(self, place, database=None, **more):
-        try:
-            from psycopg2 import connect
-        except ImportError:
-            from psycopg import connect
+        connect = driver()
         login = {key: str(value) for key, value in self.login.items() if key != "username" and value is not None}
         link = connect(host=place[0], port=place[1], user=self.user, application_name="failscope",
                        dbname=database or self.postgres.get("database", "postgres"), **login, **more)
@@ -342,6 +348,9 @@ class Probe:
             timer.cancel()
 
     def run(self):
+        # On a busy machine, loading it takes seconds that are no server's fault.
+        with suppress(ImportError):
+            driver()
         self.deadline = time.monotonic() + self.patience
         self.describe()
         if self.request["servers"]:
@@ -370,7 +379,7 @@ def without_secrets(settings, known):
 def main(text):
     request = json.loads(text)
     # Ends this process even if its disk hangs, or whoever asked is gone.
-    signal.alarm(request["patience"] + 6)
+    signal.alarm(request["patience"] + 15)
     logging.disable(logging.CRITICAL)
     sys.excepthook = lambda kind, *_: print(f"the probe failed with {kind.__name__}", file=sys.stderr)
     print(json.dumps(Probe(request).run(), default=str), flush=True)

@@ -133,7 +133,7 @@ struct CheckCommand: ParsableCommand {
     (input.paths, input.compose, input.sudo, input.since) = (hosts, compose, sudo, since)
     (options.chosenFormat, options.output) = (format.flatMap { ReportFormat(rawValue: $0.rawValue) }, output)
     (options.full, options.color, options.width, options.ascii) = (full, color, width, ascii)
-    try InsideCheck(input: input, reading: .parse([]), output: options, patience: sources.timeout ?? 3).run()
+    try InsideCheck(input: input, reading: .parse([]), output: options, patience: sources.timeout).run()
   }
 
   private func check(_ report: Report) throws {

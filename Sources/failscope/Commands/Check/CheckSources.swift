@@ -41,10 +41,10 @@ struct CheckSources: ParsableArguments {
   var insecure = false
 
   @Option(
-    help: ArgumentHelp("Seconds to wait for each answer. (default: 3, with --report 5)", valueName: "seconds"),
+    help: ArgumentHelp("Seconds to wait for each answer. (default: 5)", valueName: "seconds"),
     transform: OptionValues.number(in: 1...60, "Write a whole number from 1 to 60")
   )
-  var timeout: Int?
+  var timeout = 5
 
   var isEmpty: Bool { dsn.isEmpty && patroni.isEmpty && patronictlList == nil }
   var needsReport: Bool { !isEmpty || insecure || [patronictlHistory, cacert, cert, key].contains { $0 != nil } }
@@ -67,7 +67,7 @@ struct CheckSources: ParsableArguments {
     let library = try dsn.isEmpty ? nil : ServerAccess.library()
     let servers = try library.map { library in try dsn.map { try server($0, library: library) } } ?? []
     let tls = Curl.tls(caFile: cacert, certificate: cert, key: key, isInsecure: insecure)
-    let prober = Prober(tls: tls, timeout: timeout ?? 5) { System.now }
+    let prober = Prober(tls: tls, timeout: timeout) { System.now }
     var answers = waitFor { await prober.ask(servers: servers, agents: agents) }
     answers.files = files
     return answers

@@ -16,13 +16,14 @@ struct InsideCheck {
   /// Throws the exit status, unless all is well.
   func run() throws {
     var fetched = try fetch()
+    let began = System.now
     var inquiry = Inquiry(project: fetched.project, hosts: fetched.copies)
     let isInterrupted = System.catchingInterrupt(orTermination: true) {
       inquiry.ask(patience: patience, usesSudo: input.sudo)
       return System.isInterrupted
     }
     guard !isInterrupted else { throw Failure("stopped with Ctrl-C.", status: .noAnswer) }
-    var answers = inquiry.answers(at: System.now)
+    var answers = inquiry.answers(at: began)
     answers.arguments = input.checkArguments
     fetched.learn(answers, completing: inquiry.complete)
     let result = try AnalysisRun(fetched).result
