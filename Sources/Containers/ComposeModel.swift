@@ -34,6 +34,15 @@ struct ComposeModel {
     return networks(of: container).filter { !names.contains($0.name) }
   }
 
+  /// Those that it has been connected to again without its names.
+  func networksWithoutAliases(of container: Container) -> [ContainerFacts.Network] {
+    networks(of: container).filter { network in
+      guard let joined = container.networks?[network.name] else { return false }
+      let names = (joined["Aliases"]?.elements ?? []).compactMap(\.string) + [container.facts.name]
+      return !network.aliases.allSatisfy(names.contains)
+    }
+  }
+
   /// The services of the cluster that have no container, as Compose would make them.
   func removed(beside all: [Container]) -> [Container] {
     guard let services = json?["services"], let first = all.first else { return [] }

@@ -10,6 +10,7 @@ extension ComposeProject {
     package let names: [String]
     /// Those that it is meant to be in.
     package let networks: Set<String>
+    package let networksWithoutAliases: [ContainerFacts.Network]
     /// The same for containers that share their network interfaces.
     package let loopback: String
   }
@@ -34,6 +35,7 @@ extension ComposeProject {
       documents: documents,
       names: names.joined().filter(\.isName).distinct,
       networks: Set(joined + meant.map(\.name)),
+      networksWithoutAliases: model.networksWithoutAliases(of: container),
       loopback: owner.networkMode == "host" ? "host" : owner.id
     )
   }

@@ -17,6 +17,7 @@ struct Site {
   var names: [String] = []
   /// Those that a container is meant to be in.
   var networks: Set<String> = []
+  var networksWithoutAliases: [ContainerFacts.Network] = []
   /// Containers may share one, and then reach each other by loopback.
   var loopback: String
   var survey: Survey?
@@ -28,7 +29,7 @@ struct Site {
   init(_ part: ComposeProject.Part) {
     self.init(node: part.facts.source)
     (container, documents, names, networks) = (part.facts, part.documents, part.names, part.networks)
-    loopback = part.loopback
+    (loopback, networksWithoutAliases) = (part.loopback, part.networksWithoutAliases)
     if part.facts.state == "running" { address = HostAddress(part.facts, as: nil) }
   }
 
@@ -69,6 +70,7 @@ struct Site {
   func program(_ name: String, mains: [Survey.Process]? = nil) -> AskedProgram {
     var program = AskedProgram(name, on: node, .unknown, container: container)
     if container == nil { program.access = access }
+    program.networksWithoutAliases = networksWithoutAliases
     if let state = container?.state, state != "running" {
       program.process = state == "paused" ? .frozen([]) : .absent
     } else if let survey {

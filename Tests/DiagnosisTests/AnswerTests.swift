@@ -82,6 +82,22 @@ struct AnswerTests {
     #expect(try stack.report().steps.map(\.code) == [.freeDiskSpace])
   }
 
+  @Test func missingAliasCountsIfItIsMissed() throws {
+    var stack = AnsweringStack()
+    stack.change("pg2") { $0.networksWithoutAliases = [.init(name: "net", aliases: ["pg2"])] }
+    try expect(.healthy, "pg2 streams", pastes: [], on: stack) { _ in }
+    let commands = ["docker network disconnect net shop-pg2-1 &&", "docker network connect --alias pg2 net shop-pg2-1"]
+    try expect(.degraded, "has lost pg2", pastes: commands, on: stack) {
+      $0.answers.entrances[0].unreached = ["pg2": "pg2:8008"]
+    }
+  }
+
+  @Test func pausedPoolerOutweighsAnInferredWay() throws {
+    try expect(.outage, "has paused it", pastes: ["docker restart shop-pgbouncer-1"]) {
+      $0.lines.append("150 pgbouncer pgbouncer PAUSE command issued")
+    }
+  }
+
   @Test func frozenPrimaryIsNeverWoken() throws {
     let kill = ["docker kill shop-pg1-1 &&", "docker start shop-pg1-1"]
     try expect(.outage, "pg1 is paused", pastes: kill) { $0.halt("pg1", as: "paused") }

@@ -76,8 +76,26 @@ extension AskedProgram {
     }
   }
 
-  fileprivate var connecting: [String] {
-    lostNetworks.map { network in
+  /// Nil if it has all its names; Docker gives a container names only when it connects.
+  var renaming: Remedy? {
+    guard !networksWithoutAliases.isEmpty else { return nil }
+    let leaving = networksWithoutAliases.map {
+      "docker network disconnect \(ShellWord.word($0.name, or: "PROJECT")) \(Runtime(self).word)"
+    }
+    return Remedy(
+      code: .fixNetwork,
+      urgency: .now,
+      summary: "Connect \(node) anew: it lacks the name by which the others look for it.",
+      commands: leaving + connecting(to: networksWithoutAliases),
+      risk: "May end all sessions on \(node).",
+      answers: [.atRisk]
+    )
+  }
+
+  fileprivate var connecting: [String] { connecting(to: lostNetworks) }
+
+  private func connecting(to networks: [ContainerFacts.Network]) -> [String] {
+    networks.map { network in
       let options = network.aliases.map { ("alias", $0) } + [network.address].compactMap(\.self).map { ("ip", $0) }
       let words = options.map { "--\($0) " + ShellWord.word($1, or: "SERVICE") + " " }.joined()
       return "docker network connect \(words)\(ShellWord.word(network.name, or: "PROJECT")) \(Runtime(self).word)"

@@ -13,7 +13,7 @@ struct FaultSteps {
   func plan(with remedies: [Remedy]) -> [Remedy] {
     let faults = present.faults
     let kept = remedies.filter { !isOverruled($0, by: faults) }.map(withoutAnsweredConditions)
-    let own = faults.compactMap { step(for: $0, besides: kept) }.map(advice.finished)
+    let own = faults.compactMap { step(for: $0, besides: kept) }.map(advice.finished).distinct
     return own
       + kept.filter { remedy in
         !own.contains { $0.member != nil && $0.member == remedy.member }
@@ -98,11 +98,12 @@ struct FaultSteps {
     case .misrouted(let entrance): return reroute(entrance, to: [advice.leaderName], besides: remedies)
     case .unchecked(let entrance, let names): return reroute(entrance, to: names, besides: remedies)
     case .cutOffStore(let program) where !program.isNew:
-      return step(
-        .fixNetwork,
-        "Check that \(program.title) runs, and repair its network: check firewall and routes to the members and to the rest of the DCS.",
-        [advice.commands.check].compactMap(\.self)
-      )
+      return program.renaming
+        ?? step(
+          .fixNetwork,
+          "Check that \(program.title) runs, and repair its network: check firewall and routes to the members and to the rest of the DCS.",
+          [advice.commands.check].compactMap(\.self)
+        )
     case .stream where member.cannotConnect:
       let address = present.member(member.name)?.unreached[advice.leaderName]
       return advice.guarded(network(from: member.name, to: advice.leaderName, at: address, for: member.name))
@@ -132,21 +133,23 @@ struct FaultSteps {
 
   private func network(from source: String, to target: String, at address: String?, for member: String? = nil) -> Remedy
   {
-    Remedy(
-      code: .fixNetwork,
-      urgency: .now,
-      member: member,
-      summary:
-        "Repair the network between \(source) and \(target): \(address ?? target) takes no connection from there. "
-        + "Check firewall, routes and name resolution; a restart does not help.",
-      commands: [advice.commands.check].compactMap(\.self),
-      answers: [.atRisk]
-    )
+    present.member(target)?.patroni.renaming
+      ?? Remedy(
+        code: .fixNetwork,
+        urgency: .now,
+        member: member,
+        summary:
+          "Repair the network between \(source) and \(target): \(address ?? target) takes no connection from there. "
+          + "Check firewall, routes and name resolution; a restart does not help.",
+        commands: [advice.commands.check].compactMap(\.self),
+        answers: [.atRisk]
+      )
   }
 
   /// Nil while its checks and retries may still find the way.
   private func reroute(_ entrance: AskedEntrance, to names: [String], besides remedies: [Remedy]) -> Remedy? {
     let (program, place) = (entrance.program, Runtime(entrance.program))
+    if entrance.way == .closed, let step = program.renaming { return step }
     let next = program.isProxy ? names : entrance.unreached.keys.sorted()
     if let target = next.first(where: { entrance.unreached[$0] != nil }) {
       return network(from: program.title, to: target, at: entrance.unreached[target])

@@ -43,6 +43,12 @@ extension Present {
     }.map { answer in
       var entrance = answer
       if case .member(let name) = answer.way { entrance.way = .member(canonical(name)) }
+      // A way may be inferred, or lead to another database than the paused one.
+      if let pause = observations.openPause, !answer.program.isProxy,
+        observations.name(of: pause.source) == answer.program.node
+      {
+        entrance.way = .nowhere
+      }
       (entrance.lost, entrance.disabled) = (answer.lost.map(canonical), answer.disabled.map(canonical))
       (entrance.members, entrance.unreached) = (answer.members.map(canonical), renamed(answer.unreached))
       return entrance

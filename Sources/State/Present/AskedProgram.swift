@@ -21,6 +21,8 @@ package struct AskedProgram: Hashable, Sendable {
   /// Seconds since its process started.
   package var age: Double?
   package var container: ContainerFacts?
+  /// Those in which its container lacks a name of its service, which matters only if somebody uses that.
+  package var networksWithoutAliases: [ContainerFacts.Network] = []
   /// Only for a host.
   package var access = Access()
 
