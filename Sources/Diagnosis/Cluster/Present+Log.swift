@@ -45,7 +45,7 @@ extension Present {
 
 extension Cluster {
   mutating func learn(_ present: Present, _ end: EndState) {
-    name = name ?? present.scope
+    (name, dcs) = (name ?? present.scope, dcs ?? present.stores.first?.program.name)
     primaryAtEnd = present.primary.flatMap { $0.isPrimary ? $0.name : nil }
     timelineAtEnd = present.primary?.timeline ?? timelineAtEnd
     for (asked, tracks) in zip(present.members, end.members) {

@@ -74,6 +74,11 @@ extension AdviceContext {
     } else if let missed = Runtime(missed: .pooler, in: observations) {
       pooler = missed
     }
+    if let halted = origin.containers.first(where: {
+      $0.programs == ["pgbouncer"] && $0.state ?? "running" != "running"
+    }) {
+      pooler = Runtime(kind: .container, name: halted.name, container: halted)
+    }
     isRouteLost =
       observations.proxies.withoutServer.contains { $0.window.to == nil }
       && observations.leadership.terms.last.map { observations.lastAt > $0.from + ProxyTime.checks } ?? false

@@ -24,7 +24,7 @@ struct Missing {
     guard !isPaste || !isAnswered || main?.incident.status == .resolved else { return nil }
     let absent = report.coverage.filter { $0.source == nil }
     let isPresumed =
-      report.verdict.status == .healthy && report.input.lines > Self.pasteLines
+      report.verdict.status == .healthy && report.verdict.asked == nil && report.input.lines > Self.pasteLines
       && absent.contains { $0.component == "postgresql" }
     let open = (main?.openQuestions ?? []) + doubts + (isPresumed ? ["errors of replication"] : [])
     let unheard = report.findings.filter { $0.code == .missingSource }.compactMap(\.member)
