@@ -88,7 +88,7 @@ struct ComposeTests {
     ("/start.sh patroni", "FOLDER=/srv", "patronictl -c /srv/node.yml list"),
     ("sh -c nc -z etcd 2379 && /start.sh", "FOLDER=/srv", "patronictl -c /srv/node.yml list"),
     ("supervisord", "PATRONICTL_CONFIG_FILE=/srv/node.yml", "patronictl -c /srv/node.yml list"),
-    ("patroni /srv/$(reboot).yml", "A=", "patronictl -c PATRONI_YML list"),
+    ("patroni /srv/$(reboot).yml", "A=", "patronictl list"),
   ])
   func patronisFile(command: String, variable: String, advice: String) throws {
     let script =

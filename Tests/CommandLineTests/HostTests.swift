@@ -135,8 +135,9 @@ struct HostTests {
     }
     #expect(try hosts.run("ssh://pg1 ssh://pg2").output.contains("systemctl start patroni@15-shop  # on pg1"))
     let report = try Report(json: hosts.run("ssh://pg2 --format json").output.utf8)
-    let commands = (report.plan ?? []).flatMap(\.commands)
-    #expect(commands.contains { $0.hasPrefix("patronictl -c /etc/patroni/15-shop.yml ") && $0.hasSuffix("  # on pg2") })
+    #expect(report.plan?.contains { $0.commands == ["failscope check ssh://pg2"] } == true)
+    let commands = report.incidents.flatMap(\.remediation).flatMap(\.commands)
+    #expect(commands.contains { $0.contains("patronictl -c /etc/patroni/15-shop.yml ") })
   }
 
   @Test func aFollowedHostTellsItsConfiguration() throws {

@@ -364,7 +364,7 @@ struct TerminalTests {
     other.commands = ["patronictl failover", "# CLUSTER: its name"]
     report.incidents[0].remediation.append(other)
     let text = terminal(report, options: TerminalOptions(isBrief: true))
-    #expect(text.ranges(of: "# export CLUSTER").count == 1)
+    #expect(text.ranges(of: "# CLUSTER: ").count == 1)
     let condition = try #require(text.firstRange(of: "see that pg1 stays down"))
     let command = try #require(text.firstRange(of: "patronictl failover"))
     #expect(condition.upperBound < command.lowerBound)
