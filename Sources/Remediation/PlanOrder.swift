@@ -15,6 +15,8 @@ extension Advice {
     func has(_ code: RemedyCode) -> Bool { steps.contains { $0.code == code } }
     let fencedPods = members(.fenceOldPrimary).filter { $0.map(context.member)?.runtime.kind == .pod }
     let copied = members(.salvageDivergedWrites)
+    let hasRival =
+      context.members.contains { $0.name != context.leader && !$0.runtime.isHalted } || context.members.count < 2
     func stage(of step: Remedy) -> Stage {
       switch step.code {
       // A fenced pod starts again and may be rewound.
@@ -22,7 +24,7 @@ extension Advice {
       case .inspectCluster where step.answers == [.dualPrimary]: .secondPrimary
       case .fenceOldPrimary: .data
       // The DCS would otherwise let a standby take over, without the last writes or beside a frozen primary.
-      case .restartMember where step.member == context.leader && has(.restoreDCS),
+      case .restartMember where step.member == context.leader && has(.restoreDCS) && hasRival,
         .restartPatroni where step.member == context.leader && has(.restoreDCS):
         .data
       case .fixKnownProblem where step.member == nil && step.urgency == .now: .pooler

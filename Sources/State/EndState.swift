@@ -59,7 +59,7 @@ package struct EndState: Sendable {
   /// For each member on which a failover could not rely, why; a summary can follow "but".
   package var weaknesses: [Finding] {
     let unanswered = members.filter {
-      present?.member($0.name).map { $0.condition == .unknown && $0.patroni.process == .unknown } ?? true
+      present?.member($0.name)?.isKnown != true
     }
     return (present?.faults.map(\.finding) ?? []) + unanswered.compactMap(weakness)
   }

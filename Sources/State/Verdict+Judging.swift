@@ -88,7 +88,7 @@ private struct Judge {
 
   /// Nil if the answers show nothing wrong, so that only the log can object.
   private func verdict(answering present: Present) -> Verdict? {
-    let faults = present.faults.map(\.clause)
+    let faults = present.faults.clauses
     guard !faults.isEmpty else {
       guard writes == .fail, present.unasked.isEmpty, let leader = present.leader else { return nil }
       return Verdict(.outage, "Writes fail at the end of the log, although new sessions reach the primary \(leader).")

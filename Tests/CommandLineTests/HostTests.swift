@@ -112,8 +112,9 @@ struct HostTests {
     try runTool(["mv", hosts.scratch.path("pg1"), hosts.scratch.path("east")])
     let bundle = hosts.scratch.path("case.tar.zst")
     #expect(try hosts.run("bundle ssh://east ssh://pg2 -o \(bundle)").status == 0)
-    for outcome in [try hosts.run("ssh://east ssh://pg2 --full"), try failscope("\(bundle) --full")] {
-      #expect(outcome.output.contains("# on east") && outcome.output.contains("/etc/patroni/config.yml"))
+    let outcomes = [try hosts.run("ssh://east ssh://pg2 --full"), try failscope("\(bundle) --full")]
+    for (outcome, place) in zip(outcomes, ["ssh -n east sudo", "# on east"]) {
+      #expect(outcome.output.contains(place) && outcome.output.contains("/etc/patroni/config.yml"))
       #expect(outcome.errors.isEmpty)
     }
     #expect(try !hosts.run("ssh://east ssh://pg2 --redact all --format json").output.contains(#/\beast\b/#))
@@ -133,7 +134,7 @@ struct HostTests {
       _ = try hosts.scratch.write("etcd3:\n  host: etcd1:2379\n", to: "\(host)/etc/patroni/dcs.yml")
       try runTool(["sed", "-i", "s/shop/15-shop/", hosts.scratch.path("\(host)/etc/patroni/15-shop.yml")])
     }
-    #expect(try hosts.run("ssh://pg1 ssh://pg2").output.contains("systemctl start patroni@15-shop  # on pg1"))
+    #expect(try hosts.run("ssh://pg1 ssh://pg2").output.contains("ssh -n pg1 sudo systemctl start patroni@15-shop"))
     let report = try Report(json: hosts.run("ssh://pg2 --format json").output.utf8)
     #expect(report.plan?.contains { $0.commands == ["failscope check ssh://pg2"] } == true)
     let commands = report.incidents.flatMap(\.remediation).flatMap(\.commands)

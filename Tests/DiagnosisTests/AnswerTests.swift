@@ -38,6 +38,10 @@ struct AnswerTests {
   @Test func whatWasNotAskedIsNoAllClear() throws {
     try expect(.unknown, "pg2 has no shell", pastes: [check]) { $0.answers.unasked = ["pg2 has no shell"] }
     try expect(.unknown, "pg2 was not asked", pastes: [check]) { $0.answers.members.removeLast() }
+    try expect(.unknown, "no answer shows the state of pg1", pastes: [check]) {
+      for index in 0...1 { ($0.answers.members[index].agent, $0.answers.members[index].server) = (nil, nil) }
+      $0.answers.entrances = []
+    }
     try expect(.unknown, "where haproxy leads", pastes: [check]) { $0.answers.entrances[0].way = .unknown }
     try expect(.unknown, "no Patroni was found", pastes: []) { $0.answers.members = [] }
   }
@@ -49,6 +53,13 @@ struct AnswerTests {
     }
     try expect(.outage, "pgbouncer is paused", pastes: ["docker unpause shop-pgbouncer-1"]) {
       $0.halt("pgbouncer", as: "paused")
+    }
+  }
+
+  @Test func wholeStackStartsFromTheDCS() throws {
+    let starts = ["pgbouncer", "etcd1", "etcd2", "etcd3", "pg1"].map { "docker start shop-\($0)-1" }
+    try expect(.outage, "etcd2 and etcd3 are stopped", pastes: starts) {
+      $0.halt("pg1", "pg2", "etcd1", "etcd2", "etcd3", "haproxy", "pgbouncer")
     }
   }
 

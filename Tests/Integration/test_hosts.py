@@ -9,7 +9,7 @@ from support import BINARY, TOP, Case, request
 
 VERSION = max(path.parts[4] for path in pathlib.Path("/usr/lib/postgresql").glob("*/bin/postgres"))
 ADDRESSES = ["ssh://db1", "ssh://db2", "ssh://db3", "--since", "1h"]
-START = f"sudo systemctl start patroni@{VERSION}-shop  # on db1"
+START = f"ssh -n db1 sudo systemctl start patroni@{VERSION}-shop"
 
 
 class Hosts(Case):

@@ -30,7 +30,7 @@ struct FaultSteps {
         || context.isLeaderHealthy && fault.member != present.leader && fault.member != nil
           && !mending.contains { $0.member == fault.member || $0.code == .resumeCluster }
     }
-    guard !left.isEmpty || plan.isEmpty && !present.unasked.isEmpty else { return nil }
+    guard !left.isEmpty || present.faults.isEmpty && !present.unasked.isEmpty else { return nil }
     let summary =
       left.isEmpty
       ? "Ask again once every part can answer."

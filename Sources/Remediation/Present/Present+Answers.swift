@@ -109,7 +109,7 @@ extension AskedMember {
       condition = .down
     }
     isPrimary = condition == .primary || condition == .leader && observed.isInRecovery?.value != true
-    timeline = observed.timeline?.value
+    (timeline, isServerAsked) = (observed.timeline?.value, answer.server != nil)
     isAgentSilent = observed.agentProblem.map { $0.failure != .unwilling } ?? false
     let isCutOff = answer.reachesStore == false || observed.agent?.isFailsafeActive == true && isPrimary
     usesStore = isCutOff ? false : cluster.isStoreSeen(by: observed)

@@ -1,3 +1,4 @@
+import Algorithms
 package import Model
 
 /// Something that the answers show to be broken, and that is no mere symptom of another fault.
@@ -44,10 +45,10 @@ extension Present {
     return all.flatMap(\.self)
   }
 
-  /// A member that was not asked can be one only if it holds the lock.
+  /// A member that gave no answer can be one only if it holds the lock.
   var hasNoPrimary: Bool {
     primary == nil
-      && members.allSatisfy { !$0.isPrimary && ($0.postgres.process != .unknown || isLockRead && $0.name != leader) }
+      && members.allSatisfy { !$0.isPrimary && ($0.isKnown || isLockRead && $0.name != leader) }
   }
 
   private var storeOutage: String {
@@ -76,7 +77,7 @@ extension Present {
     return switch (member.condition, member.replay, member.refusal) {
     case (.down, _, _): fault(.server, "PostgreSQL on \(name) is stopped")
     case (.startFailed, _, _): fault(.server, "PostgreSQL on \(name) does not start")
-    case (.unreachable, _, _) where member.postgres.process == .unknown:
+    case (.unreachable, _, _) where !member.isServerAsked:
       fault(.server, "\(name) is not in Patroni's list")
     case (.unreachable, _, _): fault(.server, "PostgreSQL on \(name) does not answer")
     case (.diverged, _, _): fault(.stream, "\(name) has diverged")
@@ -138,5 +139,18 @@ extension Present {
     guard entrance.program.trouble == nil else { return true }
     guard case .member(let name) = entrance.way else { return entrance.way != .unknown }
     return entrance.followsPrimary && name != leader && (primary != nil || member(name)?.isPrimary != true)
+  }
+}
+
+extension [Fault] {
+  /// With one clause for all neighbours that are stopped.
+  var clauses: [String] {
+    let stopped = " is stopped"
+    func name(_ fault: Fault) -> String? {
+      fault.clause.drop { $0 != " " } == stopped ? String(fault.clause.dropLast(stopped.count)) : nil
+    }
+    return chunked { name($0) != nil && name($1) != nil }.compactMap {
+      clause($0.compactMap(name), "is stopped", "are stopped") ?? $0.first?.clause
+    }.distinct
   }
 }

@@ -78,12 +78,16 @@ package struct AskedMember: Hashable, Sendable {
   package var timeline: Int?
   /// Whether its REST API was asked in vain.
   package var isAgentSilent = false
+  package var isServerAsked = false
   package var usesStore: Bool?
   package var isDiskFull: Bool?
   package var replay: Replay?
   package var refusal: Refusal?
   /// By other member, the address of its server if that takes no connection from here.
   package var unreached: [String: String] = [:]
+
+  /// Whether any answer tells the state of its server.
+  var isKnown: Bool { condition != .unknown || task != nil }
 
   package init(_ name: String, patroni: AskedProgram, postgres: AskedProgram) {
     (self.name, self.patroni, self.postgres) = (name, patroni, postgres)
