@@ -63,6 +63,14 @@ struct AnswerTests {
     }
   }
 
+  @Test func readOnlyPrimaryIsResetOnlyByAPerson() throws {
+    var stack = AnsweringStack()
+    stack.answers.members[0].server?.facts?.isReadOnly = true
+    let report = try stack.report()
+    #expect(report.verdict.status == .outage)
+    #expect(report.steps.flatMap(\.block).filter { $0.contains("ALTER SYSTEM RESET") }.map(\.first) == ["#"])
+  }
+
   @Test func proxyIsRestartedOnlyIfThatHelps() throws {
     try expect(.outage, "does not lead to pg1", pastes: ["docker restart shop-haproxy-1"]) {
       $0.answers.entrances[0].way = .nowhere

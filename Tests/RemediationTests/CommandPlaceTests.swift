@@ -69,7 +69,9 @@ struct CommandPlaceTests {
     log.beat(leader: "pg1", replica: "pg2")
     var context = AdviceContext(observations: log.observations)
     #expect(CommandWriter(context: context).dueCheck == check)
-    (context.origin.access.check, context.isAsked) = (["--compose", "--", "-f", "a b.yml"], true)
+    (context.origin.access.check, context.present) = (
+      ["--compose", "--", "-f", "a b.yml"], Present(at: log.observations.lastAt)
+    )
     #expect(CommandWriter(context: context).check == "failscope check --compose -- -f 'a b.yml'")
     #expect(CommandWriter(context: context).dueCheck == nil)
   }

@@ -126,7 +126,6 @@ extension AskedProgram {
   /// Small images have `kill` only in their shell.
   private func signalling(_ signal: String, _ ids: [Int]) -> String {
     let (place, command) = (Runtime(self), "kill -\(signal) " + ids.map(String.init).joined(separator: " "))
-    guard container != nil else { return place.runningHere("sudo " + command) }
-    return ids.allSatisfy { $0 == 1 } ? "docker kill --signal \(signal) \(place.word)" : place.runningScript(command)
+    return container == nil ? place.runningHere("sudo " + command) : place.runningScript(command)
   }
 }

@@ -124,8 +124,13 @@ struct FaultSteps {
         [advice.commands.psql(query, on: member)]
       )
     case .refusal(let refusal) where refusal == .readOnly || present.faults.count == 1:
+      let reset =
+        ["# if it is in postgresql.auto.conf, and nobody wants it there:"]
+        + ["ALTER SYSTEM RESET default_transaction_read_only", "SELECT pg_reload_conf()"].map {
+          advice.commands.psql($0, on: member)
+        }
       return InspectCluster.answer(to: refusal == .readOnly ? .readOnly : .synchronousStandby, in: advice).map {
-        step(.inspectCluster, $0.summary, [$0.command])
+        step(.inspectCluster, $0.summary, [$0.command] + (refusal == .readOnly ? reset : []))
       }
     default: return nil
     }

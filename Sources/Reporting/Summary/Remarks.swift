@@ -79,6 +79,8 @@ struct Remarks {
 
   /// Whether passing trouble lies minutes before the incident that is explained, and has left nothing to do.
   private func isLongOver(_ finding: Finding) -> Bool {
+    // The answers tell what is left of it.
+    if Self.passing.contains(finding.code), report.verdict.asked != nil { return true }
     guard Self.passing.contains(finding.code), let main = report.mainIncidentIndex, let last = finding.evidence.last?.at
     else { return false }
     return last + Self.longAgo < report.incidents[main].startedAt
