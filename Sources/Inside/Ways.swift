@@ -109,7 +109,7 @@ struct Ways {
       // After a refused login, a pooler lets the next sessions of that user wait.
       return !entrance.isProxy && sessions.contains { $0.connects && $0.isUnasked } ? .unknown : .nowhere
     }
-    if entrance.site.container?.lostNetworks?.isEmpty == false { return .closed }
+    if entrance.site.container?.lostNetworks?.isEmpty == false || isShutIn(entrance) { return .closed }
     if let port = entrance.route?.port, let open = entrance.site.survey?.ports, !open.isEmpty, !open.contains(port) {
       return .closed
     }
@@ -118,6 +118,16 @@ struct Ways {
       return entrance.site.container == nil ? presumedWay(of: entrance) : .closed
     }
     return presumedWay(of: entrance)
+  }
+
+  /// Whether it listens only on its container's loopback, while a pooler looks for it from outside.
+  private func isShutIn(_ entrance: Entrance) -> Bool {
+    entrance.route?.host?.isLoopback == true
+      && entrances.contains { pooler in
+        (pooler.route?.targets ?? []).contains {
+          proxy(at: $0, from: pooler)?.id == entrance.id && isUnreached($0, from: pooler)
+        }
+      }
   }
 
   /// Without a session: by a proxy's own statistics, and by the target that a pooler reaches.

@@ -13,7 +13,8 @@ extension Verdict {
       self = Verdict(.unknown, (known.member.map { known.summary.contains($0) ? "" : "\($0): " } ?? "") + known.summary)
         .titled(by: known.evidence)
     }
-    if report.incidents.count > 1 { parts?.title += report.harm }
+    let hasSecondPrimary = grounds.end?.present?.members.count(where: \.isPrimary) ?? 0 > 1
+    if report.incidents.count > 1, !hasSecondPrimary { parts?.title += report.harm }
     guard let present = grounds.end?.present else { return }
     let untold = present.unasked.filter { !headline.contains($0) }
     asked = present.at

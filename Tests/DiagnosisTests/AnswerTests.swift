@@ -29,7 +29,7 @@ struct AnswerTests {
   @Test func wholeCluster() throws {
     try expect(
       .healthy,
-      "pg2 streams; 3 of 3 members of etcd are healthy; haproxy and pgbouncer lead to pg1",
+      "pg2 streams; 3 of 3 members of etcd are healthy; haproxy and pgbouncer send writes to pg1",
       pastes: []
     ) { _ in }
     try expect(.recovered, "pg1 streams", pastes: [], on: .afterFailover) { _ in }
@@ -68,13 +68,16 @@ struct AnswerTests {
     stack.answers.members[0].server?.facts?.isReadOnly = true
     let report = try stack.report()
     #expect(report.verdict.status == .outage)
-    #expect(report.steps.flatMap(\.block).filter { $0.contains("ALTER SYSTEM RESET") }.map(\.first) == ["#"])
+    let lines: [String] = report.steps.flatMap(\.block)
+    #expect(lines.filter { $0.contains("ALTER SYSTEM RESET") }.map(\.first) == ["#"])
   }
 
   @Test func proxyIsRestartedOnlyIfThatHelps() throws {
     try expect(.outage, "does not lead to pg1", pastes: ["docker restart shop-haproxy-1"]) {
       $0.answers.entrances[0].way = .nowhere
     }
+    try expect(.outage, "health check", pastes: []) { $0.answers.entrances[0].way = .member("pg2") }
+    try expect(.outage, "listens", pastes: []) { $0.answers.entrances[0].way = .closed }
     try expect(.degraded, "has lost pg2", pastes: ["docker restart shop-haproxy-1"]) {
       $0.answers.entrances[0].lost = ["pg2"]
     }

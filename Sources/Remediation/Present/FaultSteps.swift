@@ -151,6 +151,19 @@ struct FaultSteps {
       )
   }
 
+  /// What a restart alone would not change.
+  private func correction(of entrance: AskedEntrance, for names: [String]) -> String? {
+    if entrance.way == .closed {
+      return "Check the address on which \(entrance.program.title) listens, and the firewall before it"
+    }
+    guard entrance.program.isProxy else { return nil }
+    if !entrance.members.isEmpty, !names.allSatisfy(entrance.members.contains) {
+      return "Add a server line for \(listText(names))"
+    }
+    guard case .member(let other) = entrance.way, other != present.leader, entrance.followsPrimary else { return nil }
+    return "Make the health check of the backend for writes ask Patroni for /primary"
+  }
+
   /// Nil while its checks and retries may still find the way.
   private func reroute(_ entrance: AskedEntrance, to names: [String], besides remedies: [Remedy]) -> Remedy? {
     let (program, place) = (entrance.program, Runtime(entrance.program))
@@ -165,11 +178,11 @@ struct FaultSteps {
       || names.contains(advice.leaderName) && (context.isLeaderNew || context.isRouteNew && !program.isProxy)
     let isDisabled = names.contains(where: entrance.disabled.contains)
     guard !isChanging || isDisabled else { return nil }
-    let lacks = program.isProxy && !entrance.members.isEmpty && !names.allSatisfy(entrance.members.contains)
+    let correction = correction(of: entrance, for: names)
     let isPaused = !program.isProxy && context.poolerPause != nil
     let summary =
-      if lacks {
-        "Add a server line for \(listText(names)) to the configuration of \(program.title), and restart it."
+      if let correction {
+        "\(correction). Then restart \(program.title)."
       } else if isDisabled || isPaused {
         "Restart \(program.title): somebody has \(isPaused ? "paused it" : "disabled \(listText(names)) in it")."
       } else {
@@ -180,7 +193,9 @@ struct FaultSteps {
       code: program.isProxy ? .restartProxy : .startPooler,
       urgency: .now,
       summary: summary,
-      commands: waitForNames(program, besides: remedies) + [place.restarting(program.name)],
+      commands: (correction == nil ? waitForNames(program, besides: remedies) : ["# after that:"]) + [
+        place.restarting(program.name)
+      ],
       risk: "Ends all sessions through \(program.title).",
       preconditions: isDisabled || isPaused ? ["ask who did that, and whether the work is done"] : [],
       answers: [.atRisk]

@@ -52,7 +52,8 @@ package struct Present: Hashable, Sendable {
     let clauses = [
       primary.map { "\($0.name) leads\(timeline)" }, clause(following, "streams", "stream"),
       healthy > 0 ? "\(healthy) of \(stores.count) members of the DCS \(healthy == 1 ? "is" : "are") healthy" : nil,
-      clause(open, "leads to \(target)", "lead to \(target)"), entrances.isEmpty ? "no proxy or pooler was found" : nil,
+      clause(open, "sends writes to \(target)", "send writes to \(target)"),
+      entrances.isEmpty ? "no proxy or pooler was found" : nil,
     ].compactMap(\.self)
     return "Asked at \(at.timeOfDay.prefix(8))\(clauses.isEmpty ? "" : ": ")\(clauses.joined(separator: "; "))."
   }
