@@ -167,11 +167,26 @@ struct PieceTests {
     )
   }
 
+  @Test func aProxyWithoutTimesStartsAfterAFailedStart() throws {
+    let scratch = try ScratchDirectory()
+    let proxy = [
+      "[ALERT]    (1) : config : Failed to initialize server(s) addr.", "[NOTICE]   (1) : New worker (8) forked",
+      "[NOTICE]   (1) : Loading success.",
+    ].map { "haproxy | \($0)\n" }
+    let beats = (0..<6).map {
+      "pg1 | 2026-01-01 10:00:\($0)0,000 INFO: no action. I am (pg1), the leader with the lock\n"
+    }
+    #expect(try report([scratch.write((proxy + beats).joined(), to: "compose.log")]).verdict.status == .healthy)
+  }
+
   @Test(
     "A file that is named after its program is no host in a command",
-    arguments: [("etcd", "LOST_HOST", "DCS_HOSTS"), ("etcd-2", "etcd-2", "http://etcd-2:2379")]
+    arguments: [
+      ("etcd", "LOST_HOST", "patronictl list"),
+      ("etcd-2", "etcd-2", "etcdctl --endpoints=http://etcd-2:2379 endpoint health"),
+    ]
   )
-  func hostOfAFile(name: String, host: String, endpoints: String) throws {
+  func hostOfAFile(name: String, host: String, look: String) throws {
     let scratch = try ScratchDirectory()
     let end =
       #"{"level":"fatal","ts":"2026-03-03T10:00:01.402Z","caller":"etcdserver/storage.go:95","msg":"failed to open WAL"}"#
@@ -179,7 +194,7 @@ struct PieceTests {
     let files = [try scratch.write(end + "\n", to: name + ".log"), try scratch.write(beat + "\n", to: "db1.log")]
     let commands = try report(files).remediation.flatMap(\.commands)
     #expect(commands.contains("sudo systemctl start etcd  # on \(host)"), "\(commands)")
-    #expect(commands.contains("etcdctl --endpoints=\(endpoints) endpoint health"), "\(commands)")
+    #expect(commands.contains(look), "\(commands)")
   }
 
   @Test("Standard input is no host in a command")
