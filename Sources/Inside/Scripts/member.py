@@ -15,7 +15,11 @@ import sys
 import threading
 import time
 from contextlib import suppress
+from typing import Any, Callable, Dict, List, Optional, Tuple
 from urllib.parse import urlsplit
+
+Json = Dict[str, Any]
+Place = Tuple[Any, int]
 
 LARGEST_ANSWER = 1 << 20
 # No two servers start in the same microsecond.
@@ -32,7 +36,7 @@ FAILURES = [
 ]
 
 
-def failure(error):
+def failure(error: BaseException) -> str:
     if isinstance(error, ImportError):
         return "driver"
     if isinstance(error, ssl.SSLError) and "timed out" not in str(error):
@@ -40,7 +44,7 @@ def failure(error):
     return next((word for word, pattern in FAILURES if re.search(pattern, str(error))), "dropped")
 
 
-def contents(path):
+def contents(path: str) -> str:
     try:
         with open(path, errors="surrogateescape") as file:
             return file.read(LARGEST_ANSWER)
@@ -48,19 +52,19 @@ def contents(path):
         return ""
 
 
-def address(text, port):
+def address(text: str, port: int) -> Place:
     parts = urlsplit(text if "//" in text else "//" + text)
     return parts.hostname, parts.port or port
 
 
-def listening(text, port):
+def listening(text: str, port: int) -> Place:
     """Where a program is reached that listens on `a,b:port`."""
     hosts, _, number = text.rpartition(":") if re.search(r":\d+$", text) else (text, "", port)
     host = hosts.split(",")[0].strip("[] ")
     return {"": "127.0.0.1", "*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}.get(host, host), int(number)
 
 
-def tls(authority, certificate, key, password=None, verifies=True):
+def tls(authority: Optional[str], certificate: Optional[str], key: Optional[str], password: Optional[str] = None, verifies: bool = True) -> ssl.SSLContext:
     context = ssl.create_default_context(cafile=authority)
     if not verifies:
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
@@ -69,7 +73,7 @@ def tls(authority, certificate, key, password=None, verifies=True):
     return context
 
 
-def may_admit(rules, user, source):
+def may_admit(rules: str, user: str, source: Any) -> bool:
     """False only if this text of pg_hba.conf is sure to refuse the user from that address."""
     for words in (line.partition("#")[0].replace('"', "").split() for line in rules.splitlines()):
         if not words or words[0] == "local" or words[1:2] == ["replication"]:
@@ -88,19 +92,19 @@ def may_admit(rules, user, source):
     return not rules
 
 
-def adopt(pid):
+def adopt(pid: int) -> str:
     """Takes the variables, folder and modules of Patroni's process, and returns its file; empty if it has none."""
     words = contents(f"/proc/{pid}/cmdline").split("\0")
     start = next(index for index, word in enumerate(words) if re.search(r"(^|/)patroni(\.py)?$", word))
     if os.stat(f"/proc/{pid}").st_uid == os.getuid():
-        os.environ.update(pair.split("=", 1) for pair in contents(f"/proc/{pid}/environ").split("\0") if "=" in pair[1:])
+        os.environ.update(pair.partition("=")[::2] for pair in contents(f"/proc/{pid}/environ").split("\0") if "=" in pair[1:])
         if os.access(f"/proc/{pid}/cwd", os.X_OK):
             os.chdir(f"/proc/{pid}/cwd")
         sys.path.insert(0, os.path.dirname(os.path.realpath(words[start])))
     return next((os.path.abspath(word) for word in words[start + 1:] if word and word[0] != "-"), "")
 
 
-def configuration(path):
+def configuration(path: str) -> Json:
     try:
         from patroni.config import Config
         return Config(path or "", validator=None).copy()
@@ -108,7 +112,7 @@ def configuration(path):
         return {}
 
 
-def driver():
+def driver() -> Callable[..., Any]:
     try:
         from psycopg2 import connect
     except ImportError:
@@ -117,7 +121,7 @@ def driver():
 
 
 class Probe:
-    def __init__(self, request):
+    def __init__(self, request: Json) -> None:
         self.request, self.patience = request, request["patience"]
         self.file = adopt(request["patroni"]) if request["patroni"] else request["file"]
         self.config = configuration(self.file)
@@ -126,23 +130,24 @@ class Probe:
         self.user = self.login.get("username", "postgres")
         self.data = self.data_directory()
         self.lock_file = (contents(f"{self.data}/postmaster.pid").split("\n") + [""] * 8)[:8]
-        self.answers = {"rest": {}, "server": {}, "stores": {}, "peers": {}, "ways": {}}
-        self.threads = []
+        self.answers: Json = {"rest": {}, "server": {}, "stores": {}, "peers": {}, "ways": {}}
+        self.threads: List[threading.Thread] = []
+        self.deadline = 0.0
         self.once = threading.Lock()
         # The variables of a client in the same container would lead elsewhere.
         for name in ("PGHOSTADDR", "PGSERVICE", "PGOPTIONS", "PGTARGETSESSIONATTRS"):
             os.environ.pop(name, None)
 
-    def data_directory(self):
+    def data_directory(self) -> Any:
         named, servers = self.postgres.get("data_dir"), self.request["servers"]
         if named and (self.request["patroni"] or os.path.isabs(named)):
             return os.path.abspath(named)
         folder = f"/proc/{servers[0]}/cwd" if len(servers) == 1 else ""
         return os.readlink(folder) if os.access(folder, os.X_OK) else None
 
-    def start(self, answer, question, *arguments):
+    def start(self, answer: Json, question: Callable[..., Any], *arguments: Any) -> Json:
         """An answer counts as timed out until its question ends."""
-        def run():
+        def run() -> None:
             try:
                 answer["failure"] = question(answer, *arguments)
             except Exception as error:
@@ -154,7 +159,7 @@ class Probe:
         self.threads.append(thread)
         return answer
 
-    def get(self, place, path, context, body=None):
+    def get(self, place: Place, path: str, context: Any, body: Optional[str] = None) -> Any:
         """Whatever the status, since 503 has a body, too; follows no redirection and uses no proxy."""
         link = http.client.HTTPSConnection(*place, context=context) if context else http.client.HTTPConnection(*place)
         try:
@@ -165,11 +170,11 @@ class Probe:
         finally:
             link.close()
 
-    def knock(self, answer, place):
+    def knock(self, answer: Json, place: Place) -> None:
         with socket.create_connection(place):
             answer["connects"] = True
 
-    def describe(self):
+    def describe(self) -> None:
         group = (self.config.get("citus") or {}).get("group")
         program = contents(f"{self.data}/postmaster.opts").split(" ")[0]
         self.answers.update(
@@ -181,23 +186,23 @@ class Probe:
         accounts = [line.split(":") for line in contents("/etc/passwd").splitlines()]
         self.answers["user"] = next((row[0] for row in accounts if row[2:3] == [str(os.getuid())]), str(os.getuid()))
 
-    def disk(self, answer):
+    def disk(self, answer: Json) -> None:
         disks = [os.statvfs(path) for path in (self.data, f"{self.data}/pg_wal") if os.path.isdir(path)]
         answer["free"] = min(disk.f_bavail * disk.f_frsize for disk in disks if disk.f_blocks)
 
     # Patroni
 
-    def ask_patroni(self, *paths):
+    def ask_patroni(self, *paths: str) -> None:
         if self.request["asks_patroni"] and (self.config.get("restapi") or {}).get("listen"):
             for path in paths:
                 self.answers["rest"][path] = self.start({}, self.rest, path)
 
-    def ask_patroni_about_store(self):
+    def ask_patroni_about_store(self) -> None:
         """Only once the DCS is known to work, as Patroni would else log errors about these requests."""
         if self.once.acquire(blocking=False):
             self.ask_patroni("cluster", "history", "config")
 
-    def rest(self, answer, path):
+    def rest(self, answer: Json, path: str) -> None:
         api, control = self.config["restapi"], self.config.get("ctl") or {}
         answer["place"] = listening(str(api["listen"]), 8008)
         own = control if control.get("certfile") else api if api.get("verify_client") == "required" else {}
@@ -210,13 +215,13 @@ class Probe:
                 if member.get("host"):
                     self.ask_peer(member["name"], member["host"], member.get("port", 5432))
 
-    def ask_peer(self, name, host, port):
+    def ask_peer(self, name: str, host: str, port: int) -> None:
         if name != self.config.get("name") and self.answers["peers"].get(name, {}).get("place") != (host, port):
             self.answers["peers"][name] = self.start({"place": (host, port)}, self.knock, (host, port))
 
     # The DCS
 
-    def ask_stores(self):
+    def ask_stores(self) -> None:
         kind = next((kind for kind in STORE_PORTS if self.config.get(kind)), "")
         section = self.config.get(kind) or {}
         named = section.get("proxy") or section.get("url") or section.get("hosts") or section.get("host") or []
@@ -233,7 +238,7 @@ class Probe:
             question = (self.etcd, place, section if is_secure else None) if is_etcd else (self.knock, place)
             self.answers["stores"][str(place)] = self.start({"place": place, "is_named": place in places}, *question)
 
-    def etcd(self, answer, place, secure):
+    def etcd(self, answer: Json, place: Place, secure: Any) -> Optional[str]:
         answer["address"] = socket.getaddrinfo(*place)[0][4][0]
         try:
             context = secure and tls(secure.get("cacert"), secure.get("cert"), secure.get("key"))
@@ -252,10 +257,11 @@ class Probe:
             # Before 3.5, etcd gives no reason.
             if "NOSPACE" in str(health.get("reason") or self.get(place, "/v3/maintenance/status", context, "{}")):
                 answer["health"] = "full"
+        return None
 
     # PostgreSQL
 
-    def connect(self, place, database=None, **more):
+    def connect(self, place: Place, database: Optional[str] = None, **more: Any) -> Any:
         connect = driver()
         login = {key: str(value) for key, value in self.login.items() if key != "username" and value is not None}
         link = connect(host=place[0], port=place[1], user=self.user, application_name="failscope",
@@ -263,14 +269,14 @@ class Probe:
         link.autocommit = True
         return link
 
-    def server_place(self):
+    def server_place(self) -> Place:
         """The way that Patroni takes itself, which pg_hba.conf must allow."""
         _, _, _, port, folder, host, _, _ = self.lock_file
         if folder and (self.postgres.get("use_unix_socket") or not self.login or not host):
             return os.path.join(self.data, folder), int(port)
         return listening(str(self.postgres.get("listen") or f"{host}:{port}"), 5432)
 
-    def server(self, answer):
+    def server(self, answer: Json) -> Optional[str]:
         if not self.lock_file[3] and not self.postgres.get("listen"):
             return "configuration"
         answer["place"] = self.server_place()
@@ -282,22 +288,23 @@ class Probe:
             self.look(answer, link.cursor())
         finally:
             link.close()
+        return None
 
-    def look(self, answer, cursor):
-        def ask(statement):
+    def look(self, answer: Json, cursor: Any) -> None:
+        def ask(statement: str) -> Any:
             cursor.execute("BEGIN READ ONLY")
             cursor.execute(statement)
             value = cursor.fetchone()[0]
             cursor.execute("ROLLBACK")
             return value
 
-        def facts():
+        def facts() -> Json:
             found = ask(self.request["facts"])
             if found["receiver"]:
                 found["receiver"]["conninfo"] = " ".join(re.findall(r"\bapplication_name=\S+", found["receiver"]["conninfo"] or ""))
             return found
 
-        def stands_still(first, last):
+        def stands_still(first: Json, last: Json) -> Any:
             return (first["in_recovery"] and first["position"] != first["replayed"] == last["replayed"]
                     or set(first["waiting_commits"] or []) & set(last["waiting_commits"] or []))
 
@@ -311,7 +318,7 @@ class Probe:
             last = facts()
         answer["later"] = last
 
-    def may_log_in(self, entrance):
+    def may_log_in(self, entrance: Json) -> bool:
         """A login that is sure to fail is not tried, as the next report would take its lines for a client's trouble."""
         if not self.login or entrance["logins"] is not None and self.user not in entrance["logins"]:
             return False
@@ -325,7 +332,7 @@ class Probe:
         rules = contents((self.postgres.get("parameters") or {}).get("hba_file") or f"{folder}/pg_hba.conf")
         return own.get("failure") != "login" and may_admit(rules, self.user, socket.getaddrinfo(host, None)[0][4][0])
 
-    def way(self, answer, entrance):
+    def way(self, answer: Json, entrance: Json) -> Optional[str]:
         if not self.may_log_in(entrance):
             return "login"
         place = entrance["host"], entrance["port"]
@@ -346,8 +353,9 @@ class Probe:
             raise
         finally:
             timer.cancel()
+        return None
 
-    def run(self):
+    def run(self) -> Json:
         # On a busy machine, loading it takes seconds that are no server's fault.
         with suppress(ImportError):
             driver()
@@ -368,7 +376,7 @@ class Probe:
         return self.answers
 
 
-def without_secrets(settings, known):
+def without_secrets(settings: Any, known: List[str]) -> Optional[Json]:
     """The cluster's settings may hold commands and logins, so only switches and known names leave."""
     if not isinstance(settings, dict):
         return None
@@ -376,7 +384,7 @@ def without_secrets(settings, known):
             if isinstance(value, (dict, bool)) or key in known}
 
 
-def main(text):
+def main(text: str) -> None:
     request = json.loads(text)
     # Ends this process even if its disk hangs, or whoever asked is gone.
     signal.alarm(request["patience"] + 15)
