@@ -15,6 +15,9 @@ package struct CaseBuilder {
   let runner: CaseRunner
 
   package init(options: AnalysisOptions, redaction: RedactionPlan, whyIncomplete: String?, runner: CaseRunner) {
+    var options = options
+    // Whoever opens the bundle reaches the hosts in another way, or not at all.
+    for index in options.hosts.indices { options.hosts[index].access = Access() }
     self.options = options
     self.redaction = redaction
     self.whyIncomplete = whyIncomplete
