@@ -92,6 +92,7 @@ struct AnswerTests {
   }
 
   @Test func standbyThatLogsNothing() throws {
+    try expect(.degraded, "pg2 cannot reach etcd", pastes: [check]) { $0.answers.members[1].reachesStore = false }
     try expect(.degraded, "on pg2 is frozen", pastes: ["docker exec shop-pg2-1 sh -c 'kill -CONT 42'"]) {
       $0.answers.members[1].postgres.process = .frozen([42])
     }

@@ -61,9 +61,12 @@ enum FixNetwork: RemedyDefinition {
         ? "If the DCS is healthy, repair the network between it and \(names)."
         : "Repair the network of \(member.name): its Patroni runs, but cannot reach the DCS."
       let detached =
-        member.runtime.isDocker ? " A container that has left its network needs `docker network connect`." : ""
+        member.runtime.isDocker && !advice.context.isAsked
+        ? " A container that has left its network needs `docker network connect`." : ""
       var step = probe(from: member, "\(task) Check firewall, routes and name resolution.\(detached)", advice)
-      if member.runtime.isDocker, store.refusal == nil, let check = advice.commands.dueCheck { step.commands = [check] }
+      if member.runtime.isDocker || advice.context.isAsked, store.refusal == nil, let check = advice.commands.check {
+        step.commands = [check]
+      }
       return step
     }
   }
