@@ -167,6 +167,17 @@ struct PieceTests {
     )
   }
 
+  @Test func aContainerThatIsCalledLikeAUnitIsStartedByDocker() throws {
+    let scratch = try ScratchDirectory()
+    let lines = [
+      #"etcd | {"level":"info","ts":"2026-01-01T10:00:00.100Z","caller":"embed/serve.go:139","msg":"ready to serve client requests"}"#,
+      "pg1  | 2026-01-01 10:00:01,000 INFO: no action. I am (pg1), the leader with the lock", "etcd exited with code 0",
+      "pg1  | 2026-01-01 10:00:21,000 INFO: demoting self because DCS is not accessible and I was a leader",
+    ]
+    let plan = try report([scratch.write(lines.joined(separator: "\n") + "\n", to: "compose.log")]).plan
+    #expect(plan?.contains { $0.commands.first == "docker start etcd" } == true)
+  }
+
   @Test func aProxyWithoutTimesStartsAfterAFailedStart() throws {
     let scratch = try ScratchDirectory()
     let proxy = [

@@ -32,7 +32,9 @@ public struct LostStoreMember: Sendable {
     let lines = own.flatMap { logs[$0] } ?? []
     name = own ?? found ?? peer ?? loss.component.name
     isNamed = found != nil
-    source = writer ?? lines.first?.source
+    // Compose reports the end of a container outside that container's lines.
+    let isOfCompose = lines.first.map { [.compose, .composeTimestamps].contains(sources[$0.source]?.framing) } ?? false
+    source = isOfCompose ? lines.first?.source : writer ?? lines.first?.source
     by = loss
     failure = occurrences.storeFailure(at: loss)?.event
     // A member may still report a leader while it shuts down, and one that is cut off goes on calling elections.
