@@ -11,6 +11,10 @@ public struct CommandBlock: Hashable, Sendable {
 
   static let check = "failscope check "
 
+  package static func checking(_ arguments: [String]) -> String {
+    check + arguments.map(ShellWord.argument).joined(separator: " ")
+  }
+
   /// Takes the `commands` of a remedy, in which everything after the first comment needs a person.
   public init(_ commands: [String]) {
     let leading = commands.prefix { !$0.hasPrefix("#") && !$0.hasPrefix(Self.check) }.map { Command($0) }

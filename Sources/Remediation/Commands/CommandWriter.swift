@@ -23,7 +23,7 @@ struct CommandWriter {
     let given = context.origin.access.check
     let arguments = given.isEmpty ? context.checkArguments : given
     guard context.manager == .patroni, !arguments.isEmpty else { return nil }
-    return CommandBlock.check + arguments.map(ShellWord.argument).joined(separator: " ")
+    return CommandBlock.checking(arguments)
   }
 
   /// The same, unless it has just been run.

@@ -31,8 +31,12 @@ struct BriefReport {
     }
     page.append(rows)
     page.blank()
-    if report.isUnaskedAllClear {
-      page.paragraph("A log shows no dead proxy or frozen replay; failscope check --compose asks.", style: .faint)
+    let places = options.checkArguments.isEmpty && report.isOfCompose ? ["--compose"] : options.checkArguments
+    if report.isUnaskedAllClear, !places.isEmpty {
+      page.paragraph(
+        "A log shows no dead proxy or frozen replay; \(CommandBlock.checking(places)) asks.",
+        style: .faint
+      )
     }
     page.paragraph("All phases, evidence and advice: \(options.rest).", style: .faint)
     if let command = options.restCommand { page.command(command, indent: 2) }
@@ -152,10 +156,14 @@ struct BriefReport {
 }
 
 extension Report {
-  /// Whether all seems well with a Compose project, by its logs alone.
+  /// Whether all seems well with a cluster under Patroni, by its logs alone.
   fileprivate var isUnaskedAllClear: Bool {
     [.healthy, .recovered].contains(verdict.status) && verdict.asked == nil
-      && input.sources.contains { $0.framing.hasPrefix(Framing.compose.rawValue) && $0.components.contains("patroni") }
+      && input.sources.contains { $0.components.contains("patroni") }
+  }
+
+  fileprivate var isOfCompose: Bool {
+    input.sources.contains { $0.framing.hasPrefix(Framing.compose.rawValue) && $0.components.contains("patroni") }
   }
 
   /// The table in fewer columns, so that a title fits on its row.

@@ -14,6 +14,8 @@ public struct TerminalOptions: Hashable, Sendable {
   public var restCommand: String?
   /// How many threads format the incidents; the text does not depend on it.
   public var threads: Int
+  /// The arguments with which `failscope check` asks the places that the logs were fetched from.
+  package var checkArguments: [String] = []
 
   public init(
     width: Int = 80,

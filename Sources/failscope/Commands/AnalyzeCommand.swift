@@ -96,7 +96,7 @@ struct AnalyzeCommand: ParsableCommand {
     if !whatIf.isEmpty, run.result.report.incidents.allSatisfy({ $0.whatIf == nil }) {
       Complaint.write("--what-if: the log shows no write outage to calculate.")
     }
-    try run.writeReport(report, redaction: redaction, threads: input.threads)
+    try run.writeReport(report, redaction: redaction, input: input)
   }
 
   /// Whether a person at a terminal waits for the report on a pipe.

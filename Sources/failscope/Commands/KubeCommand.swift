@@ -81,6 +81,6 @@ struct KubeCommand: ParsableCommand {
       Complaint.write(written.summary)
     }
     let run = try AnalysisRun(fetched, listsEvents: report.format == .html)
-    try run.writeReport(report, redaction: redaction, threads: input.threads)
+    try run.writeReport(report, redaction: redaction, input: input)
   }
 }

@@ -101,7 +101,9 @@ struct ReportOptions: ParsableArguments {
     }
   }
 
-  func write(_ result: AnalysisResult, lines: [NearbyLine] = [], redaction: RedactionOptions, threads: Int) throws {
+  func write(_ result: AnalysisResult, lines: [NearbyLine] = [], redaction: RedactionOptions, input: InputOptions)
+    throws
+  {
     let file = output == "-" || output == "/dev/stdout" ? nil : output
     var (report, events, timelines) = redaction.plan.applied(
       to: result,
@@ -119,13 +121,14 @@ struct ReportOptions: ParsableArguments {
       )
     }
     let display = file == nil ? Display.standardOutput : .file
-    let options = TerminalOptions(
+    var options = TerminalOptions(
       width: display.width(width),
       color: display.isColored(color),
       ascii: ascii,
       isBrief: !full,
-      threads: threads
+      threads: input.threads
     )
+    if redaction.redact.isEmpty { options.checkArguments = input.checkArguments }
     let text = terminalBytes(report, options: options)
     if full, display.isTerminal, Pager.show(text) { return }
     try Self.write(text, to: file)

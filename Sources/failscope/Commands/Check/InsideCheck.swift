@@ -27,7 +27,7 @@ struct InsideCheck {
     answers.arguments = input.checkArguments
     fetched.learn(answers, completing: inquiry.complete)
     let result = try AnalysisRun(fetched).result
-    try StandardOutput.whileRead { try output.write(result, redaction: .parse([]), threads: input.threads) }
+    try StandardOutput.whileRead { try output.write(result, redaction: .parse([]), input: input) }
     guard inquiry.hasAnswers else { throw ExitStatus.noAnswer }
     if result.report.plan?.contains(where: { $0.code == .fenceOldPrimary }) == true { throw ExitStatus.dangerous }
     switch result.report.verdict.status {
