@@ -13,6 +13,9 @@ extension Advice {
   func guarded(_ remedy: Remedy) -> Remedy {
     var remedy = withRiskOfRejoining(remedy)
     if let harm = remedy.code.definition.kind.harm, let condition = openCondition(for: harm, of: remedy) {
+      if harm == .freesLock, let check = commands.dueCheck {
+        remedy.commands = [check] + remedy.commands.filter { $0 != check }
+      }
       let looks = remedy.commands.prefix(while: isLook).count
       if looks < remedy.commands.count {
         remedy.commands.insert("# only \(condition):", at: looks)
