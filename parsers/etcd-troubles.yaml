@@ -280,6 +280,7 @@ troubles:
     signs: ['NOSPACE']
     breaks: dcs
     says: etcd's database has reached its quota and accepts no writes, so Patroni cannot update its keys.
+    remedies: [restore_dcs]
     advice: Run `etcdctl compact REVISION` (from `etcdctl endpoint status -w json`), `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set `auto-compaction-retention` if it is off, and raise `quota-backend-bytes` if it is still tight.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/apply.go:753","msg":"alarm raised","alarm":"NOSPACE"}'
   - id: alarm
@@ -290,11 +291,13 @@ troubles:
   - id: quota_reached
     messages: [apply_no_space, space_exceeded]
     breaks: dcs
+    remedies: [restore_dcs]
     advice: Run `etcdctl compact REVISION` (from `etcdctl endpoint status -w json`), `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set `auto-compaction-retention` if it is off, and raise `quota-backend-bytes` if it is still tight.
   - id: quota_reached_error
     signs: ['message exceeded backend quota | ^failed to apply request … etcdserver: no space | Error: etcdserver: mvcc: database space exceeded | ^retrying of unary invoker failed … database space exceeded']
     breaks: dcs
     says: etcd's database has reached its quota and accepts no writes, so Patroni cannot update its keys.
+    remedies: [restore_dcs]
     advice: Run `etcdctl compact REVISION` (from `etcdctl endpoint status -w json`), `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set `auto-compaction-retention` if it is off, and raise `quota-backend-bytes` if it is still tight.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/server.go:2024","msg":"message exceeded backend quota; raising alarm","error":"etcdserver: no space"}'
   - id: data_differs

@@ -1323,11 +1323,13 @@ troubles:
   - id: etcd_full
     messages: [etcd_space_exceeded, etcd_alarm_listed]
     breaks: dcs
+    remedies: [restore_dcs]
     advice: Run `etcdctl compact REVISION`, then `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set auto-compaction-retention in etcd so that it does not fill again.
   - id: etcd_full_reported
     signs: ['mvcc: database space exceeded']
     breaks: dcs
     says: etcd's database is full and accepts no writes, so no member can take the leader lock.
+    remedies: [restore_dcs]
     advice: Run `etcdctl compact REVISION`, then `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`. Set auto-compaction-retention in etcd so that it does not fill again.
     example: '2025-08-10 21:57:43,740 ERROR: <Unknown error: ''etcdserver: mvcc: database space exceeded'', code: 8>'
   - id: etcd_login_missing

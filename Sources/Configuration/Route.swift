@@ -18,6 +18,8 @@ package struct Route: Hashable, Sendable {
   package let port: Int?
   package let isForWrites: Bool
   package let targets: [Target]
+  /// Whether any standby may serve it; one for synchronous standbys, say, may be empty in a whole cluster.
+  package var isForAnyStandby = false
 
   /// Those for writes come first.
   package static func all(in documents: [Document]) -> [Route] {
@@ -60,7 +62,9 @@ extension Route {
       isForWrites: isForWrites,
       targets: backend.servers.filter { !$0.isTemplate }.map {
         Target(name: $0.name, host: $0.address.host, port: $0.address.port, isLocal: $0.address.isLocal)
-      }
+      },
+      isForAnyStandby: backend.purpose == .reads
+        && !["sync", "quorum", "leader"].contains { backend.checkPath?.text.contains($0) == true }
     )
   }
 }

@@ -130,7 +130,7 @@ public struct CorrelatedLog: Sendable {
       incidents: incidents
     ).map { trouble in
       var trouble = trouble
-      if trouble.isOpen, present?.isOver(trouble) == true { trouble.isOpen = false }
+      if present?.isOver(trouble) == true { (trouble.isOpen, trouble.isMinor) = (false, true) }
       return trouble
     }.filter { trouble in
       // An open incident may have the same lines for its reason.

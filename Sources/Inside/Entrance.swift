@@ -28,7 +28,9 @@ struct Entrance {
 
   /// Where a member at `other` opens a session through it; nil if it cannot.
   func host(from other: Site) -> String? {
-    guard let route, route.isForWrites, route.port != nil, program.process != .absent, site.address != nil else {
+    guard let route, route.isForWrites || route.isForAnyStandby, route.port != nil, program.process != .absent,
+      site.address != nil
+    else {
       return nil
     }
     guard let bound = route.host else { return site.host(from: other) }

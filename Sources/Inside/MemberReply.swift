@@ -51,6 +51,7 @@ struct MemberReply {
   var cluster: String? { self["scope"].map { $0 + (json["group"]?.integer.map { "/\($0)" } ?? "") } }
   var postmaster: Int? { json["postmaster"]?.integer }
   var freeBytes: Int? { json["disk"]?["free"]?.integer }
+  var refusesReads: Bool { rest("patroni")?.json["body"]?["tags"]?["noloadbalance"]?.boolean == true }
   var usesEtcd: Bool { json["is_etcd"]?.boolean == true }
   var serverAnswer: Answer? { json["server"].flatMap { $0.keys.isEmpty ? nil : Answer(json: $0) } }
   var stores: [Answer] { answers("stores").map(\.answer) }
@@ -60,7 +61,7 @@ struct MemberReply {
 
   var paths: [String: String] {
     var paths: [String: String] = json["paths"]?["PATRONI_YML"]?.string == "" ? ["PATRONI_YML": ""] : [:]
-    for key in ["PATRONI_YML", "DATA_DIRECTORY", "PG_BIN", "CLUSTER"] {
+    for key in ["PATRONI_YML", "DATA_DIRECTORY", "PG_BIN", "CLUSTER", "CERTIFICATE_FILE"] {
       if let path = json["paths"]?[key]?.word { paths[key] = path }
     }
     return paths

@@ -37,6 +37,11 @@ struct StoreHealth {
 
   private mutating func add(_ program: AskedProgram, _ heard: [MemberReply.Answer]) {
     var store = AskedStore(program, .unknown)
+    if let answer = heard.first(where: \.connects) ?? heard.first, let place = answer.place {
+      store.url = "\(answer.json["scheme"]?.word ?? "http")://\(place.description)"
+      let (current, compacted) = (answer.json["current_revision"]?.integer, answer.json["compact_revision"]?.integer)
+      store.revision = current == compacted ? nil : current
+    }
     let words: KeyValuePairs<String, AskedStore.Health> = [
       "full": .full, "healthy": .healthy, "leaderless": .leaderless,
     ]

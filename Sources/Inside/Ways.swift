@@ -10,7 +10,7 @@ struct Ways {
   /// By node.
   let replies: [String: EntranceReply]
 
-  /// A way for reads counts only if its program has no other.
+  /// A way for reads has an answer of its own only if its program has no other.
   private var relevant: [Entrance] {
     entrances.filter { entrance in
       let own = entrances.filter { $0.program == entrance.program }
@@ -40,6 +40,13 @@ struct Ways {
     for (server, target) in statistics(of: entrance) {
       guard let name = target.flatMap({ member(at: $0, from: entrance) }) else { continue }
       if server.isDisabled { answer.disabled.append(name) } else if server.isLost { answer.lost.append(name) }
+    }
+    for other in entrances where other.program == entrance.program && other.route?.isForAnyStandby == true {
+      guard let route = other.route, let port = route.port, [.nowhere, .closed].contains(way(of: other)) else {
+        continue
+      }
+      let named = route.targets.compactMap { member(at: $0, from: other) }
+      answer.deadReadPorts[port] = members.filter { $0.reply?.refusesReads == false }.map(\.name).filter(named.contains)
     }
     return answer
   }

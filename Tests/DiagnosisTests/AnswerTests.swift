@@ -91,6 +91,30 @@ struct AnswerTests {
     }
   }
 
+  @Test func deadPortForReadsCountsIfAStandbyShouldServeIt() throws {
+    try expect(.degraded, "5001 of haproxy", pastes: []) {
+      $0.answers.entrances[0].deadReadPorts = [5001: ["pg1", "pg2"]]
+    }
+    try expect(.healthy, "pg2 streams", pastes: []) { $0.answers.entrances[0].deadReadPorts = [5001: ["pg1"]] }
+  }
+
+  @Test(arguments: [77, nil]) func fullStoreIsCompactedUpToItsRevision(revision: Int?) throws {
+    let verbs = ["compact --physical 77 &&", "defrag --cluster &&", "alarm disarm"].dropFirst(revision == nil ? 1 : 0)
+    let commands = verbs.map {
+      "docker exec shop-etcd1-1 etcdctl --endpoints=http://etcd1:2379 --command-timeout=5m " + $0
+    }
+    try expect(.degraded, "is full", pastes: commands + [check]) {
+      for index in 0...2 { $0.answers.stores[index].health = .full }
+      ($0.answers.stores[0].url, $0.answers.stores[0].revision) = ("http://etcd1:2379", revision)
+    }
+  }
+
+  @Test func troubleThatTheAnswersShowToBeOverIsNoProblem() throws {
+    try expect(.healthy, "quota", pastes: []) {
+      $0.lines.append("100 etcd1 etcd alarm NOSPACE raised by peer 8664cabc218a3ab3")
+    }
+  }
+
   @Test func standbyThatLogsNothing() throws {
     try expect(.degraded, "pg2 cannot reach etcd", pastes: [check]) { $0.answers.members[1].reachesStore = false }
     try expect(.degraded, "on pg2 is frozen", pastes: ["docker exec shop-pg2-1 sh -c 'kill -CONT 42'"]) {

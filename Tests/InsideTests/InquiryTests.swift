@@ -17,6 +17,7 @@ struct InquiryTests {
     #expect(answers.members.map { $0.server?.facts?.isInRecovery } == [false, true])
     #expect(answers.members[0].patroni.container?.paths["CLUSTER"] == "demo")
     #expect(answers.stores.map(\.health) == [.healthy, .healthy, .healthy])
+    #expect(answers.stores[0].url == "http://etcd1:2379")
     #expect(answers.entrances.map(\.way) == [.member("pg1"), .member("pg1")])
     #expect(answers.entrances.map(\.members) == [["pg1", "pg2"], ["pg1", "pg2"]])
   }
@@ -58,6 +59,17 @@ struct InquiryTests {
     #expect(stack.answers.entrances[0].lost == ["pg1"])
     stack.texts["haproxy.entrance"]?.replace("postgres_primary", with: "other")
     #expect(stack.answers.unasked.last == "pgbouncer could not be asked where it leads: it refuses Patroni's login")
+  }
+
+  @Test func portForReads() throws {
+    var stack = try RecordedStack()
+    #expect(stack.answers.entrances[0].deadReadPorts.isEmpty)
+    stack.texts["haproxy.entrance"]?.replace("pg2,UP,L7OK", with: "pg2,MAINT,")
+    #expect(stack.answers.entrances[0].deadReadPorts == [5433: ["pg1", "pg2"]])
+    stack.set("rest/patroni/body/tags/noloadbalance", of: "pg2", to: .boolean(true))
+    #expect(stack.answers.entrances[0].deadReadPorts == [5433: ["pg1"]])
+    stack.texts["haproxy.survey"]?.replace("OPTIONS /replica", with: "OPTIONS /sync")
+    #expect(stack.answers.entrances[0].deadReadPorts.isEmpty)
   }
 
   @Test func endlessReply() throws {

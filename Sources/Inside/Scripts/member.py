@@ -159,16 +159,20 @@ class Probe:
         self.threads.append(thread)
         return answer
 
-    def get(self, place: Place, path: str, context: Any, body: Optional[str] = None) -> Any:
+    def fetch(self, place: Place, path: str, context: Any, body: Optional[str] = None) -> str:
         """Whatever the status, since 503 has a body, too; follows no redirection and uses no proxy."""
         link = http.client.HTTPSConnection(*place, context=context) if context else http.client.HTTPConnection(*place)
         try:
             link.request("POST" if body else "GET", path, body)
-            return json.loads(link.getresponse().read(LARGEST_ANSWER).decode())
-        except json.JSONDecodeError:
-            return None
+            return link.getresponse().read(LARGEST_ANSWER).decode()
         finally:
             link.close()
+
+    def get(self, place: Place, path: str, context: Any, body: Optional[str] = None) -> Any:
+        try:
+            return json.loads(self.fetch(place, path, context, body))
+        except json.JSONDecodeError:
+            return None
 
     def knock(self, answer: Json, place: Place) -> None:
         with socket.create_connection(place):
@@ -226,6 +230,7 @@ class Probe:
         section = self.config.get(kind) or {}
         named = section.get("proxy") or section.get("url") or section.get("hosts") or section.get("host") or []
         texts = [str(text).strip(" '\"") for text in (named.split(",") if isinstance(named, str) else named)][:16]
+        self.answers["paths"]["CERTIFICATE_FILE"] = section.get("cert") or section.get("cacert")
         is_etcd = self.answers["is_etcd"] = kind.startswith("etcd")
         places = [address(text, int(section.get("port", STORE_PORTS[kind]))) for text in texts]
         if not (is_etcd and places):
@@ -239,7 +244,7 @@ class Probe:
             self.answers["stores"][str(place)] = self.start({"place": place, "is_named": place in places}, *question)
 
     def etcd(self, answer: Json, place: Place, secure: Any) -> Optional[str]:
-        answer["address"] = socket.getaddrinfo(*place)[0][4][0]
+        answer.update(scheme="https" if secure else "http", address=socket.getaddrinfo(*place)[0][4][0])
         try:
             context = secure and tls(secure.get("cacert"), secure.get("cert"), secure.get("key"))
             health = self.get(place, "/health", context)
@@ -257,6 +262,9 @@ class Probe:
             # Before 3.5, etcd gives no reason.
             if "NOSPACE" in str(health.get("reason") or self.get(place, "/v3/maintenance/status", context, "{}")):
                 answer["health"] = "full"
+                # Unlike its status, these need no login.
+                revisions = re.findall(r"^etcd_debugging_mvcc_(\w+_revision) (\S+)$", self.fetch(place, "/metrics", context), re.M)
+                answer.update((name, int(float(number))) for name, number in revisions)
         return None
 
     # PostgreSQL

@@ -19,6 +19,8 @@ extension CommandWriter {
       let rest = remedy.commands[incomplete...].filter { $0 != check }
       remedy.commands.replaceSubrange(incomplete..., with: [check, "# the check prints this with its values:"] + rest)
     }
+    // What even the answers do not tell is for a person to fill in.
+    if context.isAsked, let incomplete { remedy.commands.insert("# with your own values:", at: incomplete) }
     if lacksFile, !remedy.commands.contains(where: { $0 == check }) {
       remedy.commands.append(
         CommandBlock.fileHint

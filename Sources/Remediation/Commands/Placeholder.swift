@@ -71,7 +71,10 @@ enum Placeholder {
   static let words = Set(places.map(\.word) + otherPlaces.keys)
 
   /// Those that `failscope check` learns; left as they are, they name nothing that a command could harm.
-  static let askable: Set = ["CLUSTER", "PATRONI_YML", "DATA_DIRECTORY", "PG_BIN", "HAPROXY_CFG", "MEMBER"]
+  static let askable: Set = [
+    "CLUSTER", "PATRONI_YML", "DATA_DIRECTORY", "PG_BIN", "HAPROXY_CFG", "MEMBER", "DCS_HOSTS", "DCS_REVISION",
+    "CERTIFICATE_FILE",
+  ]
 
   private static let placesWithoutPatroni =
     places.filter { otherPlaces[$0.word] == nil } + otherPlaces.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }

@@ -26,24 +26,6 @@ enum StoreCommands {
     }
   }
 
-  /// What shows or ends the reason for which the DCS refuses requests.
-  static func againstRefusal(of store: StoreOutlook) -> [String] {
-    switch store.refusal {
-    case .encryption?: ["openssl x509 -noout -subject -issuer -enddate -in CERTIFICATE_FILE"]
-    case .rights? where store.name == "kubernetes":
-      ["kubectl auth can-i --list --namespace NAMESPACE --as system:serviceaccount:NAMESPACE:SERVICE_ACCOUNT"]
-    // The Kubernetes API passes on the errors of an etcd that only its own administrators reach.
-    case .api? where store.name ?? "etcd" != "etcd", .full? where store.name ?? "etcd" != "etcd": []
-    case .keyFile?: ["sudo -u postgres head -c 0 CERTIFICATE_FILE  # and the same for `key`"]
-    case .api?: ["grep -A 3 '^etcd' PATRONI_YML", "curl -sS --max-time 3 \(store.scheme)://DCS_HOST:2379/version"]
-    case .full?:
-      ["endpoint status --write-out=json", "compact DCS_REVISION", "defrag", "alarm disarm"].map {
-        "etcdctl --endpoints=DCS_HOSTS \($0)"
-      }
-    case .rights?, nil: []
-    }
-  }
-
   private static func endpointHealth(of store: StoreOutlook) -> String {
     let names = store.members.map { ShellWord.word($0.name, or: "DCS_HOST") }.sorted()
     let areNamed = !names.isEmpty && !names.contains("DCS_HOST")
@@ -59,8 +41,44 @@ enum StoreCommands {
 }
 
 extension CommandWriter {
+  /// What shows or ends the reason for which the DCS refuses requests.
+  var againstStoreRefusal: [String] {
+    let store = context.store
+    let asked = context.present?.stores.filter { $0.url != nil } ?? []
+    let refused = context.isAsked ? store.cutOff.first.map(context.member) ?? context.members.first : nil
+    func atMember(_ command: String) -> String { refused?.runtime.running(command) ?? command }
+    switch store.refusal {
+    case .encryption?: return [atMember("openssl x509 -noout -subject -issuer -enddate -in CERTIFICATE_FILE")]
+    case .rights? where store.name == "kubernetes":
+      return ["kubectl auth can-i --list --namespace NAMESPACE --as system:serviceaccount:NAMESPACE:SERVICE_ACCOUNT"]
+    // The Kubernetes API passes on the errors of an etcd that only its own administrators reach.
+    case .api? where store.name ?? "etcd" != "etcd", .full? where store.name ?? "etcd" != "etcd": return []
+    case .keyFile?:
+      let user = refused?.runtime.isDocker == true ? "" : "sudo -u postgres "
+      return [atMember(user + "head -c 0 CERTIFICATE_FILE") + "  # and the same for `key`"]
+    case .api?:
+      let url = asked.first?.url ?? "\(store.scheme)://DCS_HOST:2379"
+      return ["grep -A 3 '^etcd' PATRONI_YML", "curl -sS --max-time 3 \(url)/version"].map(atMember)
+    case .full?:
+      guard let full = asked.first(where: { $0.health == .full }), let url = full.url else {
+        return ["endpoint status --write-out=json", "compact DCS_REVISION", "defrag", "alarm disarm"].map {
+          "etcdctl --endpoints=DCS_HOSTS \($0)"
+        }
+      }
+      // Patroni's certificates are not in etcd's place, and etcd's own may not be good for a client.
+      let login = url.hasPrefix("https") ? ["# with --cacert, --cert and --key of a client:"] : []
+      let compact = full.revision.map { ["compact --physical \($0)"] } ?? []
+      return login
+        + (compact + ["defrag --cluster", "alarm disarm"]).map {
+          Runtime(full.program).runningHere("etcdctl --endpoints=\(url) --command-timeout=5m \($0)")
+        }
+    case .rights?, nil: return []
+    }
+  }
+
   /// Shows whether the DCS works; where the log does not say how to ask it, Patroni's own configuration does.
   var storeHealth: [String] {
+    if context.isAsked, let check { return [check] }
     let health = StoreCommands.health(of: context.store)
     guard !health.contains(where: isIncomplete) else { return [look] }
     return health.map { isRemote && !$0.hasPrefix("ssh ") ? anywhere($0) : $0 }

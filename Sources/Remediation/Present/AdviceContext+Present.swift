@@ -20,6 +20,8 @@ extension AdviceContext {
       return outlook
     }
     origin.access = present.members[0].patroni.access
+    placeholders.merge(present.values) { $1 }
+    isCitus = present.values["CITUS_GROUP"] != nil
     origin.access.check = present.arguments
     mayLeaderBeGone = leader != nil && (present.primary == nil || lead?.lock != .renewed)
     isLeaderHealthy = isLockHeld && present.members.count(where: \.isPrimary) < 2 && lead?.isDamaged != true

@@ -97,6 +97,14 @@ struct FaultSteps {
     case .haltedMember(let asked): return revival(of: asked, besides: remedies)
     case .misrouted(let entrance): return reroute(entrance, to: [advice.leaderName], besides: remedies)
     case .unchecked(let entrance, let names): return reroute(entrance, to: names, besides: remedies)
+    case .deadReadPort(let program, let port)
+    where !program.isNew && !present.members.contains(where: \.postgres.isNew):
+      return step(
+        .restartProxy,
+        "Check the backend of port \(port) in \(program.title): its server lines, its health check, and whether somebody has disabled its servers.",
+        ["# after that:", Runtime(program).restarting(program.name)],
+        risk: "Ends all sessions through \(program.title), also those that write."
+      )
     case .cutOffStore(let program) where !program.isNew:
       return program.renaming
         ?? step(

@@ -51,8 +51,12 @@ extension Present {
       }
       (entrance.lost, entrance.disabled) = (answer.lost.map(canonical), answer.disabled.map(canonical))
       (entrance.members, entrance.unreached) = (answer.members.map(canonical), renamed(answer.unreached))
+      entrance.deadReadPorts = answer.deadReadPorts.mapValues { $0.map(canonical) }
       return entrance
     }
+    values["CITUS_GROUP"] = scope?.split(separator: "/").dropFirst().last.flatMap { Int($0) }.map { "\($0)" }
+    let limit = own.firstNonNil { $0.server?.facts?.settings["max_connections"] }.flatMap { Int32($0) }
+    values["MAX_CONNECTIONS"] = limit.map { "\(Int($0) * 3 / 2)" }
     // Compose knows all of its containers, while a host may have been left out.
     let isOnHosts = own.contains { $0.patroni.container == nil }
     let asked = answers.members.map { canonical($0.name) }
@@ -110,6 +114,7 @@ extension AskedMember {
     }
     isPrimary = condition == .primary || condition == .leader && observed.isInRecovery?.value != true
     (timeline, isServerAsked) = (observed.timeline?.value, answer.server != nil)
+    position = observed.position?.value
     isAgentSilent = observed.agentProblem.map { $0.failure != .unwilling } ?? false
     let isCutOff = answer.reachesStore == false || observed.agent?.isFailsafeActive == true && isPrimary
     usesStore = isCutOff ? false : cluster.isStoreSeen(by: observed)

@@ -96,7 +96,7 @@ enum FixNetwork: RemedyDefinition {
       urgency: member.isAgentAlive && store.cutOff.contains(member.name) ? .now : .soon,
       member: member.name,
       summary: store.refusal.map { "\($0.repair), on \(member.name)." } ?? summary,
-      commands: StoreCommands.againstRefusal(of: store) + [advice.commands.reachingStore(from: member)],
+      commands: advice.commands.againstStoreRefusal + [advice.commands.reachingStore(from: member)],
       risk: store.refusal?.risk,
       verify: ["from \(member.name), every member of the DCS answers within a second"],
       answers: [.dcsUnreachable]

@@ -24,8 +24,10 @@ enum PromoteManually: SingleRemedy {
     // the DCS.
     let hasPrimary = context.isLeaderHealthy || context.members.contains { $0.condition == .primary }
     guard !hasPrimary, !context.isPaused, !context.store.isOut else { return nil }
-    // If there are several candidates, only a listing shows which one is ahead.
-    let candidate = candidates.count == 1 ? candidates.first?.name : nil
+    // No log shows which of several candidates is ahead.
+    let positions = candidates.compactMap { context.present?.member($0.name)?.position }
+    let foremost = positions.count == candidates.count ? zip(candidates, positions).max { $0.1 < $1.1 }?.0 : nil
+    let candidate = (candidates.only ?? foremost)?.name
     let word = advice.commands.name(candidate, or: "CANDIDATE")
     let old = advice.incident.oldPrimary ?? "the old primary"
     return Remedy(

@@ -20,7 +20,7 @@ enum RestoreDCS: SingleRemedy {
     let store = advice.context.store
     // A single failed request at the end of the log is no outage.
     let isShown = !store.lostMembers.isEmpty || store.cutOff.count > 1 || advice.concerned.contains(where: \.isCutOff)
-    guard !answered.isEmpty || isShown, store.needsRestoring else { return nil }
+    guard !answered.isEmpty || isShown || advice.context.isAsked, store.needsRestoring else { return nil }
     // The Kubernetes API has no members or data directories that a database's operator could reach.
     let isAboutMembers = store.refusal == nil && store.name != "kubernetes"
     // A member that is killed logs nothing, and starting one that runs changes nothing.
@@ -30,7 +30,7 @@ enum RestoreDCS: SingleRemedy {
       code: code,
       urgency: .now,
       summary: summary(for: answered, store),
-      commands: advice.commands.startingStore(started, then: StoreCommands.againstRefusal(of: store)),
+      commands: advice.commands.startingStore(started, then: advice.commands.againstStoreRefusal),
       risk: isAboutMembers
         ? "While a majority of its members can still be started, do not use force-new-cluster and do not remove "
           + "their data directories: the DCS would forget the cluster." : store.refusal?.risk,

@@ -46,6 +46,10 @@ package struct AskedStore: Hashable, Sendable {
 
   package var program: AskedProgram
   package var health: Health
+  /// Where Patroni asks it.
+  package var url: String?
+  /// Of a full one, unless it has no older revisions to discard.
+  package var revision: Int?
 
   package init(_ program: AskedProgram, _ health: Health) { (self.program, self.health) = (program, health) }
 }
@@ -68,6 +72,8 @@ package struct AskedEntrance: Hashable, Sendable {
   package var followsPrimary = true
   /// The members behind it; empty if its configuration does not tell.
   package var members: [String] = []
+  /// By port for reads that leads nowhere, the members that should serve it while they are standbys.
+  package var deadReadPorts: [Int: [String]] = [:]
   /// The members from which its own health checks get no answer.
   package var lost: [String] = []
   /// The members that somebody has taken out of it.

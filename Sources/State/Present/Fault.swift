@@ -11,6 +11,7 @@ package struct Fault: Sendable {
     case misrouted(AskedEntrance)
     /// A proxy's checks miss these standbys.
     case unchecked(AskedEntrance, [String])
+    case deadReadPort(AskedProgram, Int)
     case cutOffStore(AskedProgram)
     case cutOff, secondPrimary, silentAgent, server, stream
     case replay(AskedMember.Replay)
@@ -130,8 +131,12 @@ extension Present {
       return Fault(kind: .misrouted(entrance), clause: "\(title) \(words)")
     }
     let missed = (entrance.lost + entrance.disabled + entrance.unreached.keys.sorted()).distinct.filter(isWell)
-    return missed.isEmpty
-      ? nil : Fault(kind: .unchecked(entrance, missed), clause: "\(title) has lost \(listText(missed))")
+    if !missed.isEmpty {
+      return Fault(kind: .unchecked(entrance, missed), clause: "\(title) has lost \(listText(missed))")
+    }
+    return entrance.deadReadPorts.filter { $1.contains { $0 != leader && isWell($0) } }.keys.min().map {
+      Fault(kind: .deadReadPort(program, $0), clause: "port \($0) of \(title), which is for reads, leads to no server")
+    }
   }
 
   /// Whether it is known to bring no session to a primary.

@@ -14,6 +14,8 @@ package struct Present: Hashable, Sendable {
   package var entrances: [AskedEntrance] = []
   /// Each a clause; any of them forbids an all-clear.
   package var unasked: [String] = []
+  /// The values of placeholders that hold for the whole cluster.
+  package var values: [String: String] = [:]
   /// The arguments of `failscope check` that ask all known members.
   package var arguments: [String] = []
 
@@ -49,9 +51,10 @@ package struct Present: Hashable, Sendable {
     let target = primary?.name ?? ""
     let open = entrances.filter { $0.way == .member(target) && $0.program.trouble == nil }.map(\.program.title)
     let healthy = stores.count { $0.health == .healthy }
+    let share = stores.count == 1 ? "" : "\(healthy) of \(stores.count) members of "
     let clauses = [
       primary.map { "\($0.name) leads\(timeline)" }, clause(following, "streams", "stream"),
-      healthy > 0 ? "\(healthy) of \(stores.count) members of the DCS \(healthy == 1 ? "is" : "are") healthy" : nil,
+      healthy > 0 ? "\(share)the DCS \(healthy == 1 ? "is" : "are") healthy" : nil,
       clause(open, "sends writes to \(target)", "send writes to \(target)"),
       entrances.isEmpty ? "no proxy or pooler was found" : nil,
     ].compactMap(\.self)
@@ -77,6 +80,8 @@ package struct AskedMember: Hashable, Sendable {
   package var task: String?
   package var isPrimary = false
   package var timeline: Int?
+  /// The end of the WAL that it has.
+  package var position: LSN?
   /// Whether its REST API was asked in vain.
   package var isAgentSilent = false
   package var isServerAsked = false
