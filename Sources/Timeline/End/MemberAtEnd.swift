@@ -117,7 +117,9 @@ public struct MemberAtEnd {
       order.action == .reinit && order.state != .failed
         && (order.member == member || order.fields[.member] == member)
     }
-    return (own + orders).contains { $0.index > last }
+    // A reinit that patronictl has ordered shows only in these lines until it is done.
+    let rounds = occurrences.of(.agentTaskRunning, member: member).filter { $0.action == .reinit }
+    return (own + orders + rounds).contains { $0.index > last }
   }
 
   /// The position of the last line that shows that the member needs new data, or of the last change of the leader.
