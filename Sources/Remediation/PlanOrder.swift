@@ -31,7 +31,8 @@ extension Advice {
       case .startPooler: .pooler
       // HAProxy exits at its start if the name of a server does not resolve, as that of a stopped container.
       case .restartProxy where context.present != nil:
-        context.members.contains { $0.isHalted || $0.runtime.container?.lostNetworks?.isEmpty == false }
+        has(.fenceOldPrimary) && context.proxy.isDocker
+          || context.members.contains { $0.isHalted || $0.runtime.container?.lostNetworks?.isEmpty == false }
           ? .lastRoute : .route
       case .restartProxy: has(.restartMember) ? .lateRoute : .route
       case .restoreDCS: .lock

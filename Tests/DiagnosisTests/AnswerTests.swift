@@ -115,6 +115,20 @@ struct AnswerTests {
     }
   }
 
+  @Test func proxyThatStartedWithoutAMemberHasLostIt() throws {
+    var stack = AnsweringStack()
+    stack.lines += [
+      "100 haproxy haproxy-stderr config : [h.cfg:17] : 'server primary/pg2' : could not resolve address 'pg2', disabling server.",
+      "100.1 haproxy haproxy-stderr:NOTICE New worker (9) forked",
+    ]
+    try expect(.degraded, "has lost pg2", pastes: ["docker restart shop-haproxy-1"], on: stack) { _ in }
+    try expect(.healthy, "pg2 streams", pastes: [], on: stack) {
+      $0.lines.append(
+        "150 haproxy haproxy-stderr Server primary/pg2 is DOWN, reason: Layer7 wrong status, code: 503, check duration: 3ms. 1 active and 0 backup servers left."
+      )
+    }
+  }
+
   @Test func standbyThatLogsNothing() throws {
     try expect(.degraded, "pg2 cannot reach etcd", pastes: [check]) { $0.answers.members[1].reachesStore = false }
     try expect(.degraded, "on pg2 is frozen", pastes: ["docker exec shop-pg2-1 sh -c 'kill -CONT 42'"]) {
@@ -158,6 +172,8 @@ struct AnswerTests {
     let steps = try stack.report().steps
     #expect(steps.map(\.code) == [.fenceOldPrimary, .salvageDivergedWrites, .restartMember])
     #expect(steps.allSatisfy { $0.member == "pg1" })
+    stack.halt("haproxy")
+    #expect(try stack.report().steps.last?.code == .restartProxy)
   }
 
   @Test(

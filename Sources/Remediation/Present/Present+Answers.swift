@@ -51,6 +51,10 @@ extension Present {
       }
       (entrance.lost, entrance.disabled) = (answer.lost.map(canonical), answer.disabled.map(canonical))
       (entrance.members, entrance.unreached) = (answer.members.map(canonical), renamed(answer.unreached))
+      // Without its statistics, only its log tells this.
+      entrance.lost += observations.unresolvedMembers(ofProxy: answer.program.node).filter {
+        entrance.way != .member($0) && answer.program.isProxy
+      }
       entrance.deadReadPorts = answer.deadReadPorts.mapValues { $0.map(canonical) }
       return entrance
     }

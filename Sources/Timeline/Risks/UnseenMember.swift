@@ -32,6 +32,22 @@ extension Observations {
     (proxyLines(about: member).filter { !$0.event.losesServer } + proxies.starts).sorted { $0.index < $1.index }
   }
 
+  /// The members whose names did not resolve at the last start of a proxy, and that it has not mentioned since.
+  package func unresolvedMembers(ofProxy node: String) -> [String] {
+    let lines = chronology.events.map(\.event).filter { $0.role == .proxy && name(of: $0.source) == node }.sorted {
+      $0.arrival < $1.arrival
+    }
+    return directory.members.filter { member in
+      guard
+        let last = lines.lastIndex(where: { isAbout(member, $0) || $0[.host].flatMap(directory.canonical) == member }),
+        lines[last].kind == .faultNameUnresolved
+      else { return false }
+      let afterStart = lines[last...].drop { $0.kind != .proxyStarting }.drop { $0.kind == .proxyStarting }
+      return lines[last].level == .warning && !afterStart.contains { $0.kind == .proxyStarting }
+        && !lines[(last + 1)...].contains { $0[.server] == lines[last][.server] }
+    }
+  }
+
   private func proxyLines(about member: String) -> [Occurrence] {
     proxies.transitions.filter { $0.member == member }.map(\.by)
   }
