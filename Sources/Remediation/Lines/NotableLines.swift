@@ -85,6 +85,8 @@ package struct NotableLines {
 
   private func needsStep(_ trouble: TroubleEpisode, besides plan: [Remedy]) -> Bool {
     if trouble.isUsers { return true }
+    let isInRepair = choice.log.grounds.end?.members.contains { $0.name == trouble.member && $0.isInRepair } == true
+    if isInRepair, trouble.answer.remedies.contains(RemedyCode.reinitMember.rawValue) { return false }
     // What a bug has made worse is repaired first, as without it.
     if trouble.answer.rule?.fixedIn.isEmpty == false, choice.incident(of: trouble) != nil { return false }
     guard let advice = words.advice(trouble), !plan.answers(trouble, advice: advice) else { return false }
