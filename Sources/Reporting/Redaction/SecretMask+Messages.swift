@@ -45,7 +45,7 @@ extension SecretMask {
       defer { place += 1 }
       let isQuoted = ByteText.isQuote(text[place])
       guard isQuoted || ByteText.isWord(text[place]) else { continue }
-      let string = isQuoted ? extent(in: text, from: place) : place..<text.upTo(Array(",:{}".utf8), from: place)
+      let string = isQuoted ? text.value(from: place) : place..<text.upTo(Array(",:{}".utf8), from: place)
       place = string.upperBound - (isQuoted ? 0 : 1)
       if text.at(place + 1) == .colon, isQuoted || text.at(place + 2) == .blank {
         name = text.text(string.prefix(128))
@@ -86,7 +86,7 @@ extension SecretMask {
       place = text.skipping([.blank], from: place + 1)
       let isQuoted = ByteText.isQuote(text.at(place)) || text.at(place) == .backslash
       guard isQuoted || sign == .equals else { return nil }
-      command = isQuoted ? extent(in: text, from: place) : place..<text.upTo([.lineFeed], from: place)
+      command = isQuoted ? text.value(from: place) : place..<text.upTo([.lineFeed], from: place)
     }
     return arguments(of: command, in: text)
   }

@@ -113,7 +113,7 @@ struct SecretTests {
       "://", "token", "invalid input ", "host=", "c-0x", "Key (", "select ", "'", "$a$b", "password='", "update ", "1:",
       "a.",
       "with recursive ", "parameter \"a.b\": ", "Changed a from ", "_command \"", "basic ", "key",
-      "-begin private key-----",
+      "-begin private key-----", "<pwd>", "[pwd,", "{pwd:a ", "name=pwd ", "https://",
     ]
   )
   func hostile(_ piece: String) {
