@@ -35,6 +35,10 @@ extension CorrelatedLog {
     let goesOn = trouble.pace != nil && trouble.isUnrelieved || trouble.component.role == .proxy
     let endsProgram = answer.level == .fatal && answer.rank == .cause && !trouble.hasEvent
     if !answer.isOfSession, answer.isFatal, goesOn || endsProgram { return .full }
+    // An error that no parser knows rules out the all-clear, and only a later line could show that it has passed.
+    if !answer.isKnown, !answer.isOfSession, answer.rank == .cause, answer.level == .error, trouble.isUnrelieved {
+      return .full
+    }
     if isPaste { return trouble.count > 2 ? .repeated : .passing }
     if answer.isOfSession { return isBurst ? .repeated : .noise }
     if trouble.pace != nil { return .repeated }
