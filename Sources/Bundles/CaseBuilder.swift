@@ -6,6 +6,7 @@ package import Platform
 package import Reporting
 import Model
 import Reading
+import Remediation
 
 /// Builds a bundle: the fewest lines that give the same report, redacted.
 package struct CaseBuilder {
@@ -270,7 +271,7 @@ package struct CaseBuilder {
     )
   }
 
-  /// The report on the redacted lines; warns if its incidents differ from those of `whole`.
+  /// The report on the redacted lines; warns if its incidents or steps differ from those of `whole`.
   private func replayed(_ whole: Report, _ manifest: CaseManifest, in logs: borrowing ScratchFolder) throws -> Report {
     let options = try manifest.options.applied(to: options)
     let replay = CaseReplay(
@@ -280,9 +281,12 @@ package struct CaseBuilder {
       runner: runner
     )
     let report = try replay.run(in: logs).report.withTotals(of: whole)
-    if Self.outline(report) != Self.outline(whole) {
+    let isRenamed = !redaction.hidden.isEmpty
+    if Self.outline(report) != Self.outline(whole)
+      || !isRenamed && report.steps.map(\.summary) != whole.steps.map(\.summary)
+    {
       runner.warn(
-        "the report on the redacted lines differs from the original one. Compare both before you share them."
+        "the report on the redacted lines differs from the original one in its incidents or steps. Compare both before you share them."
       )
     }
     return report
@@ -290,7 +294,7 @@ package struct CaseBuilder {
 
   /// A fingerprint for comparing two reports, which ignores names and their order.
   private static func outline(_ report: Report) -> [String] {
-    [report.verdict.status.rawValue]
+    [report.verdict.status.rawValue, report.steps.map(\.code.rawValue).sorted().joined(separator: ",")]
       + report.incidents.map { incident in
         let findings = incident.findings.map(\.code.rawValue).sorted().joined(separator: ",")
         return "\(incident.kind) \(incident.status) \(incident.startedAt) \(incident.rootCause.code) \(findings) "

@@ -27,6 +27,22 @@ struct BundleTests {
     }
   }
 
+  @Test("A bundle gives the steps of its log, or says that it does not", arguments: [": ", "="])
+  func steps(separator: String) throws {
+    let scratch = try ScratchDirectory()
+    let log = """
+      2026-07-01 10:01:51,000 INFO: no action. I am (pg1), the leader with the lock
+      2026-07-01 10:01:55,000 ERROR: cannot read /run/secrets/db_password\(separator)Permission denied
+
+      """
+    let (source, bundle) = (try scratch.write(log, to: "pg1.log"), scratch.path("case.tar.zst"))
+    let warns = try failscope(["bundle", source, "-o", bundle]).errors.contains("steps")
+    let plans = try [source, bundle].map {
+      JSONValue(parsing: try failscope([$0, "--json"]).output.utf8)?["plan"]?.line
+    }
+    #expect(warns == (plans[0] != plans[1]) && warns == (separator == "="))
+  }
+
   @Test("--since applies to a bundle")
   func span() throws {
     let scratch = try ScratchDirectory()
