@@ -48,9 +48,9 @@ public struct ReportMaker: Sendable {
     for (index, source) in material.sources.enumerated() {
       result.sources[index].input = material.joinedInputs[source.input] ?? source.input
     }
-    result.complaints = material.complaints
+    result.isPartlyUnread = material.unread > 0 || !result.complaints.isEmpty
+    result.complaints = material.complaints + result.complaints
     result.discarded = history.sightings
-    result.isPartlyUnread = material.unread > 0
     return result
   }
 
@@ -70,7 +70,9 @@ public struct ReportMaker: Sendable {
   func cut(of material: ReportMaterial, by result: AnalysisResult, after history: History, present: Instant?)
     -> EventCut?
   {
-    EventCut(result, of: material.classified.events, window: history.window ?? .max / 2, present: present) {
+    // What was refused must stay, or the rest of the log would pass.
+    guard result.complaints.isEmpty || !result.events.isEmpty else { return nil }
+    return EventCut(result, of: material.classified.events, window: history.window ?? .max / 2, present: present) {
       cut in
       var left = material
       cut.shorten(&left.classified, range: material.classified.events.indices)
@@ -116,7 +118,8 @@ public struct ReportMaker: Sendable {
     options.correlation.goesOn = goesOn
     options.correlation.patroniVersion =
       material.post?.patroniVersion ?? Set(options.hosts.compactMap(\.patroniVersion)).only
-    heard.classified = material.classified.withoutDuplicates(in: material.sources)
+    let refusal = heard.dropLinesOfTooManyMembers()
+    heard.classified = heard.classified.withoutDuplicates(in: material.sources)
     var analysis = ClusterAnalysis(material: heard, catalogue: catalogue, components: components, options: options)
     let chronology = analysis.chosenPart(
       of: Clocks.chronology(
@@ -127,7 +130,9 @@ public struct ReportMaker: Sendable {
       )
     )
     guard let departure = Departure(in: chronology, sources: material.sources) else {
-      return analysis.result(of: chronology, after: past)
+      var result = analysis.result(of: chronology, after: past)
+      result.complaints = refusal.map { [$0] } ?? []
+      return result
     }
     var founded = Past()
     founded.boundary = past.boundary
@@ -217,6 +222,7 @@ public struct ReportMaker: Sendable {
     )
     for part in parts { result.sourceReports.add(part.sourceReports) }
     result.timelines = parts.flatMap(\.timelines)
+    result.complaints = parts.flatMap(\.complaints)
     result.pasts = parts.flatMap(\.pasts)
     result.clockWarnings = parts.flatMap(\.clockWarnings)
     return result

@@ -84,4 +84,15 @@ struct RefusalTests {
     #expect(outcome.status == 1)
     #expect(outcome.errors.contains("an attached archive is not read; save it"), "\(outcome.errors)")
   }
+
+  @Test("A cluster of too many members is not analyzed")
+  func tooManyMembers() throws {
+    let lines = (0...256).map {
+      let role = $0 == 0 ? "the leader with the lock" : "a secondary, and following a leader (pg0)"
+      return "pg\($0) | 2026-07-01 10:00:00,000 INFO: no action. I am (pg\($0)), \(role)\n"
+    }
+    let run = try failscope("--format summary", input: .text(lines.joined()))
+    #expect(run.status == 1 && run.errors.contains("257 members"), "\(run.errors)")
+    #expect(run.output.contains(#""status": "unknown""#))
+  }
 }

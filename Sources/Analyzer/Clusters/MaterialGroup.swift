@@ -6,6 +6,18 @@ extension ReportMaterial {
   /// The members whose agents have logged.
   var writers: Set<String> { Set(classified.events.lazy.filter { $0.role == .agent }.compactMap { $0[.name] }) }
 
+  /// Returns the complaint; nil if the cluster is within the limit.
+  mutating func dropLinesOfTooManyMembers() -> String? {
+    let count = writers.count
+    guard count > MemberDirectory.most else { return nil }
+    (classified.events, classified.readings) = ([], [])
+    unread += 1
+    complaints.append(
+      "A cluster of \(count) members is not analyzed, as the limit is \(MemberDirectory.most); give the logs of fewer."
+    )
+    return complaints.last
+  }
+
   /// The counts of some sources, numbered by their position, without any lines; the others count as empty.
   func counts(of ids: [SourceID], where isOwn: (SourceID) -> Bool = { _ in true }) -> ReportMaterial {
     var part = self

@@ -21,7 +21,7 @@ public struct MemberDirectory: Sendable {
   private(set) var configuration = ConfiguredCluster()
 
   /// No cluster has more; the names of a forged log would take time with the square of their number.
-  private static let most = 256
+  package static let most = 256
 
   public var limitWarning: String? {
     members.count < Self.most
