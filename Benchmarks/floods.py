@@ -2,7 +2,8 @@
 """floods.py [--lines N] [--trials N] [--seed N] [--binary PATH] [--work DIR]: whether a log's cost grows faster than the log, whatever it says.
 
 Each trial takes a few messages of each component from the examples in parsers/ and repeats them, in any order and about a second apart, in a
-file each: N lines, then four times as many. What costs more than six times as much is marked, and its logs are kept to be looked into.
+file each: N lines, then four times as many. The loops of loops.py come first. What costs more than six times as much is marked, and its logs
+are kept to be looked into.
 """
 import argparse
 import datetime
@@ -10,6 +11,7 @@ import pathlib
 import re
 import shutil
 
+import loops
 from compare import ROOT, measured
 from workload import EPOCH, Numbers
 
@@ -72,14 +74,17 @@ def main():
     examples = {component: messages(component) for component in set(FILES.values())}
     analyze = [options.binary, "analyze", "--threads", "1", "--format", "json"]
     print("| trial | CPU s | CPU s for four times as much | growth |\n| --- | --- | --- | --- |")
-    for seed in range(options.seed, options.seed + options.trials):
-        short, long = (
-            folder(options.work / f"flood-{seed}-{times}", examples, seed, options.lines * times) for times in (1, 4)
-        )
+    for trial in [*loops.LOOPS, *range(options.seed, options.seed + options.trials)]:
+        short, long = (options.work / f"flood-{trial}-{times}" for times in (1, 4))
+        for path, lines in (short, options.lines), (long, 4 * options.lines):
+            if isinstance(trial, int):
+                folder(path, examples, trial, lines)
+            else:
+                loops.write(path / "compose.log", str(trial), len(FILES) * lines)
         found = measured({"short": [*analyze, short], "long": [*analyze, long]}, 1)
         growth = found["long"].cpu / found["short"].cpu
         mark = f" **see {long.name}**" if growth > 6 else ""
-        print(f"| {seed} | {found['short'].cpu:.2f} | {found['long'].cpu:.2f} | {growth:.1f}{mark} |", flush=True)
+        print(f"| {trial} | {found['short'].cpu:.2f} | {found['long'].cpu:.2f} | {growth:.1f}{mark} |", flush=True)
         for path in [short, *([] if mark else [long])]:
             shutil.rmtree(path)
 

@@ -37,6 +37,10 @@ public final class Observations: Sendable {
   package let startup: Window?
   /// For each source, the role of the first program that logs in it.
   let firstRoles: [ComponentRole?]
+  /// Of each container or unit, since only that one can be still open.
+  let lastExits: [Occurrence]
+  /// By member, the times at which others have read its name in the leader lock.
+  let lockReadings: [String: [Instant]]
   /// Where the members run, as given or as the log shows it.
   public let origin: Origin
   /// The containers or hosts whose lines were left out as those of other services.
@@ -84,6 +88,7 @@ public final class Observations: Sendable {
       if line.role != .runtime { roles[line.source.index] = line.role }
     }
     firstRoles = roles
+    lastExits = occurrences.of(.runtimeExited).lastOfEachProgram
     startup = Window(firstStartIn: occurrences, sources: sources)
     proxies = ProxyHistory(occurrences, directory: directory, timing: timing, untimed: untimed)
     leadership = Leadership(
@@ -102,6 +107,7 @@ public final class Observations: Sendable {
         from: first
       )
     }
+    lockReadings = Self.lockReadings(by: agents, occurrences, directory)
     synchrony = Observations.each(directory) { Track(synchronyOf: $0, in: occurrences, coverage: coverage) }
     lock = Track(lockIn: occurrences, directory: directory, timing: timing)
     maintenance = Track(maintenanceIn: occurrences)

@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 /// The way of clients to the primary, as the last lines of proxies and poolers show it.
@@ -43,8 +44,9 @@ extension Observations {
     // After a failed reload, the master process complains, and the old workers go on.
     let reload = occurrences.of(.faultConfiguration).last { $0.role == .proxy }?.index ?? -1
     let failedStarts = occurrences.of(.faultOther).after(index: reload).filter { $0.reason == .noListener }
-    return lost(proxies.stops + failedStarts) { program == .proxy && $0[.frontend] == nil }
-      ?? lost(occurrences.of(.runtimeExited)) { entrance(endedBy: $0) == program }
+    let own = program == .proxy ? [proxies.stops[...], failedStarts[...]] : []
+    return lost(own.flatMap { $0.filter { $0[.frontend] == nil }.lastOfEachProgram }) { _ in true }
+      ?? lost(lastExits) { entrance(endedBy: $0) == program }
   }
 
   /// The last of some ends that nothing followed: no start, no further line and no client that works.
@@ -117,5 +119,11 @@ extension Occurrence {
   /// Whether a proxy or a pooler ended, as far as the line or a container's name tells; nil for other programs.
   fileprivate var entrance: ComponentRole? {
     role == .proxy ? .proxy : ComponentRole(entranceNamed: self[.name] ?? "")
+  }
+}
+
+extension [Occurrence] {
+  var lastOfEachProgram: [Occurrence] {
+    reversed().uniqued { [$0.source: [$0[.name], $0.event.unit]] }.reversed()
   }
 }

@@ -22,17 +22,20 @@ extension Observations {
     // Without a quorum no lock expires, and members go on reading what they had.
     let loss = store.withoutQuorum.last { $0.window.contains(end) }?.window
     let end = loss.flatMap { loss in store.unreachable.contains { $0.window.overlaps(loss) } ? loss.from : nil } ?? end
-    // Searching a long log for each of its failovers would take too long.
-    let recent = Window(from: end - Horizon.memory, to: end)
-    let named = directory.members.lazy.filter { $0 != name }.compactMap { other in
-      self.agents[other]?.heartbeats.within(recent).last {
-        $0[.leader].flatMap { self.directory.canonical($0) } == name
-      }?.at
-    }
+    return lockReadings[name]?.within(Window(from: end - Horizon.memory, to: end)).last?.advanced(
+      bySeconds: -timing.ttl
+    )
+  }
+
+  static func lockReadings(by agents: [String: AgentHistory], _ occurrences: Occurrences, _ directory: MemberDirectory)
+    -> [String: [Instant]]
+  {
+    var readings: [String: [Instant]] = [:]
     // Old releases name the leader only in the line before their heartbeat.
-    let owner = occurrences.of(.agentLockOwner, in: recent).last {
-      $0.member != name && $0[.leader].flatMap { directory.canonical($0) } == name
+    for line in agents.values.flatMap(\.heartbeats) + occurrences.of(.agentLockOwner) {
+      guard let leader = line[.leader].flatMap(directory.canonical), leader != line.member else { continue }
+      readings[leader, default: []].append(line.at)
     }
-    return [named.max(), owner?.at].compactMap { $0 }.max()?.advanced(bySeconds: -timing.ttl)
+    return readings.mapValues { $0.sorted() }
   }
 }
