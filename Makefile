@@ -8,7 +8,7 @@ DEBUG_FOLDER = $$(swift build --show-bin-path $(DEBUG_OPTIONS))
 # scripts/setup puts the Python packages that tests need there.
 TEST_PATH = PATH="$(CURDIR)/.build/python/bin:$$PATH"
 
-SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py)
+SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py) Examples/file-tickets
 PYTHON = lab Sources/Inside/Scripts Tests/Integration packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
