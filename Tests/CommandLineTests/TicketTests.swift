@@ -49,9 +49,11 @@ struct TicketTests {
   }
 
   private func cuts(of name: String, every step: Int) throws -> [[String]] {
-    let lines = timed(try Recording(name).lines)
-    let seconds = lines.map(\.second).filter { $0 > 0 }
-    return stride(from: seconds[0] + step, to: seconds[seconds.count - 1] + step, by: step).map { end in
+    let recording = try Recording(name)
+    let lines = timed(recording.lines)
+    // Writes fail until proxy and pooler have found the new cluster.
+    let working = Int(recording.observed.from) % 86_400 + 15
+    return stride(from: working + step, to: lines[lines.count - 1].second + step, by: step).map { end in
       lines.prefix { $0.second <= end }.map(\.line)
     }
   }
