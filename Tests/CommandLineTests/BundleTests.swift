@@ -27,7 +27,7 @@ struct BundleTests {
     }
   }
 
-  @Test("A bundle gives the steps of its log, or says that it does not", arguments: [": ", "="])
+  @Test("A bundle gives the steps of its log, or says that it does not", arguments: [": ", "='unclosed: "])
   func steps(separator: String) throws {
     let scratch = try ScratchDirectory()
     let log = """
@@ -40,7 +40,7 @@ struct BundleTests {
     let plans = try [source, bundle].map {
       JSONValue(parsing: try failscope([$0, "--json"]).output.utf8)?["plan"]?.line
     }
-    #expect(warns == (plans[0] != plans[1]) && warns == (separator == "="))
+    #expect(warns == (plans[0] != plans[1]) && warns == (separator != ": "))
   }
 
   @Test("--since applies to a bundle")
