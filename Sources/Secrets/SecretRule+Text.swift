@@ -33,6 +33,11 @@ extension SecretRule {
     return name != "key" && namesSecret(name) && !attributes.contains(where: name.hasSuffix)
   }
 
+  /// Whether it begins with two words of nothing but letters.
+  package static func isProse(_ text: String) -> Bool {
+    text.split(separator: " ").prefix(2).count { $0.allSatisfy { $0.isLetter || $0 == ":" } } == 2
+  }
+
   /// Whether the word after a secret's name begins the reason of an error, as in `db_password: Permission denied`.
   package static func beginsReason(_ word: String, before rest: String) -> Bool {
     let (word, next) = (word.lowercased(), String(rest.dropFirst().prefix(while: \.isLetter)))

@@ -15,7 +15,8 @@ extension ByteText {
   private static let hexadecimalLeads: [StaticString] = ["%", "\\u00", "\\x"]
   /// What languages print before a string; any other word there may be a part of the secret.
   private static let wrappers: [StaticString] = [
-    "some(", "optional(", "secretstr(", "secret(", "just ", "[]string{", "(string)", "string(", "(len=", "s:", "<<",
+    "{ value:", "{value:", "{\"value\":", "{'value':", "string:", "bytearray(", "some(", "optional(", "secretstr(",
+    "secret(", "just ", "[]string{", "(string)", "string(", "(len=", "s:", "<<",
     "[", " ", "b", "u", "@",
   ]
 
@@ -32,6 +33,17 @@ extension ByteText {
     }
     let place = first(in: (index..<count).prefix(15)) { $0 != .backslash }
     return Sign(byte: at(place), end: min(place + 1, count))
+  }
+
+  /// Also skips a terminal's colours.
+  func skippingBlanks(from start: Int) -> Int {
+    var place = skipping([.blank, .tab], from: start)
+    while sign(at: place).byte == 0x1B, case let end = upTo([UInt8(ascii: "m")], from: place, within: 24),
+      has("m", at: end)
+    {
+      place = skipping([.blank, .tab], from: end + 1)
+    }
+    return place
   }
 
   func quote(at index: Int) -> Range<Int>? {
@@ -80,6 +92,11 @@ extension ByteText {
       return end + 1..<upTo([bytes[end]], from: end + 1)
     }
     while end < count {
+      // This is how a shell prints an apostrophe within quotes.
+      if has("'\\''", at: end) {
+        end += 4
+        continue
+      }
       if isQuote(at: end), at(end - 1) != .backslash {
         guard bytes[end] == .apostrophe, isQuote(at: end + 1) else { break }
         end += 1

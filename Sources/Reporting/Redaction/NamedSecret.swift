@@ -39,7 +39,7 @@ struct NamedSecret {
     guard let (separator, end) = valueField.flatMap(separator) ?? separator(after: name.upperBound),
       SecretRule.namesSecret(inText: text.text(name))
     else { return nil }
-    let start = text.skipping([.blank, .tab], from: end)
+    let start = text.skippingBlanks(from: end)
     if separator == .tag {
       return (start..<text.count).prefix(16 * Self.reach).first { text.isClosingTag(at: $0) }.map { [start..<$0] }
     }
@@ -84,8 +84,12 @@ struct NamedSecret {
   /// The end of the word `value` that belongs to such a name.
   private var valueField: Int? {
     guard isInField else { return nil }
-    return (name.upperBound..<text.upTo(Array("})".utf8), from: name.upperBound, within: 32))
-      .first { text.has("value", at: $0) && text.isBoundary($0) && text.isBoundary($0 + 5) }.map { $0 + 5 }
+    func isWord(_ place: Int) -> Bool {
+      text.has("value", at: place) && text.isBoundary(place) && text.isBoundary(place + 5)
+    }
+    let after = name.upperBound..<text.upTo(Array("})".utf8), from: name.upperBound, within: 32)
+    let before = (0..<name.lowerBound).suffix(Self.reach).reversed().prefix { !"{<".utf8.contains(text[$0]) }
+    return (after.first(where: isWord) ?? before.first(where: isWord)).map { $0 + 5 }
   }
 
   // MARK: - The separator
@@ -94,7 +98,7 @@ struct NamedSecret {
     var place = text.quote(at: word)?.upperBound ?? word
     if text.has(">>", at: place) { place += 2 }
     if text.sign(at: place).is("]") { place = text.sign(at: place).end }
-    let sign = text.sign(at: text.skipping([.blank, .tab], from: place))
+    let sign = text.sign(at: text.skippingBlanks(from: place))
     let next = text.sign(at: sign.end)
     let isAfterBlank = text.at(place) == .blank
     if sign.is("=-") && next.is(">") || sign.is(":=") && next.is("=") { return (.sign, next.end) }
@@ -144,7 +148,9 @@ struct NamedSecret {
     guard separator != .sign else { return true }
     let isAfterBlank = text.at(start - 1) == .blank
     let rest = text.text((start..<text.count).prefix(64).dropFirst(first.utf8.count))
-    if isAfterBlank, SecretRule.beginsReason(first, before: rest) { return false }
+    if isAfterBlank, SecretRule.beginsReason(first, before: rest) || followsFetch && SecretRule.isProse(first + rest) {
+      return false
+    }
     guard separator == .colon else { return text.at(start) != .hyphen }
     let isNumber = first.prefix { $0 != "/" && $0 != ":" }.allSatisfy(\.isNumber)
     let isField = valueField != nil || bracket.map { $0 != UInt8(ascii: "(") || !isWeak } == true && opener != .slash
@@ -153,6 +159,14 @@ struct NamedSecret {
     if isWeak, !isSetOff || isQuoted || opener == .slash { return false }
     // Without the blank, it may be a host and its port, or a logger's name.
     return isAfterBlank || isQuoted || name.upperBound == keyword.upperBound && !isNumber
+  }
+
+  /// What a program could not get, it cannot print.
+  private var followsFetch: Bool {
+    let words = text.text((0..<name.lowerBound).suffix(40)).split(separator: " ").suffix(4)
+    return zip(words, words.dropFirst()).contains {
+      ["to", "not", "cannot"].contains($0) && ["get", "read", "fetch", "load", "obtain"].contains($1)
+    }
   }
 
   private func bareValue(from start: Int) -> Range<Int> {
@@ -166,11 +180,11 @@ struct NamedSecret {
     if text.has("{", at: start), text.has("}", at: brace), !ByteText.isWord(text.at(brace + 1)) {
       return start..<brace + 1
     }
-    if isQuoted { return start..<text.upTo(Array(" \t\r\n,\"')}]".utf8), from: start) }
-    // In a URL's query, in .NET and in a structure, the value lasts until the next setting.
+    if isQuoted { return start..<text.endOfWord(from: start) { ",)}]".utf8.contains(text[$0]) } }
+    // In a URL's query, in .NET, in a structure and in a quoted argument, the value lasts until the next setting.
     let joint: UInt8? = "?&".utf8.contains(opener) ? UInt8(ascii: "&") : opener == UInt8(ascii: ";") ? opener : nil
     var end = text.endOfWord(from: start) { text[$0] == joint && text.isSetting(at: $0 + 1) }
-    guard bracket == UInt8(ascii: "{") else { return start..<end }
+    guard bracket == UInt8(ascii: "{") || text.at(name.lowerBound - 1) == .apostrophe else { return start..<end }
     while text.at(end) == .blank, ByteText.isWord(text.at(end + 1)), !text.isSetting(at: end + 1) {
       end = text.endOfWord(from: end + 1)
     }

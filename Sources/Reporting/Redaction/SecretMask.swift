@@ -37,7 +37,7 @@ struct SecretMask: Mask {
     [
       SecretRule.secretWords, SecretRule.secretEndings, SecretRule.commandEndings, leads, phrases, commandLeads,
       conditions,
-      ["-u ", "--user ", "://", "scram-sha-256$", "md5"],
+      loginOptions, ["://", "scram-sha-256$", "md5"],
     ]
     .joined()
   )
@@ -46,8 +46,8 @@ struct SecretMask: Mask {
     if let lead = conditions.first(where: { text.has($0, at: index) }) {
       return index + lead.utf8CodeUnitCount - 1..<text.upTo([.lineFeed], from: index)
     }
-    if text.has(" -u ", at: index - 1) || text.has("--user ", at: index) {
-      let login = text.value(from: text.upTo([.blank], from: index) + 1)
+    if let option = loginOptions.first(where: { text.has($0, at: index) }), !text.followsWord(index) {
+      let login = text.value(from: text.skippingBlanks(from: index + option.utf8CodeUnitCount))
       return login.prefix(maxKeyLength).first { text[$0] == .colon }.map { $0 + 1..<login.upperBound }
     }
     if let lead = leads.first(where: { text.has($0, at: index) }) {
@@ -57,6 +57,8 @@ struct SecretMask: Mask {
       ? token(ofAddressIn: text, at: index) ?? password(ofAddressIn: text, at: index) : hash(in: text, at: index)
   }
 
+  /// Those of curl, in a command or in a list of arguments.
+  private static let loginOptions: [StaticString] = ["-u ", "-u',", "-u\",", "--user ", "--user',", "--user\","]
   /// The secret follows these directly; as keys they would match too many other words.
   private static let leads: [StaticString] = [
     "sshpass -p ", "sshpass -p", "?sig=", "&sig=", "?key=", "&key=", "stats auth ", "insecure-password ", "-pass pass:",

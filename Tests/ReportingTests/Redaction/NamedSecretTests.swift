@@ -20,7 +20,10 @@ struct NamedSecretTests {
     #"{§,<<"¤">>}"#, #"#{<<"§">> => <<"¤">>}"#, #"{:§ "¤"}"#, "Array ( [§] => ¤ )", #"["§"]=> string(8) "¤""#,
     #"s:8:"§";s:8:"¤";"#, #"§: (string) (len=8) "¤""#, "env['§'] = '¤'", "{'§': ['¤', '¤']}", "map[§:[¤]]",
     "{§:¤ ¤ Port:1}", "Server=a;§={¤; ¤};Port=1", "/login?user[§]=¤&a=1", "/go?to=a%3F§%3D¤", "%7B%22§%22%3A%22¤%22%7D",
-    "https://¤@git.example/a", "https://¤:x-oauth-basic@git.example/a", "with §: ¤", "§:¤",
+    "https://¤@git.example/a", "https://¤:x-oauth-basic@git.example/a", "with §: ¤", "{'§': Vault(b'¤')}",
+    "{ §: [String: '¤'] }", "{ §: { value: '¤' } }", "+ env '§=¤ ¤'", #"§='¤'\''¤'"#,
+    "{ §: \u{1B}[32m'¤'\u{1B}[39m }", "\"§\"\u{1B}[0m: \u{1B}[0;32m\"¤\"", #"{"value":"¤","name":"§"}"#,
+    "['curl', '-u', 'app:¤']", "§:¤",
   ]
 
   private struct Writer {
@@ -82,7 +85,8 @@ struct NamedSecretTests {
     ]
     let subjects = ["cannot read /run/secrets/§: ", "could not refresh §: ", "start.sh: line 3: §: ", "open \"§\": "]
     let others = [
-      "KeyError: '§'", "column \"§\" of relation \"a\" does not exist", "index on (§, email) is missing", "§::text",
+      "KeyError: '§'", "failed to get §: vault is sealed", "failed to read §: AccessDeniedException: no",
+      "column \"§\" of relation \"a\" does not exist", "index on (§, email) is missing", "§::text",
       "usage: tool <§> <host>", "option --§ requires an argument", "dial tcp §:8200: timeout",
       "columns ['§', 'a', 'b']",
       #"{"§":null,"a":1}"#, #"{"§":{"a":1}}"#, "ssh://admin@§/a", "the §, however, is old",
