@@ -44,7 +44,7 @@ struct OffsetMode: Hashable {
       if abs(first.0) < OffsetInterval.unbounded / 2 { edges.append(first) } else { far.append(first) }
       if abs(last.0) < OffsetInterval.unbounded / 2 { edges.append(last) } else { far.append(last) }
     }
-    edges.sort { $0.at < $1.at }
+    edges = sorted(edges)
     far.sort { $0.at < $1.at }
     edges.insert(contentsOf: far.prefix { $0.at < 0 }, at: 0)
     edges += far.drop { $0.at < 0 }
@@ -57,6 +57,15 @@ struct OffsetMode: Hashable {
       if next > edge.at { stretches.append(Stretch(from: edge.at, to: next - 1, depth: depth)) }
     }
     return stretches
+  }
+
+  /// Steady clocks give thousands of edges within a few milliseconds, which are faster to add up than to compare.
+  private static func sorted(_ edges: [Edge]) -> [Edge] {
+    guard let first = edges.lazy.map(\.at).min(), let last = edges.lazy.map(\.at).max(), last - first < 8 * edges.count
+    else { return edges.sorted { $0.at < $1.at } }
+    var sums = [Int?](repeating: nil, count: Int(last - first) + 1)
+    for edge in edges { sums[Int(edge.at - first)] = (sums[Int(edge.at - first)] ?? 0) + edge.change }
+    return zip(first..., sums).compactMap { at, sum in sum.map { (at, $0) } }
   }
 
   /// The most frequent offset; of several, the one nearest to zero.
