@@ -25,11 +25,12 @@ FAILED_START: list[Line] = [
     (3.5, "pg3", "LOG:  entering standby mode"), (3.6, "pg3", "PANIC:  could not locate a valid checkpoint record"),
     (3.7, "pg3", "LOG:  database system is shut down"), (4, "pg3", "ERROR: postmaster is not running"),
 ]
-# The seconds of a round, its lines, and whether they make writes fail.
-LOOPS: dict[str, tuple[int, list[Line], bool]] = {
+# The seconds of a round, its lines, and whether they make writes fail; None if no client logs.
+LOOPS: dict[str, tuple[int, list[Line], bool | None]] = {
     "job-exits": (60, [(3, "backup", "done"), (4, None, "backup exited with code 0")], False),
     "worker-restarts": (10, [(3, "worker", "no queue"), (4, None, "worker exited with code 1 (restarting)")], False),
-    "new-containers": (30, [(4, None, "shop-job-run-{round} exited with code 0")], False),
+    "new-containers": (30, [(3, "job-{round}", "done"), (4, None, "job-{round} exited with code 0")], False),
+    "pooler-restarts": (60, [(3, "pgbouncer", "LOG process up: PgBouncer 1.21.0, libevent 2.1.12"), (4, None, "pgbouncer exited with code 1")], None),
     "route-flaps": (20, FLAP, True),
     "route-flaps-rarely": (300, FLAP, True),
     "proxy-restarts": (30, [(3, None, "haproxy exited with code 137"), (7, "haproxy", "[NOTICE]   (1) : Loading success.")], True),
@@ -49,14 +50,14 @@ def printed(second: float, service: str | None, message: str) -> str:
     at = (EPOCH + datetime.timedelta(seconds=second)).strftime("%Y-%m-%d %H:%M:%S.%f")[:-3]
     if service == "haproxy":
         return f"{service:8} | {message}\n"
-    return f"{service:8} | " + (f"{at} UTC [40] {message}\n" if ":  " in message else f"{at.replace('.', ',')} {message}\n")
+    return f"{service:8} | " + (f"{at} UTC [40] {message}\n" if ":  " in message or service == "pgbouncer" else f"{at.replace('.', ',')} {message}\n")
 
 
 def write(path: pathlib.Path, name: str, lines: int) -> pathlib.Path:
     seconds, loop, hurts = LOOPS[name]
     beats = [(start + at, service, message) for start in range(0, seconds, 10) for at, service, message in HEARTBEATS]
     failure = '[ERROR] connection to server at "haproxy" (10.0.0.7), port 5432 failed: server closed the connection unexpectedly'
-    writes = [(at, "client", failure if hurts and at == 5 else "[INFO] Inserted row {row}") for at in range(0, seconds, 5)]
+    writes = [(at, "client", failure if hurts and at == 5 else "[INFO] Inserted row {row}") for at in range(0, seconds, 5) if hurts is not None]
     each = sorted([*beats, *writes, *loop], key=lambda line: line[0])
     rounds = lines // len(each)
     path.parent.mkdir(parents=True, exist_ok=True)
@@ -64,5 +65,5 @@ def write(path: pathlib.Path, name: str, lines: int) -> pathlib.Path:
         for number in range(rounds + 1):
             for at, service, message in each if number < rounds else FAILOVER:
                 second = number * seconds + at
-                out.write(printed(second, service, message.format(round=number, row=int(second) // 5)))
+                out.write(printed(second, service and service.format(round=number), message.format(round=number, row=int(second) // 5)))
     return path

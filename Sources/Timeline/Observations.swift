@@ -7,6 +7,8 @@ public import Model
 /// properties.
 public final class Observations: Sendable {
   public let sources: [Source]
+  /// The positions among `sources`.
+  let sourcesByName: [String?: [Int]]
   let chronology: Chronology
   public let directory: MemberDirectory
   let occurrences: Occurrences
@@ -71,6 +73,7 @@ public final class Observations: Sendable {
     let first = sightings.compactMap { $0.first }.min() ?? chronology.events.first?.at ?? Instant(milliseconds: 0)
     lastAt = max(sightings.compactMap { $0.last }.max() ?? first, events.last(where: \.isPlaced)?.at ?? first)
     self.sources = sources
+    sourcesByName = Dictionary(grouping: sources.indices) { sources[$0].name }
     self.chronology = chronology
     self.occurrences = occurrences
     // An operator often runs in another namespace.

@@ -6,6 +6,8 @@ struct BrokenPath {
   private let observations: Observations
   /// The numbers of the stops of pooler and proxy.
   private let stops: Set<Int?>
+  /// By the start of each outage, which in a loop has as many breaks as there are disturbances.
+  private let onsets: [Instant: Instant]
   private let firstChange: Disturbance?
   /// Whether the primary, the proxy or the pooler had trouble.
   private let isOfPath: Bool
@@ -13,6 +15,7 @@ struct BrokenPath {
   init(_ draft: IncidentDraft, _ observations: Observations) {
     (self.draft, self.observations) = (draft, observations)
     stops = Set(draft.disturbances.filter(\.stopsEntrance).map(\.number))
+    onsets = Dictionary(draft.outages.map { ($0.at, $0.onset) }, uniquingKeysWith: min)
     firstChange = draft.disturbances.first { $0.change != nil }
     let replicas = draft.all(.replicaTrouble).map(\.member)
     isOfPath = draft.disturbances.contains { part in
@@ -56,15 +59,15 @@ struct BrokenPath {
     guard part.isTrigger else { return true }
     let isFurtherChange = part.change != nil && part.number != firstChange?.number
     guard !part.isReplicas, !isFurtherChange else { return false }
-    guard let outage, case let latest = outage.onset + Slack.report else { return true }
+    guard let outage, let onset = onsets[outage.at], case let latest = onset + Slack.report else { return true }
     let first = outage.breaks.first
     // Clients notice the end of a pooler or a proxy at once.
-    if part.stopsEntrance, part.start > outage.onset + Slack.step { return false }
-    if let first, stops.contains(first.disturbance), first.window.from <= outage.onset + Slack.step {
+    if part.stopsEntrance, part.start > onset + Slack.step { return false }
+    if let first, stops.contains(first.disturbance), first.window.from <= onset + Slack.step {
       return part.number == first.disturbance
     }
     if part.isShortage, let first, part.start > first.certainAt + Slack.stamp { return false }
-    guard !part.isShortage, let member = part.member, member == observations.leadership.leader(at: outage.onset) else {
+    guard !part.isShortage, let member = part.member, member == observations.leadership.leader(at: onset) else {
       return part.start <= latest || part.member == nil && part.stopsWrites
     }
     // A member may take a timeout to log its fault, so only a usual round shows that it was still well.

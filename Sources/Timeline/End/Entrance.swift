@@ -59,7 +59,7 @@ extension Observations {
   public func entrance(endedBy end: Occurrence) -> ComponentRole? {
     if end.event.unit != nil, end.isOfOtherService { return nil }
     if let role = end.entrance { return role }
-    guard end.member == nil, let source = sources.firstIndex(where: { $0.name == end[.name] }) else { return nil }
+    guard end.member == nil, let source = sourcesByName[end[.name]]?.first else { return nil }
     if proxies.untimed.source?.index == source { return .proxy }
     return firstRoles[source].flatMap { [.proxy, .pooler].contains($0) ? $0 : nil }
   }
@@ -108,9 +108,8 @@ extension Observations {
   /// Whether the program that a line is about went on.
   public func isHeard(after line: Occurrence) -> Bool {
     let name = line[.name] ?? name(of: line.source)
-    return sources.indices.contains { index in
-      sources[index].name == name
-        && coverage.times(of: SourceID(index)).last.map { $0 > line.at + Slack.stamp } ?? false
+    return sourcesByName[name, default: []].contains { index in
+      coverage.times(of: SourceID(index)).last.map { $0 > line.at + Slack.stamp } ?? false
     }
   }
 }

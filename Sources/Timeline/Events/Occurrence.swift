@@ -116,7 +116,7 @@ extension Occurrence {
       return false
     }
     return !MemberDirectory.mayRunServer(name) && !StoreHistory.isStoreName(name)
-      && (name.contains("exporter") || !Self.routingUnits.contains(where: name.contains))
+      && (name.includes("exporter") || !Self.routingUnits.contains(where: name.includes))
   }
 
   private static let routingUnits = [

@@ -57,7 +57,8 @@ private struct Service {
     let kinds: [EventKind] = [.leaderAcquired, .serverReady, .proxyStarting, .proxyServerUp, .poolerStarting]
     let lines = events.lazy.filter { kinds.contains($0.event.kind) && $0.isPlaced }
     promotions = lines.filter { $0.event.kind == .leaderAcquired && $0.event.reason == .lock }.map(\.at)
-    returns = lines.filter { $0.event[.backend].map(ProxyHistory.isForReads) != true }.map(\.at)
+    let forReads = Set(lines.compactMap { $0.event[.backend] }).filter(ProxyHistory.isForReads)
+    returns = lines.filter { $0.event[.backend].map { forReads.contains($0) } != true }.map(\.at)
   }
 
   /// Nil for another service.

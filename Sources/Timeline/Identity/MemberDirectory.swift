@@ -83,8 +83,8 @@ public struct MemberDirectory: Sendable {
 
   static func mayRunServer(_ unit: String) -> Bool {
     // What follows the at sign is the name of an instance.
-    let name = unit.lowercased().prefix { $0 != "@" }
-    return serverUnits.contains(where: name.contains) && !["exporter", "backup"].contains(where: name.contains)
+    let name = String(unit.lowercased().prefix { $0 != "@" })
+    return serverUnits.contains(where: name.includes) && !["exporter", "backup"].contains(where: name.includes)
   }
 
   public func canonical(_ name: String) -> String? {

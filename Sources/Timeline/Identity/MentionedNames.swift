@@ -43,13 +43,21 @@ extension Observations {
 extension ComponentRole {
   init?(entranceNamed name: String) {
     let name = name.lowercased()
-    guard ["haproxy", "pgbouncer", "pgpool", "odyssey", "pgcat"].contains(where: { name.contains($0) }) else {
+    guard ["haproxy", "pgbouncer", "pgpool", "odyssey", "pgcat"].contains(where: name.includes) else {
       return nil
     }
-    self = name.contains("haproxy") ? .proxy : .pooler
+    self = name.includes("haproxy") ? .proxy : .pooler
   }
 }
 
 extension String {
+  /// Compares bytes, which is many times faster than `contains`.
+  func includes(_ part: String) -> Bool {
+    var (whole, part) = (self, part)
+    return whole.withUTF8 { bytes in
+      part.withUTF8 { part in bytes.indices.contains { bytes[$0...].starts(with: part) } }
+    }
+  }
+
   fileprivate func after(_ words: String) -> Substring? { firstRange(of: words).map { self[$0.upperBound...] } }
 }

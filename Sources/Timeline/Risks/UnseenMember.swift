@@ -10,7 +10,7 @@ extension Observations {
     guard let agent = agents[member] else { return [] }
     let lines = proxyLines(about: member)
     let untimed = proxies.untimed.checks.filter { isAbout(member, $0) }
-    let backends = (lines.map(\.event) + untimed).compactMap { $0[.backend] }
+    let backends = Set((lines.map(\.event) + untimed).compactMap { $0[.backend] })
     guard backends.contains(where: { proxies.readBackends.contains($0) || ProxyHistory.isForReads($0) }) else {
       return []
     }

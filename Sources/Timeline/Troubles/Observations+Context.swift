@@ -93,7 +93,7 @@ extension Observations {
   /// Whether a client ended, or a container without lines of the cluster ended well, as a migration does.
   private func isEndOfJob(_ line: Occurrence) -> Bool {
     guard line.kind == .runtimeExited, line.member == nil,
-      let source = sources.firstIndex(where: { $0.name == line[.name] }), entrance(endedBy: line) == nil
+      let source = sourcesByName[line[.name]]?.first, entrance(endedBy: line) == nil
     else { return false }
     return sources[source].outsider != nil
       || line[.code] == "0" && firstRoles[source] != .dcs
