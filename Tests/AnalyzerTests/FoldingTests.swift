@@ -62,6 +62,19 @@ struct FoldingTests {
     #expect(folded.events.count + missing == whole.events.count)
   }
 
+  @Test func foldsBesideAJobThatKeepsEnding() throws {
+    let scratch = try ScratchDirectory()
+    let rounds = (0..<1200).map { round in
+      let time = String(format: "2026-07-01 %02d:%02d:%d0,000", round / 360, round / 6 % 60, round % 6)
+      return "pg1 | \(time) INFO: no action. I am (pg1), the leader with the lock\n"
+        + (round % 2 == 0 ? "backup | done\nbackup exited with code 0\n" : "")
+    }
+    let log = try scratch.write(rounds.joined() + "pg1 exited with code 137\n", to: "compose.log")
+    let (whole, folded) = (Self.analysis([log], .none), Self.analysis([log], Self.tight))
+    #expect(folded.events.count { $0.event.kind == .agentHeartbeat } < 400)
+    #expect(folded.report.verdict == whole.report.verdict && folded.report.incidents == whole.report.incidents)
+  }
+
   /// Where hardly any look at a clock is kept, its bounds are wider; what is told of incidents is the same.
   @Test func keepsWhatIsToldOfIncidentsWithFewReadings() throws {
     let samples = ["healthy", "seed-failover", "switchover", "postmaster-killed", "paused-cluster"]

@@ -16,6 +16,8 @@ public struct Classifier: ~Copyable {
   private var remarks: [RemarkReader] = []
   /// The programs that stand for messages without their heads.
   private var barePrograms: Set<Int> = []
+  /// By a container's name without its numbers.
+  private var exits: [String: Int] = [:]
 
   public init(catalogue: ParserCatalogue, folding: RoutineFolding = .none) {
     recognizer = Recognizer(catalogue)
@@ -290,13 +292,24 @@ public struct Classifier: ~Copyable {
     else { return nil }
     let first = recognizer.event(found, line, folded: decision.folded, record: record)
     let further = recognizer.extras.compactMap { recognizer.event($0, line, folded: nil) }
-    if decision.isDisturbing {
+    if decision.isDisturbing, recognizer.extras.isEmpty, isUsualExit(first) {
+      // Beyond the limit of its message, the one exit that matters might be dropped with them.
+      events.uncount(found)
+    } else if decision.isDisturbing {
       events.retention.epoch += 1
       flushBuffered()
     }
     if let first { events.output.events.append(first) }
     for event in further { events.output.events.append(event) }
     return first
+  }
+
+  /// A job that keeps ending would turn every heartbeat into an event; a member's end also shows in other lines.
+  private mutating func isUsualExit(_ event: Event?) -> Bool {
+    guard let event, event.kind == .runtimeExited, let name = event[.name]?.filter(\.isLetter) else { return false }
+    if exits.count > 4096 { exits = [:] }
+    exits[name, default: 0] += 1
+    return exits[name, default: 0] > 100
   }
 
   /// Turns all buffered lines into events, in arrival order.

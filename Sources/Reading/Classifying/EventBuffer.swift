@@ -46,6 +46,8 @@ struct EventBuffer: ~Copyable {
     for slot in counts.indices { counts[slot] = 0 }
   }
 
+  mutating func uncount(_ found: Recognition) { counts[Int(found.slot)] -= 1 }
+
   /// Decides on a line with a single message; nil if it was buffered.
   mutating func take(_ found: Recognition, _ line: LineContext, _ dispatcher: Dispatcher) -> Decision? {
     let routine = tables.message(found.slot).routine
