@@ -61,7 +61,7 @@ struct Member {
     if patroni.isRunning, reply.rest("patroni") == nil { return [clause(name, MemberReply.unconfigured)] }
     let member = answer
     var clauses: [String] = []
-    if reply.rest("patroni")?.isUnasked == true, let problem = member.agent?.unanswered {
+    if member.agent == nil, let problem = reply.rest("patroni")?.unanswered {
       clauses.append(clause("Patroni on \(name)", problem.words))
     }
     if let server = reply.serverAnswer, member.server?.facts == nil ? server.isUnasked : server.json["later"] == nil {

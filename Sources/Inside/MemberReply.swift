@@ -88,7 +88,7 @@ struct MemberReply {
     answers.history = rest("history")?.json["body"].flatMap(PatroniReader.history)
     answers.configuration = rest("config")?.json["body"].flatMap(PatroniReader.configuration)
     if answers.facts == nil { answers.unanswered = own.unanswered }
-    return answers
+    return answers.facts == nil && own.isUnasked ? nil : answers
   }
 
   func server(named name: String) -> ServerAnswers? {
@@ -96,7 +96,7 @@ struct MemberReply {
     var answers = ServerAnswers(place: Place(host: name, port: own.place?.port ?? 5432), givenName: name)
     guard let first = own.json["facts"], var facts = ServerReader.facts(first) else {
       answers.unanswered = own.unanswered
-      return answers
+      return own.isUnasked ? nil : answers
     }
     if let control = own.json["control"] { ServerReader.addControlData(control, to: &facts) }
     if let later = own.json["later"] { ServerReader.addSecondLook(later, after: first, to: &facts) }

@@ -61,6 +61,15 @@ struct InquiryTests {
     #expect(stack.answers.unasked.last == "pgbouncer could not be asked where it leads: it refuses Patroni's login")
   }
 
+  @Test func questionThatCouldNotBePutIsNoAnswer() throws {
+    var stack = try RecordedStack()
+    stack.set("server", of: "pg1", to: ["failure": "configuration"])
+    stack.set("rest/patroni", of: "pg1", to: ["failure": "tls"])
+    let answers = stack.answers
+    #expect(answers.members[0].server == nil && answers.members[0].agent == nil)
+    #expect(answers.unasked.count { $0.contains("on pg1 could not be asked") } == 2)
+  }
+
   @Test func portForReads() throws {
     var stack = try RecordedStack()
     #expect(stack.answers.entrances[0].deadReadPorts.isEmpty)

@@ -66,7 +66,8 @@ class Hosts(Case):
         paths = [source["path"] for source in report["input"]["sources"]]
         self.assertIn(f"ssh://{leader}/var/log/postgresql/postgresql-{VERSION}-shop.log", paths)
         self.assertIn("ssh://db3/var/log/haproxy.log", paths)
-        self.assertIn(START, self.steps(status=1))
+        # A host that gave no answer is addressed as the user has named it.
+        self.assertIn(START.replace("db1", "ssh://db1"), self.steps(status=1))
 
     def test_patroni_is_stopped(self):
         # A few rounds show how often it logs.
