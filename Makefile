@@ -54,7 +54,7 @@ lint:            ## check the form of all Swift files, the manual's links, and t
 	scripts/check-links
 	.build/python/bin/python -m ruff check --quiet $(PYTHON)
 	.build/python/bin/python -m mypy --cache-dir .build/mypy --ignore-missing-imports --scripts-are-modules --no-error-summary \
-	  lab/failscope_lab Sources/Inside/Scripts/member.py packaging/man-pages $(SCRIPTS)
+	  lab/failscope_lab Sources/Inside/Scripts/*.py packaging/man-pages $(SCRIPTS)
 
 format:          ## bring all Swift files into form
 	swift format --in-place --recursive Sources Tests Examples Benchmarks Package.swift

@@ -97,12 +97,18 @@ let package = Package(
 
     // MARK: While it happens, and from elsewhere
     module("WebClient", on: ["Platform"]),
-    module("Hosts", on: ["Reading", "Secrets", "WebClient"], embedding: ["collect.sh", "secrets.sh"]),
+    module(
+      "Hosts",
+      on: ["Reading", "Secrets", "WebClient"],
+      embedding: ["privileges.sh", "collect.sh", "secrets.sh"]
+    ),
     module("Containers", on: ["Bundles", "Hosts"]),
     module(
       "Inside",
       on: ["Containers"],
-      embedding: ["Scripts/survey.sh", "Scripts/ask.sh", "Scripts/member.py"]
+      embedding: ["survey.sh", "ask.sh", "run-probe.sh", "probe.py", "member.py", "follow_up.py", "wire.py"].map {
+        "Scripts/" + $0
+      }
     ),
     module("Live", on: ["Analyzer", "Reporting", "Hosts"] + nio),
     module("Stores", on: ["Hashing", "Analyzer", "WebClient"]),

@@ -20,6 +20,8 @@ package struct Route: Hashable, Sendable {
   package let targets: [Target]
   /// Whether any standby may serve it; one for synchronous standbys, say, may be empty in a whole cluster.
   package var isForAnyStandby = false
+  /// False if DNS supplies further servers.
+  package var hasAllTargets = true
 
   /// Those for writes come first.
   package static func all(in documents: [Document]) -> [Route] {
@@ -64,7 +66,8 @@ extension Route {
         Target(name: $0.name, host: $0.address.host, port: $0.address.port, isLocal: $0.address.isLocal)
       },
       isForAnyStandby: backend.purpose == .reads
-        && !["sync", "quorum", "leader"].contains { backend.checkPath?.text.contains($0) == true }
+        && !["sync", "quorum", "leader"].contains { backend.checkPath?.text.contains($0) == true },
+      hasAllTargets: !backend.servers.contains(where: \.isTemplate)
     )
   }
 }

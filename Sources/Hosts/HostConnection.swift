@@ -12,10 +12,12 @@ final class HostConnection {
   init?(_ address: HostAddress, script: String, usesSudo: Bool) {
     guard let input = try? TemporaryFile.nameless(holding: script, orIn: System.temporaryFolder) else { return nil }
     defer { try? input.close() }
+    // An image's PATH may begin with a folder of another user.
+    let shell = address.isContainer ? ["/bin/sh", "-s"] : [usesSudo ? "sudo -n sh -s" : "sh -s"]
     guard
       let child = ChildProcess(
         program: address.isContainer ? "docker" : "ssh",
-        arguments: address.arguments + (address.isContainer ? ["sh", "-s"] : [usesSudo ? "sudo -n sh -s" : "sh -s"]),
+        arguments: address.arguments + shell,
         input: input.rawValue
       )
     else { return nil }

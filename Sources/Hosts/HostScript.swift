@@ -15,7 +15,8 @@ public enum HostScript {
 
   static func text(_ task: String, _ variables: [String: String], adding more: String = "") -> String {
     let values = variables.map { "\($0)='\(escaped($1))'\n" }.sorted().joined()
-    let functions = String(decoding: PackageResources.collect_sh + [0x0A] + PackageResources.secrets_sh, as: UTF8.self)
+    let files = [PackageResources.privileges_sh, PackageResources.collect_sh, PackageResources.secrets_sh]
+    let functions = String(decoding: Array(files.joined(separator: [0x0A])), as: UTF8.self)
     let rule = SecretRule.lists.map { ([$0.name] + $0.words).joined(separator: " ") }.joined(separator: "\n")
     return "#!/bin/sh\n\(values)secret_rule='\(rule)'\n\(functions)\(more)\nmain \(task) < /dev/null\n"
   }

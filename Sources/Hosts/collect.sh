@@ -2,7 +2,6 @@
 # since and until are seconds since 1970. FAILSCOPE_ROOT names the mounted disk of another host.
 root=${FAILSCOPE_ROOT:+$(readlink -f "$FAILSCOPE_ROOT" || echo "$FAILSCOPE_ROOT")}
 root=${root%/}
-PATH=$PATH:/usr/sbin:/usr/local/bin:/opt/gitlab/embedded/bin
 export LC_ALL=C
 nl='
 '
@@ -10,7 +9,6 @@ programs=$(printf '%s\n' patroni postgresql postgres pgbouncer haproxy etcd cons
 
 # No log can know the token, so none can forge a mark.
 mark() { printf '\n%s %s %s %s\n' "$token" "$1" "${2:-}" "${3:-}"; }
-has() { command -v "$1" > /dev/null; }
 briefly() { if has timeout; then timeout 5 "$@"; else "$@"; fi 2> /dev/null; }
 distinct() { awk 'NF && !seen[$0]++'; }
 contents() { for path; do cat "$path" && echo; done 2> /dev/null; }
@@ -71,7 +69,7 @@ find_places() {
       "$root/usr/lib/systemd/system/$name*.service" "$root/lib/systemd/system/$name*.service"
   done)
   running=$(
-    [ -z "$root" ] && briefly ps -A -o user= -o args= | grep -E '^ *(root|postgres|patroni|gitlab)'
+    [ -z "$root" ] && briefly ps -A -o user= -o args= | grep -E '^ *(root|postgres|patroni|gitlab-[a-z+]*) '
     contents $units | grep '^ExecStart='
   )
   agent_paths=$(
@@ -280,8 +278,15 @@ fields() {
   size=${file%% *} file=${file#* }
 }
 
+# Read from Patroni's source. `patroni --version` would run files that often belong to postgres, perhaps as root.
 version() {
-  [ -n "$root" ] || mark version "$(briefly patroni --version)"
+  [ -z "$root" ] && launcher=$(PATH=$given_path:/usr/local/bin:/opt/gitlab/embedded/bin && command -v patroni) || return 0
+  launcher=$(readlink -f "$launcher")
+  for file in $(existing "${launcher%/*}/patroni/version.py" "${launcher%/*/*}/lib*/python3*/*-packages/patroni/version.py"); do
+    [ -f "$file" ] || continue
+    mark version "$(sed -n 's/^__version__ *= *.\([0-9.]*\).*/\1/p' "$file")"
+    return
+  done
 }
 
 describe() {

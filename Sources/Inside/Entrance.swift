@@ -53,6 +53,8 @@ struct EntranceReply {
   }
 
   let unreached: Set<String>
+  /// By the name of a target, its address as seen from there.
+  private(set) var resolved: [String: String] = [:]
   let servers: [Server]
 
   init(_ reply: ScriptRun.Reply) {
@@ -61,6 +63,10 @@ struct EntranceReply {
       let cells = line.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
       guard cells.count == 4, !["svname", "FRONTEND", "BACKEND"].contains(cells[1]) else { return nil }
       return Server(backend: cells[0], name: cells[1], status: cells[2], check: cells[3])
+    }
+    for section in reply.sections where section.word == "resolved" {
+      let words = section.value.split(separator: " ").map(String.init)
+      if words.count == 2 { resolved[words[0]] = words[1] }
     }
   }
 }

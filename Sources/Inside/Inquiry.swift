@@ -4,6 +4,8 @@ package import Model
 package import Remediation
 
 /// Asks a running cluster from inside: first all places what runs there, and then all those programs.
+///
+/// Sessions through proxies and poolers come last, when it is known which cluster each route leads to.
 package struct Inquiry {
   var sites: [Site]
   var members: [Member] = []
@@ -31,10 +33,15 @@ package struct Inquiry {
     let questions = Questions(patience: patience)
     learn(surveys: ScriptRun.all(sites.map(questions.survey), usesSudo: usesSudo, seconds: patience + Self.slack))
     let runs =
-      members.map { questions.questions(for: $0, among: members, entrances: entrances, sites: sites) }
+      members.map { questions.questions(for: $0, among: members, sites: sites) }
       + sites.map { questions.questions(for: entrances, at: $0) }
     learn(answers: ScriptRun.all(runs, usesSudo: usesSudo, seconds: patience + Self.slack))
+    let routes = routes
+    let followUps = members.map { questions.followUp(for: $0, through: routes.entrances(openTo: $0)) }
+    learn(followUps: ScriptRun.all(followUps, usesSudo: usesSudo, seconds: patience + Self.slack))
   }
+
+  var routes: RouteMap { RouteMap(members: members, entrances: entrances, replies: replies) }
 
   /// One for each site.
   mutating func learn(surveys: [ScriptRun.Reply?]) {
@@ -46,7 +53,7 @@ package struct Inquiry {
   mutating func learn(answers: [ScriptRun.Reply?]) {
     for case (let index, let reply?) in zip(members.indices, answers) {
       members[index].failure = reply.failure
-      if let read = reply["answers"].flatMap(MemberReply.init) { members[index].learn(read) }
+      if let read = reply["answers"].flatMap({ MemberReply($0, having: "rest") }) { members[index].learn(read) }
     }
     for case (let site, let reply?) in zip(sites, answers.dropFirst(members.count)) {
       if let failure = reply.failure {
@@ -58,11 +65,19 @@ package struct Inquiry {
     sites = sites.map { site in members.filter { $0.site.node == site.node }.only?.site ?? site }
   }
 
+  /// One for each member.
+  mutating func learn(followUps: [ScriptRun.Reply?]) {
+    for case (let index, let reply?) in zip(members.indices, followUps) {
+      members[index].followUp = reply["answers"].flatMap { MemberReply($0, having: "ways") }
+      if members[index].followUp == nil { members[index].failure = reply.failure ?? MemberReply.unreadable }
+    }
+  }
+
   /// False if nothing at all is known of the present.
   package var hasAnswers: Bool { sites.contains { $0.failure == nil } }
 
   package func answers(at instant: Instant) -> InsideAnswers {
-    let ways = Ways(members: members, entrances: entrances, replies: replies)
+    let ways = Ways(routes)
     let stores = StoreHealth(sites: sites, members: members)
     var answers = InsideAnswers(at: instant)
     (answers.members, answers.stores, answers.entrances) = (members.map(\.answer), stores.answers, ways.answers)

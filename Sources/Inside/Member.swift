@@ -8,7 +8,8 @@ struct Member {
   var site: Site
   let process: Survey.Process?
   private(set) var reply: MemberReply?
-  /// Why there is no reply.
+  var followUp: MemberReply?
+  /// Why a reply is missing.
   var failure: String?
 
   static func all(at site: Site) -> [Member] {
@@ -21,6 +22,10 @@ struct Member {
   var scope: String? { reply?["scope"] ?? site.patroniFile?["scope"] }
   /// Of its PostgreSQL, as it tells the others.
   var address: String? { reply?["address"] ?? site.patroniFile?["postgresql.connect_address"] }
+  /// That of its PostgreSQL; nil if it is not known.
+  var port: Int? {
+    reply?.serverAnswer?.place?.port ?? address?.split(separator: ":").dropFirst().last.flatMap { Int($0) }
+  }
   var account: Survey.Account? { process?.account ?? site.survey?.owner ?? postmasters.first?.account }
   var patroni: AskedProgram { site.program("patroni", mains: process.map { [$0] } ?? []) }
 
@@ -57,7 +62,7 @@ struct Member {
     func clause(_ subject: String, _ reason: String) -> String {
       "\(subject) could not be asked: \(reason)\(lacksRights ? "; add --sudo" : "")"
     }
-    guard let reply else { return [clause(name, failure ?? "its answer was not understood")] }
+    guard let reply, failure == nil else { return [clause(name, failure ?? MemberReply.unreadable)] }
     if patroni.isRunning, reply.rest("patroni") == nil { return [clause(name, MemberReply.unconfigured)] }
     let member = answer
     var clauses: [String] = []

@@ -1,7 +1,7 @@
 import Model
 import Remediation
 
-/// What `member.py` has printed.
+/// What `member.py` or `follow_up.py` has printed.
 struct MemberReply {
   /// The outcome of one question.
   struct Answer {
@@ -18,7 +18,7 @@ struct MemberReply {
     }
 
     /// Whether the fault is with the question, so that it says nothing about the program.
-    var isUnasked: Bool { ["login", "tls", "driver", "configuration", nil].contains(failure) }
+    var isUnasked: Bool { ["login", "clear text", "tls", "driver", "configuration", nil].contains(failure) }
 
     var unanswered: Unanswered {
       switch failure {
@@ -28,20 +28,22 @@ struct MemberReply {
       case "busy": Unanswered(.unwilling, "it is starting up or shutting down")
       case "full": Unanswered(.unwilling, "too many clients already")
       case "login": Unanswered(.unwilling, "it refuses Patroni's login")
+      case "clear text": Unanswered(.unwilling, "it wants the password in clear text")
       case "tls": Unanswered(.unwilling, "TLS failed")
       case "driver": Unanswered(.unwilling, "Patroni's psycopg was not found")
       case "configuration": Unanswered(.unwilling, MemberReply.unconfigured)
-      default: Unanswered(.unwilling, "its answer was not understood")
+      default: Unanswered(.unwilling, MemberReply.unreadable)
       }
     }
   }
 
   static let unconfigured = "Patroni's configuration cannot be read"
+  static let unreadable = "its answer was not understood"
   private let json: JSONValue
 
   /// Modules may print before the answer does.
-  init?(_ text: String) {
-    guard let line = text.utf8.split(separator: 0x0A).last, let json = JSONValue(parsing: line), json["rest"] != nil
+  init?(_ text: String, having key: String) {
+    guard let line = text.utf8.split(separator: 0x0A).last, let json = JSONValue(parsing: line), json[key] != nil
     else { return nil }
     self.json = json
   }

@@ -17,9 +17,34 @@ struct Questions {
       "master_start_timeout", "host", "port",
     ]
 
+  static let functions: String = String(
+    decoding: PackageResources.survey_sh + PackageResources.ask_sh + PackageResources.run_probe_sh,
+    as: UTF8.self
+  )
+
   func survey(of site: Site) -> ScriptRun? { site.address.map { run("survey", at: $0, of: site, [:]) } }
 
-  func questions(for member: Member, among members: [Member], entrances: [Entrance], sites: [Site]) -> ScriptRun? {
+  func questions(for member: Member, among members: [Member], sites: [Site]) -> ScriptRun? {
+    let site = member.site
+    let request: KeyValuePairs<String, JSONValue> = [
+      "asks_patroni": .boolean(member.patroni.isRunning), "settings": .texts(Self.settings),
+      "facts": .string(ServerQuestions.facts), "control": .string(ServerQuestions.controlData),
+      "peers": .array(members.filter { $0.site.node != site.node }.compactMap(Self.peer)),
+      "stores": .array(sites.compactMap { Self.store($0, from: site) }),
+    ]
+    return probe(member, with: .member, request)
+  }
+
+  /// Nil if the first answers leave nothing to ask of this member.
+  func followUp(for member: Member, through entrances: [Entrance]) -> ScriptRun? {
+    let sessions = entrances.compactMap { Self.session(through: $0, from: member.site) }
+    guard !sessions.isEmpty else { return nil }
+    return probe(member, with: .followUp, ["entrances": .array(sessions)])
+  }
+
+  private func probe(_ member: Member, with program: ProbeProgram, _ more: KeyValuePairs<String, JSONValue>)
+    -> ScriptRun?
+  {
     let site = member.site
     guard let survey = site.survey, var address = site.address else { return nil }
     if let container = site.container {
@@ -27,20 +52,15 @@ struct Questions {
     }
     // The probe makes each transaction read-only, since this setting would hide the server's own.
     let options = ServerQuestions.session(milliseconds: patience * 1000).filter { !$0.name.hasSuffix("read_only") }
-    let request: JSONValue = [
+    let common: KeyValuePairs<String, JSONValue> = [
       "patience": .integer(patience), "patroni": .integer(member.process?.id ?? 0),
-      "asks_patroni": .boolean(member.patroni.isRunning),
       "file": .text((site.container?.paths ?? site.access.paths)["PATRONI_YML"]),
-      "servers": .array(member.postmasters.map { .integer($0.id) }), "settings": .texts(Self.settings),
-      "facts": .string(ServerQuestions.facts), "control": .string(ServerQuestions.controlData),
+      "servers": .array(member.postmasters.map { .integer($0.id) }),
       "options": .string(options.map { "-c \($0)=\($1)" }.joined(separator: " ")),
-      "peers": .array(members.filter { $0.site.node != site.node }.compactMap(Self.peer)),
-      "stores": .array(sites.compactMap { Self.store($0, from: site) }),
-      "entrances": .array(entrances.compactMap { Self.session(through: $0, from: site) }),
     ]
-    let probe = String(decoding: PackageResources.member_py, as: UTF8.self)
+    let request = JSONValue.object([common, more].joined().map { JSONMember($0.key, $0.value) })
     let variables = [
-      "probe": "\(probe)\nmain(\(JSONValue.string(request.line).line))", "launcher": survey.paths["PATRONI"],
+      "probe": program.text(asking: request), "launcher": survey.paths["PATRONI"],
       "pid": member.process.map { "\($0.id)" }, "uid": member.account.map { "\($0.user)" },
       "gid": member.account.map { "\($0.group)" },
     ]
@@ -50,7 +70,7 @@ struct Questions {
   func questions(for entrances: [Entrance], at site: Site) -> ScriptRun? {
     let own = entrances.filter { $0.site.node == site.node && $0.program.isRunning }
     guard !own.isEmpty, site.survey != nil, let address = site.address else { return nil }
-    let targets = own.flatMap { $0.route?.targets ?? [] }.compactMap(\.address).distinct.prefix(32)
+    let targets = own.flatMap { $0.route?.targets ?? [] }.compactMap(\.address).distinct.prefix(64)
     let variables = [
       "targets": targets.joined(separator: "\n"), "has_proxy": own.contains(where: \.isProxy) ? "1" : "",
     ]
@@ -77,8 +97,7 @@ struct Questions {
 
   private func run(_ task: String, at address: HostAddress, of site: Site, _ variables: [String: String]) -> ScriptRun {
     let common = ["patience": "\(patience)", "in_container": site.container == nil ? "" : "1"]
-    let functions = String(decoding: PackageResources.survey_sh + PackageResources.ask_sh, as: UTF8.self)
-    return ScriptRun(task, of: functions, variables: variables.merging(common) { $1 }, at: address)
+    return ScriptRun(task, of: Self.functions, variables: variables.merging(common) { $1 }, at: address)
   }
 }
 

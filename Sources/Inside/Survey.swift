@@ -39,6 +39,8 @@ struct Survey {
   private(set) var addresses: [String] = []
   /// Those on which something listens.
   private(set) var ports: Set<Int> = []
+  /// Those of an account that is not trusted with a login.
+  private(set) var foreignPorts: Set<Int> = []
   private(set) var units: [String: (name: String, isEnabled: Bool)] = [:]
   private(set) var paths: [String: String] = [:]
   /// By program, one text for each instance.
@@ -58,6 +60,7 @@ struct Survey {
       case ("process", _): if let process = Process(words) { processes.append(process) }
       case ("address", 1) where isPlain && !words[0].isLoopback: addresses.append(words[0])
       case ("port", 1): if let port = Int(words[0], radix: 16) { ports.insert(port) }
+      case ("foreign", 1): if let port = Int(words[0], radix: 16) { foreignPorts.insert(port) }
       case ("unit", 3) where isPlain: units[words[0]] = (words[1], words[2] == "enabled")
       case ("path", 2) where isPlain && ["PATRONI", "PATRONI_YML", "HAPROXY_CFG"].contains(words[0]):
         paths[words[0]] = words[1]

@@ -5,16 +5,21 @@ import State
 
 /// Works out where proxies and poolers lead.
 struct Ways {
-  let members: [Member]
-  let entrances: [Entrance]
-  /// By node.
-  let replies: [String: EntranceReply]
+  private let routes: RouteMap
+  private var members: [Member] { routes.members }
+  private var entrances: [Entrance] { routes.entrances }
+  private var replies: [String: EntranceReply] { routes.replies }
 
-  /// A way for reads has an answer of its own only if its program has no other.
+  init(_ routes: RouteMap) { self.routes = routes }
+
+  /// The routes for writes to the members, and for a program without such a route, what it has instead.
   private var relevant: [Entrance] {
-    entrances.filter { entrance in
-      let own = entrances.filter { $0.program == entrance.program }
-      return own.contains { followsPrimary($0) } ? followsPrimary(entrance) : entrance.id == own.first?.id
+    entrances.map(\.program).distinct.flatMap { program -> [Entrance] in
+      let all = entrances.filter { $0.program == program }
+      let toMembers = all.filter { !routes.members(behind: $0).isEmpty }
+      let candidates = toMembers.contains { $0.route?.isForWrites == true } ? toMembers : all
+      let forWrites = candidates.filter(followsPrimary)
+      return forWrites.isEmpty ? Array(candidates.prefix(1)) : forWrites
     }
   }
 
@@ -30,10 +35,10 @@ struct Ways {
   private func answer(_ entrance: Entrance) -> AskedEntrance {
     var answer = AskedEntrance(entrance.program, way(of: entrance))
     answer.followsPrimary = followsPrimary(entrance)
+    answer.members = routes.members(behind: entrance).map(\.name)
     for target in entrance.route?.targets ?? [] {
-      let (proxy, member) = (proxy(at: target, from: entrance), member(at: target, from: entrance))
-      answer.members += proxy.map { self.answer($0).members } ?? member.map { [$0] } ?? []
-      if isUnreached(target, from: entrance), let name = proxy?.site.node ?? member ?? target.host {
+      let (proxy, member) = (routes.proxy(at: target, from: entrance), member(at: target, from: entrance))
+      if routes.isUnreached(target, from: entrance), let name = proxy?.site.node ?? member ?? target.host {
         answer.unreached[name] = target.address
       }
     }
@@ -53,36 +58,18 @@ struct Ways {
 
   // MARK: - What the configuration names
 
-  private func isAt(_ site: Site, _ target: Route.Target, from entrance: Entrance) -> Bool {
-    target.isLocal ? site.loopback == entrance.site.loopback : target.host.map(site.isCalled) == true
-  }
-
-  private func proxy(at target: Route.Target, from pooler: Entrance) -> Entrance? {
-    guard !pooler.isProxy else { return nil }
-    return entrances.first { $0.isProxy && $0.route?.port == target.port && isAt($0.site, target, from: pooler) }
-  }
-
   private func member(at target: Route.Target, from entrance: Entrance) -> String? {
-    let exact = members.filter { $0.address != nil && $0.address == target.address }.only
-    let near = members.filter { isAt($0.site, target, from: entrance) }.only
-    let behindPooler = entrances.lazy.filter {
-      entrance.isProxy && !$0.isProxy && isAt($0.site, target, from: entrance)
-    }.compactMap { pooler in pooler.route?.targets.only.flatMap { member(at: $0, from: pooler) } }
-    return (exact ?? near)?.name ?? behindPooler.first ?? members.first { $0.name == target.name }?.name
+    routes.member(at: target, from: entrance)?.name
   }
 
   private func followsPrimary(_ entrance: Entrance) -> Bool {
     guard let route = entrance.route else { return true }
     guard route.isForWrites, !entrance.isProxy, let target = route.targets.only else { return route.isForWrites }
-    if let proxy = proxy(at: target, from: entrance) { return followsPrimary(proxy) }
+    if let proxy = routes.proxy(at: target, from: entrance) { return followsPrimary(proxy) }
     return !target.isLocal && member(at: target, from: entrance) == nil
   }
 
   // MARK: - What was answered
-
-  private func isUnreached(_ target: Route.Target, from entrance: Entrance) -> Bool {
-    target.address.flatMap { replies[entrance.site.node]?.unreached.contains($0) } == true
-  }
 
   private func statistics(of entrance: Entrance) -> [(server: EntranceReply.Server, target: Route.Target?)] {
     guard entrance.isProxy, let route = entrance.route else { return [] }
@@ -92,8 +79,10 @@ struct Ways {
   }
 
   private func sessions(through entrance: Entrance) -> [MemberReply.Answer] {
-    members.compactMap(\.reply).compactMap { reply in
-      reply.way(entrance.id).flatMap { $0.connects || $0.isUnasked || !reply.mayBeCutOff ? $0 : nil }
+    members.compactMap { member in
+      member.followUp?.way(entrance.id).flatMap {
+        $0.connects || $0.isUnasked || member.reply?.mayBeCutOff == false ? $0 : nil
+      }
     }
   }
 
@@ -132,7 +121,7 @@ struct Ways {
     entrance.route?.host?.isLoopback == true
       && entrances.contains { pooler in
         (pooler.route?.targets ?? []).contains {
-          proxy(at: $0, from: pooler)?.id == entrance.id && isUnreached($0, from: pooler)
+          routes.proxy(at: $0, from: pooler)?.id == entrance.id && routes.isUnreached($0, from: pooler)
         }
       }
   }
@@ -140,12 +129,14 @@ struct Ways {
   /// Without a session: by a proxy's own statistics, and by the target that a pooler reaches.
   private func presumedWay(of entrance: Entrance) -> AskedEntrance.Way {
     guard replies[entrance.site.node] != nil else { return .unknown }
+    let targets = entrance.route?.targets ?? []
+    if !targets.isEmpty, targets.allSatisfy({ routes.isUnreached($0, from: entrance) }) { return .nowhere }
     let rows = statistics(of: entrance)
     let open = rows.filter(\.server.isUp)
     if !rows.isEmpty, open.isEmpty { return .nowhere }
     guard let target = entrance.isProxy ? open.only?.target : entrance.route?.targets.only else { return .unknown }
-    if isUnreached(target, from: entrance) { return .nowhere }
-    if let next = proxy(at: target, from: entrance).map(way) { return next == .closed ? .nowhere : next }
+    if routes.isUnreached(target, from: entrance) { return .nowhere }
+    if let next = routes.proxy(at: target, from: entrance).map(way) { return next == .closed ? .nowhere : next }
     return member(at: target, from: entrance).map { .member($0) } ?? .unknown
   }
 
@@ -156,6 +147,9 @@ struct Ways {
     guard entrance.route?.port != nil else { return "its port for writes was not found" }
     let sessions = sessions(through: entrance)
     if sessions.contains(where: { $0.identity != nil }) { return "a session ends on a server that was not asked" }
+    if !members.contains(where: { routes.entrances(openTo: $0).contains { $0.id == entrance.id } }) {
+      return "a login could end on a server outside the cluster"
+    }
     return sessions.first(where: \.isUnasked)?.unanswered.words ?? "no member reaches it"
   }
 }

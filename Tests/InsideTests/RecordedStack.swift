@@ -32,12 +32,21 @@ struct RecordedStack {
     }
   }
 
-  var answers: InsideAnswers {
+  /// Adds a mark such as `port 1920` to a reply.
+  mutating func add(_ mark: String, to name: String) {
+    guard let end = texts[name]?.split(separator: "\n").last else { return }
+    texts[name]?.replace(end, with: "\(end.prefix { $0 != " " }) \(mark)\n\n\(end)")
+  }
+
+  var answers: InsideAnswers { inquiry.answers(at: Instant(milliseconds: 0)) }
+
+  var inquiry: Inquiry {
     var inquiry = Inquiry(sites: ["etcd1", "etcd2", "etcd3", "haproxy", "pg1", "pg2", "pgbouncer"].map(site))
     let nodes = inquiry.sites.map(\.node)
     inquiry.learn(surveys: nodes.map { reply($0, "survey") })
     inquiry.learn(answers: inquiry.members.map { reply($0.site.node, "member") } + nodes.map { reply($0, "entrance") })
-    return inquiry.answers(at: Instant(milliseconds: 0))
+    inquiry.learn(followUps: inquiry.members.map { reply($0.site.node, "member") })
+    return inquiry
   }
 
   private func site(_ name: String) -> Site {

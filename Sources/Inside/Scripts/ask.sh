@@ -1,31 +1,4 @@
-# Asks the programs that survey.sh has found; patience is the seconds that each answer may take.
-
-variable_of() { [ -z "$pid" ] || tr '\000' '\n' < "/proc/$pid/environ" | grep -E "^($1)="; } 2> /dev/null
-
-# The Python in which Patroni is installed.
-interpreter() {
-  {
-    [ -z "$pid" ] || arguments_of "$pid" | head -n 1
-    head -n 1 "${launcher:-$(command -v patroni)}" 2> /dev/null | sed -n 's/^#! *//p' | tr ' ' '\n'
-    echo python3
-  } | grep -E 'python[0-9.]*$' | head -n 1
-}
-
-# The owner of a process chooses its interpreter and its modules, so these never run with anybody else's rights.
-member() {
-  cd / || exit
-  set -- env $(variable_of 'HOME|PATH|PYTHONPATH|LD_LIBRARY_PATH') "$(interpreter)" -B -
-  if [ -z "$in_container" ]; then
-    [ -n "$uid" ] || { account=$(id -nu postgres 2> /dev/null || echo nobody); uid=$(id -u "$account") gid=$(id -g "$account"); }
-    if [ "$(id -u)" = "$uid" ]; then :
-    elif [ "$(id -u)" != 0 ]; then set -- python3 -B -
-    elif setpriv --help 2>&1 | grep -q init-groups; then set -- setpriv --reuid "$uid" --regid "$gid" --init-groups env -u HOME "$@"
-    else set -- runuser -u "$(id -nu "$uid")" -- "$@"
-    fi
-  fi
-  mark answers
-  printf '%s\n' "$probe" | "$@" && mark end
-}
+# Asks the proxies and poolers that survey.sh has found; patience is the seconds that each answer may take.
 
 # BusyBox's timeout would leave an orphan to the container's first process.
 limited() {
@@ -81,6 +54,8 @@ statistics_page() {
 
 statistics() {
   found=$(processes) files=$(proxy_files)
+  # Perl before 5.26 loads modules from the working folder.
+  cd / || return
   for socket in $(contents $files | awk '$1 == "stats" && $2 == "socket" { sub(/^unix@/, "", $3); print $3; exit }'); do
     [ -S "$socket" ] || continue
     echo 'show stat' | talk_to_socket "$socket"
@@ -89,6 +64,9 @@ statistics() {
   set -- $(statistics_page $files)
   [ $# -ge 2 ] || return
   case ${1%:*} in '' | '*' | 0.0.0.0 | :: | '[::]') host=127.0.0.1 ;; *) host=${1%:*} ;; esac
+  # The page's password travels in clear text, and a floating address may be on another host.
+  case $host in *[!0-9.]*) host=$(address_of "$host") ;; esac
+  own_addresses | grep -qxF "${host:-none}" || [ "${host%%.*}" = 127 ] || return
   {
     printf 'GET %s;csv HTTP/1.0\r\n' "$2"
     [ $# = 2 ] || printf 'Authorization: Basic %s\r\n' "$(printf %s "$3" | base64 | tr -d '\n')"
@@ -96,7 +74,10 @@ statistics() {
   } | talk_to_port "$host" "${1##*:}"
 }
 
+address_of() { limited getent ahosts "$1" | sed -n 's/^\([0-9.]*\)[[:space:]].*/\1/p' | head -n 1; }
+
 entrance() {
+  for name in $(printf '%s\n' "$targets" | sed 's/:[0-9]*$//' | distinct); do mark resolved "$name" "$(address_of "$name")" & done
   for target in $targets; do knock "${target%:*}" "${target##*:}" || mark unreached "$target" & done
   table=$([ -z "$has_proxy" ] || statistics | cut -d, -f1,2,18,37 | head -n 2000)
   wait

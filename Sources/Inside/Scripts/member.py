@@ -1,163 +1,26 @@
-"""Asks a member's Patroni and PostgreSQL, and all that it should reach, with Patroni's own modules and configuration.
-
-Prints one JSON object. Errors are told in fixed words, since their texts may quote a password. Runs on Python 3.6.
-"""
+"""The first round of questions: a member's Patroni and PostgreSQL, the DCS, and the ports of the other members."""
 import http.client
-import ipaddress
 import json
-import logging
 import os
 import re
-import signal
 import socket
 import ssl
-import sys
 import threading
 import time
-from contextlib import suppress
-from typing import Any, Callable, Dict, List, Optional, Tuple
-from urllib.parse import urlsplit
+from contextlib import closing
+from typing import Any, List, Optional
 
-Json = Dict[str, Any]
-Place = Tuple[Any, int]
+from probe import IDENTITY, LARGEST_ANSWER, Json, Place, Probe, address, contents, listening, tls
 
-LARGEST_ANSWER = 1 << 20
-# No two servers start in the same microsecond.
-IDENTITY = "SELECT pg_catalog.date_part('epoch', pg_catalog.pg_postmaster_start_time()), pg_catalog.pg_is_in_recovery()"
 SECOND_LOOK = 1.5
 STORE_PORTS = {"etcd3": 2379, "etcd": 2379, "consul": 8500, "zookeeper": 2181}
-FAILURES = [
-    ("full", "too many clients|slots are reserved|no more connections"),
-    ("login", "password|authentication|pg_hba|no such (user|database)|does not exist|not permitted|not allowed|certificate"
-              "|SSL (was )?required|login rejected|bouncer config error"),
-    ("busy", "the database system is"),
-    ("refused", "Connection refused|No such file"),
-    ("timeout", "timeout|timed out"),
-]
 
 
-def failure(error: BaseException) -> str:
-    if isinstance(error, ImportError):
-        return "driver"
-    if isinstance(error, ssl.SSLError) and "timed out" not in str(error):
-        return "tls"
-    return next((word for word, pattern in FAILURES if re.search(pattern, str(error))), "dropped")
-
-
-def contents(path: str) -> str:
-    try:
-        with open(path, errors="surrogateescape") as file:
-            return file.read(LARGEST_ANSWER)
-    except OSError:
-        return ""
-
-
-def address(text: str, port: int) -> Place:
-    parts = urlsplit(text if "//" in text else "//" + text)
-    return parts.hostname, parts.port or port
-
-
-def listening(text: str, port: int) -> Place:
-    """Where a program is reached that listens on `a,b:port`."""
-    hosts, _, number = text.rpartition(":") if re.search(r":\d+$", text) else (text, "", port)
-    host = hosts.split(",")[0].strip("[] ")
-    return {"": "127.0.0.1", "*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}.get(host, host), int(number)
-
-
-def tls(authority: Optional[str], certificate: Optional[str], key: Optional[str], password: Optional[str] = None, verifies: bool = True) -> ssl.SSLContext:
-    context = ssl.create_default_context(cafile=authority)
-    if not verifies:
-        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-    if certificate:
-        context.load_cert_chain(certificate, key, password or "")
-    return context
-
-
-def may_admit(rules: str, user: str, source: Any) -> bool:
-    """False only if this text of pg_hba.conf is sure to refuse the user from that address."""
-    for words in (line.partition("#")[0].replace('"', "").split() for line in rules.splitlines()):
-        if not words or words[0] == "local" or words[1:2] == ["replication"]:
-            continue
-        if len(words) < 5:
-            return True
-        is_named = {"all", user} & set(words[2].split(","))
-        try:
-            is_near = ipaddress.ip_address(source) in ipaddress.ip_network(words[3], strict=False) or "/" not in words[3]
-        except ValueError:
-            is_near = True
-        if is_near and words[4] != "reject" and (is_named or re.search("[+@/]", words[2])):
-            return True
-        if is_near and is_named and words[:2] == ["host", "all"]:
-            return False
-    return not rules
-
-
-def adopt(pid: int) -> str:
-    """Takes the variables, folder and modules of Patroni's process, and returns its file; empty if it has none."""
-    words = contents(f"/proc/{pid}/cmdline").split("\0")
-    start = next(index for index, word in enumerate(words) if re.search(r"(^|/)patroni(\.py)?$", word))
-    if os.stat(f"/proc/{pid}").st_uid == os.getuid():
-        os.environ.update(pair.partition("=")[::2] for pair in contents(f"/proc/{pid}/environ").split("\0") if "=" in pair[1:])
-        if os.access(f"/proc/{pid}/cwd", os.X_OK):
-            os.chdir(f"/proc/{pid}/cwd")
-        sys.path.insert(0, os.path.dirname(os.path.realpath(words[start])))
-    return next((os.path.abspath(word) for word in words[start + 1:] if word and word[0] != "-"), "")
-
-
-def configuration(path: str) -> Json:
-    try:
-        from patroni.config import Config
-        return Config(path or "", validator=None).copy()
-    except Exception:
-        return {}
-
-
-def driver() -> Callable[..., Any]:
-    try:
-        from psycopg2 import connect
-    except ImportError:
-        from psycopg import connect
-    return connect
-
-
-class Probe:
+class Round(Probe):
     def __init__(self, request: Json) -> None:
-        self.request, self.patience = request, request["patience"]
-        self.file = adopt(request["patroni"]) if request["patroni"] else request["file"]
-        self.config = configuration(self.file)
-        self.postgres = self.config.get("postgresql") or {}
-        self.login = (self.postgres.get("authentication") or {}).get("superuser") or self.postgres.get("superuser") or {}
-        self.user = self.login.get("username", "postgres")
-        self.data = self.data_directory()
-        self.lock_file = (contents(f"{self.data}/postmaster.pid").split("\n") + [""] * 8)[:8]
-        self.answers: Json = {"rest": {}, "server": {}, "stores": {}, "peers": {}, "ways": {}}
-        self.threads: List[threading.Thread] = []
-        self.deadline = 0.0
+        super().__init__(request)
+        self.answers.update(rest={}, server={}, stores={}, peers={})
         self.once = threading.Lock()
-        # The variables of a client in the same container would lead elsewhere.
-        for name in ("PGHOSTADDR", "PGSERVICE", "PGOPTIONS", "PGTARGETSESSIONATTRS"):
-            os.environ.pop(name, None)
-
-    def data_directory(self) -> Any:
-        named, servers = self.postgres.get("data_dir"), self.request["servers"]
-        if named and (self.request["patroni"] or os.path.isabs(named)):
-            return os.path.abspath(named)
-        folder = f"/proc/{servers[0]}/cwd" if len(servers) == 1 else ""
-        return os.readlink(folder) if os.access(folder, os.X_OK) else None
-
-    def start(self, answer: Json, question: Callable[..., Any], *arguments: Any) -> Json:
-        """An answer counts as timed out until its question ends."""
-        def run() -> None:
-            try:
-                answer["failure"] = question(answer, *arguments)
-            except Exception as error:
-                answer["failure"] = failure(error)
-
-        answer["failure"] = "timeout"
-        thread = threading.Thread(target=run, daemon=True)
-        thread.start()
-        self.threads.append(thread)
-        return answer
 
     def fetch(self, place: Place, path: str, context: Any, body: Optional[str] = None) -> str:
         """Whatever the status, since 503 has a body, too; follows no redirection and uses no proxy."""
@@ -184,7 +47,7 @@ class Probe:
         self.answers.update(
             name=self.config.get("name"), scope=self.config.get("scope"), group=group, superuser=self.user,
             address=self.postgres.get("connect_address"),
-            postmaster=abs(int(self.lock_file[0])) if self.lock_file[0].lstrip("-").isdigit() else None,
+            postmaster=self.postmaster,
             paths={"PATRONI_YML": self.file, "DATA_DIRECTORY": self.data, "CLUSTER": self.config.get("scope"),
                    "PG_BIN": self.postgres.get("bin_dir") or os.path.dirname(program) or None})
         accounts = [line.split(":") for line in contents("/etc/passwd").splitlines()]
@@ -269,33 +132,16 @@ class Probe:
 
     # PostgreSQL
 
-    def connect(self, place: Place, database: Optional[str] = None, **more: Any) -> Any:
-        connect = driver()
-        login = {key: str(value) for key, value in self.login.items() if key != "username" and value is not None}
-        link = connect(host=place[0], port=place[1], user=self.user, application_name="failscope",
-                       dbname=database or self.postgres.get("database", "postgres"), **login, **more)
-        link.autocommit = True
-        return link
-
-    def server_place(self) -> Place:
-        """The way that Patroni takes itself, which pg_hba.conf must allow."""
-        _, _, _, port, folder, host, _, _ = self.lock_file
-        if folder and (self.postgres.get("use_unix_socket") or not self.login or not host):
-            return os.path.join(self.data, folder), int(port)
-        return listening(str(self.postgres.get("listen") or f"{host}:{port}"), 5432)
-
     def server(self, answer: Json) -> Optional[str]:
-        if not self.lock_file[3] and not self.postgres.get("listen"):
-            return "configuration"
+        # Whoever listens on its port meanwhile must not be sent the password.
+        if not self.postmaster:
+            return "refused" if self.is_data_visible() else "configuration"
         answer["place"] = self.server_place()
         # The server would log the attempt as FATAL.
         if self.lock_file[7].strip() in ("starting", "stopping", "standby"):
             return "busy"
-        link = self.connect(answer["place"], options=self.request["options"])
-        try:
+        with closing(self.connect()) as link:
             self.look(answer, link.cursor())
-        finally:
-            link.close()
         return None
 
     def look(self, answer: Json, cursor: Any) -> None:
@@ -316,7 +162,7 @@ class Probe:
             return (first["in_recovery"] and first["position"] != first["replayed"] == last["replayed"]
                     or set(first["waiting_commits"] or []) & set(last["waiting_commits"] or []))
 
-        answer["identity"] = f"{ask(IDENTITY):.5f}"
+        answer["identity"] = ask(IDENTITY)
         first = last = answer["facts"] = facts()
         answer["control"] = ask(self.request["control"])
         end = time.monotonic() + SECOND_LOOK
@@ -326,48 +172,8 @@ class Probe:
             last = facts()
         answer["later"] = last
 
-    def may_log_in(self, entrance: Json) -> bool:
-        """A login that is sure to fail is not tried, as the next report would take its lines for a client's trouble."""
-        if not self.login or entrance["logins"] is not None and self.user not in entrance["logins"]:
-            return False
-        own, end = self.answers["server"], time.monotonic() + self.patience / 6
-        while own.get("failure") == "timeout" and "identity" not in own and time.monotonic() < end:
-            time.sleep(0.02)
-        host = entrance["host"]
-        if host == "127.0.0.1":
-            host, _ = address(str(self.postgres.get("connect_address", host)), 5432)
-        folder = self.postgres.get("config_dir") or self.data
-        rules = contents((self.postgres.get("parameters") or {}).get("hba_file") or f"{folder}/pg_hba.conf")
-        return own.get("failure") != "login" and may_admit(rules, self.user, socket.getaddrinfo(host, None)[0][4][0])
-
-    def way(self, answer: Json, entrance: Json) -> Optional[str]:
-        if not self.may_log_in(entrance):
-            return "login"
-        place = entrance["host"], entrance["port"]
-        # libpq does not tell a port that is silent from a session that waits.
-        timer = threading.Timer(self.patience / 2, self.start, (answer["port"], self.knock, place))
-        timer.start()
-        try:
-            link = self.connect(place, entrance["database"])
-            try:
-                cursor = link.cursor()
-                cursor.execute(IDENTITY)
-                started, answer["in_recovery"] = cursor.fetchone()
-                answer["identity"] = f"{started:.5f}"
-            finally:
-                link.close()
-        except Exception as error:
-            answer["port"]["connects"] = not re.search("Connection refused|translate host|resolve host|No route|unreachable|Errno -", str(error))
-            raise
-        finally:
-            timer.cancel()
-        return None
-
-    def run(self) -> Json:
-        # On a busy machine, loading it takes seconds that are no server's fault.
-        with suppress(ImportError):
-            driver()
-        self.deadline = time.monotonic() + self.patience
+    def ask(self) -> None:
+        self.load_driver()
         self.describe()
         if self.request["servers"]:
             self.start(self.answers["server"], self.server)
@@ -377,11 +183,6 @@ class Probe:
             if peer["scope"] == self.config.get("scope"):
                 self.ask_peer(peer["name"], *address(peer["address"], 5432))
         self.ask_stores()
-        for entrance in self.request["entrances"]:
-            self.answers["ways"][entrance["id"]] = self.start({"port": {}}, self.way, entrance)
-        while any(thread.is_alive() for thread in self.threads) and time.monotonic() < self.deadline:
-            time.sleep(0.02)
-        return self.answers
 
 
 def without_secrets(settings: Any, known: List[str]) -> Optional[Json]:
@@ -390,14 +191,3 @@ def without_secrets(settings: Any, known: List[str]) -> Optional[Json]:
         return None
     return {key: without_secrets(value, known) if isinstance(value, dict) else value for key, value in settings.items()
             if isinstance(value, (dict, bool)) or key in known}
-
-
-def main(text: str) -> None:
-    request = json.loads(text)
-    # Ends this process even if its disk hangs, or whoever asked is gone.
-    signal.alarm(request["patience"] + 15)
-    logging.disable(logging.CRITICAL)
-    sys.excepthook = lambda kind, *_: print(f"the probe failed with {kind.__name__}", file=sys.stderr)
-    print(json.dumps(Probe(request).run(), default=str), flush=True)
-    # Threads that still wait must not delay the end.
-    os._exit(0)

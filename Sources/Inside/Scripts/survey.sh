@@ -2,6 +2,15 @@
 
 arguments_of() { tr '\000' '\n' < "/proc/$1/cmdline"; } 2> /dev/null
 
+# Empty without the right to see it. An upgrade may have replaced the file.
+executable_of() { readlink "/proc/$1/exe" 2> /dev/null | sed 's/ (deleted)$//'; }
+
+# BusyBox has no getent, and its id takes no number.
+account_entry() { getent passwd "$1" || grep "^[^:]*:[^:]*:$1:" /etc/passwd; } 2> /dev/null
+account_name() { account_entry "$1" | sed 's/:.*//;q' | grep .; }
+
+own_addresses() { contents /proc/net/fib_trie | awk '/32 host/ { print last } { last = $2 }' | distinct; }
+
 # Sets program to what the process $pid with the name $name is; Python may run Patroni under its own name.
 identify() {
   case $name in
@@ -24,10 +33,26 @@ is_here() {
   done
 }
 
+is_cluster_account() {
+  [ "$1" = 0 ] || [ "$1" = "${SUDO_UID:-$own_uid}" ] ||
+    account_name "$1" | grep -qxE 'postgres|patroni|etcd|haproxy|pgbouncer|gitlab-psql|enterprisedb'
+}
+
+# Through a link to a setuid program, any user can give a process of root a name and arguments.
+is_disguised() {
+  [ "$uid" = 0 ] || return 1
+  executable=$(executable_of "$pid")
+  case ${executable##*/} in '' | *python* | "$name"*) return 1 ;; esac
+}
+
 # Anybody on a host can call a process pgbouncer, and would then be sent Patroni's login.
 is_trusted() {
-  [ -n "$in_container$unit" ] || [ "$uid" -lt 1000 ] || [ "$uid" = "${SUDO_UID:-$(id -u)}" ] ||
-    id -nu "$uid" 2> /dev/null | grep -qxE 'postgres|patroni|etcd|haproxy|pgbouncer'
+  ! is_disguised || return 1
+  if [ -n "$in_container" ] || is_cluster_account "$uid"; then return 0; fi
+  case $program in
+    haproxy | pgbouncer) [ "${unit#*"$program"}" != "$unit" ] ;;
+    *) [ -n "$unit" ] || [ "$uid" -lt 1000 ] ;;
+  esac
 }
 
 # "PROGRAM PID PARENT STATE AGE UID GID UNIT" of each process.
@@ -98,13 +123,22 @@ installed() {
   mark path PATRONI "$(contents $units | sed -n 's#^ExecStart=\(/[^ ]*/patroni\)\( .*\)*$#\1#p' | head -n 1)"
 }
 
+# The ports on which something listens. Another user may have taken one that a proxy or pooler is configured for.
+ports() {
+  for listener in $(contents /proc/net/tcp /proc/net/tcp6 | awk '$4 == "0A" { sub(/.*:/, "", $2); print $2, $8 }' | distinct); do
+    mark port "${listener% *}"
+    is_cluster_account "${listener#* }" || printf '%s\n' "$found" | grep -qE "^(haproxy|pgbouncer)( [^ ]+){4} ${listener#* } " ||
+      mark foreign "${listener% *}"
+  done
+}
+
 survey() {
   mark user "$(id -u)"
   [ -r /proc/1/stat ] || mark closed processes
   found=$(processes)
   for process in $found; do mark process "$process"; done
-  for address in $(contents /proc/net/fib_trie | awk '/32 host/ { print last } { last = $2 }' | distinct); do mark address "$address"; done
-  for port in $(contents /proc/net/tcp /proc/net/tcp6 | awk '$4 == "0A" { sub(/.*:/, "", $2); print $2 }' | distinct); do mark port "$port"; done
+  for address in $(own_addresses); do mark address "$address"; done
+  ports
   [ -n "$in_container" ] || installed
   files=$(proxy_files)
   [ -z "$files" ] || { mark path HAPROXY_CFG "$(proxy_paths | head -n 1)"; show haproxy $files; }

@@ -21,12 +21,13 @@ struct SpiloLog {
     func text(_ instant: Instant) -> String { String(instant.rfc3339.prefix(19)).replacing("T", with: " ") }
     let (utc, westmost) = (text(start), text(start.advanced(bySeconds: -12 * 3600)))
     return #"""
+      PATH=/usr/bin:/bin
       cd "${PGLOG:-/home/postgres/pgdata/pgroot/pg_log}" || exit
-      for file in *.csv; do
+      for file in ./*.csv; do
         echo "$(tail -c 1000000 "$file" | grep -a '^2...-..-.. ' | tail -n 1 | cut -d, -f1),$(date -r "$file" +%s)"
       done
       echo -
-      awk 'FNR == 1 { on = 0 } /^2...-..-.. / && $0 >= ($3 ~ /^UTC,/ ? "\#(utc)" : "\#(westmost)") { on = 1 } on' *.csv
+      awk 'FNR == 1 { on = 0 } /^2...-..-.. / && $0 >= ($3 ~ /^UTC,/ ? "\#(utc)" : "\#(westmost)") { on = 1 } on' ./*.csv
       """#
   }
 
