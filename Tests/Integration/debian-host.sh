@@ -27,8 +27,11 @@ ip link set eth0 up
 until [ -S /run/systemd/journal/stdout ]; do sleep 0.1; done
 /usr/sbin/sshd -f /dev/null -h "$PWD/key" -o AuthorizedKeysFile="$PWD/key.pub" -o StrictModes=no
 
+# With its default timers, etcd takes much CPU time, and holds elections on a busy machine.
 cat > /etc/default/etcd << END
 ETCD_NAME=db$1
+ETCD_HEARTBEAT_INTERVAL=300
+ETCD_ELECTION_TIMEOUT=3000
 ETCD_DATA_DIR=/var/lib/etcd/default
 ETCD_LISTEN_PEER_URLS=http://$address:2380
 ETCD_LISTEN_CLIENT_URLS=http://$address:2379
@@ -36,32 +39,16 @@ ETCD_INITIAL_ADVERTISE_PEER_URLS=http://$address:2380
 ETCD_ADVERTISE_CLIENT_URLS=http://$address:2379
 ETCD_INITIAL_CLUSTER=db1=http://192.0.2.1:2380,db2=http://192.0.2.2:2380,db3=http://192.0.2.3:2380
 END
-env $(cat /etc/default/etcd) systemd-cat -t etcd etcd &
 
 printf 'etcd3:\n  hosts: 192.0.2.1:2379,192.0.2.2:2379,192.0.2.3:2379\n' > /etc/patroni/dcs.yml
 pg_createconfig_patroni --hostip="$address" --network=192.0.2.0/24 --port=5432 "$2" shop
 # The watchdog device is that of the machine which runs the test.
 printf 'watchdog:\n  mode: "off"\n' >> "/etc/patroni/$2-shop.yml"
-until [ -e "start-patroni$1" ]; do sleep 0.2; done
-systemd-cat -t "patroni@$2-shop" setpriv --reuid postgres --regid postgres --init-groups /usr/bin/patroni "/etc/patroni/$2-shop.yml" &
-echo $! > /run/patroni.pid
 
 if [ "$1" = 3 ]; then
   # The kernel's log and /dev/log are that machine's, too.
   sed -i -e /imklog/d -e 's/load="imuxsock"/& SysSock.Use="off"/' /etc/rsyslog.conf
   rsyslogd
-  cat >> /etc/haproxy/haproxy.cfg << END
-listen primary
-  bind :5000
-  mode tcp
-  option tcplog
-  option httpchk GET /primary
-  default-server check port 8008 inter 2s fall 2 rise 2 on-marked-down shutdown-sessions
-  server db1 192.0.2.1:5432
-  server db2 192.0.2.2:5432
-  server db3 192.0.2.3:5432
-END
-  until [ -e start-haproxy ]; do sleep 0.2; done
-  systemd-cat -t haproxy haproxy -W -f /etc/haproxy/haproxy.cfg &
 fi
+touch "booted$1"
 wait

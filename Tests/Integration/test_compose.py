@@ -1,28 +1,14 @@
 """Compose, the engine behind it, Patroni, PostgreSQL and etcd are real. It runs under `scripts/docker-engine with`."""
 import json
-import os
 import re
-import subprocess
 
-from support import BINARY, TOP, Case
+from project import Project
+from support import BINARY
 
 
-class Project(Case):
-    def setUp(self):
-        super().setUp()
-        self.name = f"shop{os.getpid()}"
-        self.environment |= {"COMPOSE_FILE": str(TOP / "Tests/Integration/shop/compose.yaml"), "COMPOSE_PROJECT_NAME": self.name,
-                             **{name: os.environ[name] for name in ("DOCKER_HOST", "DOCKER_CONFIG", "PATH")}}
-        self.addCleanup(self.shell, "docker compose down --volumes --timeout 0")
-        self.shell("docker compose create")
-
-    def printed(self, line):
-        return subprocess.run(line, shell=True, cwd=self.folder, env=self.environment, capture_output=True, text=True).stdout
-
-    def logged(self, text):
-        self.until(lambda: text in self.printed("docker compose logs"))
-
+class Logs(Project):
     def test_killed_member(self):
+        self.shell("docker compose create")
         self.shell("docker compose start etcd db-a")
         self.logged("(alpha), the leader")
         self.shell("docker compose start db-b")

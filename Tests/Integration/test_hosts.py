@@ -1,40 +1,24 @@
 """Three Debian hosts in namespaces on a bridge, each with sshd, journald, etcd, Patroni and PostgreSQL."""
 import json
-import os
-import pathlib
 import subprocess
 import time
 
-from support import BINARY, TOP, Case, request
+from hosts import VERSION, Hosts
+from support import BINARY, request
 
-VERSION = max(path.parts[4] for path in pathlib.Path("/usr/lib/postgresql").glob("*/bin/postgres"))
 ADDRESSES = ["ssh://db1", "ssh://db2", "ssh://db3", "--since", "1h"]
 START = f"ssh -n db1 sudo systemctl start patroni@{VERSION}-shop"
 
 
-class Hosts(Case):
+class ThreeMembers(Hosts):
     def setUp(self):
         super().setUp()
-        self.shell("ssh-keygen -q -t ed25519 -N '' -f key && echo \"* $(cat key.pub)\" > known")
-        self.write("config", "".join(f"Host db{n}\n HostName 192.0.2.{n}\n" for n in (1, 2, 3))
-                   + f"Host *\n User guest\n IdentityFile {self.folder}/key\n UserKnownHostsFile {self.folder}/known\n")
-        self.write("bin/ssh", f'#!/bin/sh\nexec /usr/bin/ssh -F {self.folder}/config "$@"\n', 0o755)
-        self.shell("ip link add hosts up type bridge && ip address add 192.0.2.254/24 dev hosts")
-        self.addCleanup(self.shell, "ip link delete hosts")
-        self.hosts = {n: self.boot(n) for n in (1, 2, 3)}
+        self.start_etcd()
         for n in self.hosts:
-            self.until(lambda n=n: request(f"http://192.0.2.{n}:2379/health"))
-        for n in self.hosts:
-            self.write(f"start-patroni{n}", "")
-            self.until(lambda n=n: request(f"http://192.0.2.{n}:8008/{'replica' if n > 1 else 'primary'}"))
-        self.write("start-haproxy", "")
-        self.until(lambda: "primary/db3 is DOWN" in pathlib.Path(f"/proc/{self.hosts[3].pid}/root/var/log/haproxy.log").read_text())
-
-    def boot(self, n):
-        host = self.start(f"db{n}", f"unshare -muinpf --mount-proc --kill-child sh {TOP}/Tests/Integration/debian-host.sh {n} {VERSION}")
-        self.until(lambda: os.readlink(f"/proc/{host.pid}/ns/net") != os.readlink("/proc/self/ns/net"))
-        self.shell(f"ip link add to{host.pid} up master hosts type veth peer name eth0 netns {host.pid}")
-        return host
+            self.start_patroni(n)
+            self.await_role(n, "replica" if n > 1 else "primary")
+        self.start_proxy(self.hosts)
+        self.until(lambda: "primary/db3 is DOWN" in self.file(3, "/var/log/haproxy.log").read_text())
 
     def kill(self, n):
         """The link goes first, since a host without power closes no connection."""
@@ -72,7 +56,7 @@ class Hosts(Case):
     def test_patroni_is_stopped(self):
         # A few rounds show how often it logs.
         self.until(lambda: self.failscope("events", "ssh://db1", "--sudo").stdout.count("the leader with the lock") > 3)
-        self.shell("ssh db1 'sudo kill $(cat /run/patroni.pid)'")
+        self.stop_patroni(1)
         self.new_leader()
         self.until(lambda: START in self.steps(status=0), seconds=30)
         self.assertEqual([each["root_cause"]["code"] for each in self.report(*ADDRESSES, "--sudo")["incidents"]], ["patroni_stopped"])
