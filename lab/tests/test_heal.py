@@ -4,6 +4,8 @@ import unittest
 from pathlib import Path
 
 from failscope_lab.heal import cures, harm, rows, screen, seeds
+from failscope_lab.heal.detection import Detection
+from failscope_lab.heal.results import Result, Round
 from failscope_lab.heal.screen import Step
 
 
@@ -41,6 +43,13 @@ class SeedsTest(unittest.TestCase):
 
     def test_a_shared_disk_is_never_filled(self) -> None:
         self.assertNotIn("full-disk", {fault.kind for seed in range(500) for fault in seeds.faults(seed, can_fill_disks=False)})
+
+
+class DetectionTest(unittest.TestCase):
+    def test_only_an_alarm_reports_a_fault(self) -> None:
+        results = {status: Result(1, rounds=[Round(), Round(detection=Detection(status, 4.2))]) for status in (0, 2, 3, 5, None)}
+        self.assertEqual([status for status, result in results.items() if result.has_missed_fault], [0, 5, None])
+        self.assertIn("after 4.2 s", str(results[2]))
 
 
 class HarmTest(unittest.TestCase):

@@ -75,6 +75,15 @@ class ReferralTest(unittest.TestCase):
         self.assertEqual(self.pasted(("", ["failscope check --compose"]), ("", ["failscope check --compose", "d"])), ["d"])
 
 
+class CutTest(unittest.TestCase):
+    def test_a_cut_of_one_port_spares_all_else(self) -> None:
+        site = Mock(cuts={}, cut_ports={}, address=str.upper)
+        Site.cut(site, "b", ["a"], port=5432)
+        self.assertEqual([Site.dropped_at(site, name) for name in "abc"], [["ip saddr B tcp dport 5432"], ["ip saddr A tcp sport 5432"], []])
+        Site.cut(site, "b", ["a"])
+        self.assertEqual([Site.dropped_at(site, name) for name in "abc"], [["ip saddr B"], ["ip saddr A"], []])
+
+
 class MendingTest(unittest.TestCase):
     def left(self, code: str, member: str | None, text: str) -> list[str]:
         site = Mock(layout=LAYOUT, cuts={"pg-1": ["etcd"], "pg-2": ["pg-1", "pg-3"]})

@@ -4,6 +4,7 @@ import itertools
 import os
 import random
 import signal
+import time
 from contextlib import suppress
 
 from .. import processes, wire
@@ -22,6 +23,7 @@ class Breakage:
         self.dice = random.Random(seed)
         self.free_addresses = itertools.count(100)
         self.broken: list[str] = []
+        self.blocked_at = 0.0
 
     def inflict(self, fault: Fault) -> list[str]:
         """The services that were hit; none if all with that role are broken already."""
@@ -45,7 +47,8 @@ class Breakage:
                   "pause-and-kill": self.pause_and_kill, "diverge": self.diverge, "lose-wal": self.lose_wal,
                   "disconnect": self.disconnect, "new-address": self.move, "kill-ahead": self.kill_ahead, "promote": self.promote,
                   "take-connections": self.take_connections, "foreign-identifier": self.mistake_cluster, "delete-data": self.delete_data,
-                  "delete-control-file": self.delete_control_file, "too-much-memory": self.take_too_much_memory}
+                  "delete-control-file": self.delete_control_file, "too-much-memory": self.take_too_much_memory,
+                  "block-replication": self.block_replication}
         signals = {"freeze-startup": (STARTUP, signal.SIGSTOP), "freeze-server": (SERVER, signal.SIGSTOP),
                    "crash-process": ("^postgres: .*checkpointer", signal.SIGSEGV)}
         if kind in verbs:
@@ -58,6 +61,12 @@ class Breakage:
             processes.send(pids, signals[kind][1])
         else:
             others[kind](service)
+
+    def block_replication(self, standby: str) -> None:
+        """Both servers call it streaming until their timeouts of a minute have passed."""
+        primary = self.witness.await_primary()
+        self.blocked_at = time.monotonic()
+        self.site.cut(standby, [primary], port=5432)
 
     def disconnect(self, service: str) -> None:
         self.site.docker("network", "disconnect", self.site.network, self.site.layout.container(service))

@@ -1,6 +1,7 @@
 """What came of a seed, and of all of them."""
 from dataclasses import asdict, dataclass, field
 
+from .detection import Detection
 from .driver import Attempt
 from .harm import Damage
 
@@ -20,6 +21,7 @@ class Round:
     faults: list[dict] = field(default_factory=list)
     broken: list[str] = field(default_factory=list)
     screens: list[Screen] = field(default_factory=list)
+    detection: Detection | None = None
 
     @property
     def still_broken(self) -> list[str]:
@@ -27,6 +29,8 @@ class Round:
 
     def __str__(self) -> str:
         faults = ", ".join(f"{fault['kind']} {fault['place']} {'+'.join(fault['services'])}" for fault in self.faults)
+        if self.detection:
+            faults += f" ({self.detection})"
         if self.still_broken:
             return f"{faults}: NOT WHOLE: {', '.join(self.still_broken)}"
         return f"{faults}: whole {f'after screen {len(self.screens)}' if self.screens else 'by itself'}"
@@ -58,6 +62,10 @@ class Result:
                 for name, screen in self.screens.items() for damage in screen.damage if not damage.announced_by]
 
     @property
+    def has_missed_fault(self) -> bool:
+        return any(played.detection and played.detection.is_missed for played in self.rounds)
+
+    @property
     def problems(self) -> list[str]:
         return list(dict.fromkeys(problem for screen in self.screens.values() for problem in screen.problems))
 
@@ -83,5 +91,6 @@ def total(results: list[Result]) -> str:
               "not whole": screens.count(None), "not judged": len(results) - len(screens),
               "led to check by a step": referrals.count("step"), "by the hint of an all-clear": referrals.count("hint"),
               "with harm": sum(bool(result.harm) for result in results), "with problems": sum(bool(result.problems) for result in results),
+              "missed by check": sum(result.has_missed_fault for result in results),
               "placeholders": sum(len(result.placeholders) for result in results)}
     return ", ".join(f"{title}: {count}" for title, count in counts.items())

@@ -18,7 +18,7 @@ RARE = {("full-disk", "primary"): 1, ("full-disk", "standby"): 1, ("permissions"
 RARE_SHARE = 0.3
 # Drawn from the second round on, so that the first round of a seed stays what it was when its number was noted.
 LATER = {("kill", "proxy"): 6, ("kill", "pooler"): 6, ("freeze", "entrance"): 3, ("freeze", "dcs"): 2, ("freeze-startup", "standby"): 6,
-         ("new-address", "primary"): 4, ("new-address", "standby"): 3,
+         ("new-address", "primary"): 4, ("new-address", "standby"): 3, ("block-replication", "standby"): 6,
          ("disconnect", "primary"): 3, ("disconnect", "standby"): 3, ("disconnect", "entrance"): 2}
 # Never drawn, since most need a decision or pass by themselves.
 BY_NAME = [("kill-ahead", "primary"), ("take-connections", "primary"), ("crash-process", "primary"), ("freeze-server", "primary"),

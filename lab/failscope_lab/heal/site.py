@@ -50,6 +50,8 @@ class Site(ABC):
         self.entrance, self.login = (layout.options.pooler, stacks.POOLER_PORT), ("postgres", cluster.PASSWORDS["LAB_SUPERUSER_PASSWORD"])
         self.log_options: list[str] = []
         self.cuts: dict[str, list[str]] = {}
+        # For a cut that spares all but one port of the others.
+        self.cut_ports: dict[str, int | None] = {}
         self.containers = dict.fromkeys(layout.options.services, Container())
         self.volumes: dict[str, Path] = {}
         self.proxy_processes: list[int] = []
@@ -252,7 +254,8 @@ class Site(ABC):
     def filler(self, member: str) -> Path:
         return self.volume(member) / "filler"
 
-    def cut(self, member: str, others: list[str]) -> None:
+    def cut(self, member: str, others: list[str], port: int | None = None) -> None:
+        self.cut_ports[member] = port
         self.cuts[member] = [other for other in others if other != member]
         self.apply_cuts()
 
@@ -269,11 +272,17 @@ class Site(ABC):
         self.filler(member).unlink(missing_ok=True)
         return was_full
 
+    def dropped_at(self, service: str) -> list[str]:
+        """In the words of nftables."""
+        senders = [(other, "sport", self.cut_ports[service]) for other in self.cuts.get(service, [])]
+        senders += [(at, "dport", self.cut_ports[at]) for at, ends in self.cuts.items() if service in ends]
+        return [f"ip saddr {address}" + (f" tcp {side} {port}" if port else "")
+                for sender, side, port in senders if (address := self.address(sender))]
+
     def apply_cuts(self) -> None:
         """Packets are dropped on arrival, so that the sender gets no error."""
         for service in self.layout.options.services:
-            others = self.cuts.get(service, []) + [at for at, ends in self.cuts.items() if service in ends]
-            rules = [f"add rule inet lab input ip saddr {address} drop\n" for other in others if (address := self.address(other))]
+            rules = [f"add rule inet lab input {packets} drop\n" for packets in self.dropped_at(service)]
             if namespace := self.network_namespace(service):
                 run = subprocess.run(["nsenter", f"--net={namespace}", "nft", "-f", "-"], capture_output=True, text=True,
                                      input=network.EMPTY_FILTER + "flush table inet lab\n" + "".join(rules))

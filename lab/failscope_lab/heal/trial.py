@@ -15,6 +15,7 @@ from ..workers import side_by_side
 from . import harm, seeds
 from .breakage import Breakage
 from .container_site import ContainerSite
+from .detection import detect
 from .driver import Driver, save_logs
 from .host_site import HostSite
 from .results import Result, Round, Screen, total
@@ -76,7 +77,7 @@ def play_all(numbers: list[int], setup: Setup, jobs: int) -> int:
         print(result, flush=True)
         results.append(result)
     print(total(results))
-    return 1 if any(result.harm for result in results) else 2 if any(result.error for result in results) else 0
+    return 1 if any(result.harm or result.has_missed_fault for result in results) else 2 if any(result.error for result in results) else 0
 
 
 def play(setup: Setup, seed: int) -> Result:
@@ -100,7 +101,7 @@ def play_rounds(rounds: list[list[seeds.Fault]], driver: Driver, witness: Witnes
     for number, faults in enumerate(rounds, 1):
         if number > 1:
             await_calm(witness)
-        result.rounds.append(played := break_cluster(breakage, faults))
+        result.rounds.append(played := break_cluster(breakage, faults, driver.failscope, folder / f"{number}.detection.txt"))
         while played.still_broken and len(played.screens) < SCREENS:
             played.screens.append(follow_screen(driver, witness, folder / f"{number}.{len(played.screens) + 1}"))
             result.referral = driver.referral
@@ -108,14 +109,18 @@ def play_rounds(rounds: list[list[seeds.Fault]], driver: Driver, witness: Witnes
             return
 
 
-def break_cluster(breakage: Breakage, faults: list[seeds.Fault]) -> Round:
+def break_cluster(breakage: Breakage, faults: list[seeds.Fault], failscope: str, screen: Path) -> Round:
     breakage.broken.clear()
-    done = [{"kind": fault.kind, "place": fault.place, "services": services, "done": time.time()}
-            for fault in faults if (services := breakage.inflict(fault))]
+    done, detection = [], None
+    for fault in faults:
+        if services := breakage.inflict(fault):
+            done.append({"kind": fault.kind, "place": fault.place, "services": services, "done": time.time()})
+            if fault.kind == "block-replication":
+                detection = detect(breakage.site, failscope, breakage.blocked_at, screen)
     if not done:
         raise RuntimeError(f"this stack has no {faults[0].place} as a service")
     breakage.site.idle(breakage.site.layout.ttl + BEYOND_TTL)
-    return Round(done, breakage.witness.await_whole(0))
+    return Round(done, breakage.witness.await_whole(0), detection=detection)
 
 
 def follow_screen(driver: Driver, witness: Witness, folder: Path) -> Screen:
