@@ -14,6 +14,8 @@ import urllib.request
 TOP = pathlib.Path(__file__).resolve().parents[2]
 BINARY = os.environ.get("FAILSCOPE", str(TOP / ".build/release/failscope"))
 TOOLS = TOP / ".build/integration"
+# A command that starts or restarts something.
+STARTS = r"\b(systemctl|docker|compose|patronictl( -c \S+)?) (start|restart|reload-or-restart|reinit)\b"
 sys.path.append(str(TOP / "Tests/StoresTests/Servers"))
 
 
@@ -80,6 +82,12 @@ class Case(unittest.TestCase):
 
     def report(self, *arguments, status=0):
         return json.loads(self.failscope(*arguments, "--format", "json", status=status).stdout)
+
+    def check(self, *arguments, status):
+        """The screen of `failscope check` as one line, since it may wrap anywhere. A tuple allows several statuses."""
+        run = subprocess.run([BINARY, "check", *arguments], env=self.environment, capture_output=True, text=True)
+        self.assertIn(run.returncode, status if isinstance(status, tuple) else (status,), f"\n{run.stdout}{run.stderr}")
+        return " ".join(run.stdout.split())
 
     def numbers(self, name):
         """Those of the numbered lines that `tail --format ndjson` has printed."""
