@@ -17,7 +17,7 @@ public struct AnalysisOptions: Sendable {
   /// The hosts from which logs were fetched.
   public var hosts: [HostFacts] = []
   /// What the running cluster has answered after its logs were fetched.
-  package var answers: InsideAnswers?
+  package var answers: [InsideAnswers] = []
   /// From a bundle; it counts in place of all configurations in the input.
   public var configuration: ConfigurationSummary?
   /// Why lines are missing that the reader cannot know of, as a clause; it is asked when they have been read.

@@ -3,6 +3,7 @@ import Parsers
 import Reading
 public import Diagnosis
 public import Model
+package import Remediation
 
 public struct AnalysisResult: Sendable {
   public var report: Report
@@ -19,6 +20,8 @@ public struct AnalysisResult: Sendable {
   /// One for each cluster; empty without `AnalysisOptions.keepsTimelines`.
   public internal(set) var timelines: [ClusterTimeline] = []
   public internal(set) var configuration: ConfigurationSummary?
+  /// What each cluster has answered to `failscope check`.
+  package internal(set) var answers: [InsideAnswers] = []
   /// What these lines would hand on, for each cluster.
   var pasts: [Past] = []
   /// The number of separate logs; verdict and plan are those of the worst.

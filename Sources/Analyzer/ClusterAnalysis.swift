@@ -116,7 +116,9 @@ struct ClusterAnalysis {
     (correlation.earlier, correlation.openTroubles, correlation.earlierRisks) = (
       past.context, past.troubles, past.risks
     )
-    let (observations, answers) = (observations(of: stretch), isLast && !correlation.goesOn ? options.answers : nil)
+    let (observations, answers) = (
+      observations(of: stretch), isLast && !correlation.goesOn ? options.answers.only : nil
+    )
     correlation.present = answers.flatMap { Present($0, about: observations) }
     let log = CorrelatedLog(
       observations: observations,

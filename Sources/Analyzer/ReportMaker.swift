@@ -24,7 +24,7 @@ public struct ReportMaker: Sendable {
     var result = configured.part(of: material, after: history)
     history.describeInput(of: &result)
     result.configuration = configuration.isEmpty ? nil : configuration
-    if result.logs > 1 {
+    if result.logs > 1, result.report.verdict.clusters == nil {
       let opening = "\(result.logs) separate logs. The worst: "
       let worst = result.report
       result.report.verdict.headline = opening + worst.verdict.headline
@@ -50,6 +50,7 @@ public struct ReportMaker: Sendable {
     }
     result.isPartlyUnread = material.unread > 0 || !result.complaints.isEmpty
     result.complaints = material.complaints + result.complaints
+    result.answers = options.answers
     result.discarded = history.sightings
     return result
   }
@@ -88,6 +89,9 @@ public struct ReportMaker: Sendable {
   /// Analyses the lines after those in `history`; `goesOn` says that more lines follow.
   func part(of material: ReportMaterial, after history: History, goesOn: Bool = false) -> AnalysisResult {
     let material = withSourcesJudged(material)
+    if options.answers.count > 1, !material.isOneCluster {
+      return askedClusters(in: material, after: history, goesOn: goesOn)
+    }
     let groups = material.isOneCluster ? [] : SeparateLogs(material.classified, sources: material.sources).groups
     guard groups.count > 1 else { return cluster(in: material, after: history.pasts(of: [[]])[0], goesOn: goesOn) }
     let pasts = history.pasts(of: groups.map { Set($0.map { material.sources[$0].name }) })
@@ -110,6 +114,23 @@ public struct ReportMaker: Sendable {
       }
     }
     result.report.list(result.sourceReports)
+    return result
+  }
+
+  /// Judges each cluster that has answered by itself, with the logs of the nodes that it shares with no other.
+  private func askedClusters(in material: ReportMaterial, after history: History, goesOn: Bool) -> AnalysisResult {
+    let clusters = AskedClusters(options.answers, sources: material.sources)
+    let pasts = history.pasts(of: clusters.groups.map { Set($0.map { material.sources[$0].name }) })
+    let parts = material.split(into: clusters.groups).enumerated().map { index, group in
+      var maker = self
+      maker.options.answers = [options.answers[index]]
+      // The files of a shared host may be those of the other cluster.
+      (maker.options.configuration, maker.options.correlation.configured) = (nil, [])
+      return group.renumbered(maker.cluster(in: group.material, after: pasts[index], goesOn: goesOn))
+    }
+    var result = joined(parts, because: clusters.note)
+    result.report.list(result.sourceReports)
+    clusters.setVerdict(of: &result.report, from: parts.map(\.report))
     return result
   }
 

@@ -22,6 +22,8 @@ package struct Route: Hashable, Sendable {
   package var isForAnyStandby = false
   /// False if DNS supplies further servers.
   package var hasAllTargets = true
+  /// The number of server connections from which a pooler lets new sessions wait.
+  package var poolLimit: Int?
 
   /// Those for writes come first.
   package static func all(in documents: [Document]) -> [Route] {
@@ -39,6 +41,11 @@ package struct Route: Hashable, Sendable {
     let routes = groups.sorted { $0.key < $1.key }.map { key, all in
       let database = Settings(all).below(key)
       let port = database["port"].map(\.number) ?? 5432
+      let limits: [Int?] = [
+        (database["pool_size"] ?? pooler.settings["default_pool_size"])?.number ?? 20,
+        (database["max_db_connections"] ?? pooler.settings["max_db_connections"])?.number,
+        pooler.settings["max_user_connections"]?.number,
+      ]
       return Route(
         name: database["name"]?.text ?? key,
         host: hosts.contains { $0.boundHost == nil } ? nil : (hosts.first { !$0.isLocal } ?? hosts.first)?.host,
@@ -46,7 +53,8 @@ package struct Route: Hashable, Sendable {
         isForWrites: !key.namesReads,
         targets: (database["host"]?.text ?? "/").split(separator: ",").map {
           Target(name: nil, host: Address($0).host, port: port, isLocal: $0.hasPrefix("/") || Address($0).isLocal)
-        }
+        },
+        poolLimit: limits.compacted().filter { $0 > 0 }.min()
       )
     }
     return (routes.filter(\.isForWrites) + routes).uniqued(on: \.targets)

@@ -32,7 +32,9 @@ extension RedactionPlan {
     report: Report, events: [PageEvent], timelines: [ClusterTimeline]
   ) {
     guard !isIdle else { return (result.report, events, result.timelines) }
-    let redactor = Redactor(plan: self, for: result.report, texts: events.map(\.text))
+    var names = NameCollector()
+    for answers in result.answers { names.take(answers) }
+    let redactor = Redactor(plan: self, for: result.report, texts: events.map(\.text), names: names)
     return (redactor.redacted(result.report), redactor.redacted(events), result.timelines.map(redactor.renamed))
   }
 }

@@ -21,8 +21,14 @@ struct Entrance {
         Document($0, path: kind.rawValue)
       }
       let documents = (live.isEmpty ? site.documents : live).filter { $0.kind == kind }
-      let routes: [Route?] = documents.isEmpty ? [nil] : Array(Route.all(in: documents).prefix(16))
-      return routes.map { Entrance(site: site, program: site.program(kind.rawValue), route: $0) }
+      let routes: [Route?] = documents.isEmpty ? [nil] : Array(Route.all(in: documents).prefix(64))
+      var program = site.program(kind.rawValue)
+      // It may run under another name, or in a container that publishes its ports.
+      let ports = Set(routes.compactMap { $0?.port })
+      if program.process == .absent, !ports.isEmpty, site.survey?.ports.isSuperset(of: ports) == true {
+        program.process = .unknown
+      }
+      return routes.map { Entrance(site: site, program: program, route: $0) }
     }
   }
 
@@ -56,6 +62,10 @@ struct EntranceReply {
   /// By the name of a target, its address as seen from there.
   private(set) var resolved: [String: String] = [:]
   let servers: [Server]
+  /// Whether HAProxy has rules that turn some clients away.
+  let isSelective: Bool
+  /// By a target's port, the connections that the pooler has open.
+  private(set) var pooled: [Int: Int] = [:]
 
   init(_ reply: ScriptRun.Reply) {
     unreached = Set(reply.sections.filter { $0.word == "unreached" }.map(\.value))
@@ -64,9 +74,12 @@ struct EntranceReply {
       guard cells.count == 4, !["svname", "FRONTEND", "BACKEND"].contains(cells[1]) else { return nil }
       return Server(backend: cells[0], name: cells[1], status: cells[2], check: cells[3])
     }
-    for section in reply.sections where section.word == "resolved" {
+    isSelective = reply["selective"] != nil
+    for section in reply.sections {
       let words = section.value.split(separator: " ").map(String.init)
-      if words.count == 2 { resolved[words[0]] = words[1] }
+      guard words.count == 2 else { continue }
+      if section.word == "resolved" { resolved[words[0]] = words[1] }
+      if section.word == "pooled", let port = Int(words[0]) { pooled[port] = Int(words[1]) }
     }
   }
 }

@@ -5,7 +5,8 @@ package import Remediation
 
 /// Asks a running cluster from inside: first all places what runs there, and then all those programs.
 ///
-/// Sessions through proxies and poolers come last, when it is known which cluster each route leads to.
+/// A last round follows when the clusters and their leaders are known: sessions through proxies and poolers, and a watch
+/// on the standbys that are behind.
 package struct Inquiry {
   var sites: [Site]
   var members: [Member] = []
@@ -37,7 +38,9 @@ package struct Inquiry {
       + sites.map { questions.questions(for: entrances, at: $0) }
     learn(answers: ScriptRun.all(runs, usesSudo: usesSudo, seconds: patience + Self.slack))
     let routes = routes
-    let followUps = members.map { questions.followUp(for: $0, through: routes.entrances(openTo: $0)) }
+    let followUps = members.map {
+      questions.followUp(for: $0, through: routes.entrances(openTo: $0), awaiting: $0.awaitedPosition(among: members))
+    }
     learn(followUps: ScriptRun.all(followUps, usesSudo: usesSudo, seconds: patience + Self.slack))
   }
 
@@ -62,6 +65,9 @@ package struct Inquiry {
         replies[site.node] = EntranceReply(reply)
       }
     }
+    members = members.reduce(into: []) { kept, member in
+      if !kept.contains(where: member.isSuperseded) { kept.append(member) }
+    }
     sites = sites.map { site in members.filter { $0.site.node == site.node }.only?.site ?? site }
   }
 
@@ -76,17 +82,43 @@ package struct Inquiry {
   /// False if nothing at all is known of the present.
   package var hasAnswers: Bool { sites.contains { $0.failure == nil } }
 
-  package func answers(at instant: Instant) -> InsideAnswers {
-    let ways = Ways(routes)
-    let stores = StoreHealth(sites: sites, members: members)
-    var answers = InsideAnswers(at: instant)
-    (answers.members, answers.stores, answers.entrances) = (members.map(\.answer), stores.answers, ways.answers)
-    let silent = sites.filter(needsScript).compactMap { site in
-      (site.failure ?? failures[site.node]).map { "\(site.node) could not be asked: \($0.prefix { $0 != ";" })" }
+  /// One for each cluster, and at least one.
+  package func answers(at instant: Instant) -> [InsideAnswers] {
+    let names = members.map(cluster).distinct
+    return (names.isEmpty ? [nil] : names).map { name in
+      let own = members.filter { cluster(of: $0) == name }
+      let (ways, stores) = (Ways(routes, to: own), StoreHealth(sites: sites, members: own))
+      var answers = InsideAnswers(at: instant)
+      answers.cluster = name
+      (answers.members, answers.stores, answers.entrances) = (own.map(\.answer), stores.answers, ways.answers)
+      let clauses = [
+        sites.flatMap(unasked), own.flatMap(\.unasked), strangers(to: answers), stores.unasked, ways.unasked,
+      ]
+      answers.unasked = clauses.joined().distinct
+      return answers
     }
-    let clauses = [silent, members.flatMap(\.unasked), strangers(to: answers), stores.unasked, ways.unasked]
-    answers.unasked = clauses.joined().distinct
-    return answers
+  }
+
+  /// A member that could not tell its cluster belongs to that of the members which are configured like it.
+  private func cluster(of member: Member) -> String? {
+    if let told = member.reply?.cluster { return told }
+    let alike = members.filter { $0.configuredCluster == member.configuredCluster }.compactMap(\.reply?.cluster)
+    return alike.distinct.only ?? member.configuredCluster
+      ?? members.compactMap { $0.reply?.cluster ?? $0.configuredCluster }.distinct.only
+  }
+
+  private func unasked(at site: Site) -> [String] {
+    var clauses: [String] = []
+    if needsScript(site), let failure = site.failure ?? failures[site.node] {
+      clauses.append("\(site.node) could not be asked: \(failure.prefix { $0 != ";" })")
+    }
+    if let reason = site.survey?.unasked["patroni"] {
+      clauses.append("Patroni on \(site.node) could not be asked: \(reason)")
+    }
+    if members.count(where: { $0.site.node == site.node }) > Survey.mostInstances {
+      clauses.append("\(site.node) could not be asked: it has more than \(Survey.mostInstances) members")
+    }
+    return clauses
   }
 
   /// etcd is asked through the network, and so is a proxy or pooler without a shell.
@@ -100,7 +132,7 @@ package struct Inquiry {
     if members.isEmpty, sites.allSatisfy({ $0.failure == nil || $0.container != nil }) {
       return ["no member could be asked: Patroni was found nowhere"]
     }
-    let known = Set(members.map(\.name))
+    let known = Set(answers.members.map(\.name))
     let listed = answers.members.flatMap { $0.agent?.listing?.members ?? [] }.filter { member in
       let hosts = [member.name, member.place?.host].compactMap(\.self)
       return !known.contains(member.name) && !sites.contains { $0.failure != nil && hosts.contains(where: $0.isCalled) }

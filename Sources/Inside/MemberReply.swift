@@ -12,6 +12,13 @@ struct MemberReply {
     /// Tells one server from all others.
     var identity: String? { json["identity"]?.string }
 
+    /// Whether a server or pooler has replied, so that a proxy before it has let the session in.
+    var isAdmitted: Bool { json["admitted"]?.boolean == true }
+
+    private var tlsReason: String? {
+      json["reason"]?.string.map { String($0.prefix(160).filter { " ,-".contains($0) || String($0).isHarmless }) }
+    }
+
     var place: Place? {
       guard let host = json["place"]?[0]?.word, let port = json["place"]?[1]?.integer else { return nil }
       return Place(host: host, port: port)
@@ -29,7 +36,7 @@ struct MemberReply {
       case "full": Unanswered(.unwilling, "too many clients already")
       case "login": Unanswered(.unwilling, "it refuses Patroni's login")
       case "clear text": Unanswered(.unwilling, "it wants the password in clear text")
-      case "tls": Unanswered(.unwilling, "TLS failed")
+      case "tls": Unanswered(.unwilling, "TLS failed" + (tlsReason.map { " (\($0))" } ?? ""))
       case "driver": Unanswered(.unwilling, "Patroni's psycopg was not found")
       case "configuration": Unanswered(.unwilling, MemberReply.unconfigured)
       default: Unanswered(.unwilling, MemberReply.unreadable)
@@ -54,6 +61,13 @@ struct MemberReply {
   var postmaster: Int? { json["postmaster"]?.integer }
   var freeBytes: Int? { json["disk"]?["free"]?.integer }
   var refusesReads: Bool { rest("patroni")?.json["body"]?["tags"]?["noloadbalance"]?.boolean == true }
+  var serverFacts: ServerFacts? { json["server"]?["facts"].flatMap(ServerReader.facts) }
+  var isLeading: Bool {
+    serverFacts?.isInRecovery == false || rest("patroni")?.json["body"]?["role"]?.string == "standby_leader"
+  }
+  var isLoopRunning: Bool? { rest("liveness")?.json["status"]?.integer.flatMap { [200: true, 503: false][$0] } }
+  var reachesSender: Bool? { json["sender"].map { Answer(json: $0).connects } }
+  var watchedPosition: LSN? { json["watch"]?["position"]?.integer.map { LSN(bytes: UInt64(clamping: $0)) } }
   var usesEtcd: Bool { json["is_etcd"]?.boolean == true }
   var serverAnswer: Answer? { json["server"].flatMap { $0.keys.isEmpty ? nil : Answer(json: $0) } }
   var stores: [Answer] { answers("stores").map(\.answer) }

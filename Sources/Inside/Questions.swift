@@ -27,7 +27,7 @@ struct Questions {
   func questions(for member: Member, among members: [Member], sites: [Site]) -> ScriptRun? {
     let site = member.site
     let request: KeyValuePairs<String, JSONValue> = [
-      "asks_patroni": .boolean(member.patroni.isRunning), "settings": .texts(Self.settings),
+      "asks_patroni": .boolean(!member.patroni.isFrozen), "settings": .texts(Self.settings),
       "facts": .string(ServerQuestions.facts), "control": .string(ServerQuestions.controlData),
       "peers": .array(members.filter { $0.site.node != site.node }.compactMap(Self.peer)),
       "stores": .array(sites.compactMap { Self.store($0, from: site) }),
@@ -36,10 +36,11 @@ struct Questions {
   }
 
   /// Nil if the first answers leave nothing to ask of this member.
-  func followUp(for member: Member, through entrances: [Entrance]) -> ScriptRun? {
+  func followUp(for member: Member, through entrances: [Entrance], awaiting position: LSN?) -> ScriptRun? {
     let sessions = entrances.compactMap { Self.session(through: $0, from: member.site) }
-    guard !sessions.isEmpty else { return nil }
-    return probe(member, with: .followUp, ["entrances": .array(sessions)])
+    guard !sessions.isEmpty || position != nil else { return nil }
+    let awaited = JSONValue.integer(Int(clamping: position?.bytes ?? 0))
+    return probe(member, with: .followUp, ["entrances": .array(sessions), "awaited": awaited])
   }
 
   private func probe(_ member: Member, with program: ProbeProgram, _ more: KeyValuePairs<String, JSONValue>)

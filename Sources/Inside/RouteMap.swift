@@ -60,7 +60,15 @@ struct RouteMap {
   func entrances(openTo member: Member) -> [Entrance] {
     guard let cluster = member.reply?.cluster, member.reply?.serverAnswer?.failure != "login" else { return [] }
     let own = members.filter { $0.reply?.cluster == cluster }
+    guard !isNearlyFull(own) else { return [] }
     return entrances.filter { leadsOnly(to: own, $0, hops: Self.longestChain) }
+  }
+
+  /// A pooler would keep the superuser's sessions, which take the last free connections and then the reserved ones.
+  func isNearlyFull(_ cluster: [Member]) -> Bool {
+    cluster.compactMap(\.reply).contains {
+      $0.serverAnswer?.failure == "full" || $0.serverFacts?.freeConnections.map { $0 <= cluster.count } == true
+    }
   }
 
   private func leadsOnly(to own: [Member], _ entrance: Entrance, hops: Int) -> Bool {

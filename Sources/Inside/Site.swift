@@ -60,7 +60,8 @@ struct Site {
     let isEnabled = survey.units[program]?.isEnabled
     return switch program {
     // Many leave Patroni's unit disabled, so that a lost member does not come back by itself.
-    case "patroni": survey.owner != nil || survey.paths["PATRONI_YML"] != nil && isEnabled != false
+    case "patroni":
+      survey.owner != nil || !survey.idleMembers.isEmpty || survey.paths["PATRONI_YML"] != nil && isEnabled != false
     case "etcd": false
     default: isEnabled ?? (survey.configurations[program] != nil)
     }
@@ -77,6 +78,7 @@ struct Site {
       let mains = mains ?? survey.mains(of: name)
       let (stopped, newest) = (mains.flatMap(survey.stopped), mains.min { $0.age < $1.age })
       program.process = mains.isEmpty ? .absent : stopped.isEmpty ? .running(newest?.id) : .frozen(stopped)
+      if mains.isEmpty, name != "postgresql", survey.unasked[name] != nil { program.process = .unknown }
       program.age = newest.map { Double($0.age) }
     } else if name != "patroni", container?.programs == [name] {
       // An image without a shell runs nothing but its program.

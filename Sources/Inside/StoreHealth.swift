@@ -43,7 +43,7 @@ struct StoreHealth {
       store.revision = current == compacted ? nil : current
     }
     let words: KeyValuePairs<String, AskedStore.Health> = [
-      "full": .full, "healthy": .healthy, "leaderless": .leaderless,
+      "corrupt": .corrupt, "full": .full, "healthy": .healthy, "leaderless": .leaderless,
     ]
     if let told = words.first(where: { word, _ in heard.contains { $0.json["health"]?.string == word } }) {
       store.health = told.value

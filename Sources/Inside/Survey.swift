@@ -31,11 +31,21 @@ struct Survey {
     }
   }
 
+  /// A configuration of Patroni that has data, and that no process is seen to use.
+  struct IdleMember {
+    let file: String
+    let account: Account
+    let unit: String?
+  }
+
   /// Whom the script ran as.
   private(set) var user: UInt32?
   /// That of a member's data on a host.
   private(set) var owner: Account?
   private(set) var processes: [Process] = []
+  /// By program, why a process of that name is not among them.
+  private(set) var unasked: [String: String] = [:]
+  private(set) var idleMembers: [IdleMember] = []
   private(set) var addresses: [String] = []
   /// Those on which something listens.
   private(set) var ports: Set<Int> = []
@@ -57,6 +67,12 @@ struct Survey {
       switch (section.word, words.count) {
       case ("user", 1): user = UInt32(words[0])
       case ("owner", 2): owner = Account(words[...])
+      case ("process", 3) where words[0] == "unasked":
+        unasked[words[1]] =
+          words[2] == "container" ? "it runs in a container" : "its account or executable is not trusted"
+      case ("idle", 3...4) where isPlain:
+        guard let account = Account(words[1...2]) else { break }
+        idleMembers.append(IdleMember(file: words[0], account: account, unit: words.dropFirst(3).first))
       case ("process", _): if let process = Process(words) { processes.append(process) }
       case ("address", 1) where isPlain && !words[0].isLoopback: addresses.append(words[0])
       case ("port", 1): if let port = Int(words[0], radix: 16) { ports.insert(port) }
@@ -72,13 +88,15 @@ struct Survey {
     }
   }
 
-  /// The first process of each instance.
+  static let mostInstances = 8
+
+  /// The first process of each instance; one more than the limit shows that there are too many.
   func mains(of program: String) -> [Process] {
     var own = processes.filter { $0.program == program }
     // As a container's first process, Patroni only waits for its child.
     if program == "patroni", own.contains(where: { $0.parent == 1 }) { own.removeAll { $0.id == 1 } }
     let ids = Set(own.map(\.id))
-    return Array(own.filter { !ids.contains($0.parent) }.prefix(8))
+    return Array(own.filter { !ids.contains($0.parent) }.prefix(Self.mostInstances + 1))
   }
 
   func stopped(under main: Process) -> [Int] {

@@ -6,18 +6,22 @@ import State
 /// Works out where proxies and poolers lead.
 struct Ways {
   private let routes: RouteMap
-  private var members: [Member] { routes.members }
+  /// Those of one cluster.
+  private let members: [Member]
   private var entrances: [Entrance] { routes.entrances }
   private var replies: [String: EntranceReply] { routes.replies }
 
-  init(_ routes: RouteMap) { self.routes = routes }
+  init(_ routes: RouteMap, to members: [Member]) { (self.routes, self.members) = (routes, members) }
 
   /// The routes for writes to the members, and for a program without such a route, what it has instead.
   private var relevant: [Entrance] {
     entrances.map(\.program).distinct.flatMap { program -> [Entrance] in
       let all = entrances.filter { $0.program == program }
       let toMembers = all.filter { !routes.members(behind: $0).isEmpty }
-      let candidates = toMembers.contains { $0.route?.isForWrites == true } ? toMembers : all
+      let own = toMembers.filter { routes.members(behind: $0).contains(where: isOwn) }
+      // A route whose servers are all unknown may be the one that clients take, unless there is a known one.
+      let unknown = all.filter { routes.members(behind: $0).isEmpty }
+      let candidates = own.contains { $0.route?.isForWrites == true } ? own : own + unknown
       let forWrites = candidates.filter(followsPrimary)
       return forWrites.isEmpty ? Array(candidates.prefix(1)) : forWrites
     }
@@ -27,7 +31,10 @@ struct Ways {
 
   var unasked: [String] {
     guard members.contains(where: { $0.reply?.serverAnswer?.identity != nil }) else { return [] }
-    return relevant.filter { $0.program.isRunning && followsPrimary($0) && way(of: $0) == .unknown }.map {
+    return relevant.filter {
+      $0.program.trouble == nil && ($0.program.isRunning || $0.site.survey != nil) && followsPrimary($0)
+        && way(of: $0) == .unknown
+    }.map {
       "\($0.title) could not be asked where it leads: \(obstacle(of: $0))"
     }
   }
@@ -35,7 +42,7 @@ struct Ways {
   private func answer(_ entrance: Entrance) -> AskedEntrance {
     var answer = AskedEntrance(entrance.program, way(of: entrance))
     answer.followsPrimary = followsPrimary(entrance)
-    answer.members = routes.members(behind: entrance).map(\.name)
+    answer.members = routes.members(behind: entrance).filter(isOwn).map(\.name)
     for target in entrance.route?.targets ?? [] {
       let (proxy, member) = (routes.proxy(at: target, from: entrance), member(at: target, from: entrance))
       if routes.isUnreached(target, from: entrance), let name = proxy?.site.node ?? member ?? target.host {
@@ -44,7 +51,12 @@ struct Ways {
     }
     for (server, target) in statistics(of: entrance) {
       guard let name = target.flatMap({ member(at: $0, from: entrance) }) else { continue }
-      if server.isDisabled { answer.disabled.append(name) } else if server.isLost { answer.lost.append(name) }
+      answer.checked.append(name)
+      if server.isDisabled {
+        answer.disabled.append(name)
+      } else if server.isLost, !server.isUp {
+        answer.lost.append(name)
+      }
     }
     for other in entrances where other.program == entrance.program && other.route?.isForAnyStandby == true {
       guard let route = other.route, let port = route.port, [.nowhere, .closed].contains(way(of: other)) else {
@@ -59,8 +71,10 @@ struct Ways {
   // MARK: - What the configuration names
 
   private func member(at target: Route.Target, from entrance: Entrance) -> String? {
-    routes.member(at: target, from: entrance)?.name
+    routes.member(at: target, from: entrance).flatMap { isOwn($0) ? $0.name : nil }
   }
+
+  private func isOwn(_ member: Member) -> Bool { members.contains { $0.id == member.id } }
 
   private func followsPrimary(_ entrance: Entrance) -> Bool {
     guard let route = entrance.route else { return true }
@@ -95,13 +109,9 @@ struct Ways {
     case .running, .frozen: break
     }
     let sessions = sessions(through: entrance)
-    let ended = sessions.filter { $0.identity != nil }
-    // One session on a standby shows that writes may fail, wherever the others end.
-    if let session = ended.first(where: { $0.json["in_recovery"]?.boolean == true }) ?? ended.first {
-      let member = members.filter { $0.reply?.serverAnswer?.identity == session.identity }.only
-      return member.map { .member($0.name) } ?? .unknown
-    }
+    if let destination = destination(of: sessions) { return destination }
     if sessions.contains(where: { $0.connects && !$0.isUnasked }) {
+      if refusal(by: entrance) != nil { return destination(of: pooledSessions(through: entrance)) ?? .unknown }
       // After a refused login, a pooler lets the next sessions of that user wait.
       return !entrance.isProxy && sessions.contains { $0.connects && $0.isUnasked } ? .unknown : .nowhere
     }
@@ -114,6 +124,51 @@ struct Ways {
       return entrance.site.container == nil ? presumedWay(of: entrance) : .closed
     }
     return presumedWay(of: entrance)
+  }
+
+  /// Nil if none of them has reached a server.
+  private func destination(of sessions: [MemberReply.Answer]) -> AskedEntrance.Way? {
+    let ended = sessions.filter { $0.identity != nil }
+    // One session on a standby shows that writes may fail, wherever the others end.
+    guard let session = ended.first(where: { $0.json["in_recovery"]?.boolean == true }) ?? ended.first else {
+      return nil
+    }
+    guard let member = members.filter({ $0.reply?.serverAnswer?.identity == session.identity }).only else {
+      return .unknown
+    }
+    // A failover may lie between the two rounds of questions.
+    let hasKeptRole = member.reply?.serverFacts?.isInRecovery == session.json["in_recovery"]?.boolean
+    return hasKeptRole ? .member(member.name) : .unknown
+  }
+
+  /// Why sessions fail although the way may work for the application; nil if nothing suggests that.
+  private func refusal(by entrance: Entrance) -> String? {
+    let sessions = sessions(through: entrance).filter(\.connects)
+    guard !sessions.isEmpty else { return nil }
+    if sessions.contains(where: { $0.failure == "full" }) { return "it has no connection left" }
+    let presumed = presumedWay(of: entrance)
+    guard presumed != .nowhere else { return nil }
+    let following = (entrance.route?.targets ?? []).flatMap { routes.next(at: $0, from: entrance) }
+    if sessions.contains(where: { $0.failure == "timeout" && $0.isAdmitted }),
+      ([entrance] + following).contains(where: isPoolFull)
+    {
+      return "the pool is full, so a new session waits"
+    }
+    guard entrance.isProxy, !sessions.contains(where: \.isAdmitted) else { return nil }
+    if case .member(let name) = presumed { return "it does not admit the members, but its statistics show \(name) UP" }
+    return replies[entrance.site.node]?.isSelective == true ? "it does not admit the members" : nil
+  }
+
+  private func isPoolFull(_ pooler: Entrance) -> Bool {
+    guard let limit = pooler.route?.poolLimit, let port = pooler.route?.targets.first?.port else { return false }
+    return (replies[pooler.site.node]?.pooled[port] ?? 0) >= limit
+  }
+
+  /// The sessions of the poolers that go through this proxy.
+  private func pooledSessions(through proxy: Entrance) -> [MemberReply.Answer] {
+    entrances.filter { pooler in
+      pooler.route?.targets.only.flatMap { routes.proxy(at: $0, from: pooler) }?.id == proxy.id
+    }.flatMap(sessions)
   }
 
   /// Whether it listens only on its container's loopback, while a pooler looks for it from outside.
@@ -144,9 +199,16 @@ struct Ways {
     if entrance.site.survey?.closed.contains(entrance.program.name) == true {
       return "its configuration may not be read" + (entrance.site.container == nil ? "; add --sudo" : "")
     }
+    if entrance.program.process == .unknown {
+      return entrance.site.survey?.unasked[entrance.program.name] ?? "its process was not found"
+    }
     guard entrance.route?.port != nil else { return "its port for writes was not found" }
     let sessions = sessions(through: entrance)
-    if sessions.contains(where: { $0.identity != nil }) { return "a session ends on a server that was not asked" }
+    if sessions.contains(where: { $0.identity != nil }) {
+      return "a session ends on a server that was not asked, or has changed its role"
+    }
+    if let refusal = refusal(by: entrance) { return refusal }
+    if routes.isNearlyFull(members) { return "too few connections are free to try it" }
     if !members.contains(where: { routes.entrances(openTo: $0).contains { $0.id == entrance.id } }) {
       return "a login could end on a server outside the cluster"
     }

@@ -96,7 +96,8 @@ private struct Judge {
     }
     let broken = (faults + grounds.risks.map { String($0.summary.prefix { $0 != ":" }) }).joined(separator: "; ")
     if writes == .fail { return Verdict(.outage, "Writes fail: \(broken).") }
-    return Verdict(.degraded, (end.isAtWork ? "\(end.service), but" : "Writes may not work:") + " \(broken).")
+    let doubt = present.isStandbyCluster ? "The standby cluster may fall behind:" : "Writes may not work:"
+    return Verdict(.degraded, (end.isAtWork ? "\(end.service), but" : doubt) + " \(broken).")
   }
 
   private func verdict(during incident: Incident) -> Verdict {

@@ -122,6 +122,7 @@ struct AnswerTests {
       "100.1 haproxy haproxy-stderr:NOTICE New worker (9) forked",
     ]
     try expect(.degraded, "has lost pg2", pastes: ["docker restart shop-haproxy-1"], on: stack) { _ in }
+    try expect(.healthy, "pg2 streams", pastes: [], on: stack) { $0.answers.entrances[0].checked = ["pg1", "pg2"] }
     try expect(.healthy, "pg2 streams", pastes: [], on: stack) {
       $0.lines.append(
         "150 haproxy haproxy-stderr Server primary/pg2 is DOWN, reason: Layer7 wrong status, code: 503, check duration: 3ms. 1 active and 0 backup servers left."

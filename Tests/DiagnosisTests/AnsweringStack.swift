@@ -31,7 +31,10 @@ struct AnsweringStack {
       member.server?.facts = ServerFacts(
         isInRecovery: name != leader,
         timeline: 2,
-        isStreaming: name == leader ? nil : true
+        position: LSN(bytes: 1 << 32),
+        isStreaming: name == leader ? nil : true,
+        settings: ["max_connections": "100"],
+        sessions: 5
       )
       return member
     }
@@ -84,9 +87,9 @@ struct AnsweringStack {
     }
   }
 
-  func report() throws -> Report {
+  func report(beside others: InsideAnswers...) throws -> Report {
     var options = AnalysisOptions()
-    options.answers = answers
+    options.answers = [answers] + others
     return try Scenario(file: "", title: "", lines: lines).report(options)
   }
 }

@@ -43,11 +43,56 @@ struct InquiryTests {
 
   @Test(arguments: [true, false]) func sessionFails(connects: Bool) throws {
     var stack = try RecordedStack()
-    let failed: JSONValue = ["failure": "timeout", "port": ["connects": .boolean(connects)]]
+    let failed: JSONValue = [
+      "failure": "timeout", "admitted": .boolean(connects), "port": ["connects": .boolean(connects)],
+    ]
     stack.set(Self.proxy, of: "pg2", to: failed)
     #expect(stack.answers.entrances[0].way == .member("pg1"))
     stack.set(Self.proxy, of: "pg1", to: failed)
     #expect(stack.answers.entrances[0].way == (connects ? .nowhere : .closed))
+  }
+
+  @Test func proxyThatDoesNotAdmitMembersIsNoOutage() throws {
+    var stack = try RecordedStack()
+    stack.set(Self.proxy, of: "pg1", "pg2", to: ["failure": "dropped", "port": ["connects": .boolean(true)]])
+    #expect(stack.answers.entrances[0].way == .member("pg1"))
+    stack.set(Self.pooler, of: "pg1", "pg2", to: ["failure": "login"])
+    #expect(stack.answers.unasked.first?.contains("does not admit the members") == true)
+    stack.texts["haproxy.entrance"]?.replace("pg1,UP,L7OK", with: "pg1,DOWN,L7STS")
+    #expect(stack.answers.entrances[0].way == .nowhere)
+  }
+
+  @Test(arguments: [0, 20]) func fullPoolIsNoBrokenPooler(connections: Int) throws {
+    var stack = try RecordedStack()
+    stack.set(
+      Self.pooler,
+      of: "pg1",
+      "pg2",
+      to: ["failure": "timeout", "admitted": .boolean(true), "port": ["connects": .boolean(true)]]
+    )
+    stack.add("pooled 5432 \(connections)", to: "pgbouncer.entrance")
+    #expect(stack.answers.entrances[1].way == (connections == 0 ? .nowhere : .unknown))
+  }
+
+  @Test(arguments: ["refused", "tls"]) func patroniIsStoppedOnlyIfItsPortIsClosed(failure: String) throws {
+    var stack = try RecordedStack()
+    stack.texts["pg2.survey"]?.replace("process patroni", with: "process other")
+    stack.set("rest", of: "pg2", to: ["patroni": ["failure": .string(failure)]])
+    #expect(stack.answers.members[1].patroni.process == (failure == "refused" ? .absent : .unknown))
+    stack.add("process unasked patroni container", to: "pg2.survey")
+    #expect(stack.answers.members[1].patroni.process == .unknown)
+    #expect(stack.answers.unasked == ["Patroni on pg2 could not be asked: it runs in a container"])
+  }
+
+  @Test func standbyThatIsBehindIsWatched() throws {
+    var stack = try RecordedStack()
+    func awaited() -> [LSN?] {
+      let members = stack.inquiry.members
+      return members.map { $0.awaitedPosition(among: members) }
+    }
+    #expect(awaited() == [nil, nil])
+    stack.set("server/facts/flushed", of: "pg1", to: "0/4000000")
+    #expect(awaited() == [nil, LSN("0/4000000")])
   }
 
   @Test func refusedLoginFallsBackOnStatistics() throws {
@@ -64,10 +109,11 @@ struct InquiryTests {
   @Test func questionThatCouldNotBePutIsNoAnswer() throws {
     var stack = try RecordedStack()
     stack.set("server", of: "pg1", to: ["failure": "configuration"])
-    stack.set("rest/patroni", of: "pg1", to: ["failure": "tls"])
+    stack.set("rest/patroni", of: "pg1", to: ["failure": "tls", "reason": "certificate has expired"])
     let answers = stack.answers
     #expect(answers.members[0].server == nil && answers.members[0].agent == nil)
     #expect(answers.unasked.count { $0.contains("on pg1 could not be asked") } == 2)
+    #expect(answers.unasked[0].hasSuffix("TLS failed (certificate has expired)"))
   }
 
   @Test func portForReads() throws {

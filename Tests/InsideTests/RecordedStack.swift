@@ -38,7 +38,7 @@ struct RecordedStack {
     texts[name]?.replace(end, with: "\(end.prefix { $0 != " " }) \(mark)\n\n\(end)")
   }
 
-  var answers: InsideAnswers { inquiry.answers(at: Instant(milliseconds: 0)) }
+  var answers: InsideAnswers { inquiry.answers(at: Instant(milliseconds: 0))[0] }
 
   var inquiry: Inquiry {
     var inquiry = Inquiry(sites: ["etcd1", "etcd2", "etcd3", "haproxy", "pg1", "pg2", "pgbouncer"].map(site))

@@ -22,10 +22,20 @@ extension Present {
     case .dcsContact: member(span.risk.subject)?.usesStore
     case .entrance: entrances.isEmpty ? nil : entrances.allSatisfy(\.program.isRunning)
     case .replay: member(span.member).flatMap { $0.condition.isGood && $0.postgres.isRunning ? $0.replay == nil : nil }
-    case .route:
-      entrances.contains { $0.program.isProxy && $0.program.age.map { at - $0 > span.began } == true } ? true : nil
-    case .archiving, .subscription, .wraparound, .damage, .storage, .slot, .configuration: nil
+    case .route: isRouteRestored(after: span)
+    case .archiving: member(span.member)?.isArchivingFailing == true ? false : nil
+    case .slot: primary?.hasLostSlot == true ? false : nil
+    case .subscription, .wraparound, .damage, .storage, .configuration: nil
     }
+  }
+
+  /// HAProxy logs nothing when a server stays down for another reason, so its statistics count first.
+  private func isRouteRestored(after span: RiskSpan) -> Bool? {
+    let (name, proxies) = (span.risk.subject, entrances.filter(\.program.isProxy))
+    if !proxies.isEmpty, proxies.allSatisfy({ $0.checked.contains(name) || $0.way == .member(name) }) {
+      return !proxies.contains { $0.lost.contains(name) }
+    }
+    return proxies.contains { $0.program.age.map { at - $0 > span.began } == true } ? true : nil
   }
 
   /// Whether the part that it breaks works; lines that keep coming may be about what was not asked.
@@ -56,7 +66,7 @@ extension Cluster {
         aliases: known.map { members[$0].aliases } ?? [],
         roleAtStart: known.map { members[$0].roleAtStart } ?? .unknown,
         roleAtEnd: asked.name == present.leader ? lead : tracks.server?.value == .standby ? .replica : .unknown,
-        stateAtEnd: tracks.state,
+        stateAtEnd: asked.needsNoStream && tracks.state == .streaming ? .running : tracks.state,
         timelineAtEnd: asked.timeline ?? known.flatMap { members[$0].timelineAtEnd }
       )
       if let known { members[known] = member } else { members.append(member) }

@@ -53,7 +53,7 @@ statistics_page() {
 }
 
 statistics() {
-  found=$(processes) files=$(proxy_files)
+  files=$(proxy_files)
   # Perl before 5.26 loads modules from the working folder.
   cd / || return
   for socket in $(contents $files | awk '$1 == "stats" && $2 == "socket" { sub(/^unix@/, "", $3); print $3; exit }'); do
@@ -76,11 +76,24 @@ statistics() {
 
 address_of() { limited getent ahosts "$1" | sed -n 's/^\([0-9.]*\)[[:space:]].*/\1/p' | head -n 1; }
 
+# "PORT COUNT" of the connections that the pooler's account has open to each target's port.
+pooler_connections() {
+  pooler_uid=$(printf '%s\n' "$found" | awk '$1 == "pgbouncer" { print $6; exit }')
+  for port in $(printf '%s\n' "${pooler_uid:+$targets}" | sed 's/.*://' | distinct); do
+    contents /proc/net/tcp /proc/net/tcp6 |
+      awk -v port="$port" -v uid="$pooler_uid" '$3 ~ sprintf(":%04X$", port) && $4 == "01" && $8 == uid { count++ } END { print port, count + 0 }'
+  done
+}
+
 entrance() {
+  found=$(processes)
   for name in $(printf '%s\n' "$targets" | sed 's/:[0-9]*$//' | distinct); do mark resolved "$name" "$(address_of "$name")" & done
   for target in $targets; do knock "${target%:*}" "${target##*:}" || mark unreached "$target" & done
   table=$([ -z "$has_proxy" ] || statistics | cut -d, -f1,2,18,37 | head -n 2000)
   wait
+  # The copy of the configuration lacks these rules, since their conditions may have secrets.
+  if contents $(proxy_files) | grep -qE '^[^#]*(accept-proxy|expect-proxy|tcp-request .*(reject|silent-drop))'; then mark selective; fi
+  for count in $(pooler_connections); do mark pooled "$count"; done
   mark statistics
   printf '%s\n' "$table"
   mark end

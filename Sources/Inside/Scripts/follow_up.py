@@ -4,10 +4,16 @@ import os
 import re
 import socket
 import ssl
+import time
+from contextlib import closing
 from typing import Any, Optional
 
 import wire
-from probe import IDENTITY, Json, Probe, address, contents, tls
+from probe import IDENTITY, Json, Probe, address, contents, tls, tls_error
+
+RECEIVED = "SELECT (GREATEST(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0')::bigint"
+# Seconds in which a replica that works receives WAL that was written before the round began.
+CATCH_UP = 2.0
 
 
 def may_admit(rules: str, user: str, source: Any) -> bool:
@@ -31,7 +37,22 @@ def may_admit(rules: str, user: str, source: Any) -> bool:
 
 class Round(Probe):
     def ask(self) -> None:
+        if self.request.get("awaited") and self.postmaster:
+            self.load_driver()
+            self.answers["watch"] = self.start({}, self.await_position)
         self.answers["ways"] = {entrance["id"]: self.start({"port": {}}, self.way, entrance) for entrance in self.request["entrances"]}
+
+    def await_position(self, answer: Json) -> None:
+        with closing(self.connect()) as link:
+            cursor, end = link.cursor(), time.monotonic() + CATCH_UP
+            self.deadline = max(self.deadline, end + 0.5)
+            while True:
+                cursor.execute(RECEIVED)
+                position = cursor.fetchone()[0]
+                if position >= self.request["awaited"] or time.monotonic() > end:
+                    answer["position"] = position
+                    return
+                time.sleep(0.1)
 
     def may_log_in(self, entrance: Json) -> bool:
         """A login that is sure to fail is not tried, as the next report would take its lines for a client's trouble."""
@@ -70,7 +91,7 @@ class Round(Probe):
         with socket.create_connection((entrance["host"], entrance["port"])) as link:
             answer["port"]["connects"] = True
             try:
-                self.find_server(answer, wire.Session(link), entrance)
+                self.find_server(answer, wire.Session(link, on_reply=lambda: answer.update(admitted=True)), entrance)
             except wire.ClearTextRefused:
                 return "clear text"
             except wire.LoginImpossible:
@@ -82,7 +103,7 @@ class Round(Probe):
         if mode != "disable" and session.offers_tls():
             session.start_tls(self.tls_context(mode), entrance["host"])
         elif mode not in ("disable", "allow", "prefer"):
-            raise wire.LoginImpossible()
+            raise tls_error("the server offers no TLS")
         database = entrance["database"] or self.postgres.get("database", "postgres")
         session.log_in({"user": self.user, "database": database, "application_name": "failscope"}, self.setting("password"))
         identity, in_recovery = session.first_row(IDENTITY)

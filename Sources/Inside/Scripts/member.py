@@ -8,9 +8,9 @@ import ssl
 import threading
 import time
 from contextlib import closing
-from typing import Any, List, Optional
+from typing import Any, List, Optional, Tuple
 
-from probe import IDENTITY, LARGEST_ANSWER, Json, Place, Probe, address, contents, listening, tls
+from probe import IDENTITY, LARGEST_ANSWER, Json, Place, Probe, address, contents, listening, tls, tls_error
 
 SECOND_LOOK = 1.5
 STORE_PORTS = {"etcd3": 2379, "etcd": 2379, "consul": 8500, "zookeeper": 2181}
@@ -22,23 +22,30 @@ class Round(Probe):
         self.answers.update(rest={}, server={}, stores={}, peers={})
         self.once = threading.Lock()
 
-    def fetch(self, place: Place, path: str, context: Any, body: Optional[str] = None) -> str:
+    def fetch(self, place: Place, path: str, context: Any, body: Optional[str] = None) -> Tuple[int, str]:
         """Whatever the status, since 503 has a body, too; follows no redirection and uses no proxy."""
         link = http.client.HTTPSConnection(*place, context=context) if context else http.client.HTTPConnection(*place)
         try:
             link.request("POST" if body else "GET", path, body)
-            return link.getresponse().read(LARGEST_ANSWER).decode()
+            response = link.getresponse()
+            return response.status, response.read(LARGEST_ANSWER).decode()
+        except (ConnectionResetError, BrokenPipeError, ssl.SSLEOFError) as error:
+            # Under TLS 1.3, a server refuses a client's certificate after the handshake, and its alert may get lost.
+            if context:
+                raise tls_error("the server closed the connection, as it does for a client certificate that it refuses") from error
+            raise
         finally:
             link.close()
 
     def get(self, place: Place, path: str, context: Any, body: Optional[str] = None) -> Any:
         try:
-            return json.loads(self.fetch(place, path, context, body))
+            return json.loads(self.fetch(place, path, context, body)[1])
         except json.JSONDecodeError:
             return None
 
     def knock(self, answer: Json, place: Place) -> None:
-        with socket.create_connection(place):
+        """The kernel accepts a connection however busy the server is, so this needs less patience."""
+        with socket.create_connection(place, self.patience / 2):
             answer["connects"] = True
 
     def describe(self) -> None:
@@ -75,6 +82,9 @@ class Round(Probe):
         own = control if control.get("certfile") else api if api.get("verify_client") == "required" else {}
         # The port is this machine's own, its certificate is for another name, and no secret is sent.
         context = api.get("certfile") and tls(None, own.get("certfile"), own.get("keyfile"), own.get("keyfile_password"), False)
+        if path == "liveness":
+            answer["status"], _ = self.fetch(answer["place"], "/liveness", context)
+            return
         body = self.get(answer["place"], "/" + path, context)
         answer["body"] = without_secrets(body, self.request["settings"]) if path == "config" else body
         if path == "cluster" and body:
@@ -106,14 +116,14 @@ class Round(Probe):
             question = (self.etcd, place, section if is_secure else None) if is_etcd else (self.knock, place)
             self.answers["stores"][str(place)] = self.start({"place": place, "is_named": place in places}, *question)
 
-    def etcd(self, answer: Json, place: Place, secure: Any) -> Optional[str]:
+    def etcd(self, answer: Json, place: Place, secure: Any) -> None:
         answer.update(scheme="https" if secure else "http", address=socket.getaddrinfo(*place)[0][4][0])
         try:
             context = secure and tls(secure.get("cacert"), secure.get("cert"), secure.get("key"))
             health = self.get(place, "/health", context)
-        except (ssl.SSLError, PermissionError):
+        except ssl.SSLError:
             self.ask_patroni_about_store()
-            return "tls"
+            raise
         answer["connects"] = True
         if not isinstance(health, dict) or "health" not in health:
             self.ask_patroni_about_store()
@@ -123,12 +133,14 @@ class Round(Probe):
         else:
             answer["health"] = "leaderless"
             # Before 3.5, etcd gives no reason.
-            if "NOSPACE" in str(health.get("reason") or self.get(place, "/v3/maintenance/status", context, "{}")):
+            reason = str(health.get("reason") or self.get(place, "/v3/maintenance/status", context, "{}"))
+            if "CORRUPT" in reason:
+                answer["health"] = "corrupt"
+            elif "NOSPACE" in reason:
                 answer["health"] = "full"
                 # Unlike its status, these need no login.
-                revisions = re.findall(r"^etcd_debugging_mvcc_(\w+_revision) (\S+)$", self.fetch(place, "/metrics", context), re.M)
+                revisions = re.findall(r"^etcd_debugging_mvcc_(\w+_revision) (\S+)$", self.fetch(place, "/metrics", context)[1], re.M)
                 answer.update((name, int(float(number))) for name, number in revisions)
-        return None
 
     # PostgreSQL
 
@@ -143,6 +155,12 @@ class Round(Probe):
         with closing(self.connect()) as link:
             self.look(answer, link.cursor())
         return None
+
+    def ask_sender(self, receiver: Json) -> None:
+        """A receiver goes on saying "streaming" until wal_receiver_timeout, although no packet arrives."""
+        host = receiver.get("sender_host")
+        if host and not host.startswith(("/", "@")):
+            self.answers["sender"] = self.start({}, self.knock, (host, receiver["sender_port"]))
 
     def look(self, answer: Json, cursor: Any) -> None:
         def ask(statement: str) -> Any:
@@ -164,6 +182,7 @@ class Round(Probe):
 
         answer["identity"] = ask(IDENTITY)
         first = last = answer["facts"] = facts()
+        self.ask_sender(first["receiver"] or {})
         answer["control"] = ask(self.request["control"])
         end = time.monotonic() + SECOND_LOOK
         self.deadline = max(self.deadline, end + 0.5)
@@ -178,7 +197,7 @@ class Round(Probe):
         if self.request["servers"]:
             self.start(self.answers["server"], self.server)
         self.answers["disk"] = self.start({}, self.disk)
-        self.ask_patroni("patroni")
+        self.ask_patroni("patroni", "liveness")
         for peer in self.request["peers"]:
             if peer["scope"] == self.config.get("scope"):
                 self.ask_peer(peer["name"], *address(peer["address"], 5432))

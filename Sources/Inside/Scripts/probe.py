@@ -24,6 +24,8 @@ IDENTITY = ("SELECT pg_catalog.to_char(pg_catalog.pg_postmaster_start_time() AT 
             " pg_catalog.pg_is_in_recovery()")
 # The script that starts the probe has taken other users' folders out of these.
 SEARCH_PATHS = ("PATH", "PYTHONPATH", "LD_LIBRARY_PATH")
+LIBPQ_TLS_REASONS = ("certificate verify failed|does not match host name|server does not support ssl|requires a valid client certificate"
+                     "|alert (unknown ca|bad certificate|certificate expired|handshake failure|protocol version)")
 FAILURES = [
     ("full", "too many clients|slots are reserved|no more connections"),
     ("login", "password|authentication|pg_hba|no such (user|database)|does not exist|not permitted|not allowed|certificate"
@@ -34,12 +36,28 @@ FAILURES = [
 ]
 
 
+def tls_reason(error: BaseException) -> Optional[str]:
+    text = str(error).replace("_", " ").lower()
+    if isinstance(error, ssl.SSLError) and "timed out" not in text:
+        # OpenSSL's own words quote nothing but a host's name.
+        words = getattr(error, "verify_message", None) or getattr(error, "reason", None) or "the connection was closed"
+        return words.replace("_", " ").lower().rstrip(".")
+    found = re.search(LIBPQ_TLS_REASONS, text)
+    return found.group() if found else None
+
+
 def failure(error: BaseException) -> str:
     if isinstance(error, ImportError):
         return "driver"
-    if isinstance(error, ssl.SSLError) and "timed out" not in str(error):
+    if tls_reason(error):
         return "tls"
     return next((word for word, pattern in FAILURES if re.search(pattern, str(error))), "dropped")
+
+
+def tls_error(reason: str) -> ssl.SSLError:
+    error = ssl.SSLError()
+    error.reason = reason
+    return error
 
 
 def contents(path: str) -> str:
@@ -63,11 +81,16 @@ def listening(text: str, port: int) -> Place:
 
 
 def tls(authority: Optional[str], certificate: Optional[str], key: Optional[str], password: Optional[str] = None, verifies: bool = True) -> ssl.SSLContext:
-    context = ssl.create_default_context(cafile=authority)
+    try:
+        context = ssl.create_default_context(cafile=authority)
+        if certificate:
+            context.load_cert_chain(certificate, key, password or "")
+    except OSError as error:
+        raise tls_error("a certificate or key cannot be read") from error
+    # Python 3.13 turns this on, and then rejects authorities that etcd and libpq accept.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     if not verifies:
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-    if certificate:
-        context.load_cert_chain(certificate, key, password or "")
     return context
 
 
@@ -174,9 +197,9 @@ class Probe:
             try:
                 answer["failure"] = question(answer, *arguments)
             except Exception as error:
-                answer["failure"] = failure(error)
+                answer.update(failure=failure(error), reason=tls_reason(error))
 
-        answer["failure"] = "timeout"
+        answer.update(failure="timeout", reason=None)
         thread = threading.Thread(target=run, daemon=True)
         thread.start()
         self.threads.append(thread)

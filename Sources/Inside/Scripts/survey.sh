@@ -27,11 +27,7 @@ identify() {
 }
 
 # A host also sees the processes of its containers.
-is_here() {
-  for space in pid net; do
-    [ ! -e "/proc/$pid/ns/$space" ] || [ "/proc/$pid/ns/$space" -ef "/proc/$$/ns/$space" ] || return 1
-  done
-}
+shares_namespace() { [ ! -e "/proc/$pid/ns/$1" ] || [ "/proc/$pid/ns/$1" -ef "/proc/$$/ns/$1" ]; }
 
 is_cluster_account() {
   [ "$1" = 0 ] || [ "$1" = "${SUDO_UID:-$own_uid}" ] ||
@@ -55,7 +51,7 @@ is_trusted() {
   esac
 }
 
-# "PROGRAM PID PARENT STATE AGE UID GID UNIT" of each process.
+# "PROGRAM PID PARENT STATE AGE UID GID UNIT" of each process, or "unasked PROGRAM REASON".
 processes() (
   set +f
   IFS=' 	'
@@ -67,11 +63,15 @@ processes() (
     name=${name%)*}
     set -- ${line##*)}
     state=${1:-Z}
-    [ "$state" != Z ] && [ $# -ge 20 ] && identify && is_here || continue
+    [ "$state" != Z ] && [ $# -ge 20 ] && identify && shares_namespace net || continue
     while read -r key value _; do case $key in Uid:) uid=$value ;; Gid:) gid=$value && break ;; esac; done < "$folder/status"
     [ -n "$in_container" ] || unit=$(sed -n 's#.*:/system.slice/\(.*/\)*\([^/]*\)\.service$#\2#p' "$folder/cgroup" | head -n 1)
     case $unit in cron* | atd | ssh* | supervisor* | rc-local | *runsvdir) unit= ;; esac
-    [ -n "$gid" ] && is_trusted && echo "$program $pid $2 $state $((${uptime%.*} - ${20} / 100)) $uid $gid $unit"
+    [ -n "$gid" ] || continue
+    if ! shares_namespace pid; then echo "unasked $program container"
+    elif ! is_trusted; then echo "unasked $program account"
+    else echo "$program $pid $2 $state $((${uptime%.*} - ${20} / 100)) $uid $gid $unit"
+    fi
   done
 )
 
@@ -105,6 +105,27 @@ pooler() {
   fi
 }
 
+# The arguments of a process may name any user's file.
+is_installed() { [ "${1#/etc/}" != "$1" ] || is_cluster_account "$(stat -c %u "$1")"; }
+
+# The unit that starts Patroni with the file $1; Debian's template takes the file's name.
+unit_for() {
+  for unit_file in $units; do
+    grep -qsF " $1" "$unit_file" && [ "${unit_file%.service}" != "$unit_file" ] && basename "$unit_file" .service && return
+  done
+  case $units in */patroni@.service*) echo "patroni@$(basename "$1" .yml)" ;; esac
+}
+
+# Marks the configuration $1 if Patroni has used its data directory, and no process is seen to run with it.
+idle_member() {
+  stored=$(named patroni.dynamic.json $(setting data_dir "$1" | head -n 1 | rooted))
+  [ -n "$stored" ] && is_installed "$1" || return 0
+  for pid in $(pids_of patroni); do
+    for argument in $(arguments_of "$pid"); do [ ! "$argument" -ef "$1" ] || return 0; done
+  done
+  mark idle "$1 $(stat -c '%u %g' "$stored")" "$(unit_for "$1")"
+}
+
 # What a host is set up to run.
 installed() {
   find_places
@@ -114,8 +135,10 @@ installed() {
     [ "$wish" != disabled ] || [ "$(briefly systemctl is-failed "$unit")" != failed ] || wish=enabled
     case $wish in enabled* | disabled | masked*) mark unit "$program" "$unit ${wish%-*}" ;; esac
   done
+  for file in $agents; do idle_member "$file"; done
   for file in $agents; do
     [ ! -r "$file" ] || [ -n "$(setting data_dir "$file" $variables $units)" ] || continue
+    is_installed "$file" || continue
     mark path PATRONI_YML "$file"
     break
   done

@@ -10,7 +10,7 @@ import socket
 import ssl
 import struct
 import unicodedata
-from typing import Dict, List, Optional, Tuple
+from typing import Callable, Dict, List, Optional, Tuple
 
 PROTOCOL_3, TLS_REQUEST = 196608, 80877103
 AUTHENTICATED, CLEAR_TEXT, MD5, SASL, SASL_CONTINUE, SASL_FINAL = 0, 3, 5, 10, 11, 12
@@ -34,8 +34,8 @@ def signature(key: bytes, text: bytes) -> bytes:
 
 
 class Session:
-    def __init__(self, link: socket.socket) -> None:
-        self.link = link
+    def __init__(self, link: socket.socket, on_reply: Callable[[], None]) -> None:
+        self.link, self.on_reply = link, on_reply
 
     def read(self, count: int) -> bytes:
         data = b""
@@ -43,6 +43,7 @@ class Session:
             part = self.link.recv(count - len(data))
             if not part:
                 raise EOFError()
+            self.on_reply()
             data += part
         return data
 

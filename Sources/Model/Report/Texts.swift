@@ -58,6 +58,13 @@ private struct TextChange {
     change(&report.verdict.headline, .sentence)
     change(&report.verdict.state, .sentence)
     change(&report.verdict.presumption, .sentence)
+    if var clusters = report.verdict.clusters {
+      each(&clusters) { cluster in
+        change(&cluster.name)
+        change(&cluster.headline, .sentence)
+      }
+      report.verdict.clusters = clusters
+    }
     if var parts = report.verdict.parts {
       change(&parts.title, .sentence)
       change(&parts.lack, .sentence)

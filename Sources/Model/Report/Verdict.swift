@@ -11,6 +11,8 @@ public struct Verdict: Codable, Hashable, Sendable {
   public var parts: Parts?
   /// When `failscope check` asked the cluster; nil if the verdict rests on the log alone.
   public var asked: Instant?
+  /// If `failscope check` has found several clusters, the verdict on each; the first is the worst, and is this one.
+  public var clusters: [OfCluster]?
 
   public init(status: VerdictStatus, headline: String, state: String? = nil) {
     self.status = status
@@ -20,6 +22,17 @@ public struct Verdict: Codable, Hashable, Sendable {
 }
 
 extension Verdict {
+  public struct OfCluster: Codable, Hashable, Sendable {
+    /// Patroni's scope; under Citus, `scope/group`.
+    public var name: String
+    public var status: VerdictStatus
+    public var headline: String
+
+    package init(name: String, _ verdict: Verdict) {
+      (self.name, status, headline) = (name, verdict.status, verdict.headline)
+    }
+  }
+
   /// The verdict in pieces, so that a screen can say each fact once.
   public struct Parts: Codable, Hashable, Sendable {
     /// The worst that is true now, for the top of a screen.

@@ -15,7 +15,9 @@ extension AdviceContext {
       outlook.wasStandby = log.observations.servers[asked.name]?.finalState == .recovery && asked.name != leader
       if asked.patroni.isRunning { outlook.cannotConnect = asked.unreached[leader ?? ""] != nil }
       outlook.lacksSpace = asked.isDiskFull ?? outlook.lacksSpace
-      outlook.isStreamBroken = tracks.condition == .running && !isLeaderNew && !asked.postgres.isNew
+      // A stalled receiver connects again by itself.
+      let mayRecover = isLeaderNew || asked.postgres.isNew || asked.reception == .stalled
+      outlook.isStreamBroken = tracks.condition == .running && !mayRecover
       outlook.isRepairOrdered = outlook.isRepairOrdered && !outlook.isStreamBroken || asked.task == "creating replica"
       return outlook
     }

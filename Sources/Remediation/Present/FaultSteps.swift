@@ -140,6 +140,26 @@ struct FaultSteps {
       return InspectCluster.answer(to: refusal == .readOnly ? .readOnly : .synchronousStandby, in: advice).map {
         step(.inspectCluster, $0.summary, [$0.command] + (refusal == .readOnly ? reset : []))
       }
+    case .noCandidate:
+      return step(
+        .inspectCluster,
+        "Make one replica eligible for a failover, or add one. Changed tags need a reload of Patroni.",
+        []
+      )
+    case .noConnections where !remedies.contains { $0.urgency == .now }:
+      let query =
+        "SELECT usename, application_name, state, count(*) FROM pg_stat_activity GROUP BY 1, 2, 3 ORDER BY 4 DESC"
+      return step(
+        .inspectCluster,
+        "See who holds the connections, and end those that are not needed.",
+        [advice.commands.psql(query, on: member)]
+      )
+    case .lostSource:
+      return step(
+        .fixNetwork,
+        "Check that the server in standby_cluster.host runs, and that \(member.name) reaches it and may log in.",
+        []
+      )
     default: return nil
     }
   }

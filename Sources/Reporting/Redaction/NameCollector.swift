@@ -1,4 +1,6 @@
 public import Model
+package import Remediation
+import State
 
 /// Collects the names to hide: those in the report, and those that log lines mark as names (`host=…`, `user "…"`,
 /// `postgres://…@…`).
@@ -19,6 +21,15 @@ public struct NameCollector: Sendable {
     paths.formUnion(report.input.sources.map(\.path).filter { $0.contains("/") })
     let steps = (report.plan ?? []) + report.remediation + report.incidents.flatMap(\.remediation)
     for command in Set(steps.flatMap { $0.commands + $0.verify }).sorted() { addArguments(of: command) }
+  }
+
+  /// Adds the names that only the running cluster has told.
+  package mutating func take(_ answers: InsideAnswers) {
+    add(answers.cluster.map { String($0.prefix { $0 != "/" }) }, as: .cluster)
+    for name in answers.hostNames { addName(name, .node) }
+    for user in answers.members.flatMap({ [$0.patroni.container?.user, $0.patroni.container?.superuser] }) {
+      add(user, as: .user)
+    }
   }
 
   /// Commands have names that no other part of a report needs: the scope, the project, and the way to a host.

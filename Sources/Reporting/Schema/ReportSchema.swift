@@ -413,6 +413,11 @@ private let contract = """
     presumption text?+: What an all-clear only presumes; the headline ends with it
     parts verdict_parts?+
     asked instant?+: When `failscope check` asked the cluster; `parts.service` then has what works
+    clusters [cluster_verdict]?+: If `failscope check` has found several clusters, the verdict on each, the worst first
+  cluster_verdict: The state of one of several clusters
+    name text: Patroni's scope; under Citus, `scope/group`
+    status VerdictStatus
+    headline text
   verdict_parts: The verdict in pieces, so that a screen can say each fact once
     title text: The worst that is true now
     explained flag: Whether an incident accounts for the state

@@ -39,6 +39,8 @@ package struct AskedStore: Hashable, Sendable {
     case leaderless
     /// Its alarm for space is raised.
     case full
+    /// Its alarm CORRUPT is raised.
+    case corrupt
     /// None of the members that could ask got an answer.
     case silent
     case unknown
@@ -74,6 +76,8 @@ package struct AskedEntrance: Hashable, Sendable {
   package var members: [String] = []
   /// By port for reads that leads nowhere, the members that should serve it while they are standbys.
   package var deadReadPorts: [Int: [String]] = [:]
+  /// The members that its statistics cover.
+  package var checked: [String] = []
   /// The members from which its own health checks get no answer.
   package var lost: [String] = []
   /// The members that somebody has taken out of it.

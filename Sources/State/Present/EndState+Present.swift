@@ -16,7 +16,7 @@ extension EndState {
     }
     (isLockFree, isLeaderUnlisted, isHeard) = (present.isLockRead && present.leader == nil, false, true)
     if present.isStandbyCluster {
-      (kind, writes) = (.standby(isReplicating: present.primary != nil, hadWrites: false), nil)
+      (kind, writes) = (.standby(isReplicating: present.primary?.reception == .current, hadWrites: false), nil)
     } else if let value = writes(in: present) {
       (kind, writes) = (.primary, Belief(value, .shown, since: present.at))
     }
@@ -35,7 +35,8 @@ extension EndState {
       return .fail
     }
     let isOpen = ways.allSatisfy { $0.contains { $0.way != .unknown && !present.isShut($0) } }
-    return isOpen && present.primary != nil && !members.contains(where: \.isDamaged) ? .work : nil
+    let admitsClients = present.primary != nil && present.primary?.hasFreeConnection != false
+    return isOpen && admitsClients && !members.contains(where: \.isDamaged) ? .work : nil
   }
 }
 

@@ -16,7 +16,7 @@ package struct Fault: Sendable {
     case cutOff, secondPrimary, silentAgent, server, stream
     case replay(AskedMember.Replay)
     case refusal(AskedMember.Refusal)
-    case noQuorum, noPrimary, paused
+    case noQuorum, noPrimary, paused, noCandidate, noConnections, lostSource, archiving, lostSlot
   }
 
   package let kind: Kind
@@ -38,12 +38,36 @@ extension Present {
     let isVacant = primary == nil && !own.contains { $0.member == leader } && (isLockRead || hasNoPrimary)
     let vacancy = hasNoPrimary ? "there is no primary" : "nobody holds the leader lock"
     let all: [[Fault]] = [
-      urgent, isVacant ? [Fault(kind: .noPrimary, clause: vacancy)] : [],
+      urgent, serviceFaults, isVacant ? [Fault(kind: .noPrimary, clause: vacancy)] : [],
       isStoreOut ? [Fault(kind: .noQuorum, clause: storeOutage)] : [], entrances.compactMap(fault),
       own.filter { !urgent.map(\.member).contains($0.member) }, stores.compactMap(fault),
       isPaused == true ? [Fault(kind: .paused, clause: "the cluster is paused, so no standby would take over")] : [],
+      [missingCandidate].compactMap(\.self),
     ]
     return all.flatMap(\.self)
+  }
+
+  /// These leave the leader fit to be copied and followed, so they do not count against `isWell`.
+  private var serviceFaults: [Fault] {
+    guard let primary else { return [] }
+    let name = primary.name
+    let rows: [(applies: Bool, kind: Fault.Kind, clause: String)] = [
+      (primary.hasFreeConnection == false, .noConnections, "\(name) has no connection left for ordinary users"),
+      (primary.reception == .stalled, .lostSource, "\(name) receives no WAL from the source cluster"),
+      (primary.isArchivingFailing, .archiving, "archiving fails on \(name)"),
+      (primary.hasLostSlot, .lostSlot, "a replication slot on \(name) has lost its WAL"),
+    ]
+    return rows.filter(\.applies).map { Fault(kind: $0.kind, member: name, clause: $0.clause) }
+  }
+
+  /// A replica that is broken or unknown is told by itself.
+  private var missingCandidate: Fault? {
+    guard isServing, isLockRead, !hasCandidate, replicas.allSatisfy({ isWell($0.name) && $0.reception != nil })
+    else { return nil }
+    let reasons = replicas.map { "\($0.name) \($0.promotionBar ?? "is too far behind")" }
+    let clause =
+      reasons.isEmpty ? "there is no replica that could take over" : "no replica would take over: \(listText(reasons))"
+    return Fault(kind: .noCandidate, clause: clause)
   }
 
   /// A member that gave no answer can be one only if it holds the lock.
@@ -54,6 +78,7 @@ extension Present {
 
   private var storeOutage: String {
     if stores.contains(where: { $0.health == .full }) { return "the DCS is full" }
+    if stores.contains(where: { $0.health == .corrupt }) { return "the DCS has raised the alarm CORRUPT" }
     let isSeen = stores.contains { $0.health == .leaderless || $0.program.trouble != nil }
     return isSeen ? "the DCS has no quorum" : "no member can use the DCS"
   }
@@ -84,6 +109,7 @@ extension Present {
     case (.diverged, _, _): fault(.stream, "\(name) has diverged")
     case (.leader, _, _) where primary == nil: fault(.server, "\(name) holds the leader lock, but is still a standby")
     case (_, .paused, _): fault(.replay(.paused), "replay is paused on \(name)")
+    case (.running, _, _) where isServing && member.reception == .stalled: fault(.stream, "\(name) receives no WAL")
     case (.running, _, _) where isServing: fault(.stream, "\(name) does not replicate")
     case (.streaming, .stuck, _): fault(.replay(.stuck), "\(name) receives WAL, but does not replay it")
     case (.streaming, .behind(let bytes), _):
@@ -91,6 +117,10 @@ extension Present {
     case (.leader, _, .commitsWait): fault(.refusal(.commitsWait), "commits on \(name) wait for a synchronous standby")
     case (.leader, _, .readOnly): fault(.refusal(.readOnly), "\(name) is set to be read-only")
     case _ where member.isAgentSilent && !isStoreOut: fault(.silentAgent, "Patroni on \(name) does not answer")
+    case _ where member.isLoopRunning == false && !isStoreOut: fault(.silentAgent, "Patroni's loop on \(name) hangs")
+    case _ where member.isListed == false && !isStoreOut: fault(.server, "\(name) is not in Patroni's list")
+    case (.streaming, _, _):
+      member.missingBytes.map { fault(.server, "\(name) has yet to receive \(bytesText($0)) of WAL") }
     default: nil
     }
   }
@@ -104,6 +134,7 @@ extension Present {
     let isAnyHeard = stores.contains { $0.health == .healthy || $0.health == .leaderless }
     return switch store.health {
     case .silent where isAnyHeard: Fault(kind: .cutOffStore(program), clause: "\(program.title) does not answer")
+    case .corrupt where !isStoreOut: Fault(kind: .noQuorum, clause: storeOutage)
     case .leaderless where !isStoreOut:
       Fault(kind: .cutOffStore(program), clause: "\(program.title) has no contact with the rest of the DCS")
     default: nil

@@ -28,11 +28,16 @@ package struct Present: Hashable, Sendable {
     member(leader).flatMap { $0.condition == .leader && ($0.isPrimary || isStandbyCluster) ? $0 : nil }
   }
 
+  var replicas: [AskedMember] { members.filter { $0.name != leader } }
+
+  /// Whether a replica that Patroni may promote has not fallen behind.
+  var hasCandidate: Bool { replicas.contains { $0.reception == .current && $0.promotionBar == nil } }
+
   /// Patroni may answer from its cache, so the word of the DCS itself counts first.
   package var isStoreOut: Bool {
     guard !stores.contains(where: { $0.health == .healthy }) else { return false }
     let away = stores.count { $0.program.trouble != nil }
-    return stores.contains { $0.health == .leaderless || $0.health == .full } || away > 1 && away * 2 > stores.count
+    return stores.contains { [.leaderless, .full, .corrupt].contains($0.health) } || away > 1 && away * 2 > stores.count
       || !members.contains { $0.usesStore == true } && (away > 0 || members.contains { $0.usesStore == false })
   }
 
@@ -47,13 +52,15 @@ package struct Present: Hashable, Sendable {
   /// Who does what, as sentences.
   var standing: String {
     let timeline = primary?.timeline.map { " on timeline \($0)" } ?? ""
-    let following = members.filter { $0.condition == .streaming && $0.replay == nil }.map(\.name)
+    let following = members.filter { $0.condition == .streaming && $0.replay == nil }
     let target = primary?.name ?? ""
     let open = entrances.filter { $0.way == .member(target) && $0.program.trouble == nil }.map(\.program.title)
     let healthy = stores.count { $0.health == .healthy }
     let share = stores.count == 1 ? "" : "\(healthy) of \(stores.count) members of "
     let clauses = [
-      primary.map { "\($0.name) leads\(timeline)" }, clause(following, "streams", "stream"),
+      primary.map { "\($0.name) leads\(timeline)" },
+      clause(following.filter { !$0.needsNoStream }.map(\.name), "streams", "stream"),
+      clause(following.filter(\.needsNoStream).map(\.name), "follows without streaming", "follow without streaming"),
       healthy > 0 ? "\(share)the DCS \(healthy == 1 ? "is" : "are") healthy" : nil,
       clause(open, "sends writes to \(target)", "send writes to \(target)"),
       entrances.isEmpty ? "no proxy or pooler was found" : nil,
@@ -66,6 +73,17 @@ package struct AskedMember: Hashable, Sendable {
   package enum Replay: Hashable, Sendable {
     case paused, stuck
     case behind(bytes: Int)
+  }
+
+  /// How a standby gets WAL, measured against what its leader had when the check began.
+  package enum Reception: Hashable, Sendable {
+    /// It has all of that, or is catching up within `maximum_lag_on_failover`.
+    case current
+    /// It is further behind by design: it follows the archive, or connects only after its delay.
+    case postponed
+    case behind(bytes: Int)
+    /// Nothing arrives.
+    case stalled
   }
 
   package enum Refusal: Sendable {
@@ -89,8 +107,22 @@ package struct AskedMember: Hashable, Sendable {
   package var isDiskFull: Bool?
   package var replay: Replay?
   package var refusal: Refusal?
+  /// Nil for a primary, and if no answer shows it.
+  package var reception: Reception?
+  /// Whether it follows without a stream, as it is meant to; its condition is `streaming` all the same.
+  package var needsNoStream = false
+  package var isLoopRunning: Bool?
+  /// Whether the DCS has its key.
+  package var isListed: Bool?
+  /// Why Patroni would not promote it, as a predicate.
+  package var promotionBar: String?
+  package var hasFreeConnection: Bool?
+  package var isArchivingFailing = false
+  package var hasLostSlot = false
   /// By other member, the address of its server if that takes no connection from here.
   package var unreached: [String: String] = [:]
+
+  var missingBytes: Int? { if case .behind(let bytes) = reception { bytes } else { nil } }
 
   /// Whether any answer tells the state of its server.
   var isKnown: Bool { condition != .unknown || task != nil }

@@ -33,7 +33,7 @@ struct AnalysisRun {
   ) throws {
     let (input, reading) = (fetched.input, fetched.reading)
     let answers = fetched.answers
-    let (readable, isUnreadable) = try answers != nil && input.paths.isEmpty ? ([], false) : Self.readablePaths(input)
+    let (readable, isUnreadable) = try !answers.isEmpty && input.paths.isEmpty ? ([], false) : Self.readablePaths(input)
     let isIncomplete = isUnreadable || fetched.isIncomplete
     if let bundle = try fetched.local.onlyBundle.map(CaseBundle.at) {
       self.isIncomplete = isIncomplete

@@ -19,14 +19,7 @@ struct ReadingOptions: ParsableArguments {
   )
   var timezones: [SourceZone] = []
 
-  @Option(
-    name: .customLong("client"),
-    help: ArgumentHelp(
-      "Corrects what a source is taken for: probe=writes, probe=reads or probe=unrelated. Can be repeated.",
-      valueName: "source=use"
-    ),
-    transform: OptionValues.client
-  )
+  @Option(name: .customLong("client"), help: Self.clientHelp, transform: OptionValues.client)
   var clients: [SourceUse] = []
 
   @Option(help: ZoneOption.help)
@@ -45,6 +38,12 @@ struct ReadingOptions: ParsableArguments {
   var quietPeriod = Self.defaultQuietPeriod
 
   static let defaultQuietPeriod = 30.0
+  static var clientHelp: ArgumentHelp {
+    ArgumentHelp(
+      "Corrects what a source is taken for: probe=writes, probe=reads or probe=unrelated. Can be repeated.",
+      valueName: "source=use"
+    )
+  }
 
   /// What hosts have reported; no option.
   var hosts: [HostFacts]?

@@ -23,7 +23,7 @@ struct FetchedLogs: ~Copyable {
   private var hosts: HostFetcher?
   private var containers: ComposeLogs?
   private(set) var project: ComposeProject?
-  private(set) var answers: InsideAnswers?
+  private(set) var answers: [InsideAnswers] = []
   private var notes: [String] = []
   /// What could not be fetched from which store.
   private var losses: [(store: String, text: String)] = []
@@ -177,7 +177,7 @@ struct FetchedLogs: ~Copyable {
     (containers, self.project) = (logs, project)
   }
 
-  mutating func learn(_ answers: InsideAnswers, completing complete: (HostFacts) -> HostFacts) {
+  mutating func learn(_ answers: [InsideAnswers], completing complete: (HostFacts) -> HostFacts) {
     self.answers = answers
     reading.hosts = reading.hosts?.map(complete)
   }

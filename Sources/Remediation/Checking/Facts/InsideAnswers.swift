@@ -6,8 +6,6 @@ package struct InsideAnswers: Sendable {
   package struct Member: Sendable {
     /// As Patroni calls it.
     package var name: String
-    /// Patroni's scope, with the group under Citus; nil if it is not known.
-    package var cluster: String?
     package var patroni: AskedProgram
     package var postgres: AskedProgram
     /// Nil if it was not asked.
@@ -19,6 +17,14 @@ package struct InsideAnswers: Sendable {
     package var freeBytes: Int?
     /// By other member, the `host:port` of its PostgreSQL if that takes no connection from here.
     package var unreached: [String: String] = [:]
+    /// Whether even the connections for superusers are taken.
+    package var hasNoConnectionAtAll = false
+    /// By Patroni's `/liveness`.
+    package var isLoopRunning: Bool?
+    /// Whether the server that it streams from takes a connection from here.
+    package var reachesSender: Bool?
+    /// What a standby had received after some seconds more; nil if it was not watched.
+    package var laterPosition: LSN?
 
     package init(_ name: String, patroni: AskedProgram, postgres: AskedProgram) {
       (self.name, self.patroni, self.postgres) = (name, patroni, postgres)
@@ -26,6 +32,8 @@ package struct InsideAnswers: Sendable {
   }
 
   package var at: Instant
+  /// Patroni's scope, with the group under Citus; nil if it is not known.
+  package var cluster: String?
   package var members: [Member] = []
   package var stores: [AskedStore] = []
   package var entrances: [AskedEntrance] = []
@@ -35,4 +43,21 @@ package struct InsideAnswers: Sendable {
   package var arguments: [String] = []
 
   package init(at: Instant) { self.at = at }
+
+  /// The containers or hosts that run a program of this cluster.
+  package var nodes: Set<String> {
+    Set(members.map(\.patroni.node) + stores.map(\.program.node) + entrances.map(\.program.node))
+  }
+
+  /// All that a report may mention, although no log does.
+  package var hostNames: [String] {
+    let programs = members.map(\.patroni) + stores.map(\.program) + entrances.map(\.program)
+    let addresses = members.flatMap(\.unreached.values) + entrances.flatMap(\.unreached.values)
+    let networks = programs.flatMap { $0.lostNetworks + $0.networksWithoutAliases }
+    let groups: [[String]] = [
+      members.map(\.name), programs.map(\.node), programs.compactMap(\.container?.name),
+      addresses.map { String($0.prefix { $0 != ":" }) }, networks.flatMap { [$0.name] + $0.aliases },
+    ]
+    return groups.flatMap(\.self)
+  }
 }

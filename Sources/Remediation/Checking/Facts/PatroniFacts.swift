@@ -23,6 +23,10 @@ public struct AgentFacts: Hashable, Sendable {
   /// When Patroni last reached the DCS, by the member's clock.
   public var storeSeen: Instant?
   public var standbys: [ServerFacts.Standby] = []
+  /// By the tag `nofailover`, or a `failover_priority` of 0.
+  var refusesFailover = false
+  /// By the tag `nostream`.
+  var followsArchive = false
 }
 
 /// A row of `GET /cluster`, or of `patronictl list --format json`.

@@ -32,6 +32,23 @@ public struct ServerFacts: Hashable, Sendable {
   public var clockOffset: ClosedRange<Double>?
   /// In seconds.
   public var answeredIn: Double?
+  /// How far a primary's WAL is on disk.
+  var flushed: LSN?
+  /// Whether replay waits for `recovery_min_apply_delay` right now.
+  var isAwaitingDelay = false
+
+  /// The end of the WAL that its standbys can have received.
+  package var sendable: LSN? { flushed ?? position }
+
+  var isDelayed: Bool { settings["recovery_min_apply_delay", default: "0"] != "0" }
+
+  /// Those that are left for ordinary users once the asking session has ended.
+  package var freeConnections: Int? {
+    func number(_ name: String) -> Int? { settings[name].flatMap { Int32($0) }.map(Int.init) }
+    guard let limit = number("max_connections"), let sessions, sessions >= 0 else { return nil }
+    let reserved = (number("superuser_reserved_connections") ?? 3) + (number("reserved_connections") ?? 0)
+    return max(0, limit - reserved + 1) - sessions
+  }
 
   public struct Receiver: Hashable, Sendable {
     public var sender: Place?

@@ -30,6 +30,10 @@ public enum PatroniReader {
     facts.isRestartPending = json["pending_restart"]?.boolean ?? false
     facts.storeSeen = instant(json["dcs_last_seen"])
     facts.standbys = (json["replication"]?.elements ?? []).prefix(mostMembers).compactMap(\.standby)
+    let tags = json["tags"]
+    let priority = tags?["failover_priority"].flatMap { $0.integer ?? $0.string.flatMap { Int($0) } } ?? 1
+    facts.refusesFailover = isSet(tags?["nofailover"]) ?? (priority <= 0)
+    facts.followsArchive = isSet(tags?["nostream"]) ?? false
     return facts
   }
 
@@ -107,6 +111,11 @@ public enum PatroniReader {
 // MARK: - Values
 
 extension PatroniReader {
+  /// Patroni takes a tag for what Python does, so the text "false" is true.
+  private static func isSet(_ tag: JSONValue?) -> Bool? {
+    tag?.boolean ?? tag?.integer.map { $0 != 0 } ?? tag?.string.map { !$0.isEmpty }
+  }
+
   private static func timeline(_ json: JSONValue?) -> Int? {
     json?.integer.flatMap { $0 > 0 && $0 <= Int(UInt32.max) ? $0 : nil }
   }

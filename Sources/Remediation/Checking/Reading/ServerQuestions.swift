@@ -8,6 +8,7 @@ public enum ServerQuestions {
       'in_recovery', pg_is_in_recovery(),
       'position', CASE WHEN pg_is_in_recovery()
         THEN GREATEST(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) ELSE pg_current_wal_lsn() END,
+      'flushed', CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn() END,
       'replayed', CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() END,
       'replay_waits_for', (SELECT max(wait_event_type || ' ' || wait_event)
         FROM pg_stat_activity WHERE backend_type = 'startup'),
@@ -61,6 +62,6 @@ public enum ServerQuestions {
     "wal_keep_size", "max_slot_wal_keep_size", "max_connections", "max_prepared_transactions",
     "max_locks_per_transaction", "max_wal_senders", "max_worker_processes", "wal_log_hints", "data_checksums",
     "archive_mode", "synchronous_standby_names", "cluster_name", "synchronous_commit", "recovery_min_apply_delay",
-    "max_standby_streaming_delay",
+    "max_standby_streaming_delay", "superuser_reserved_connections", "reserved_connections", "wal_segment_size",
   ]
 }

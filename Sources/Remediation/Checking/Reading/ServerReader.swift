@@ -22,6 +22,8 @@ public enum ServerReader {
     facts.lastArchivingFailure = instant(json["last_failed"])
     facts.sessions = json["sessions"]?.integer
     facts.replayed = json["replayed"]?.lsn
+    facts.flushed = json["flushed"]?.lsn
+    facts.isAwaitingDelay = json["replay_waits_for"]?.string?.hasSuffix("RecoveryApplyDelay") == true
     facts.isReadOnly = json["read_only"]?.boolean ?? false
     // Without `pg_monitor`, neither sessions nor the states of standbys are seen.
     if !isInRecovery, facts.sessions != nil {
@@ -38,7 +40,7 @@ public enum ServerReader {
     }
     if !commits(first).isDisjoint(with: commits(later)) { facts.doCommitsWait = true }
     guard let replayed = facts.replayed, later["replayed"]?.lsn == replayed, let received = first["position"]?.lsn,
-      received > replayed, facts.isStreaming == true, facts.settings["recovery_min_apply_delay"] ?? "0" == "0"
+      received > replayed, facts.isStreaming == true, !facts.isDelayed
     else { return }
     // WAL is sent up to the end of a record or of a page, and only the latter can leave a record unfinished.
     let hasWholeRecord = received.bytes % 8192 != 0 || received.bytes - replayed.bytes > 1 << 20

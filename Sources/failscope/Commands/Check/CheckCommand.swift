@@ -41,7 +41,7 @@ struct CheckCommand: ParsableCommand {
         failscope check --report incident.json --patronictl-list list.json
 
       EXIT STATUS:
-        0   nothing is left to do, there is a leader, and all other members stream
+        0   writes work and a replica could take over; with --report, all is done
         1   a file could not be read, or is not a report
         2   the cluster is degraded, or a remedy is still needed
         3   the cluster is down or in danger, or a remedy has become dangerous
@@ -66,6 +66,12 @@ struct CheckCommand: ParsableCommand {
     transform: OptionValues.time
   )
   var since: TimeBound?
+
+  @Option(name: .customLong("client"), help: ReadingOptions.clientHelp, transform: OptionValues.client)
+  var clients: [SourceUse] = []
+
+  @OptionGroup(title: "Redaction")
+  var redaction: RedactionOptions
 
   @Flag(help: "Show all phases, evidence, settings and advice.")
   var full = false
@@ -119,7 +125,8 @@ struct CheckCommand: ParsableCommand {
   private func validateForReport() throws {
     let others = [
       ("hosts", !hosts.isEmpty), ("--compose", compose), ("--sudo", sudo), ("--since", since != nil), ("--full", full),
-      ("--output", output != nil), ("--format summary", format == .summary),
+      ("--output", output != nil), ("--format summary", format == .summary), ("--client", !clients.isEmpty),
+      ("--redact", !redaction.redact.isEmpty), ("--show-secrets", redaction.showSecrets),
     ]
     if let (name, _) = others.first(where: \.1) { throw ValidationError("--report does not work with \(name)") }
     guard !sources.isEmpty else {
@@ -133,7 +140,10 @@ struct CheckCommand: ParsableCommand {
     (input.paths, input.compose, input.sudo, input.since) = (hosts, compose, sudo, since)
     (options.chosenFormat, options.output) = (format.flatMap { ReportFormat(rawValue: $0.rawValue) }, output)
     (options.full, options.color, options.width, options.ascii) = (full, color, width, ascii)
-    try InsideCheck(input: input, reading: .parse([]), output: options, patience: sources.timeout).run()
+    var reading = try ReadingOptions.parse([])
+    reading.clients = clients
+    try InsideCheck(input: input, reading: reading, output: options, redaction: redaction, patience: sources.timeout)
+      .run()
   }
 
   private func check(_ report: Report) throws {

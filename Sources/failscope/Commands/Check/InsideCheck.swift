@@ -10,6 +10,7 @@ struct InsideCheck {
   let input: InputOptions
   let reading: ReadingOptions
   let output: ReportOptions
+  let redaction: RedactionOptions
   /// Seconds that each answer may take.
   let patience: Int
 
@@ -24,14 +25,14 @@ struct InsideCheck {
     }
     guard !isInterrupted else { throw Failure("stopped with Ctrl-C.", status: .noAnswer) }
     var answers = inquiry.answers(at: began)
-    answers.arguments = input.checkArguments
+    for index in answers.indices { answers[index].arguments = input.checkArguments }
     fetched.learn(answers, completing: inquiry.complete)
     let result = try AnalysisRun(fetched).result
-    try StandardOutput.whileRead { try output.write(result, redaction: .parse([]), input: input) }
+    try StandardOutput.whileRead { try output.write(result, redaction: redaction, input: input) }
     guard inquiry.hasAnswers else { throw ExitStatus.noAnswer }
     if result.report.plan?.contains(where: { $0.code == .fenceOldPrimary }) == true { throw ExitStatus.dangerous }
     switch result.report.verdict.status {
-    case .healthy, .recovered: if !answers.unasked.isEmpty { throw ExitStatus.undecided }
+    case .healthy, .recovered: if answers.contains(where: { !$0.unasked.isEmpty }) { throw ExitStatus.undecided }
     case .degraded: throw ExitStatus.thresholdMet
     case .outage: throw ExitStatus.dangerous
     case .unknown: throw ExitStatus.undecided
