@@ -119,11 +119,12 @@ public struct ReportMaker: Sendable {
 
   /// Judges each cluster that has answered by itself, with the logs of the nodes that it shares with no other.
   private func askedClusters(in material: ReportMaterial, after history: History, goesOn: Bool) -> AnalysisResult {
-    let clusters = AskedClusters(options.answers, sources: material.sources)
+    let clusters = AskedClusters(options.answers, material: material)
     let pasts = history.pasts(of: clusters.groups.map { Set($0.map { material.sources[$0].name }) })
     let parts = material.split(into: clusters.groups).enumerated().map { index, group in
       var maker = self
       maker.options.answers = [options.answers[index]]
+      maker.options.answers[0].unasked += clusters.doubts
       // The files of a shared host may be those of the other cluster.
       (maker.options.configuration, maker.options.correlation.configured) = (nil, [])
       return group.renumbered(maker.cluster(in: group.material, after: pasts[index], goesOn: goesOn))

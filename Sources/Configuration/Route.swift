@@ -88,9 +88,10 @@ extension Backend {
   /// Patroni's REST API may stand behind the same checks, but is then checked on its own port.
   fileprivate var carriesSQL: Bool {
     guard let path = checkPath?.text, !servers.isEmpty else { return mayLeadToPostgreSQL }
-    let asksForRole = Self.leaderPaths.union(Self.replicaPaths).contains(path) && directives["mode"]?.text != "http"
+    let patroniPaths = Self.leaderPaths.union(Self.replicaPaths).union(["/health", "/patroni"])
+    let asksPatroni = patroniPaths.contains(path) && directives["mode"]?.text != "http"
     return servers.contains {
-      $0.address.port == 5432 || (mayLeadToPostgreSQL || asksForRole) && checkPort(of: $0) != $0.address.port
+      $0.address.port == 5432 || (mayLeadToPostgreSQL || asksPatroni) && checkPort(of: $0) != $0.address.port
     }
   }
 }

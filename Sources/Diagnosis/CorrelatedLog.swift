@@ -73,7 +73,9 @@ public struct CorrelatedLog: Sendable {
     self.incidents = incidents
     self.cluster = cluster
     let lines = TroubleReader(observations, version: options.patroniVersion)
-    let risks = RiskReader(observations, lines).spans(after: options.earlierRisks).map { span in
+    let risks = RiskReader(observations, lines).spans(after: options.earlierRisks).filter {
+      present?.refutes($0) != true
+    }.map { span in
       var span = span
       if let present, span.end == nil, present.isOver(span) == true { span.end = max(present.at, span.latest) }
       let isPasted =

@@ -77,7 +77,9 @@ struct MemberReply {
 
   var paths: [String: String] {
     var paths: [String: String] = json["paths"]?["PATRONI_YML"]?.string == "" ? ["PATRONI_YML": ""] : [:]
-    for key in ["PATRONI_YML", "DATA_DIRECTORY", "PG_BIN", "CLUSTER", "CERTIFICATE_FILE"] {
+    for key in [
+      "PATRONI_YML", "DATA_DIRECTORY", "PG_BIN", "CLUSTER", "CERTIFICATE_FILE", "PGHOST", "PGPORT", "PGDATABASE",
+    ] {
       if let path = json["paths"]?[key]?.word { paths[key] = path }
     }
     return paths

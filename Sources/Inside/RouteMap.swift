@@ -50,6 +50,18 @@ struct RouteMap {
     }
   }
 
+  /// A route's only target may be a floating address, unless it is one that the member has for its own.
+  func hasFixedMembers(_ entrance: Entrance) -> Bool {
+    guard let route = entrance.route, route.hasAllTargets else { return false }
+    return route.targets.allSatisfy { target in
+      if let proxy = proxy(at: target, from: entrance) { return hasFixedMembers(proxy) }
+      guard let member = member(at: target, from: entrance) else { return false }
+      let isOwnAddress =
+        target.isLocal || target.address == member.address || member.site.names.contains { $0 == target.host }
+      return route.targets.count > 1 || isOwnAddress
+    }
+  }
+
   private func isAt(_ site: Site, _ target: Route.Target, from entrance: Entrance) -> Bool {
     isSurelyAt(site, target, from: entrance) || !target.isLocal && target.host.map(site.isCalled) == true
   }

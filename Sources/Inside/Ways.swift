@@ -42,6 +42,8 @@ struct Ways {
   private func answer(_ entrance: Entrance) -> AskedEntrance {
     var answer = AskedEntrance(entrance.program, way(of: entrance))
     answer.followsPrimary = followsPrimary(entrance)
+    answer.isForWrites = entrance.route?.isForWrites ?? true
+    answer.hasFixedMembers = routes.hasFixedMembers(entrance)
     answer.members = routes.members(behind: entrance).filter(isOwn).map(\.name)
     for target in entrance.route?.targets ?? [] {
       let (proxy, member) = (routes.proxy(at: target, from: entrance), member(at: target, from: entrance))

@@ -71,11 +71,22 @@ struct AllClearAnswerTests {
 
   @Test func candidate() throws {
     try expect(.degraded, "pg2 has the tag nofailover") { $1.agent?.facts?.refusesFailover = true }
+    try expect(.degraded, "pg2 is set to be read-only") { $1.server?.facts?.isReadOnly = true }
     try expect(.degraded, "watchdog") { $1.agent?.facts?.isWatchdogFailed = true }
     try expect(.degraded, "pg2 is not synchronous") { $1.agent?.configuration = ["synchronous_mode": "true"] }
   }
 
+  @Test(arguments: [true, false]) func routeMustIncludeACandidate(isFixed: Bool) throws {
+    var stack = AnsweringStack()
+    (stack.answers.entrances[0].members, stack.answers.entrances[0].hasFixedMembers) = (["pg1"], isFixed)
+    #expect(try stack.report().verdict.status == (isFixed ? .degraded : .healthy))
+  }
+
   @Test func servicesOfThePrimary() throws {
+    try expect(.degraded, "psql -U postgres -p 5433 -c") { leader, _ in
+      leader.server?.facts?.hasBlockedWriters = true
+      leader.patroni.container?.paths["PGPORT"] = "5433"
+    }
     try expect(.healthy, "pg2 streams") { leader, _ in leader.server?.facts?.sessions = 97 }
     try expect(.degraded, "no connection left") { leader, _ in leader.server?.facts?.sessions = 98 }
     try expect(.unknown, "a connection is free") { leader, _ in leader.server?.facts?.sessions = nil }
@@ -114,6 +125,12 @@ struct AllClearAnswerTests {
     var (shop, billing) = (AnsweringStack(), AnsweringStack())
     (shop.answers.cluster, billing.answers.cluster) = ("shop", "billing")
     #expect(try shop.report(beside: billing.answers).verdict.clusters?.map(\.status) == [.healthy, .healthy])
+    var failing = shop
+    failing.lines += [
+      "150..190/1 writer raw INSERT 0 1",
+      "191..199/1 writer raw ERROR:  cannot execute INSERT in a read-only transaction",
+    ]
+    #expect(try failing.report(beside: billing.answers).verdict.status == .unknown)
     billing.halt("pg1", "pg2")
     let verdict = try shop.report(beside: billing.answers).verdict
     #expect(verdict.status == .outage && verdict.headline.hasPrefix("Cluster billing: "))

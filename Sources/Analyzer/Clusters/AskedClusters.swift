@@ -1,4 +1,5 @@
 import Model
+import Reading
 import Remediation
 import State
 
@@ -7,18 +8,28 @@ struct AskedClusters {
   /// For each, the sources of its own nodes. The lines of a shared node do not say which cluster they are about.
   let groups: [Set<Int>]
   let note: String
+  /// Clauses that rule out an all-clear for each of them.
+  let doubts: [String]
   private let names: [String]
 
-  init(_ answers: [InsideAnswers], sources: [Source]) {
+  private static let attempts: [EventKind] = [.clientWriteSucceeded, .clientWriteFailed, .clientConnectFailed]
+
+  init(_ answers: [InsideAnswers], material: ReportMaterial) {
     let nodes = answers.map(\.nodes)
-    let owners = sources.map { source in nodes.indices.filter { nodes[$0].contains(source.name) }.only }
+    let owners = material.sources.map { source in nodes.indices.filter { nodes[$0].contains(source.name) }.only }
     groups = answers.indices.map { cluster in Set(owners.indices.filter { owners[$0] == cluster }) }
     names = answers.map { $0.cluster ?? "unknown" }
-    let shared = zip(sources, owners).filter { $1 == nil }.map(\.0.name).distinct
     note =
-      shared.isEmpty
-      ? "Each of \(answers.count) clusters is judged by itself."
-      : "The logs of \(listText(shared)) are left out, since they may be about any of \(answers.count) clusters."
+      owners.contains(nil)
+      ? "There are \(answers.count) clusters. The logs of clients, and of hosts or containers that they share, are left out."
+      : "Each of \(answers.count) clusters is judged by itself."
+    var lastAttempts: [SourceID: EventKind] = [:]
+    for event in material.classified.events
+    where owners[event.source.index] == nil && Self.attempts.contains(event.kind) {
+      lastAttempts[event.source] = event.kind
+    }
+    let isClientFailing = lastAttempts.values.contains { $0 != .clientWriteSucceeded }
+    doubts = isClientFailing ? ["a client's log ends in a failure, and does not say which cluster it uses"] : []
   }
 
   /// The worst cluster gives status and title, and its steps come first.
@@ -32,7 +43,9 @@ struct AskedClusters {
     }
     (whole.verdict, whole.cluster) = (worst.verdict, worst.cluster)
     whole.verdict.headline = "Cluster \(name): \(worst.verdict.headline)"
-    whole.verdict.parts?.title = "Cluster \(name): \(worst.verdictParts.title)"
+    whole.verdict.parts?.title =
+      worst.verdict.status == .healthy
+      ? "The clusters \(listText(names)) are healthy." : "Cluster \(name): \(worst.verdictParts.title)"
     whole.verdict.parts?.service = ([worst.verdictParts.service].compactMap(\.self) + others).joined(separator: " ")
     whole.verdict.clusters = ranked.map { Verdict.OfCluster(name: $0, $1.verdict) }
     whole.findings = ranked.flatMap(\.1.findings).distinct

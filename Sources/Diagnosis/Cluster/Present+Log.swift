@@ -29,20 +29,30 @@ extension Present {
     }
   }
 
-  /// HAProxy logs nothing when a server stays down for another reason, so its statistics count first.
-  private func isRouteRestored(after span: RiskSpan) -> Bool? {
-    let (name, proxies) = (span.risk.subject, entrances.filter(\.program.isProxy))
-    if !proxies.isEmpty, proxies.allSatisfy({ $0.checked.contains(name) || $0.way == .member(name) }) {
-      return !proxies.contains { $0.lost.contains(name) }
+  /// Whether the log only suggests it by a missing line, and the proxies' own answers say otherwise.
+  func refutes(_ span: RiskSpan) -> Bool {
+    span.risk.code == .route && span.end == nil && doProxiesSee(span.risk.subject) == true
+  }
+
+  private func doProxiesSee(_ name: String) -> Bool? {
+    let proxies = entrances.filter(\.program.isProxy)
+    guard !proxies.isEmpty, proxies.allSatisfy({ $0.checked.contains(name) || $0.way == .member(name) }) else {
+      return nil
     }
-    return proxies.contains { $0.program.age.map { at - $0 > span.began } == true } ? true : nil
+    return !proxies.contains { $0.lost.contains(name) }
+  }
+
+  private func isRouteRestored(after span: RiskSpan) -> Bool? {
+    let isRestarted = entrances.contains { $0.program.isProxy && $0.program.age.map { at - $0 > span.began } == true }
+    return doProxiesSee(span.risk.subject) ?? (isRestarted ? true : nil)
   }
 
   /// Whether the part that it breaks works; lines that keep coming may be about what was not asked.
   func isOver(_ trouble: TroubleEpisode) -> Bool {
     guard trouble.answer.risk == nil, trouble.pace == nil || trouble.answer.rank == .symptom else { return false }
     return switch trouble.answer.breaks {
-    case .agent, .server, .replication: trouble.isOfUpstream ? isWhole : isWell(trouble.member)
+    case .agent, .server, .replication:
+      trouble.isOfUpstream ? isWhole : isWell(trouble.member) && member(trouble.member)?.reception != .stalled
     case .lock, .dcs: isWhole
     case .route, .pooler: isWhole && !entrances.isEmpty
     case nil: isWhole && trouble.answer.rank == .symptom && trouble.hasEvent && trouble.severity != .critical

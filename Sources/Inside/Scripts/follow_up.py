@@ -13,7 +13,7 @@ from probe import IDENTITY, Json, Probe, address, contents, tls, tls_error
 
 RECEIVED = "SELECT (GREATEST(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0')::bigint"
 # Seconds in which a replica that works receives WAL that was written before the round began.
-CATCH_UP = 2.0
+CATCH_UP = 1.5
 
 
 def may_admit(rules: str, user: str, source: Any) -> bool:

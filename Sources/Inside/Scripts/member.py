@@ -45,7 +45,7 @@ class Round(Probe):
 
     def knock(self, answer: Json, place: Place) -> None:
         """The kernel accepts a connection however busy the server is, so this needs less patience."""
-        with socket.create_connection(place, self.patience / 2):
+        with socket.create_connection(place, self.patience * 0.4):
             answer["connects"] = True
 
     def describe(self) -> None:
@@ -59,6 +59,14 @@ class Round(Probe):
                    "PG_BIN": self.postgres.get("bin_dir") or os.path.dirname(program) or None})
         accounts = [line.split(":") for line in contents("/etc/passwd").splitlines()]
         self.answers["user"] = next((row[0] for row in accounts if row[2:3] == [str(os.getuid())]), str(os.getuid()))
+
+    def describe_login(self) -> None:
+        """What psql needs beyond its defaults, which could lead to another cluster's server."""
+        port, folder = self.lock_file[3:5]
+        self.answers["paths"].update(
+            PGHOST=os.path.join(self.data, folder) if folder and not folder.rstrip("/").endswith("/run/postgresql") else None,
+            PGPORT=port if port != "5432" else None,
+            PGDATABASE=self.postgres.get("database", "postgres") if self.user != "postgres" else None)
 
     def disk(self, answer: Json) -> None:
         disks = [os.statvfs(path) for path in (self.data, f"{self.data}/pg_wal") if os.path.isdir(path)]
@@ -149,6 +157,7 @@ class Round(Probe):
         if not self.postmaster:
             return "refused" if self.is_data_visible() else "configuration"
         answer["place"] = self.server_place()
+        self.describe_login()
         # The server would log the attempt as FATAL.
         if self.lock_file[7].strip() in ("starting", "stopping", "standby"):
             return "busy"

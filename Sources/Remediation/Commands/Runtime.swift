@@ -109,7 +109,10 @@ struct Runtime: Hashable, Sendable {
   /// Runs a client of PostgreSQL; on a host, `peer` admits only the system user of the same name.
   func runningAsSuperuser(_ program: String, _ arguments: String) -> String {
     let user = ShellWord.word(container?.superuser, or: "postgres")
-    return runningHere((kind == .host ? "sudo -u \(user) \(program) " : "\(program) -U \(user) ") + arguments)
+    let known = container?.paths ?? access?.paths ?? [:]
+    let options = [("-h", "PGHOST"), ("-p", "PGPORT")] + (program == "psql" ? [("-d", "PGDATABASE")] : [])
+    let place = options.compactMap { option, key in known[key].map { "\(option) \(ShellWord.argument($0)) " } }.joined()
+    return runningHere((kind == .host ? "sudo -u \(user) \(program) " : "\(program) -U \(user) ") + place + arguments)
   }
 
   /// A script with pipes or expansions that has to be run at this member.

@@ -44,6 +44,7 @@ extension AskedMember {
       return
     }
     hasFreeConnection = server.freeConnections.map { $0 > 0 }
+    hasBlockedWriters = server.hasBlockedWriters
     hasLostSlot = server.slots.contains { $0.walStatus == "lost" }
     if let failure = server.lastArchivingFailure, let now = cluster.askedAt, now < failure + Self.archiverPause {
       isArchivingFailing = server.lastArchived.map { $0 < failure } ?? true
@@ -66,7 +67,8 @@ extension AskedMember {
 
 extension ObservedCluster {
   fileprivate func promotionBar(of member: ObservedMember) -> String? {
-    if member.agent?.refusesFailover == true { return "has the tag nofailover" }
+    if member.agent?.refusesFailover == true { return "has the tag nofailover or failover_priority 0" }
+    if member.server?.isReadOnly == true { return "is set to be read-only" }
     if member.agent?.isWatchdogFailed == true { return "lacks its required watchdog" }
     // A standby cluster ignores this setting.
     let isSynchronous =

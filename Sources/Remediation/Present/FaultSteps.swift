@@ -143,7 +143,7 @@ struct FaultSteps {
     case .noCandidate:
       return step(
         .inspectCluster,
-        "Make one replica eligible for a failover, or add one. Changed tags need a reload of Patroni.",
+        "Correct that for at least one replica and reload the changed configuration, or add a replica.",
         []
       )
     case .noConnections where !remedies.contains { $0.urgency == .now }:
@@ -152,6 +152,14 @@ struct FaultSteps {
       return step(
         .inspectCluster,
         "See who holds the connections, and end those that are not needed.",
+        [advice.commands.psql(query, on: member)]
+      )
+    case .lockedTable:
+      let query =
+        "SELECT pid, state, pg_blocking_pids(pid), now() - xact_start AS age FROM pg_stat_activity WHERE xact_start IS NOT NULL"
+      return step(
+        .inspectCluster,
+        "See which session holds the lock, and let it finish or end it.",
         [advice.commands.psql(query, on: member)]
       )
     case .lostSource:

@@ -74,6 +74,9 @@ package struct AskedEntrance: Hashable, Sendable {
   package var followsPrimary = true
   /// The members behind it; empty if its configuration does not tell.
   package var members: [String] = []
+  /// Whether it names each of its servers, and has no address or name that moves with the leader.
+  package var hasFixedMembers = false
+  package var isForWrites = true
   /// By port for reads that leads nowhere, the members that should serve it while they are standbys.
   package var deadReadPorts: [Int: [String]] = [:]
   /// The members that its statistics cover.

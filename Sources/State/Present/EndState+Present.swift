@@ -35,7 +35,7 @@ extension EndState {
       return .fail
     }
     let isOpen = ways.allSatisfy { $0.contains { $0.way != .unknown && !present.isShut($0) } }
-    let admitsClients = present.primary != nil && present.primary?.hasFreeConnection != false
+    let admitsClients = present.primary.map { $0.hasFreeConnection != false && !$0.hasBlockedWriters } ?? false
     return isOpen && admitsClients && !members.contains(where: \.isDamaged) ? .work : nil
   }
 }

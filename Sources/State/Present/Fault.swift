@@ -16,7 +16,7 @@ package struct Fault: Sendable {
     case cutOff, secondPrimary, silentAgent, server, stream
     case replay(AskedMember.Replay)
     case refusal(AskedMember.Refusal)
-    case noQuorum, noPrimary, paused, noCandidate, noConnections, lostSource, archiving, lostSlot
+    case noQuorum, noPrimary, paused, noCandidate, noConnections, lockedTable, lostSource, archiving, lostSlot
   }
 
   package let kind: Kind
@@ -53,6 +53,7 @@ extension Present {
     let name = primary.name
     let rows: [(applies: Bool, kind: Fault.Kind, clause: String)] = [
       (primary.hasFreeConnection == false, .noConnections, "\(name) has no connection left for ordinary users"),
+      (primary.hasBlockedWriters, .lockedTable, "writes on \(name) wait for a locked table"),
       (primary.reception == .stalled, .lostSource, "\(name) receives no WAL from the source cluster"),
       (primary.isArchivingFailing, .archiving, "archiving fails on \(name)"),
       (primary.hasLostSlot, .lostSlot, "a replication slot on \(name) has lost its WAL"),
@@ -64,7 +65,7 @@ extension Present {
   private var missingCandidate: Fault? {
     guard isServing, isLockRead, !hasCandidate, replicas.allSatisfy({ isWell($0.name) && $0.reception != nil })
     else { return nil }
-    let reasons = replicas.map { "\($0.name) \($0.promotionBar ?? "is too far behind")" }
+    let reasons = replicas.map { "\($0.name) \(takeoverBar(of: $0) ?? "is too far behind")" }
     let clause =
       reasons.isEmpty ? "there is no replica that could take over" : "no replica would take over: \(listText(reasons))"
     return Fault(kind: .noCandidate, clause: clause)

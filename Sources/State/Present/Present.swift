@@ -31,7 +31,21 @@ package struct Present: Hashable, Sendable {
   var replicas: [AskedMember] { members.filter { $0.name != leader } }
 
   /// Whether a replica that Patroni may promote has not fallen behind.
-  var hasCandidate: Bool { replicas.contains { $0.reception == .current && $0.promotionBar == nil } }
+  var hasCandidate: Bool { replicas.contains { $0.reception == .current && takeoverBar(of: $0) == nil } }
+
+  /// Why a failover to this replica would not come or not bring writes back, as a predicate.
+  func takeoverBar(of replica: AskedMember) -> String? {
+    if let bar = replica.promotionBar { return bar }
+    let ways = entrances.filter(\.isForWrites)
+    // Clients may choose among several proxies or poolers, such as one beside each member.
+    for alike in [ways.filter(\.program.isProxy), ways.filter { !$0.program.isProxy }] {
+      guard let used = alike.first(where: { $0.members.contains { $0 == leader } }),
+        alike.allSatisfy({ $0.hasFixedMembers && !$0.members.contains(replica.name) })
+      else { continue }
+      return "is not behind \(used.program.title)"
+    }
+    return nil
+  }
 
   /// Patroni may answer from its cache, so the word of the DCS itself counts first.
   package var isStoreOut: Bool {
@@ -114,10 +128,11 @@ package struct AskedMember: Hashable, Sendable {
   package var isLoopRunning: Bool?
   /// Whether the DCS has its key.
   package var isListed: Bool?
-  /// Why Patroni would not promote it, as a predicate.
+  /// Why Patroni would not promote it, or it would take no writes then, as a predicate.
   package var promotionBar: String?
   package var hasFreeConnection: Bool?
   package var isArchivingFailing = false
+  package var hasBlockedWriters = false
   package var hasLostSlot = false
   /// By other member, the address of its server if that takes no connection from here.
   package var unreached: [String: String] = [:]

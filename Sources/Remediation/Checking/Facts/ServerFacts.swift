@@ -34,6 +34,8 @@ public struct ServerFacts: Hashable, Sendable {
   public var answeredIn: Double?
   /// How far a primary's WAL is on disk.
   var flushed: LSN?
+  /// Whether a statement has waited for seconds to write to a locked table.
+  var hasBlockedWriters = false
   /// Whether replay waits for `recovery_min_apply_delay` right now.
   var isAwaitingDelay = false
 

@@ -14,6 +14,8 @@ public enum ServerQuestions {
         FROM pg_stat_activity WHERE backend_type = 'startup'),
       'waiting_commits', (SELECT json_agg(w.pid || ' ' || w.query_start)
         FROM (SELECT * FROM pg_stat_activity WHERE wait_event = 'SyncRep' ORDER BY query_start LIMIT 20) AS w),
+      'blocked_writers', (SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
+        WHERE NOT granted AND mode = 'RowExclusiveLock' AND query_start < now() - interval '3 s'),
       'read_only', (SELECT setting = 'on' FROM pg_settings
         WHERE name = 'default_transaction_read_only' AND source IN ('configuration file', 'command line', 'global')),
       'replay_paused', CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END,

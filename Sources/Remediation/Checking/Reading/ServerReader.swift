@@ -22,6 +22,7 @@ public enum ServerReader {
     facts.lastArchivingFailure = instant(json["last_failed"])
     facts.sessions = json["sessions"]?.integer
     facts.replayed = json["replayed"]?.lsn
+    facts.hasBlockedWriters = (json["blocked_writers"]?.integer ?? 0) > 0
     facts.flushed = json["flushed"]?.lsn
     facts.isAwaitingDelay = json["replay_waits_for"]?.string?.hasSuffix("RecoveryApplyDelay") == true
     facts.isReadOnly = json["read_only"]?.boolean ?? false
