@@ -20,7 +20,7 @@ struct AgreementTests {
       let (least, known) = (part.provenSeconds, whole.outageSeconds)
       // Some sources alone show that there was a second proxy or primary, or that the cluster was only starting.
       let misleads = scenario.value("misleads_without")?.split(separator: ", ").contains(source) ?? false
-      withKnownIssue("The other sources look like an outage", isIntermittent: true) {
+      withKnownIssue("The other sources look like an outage") {
         #expect(least <= known + 1, "\(least) s, not \(known) s, without \(source)")
       } when: {
         misleads
