@@ -12,7 +12,7 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py) Examples/f
 PYTHON = lab Sources/Inside/Scripts Tests/Integration packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms bench bench-live endure stages forms floods instructions lint format golden pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms bench bench-live endure stages forms floods instructions lint format golden snapshot pictures clean
 
 help:
 	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
@@ -62,6 +62,10 @@ format:          ## bring all Swift files into form
 golden: build-tests ## record the golden reports anew; look at the difference before committing it
 	-UPDATE_GOLDEN=1 "$(DEBUG_FOLDER)"/*.xctest --testing-library swift-testing --filter 'Golden|ExchangeTests|ScreenTests'
 	git diff --stat -- Tests docs README.md
+
+snapshot: build-tests ## write this build's reports and screens into a new folder, for scripts/compare-reports (TO=FOLDER)
+	mkdir "$(or $(TO),$(error name a new folder: make snapshot TO=FOLDER))"
+	FAILSCOPE_SNAPSHOT="$(TO)" "$(DEBUG_FOLDER)"/*.xctest --testing-library swift-testing --filter SnapshotTests > "$(TO)/tests.log" 2>&1
 
 pictures: build  ## take the README's pictures anew
 	@scripts/setup pictures
