@@ -9,7 +9,7 @@ DEBUG_FOLDER = $$(swift build --show-bin-path $(DEBUG_OPTIONS))
 TEST_PATH = PATH="$(CURDIR)/.build/python/bin:$$PATH"
 
 SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py) Examples/file-tickets
-PYTHON = lab Sources/Inside/Scripts Tests/Integration packaging/man-pages $(SCRIPTS)
+PYTHON = lab Sources/Remote/Probing/Inside/Scripts Tests/Integration packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
 .PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms bench bench-live endure stages forms floods instructions lint format golden snapshot pictures clean
@@ -54,7 +54,7 @@ lint:            ## check the form of all Swift files, the manual's links, and t
 	scripts/check-links
 	.build/python/bin/python -m ruff check --quiet $(PYTHON)
 	.build/python/bin/python -m mypy --cache-dir .build/mypy --ignore-missing-imports --scripts-are-modules --no-error-summary \
-	  lab/failscope_lab Sources/Inside/Scripts/*.py packaging/man-pages $(SCRIPTS)
+	  lab/failscope_lab Sources/Remote/Probing/Inside/Scripts/*.py packaging/man-pages $(SCRIPTS)
 
 format:          ## bring all Swift files into form
 	swift format --in-place --recursive Sources Tests Examples Benchmarks Package.swift
@@ -90,7 +90,7 @@ dist: build build-tests ## write a tarball, a .deb and an .rpm into dist/, and t
 	@scripts/setup test dist packages instructions
 	DOWNLOADS="$(DOWNLOADS)" MAINTAINER="$(MAINTAINER)" packaging/dist $(BINARY) dist
 	rm -rf .build/packed && mkdir .build/packed && tar -xzf dist/*.tar.gz --strip-components=1 -C .build/packed
-	FAILSCOPE_BINARY="$(CURDIR)/$(PACKED)" $(TEST_PATH) scripts/run-tests all "$(DEBUG_FOLDER)"/*.xctest CommandLineTests ServersTests StoresTests
+	FAILSCOPE_BINARY="$(CURDIR)/$(PACKED)" $(TEST_PATH) scripts/run-tests all "$(DEBUG_FOLDER)"/*.xctest CommandLineTests ProbingTests MonitorTests PostgresTests LogStoresTests
 	scripts/check-memory $(PACKED)
 	scripts/count-instructions $(PACKED)
 	if [ "$$(id -u)" = 0 ]; then scripts/check-packages dist samples/seed-failover/compose.log; \

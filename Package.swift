@@ -16,12 +16,24 @@ let subprocess: [Target.Dependency] = [
 
 let nio: [Target.Dependency] = ["NIOCore", "NIOHTTP1", "NIOPosix"].map { .product(name: $0, package: "swift-nio") }
 
-func module(_ name: String, on dependencies: [Target.Dependency] = [], embedding files: [String] = []) -> Target {
-  .target(name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) }, swiftSettings: settings)
+/// `path` is below `Sources`, and ends in the module's name.
+func module(_ path: String, on dependencies: [Target.Dependency] = [], embedding files: [String] = []) -> Target {
+  .target(
+    name: String(path.split(separator: "/").last ?? ""),
+    dependencies: dependencies,
+    path: "Sources/\(path)",
+    resources: files.map { .embedInCode($0) },
+    swiftSettings: settings
+  )
 }
 
 func library(_ name: String, pkgConfig: String, package: String) -> Target {
-  .systemLibrary(name: name, path: "Sources/CLibraries/\(name)", pkgConfig: pkgConfig, providers: [.apt([package])])
+  .systemLibrary(
+    name: name,
+    path: "Sources/Support/CLibraries/\(name)",
+    pkgConfig: pkgConfig,
+    providers: [.apt([package])]
+  )
 }
 
 func tests(of module: String, with others: [Target.Dependency] = [], exclude: [String] = []) -> Target {
@@ -49,75 +61,88 @@ let package = Package(
     .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2", traits: []),
   ],
   targets: [
-    // MARK: C: libraries of the system, and code that runs for every byte
+    // MARK: Support: libraries of the system, and code that runs for every byte
     library("CPCRE2", pkgConfig: "libpcre2-8", package: "libpcre2-dev"),
     library("CYAML", pkgConfig: "yaml-0.1", package: "libyaml-dev"),
     library("CZlib", pkgConfig: "zlib", package: "zlib1g-dev"),
     library("CZstd", pkgConfig: "libzstd", package: "libzstd-dev"),
     library("CSodium", pkgConfig: "libsodium", package: "libsodium-dev"),
     // Optimising it takes seconds, and saves the tests on long logs minutes.
-    .target(name: "CByteScan", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
+    .target(
+      name: "CByteScan",
+      path: "Sources/Support/CByteScan",
+      cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]
+    ),
     // The headers of libpq and libarchive are needed here, the libraries only when they are loaded: see
     // docs/development/decisions.md.
-    .target(name: "CLoading", linkerSettings: [.linkedLibrary("dl", .when(platforms: [.linux]))]),
+    .target(
+      name: "CLoading",
+      path: "Sources/Support/CLoading",
+      linkerSettings: [.linkedLibrary("dl", .when(platforms: [.linux]))]
+    ),
+    module("Support/Platform", on: ["CLoading"] + subprocess),
+    module("Support/Hashing", on: ["CSodium"]),
+    module("Support/Secrets"),
+    module("Support/JSON"),
+    module("Support/WebClient", on: ["Platform"]),
 
-    // MARK: The operating system
-    module("Platform", on: ["CLoading"] + subprocess),
-    module("Hashing", on: ["CSodium"]),
-
-    // MARK: From bytes to report, in the direction that data flows
+    // MARK: Input: from bytes to events
     // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
-    module("Vocabulary"),
-    module("Parsers", on: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"]),
-    module("Secrets"),
-    module("JSON"),
+    module("Input/Vocabulary"),
+    module("Input/Parsers", on: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"]),
     module(
       "Model",
       on: ["Vocabulary", "JSON", "CByteScan", .product(name: "Algorithms", package: "swift-algorithms")]
     ),
-    module("Reading", on: ["Platform", "Model", "Parsers", "CZlib", "CZstd"]),
-    module("Configuration", on: ["Model", "Parsers", "Secrets"]),
+    module("Input/Reading", on: ["Platform", "Model", "Parsers", "CZlib", "CZstd"]),
+    module("Input/Configuration", on: ["Model", "Parsers", "Secrets"]),
     .target(
       name: "BundledParsers",
       dependencies: ["CByteScan"],
+      path: "Sources/Input/BundledParsers",
       swiftSettings: settings,
       plugins: ["BundleParsersPlugin"]
     ),
-    module("Clocks", on: ["Platform", "Model"]),
-    module("State", on: ["Model"]),
-    module("Timeline", on: ["Clocks", "Secrets", "State"]),
-    module("Diagnosis", on: ["Timeline"]),
-    module("Remediation", on: ["Diagnosis"]),
-    module(
-      "Reporting",
-      on: ["Hashing", "Configuration", "Remediation"],
-      embedding: ["HTML/Assets/report.css", "HTML/Assets/report.js"]
-    ),
-    module("Analyzer", on: ["Reading", "BundledParsers", "Configuration", "Remediation"]),
 
-    // MARK: While it happens, and from elsewhere
-    module("WebClient", on: ["Platform"]),
+    // MARK: Analysis: from events to a report
+    module("Analysis/Clocks", on: ["Platform", "Model"]),
+    module("Analysis/State", on: ["Model"]),
+    module("Analysis/Timeline", on: ["Clocks", "Secrets", "State"]),
+    module("Analysis/Diagnosis", on: ["Timeline"]),
+    module("Analysis/ClusterFacts", on: ["State"]),
+    module("Analysis/Remediation", on: ["Diagnosis", "ClusterFacts"]),
+    module("Analysis/Analyzer", on: ["Reading", "BundledParsers", "Configuration", "Remediation"]),
+
+    // MARK: Remote: logs and answers from other machines
     module(
-      "Hosts",
+      "Remote/HostAccess",
       on: ["Reading", "Secrets", "WebClient"],
       embedding: ["privileges.sh", "collect.sh", "secrets.sh"]
     ),
-    module("Containers", on: ["Bundles", "Hosts"]),
+    module("Remote/DockerAccess", on: ["Configuration", "HostAccess"]),
+    module("Remote/LogStores", on: ["Hashing", "Analyzer", "WebClient"]),
+    module("Remote/Postgres", on: ["Platform"]),
     module(
-      "Inside",
-      on: ["Containers"],
+      "Remote/Probing",
+      on: ["ClusterFacts", "DockerAccess", "Postgres"],
       embedding: ["survey.sh", "ask.sh", "run-probe.sh", "probe.py", "member.py", "follow_up.py", "wire.py"].map {
-        "Scripts/" + $0
+        "Inside/Scripts/" + $0
       }
     ),
-    module("Live", on: ["Analyzer", "Reporting", "Hosts"] + nio),
-    module("Stores", on: ["Hashing", "Analyzer", "WebClient"]),
-    module("Servers", on: ["Reporting", "WebClient"]),
+
+    // MARK: Output: for people, scripts and agents
+    module(
+      "Output/Reporting",
+      on: ["Hashing", "Configuration", "Remediation"],
+      embedding: ["HTML/Assets/report.css", "HTML/Assets/report.js"]
+    ),
+    module("Output/Live", on: ["Analyzer", "Reporting", "HostAccess"] + nio),
+    module("Output/Monitor", on: ["Reporting", "Postgres"]),
+    module("Output/Bundles", on: ["FailscopeKit"]),
+    module("Output/MCP", on: ["FailscopeKit"]),
 
     // MARK: Products and tools
     module("FailscopeKit", on: ["Analyzer", "Reporting"]),
-    module("Bundles", on: ["FailscopeKit"]),
-    module("MCP", on: ["FailscopeKit"]),
     .executableTarget(
       name: "Headlines",
       dependencies: ["FailscopeKit"],
@@ -128,17 +153,22 @@ let package = Package(
     .executableTarget(
       name: "failscope",
       dependencies: [
-        "Live", "Inside", "MCP", "Stores", "Servers",
+        "Bundles", "Live", "LogStores", "MCP", "Monitor", "Probing",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings
     ),
-    .executableTarget(name: "ParserCompiler", dependencies: ["Parsers", "CZstd"], swiftSettings: settings),
+    .executableTarget(
+      name: "ParserCompiler",
+      dependencies: ["Parsers", "CZstd"],
+      path: "Sources/Input/ParserCompiler",
+      swiftSettings: settings
+    ),
     .plugin(
       name: "BundleParsersPlugin",
       capability: .buildTool(),
       dependencies: ["ParserCompiler"],
-      path: "Sources/BundleParsersPlugin"
+      path: "Sources/Input/BundleParsersPlugin"
     ),
 
     // MARK: Tests
@@ -151,8 +181,7 @@ let package = Package(
     tests(of: "FailscopeKit", with: ["Headlines", "failscope"]),
     tests(of: "JSON", with: ["Model"]),
     tests(of: "Hashing"),
-    tests(of: "Hosts"),
-    tests(of: "Inside", exclude: ["Replies"]),
+    tests(of: "HostAccess"),
     tests(of: "Live", exclude: ["Golden"]),
     tests(of: "Model"),
     tests(of: "Parsers", with: ["Analyzer"]),
@@ -160,8 +189,10 @@ let package = Package(
     tests(of: "Reading"),
     tests(of: "Remediation", with: ["Analyzer"]),
     tests(of: "Reporting", with: ["Analyzer"], exclude: ["Golden"]),
-    tests(of: "Servers", with: ["failscope"], exclude: ["Probing/Clusters"]),
-    tests(of: "Stores", with: ["failscope"], exclude: ["Servers"]),
+    tests(of: "Monitor", with: ["failscope"]),
+    tests(of: "Postgres"),
+    tests(of: "Probing", with: ["Reporting", "failscope"], exclude: ["Inside/Replies", "Outside/Clusters"]),
+    tests(of: "LogStores", with: ["failscope"], exclude: ["Servers"]),
     tests(of: "Timeline"),
     tests(of: "Vocabulary"),
     .testTarget(

@@ -130,7 +130,7 @@ struct ParsersTests {
     for kind in EventKind.allCases { #expect(output.contains(" \(kind.rawValue) ")) }
     for field in Field.allCases { #expect(output.contains(" \(field.rawValue) ")) }
     for file in ["EventKind", "Field"] {
-      for comment in try Self.comments(of: "Sources/Vocabulary/\(file).swift") {
+      for comment in try Self.comments(of: "Sources/Input/Vocabulary/\(file).swift") {
         #expect(output.contains(words(comment)), "\(comment)")
       }
     }

@@ -5,6 +5,7 @@ import State
 import TestSupport
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 @Suite("An all-clear of check rests on positive answers")

@@ -4,6 +4,7 @@ import State
 import TestSupport
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 @Suite("What the running cluster answers decides state and plan")

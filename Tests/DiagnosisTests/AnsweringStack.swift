@@ -2,6 +2,7 @@ import Analyzer
 import Model
 import State
 
+@testable import ClusterFacts
 @testable import Remediation
 
 /// The answers of a whole Compose project with two members, which a test then breaks.

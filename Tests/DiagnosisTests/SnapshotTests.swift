@@ -6,6 +6,7 @@ import State
 import TestSupport
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 /// `make snapshot` keeps what this build says about every input, for `scripts/compare-reports`.

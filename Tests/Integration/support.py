@@ -16,7 +16,7 @@ BINARY = os.environ.get("FAILSCOPE", str(TOP / ".build/release/failscope"))
 TOOLS = TOP / ".build/integration"
 # A command that starts or restarts something.
 STARTS = r"\b(systemctl|docker|compose|patronictl( -c \S+)?) (start|restart|reload-or-restart|reinit)\b"
-sys.path.append(str(TOP / "Tests/StoresTests/Servers"))
+sys.path.append(str(TOP / "Tests/LogStoresTests/Servers"))
 
 
 def stamp(nanoseconds):

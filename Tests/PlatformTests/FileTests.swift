@@ -15,6 +15,6 @@ import Testing
 
   @Test func noOtherModuleImportsTheCLibrary() throws {
     let files = try runTool(["grep", "-rl", "import Glibc", "Sources"]).output.split(separator: "\n")
-    #expect(!files.isEmpty && files.allSatisfy { $0.hasPrefix("Sources/Platform/") })
+    #expect(!files.isEmpty && files.allSatisfy { $0.hasPrefix("Sources/Support/Platform/") })
   }
 }

@@ -2,6 +2,7 @@ import Diagnosis
 import Model
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 @Suite("Promotion by hand")

@@ -2,6 +2,7 @@ import Diagnosis
 import Model
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 @Suite("Remedies with the names of the log")

@@ -1,8 +1,8 @@
 import Analyzer
 import ArgumentParser
 import Configuration
-import Containers
-import Hosts
+import DockerAccess
+import HostAccess
 import Model
 import Platform
 import Reading

@@ -1,6 +1,6 @@
 import Model
 import ArgumentParser
-import Hosts
+import HostAccess
 
 struct HostScriptCommand: ParsableCommand {
   static let name = "host-script"

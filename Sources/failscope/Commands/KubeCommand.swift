@@ -3,7 +3,7 @@ import FailscopeKit
 import Model
 import Platform
 import Reporting
-import Stores
+import LogStores
 
 struct KubeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

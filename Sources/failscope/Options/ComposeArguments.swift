@@ -1,4 +1,4 @@
-import Containers
+import DockerAccess
 import Live
 import Platform
 

@@ -1,7 +1,7 @@
 import Analyzer
 import ArgumentParser
 import Diagnosis
-import Hosts
+import HostAccess
 import Model
 import Platform
 

@@ -1,4 +1,4 @@
-import Hosts
+import HostAccess
 import Model
 import Analyzer
 import ArgumentParser

@@ -1,6 +1,6 @@
 import Platform
 import Reading
-import Servers
+import Postgres
 
 /// Loads libpq and reads `--dsn`, for commands that connect to servers.
 enum ServerAccess {

@@ -1,6 +1,6 @@
 import Bundles
-import Containers
-import Hosts
+import DockerAccess
+import HostAccess
 import Diagnosis
 import Analyzer
 import Platform
@@ -8,7 +8,7 @@ import Reading
 import Remediation
 import Reporting
 import Model
-import Stores
+import LogStores
 import Synchronization
 import SystemPackage
 

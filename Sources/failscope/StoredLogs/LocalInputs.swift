@@ -1,7 +1,7 @@
-import Hosts
+import HostAccess
 import Platform
 import Reading
-import Stores
+import LogStores
 
 /// The paths on the command line, with what each file in them is.
 final class LocalInputs {

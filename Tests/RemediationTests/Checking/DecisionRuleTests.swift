@@ -3,6 +3,7 @@ import Model
 import TestSupport
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 /// Tests every remedy in every scenario.

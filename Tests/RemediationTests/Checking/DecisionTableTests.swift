@@ -1,6 +1,7 @@
 import Model
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 /// Examples for what the remedies say about `failscope check`.

@@ -1,6 +1,7 @@
 import Model
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 @Suite("Whether the live cluster is that of the report")

@@ -1,6 +1,7 @@
 import Model
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 /// The report advises nothing, so the outcome depends on the cluster alone.

@@ -1,6 +1,7 @@
 import Model
 import Testing
 
+@testable import ClusterFacts
 @testable import Remediation
 
 /// Recorded answers of several versions.
@@ -11,7 +12,8 @@ struct ReadingTests {
   @Test("WAL that is received and not replayed is lag")
   func frozenReplay() throws {
     let answer = try json(#"{"state": "running", "xlog": {"received_location": 900, "replayed_location": 200}}"#)
-    var member = ObservedMember(name: "pg2", lag: Fact(0, .dcs))
+    var member = ObservedMember(name: "pg2")
+    member.lag = Fact(0, .dcs)
     member.learn(try #require(PatroniReader.agent(answer)))
     member.addUnreplayedToLag()
     #expect(member.lag?.value == 700)

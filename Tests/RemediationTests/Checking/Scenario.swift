@@ -1,5 +1,6 @@
 import Model
 
+@testable import ClusterFacts
 @testable import Remediation
 
 /// A state of the cluster: the remedy is for pg1, and pg2 and pg3 are the other members.

@@ -1,6 +1,6 @@
 import ArgumentParser
 import FailscopeKit
-import Hosts
+import HostAccess
 import Platform
 import Remediation
 import Model

@@ -2,7 +2,8 @@ import ArgumentParser
 import Platform
 import Remediation
 import Model
-import Servers
+import Postgres
+import Probing
 import Reading
 import WebClient
 

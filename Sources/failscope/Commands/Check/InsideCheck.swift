@@ -1,6 +1,6 @@
 import Analyzer
 import ArgumentParser
-import Inside
+import Probing
 import Model
 import Platform
 import Remediation

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Platform
-import Servers
+import Postgres
+import Monitor
 
 struct MonitorCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,7 +1,7 @@
 import Configuration
-import Containers
+import DockerAccess
 import Diagnosis
-import Hosts
+import HostAccess
 import Analyzer
 import ArgumentParser
 import Live

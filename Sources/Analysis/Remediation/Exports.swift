@@ -1,0 +1,2 @@
+// Its checks take and return these types.
+@_exported public import ClusterFacts
