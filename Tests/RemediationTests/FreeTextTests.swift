@@ -4,6 +4,7 @@ import Model
 import Reading
 import Testing
 
+@testable import Diagnosis
 @testable import Remediation
 
 private let rules = ParserCatalogue.bundled.troubles.map(\.rule)

@@ -1,7 +1,7 @@
-import Diagnosis
 import Model
 import Testing
 
+@testable import Diagnosis
 @testable import Remediation
 
 @Suite("Steps work as they are pasted, and take nothing away")

@@ -69,9 +69,15 @@ struct Past: Sendable {
     silence = from...next
   }
 
-  /// Continues the open incidents by the next lines, and returns the context for advice at their end.
-  mutating func follow(_ log: CorrelatedLog) -> AdviceContext {
-    open = open.map { $0.followed(by: log, afterSilence: isBeforeSilence) }
+  /// Continues the open incidents by the next lines.
+  func followed(by log: CorrelatedLog) -> Past {
+    var next = self
+    next.open = open.map { $0.followed(by: log, afterSilence: isBeforeSilence) }
+    return next
+  }
+
+  /// Renews the advice on the open incidents, and returns the context for advice at the end of those lines.
+  mutating func advise(after log: CorrelatedLog) -> AdviceContext {
     var context = AdviceContext(observations: log.observations)
     context.stuckArchiver = log.risks.last { $0.risk.code == .archiving && $0.end == nil }?.member
     let primaries = open.filter { $0.incident.status == .ongoing }.compactMap(\.incident.oldPrimary)

@@ -1,5 +1,5 @@
+import Diagnosis
 import Model
-import Remediation
 
 extension Report {
   /// This report with the cluster and findings of an earlier part merged in, but not its incidents and sources.

@@ -1,18 +1,26 @@
 import Configuration
+import Diagnosis
 import Model
 import Remediation
 
 /// Adds to a report the settings behind its trouble.
 struct SettingAnswers {
-  let faults: [ConfigurationSummary.Fault]
-
   private typealias Answer = (finding: Finding, advice: String, incident: Int?)
 
-  /// Adds the findings, and returns the steps that correct them.
-  func addFindings(to report: inout Report, isAtWork: Bool) -> [KnownStep] {
-    let answers = settings(behind: report, isUnclear: report.incidents.isEmpty && !isAtWork)
+  private var answers: [Answer] = []
+
+  init() {}
+
+  init(_ faults: [ConfigurationSummary.Fault], behind report: Report, isAtWork: Bool) {
+    answers = Self.settings(among: faults, behind: report, isUnclear: report.incidents.isEmpty && !isAtWork)
+  }
+
+  func addFindings(to report: inout Report) {
     for answer in answers.reversed() { report.add(answer.finding, to: answer.incident) }
-    return answers.filter { !$0.advice.isEmpty }.map { finding, advice, index in
+  }
+
+  func corrections(in report: Report) -> [KnownStep] {
+    answers.filter { !$0.advice.isEmpty }.map { finding, advice, index in
       let incident = index.map { report.incidents[$0] }
       let urgency: Urgency = incident?.status == .resolved ? .soon : .now
       let step = Remedy(code: .fixKnownProblem, urgency: urgency, summary: advice, answers: [finding.code])
@@ -21,7 +29,9 @@ struct SettingAnswers {
   }
 
   /// The audit's findings whose consequence an incident shows, or its mistakes if the log explains nothing.
-  private func settings(behind report: Report, isUnclear: Bool) -> [Answer] {
+  private static func settings(among faults: [ConfigurationSummary.Fault], behind report: Report, isUnclear: Bool)
+    -> [Answer]
+  {
     let answers = faults.compactMap { found -> Answer? in
       guard let rule = found.rule else { return nil }
       let incident = report.incidents.lastIndex { $0.findings.contains { rule.consequences.contains($0.code) } }

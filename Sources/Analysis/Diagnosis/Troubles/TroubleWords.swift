@@ -1,4 +1,3 @@
-package import Diagnosis
 package import Model
 
 /// Fills the texts of rules with the names of one log.
@@ -30,7 +29,7 @@ package struct TroubleWords {
     )
   }
 
-  func notable(_ trouble: TroubleEpisode) -> Notable {
+  package func notable(_ trouble: TroubleEpisode) -> Notable {
     var line = Notable(
       evidence: trouble.first,
       count: trouble.count,
@@ -61,7 +60,7 @@ package struct TroubleWords {
     )
   }
 
-  func advice(_ trouble: TroubleEpisode) -> String? {
+  package func advice(_ trouble: TroubleEpisode) -> String? {
     if trouble.seemsForeign {
       return "By its name, this backend does not lead to PostgreSQL: check the program behind it."
     }

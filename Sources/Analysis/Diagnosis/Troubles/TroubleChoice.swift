@@ -1,17 +1,16 @@
-import Diagnosis
-import Model
+package import Model
 
 /// Chooses the troubles that a report tells, and the one among them that decides.
-struct TroubleChoice {
-  let log: CorrelatedLog
+package struct TroubleChoice {
+  package let log: CorrelatedLog
   /// The most telling first.
-  let troubles: [TroubleEpisode]
+  package let troubles: [TroubleEpisode]
   /// The most frequent first.
   let noise: [TroubleEpisode]
   /// Whether somebody chose the lines, and may be asking about any of them.
   private let isPaste: Bool
 
-  static let mostProblems = 4
+  package static let mostProblems = 4
 
   init(_ log: CorrelatedLog, isPost: Bool) {
     self.log = log
@@ -29,13 +28,13 @@ struct TroubleChoice {
     troubles = told.map { ($0.order, $0) }.sorted { $0.0.lexicographicallyPrecedes($1.0) }.map(\.1)
   }
 
-  var openIncident: Incident? { log.incidents.last { $0.status != .resolved } }
+  package var openIncident: Incident? { log.incidents.last { $0.status != .resolved } }
 
   /// Whether an incident's own cause says why.
-  var isExplained: Bool { (openIncident ?? log.incidents.last).map { $0.rootCause.code != .unknown } ?? false }
+  package var isExplained: Bool { (openIncident ?? log.incidents.last).map { $0.rootCause.code != .unknown } ?? false }
 
   /// `hasCure` is said of the plan, and `isClear` of the verdict.
-  func deciding(hasCure: Bool, isClear: Bool) -> TroubleEpisode? {
+  package func deciding(hasCure: Bool, isClear: Bool) -> TroubleEpisode? {
     let told = troubles.filter {
       $0.answer.rank != .harmless && !$0.isPassing && ($0.severity != .info || $0.answer.rule != nil)
         && !($0.isMinor && $0.isOpen && !isClear)
@@ -133,7 +132,7 @@ struct TroubleChoice {
   }
 
   /// Causes that their signs name exactly; a harmless line is told only if there is nothing else to say.
-  var problems: [TroubleEpisode] {
+  package var problems: [TroubleEpisode] {
     let isUnclear = log.incidents.isEmpty && log.grounds.end?.isAtWork != true
     if isUnclear, log.observations.isQuiet(in: .always), troubles.allSatisfy({ $0.answer.rank == .harmless }) {
       return Array(
@@ -151,7 +150,7 @@ struct TroubleChoice {
   }
 
   /// Trouble that came and went within an incident belongs to that one, however soon the next one follows.
-  func incident(of trouble: TroubleEpisode) -> Int? {
+  package func incident(of trouble: TroubleEpisode) -> Int? {
     let own = log.incidents.lastIndex {
       !trouble.isOpen && trouble.severity != .critical && $0.status == .resolved && $0.startedAt <= trouble.began
         && trouble.latest <= $0.endedAt ?? $0.startedAt
@@ -167,8 +166,8 @@ struct TroubleChoice {
 }
 
 extension TroubleEpisode {
-  var isCause: Bool { answer.rank == .cause }
-  var isUrgent: Bool { isOpen && isCause && severity == .critical }
+  package var isCause: Bool { answer.rank == .cause }
+  package var isUrgent: Bool { isOpen && isCause && severity == .critical }
   fileprivate var isError: Bool { answer.level ?? .info >= .error }
 
   /// Open before ended, and cause before symptom; of equal ones, the earlier stays first.

@@ -1,4 +1,3 @@
-import Diagnosis
 import Model
 
 /// How much the lines of a rule count, by how far they reach and how long they last.

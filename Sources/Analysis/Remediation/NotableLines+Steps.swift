@@ -1,40 +1,9 @@
 import Algorithms
 package import Diagnosis
-package import Model
+import Model
 
-/// Writes the chosen troubles into a report: as lines, as findings, and as steps.
-package struct NotableLines {
-  private let choice: TroubleChoice
-  private let words: TroubleWords
-
-  package static let most = 7
-
-  package init(_ log: CorrelatedLog, words: TroubleWords, isPost: Bool) {
-    choice = TroubleChoice(log, isPost: isPost)
-    self.words = words
-  }
-
-  /// Adds what a verdict rests on: the lines that nothing else cites, and the known problems.
-  package func addLines(to report: inout Report) {
-    report.notable =
-      choice.listed.map(words.notable)
-      + choice.noise.prefix(Self.most).map { trouble in
-        var line = words.notable(trouble)
-        (line.severity, line.noise) = (.info, true)
-        return line
-      }
-    for trouble in choice.problems.reversed() { report.add(words.finding(trouble), to: choice.incident(of: trouble)) }
-  }
-
-  /// The lasting troubles, without their steps.
-  package func riskIncidents(in cluster: String?) -> [Incident] {
-    risks.map { $0.span.incident(in: cluster, meaning: $0.line?.meaning) }
-  }
-
-  var risks: [(span: RiskSpan, line: Notable?)] {
-    choice.log.risks.filter(\.isIncident).map { ($0, $0.trouble.map(words.notable)) }
-  }
-
+/// The steps that the rules for log lines advise.
+extension NotableLines {
   /// The deciding trouble, and the steps that the guarded remedies lack.
   func answers(besides plan: [Remedy], in report: Report) -> (deciding: TroubleEpisode?, steps: [KnownStep]) {
     let due = choice.troubles.filter { ($0.isUrgent || $0.isOpen && $0.isUsers) && needsStep($0, besides: plan) }
@@ -110,13 +79,6 @@ extension TroubleEpisode {
 }
 
 extension Report {
-  /// `incident` is nil for a finding that belongs to none.
-  package mutating func add(_ finding: Finding, to incident: Int?) {
-    guard let incident else { return findings.insert(finding, at: 0) }
-    let found = incidents[incident].findings
-    incidents[incident].findings.insert(finding, at: found.firstIndex { $0.severity != .critical } ?? found.count)
-  }
-
   fileprivate var isClear: Bool { verdict.status == .healthy || verdict.status == .recovered }
 }
 

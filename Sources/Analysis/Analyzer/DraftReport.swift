@@ -1,0 +1,69 @@
+import Diagnosis
+import Model
+import Remediation
+
+/// The parts of a report between diagnosis and verdict. They stay apart, since later lines continue only some of them.
+struct DraftReport {
+  let log: CorrelatedLog
+  let lines: NotableLines
+  let sources: [InputSource]
+  /// What the lines of this stretch show.
+  var own: Report
+  var past: Past
+  let isLast: Bool
+  /// Incidents that were over by then are left out.
+  let since: Instant?
+  /// Why lines or answers are missing, as a clause.
+  let whyIncomplete: String?
+  var settings = SettingAnswers()
+
+  /// These limit what is known of each incident, or threaten the next one.
+  private static let generalFindings: [FindingCode] = [
+    .missingSource, .truncatedLog, .clockSkew, .dcsMemberLost, .dcsSingleMember,
+  ]
+
+  /// All parts together.
+  var report: Report {
+    var report = isLast ? past.whole(own) : own
+    let risks = lines.riskIncidents(in: report.cluster.name)
+    if !risks.isEmpty { report.incidents = (report.incidents + risks).sorted { $0.startedAt < $1.startedAt } }
+    if let since { report.incidents.removeAll { $0.status == .resolved && ($0.endedAt ?? since) < since } }
+    // The lines that are missing may not be harmless.
+    if whyIncomplete != nil { report.findings.removeAll { $0.code == .harmlessMessage } }
+    settings.addFindings(to: &report)
+    return report
+  }
+
+  /// Adds the advice that can wait: for each incident, and for findings that neither those nor the coverage answer.
+  mutating func addFollowUps(by context: AdviceContext) {
+    let general = log.findings.filter { Self.generalFindings.contains($0.code) }
+    for (index, facts) in log.facts.enumerated() {
+      var incident = log.incidents[index]
+      incident.findings += general
+      own.incidents[index].remediation = context.followUps(of: incident, facts: facts)
+    }
+    let said = Set(own.incidents.flatMap(\.remediation).map(\.code) + [.collectMoreLogs])
+    own.remediation = context.followUps(of: log.findings).filter { !$0.answers.isEmpty && !said.contains($0.code) }
+  }
+
+  /// The past as the next stretch sees it.
+  func past(including advised: Report, _ context: AdviceContext) -> Past {
+    let ids = Set(lines.riskIncidents(in: advised.cluster.name).map(\.id))
+    var next = past
+    next.add(own.withLessons(of: advised), risks: advised.incidents.filter { ids.contains($0.id) }, on: log, context)
+    return next
+  }
+}
+
+extension Report {
+  /// With what rules advise after its incidents, which later lines do not tell again.
+  fileprivate func withLessons(of advised: Report) -> Report {
+    let steps = Dictionary(advised.incidents.map { ($0.id, $0.remediation) }) { first, _ in first }
+    var report = self
+    for (index, incident) in incidents.enumerated() {
+      let lessons = steps[incident.id, default: []].filter { $0.code == .fixKnownProblem && $0.urgency != .now }
+      report.incidents[index].remediation = lessons + incident.remediation
+    }
+    return report
+  }
+}

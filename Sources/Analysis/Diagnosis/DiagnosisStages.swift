@@ -1,0 +1,187 @@
+import Model
+
+/// The stages of `CorrelatedLog.init`, in its order. Each also applies what the cluster has answered to `check`.
+struct DiagnosisStages {
+  let observations: Observations
+  let options: CorrelationOptions
+  let whole: LogSummary
+
+  private var present: Present? { options.present }
+
+  /// When writes failed, and which disturbances make up one incident.
+  func episodes() -> (writes: WritesTrack, facts: [IncidentFacts]) {
+    let disturbances = observations.disturbances
+    let writes = WritesTrack(observations, disturbances: disturbances)
+    let drafts = Segmentation(observations: observations, writes: writes, quietPeriod: options.quietPeriod)
+      .drafts(from: disturbances)
+    let facts = zip(drafts, drafts.dropFirst().map(Optional.some) + [nil]).map { draft, next in
+      IncidentFacts(draft: draft, observations: observations, writesAtEnd: writes.atEnd, until: next?.start)
+    }
+    return (writes, facts)
+  }
+
+  /// Nil without a line or an answer of a cluster.
+  func endState(with writes: WritesTrack) -> EndState? {
+    let logged = observations.endState(with: writes)
+    guard let present else { return logged }
+    var end = logged ?? EndState(agentName: observations.agentName)
+    end.learn(present)
+    return end
+  }
+
+  func cluster(_ logged: Cluster, doubting doubted: [String: MemberState], at end: EndState?) -> Cluster {
+    var cluster = logged
+    for (index, member) in logged.members.enumerated() {
+      cluster.members[index].stateAtEnd = doubted[member.name] ?? member.stateAtEnd
+    }
+    if let present, let end { cluster.learn(present, end) }
+    return cluster
+  }
+
+  func analysts(of facts: [IncidentFacts], in cluster: Cluster, settings: [ObservedSetting]) -> [IncidentAnalyst] {
+    let earlier = options.earlier
+    // Values from earlier parts of the log still hold; the first value of a setting is used.
+    let known = settings.filter { $0.value != nil } + (earlier?.settings ?? []) + settings.filter { $0.value == nil }
+    let values = SettingValues(observed: earlier == nil ? settings : known, hypotheses: options.hypotheses)
+    return facts.map {
+      IncidentAnalyst(facts: $0, clusterName: cluster.name ?? earlier?.clusterName, values: values, options: options)
+    }
+  }
+
+  /// Each with its cause, phases, impact and findings.
+  func incidents(by analysts: [IncidentAnalyst], at end: EndState?) -> [Incident] {
+    analysts.map { analyst in
+      let incident = analyst.incident()
+      guard let present else { return incident }
+      return present.ending(incident, lost: analyst.facts.draft.lostMembers, isAtWork: end?.isAtWork == true)
+    }
+  }
+
+  /// The lasting troubles, which stop no write.
+  func risks(in lines: TroubleReader, besides incidents: [Incident], _ facts: [IncidentFacts], writes: WritesTrack)
+    -> [RiskSpan]
+  {
+    let spans = RiskReader(observations, lines).spans(after: options.earlierRisks)
+    return spans.filter { present?.refutes($0) != true }.map { span in
+      var span = span
+      if let present, span.end == nil, present.isOver(span) == true { span.end = max(present.at, span.latest) }
+      let isPasted =
+        observations.isExcerpt && writes.atEnd != .work && observations.lastAt < span.began + Horizon.series
+      span.isIncident =
+        span.earlier != nil || span.began.isDated && !isPasted && !zip(incidents, facts).contains(where: span.isPart)
+      return span
+    }
+  }
+
+  /// What the verdict rests on.
+  func grounds(
+    at end: EndState?,
+    _ incidents: [Incident],
+    _ facts: [IncidentFacts],
+    findings: [Finding],
+    risks: [RiskSpan],
+    writes: WritesTrack
+  ) -> Grounds {
+    var grounds = Grounds()
+    grounds.end = end
+    grounds.incidents = incidents
+    if let end {
+      let reservations = Reservations(
+        observations: observations,
+        end: end,
+        writes: writes,
+        incidents: facts,
+        findings: findings,
+        doubt: whole.doubt
+      )
+      grounds.reservations = reservations.all
+    }
+    grounds.risks = risks.filter { $0.isIncident && $0.end == nil && present?.isOver($0) == nil }.map(\.reservation)
+    grounds.calm = observations.calm
+    grounds.refusal = observations.refusedHandover
+    grounds.foreignServices = observations.foreignServices
+    return grounds
+  }
+
+  /// What rules out an all-clear, as further findings.
+  func objections(in grounds: Grounds, besides found: [Finding], _ facts: [IncidentFacts], of cluster: Cluster)
+    -> [Finding]
+  {
+    let faults = present?.faults.map(\.finding) ?? []
+    let others = grounds.objections.filter { !grounds.risks.contains($0) && !faults.contains($0) }
+    return faults + Self.untold(others, besides: found, facts, members: cluster.members.map(\.name))
+  }
+
+  /// The lines that rules of the parser files match, without those that a lasting trouble tells.
+  func troubles(in lines: TroubleReader, besides incidents: [Incident], _ findings: [Finding], _ risks: [RiskSpan])
+    -> [TroubleEpisode]
+  {
+    let cited = Self.evidence(of: incidents, findings)
+    return lines.episodes(after: options.openTroubles, citing: cited, incidents: incidents).map { trouble in
+      var trouble = trouble
+      if present?.isOver(trouble) == true { (trouble.isOpen, trouble.isMinor) = (false, true) }
+      return trouble
+    }.filter { trouble in
+      // An open incident may have the same lines for its reason.
+      !risks.contains {
+        $0.isIncident && $0.has(trouble) && ($0.end != nil || incidents.allSatisfy { $0.status == .resolved })
+      }
+    }
+  }
+
+  func coverage(by sources: [SourceSummary], of incidents: [Incident], _ facts: [IncidentFacts]) -> (
+    present: [[Coverage]], missing: [Coverage]
+  ) {
+    let reader = CoverageReader(
+      observations: observations,
+      hasStoreLog: whole.store != nil,
+      heardEarlier: options.earlier?.heardMembers ?? [],
+      periods: facts.map(\.period),
+      incidents: incidents,
+      access: LogAccess(observations: observations, incidents: facts)
+    )
+    return (sources.map(reader.present), reader.missingLogs)
+  }
+
+  private static func evidence(of incidents: [Incident], _ findings: [Finding]) -> [Evidence] {
+    // Neither a missing log nor a reservation explains the line that it cites.
+    var cited = (findings + incidents.flatMap(\.findings)).filter {
+      $0.code != .missingSource && !FindingCode.reservations.contains($0.code)
+    }.flatMap(\.evidence)
+    for incident in incidents {
+      cited += incident.rootCause.evidence + incident.impact.lostWrites.evidence
+      cited += incident.phases.flatMap(\.evidence) + incident.timeline.map(\.evidence)
+    }
+    return cited
+  }
+
+  /// The objections to an all-clear that neither another finding nor an open incident tells, as sentences.
+  private static func untold(
+    _ objections: [Finding],
+    besides findings: [Finding],
+    _ incidents: [IncidentFacts],
+    members: [String]
+  ) -> [Finding] {
+    guard !incidents.contains(where: { $0.status == .ongoing }) else { return [] }
+    let open = incidents.filter { $0.status == .degraded }
+    let withHosts = open.compactMap { facts in
+      facts.subject.flatMap { facts.observations.lostDCSMember(beside: $0, at: facts.start) }.map {
+        facts.observations.evidence($0.by)
+      }
+    }
+    let cited = Set(withHosts + findings.filter { $0.code != .missingSource }.flatMap(\.evidence))
+    let lost = Set(
+      open.flatMap { $0.draft.lostMembers + [$0.subject].compactMap(\.self) }
+    )
+    return objections.filter { cited.isDisjoint(with: $0.evidence) && !lost.contains($0.member ?? "") }.map {
+      objection in
+      var finding = objection
+      finding.member = Unnamed.name(objection.member)
+      let word = objection.summary.prefix { $0 != " " }
+      if word.allSatisfy(\.isLetter), !members.contains(String(word)) {
+        finding.summary = objection.summary.capitalised
+      }
+      return finding
+    }
+  }
+}
