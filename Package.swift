@@ -14,7 +14,14 @@ let subprocess: [Target.Dependency] = [
   .product(name: "Subprocess", package: "swift-subprocess"), .product(name: "SystemPackage", package: "swift-system"),
 ]
 
-let nio: [Target.Dependency] = ["NIOCore", "NIOHTTP1", "NIOPosix"].map { .product(name: $0, package: "swift-nio") }
+// SwiftPM warns of a package that no target names, so these lists include the indirect dependencies.
+let nio: [Target.Dependency] =
+  ["NIOCore", "NIOHTTP1", "NIOPosix"].map { .product(name: $0, package: "swift-nio") }
+  + [.product(name: "Atomics", package: "swift-atomics"), .product(name: "DequeModule", package: "swift-collections")]
+
+let algorithms: [Target.Dependency] = [
+  .product(name: "Algorithms", package: "swift-algorithms"), .product(name: "RealModule", package: "swift-numerics"),
+]
 
 /// `path` is below `Sources`, and ends in the module's name.
 func module(_ path: String, on dependencies: [Target.Dependency] = [], embedding files: [String] = []) -> Target {
@@ -54,11 +61,15 @@ let package = Package(
     .library(name: "FailscopeKit", targets: ["FailscopeKit"]),
   ],
   dependencies: [
-    .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
-    .package(url: "https://github.com/apple/swift-nio", from: "2.90.0"),
-    .package(url: "https://github.com/apple/swift-algorithms", from: "1.2.0"),
-    .package(url: "https://github.com/apple/swift-system", from: "1.8.0"),
-    .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2", traits: []),
+    .package(url: "https://github.com/apple/swift-argument-parser", .upToNextMinor(from: "1.8.2")),
+    .package(url: "https://github.com/apple/swift-nio", .upToNextMinor(from: "2.101.2")),
+    .package(url: "https://github.com/apple/swift-algorithms", .upToNextMinor(from: "1.2.1")),
+    .package(url: "https://github.com/apple/swift-system", .upToNextMinor(from: "1.8.1")),
+    .package(url: "https://github.com/swiftlang/swift-subprocess", .upToNextMinor(from: "1.0.2"), traits: []),
+    // Those need these, which could otherwise move to any newer version.
+    .package(url: "https://github.com/apple/swift-atomics", .upToNextMinor(from: "1.3.0")),
+    .package(url: "https://github.com/apple/swift-collections", .upToNextMinor(from: "1.6.0")),
+    .package(url: "https://github.com/apple/swift-numerics", .upToNextMinor(from: "1.1.1")),
   ],
   targets: [
     // MARK: Support: libraries of the system, and code that runs for every byte
@@ -92,7 +103,7 @@ let package = Package(
     module("Input/Parsers", on: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"]),
     module(
       "Model",
-      on: ["Vocabulary", "JSON", "CByteScan", .product(name: "Algorithms", package: "swift-algorithms")]
+      on: ["Vocabulary", "JSON", "CByteScan"] + algorithms
     ),
     module("Input/Reading", on: ["Platform", "Model", "Parsers", "CZlib", "CZstd"]),
     module("Input/Configuration", on: ["Model", "Parsers", "Secrets"]),
@@ -208,7 +219,9 @@ let package = Package(
 // MARK: - Benchmarks of the stages, for those who ask for them (`make stages`): nobody else has to fetch their package
 
 if Context.environment["FAILSCOPE_BENCHMARKS"] != nil {
-  package.dependencies.append(.package(url: "https://github.com/ordo-one/benchmark", from: "1.38.0", traits: []))
+  package.dependencies.append(
+    .package(url: "https://github.com/ordo-one/benchmark", .upToNextMinor(from: "1.38.1"), traits: [])
+  )
   package.targets.append(
     .executableTarget(
       name: "Stages",
