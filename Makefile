@@ -2,9 +2,12 @@
 PREFIX ?= /usr/local
 BINARY := .build/release/failscope
 PACKED := .build/packed/bin/failscope
-# The demo and the tests share a build without optimisation, which takes four fifths of the compiler's time.
-DEBUG_OPTIONS = -debug-info-format none $(TEST_OPTIONS)
-DEBUG_FOLDER = $$(swift build --show-bin-path $(DEBUG_OPTIONS))
+# The demo and the tests share a build without optimisation, in a folder of its own. It uses the release configuration,
+# because that compiles each module in one go. DEBUG keeps the checks of our dependencies.
+DEBUG_OPTIONS = -c release --scratch-path .build/quick -debug-info-format none \
+  -Xswiftc -Onone -Xswiftc -enable-testing -Xswiftc -DDEBUG $(TEST_OPTIONS)
+DEBUG_FOLDER = $(CURDIR)/.build/debug
+LINK_DEBUG_FOLDER = ln -sfn quick/release "$(DEBUG_FOLDER)"
 # scripts/setup puts the Python packages that tests need there.
 TEST_PATH = PATH="$(CURDIR)/.build/python/bin:$$PATH"
 
@@ -23,6 +26,7 @@ demo:            ## build failscope and analyze a recorded failover
 	@echo "Building failscope without optimisation: 3 to 9 minutes on two cores the first time, seconds after that."
 	@scripts/setup build
 	@swift build --product failscope $(DEBUG_OPTIONS)
+	@$(LINK_DEBUG_FOLDER)
 	@echo
 	@"$(DEBUG_FOLDER)/failscope" analyze samples/seed-rejoin-failed
 	@printf '\n%s\n%s\n  %s\n' "This build is slow on large logs; 'make install' gives the fast program." \
@@ -41,6 +45,7 @@ build-tests:
 	@echo "Building the tests: 2 to 6 minutes on two cores the first time, and 3 to 9 more before a first 'make demo'."
 	@scripts/setup build
 	@swift build --build-tests $(DEBUG_OPTIONS)
+	@$(LINK_DEBUG_FOLDER)
 
 install: build   ## install the fast program and its manual pages under PREFIX
 	@scripts/setup install
