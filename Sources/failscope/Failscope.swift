@@ -12,63 +12,60 @@ struct Failscope: ParsableCommand {
       failscope <subcommand> ...
       """,
     discussion: """
-      failscope reads the logs of Patroni, PostgreSQL, etcd, HAProxy and PgBouncer. It says what failed and why, how long \
-      writes failed, whether data was lost, and what to do next. It never runs what it recommends. It only reads from \
-      hosts, containers, log stores and databases, except that 'monitor' writes to a table of its own.
-
-      If HAProxy or your client prints no times, add --timestamps to 'docker compose logs', or use --compose.
-
-      EXAMPLES:
-        docker compose logs | failscope
-        failscope --compose
-        failscope incident.log
-        failscope pg1.log pg2.log haproxy.log --timezone Europe/Berlin
-        failscope /var/log/patroni --since 1h
-        failscope 'loki://loki:3100/?{namespace="db"}' --since 2h
-        failscope ssh://db1 ssh://db2 ssh://db3 --since 2h --sudo
-        failscope kube -n db
-        failscope incident.log --output report.html
-        failscope incident.log --format summary
-        docker compose logs -f | failscope
-        failscope timeline incident.log
-        failscope events incident.log --kind leader | tail
-        failscope explain timeline_split
-        failscope audit /etc/patroni /etc/haproxy
-        failscope check --compose
-        failscope check --report incident.json --patroni pg2:8008
-        failscope monitor --dsn 'host=haproxy user=app dbname=shop' | tee monitor.log
-        failscope --generate-completion-script bash > failscope.bash
-
-      \(ExitStatus.table(option: "--fail-on"))
-
-      ENVIRONMENT AND FILES:
-        NO_COLOR, TERM=dumb          no colours
-        COLUMNS                      width of a report that is not on a terminal
-        PAGER                        program that shows 'analyze --full'
-        ~/.config/failscope/parsers  your own parser files; $XDG_CONFIG_HOME is
-                                     used instead of ~/.config if it is set
-        ~/.cache/failscope/events    when containers ended and started, which
-                                     Docker soon forgets; or in $XDG_CACHE_HOME
+        docker compose logs | failscope        explain piped logs
+        failscope analyze incident/            explain a saved incident
+        failscope incident/ --format summary   write a summary for a ticket
       """,
     version: Version.current,
-    subcommands: [
-      AnalyzeCommand.self,
-      KubeCommand.self,
-      TailCommand.self,
-      TimelineCommand.self,
-      EventsCommand.self,
-      ParsersCommand.self,
-      ExplainCommand.self,
-      SchemaCommand.self,
-      DiffCommand.self,
-      StatsCommand.self,
-      BundleCommand.self,
-      MonitorCommand.self,
-      CheckCommand.self, AuditCommand.self, HostScriptCommand.self,
-      MCPCommand.self,
+    groupedSubcommands: [
+      CommandGroup(
+        name: "Everyday",
+        subcommands: [AnalyzeCommand.self, CheckCommand.self, TailCommand.self, KubeCommand.self, ExplainCommand.self]
+      ),
+      CommandGroup(
+        name: "Review",
+        subcommands: [
+          TimelineCommand.self, EventsCommand.self, DiffCommand.self, StatsCommand.self, BundleCommand.self,
+        ]
+      ),
+      CommandGroup(name: "Prevention", subcommands: [AuditCommand.self, MonitorCommand.self]),
+      CommandGroup(
+        name: "Integration",
+        subcommands: [HostScriptCommand.self, ParsersCommand.self, SchemaCommand.self, MCPCommand.self]
+      ),
     ],
     defaultSubcommand: AnalyzeCommand.self
   )
+
+  /// Follows the subcommands in `--help`; as the discussion, it would stand before them.
+  static let helpEnding: String = """
+    failscope reads the logs of Patroni, PostgreSQL, etcd, HAProxy and PgBouncer.
+    It says what failed and why, how long writes failed, whether data was lost, and
+    what to do next. It never runs what it recommends. It only reads, except that
+    'monitor' writes to a table of its own.
+
+    If HAProxy or your client prints no times, add --timestamps to
+    'docker compose logs', or use --compose.
+
+    EXAMPLES:
+      failscope --compose
+      failscope check --compose
+      docker compose logs -f | failscope
+      failscope ssh://db1 ssh://db2 ssh://db3 --since 2h --sudo
+      failscope incident.log --output report.html
+      failscope --generate-completion-script bash > failscope.bash
+
+    \(ExitStatus.table(option: "--fail-on"))
+
+    ENVIRONMENT AND FILES:
+      NO_COLOR, TERM=dumb          no colours
+      COLUMNS                      width of a report that is not on a terminal
+      PAGER                        program that shows 'analyze --full'
+      ~/.config/failscope/parsers  your own parser files; $XDG_CONFIG_HOME is
+                                   used instead of ~/.config if it is set
+      ~/.cache/failscope/events    when containers ended and started, which
+                                   Docker soon forgets; or in $XDG_CACHE_HOME
+    """
 
   /// Printed if the program is started without arguments on a terminal.
   static let shortHelp = """
