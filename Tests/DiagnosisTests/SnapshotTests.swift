@@ -67,9 +67,10 @@ struct SnapshotTests {
   private func keep(_ original: Report, as name: String) throws {
     var report = original
     report.generator.version = ""
-    // Each run has other scratch folders.
-    let scratch = report.input.sources.first?.path.firstMatch(of: #/.*/failscope-[0-9A-F-]{36}/#).map { String($0.0) }
-    if let scratch { report.changeTexts { text, _ in text.replace(scratch, with: "") } }
+    // Each run has another scratch folder, and a source may be named after it.
+    if let scratch = report.input.sources.first?.path.firstMatch(of: #/.*/(failscope-[0-9A-F-]{36})/#) {
+      report.changeTexts { text, _ in text = text.replacing(scratch.0, with: "").replacing(scratch.1, with: "scratch") }
+    }
     let texts = [
       "report.json": try json(report),
       "screen.txt": terminal(report, options: TerminalOptions(width: 80, isBrief: true)),
