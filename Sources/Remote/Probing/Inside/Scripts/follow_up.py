@@ -1,4 +1,7 @@
-"""The second round of questions, which depend on the first answers of all members."""
+"""The second round of questions, which depend on the first answers of all members.
+
+The request has only routes that RouteMap.swift has found to stay within this member's cluster.
+"""
 import ipaddress
 import os
 import re
