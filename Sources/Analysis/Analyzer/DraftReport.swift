@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 import Remediation
 
-/// The parts of a report between diagnosis and verdict. They stay apart, since later lines continue only some of them.
+/// The parts of a report between diagnosis and verdict; they stay apart, since later lines continue only some of them.
 struct DraftReport {
   let log: CorrelatedLog
   let lines: NotableLines

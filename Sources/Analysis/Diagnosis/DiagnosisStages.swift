@@ -1,6 +1,6 @@
 import Model
 
-/// The stages of `CorrelatedLog.init`, in its order. Each also applies what the cluster has answered to `check`.
+/// The stages of `CorrelatedLog.init`, in its order; each also applies what the cluster has answered to `check`.
 struct DiagnosisStages {
   let observations: Observations
   let options: CorrelationOptions

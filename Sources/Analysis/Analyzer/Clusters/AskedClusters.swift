@@ -5,7 +5,7 @@ import State
 
 /// Several clusters that have answered one check.
 struct AskedClusters {
-  /// For each, the sources of its own nodes. The lines of a shared node do not say which cluster they are about.
+  /// For each, the sources of its own nodes; the lines of a shared node do not say which cluster they are about.
   let groups: [Set<Int>]
   let note: String
   /// Clauses that rule out an all-clear for each of them.

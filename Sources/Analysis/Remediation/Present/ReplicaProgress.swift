@@ -50,7 +50,7 @@ struct ReplicaProgress {
     return hasMoved || missingBytes <= 3 * segmentBytes ? .postponed : .behind(bytes: missingBytes)
   }
 
-  /// For the leader of a standby cluster. If it has only an archive, a quiet source looks like a lost one.
+  /// For the leader of a standby cluster; if it has only an archive, a quiet source looks like a lost one.
   var fromSource: AskedMember.Reception? {
     if hasMoved || server.isStreaming == true && !isCutOff { return .current }
     let shouldStream = server.isStreaming == true || configuration["standby_cluster.host"] != nil && !needsNoStream
