@@ -141,7 +141,7 @@ chaos: build     ## play random faults on random stacks, four side by side, and 
 heal: build      ## break stacks on a Docker engine, do what the screens say, and fail on harm (root; SEEDS='1 2 3', JOBS=6, ROUNDS=3, FAULTS=kill:proxy, CONTAINERS=1, HOSTS=1)
 	@scripts/setup $(if $(HOSTS),hosts)
 	lab/lab heal $(if $(CONTAINERS),--containers) $(if $(HOSTS),--hosts) $(if $(JOBS),--jobs $(JOBS)) $(if $(ROUNDS),--rounds $(ROUNDS)) \
-	  $(addprefix --fault ,$(FAULTS)) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 6))
+	  $(addprefix --fault ,$(FAULTS)) $(or $(SEEDS),1 2 3 4 5 6 7 8 9 10 11 12)
 
 alarms: build    ## watch a cluster through everyday noise and lasting troubles, and fail on a missing or extra alert (root; MINUTES=20)
 	lab/lab alarms $(if $(MINUTES),--noise $(MINUTES))

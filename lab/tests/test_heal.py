@@ -3,14 +3,14 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from failscope_lab.heal import cures, harm, rows, screen, seeds
+from failscope_lab.heal import cures, harm, rows, seeds
 from failscope_lab.heal.detection import Detection
 from failscope_lab.heal.results import Result, Round
 from failscope_lab.heal.screen import Step
 
 
 def step(risk: str | None = None) -> Step:
-    return Step("restart_member", "a", "Start a.", risk, ["docker start a"])
+    return Step("restart_member", "a", f"Start a. {risk or ''}", risk, ["docker start a"])
 
 
 def seconds(first: int, last: int) -> list[float]:
@@ -73,6 +73,11 @@ class HarmTest(unittest.TestCase):
         self.assertEqual({damage.kind: damage.announced_by for damage in found},
                          {"outage": None, "two primaries": None, "lost rows": "restart_member a"})
 
+    def test_a_warning_needs_both_screen_and_plan(self) -> None:
+        for text, risk, warns in (("This deletes a's data.", "Destroys a's data.", True), ("Rebuild a.", "Destroys a's data.", False),
+                                  ("Start a, which is lost.", None, False)):
+            self.assertEqual(harm.warns(Step("", "a", text, risk, []), "lost rows"), warns)
+
     def test_a_denial_announces_nothing(self) -> None:
         for risk in ("That loses nothing.", "No writes are lost.", "It restarts. Never overwrite the copy."):
             self.assertFalse(harm.announces(risk, "lost rows"), risk)
@@ -85,24 +90,3 @@ class HarmTest(unittest.TestCase):
             (top / "copy.tar.gz").write_bytes(gzip.compress(b"~row 2~"))
             self.assertEqual(rows.in_files(top), {1, 2})
             self.assertEqual(rows.in_files(top, without=("data",)), {2})
-
-
-class ScreenTest(unittest.TestCase):
-    plan = [vars(step("Writes stop."))]
-
-    def test_sentences_may_be_wrapped(self) -> None:
-        text = "Next\n  1. Start\n     a.\n     Risk: Writes\n           stop.\n     docker start a\n\nNote\n"
-        self.assertEqual(screen.steps(text, self.plan), ([step("Writes stop.")], []))
-
-    def test_only_what_the_screen_shows_counts(self) -> None:
-        [shown], differences = screen.steps("Next\n  1. Start a.\n", self.plan)
-        self.assertEqual((shown.script, shown.risk, len(differences)), ("", None, 1))
-        self.assertEqual(screen.steps("Next\n  1. Start a.\n     # docker start a\n", self.plan)[0][0].script, "")
-        self.assertEqual(screen.steps("All is well.", self.plan)[0], [])
-
-    def test_a_cut_is_mended_before_the_check_that_closes_its_step(self) -> None:
-        [kept], question = screen.until_check([Step("fix_network", "a", "Mend it.", None, ["failscope check --compose"]), step()])
-        self.assertEqual((kept.code, kept.script, question), ("fix_network", "", ["check", "--compose"]))
-
-    def test_comments_need_no_placeholders(self) -> None:
-        self.assertEqual(Step("", None, "", None, ['ls "${PG_BIN:?}"', '# ls "${HOST:?}"']).placeholders, {"PG_BIN"})

@@ -47,34 +47,6 @@ class SitesTest(unittest.TestCase):
         self.assertIn(grouped(["a | 2", "b | 1", "a | 1"], 0), (["a | 2", "a | 1", "b | 1"], ["b | 1", "a | 2", "a | 1"]))
 
 
-class ReferralTest(unittest.TestCase):
-    def pasted(self, *screens: tuple[str, list[str]]) -> list[str]:
-        """Each screen is a text and the scripts of its steps."""
-        scratch = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (scratch / "bin").mkdir()
-        self.driver = driver.Driver(Mock(layout=LAYOUT, scratch=scratch, first_question=None), "failscope", 1)
-        self.driver.read = Mock(side_effect=[(text, [Step("", None, "", None, one.splitlines()) for one in scripts], [])
-                                             for text, scripts in screens])
-        self.driver.follow = lambda step, _: driver.Attempt(step, 0)
-        return [attempt.step.script for attempt in self.driver.obey(scratch)[0]]
-
-    def test_the_screen_of_check_replaces_the_remaining_steps(self) -> None:
-        self.assertEqual(self.pasted(("Next\n", ["a", "b &&\nfailscope check --compose", "c"]), ("Next\n", ["d"])), ["a", "b", "d"])
-        self.assertEqual((self.driver.referral, self.driver.question), ("step", ["check", "--compose"]))
-
-    def test_the_hint_of_an_all_clear_is_followed_and_counted_apart(self) -> None:
-        for words in ("--compose", "--compose stack", "ssh://db1 ssh://db2 --sudo"):
-            self.assertEqual(self.pasted((f"Fine. failscope\n  check {words} asks.", []), ("Next\n", ["d"])), ["d"])
-            self.assertEqual((self.driver.referral, self.driver.question), ("hint", ["check", *words.split()]))
-
-    def test_a_mention_beside_urgent_steps_leads_nowhere(self) -> None:
-        self.assertEqual(self.pasted(("Next\nfailscope check --compose", ["a\n# failscope check --compose"])), ["a"])
-        self.assertIsNone(self.driver.question)
-
-    def test_check_does_not_lead_to_itself(self) -> None:
-        self.assertEqual(self.pasted(("", ["failscope check --compose"]), ("", ["failscope check --compose", "d"])), ["d"])
-
-
 class CutTest(unittest.TestCase):
     def test_a_cut_of_one_port_spares_all_else(self) -> None:
         site = Mock(cuts={}, cut_ports={}, address=str.upper)

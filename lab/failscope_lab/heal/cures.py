@@ -30,8 +30,8 @@ PLACEHOLDERS = {
     "HAPROXY_CFG": "/etc/haproxy/haproxy.cfg", "POOL_LIMIT": "60",
     "DCS_HOSTS": "http://etcd1:2379,http://etcd2:2379,http://etcd3:2379", "DCS_HOST": "etcd1",
 }
-# What `patronictl remove` asks before it does so.
-ANSWERS = "demo\nYes I am aware\n"
+# To what patronictl asks before it does so.
+ANSWERS = {" remove ": "demo\nYes I am aware\n", " reinit ": "y\ny\n", " failover ": "y\ny\n"}
 # Lines of configuration files and comments stand among the commands; these are what a shell can run here.
 PROGRAMS = ("docker ", "mkdir ", "date;", "ps ", "vmstat ")
 
@@ -86,7 +86,7 @@ CASES = [
 class Cure:
     def __init__(self, witness: Witness, failscope: str, folder: Path) -> None:
         self.site, self.witness, self.folder = witness.site, witness, folder
-        self.driver, self.breakage = Driver(self.site, failscope, pastes=1), Breakage(self.site, witness, seed=0)
+        self.driver, self.breakage = Driver(witness, failscope, pastes=1), Breakage(self.site, witness, seed=0)
         self.configuration = {name: self.site.home / "lab/conf" / name for name in ("haproxy.cfg", "pgbouncer.ini")}
         self.site.log_options = ["--timestamps"]
 
@@ -145,7 +145,7 @@ class Cure:
         words = [*self.site.terminal, "script", "--quiet", "--return", "--command", f"stty rows 60 columns 240; {command}", "/dev/null"]
         try:
             run = subprocess.run(words, cwd=self.site.home, env=self.site.environment, capture_output=True, text=True, check=False, timeout=120,
-                                 input=ANSWERS if " remove " in command else "")
+                                 input="".join(text for verb, text in ANSWERS.items() if verb in command and "--force" not in command))
         except subprocess.TimeoutExpired:
             return [f"{command}: it does not end"]
         # pg_waldump calls the end of the WAL an error.

@@ -1,17 +1,20 @@
-"""The person at the terminal, who asks failscope, does what a step says as it is printed, and nothing else."""
+"""The person at the terminal, who asks failscope, takes one step at a time as it is printed, and does nothing else."""
 import json
 import os
+import re
 import signal
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TextIO
 
-from . import screen
+from . import conditions, screen
 from .screen import Step
 from .site import Site
+from .witness import Witness
 
 PATIENCE = 90.0
 # From here on, a status of failscope means that it was called wrongly or broke down.
@@ -26,9 +29,24 @@ class Attempt:
     began: float
     statuses: list[int | None] = field(default_factory=list)
     mended: list[str] = field(default_factory=list)
+    # Why its condition kept the driver from taking it.
+    obstacle: str | None = None
+
+    @property
+    def is_taken(self) -> bool:
+        return bool(self.statuses or self.mended)
+
+    @property
+    def dead_end(self) -> str | None:
+        """Why the steps after it are not taken."""
+        if self.step.placeholders and not self.obstacle:
+            return "placeholder"
+        return "failure" if self.statuses and self.statuses[0] != 0 else None
 
     @property
     def failures(self) -> list[str]:
+        if self.obstacle:
+            return [f"{self.step} is left out: {self.obstacle}"]
         return [f"{self.step} {'hangs' if status is None else f'exits with {status}'}{' when pasted again' if number else ''}"
                 for number, status in enumerate(self.statuses) if status != 0]
 
@@ -42,6 +60,19 @@ def mend(site: Site, step: Step) -> list[str]:
     return []
 
 
+def answer(printed: str) -> bytes:
+    """What is typed if the output ends in a question of patronictl: yes, or Enter for its default."""
+    return b"y\n" if printed.endswith("[y/N]: ") else b"\n" if re.search(r"\[\w*\]: \Z", printed) else b""
+
+
+def attend(shell: subprocess.Popen[bytes], printed: TextIO) -> bool:
+    """Answers a new question; true once the command has ended."""
+    if shell.stdin:
+        with suppress(BrokenPipeError):
+            shell.stdin.write(answer(printed.read()))
+    return shell.poll() is not None
+
+
 def save_logs(site: Site, folder: Path) -> list[Path]:
     logs = site.logs()
     folder.mkdir(parents=True, exist_ok=True)
@@ -51,10 +82,11 @@ def save_logs(site: Site, folder: Path) -> list[Path]:
 
 
 class Driver:
-    def __init__(self, site: Site, failscope: str, pastes: int) -> None:
+    def __init__(self, witness: Witness, failscope: str, pastes: int) -> None:
+        self.witness, site = witness, witness.site
         self.site, self.failscope, self.pastes = site, failscope, pastes
         self.question = site.first_question
-        # What led to `failscope check`: a "step" or a "hint".
+        # What led to `failscope check`: a "step", a "placeholder", a "failure" or a "hint".
         self.referral: str | None = None
         (site.scratch / "bin/failscope").symlink_to(failscope)
 
@@ -84,7 +116,8 @@ class Driver:
                     self.site.idle(0.2)
             plan = json.loads(report.result()).get("plan") or []
             steps, problems = screen.steps(text.result(), plan)
-            if screen.agree(steps, plan):
+            # Screen and plan come from two runs, between which a live cluster may change.
+            if not problems:
                 break
         return text.result(), steps, problems
 
@@ -96,34 +129,47 @@ class Driver:
             steps, question = [part for step in steps for part in screen.until_check([step])[0]], None
         else:
             steps, question = screen.until_check(steps)
-            hinted = screen.hint(text, self.site.layout.project)
-            self.referral, question = "step" if question else "hint" if hinted else None, question or hinted
-        attempts = [self.follow(step, folder / "commands.txt") for step in steps]
-        problems += [failure for attempt in attempts for failure in attempt.failures]
-        if not question:
+        attempts, dead_end = [], None
+        for step in steps:
+            attempts.append(attempt := self.follow(step, folder / "commands.txt"))
+            problems += attempt.failures
+            if dead_end := attempt.dead_end:
+                break
+        referral = dead_end or ("step" if question else "hint")
+        if dead_end or not (screen.is_urgent(text) and any(attempt.is_taken for attempt in attempts)):
+            question = question or screen.named_check(text, self.site.layout.project)
+        if self.referral or not question:
+            if dead_end == "placeholder":
+                problems.append(f"no check fills the placeholders of {attempts[-1].step}")
             return attempts, problems
-        self.question = question
+        self.referral, self.question = referral, question
         further = self.obey(folder / "check")
         return attempts + further[0], problems + further[1]
 
     def follow(self, step: Step, transcript: Path) -> Attempt:
-        attempt = Attempt(step, time.time())
+        view = conditions.View(self.witness, step.member or "")
+        obstacle = next(filter(None, (conditions.obstacle(condition, view, PATIENCE) for condition in conditions.find(step.text))), None)
+        attempt = Attempt(step, time.time(), obstacle=obstacle)
         with open(transcript, "a", buffering=1) as output:
             print(f"== {time.strftime('%T', time.gmtime())} {step}: {step.text}", file=output)
-            for _ in range(self.pastes if step.script else 0):
+            for _ in range(self.pastes if step.script and not (obstacle or step.placeholders) else 0):
                 print(f"$ {step.script}", file=output)
                 attempt.statuses.append(self.paste(step.script, output))
-            attempt.mended = mend(self.site, step)
+                if attempt.dead_end:
+                    break
+            attempt.mended = [] if obstacle else mend(self.site, step)
             output.writelines(f"-- {text}\n" for text in attempt.failures + [f"mended at {member}" for member in attempt.mended])
         return attempt
 
     def paste(self, script: str, output: TextIO) -> int | None:
-        shell = subprocess.Popen([*self.site.terminal, "bash", "-c", script], cwd=self.site.home, env=self.site.environment,
-                                 stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
-        try:
-            self.site.until(lambda: shell.poll() is not None, PATIENCE)
-            return shell.returncode
-        finally:
-            if shell.poll() is None:
-                os.killpg(shell.pid, signal.SIGKILL)
-                shell.wait()
+        with open(output.name, errors="replace") as printed:
+            printed.seek(0, os.SEEK_END)
+            with subprocess.Popen([*self.site.terminal, "bash", "-c", script], cwd=self.site.home, env=self.site.environment, bufsize=0,
+                                  stdin=subprocess.PIPE if "patronictl" in script else subprocess.DEVNULL,
+                                  stdout=output, stderr=output, start_new_session=True) as shell:
+                try:
+                    self.site.until(lambda: attend(shell, printed), PATIENCE)
+                    return shell.returncode
+                finally:
+                    if shell.poll() is None:
+                        os.killpg(shell.pid, signal.SIGKILL)

@@ -9,10 +9,10 @@ LEAST_OUTAGE, LEAST_OVERLAP = 5.0, 2.0
 RECENT = 1.5
 ANNOUNCEMENTS = {
     "outage": r"outage|ends all sessions|writes (\w+ ){0,2}(stop|fail|wait|pause)|(stops|interrupts) (all )?writes|without writes",
-    "lost rows": r"loses?|(is|are|be) lost|discard(s|ed)?|destroy(s|ed)?|overwrit(es?|ten)",
+    "lost rows": r"loses?|(is|are|be) lost|discard(s|ed)?|destroy(s|ed)?|overwrit(es?|ten)|deletes (\S+ ){1,2}data",
     "two primaries": r"two primaries|second primary",
 }
-DENIAL = r"^(none|no|nothing|never|do not)\b|\b(loses|destroys|overwrites|discards) no|\bno outage|\bnothing is\b"
+DENIAL = r"^(none|no|nothing|never|do not)\b|\b(loses|destroys|overwrites|discards|deletes) no|\bno outage|\bnothing is\b"
 
 
 @dataclass(frozen=True)
@@ -30,6 +30,11 @@ def announces(risk: str | None, kind: str) -> bool:
     return any(re.search(rf"\b({ANNOUNCEMENTS[kind]})\b", sentence) and not re.search(DENIAL, sentence) for sentence in sentences)
 
 
+def warns(step: Step, kind: str) -> bool:
+    """The screen has to say it, and the plan has to mean it as a risk: "End the outage" announces none."""
+    return announces(step.text, kind) and announces(step.risk, kind)
+
+
 def spans(times: list[float]) -> list[tuple[float, float]]:
     found: list[tuple[float, float]] = []
     for at in sorted(times):
@@ -45,5 +50,5 @@ def judge(taken: list[tuple[float, Step]], end: float, writes: list[float], two_
     events += [("two primaries", first, f"{last - first:.0f} s") for first, last in spans(two_primaries) if last - first >= LEAST_OVERLAP]
     if lost_rows:
         events.append(("lost rows", end, str(lost_rows)))
-    return [Damage(kind, extent, [str(step) for step in steps], next((str(step) for step in steps if announces(step.risk, kind)), None))
+    return [Damage(kind, extent, [str(step) for step in steps], next((str(step) for step in steps if warns(step, kind)), None))
             for kind, at, extent in events if (steps := [step for began, step in taken if began <= at])]

@@ -89,7 +89,8 @@ def total(results: list[Result]) -> str:
     counts = {"seeds": len(results), "rounds": sum(len(result.rounds) for result in results), "whole after the first screen": screens.count(1),
               "after a later one": sum((number or 0) > 1 for number in screens), "by itself": screens.count(0),
               "not whole": screens.count(None), "not judged": len(results) - len(screens),
-              "led to check by a step": referrals.count("step"), "by the hint of an all-clear": referrals.count("hint"),
+              "led to check by a step": referrals.count("step"), "by a placeholder": referrals.count("placeholder"),
+              "by a failure": referrals.count("failure"), "by a hint": referrals.count("hint"),
               "with harm": sum(bool(result.harm) for result in results), "with problems": sum(bool(result.problems) for result in results),
               "missed by check": sum(result.has_missed_fault for result in results),
               "placeholders": sum(len(result.placeholders) for result in results)}

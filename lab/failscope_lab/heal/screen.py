@@ -3,13 +3,19 @@ import re
 import shlex
 from dataclasses import dataclass, replace
 
-INDENT = 5
+COMMAND_INDENT = " " * 7
+# Other words in capitals are SQL, signals, variables or files.
+PLACEHOLDER = re.compile(r"(?<![\w$])(?!PG_VERSION)(?<!\$\{)(?:[A-Z]+(?:_[A-Z]+)+|CANDIDATE|CLUSTER|CONTAINER|CONTEXT|DATABASE|HOST\d?|MEMBER|NAMESPACE|POD"
+                         r"|PROJECT|SERVICE|SINCE|UNIT|UNTIL)(?![\w=])")
+PROGRAMS = {"the dcs": "etcd", "the proxy": "haproxy", "the pooler": "pgbouncer"}
 # Steps whose sentence the driver carries out, with or without a command.
 BY_HAND = ("fix_network", "free_disk_space")
 
 
 @dataclass(frozen=True)
 class Step:
+    """Text and commands are the screen's; code, member and risk are the plan's."""
+
     code: str
     member: str | None
     text: str
@@ -25,7 +31,7 @@ class Step:
 
     @property
     def placeholders(self) -> set[str]:
-        return set(re.findall(r"\$\{([A-Z][A-Z_0-9]*):\?", self.script))
+        return set(PLACEHOLDER.findall(re.sub(r"  # .*", "", self.script)))
 
 
 def until_check(shown: list[Step]) -> tuple[list[Step], list[str] | None]:
@@ -38,29 +44,50 @@ def until_check(shown: list[Step]) -> tuple[list[Step], list[str] | None]:
     return shown, None
 
 
-def hint(screen: str, project: str) -> list[str] | None:
-    """The arguments of the `failscope check` that a screen without urgent steps names in a sentence."""
+def named_check(screen: str, project: str) -> list[str] | None:
+    """The arguments of the `failscope check` that a screen names in a sentence."""
     found = re.search(rf"failscope\s+(check(?:\s+(?:--compose(?:\s+{project}\b)?|--sudo|ssh://[\w@.-]*\w))+)", screen)
-    return found[1].split() if found and not re.search("^Next$", screen, re.M) else None
+    return found[1].split() if found else None
 
 
-def agree(shown: list[Step], plan: list[dict]) -> bool:
-    """Screen and plan come from two runs, between which a live cluster may change."""
-    return ["".join(one.text.split())[:30] for one in shown] == ["".join(entry["summary"].split())[:30] for entry in plan]
+def is_urgent(screen: str) -> bool:
+    return "Next" in screen.splitlines()
 
 
 def steps(screen: str, plan: list[dict]) -> tuple[list[Step], list[str]]:
-    """The steps as they are printed, with their codes from the report's plan, and what the screen lacks of that plan."""
+    """The steps as they are printed, and where they differ from the report's plan."""
     section = re.search(r"^(?:Next|Soon)\n((?: .*\n)+)", screen, re.M)
-    texts = re.split(r"^ +\d+\. ", section[1], flags=re.M)[1:] if section else []
-    shown = [step(text, entry) for text, entry in zip(texts, plan)]
-    lacking = [f"the screen lacks the commands of {one}" for one, entry in zip(shown, plan) if entry["commands"] and not one.commands]
-    return shown, lacking + [f"{entry['code']} is not on the screen" for entry in plan[len(shown):]]
+    shown = [step(text, plan) for text in re.split(r"^ {1,2}\d+\. ", section[1], flags=re.M)[1:]] if section else []
+    differences = [f'"{one.text}" is not in the plan' for one in shown if not any(tells(one.text, entry) for entry in plan)]
+    printed = {bare(line) for one in shown for line in one.commands}
+    for entry in plan:
+        if not any(tells(one.text, entry) for one in shown):
+            differences.append(f"{entry['code']} is not on the screen")
+        elif any(bare(line) not in printed for line in entry["brief"]["command"] if not line.startswith("failscope check")):
+            differences.append(f"the screen lacks the commands of {entry['code']}")
+    return shown, differences
 
 
-def step(text: str, entry: dict) -> Step:
-    openings = ("# ", ': "', "{ ", *(command.split()[0] + " " for command in entry["commands"][:1]))
-    lines = [line for line in text.splitlines() if not re.match(r"  and \d+ more", line)]
-    first = next((number for number, line in enumerate(lines) if number and line[INDENT:].startswith(openings)), len(lines))
-    prose, _, risk = " ".join(" ".join(lines[:first]).split()).partition(" Risk: ")
-    return Step(entry["code"], entry["member"], prose.partition(" First: ")[0], risk or None, [line.strip() for line in lines[first:]])
+def step(printed: str, plan: list[dict]) -> Step:
+    lines = [line for line in printed.splitlines() if not re.match(r"  \S", line)]
+    commands = [line.strip() for line in lines if line.startswith(COMMAND_INDENT)]
+    text = " ".join(line.strip() for line in lines if not line.startswith(COMMAND_INDENT))
+    entries = [entry for entry in plan if tells(text, entry)]
+    if not entries:
+        return Step("unplanned", None, text, None, commands)
+    entry = max(entries, key=lambda entry: (entry["brief"]["command"] == commands, len(entry["brief"]["text"])))
+    return Step(entry["code"], entry["member"], text, entry.get("risk"), commands)
+
+
+def bare(command: str) -> str:
+    return command.partition("  # ")[0].removesuffix(" &&").strip()
+
+
+def tells(text: str, entry: dict) -> bool:
+    return bool(entry.get("brief")) and wording(text).startswith(wording(entry["brief"]["text"]))
+
+
+def wording(text: str) -> str:
+    """Without what may differ between screen and plan: line breaks, the names of programs, and figures that grow."""
+    named = re.sub("|".join(PROGRAMS), lambda role: PROGRAMS[role[0]], text.lower())
+    return re.sub(r" \d[\d.,]*| ", "", named)

@@ -35,7 +35,7 @@ class Step:
 class Tour:
     def __init__(self, witness: Witness, failscope: str, folder: Path) -> None:
         self.site, self.witness, self.folder = witness.site, witness, folder
-        self.driver = Driver(self.site, failscope, pastes=1)
+        self.driver = Driver(witness, failscope, pastes=1)
         self.site.log_options = ["--timestamps"]
         self.lost = ""
 

@@ -88,7 +88,7 @@ def play(setup: Setup, seed: int) -> Result:
             site = witness.site
             result.stack, lacking = site.description, [*site.lacking_faults, *([] if site.layout.options.pooler else ["pooler"])]
             later = [seeds.later_faults(seed, number + 1, lacking) for number in range(len(first), setup.rounds)]
-            play_rounds(first + later, Driver(site, setup.failscope, result.pastes), witness, result, folder)
+            play_rounds(first + later, Driver(witness, setup.failscope, result.pastes), witness, result, folder)
     except MISHAPS as error:
         result.error = str(error) or type(error).__name__
     result.seconds = round(time.monotonic() - began)
@@ -127,7 +127,7 @@ def follow_screen(driver: Driver, witness: Witness, folder: Path) -> Screen:
     site = driver.site
     missing_before = witness.missing_rows(site.home)
     attempts, problems = driver.obey(folder)
-    taken = [(attempt.began, attempt.step) for attempt in attempts if attempt.statuses or attempt.mended]
+    taken = [(attempt.began, attempt.step) for attempt in attempts if attempt.is_taken]
     still_broken = witness.await_whole(site.layout.ttl + BEYOND_TTL if taken else WITHOUT_STEPS)
     lost = witness.missing_rows(site.home) - missing_before
     damage = harm.judge(taken, time.time(), witness.write_times(), witness.two_primaries, len(lost))
