@@ -14,8 +14,8 @@ import urllib.request
 TOP = pathlib.Path(__file__).resolve().parents[2]
 BINARY = os.environ.get("FAILSCOPE", str(TOP / ".build/release/failscope"))
 TOOLS = TOP / ".build/integration"
-# A command that starts or restarts something.
-STARTS = r"\b(systemctl|docker|compose|patronictl( -c \S+)?) (start|restart|reload-or-restart|reinit)\b"
+# A command that starts, restarts or reloads something.
+STARTS = r"\b(systemctl|docker|compose|(patroni|supervisor)ctl( -c \S+)?) (start|up|restart|reload|reinit)\b|kill -USR2|-c RECONNECT"
 sys.path.append(str(TOP / "Tests/LogStoresTests/Servers"))
 
 
