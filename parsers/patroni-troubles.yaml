@@ -90,7 +90,7 @@ troubles:
   - id: busy_during_race
     messages: [not_healthy_enough]
     rank: symptom
-    advice: Let the task finish that Patroni's next line calls "in progress". If it never does and `patronictl list` shows no leader, PostgreSQL's log on {member} shows what the start or recovery waits for.
+    advice: Wait until Patroni on {member} stops logging "in progress". If it does not, and `patronictl list` shows no leader, see in PostgreSQL's log there what the start or recovery waits for.
   - id: too_far_behind
     messages: [exceeds_max_lag_me]
     advice: 'Bring back the old leader, or a replica with less lag, if `patronictl list` shows no leader. Making this one lead, or raising maximum_lag_on_failover, loses the writes that it lacks: see `failscope explain promote_manually`.'
@@ -623,7 +623,7 @@ troubles:
     messages: [failed_bootstrap_from_leader, failed_bootstrap_from, early_bootstrap_from_leader_failed, basebackup_error, basebackup_retry]
     rank: symptom
     breaks: replication
-    advice: Read the error of pg_basebackup (or the restore tool) just before, in Patroni's journal or stderr. Usual reasons are the source's pg_hba.conf, the replication password, its postgresql.connect_address, or no space here. Patroni tries again.
+    advice: Find the error of pg_basebackup or the restore tool in Patroni's journal or stderr. Usual reasons are the source's pg_hba.conf, the replication password, its postgresql.connect_address, or no space here. Patroni tries again.
   - id: copy_tool_not_run
     messages: [basebackup_exception]
     rank: symptom

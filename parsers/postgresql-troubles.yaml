@@ -382,7 +382,7 @@ troubles:
     messages: [no_hba]
     signs: ['replication connection']
     says: pg_hba.conf does not admit a standby or a backup tool.
-    advice: Add `host replication USER ADDRESS/32 scram-sha-256` above any reject rule in {pg_hba} and reload, if the host is yours. Patroni needs such a rule for localhost too; the database `all` does not cover replication.
+    advice: If the host in this line is yours, add `host replication USER ADDRESS/32 scram-sha-256` for it, and reload. The rule belongs above any reject rule in {pg_hba}. Patroni needs such a rule for localhost too; the database `all` does not cover replication.
     example: '2025-08-10 21:57:58.721 UTC [33] FATAL:  no pg_hba.conf entry for replication connection from host "10.0.0.2", user "replicator", no encryption'
   - id: hba_reject_rule
     messages: [no_hba]
@@ -885,6 +885,10 @@ troubles:
     rank: symptom
     says: A directory that PostgreSQL needs does not exist.
     advice: Check that the volumes for data, WAL and tablespaces are mounted and that their links lead there. A folder that is normally empty, such as pg_notify, can be created again for PostgreSQL's user; one that held data cannot.
+  - id: installed_directory_missing
+    messages: [installed_directory_missing]
+    breaks: server
+    advice: Install PostgreSQL's server package again, or correct Patroni's bin_dir. Keep the data directory.
   - id: statistics_directory_missing
     messages: [statistics_directory_missing]
     breaks: server

@@ -461,7 +461,7 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  out-of-sequence timeline ID 1 (after 2) in WAL segment 000000010000000000000004, LSN 0/4015EB0, offset 90112', fields: {old_timeline: '1', timeline: '2', segment: '000000010000000000000004', lsn: '0/4015EB0', reason: sequence}}
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  out-of-sequence timeline ID 1 (after 2) in log segment 000000010000000000000004, offset 0', fields: {old_timeline: '1', timeline: '2', segment: '000000010000000000000004', reason: sequence}}
   - id: wal_belongs_timeline
-    meaning: Recovery found WAL from a different timeline than the history file says, so this node cannot continue replaying.
+    meaning: "Timeline split: this member's WAL does not match the history file, so it cannot follow."
     versions: '13-18'
     origin: xlogrecovery.c
     pattern: '(?:according to history file, )?WAL location (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) belongs to timeline (?<timeline>\d+), but previous recovered WAL file came from timeline (?<old_timeline>\d+)'
@@ -470,7 +470,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  according to history file, WAL location 0/4015EB0 belongs to timeline 2, but previous recovered WAL file came from timeline 3', fields: {lsn: '0/4015EB0', timeline: '2', old_timeline: '3', reason: sequence}}
   - id: wal_belongs_timeline_quoted
-    meaning: Recovery found WAL from a different timeline than the history file says, so this node cannot continue replaying.
+    meaning: "Timeline split: this member's WAL does not match the history file, so it cannot follow."
     versions: '13-18'
     origin: xlogrecovery.c
     # wal_belongs_timeline as people quote it.
@@ -2003,11 +2003,22 @@ messages:
     levels: [FATAL]
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not open directory "/run/postgresql/14-main.pg_stat_tmp": No such file or directory', fields: {path: /run/postgresql/14-main.pg_stat_tmp, error: No such file or directory, reason: configuration}}
+  - id: installed_directory_missing
+    meaning: A directory of PostgreSQL's installation is missing; the data is not affected.
+    versions: '13-18'
+    origin: postmaster.c, tzparser.c, pgtz.c
+    # The server names everything in its data directory by a relative path.
+    pattern: 'could not open directory "(?<path>/[^"]*)(?<!pg_stat_tmp)": (?<error>No such file or directory)'
+    event: server.start_failed
+    set: {reason: configuration}
+    levels: [FATAL]
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not open directory "/usr/lib/postgresql/16/lib": No such file or directory', fields: {path: /usr/lib/postgresql/16/lib, error: No such file or directory, reason: configuration}}
   - id: data_directory_unreadable
     meaning: The data directory cannot be read.
     versions: '13-18'
     origin: miscinit.c
-    pattern: 'could not (?:access|read permissions of|open) directory "(?<path>[^"]+)": (?<error>No such file or directory)'
+    pattern: 'could not (?:access|read permissions of|open(?! directory "/)) directory "(?<path>[^"]+)": (?<error>No such file or directory)'
     event: fault.data_lost
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] FATAL:  could not open directory "pg_wal": No such file or directory', fields: {path: pg_wal, error: 'No such file or directory'}}

@@ -4,7 +4,7 @@ name: containers and hosts
 role: runtime
 versions: "docker-compose 1, Compose 2 to 5, systemd, Kubernetes"
 programs: [docker, dockerd, systemd, kubelet, containerd, kernel]
-levels: {debug: debug, info: info, warning: warning, error: error, fatal: fatal, I: info, W: warning, E: error, F: fatal}
+levels: {debug: debug, info: info, warning: warning, error: error, fatal: fatal, I: info, W: warning, E: error, F: fatal, INFO: info, WARN: info}
 
 heads:
   - id: docker_event
@@ -13,6 +13,19 @@ heads:
   - id: docker_network_event
     layout: '{time YYYY-MM-DDThh:mm:ss.S}{zone} network {message}'
     example: '2025-08-10T21:57:23.702004112Z network disconnect 5e2d8a61c7b4 (container=4f3c2b1a0d9e, name=app_default, type=bridge)'
+  # Many clients log in supervisord's layout, so each head ends with supervisord's own first word.
+  - id: supervisord_spawned
+    layout: '{time YYYY-MM-DD hh:mm:ss,S} {level} spawned: {message}'
+    example: "2025-08-10 21:57:23,702 INFO spawned: 'patroni' with pid 9"
+  - id: supervisord_stopped
+    layout: '{time YYYY-MM-DD hh:mm:ss,S} {level} stopped: {message}'
+    example: "2025-08-10 21:57:23,702 INFO stopped: patroni (exit status 0)"
+  - id: supervisord_exited
+    layout: '{time YYYY-MM-DD hh:mm:ss,S} {level} exited: {message}'
+    example: "2025-08-10 21:57:23,702 WARN exited: patroni (exit status 1; not expected)"
+  - id: supervisord_received
+    layout: '{time YYYY-MM-DD hh:mm:ss,S} {level} received SIG{message}'
+    example: "2025-08-10 21:57:23,702 WARN received SIGTERM indicating exit request"
   # dockerd and containerd
   - id: logfmt
     layout: 'time="{time YYYY-MM-DDThh:mm:ss.S}{zone}" level={level} msg={message}'
@@ -1263,6 +1276,73 @@ messages:
     pattern: '-- No entries --'
     examples:
       - {line: '-- No entries --'}
+  # --- supervisord --------------------------------------------------------------------------------------------------
+  - id: supervisord_spawned
+    meaning: supervisord started the program.
+    versions: "all"
+    origin: supervisor process.py
+    heads: [supervisord_spawned]
+    pattern: '''(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4})'' with pid '
+    contains: ' with pid '
+    event: runtime.state_changed
+    set: {state: started}
+    examples:
+      - {line: "2025-08-10 21:57:23,702 INFO spawned: 'patroni' with pid 9", fields: {state: started, name: patroni}}
+  - id: supervisord_stopped
+    meaning: supervisord stopped the program on request.
+    versions: "all"
+    origin: supervisor process.py
+    heads: [supervisord_stopped]
+    pattern: '(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4}) \(exit status '
+    contains: ' (exit status '
+    event: runtime.state_changed
+    set: {state: stopped}
+    examples:
+      - {line: "2025-08-10 21:57:23,702 INFO stopped: patroni (exit status 0)", fields: {state: stopped, name: patroni}}
+  - id: supervisord_exited
+    meaning: A program under supervisord exited with the status shown.
+    versions: "all"
+    origin: supervisor process.py
+    heads: [supervisord_exited]
+    pattern: '(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4}) \(exit status (?<code>\d+)'
+    contains: ' (exit status '
+    event: runtime.exited
+    set: {reason: unit}
+    examples:
+      - {line: "2025-08-10 21:57:23,702 WARN exited: patroni (exit status 1; not expected)", fields: {reason: unit, name: patroni, code: '1'}}
+  - id: supervisord_killed
+    meaning: A program under supervisord was killed.
+    versions: "all"
+    origin: supervisor process.py
+    heads: [supervisord_exited, supervisord_stopped]
+    pattern: '(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4}) \(terminated by SIGKILL'
+    contains: ' (terminated by SIGKILL'
+    event: runtime.exited
+    set: {reason: unit, code: '137', signal: '9'}
+    examples:
+      - {line: "2025-08-10 21:57:23,702 WARN exited: patroni (terminated by SIGKILL; not expected)", fields: {reason: unit, code: '137', signal: '9', name: patroni}}
+  - id: supervisord_terminated
+    meaning: A signal ended a program under supervisord.
+    versions: "all"
+    origin: supervisor process.py
+    heads: [supervisord_exited, supervisord_stopped]
+    pattern: '(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4}) \(terminated by SIG(?!KILL)'
+    contains: ' (terminated by SIG'
+    event: runtime.exited
+    set: {reason: unit}
+    examples:
+      - {line: "2025-08-10 21:57:23,702 INFO stopped: etcd (terminated by SIGTERM)", fields: {reason: unit, name: etcd}}
+  - id: supervisord_leaving
+    meaning: supervisord was told to stop all its programs and to exit.
+    versions: "all"
+    origin: supervisor supervisord.py
+    heads: [supervisord_received]
+    pattern: '[A-Z]{3,4} indicating exit request'
+    contains: ' indicating exit request'
+    event: runtime.state_changed
+    set: {state: stopping}
+    examples:
+      - {line: "2025-08-10 21:57:23,702 WARN received SIGTERM indicating exit request", fields: {state: stopping}}
   # --- the kernel ---------------------------------------------------------------------------------------------------
   - id: oom_killed
     meaning: The kernel killed a process because the host ran out of memory.

@@ -369,8 +369,13 @@ traits:
   # Containers and hosts
   - trait: service_unit
     events: [runtime.exited, runtime.state_changed, fault.other]
-    pattern: '\.service'
+    pattern: '\.service| with pid | \((?:exit status|terminated by) '
     examples: ['patroni.service: Main process exited']
+    near_misses: ['pg1 exited with code 137']
+  - trait: supervised
+    events: [runtime.exited, runtime.state_changed]
+    pattern: ' with pid | \((?:exit status|terminated by) | indicating exit request'
+    examples: ['stopped: patroni (exit status 0)']
     near_misses: ['pg1 exited with code 137']
   - trait: removable_drive
     events: [fault.other]

@@ -160,8 +160,10 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
 
   // MARK: Containers and hosts
 
-  /// The line is about a service of systemd.
+  /// The line is about a service of systemd or a program of supervisord.
   case serviceUnit = "service_unit"
+  /// The line is supervisord's.
+  case supervised
   /// The error is that of an empty floppy or CD drive.
   case removableDrive = "removable_drive"
   /// The line has a path of Spilo's image.

@@ -103,7 +103,7 @@ extension TableWriter {
   private static func moreSpecific(than own: PlacedHead, among earlier: ArraySlice<PlacedHead>) -> [table_specific_head]
   {
     earlier.enumerated().compactMap { number, specific in
-      guard specific.component == own.component, !specific.head.isNamedOnly,
+      guard !specific.head.isNamedOnly,
         let index = Array(zip(specific.steps, own.steps)).firstIndex(where: {
           !$0.isAlike($1) || $0.takes_blanks != $1.takes_blanks
         })
@@ -113,6 +113,8 @@ extension TableWriter {
       let goesOn = other.takes_blanks && other.isAlike(step) && index + 1 < own.steps.count
       guard step.takesAnything || goesOn && own.steps[index + 1].takesAnything else { return nil }
       let isLiteral = step.is(LAYOUT_MESSAGE) && other.is(LAYOUT_LITERAL)
+      // Another program's head is more specific only by the first words of its messages.
+      guard isLiteral || specific.component == own.component else { return nil }
       return table_specific_head(head: Int32(number), length: isLiteral ? other.number : 0, text: other.text)
     }
   }

@@ -43,7 +43,7 @@ public struct LineExplainer: ~Copyable {
       (0..<Int(recognizer.catalogue.tables.lists.heads.count)).flatMap { index -> [LineExplanation] in
         var source = line_source_new()
         guard recognizer.catalogue.tables.head(index).use == HEAD_ALWAYS,
-          let found = recognizer.fitted(index, line, &source, isComplete: true, yields: true)
+          let found = recognizer.recent(index, line, &source, isComplete: true)
         else { return [] }
         return explanations(found, line)
       }

@@ -161,11 +161,13 @@ struct Recognizer: ~Copyable {
   }
 
   /// Matches a recent head, or a more specific one whose lines it would fit, too.
-  private mutating func recent(_ head: Int, _ line: LineText, _ source: inout line_source) -> Recognition? {
+  mutating func recent(_ head: Int, _ line: LineText, _ source: inout line_source, isComplete: Bool = false)
+    -> Recognition?
+  {
     for specific: table_specific_head in tables.items(of: tables.head(head).more_specific) {
       if let found = fitted(Int(specific.head), line, &source, yields: true) { return found }
     }
-    return fitted(head, line, &source, yields: true)
+    return fitted(head, line, &source, isComplete: isComplete, yields: true)
   }
 
   private mutating func match(_ steps: table_list, _ head: table_head, _ text: LineText, _ minute: inout time_cache)
