@@ -78,6 +78,14 @@ struct NamedSecretTests {
     #expect(Self.redactor.redacted("password: " + rest).hasPrefix("password: [hidden]"))
   }
 
+  @Test func theKeyFileOfEtcdctlIsNoSecret() {
+    let command = "etcdctl --cert=/tls/client.pem --key=/tls/client-key alarm disarm"
+    #expect(Self.redactor.redacted(command) == command)
+    for line in ["tool --key=/swordfish", "tool --cert=/tls/client.pem --key=swordfish"] {
+      #expect(!Self.redactor.redacted(line).contains("swordfish"))
+    }
+  }
+
   @Test(arguments: names) func sentencesStayWhole(name: String) {
     let reasons = [
       "Permission denied", "No such file or directory", "connection refused", "unbound variable", "parameter not set",

@@ -145,6 +145,7 @@ struct NamedSecret {
     let first = text.text(word.lowerBound..<(word.last { !".,:;)]}".utf8.contains(text[$0]) }.map { $0 + 1 } ?? start))
     // What a structure holds has names of its own.
     if ["{", "[{", "["].contains(first) || SecretRule.emptyValues.contains(first.lowercased()) { return false }
+    if isKeyFile(at: start) { return false }
     guard separator != .sign else { return true }
     let isAfterBlank = text.at(start - 1) == .blank
     let rest = text.text((start..<text.count).prefix(64).dropFirst(first.utf8.count))
@@ -159,6 +160,13 @@ struct NamedSecret {
     if isWeak, !isSetOff || isQuoted || opener == .slash { return false }
     // Without the blank, it may be a host and its port, or a logger's name.
     return isAfterBlank || isQuoted || name.upperBound == keyword.upperBound && !isNumber
+  }
+
+  /// Whether it is the file that etcdctl or curl takes right after its certificate: `--cert=/a.pem --key=/b.pem`.
+  private func isKeyFile(at start: Int) -> Bool {
+    guard name.count == 5, text.has("--key", at: name.lowerBound), text.at(start) == .slash else { return false }
+    let before = text.text((0..<name.lowerBound).suffix(Self.reach + 16)).split(separator: " ").last
+    return before?.hasPrefix("--cert=/") == true
   }
 
   /// What a program could not get, it cannot print.
