@@ -18,6 +18,8 @@ public struct ContainerFacts: Codable, Hashable, Sendable {
   public var state: String?
   /// Which of `patroni`, `etcd`, `haproxy` and `pgbouncer` it is there to run.
   package var programs: [String]?
+  /// The paths in it at which volumes or folders of the host are mounted.
+  package var mounts: [String]?
   /// The networks of its service that it has left.
   package var lostNetworks: [Network]?
 

@@ -30,6 +30,9 @@ struct Container {
       service: service
     )
     facts.state = inspection["State"]?["Status"]?.string
+    facts.mounts = inspection["Mounts"]?.elements?.filter { $0["Type"]?.string != "tmpfs" }.compactMap {
+      $0["Destination"]?.string
+    }.sorted()
     facts.aliases = [self["Hostname"]].filter(\.isName)
     facts.project = [
       "project-name": project, "project-directory": label("project.working_dir"),

@@ -25,6 +25,9 @@ package struct AskedProgram: Hashable, Sendable {
   package var networksWithoutAliases: [ContainerFacts.Network] = []
   /// Only for a host.
   package var access = Access()
+  package var supervision: Supervision?
+  /// The id of HAProxy's master process, if it runs with workers.
+  package var master: Int?
 
   package init(_ name: String, on node: String, _ process: Process, container: ContainerFacts? = nil) {
     (self.name, self.node, self.process, self.container) = (name, node, process, container)
@@ -68,6 +71,17 @@ package struct AskedEntrance: Hashable, Sendable {
     case unknown
   }
 
+  /// Where psql beside PgBouncer reaches its console; no word of it means anything to a shell.
+  package struct Console: Hashable, Sendable {
+    package let account: String
+    package let folder: String
+    package let port: Int
+
+    package init(account: String, folder: String, port: Int) {
+      (self.account, self.folder, self.port) = (account, folder, port)
+    }
+  }
+
   package var program: AskedProgram
   package var way: Way
   /// False if it is meant to lead to one fixed member, or only to standbys.
@@ -85,6 +99,11 @@ package struct AskedEntrance: Hashable, Sendable {
   package var lost: [String] = []
   /// The members that somebody has taken out of it.
   package var disabled: [String] = []
+  /// By member, HAProxy's `backend/server`.
+  package var serverNames: [String: String] = [:]
+  /// HAProxy's socket for orders, if socat is there to use it.
+  package var adminSocket: String?
+  package var console: Console?
   /// By member or node, the `host:port` from its configuration to which a new connection from its place fails.
   package var unreached: [String: String] = [:]
 

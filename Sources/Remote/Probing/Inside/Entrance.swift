@@ -66,6 +66,9 @@ struct EntranceReply {
   let isSelective: Bool
   /// By a target's port, the connections that the pooler has open.
   private(set) var pooled: [Int: Int] = [:]
+  private(set) var adminSocket: String?
+  /// By the pooler's port.
+  private(set) var consoles: [Int: AskedEntrance.Console] = [:]
 
   init(_ reply: ScriptRun.Reply) {
     unreached = Set(reply.sections.filter { $0.word == "unreached" }.map(\.value))
@@ -77,6 +80,12 @@ struct EntranceReply {
     isSelective = reply["selective"] != nil
     for section in reply.sections {
       let words = section.value.split(separator: " ").map(String.init)
+      let isPlain = words.allSatisfy(\.isHarmless)
+      // socat takes any other word for a kind of address, such as a program to run.
+      if section.word == "admin", isPlain, let path = words.only, path.hasPrefix("/") { adminSocket = path }
+      if section.word == "console", isPlain, words.count == 3, let port = Int(words[2]) {
+        consoles[port] = AskedEntrance.Console(account: words[0], folder: words[1], port: port)
+      }
       guard words.count == 2 else { continue }
       if section.word == "resolved" { resolved[words[0]] = words[1] }
       if section.word == "pooled", let port = Int(words[0]) { pooled[port] = Int(words[1]) }

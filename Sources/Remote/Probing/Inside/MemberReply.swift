@@ -79,6 +79,7 @@ struct MemberReply {
     var paths: [String: String] = json["paths"]?["PATRONI_YML"]?.string == "" ? ["PATRONI_YML": ""] : [:]
     for key in [
       "PATRONI_YML", "DATA_DIRECTORY", "PG_BIN", "CLUSTER", "CERTIFICATE_FILE", "PGHOST", "PGPORT", "PGDATABASE",
+      "ETCD_CACERT", "ETCD_CERT", "ETCD_KEY", "ETCDCTL",
     ] {
       if let path = json["paths"]?[key]?.word { paths[key] = path }
     }

@@ -54,7 +54,7 @@ struct Site {
   }
 
   func isMeant(toRun program: String) -> Bool {
-    if survey?.mains(of: program).isEmpty == false { return true }
+    if survey?.mains(of: program).isEmpty == false || survey?.supervised[program] != nil { return true }
     if let container { return container.programs?.contains(program) == true }
     guard let survey else { return program == "patroni" && patroniFile != nil }
     let isEnabled = survey.units[program]?.isEnabled
@@ -79,6 +79,11 @@ struct Site {
       let (stopped, newest) = (mains.flatMap(survey.stopped), mains.min { $0.age < $1.age })
       program.process = mains.isEmpty ? .absent : stopped.isEmpty ? .running(newest?.id) : .frozen(stopped)
       if mains.isEmpty, name != "postgresql", survey.unasked[name] != nil { program.process = .unknown }
+      program.supervision = survey.supervised[name].map {
+        Supervision(name: $0.name, file: $0.file, isStopped: mains.isEmpty)
+      }
+      let hasWorker = survey.processes.contains { $0.program == "haproxy" && $0.parent == newest?.id }
+      if name == "haproxy", hasWorker { program.master = newest?.id }
       program.age = newest.map { Double($0.age) }
     } else if name != "patroni", container?.programs == [name] {
       // An image without a shell runs nothing but its program.

@@ -52,6 +52,8 @@ struct Survey {
   /// Those of an account that is not trusted with a login.
   private(set) var foreignPorts: Set<Int> = []
   private(set) var units: [String: (name: String, isEnabled: Bool)] = [:]
+  /// By program, its name under supervisord and supervisord's file.
+  private(set) var supervised: [String: (name: String, file: String)] = [:]
   private(set) var paths: [String: String] = [:]
   /// By program, one text for each instance.
   private(set) var configurations: [String: [String]] = [:]
@@ -78,6 +80,7 @@ struct Survey {
       case ("port", 1): if let port = Int(words[0], radix: 16) { ports.insert(port) }
       case ("foreign", 1): if let port = Int(words[0], radix: 16) { foreignPorts.insert(port) }
       case ("unit", 3) where isPlain: units[words[0]] = (words[1], words[2] == "enabled")
+      case ("supervised", 3) where isPlain: supervised[words[0]] = (words[1], words[2])
       case ("path", 2) where isPlain && ["PATRONI", "PATRONI_YML", "HAPROXY_CFG"].contains(words[0]):
         paths[words[0]] = words[1]
       case ("configuration", 1): configurations[words[0], default: []].append(section.text)

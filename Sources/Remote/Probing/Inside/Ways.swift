@@ -43,6 +43,9 @@ struct Ways {
     var answer = AskedEntrance(entrance.program, way(of: entrance))
     answer.followsPrimary = followsPrimary(entrance)
     answer.isForWrites = entrance.route?.isForWrites ?? true
+    let reply = replies[entrance.site.node]
+    answer.adminSocket = entrance.isProxy ? reply?.adminSocket : nil
+    answer.console = entrance.isProxy ? nil : entrance.route?.port.flatMap { reply?.consoles[$0] }
     answer.hasFixedMembers = routes.hasFixedMembers(entrance)
     answer.members = routes.members(behind: entrance).filter(isOwn).map(\.name)
     for target in entrance.route?.targets ?? [] {
@@ -56,6 +59,8 @@ struct Ways {
       answer.checked.append(name)
       if server.isDisabled {
         answer.disabled.append(name)
+        let serverName = "\(server.backend)/\(server.name)"
+        if serverName.isHarmless { answer.serverNames[name] = serverName }
       } else if server.isLost, !server.isUp {
         answer.lost.append(name)
       }

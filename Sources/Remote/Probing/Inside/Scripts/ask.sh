@@ -85,6 +85,19 @@ pooler_connections() {
   done
 }
 
+# How an operator can give orders to the proxy and the pooler with the tools that are here.
+controls() {
+  for socket in $(contents $(proxy_files) | awk '$1 == "stats" && $2 == "socket" && /level[ \t]+admin/ { sub(/^unix@/, "", $3); print $3 }'); do
+    if [ -S "$socket" ] && has socat; then mark admin "$socket"; fi
+  done
+  account=$(printf '%s\n' "$found" | awk '$1 == "pgbouncer" { print $6; exit }')
+  [ -n "$account" ] && has psql || return 0
+  for main in $(paths_of pgbouncer '/\.ini$/p' /etc/pgbouncer/pgbouncer.ini); do
+    folder=$(setting unix_socket_dir "$main" | tail -n 1) port=$(setting listen_port "$main" | tail -n 1)
+    [ ! -S "${folder:=/tmp}/.s.PGSQL.${port:=6432}" ] || mark console "$(account_name "$account")" "$folder $port"
+  done
+}
+
 entrance() {
   found=$(processes)
   for name in $(printf '%s\n' "$targets" | sed 's/:[0-9]*$//' | distinct); do mark resolved "$name" "$(address_of "$name")" & done
@@ -94,6 +107,7 @@ entrance() {
   # The copy of the configuration lacks these rules, since their conditions may have secrets.
   if contents $(proxy_files) | grep -qE '^[^#]*(accept-proxy|expect-proxy|tcp-request .*(reject|silent-drop))'; then mark selective; fi
   for count in $(pooler_connections); do mark pooled "$count"; done
+  controls
   mark statistics
   printf '%s\n' "$table"
   mark end

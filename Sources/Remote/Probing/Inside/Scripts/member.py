@@ -3,6 +3,7 @@ import http.client
 import json
 import os
 import re
+import shutil
 import socket
 import ssl
 import threading
@@ -112,6 +113,8 @@ class Round(Probe):
         named = section.get("proxy") or section.get("url") or section.get("hosts") or section.get("host") or []
         texts = [str(text).strip(" '\"") for text in (named.split(",") if isinstance(named, str) else named)][:16]
         self.answers["paths"]["CERTIFICATE_FILE"] = section.get("cert") or section.get("cacert")
+        self.answers["paths"].update(ETCD_CACERT=section.get("cacert"), ETCD_CERT=section.get("cert"), ETCD_KEY=section.get("key"),
+                                     ETCDCTL=shutil.which("etcdctl"))
         is_etcd = self.answers["is_etcd"] = kind.startswith("etcd")
         places = [address(text, int(section.get("port", STORE_PORTS[kind]))) for text in texts]
         if not (is_etcd and places):

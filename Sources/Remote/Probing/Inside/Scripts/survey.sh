@@ -155,6 +155,36 @@ ports() {
   done
 }
 
+# The file of each supervisord that runs here. On a host, a step gives that file to sudo, so it must be the system's.
+supervisor_files() {
+  for pid in $(set +f; grep -lxE 'supervisord|python[0-9.]*' /proc/[0-9]*/comm 2> /dev/null | cut -d/ -f3); do
+    arguments_of "$pid" | sed -n 1,3p | grep -qE '(^|/)supervisord$' && shares_namespace pid && shares_namespace net || continue
+    named=$(arguments_of "$pid" | sed -nE '/^(-n?c|--configuration)$/{n;p;}; s/^--configuration=//p' | rooted "$(readlink "/proc/$pid/cwd")")
+    for file in $(existing ${named:-/etc/supervisord.conf} ${named:-/etc/supervisor/supervisord.conf} | head -n 1); do
+      if [ -n "$in_container" ] || [ "${file#/etc/}" != "$file" ]; then echo "$file"; fi
+    done
+  done
+}
+
+# "PROGRAM NAME" of each program that supervisorctl can control with the file $1, and that starts by itself or runs.
+supervised() {
+  included=$(setting files "$1" | tr ' ' '\n' | rooted "${1%/*}")
+  contents "$1" $(for pattern in $included; do existing "$pattern"; done) | awk -v running="$(printf '%s\n' "$found" | cut -d' ' -f1 | tr '\n' ' ')" '
+    function take(text) { if (match(text, /patroni|etcd|haproxy|pgbouncer/)) program[name] = substr(text, RSTART, RLENGTH) }
+    /^\[/ { name = group = "" }
+    /^\[rpcinterface:/ { is_open = 1 }
+    /^\[group:/ { split($0, words, /[]:]/); group = words[2] }
+    /^\[program:/ { split($0, words, /[]:]/); name = words[2]; if (name ~ /^(patroni|etcd|haproxy|pgbouncer)$/) program[name] = name }
+    group && /^programs[ \t]*=/ { for (n = split($0, words, /[=, \t]+/); n > 1; n--) prefix[words[n]] = group ":" }
+    name && /^command[ \t]*=/ && match($0, /[=\/ ](patroni|etcd|haproxy|pgbouncer)( |$)/) { take(substr($0, RSTART, RLENGTH)) }
+    name && /^autostart[ \t]*=[ \t]*[^t \t]/ { is_manual[name] = 1 }
+    END {
+      for (name in program) count[program[name]]++
+      for (name in program)
+        if (is_open && count[program[name]] == 1 && (!is_manual[name] || index(running, program[name]))) print program[name], prefix[name] name
+    }'
+}
+
 survey() {
   mark user "$(id -u)"
   [ -r /proc/1/stat ] || mark closed processes
@@ -162,6 +192,7 @@ survey() {
   for process in $found; do mark process "$process"; done
   for address in $(own_addresses); do mark address "$address"; done
   ports
+  for file in $(supervisor_files); do for entry in $(supervised "$file"); do mark supervised "$entry" "$file"; done; done
   [ -n "$in_container" ] || installed
   files=$(proxy_files)
   [ -z "$files" ] || { mark path HAPROXY_CFG "$(proxy_paths | head -n 1)"; show haproxy $files; }
