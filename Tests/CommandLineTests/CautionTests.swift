@@ -14,20 +14,22 @@ struct CautionTests {
   func conditionsComeFirst(sample: String) throws {
     let json = try failscope("analyze samples/\(sample) --format json").output
     let report = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
-    let incident = try #require((report["incidents"] as? [[String: Any]])?.last)
-    let own = try #require(incident["remediation"] as? [[String: Any]])
     let plan = try #require(report["plan"] as? [[String: Any]])
     for form in Self.forms {
-      let remedies = form == "pagerduty" ? own : plan + own.filter { $0["urgency"] as? String != "now" }
       let output = plain(try failscope("analyze samples/\(sample) --format \(form)").output)
-      for remedy in remedies where Self.guarded.contains(remedy["code"] as? String ?? "") {
-        guard let command = (remedy["commands"] as? [String])?.first.map(plain), let shown = output.range(of: command)
-        else {
-          continue
+      for remedy in plan where Self.guarded.contains(remedy["code"] as? String ?? "") {
+        let brief = try #require(remedy["brief"] as? [String: Any])
+        let command = plain(try #require((brief["command"] as? [String])?.first))
+        let conditions = remedy["preconditions"] as? [String] ?? []
+        // A ticket has the brief step first, and the whole one in a fold.
+        if form != "terminal --full" {
+          let first = try #require(output.range(of: command), "\(sample), \(form)")
+          let text = plain(try #require(brief["text"] as? String))
+          #expect(output[..<first.lowerBound].contains(text), "\(sample), \(form)")
         }
-        for condition in remedy["preconditions"] as? [String] ?? [] {
-          let position = output.range(of: plain(condition))
-          #expect(position.map { $0.lowerBound < shown.lowerBound } == true, "\(sample), \(form): \(condition)")
+        for condition in form == "terminal" ? [] : conditions {
+          let position = try #require(output.range(of: plain(condition)), "\(sample), \(form): \(condition)")
+          #expect(output[position.upperBound...].contains(command), "\(sample), \(form): \(condition)")
         }
       }
     }

@@ -38,7 +38,7 @@ struct FirstScreenTests {
   @Test("What is missing stands once at the end, with the command that fetches it")
   func missing() throws {
     let screen = try Self.screen("grep ^pg2 samples/seed-failover/compose.log | f")
-    let parts = screen.components(separatedBy: "Not shown ")
+    let parts = screen.components(separatedBy: "Missing ")
     try #require(parts.count == 2, "\(screen)")
     #expect(!parts[0].contains("does not show") && !parts[0].contains("Clients "))
     #expect(parts[1].contains("Add the log of pg1") && parts[1].contains("logs --timestamps"))

@@ -44,7 +44,7 @@ struct ManagerTests {
     let scratch = try ScratchDirectory()
     let log = try scratch.write(Self.cloudNativePG, to: "db-2.log")
     let outcome = try failscope(["analyze", "--full", log])
-    #expect(outcome.output.contains("kubectl cnpg status \"${CLUSTER"), "\(outcome.output)")
+    #expect(outcome.output.contains("kubectl cnpg status CLUSTER"), "\(outcome.output)")
     #expect(!outcome.output.contains("atroni"), "\(outcome.output)")
   }
 }

@@ -79,8 +79,8 @@ struct PieceTests {
   func fullStore() throws {
     let line = "2026-03-01 10:00:00,100 ERROR: <Unknown error: 'etcdserver: mvcc: database space exceeded', code: 8>\n"
     let text = try failscope(["analyze", "--width", "200"], input: .text(line)).output
-    let risk = try #require(text.firstRange(of: "Risk: Compacting discards"))
-    #expect(text[risk.upperBound...].contains("compact \"${DCS_REVISION}\""))
+    let risk = try #require(text.firstRange(of: "Compacting discards"))
+    #expect(text[risk.upperBound...].contains("compact DCS_REVISION"))
   }
 
   @Test("A lost leader is not said to have all writes if clients write again")

@@ -10,11 +10,21 @@ struct SummaryTests {
     return try #require(JSONValue(parsing: text.utf8))
   }
 
+  @Test func aTicketHasTheCommandThatAScriptDoesNotRun() throws {
+    let step = try #require(try summary("samples/seed-rejoin-failed")["next_steps"]?[0])
+    #expect(
+      step["plain_command"] == "docker exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force"
+    )
+    #expect(step["instruction"]?.string?.contains("destroys pg1's data") == true)
+    #expect(step["commands"]?.elements?.map { $0.string?.first } == ["#", "#"])
+    #expect(try failscope("samples/seed-rejoin-failed --width 80").output.count { $0 == "\n" } <= 26)
+  }
+
   @Test(arguments: ["terminal --width 200", "summary", "markdown --short", "jira --short", "markdown", "html"])
   func everyFormTellsTheSameStory(form: String) throws {
     let text = try failscope("samples/seed-rejoin-failed --format \(form)").output
     for words in [
-      "pg1 does not start", "HAProxy sends clients to pg2", "has diverged", "reinit postgres-cluster pg1", "Destroys",
+      "pg1 does not start", "HAProxy sends clients to pg2", "has diverged", "reinit postgres-cluster pg1", "destroys",
     ] {
       #expect(text.contains(words), "\(words)")
     }

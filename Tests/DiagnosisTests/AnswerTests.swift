@@ -52,13 +52,14 @@ struct AnswerTests {
       $0.halt("haproxy")
       $0.answers.entrances[1].way = .nowhere
     }
-    try expect(.outage, "pgbouncer is paused", pastes: ["docker unpause shop-pgbouncer-1"]) {
+    try expect(.outage, "pgbouncer is frozen", pastes: ["docker unpause shop-pgbouncer-1"]) {
       $0.halt("pgbouncer", as: "paused")
     }
   }
 
   @Test func wholeStackStartsFromTheDCS() throws {
-    let starts = ["pgbouncer", "etcd1", "etcd2", "etcd3", "pg1"].map { "docker start shop-\($0)-1" }
+    let first = ["pgbouncer-1", "etcd1-1 &&", "etcd2-1 &&", "etcd3-1"].map { "docker start shop-" + $0 }
+    let starts = first + [check, "docker start shop-pg1-1"]
     try expect(.outage, "etcd2 and etcd3 are stopped", pastes: starts) {
       $0.halt("pg1", "pg2", "etcd1", "etcd2", "etcd3", "haproxy", "pgbouncer")
     }
@@ -71,10 +72,11 @@ struct AnswerTests {
     #expect(report.verdict.status == .outage)
     let lines: [String] = report.steps.flatMap(\.block)
     #expect(lines.filter { $0.contains("ALTER SYSTEM RESET") }.map(\.first) == ["#"])
+    #expect(report.steps.first?.brief?.command.first?.contains("ALTER SYSTEM RESET") == true)
   }
 
   @Test func proxyIsRestartedOnlyIfThatHelps() throws {
-    try expect(.outage, "does not lead to pg1", pastes: ["docker restart shop-haproxy-1"]) {
+    try expect(.outage, "does not send writes to pg1", pastes: ["docker restart shop-haproxy-1"]) {
       $0.answers.entrances[0].way = .nowhere
     }
     try expect(.outage, "health check", pastes: []) { $0.answers.entrances[0].way = .member("pg2") }
@@ -156,16 +158,73 @@ struct AnswerTests {
   }
 
   @Test func pausedPoolerOutweighsAnInferredWay() throws {
-    try expect(.outage, "has paused it", pastes: ["docker restart shop-pgbouncer-1"]) {
+    try expect(.outage, "has paused it", pastes: ["docker exec shop-pgbouncer-1 sh -c 'kill -USR2 1'"]) {
       $0.lines.append("150 pgbouncer pgbouncer PAUSE command issued")
     }
+    let console = "docker exec --user pooler shop-pgbouncer-1 psql -h /run -p 6543 -U pgbouncer pgbouncer"
+    try expect(.outage, "has paused it", pastes: [console + " -c RESUME"]) {
+      $0.lines.append("150 pgbouncer pgbouncer PAUSE command issued")
+      $0.answers.entrances[1].console = .init(account: "pooler", folder: "/run", port: 6543)
+    }
+  }
+
+  @Test func poolerThatWasJustResumedIsNoOutage() throws {
+    try expect(.unknown, "pgbouncer", pastes: [check]) {
+      $0.lines += ["150 pgbouncer pgbouncer PAUSE command issued", "195 pgbouncer pgbouncer RESUME command issued"]
+      $0.answers.entrances[1].way = .nowhere
+    }
+  }
+
+  @Test func disabledServerGetsTheCheapestCure() throws {
+    var stack = AnsweringStack()
+    (stack.answers.entrances[0].disabled, stack.answers.entrances[0].serverNames) = (["pg2"], ["pg2": "primary/two"])
+    try expect(.degraded, "ends all sessions", pastes: ["docker restart shop-haproxy-1"], on: stack) { _ in }
+    stack.answers.entrances[0].program.master = 7
+    try expect(.degraded, "Reload", pastes: ["docker exec shop-haproxy-1 sh -c 'kill -USR2 7'"], on: stack) { _ in }
+    let order = #"docker exec shop-haproxy-1 sh -c 'echo "set server primary/two state ready" | socat - /run/h.sock'"#
+    try expect(.degraded, "Enable pg2", pastes: [order], on: stack) {
+      $0.answers.entrances[0].adminSocket = "/run/h.sock"
+    }
+  }
+
+  @Test func programUnderSupervisordIsStartedThere() throws {
+    try expect(.degraded, "pg2 is stopped", pastes: ["docker exec shop-pg2-1 supervisorctl -c /s.conf start db"]) {
+      $0.halt("pg2", as: "running")
+      $0.answers.members[1].patroni.supervision = Supervision(name: "db", file: "/s.conf", isStopped: true)
+    }
+  }
+
+  @Test func storeWaitsWhileAPrimaryRunsWithoutPatroni() throws {
+    var stack = AnsweringStack()
+    stack.halt("etcd1", "etcd2")
+    (stack.answers.members[0].patroni.process, stack.answers.members[0].agent) = (.frozen([9]), nil)
+    stack.answers.stores[2].health = .leaderless
+    stack.answers.members[1].agent?.listing = nil
+    let report = try stack.report()
+    let restore = try #require(report.steps.first { $0.code == .restoreDCS })
+    #expect(!report.pasted.contains { $0.contains("etcd") })
+    #expect(
+      restore.brief?.text.contains("two primaries") == true && restore.risk?.contains("force-new-cluster") == true
+    )
+  }
+
+  @Test func etcdctlGetsPatronisCertificates() throws {
+    var stack = AnsweringStack()
+    for index in 0...2 { stack.answers.stores[index].health = .full }
+    stack.answers.stores[0].url = "https://etcd1:2379"
+    stack.change("pg2") {
+      $0.container?.paths = ["ETCD_CERT": "/c.pem", "ETCD_KEY": "/k.pem", "ETCDCTL": "/bin/etcdctl"]
+    }
+    let commands = try stack.report().pasted.filter { $0.contains("etcdctl") }
+    #expect(commands.count == 2)
+    #expect(commands.allSatisfy { $0.contains("shop-pg2-1 etcdctl") && $0.contains("--cert=/c.pem --key=/k.pem") })
   }
 
   @Test func frozenPrimaryIsNeverWoken() throws {
     let kill = ["docker kill shop-pg1-1 &&", "docker start shop-pg1-1"]
-    try expect(.outage, "pg1 is paused", pastes: kill) { $0.halt("pg1", as: "paused") }
+    try expect(.outage, "pg1 is frozen", pastes: kill) { $0.halt("pg1", as: "paused") }
     try expect(.degraded, "discarded", pastes: kill, on: .afterFailover) { $0.halt("pg1", as: "paused") }
-    try expect(.degraded, "pg2 is paused", pastes: ["docker unpause shop-pg2-1"]) { $0.halt("pg2", as: "paused") }
+    try expect(.degraded, "pg2 is frozen", pastes: ["docker unpause shop-pg2-1"]) { $0.halt("pg2", as: "paused") }
   }
 
   @Test func secondPrimaryIsFencedAndCopied() throws {

@@ -41,7 +41,21 @@ struct FirstScreenTests {
     }
     if [.outage, .degraded].contains(report.verdict.status) { #expect(screen.contains("\n  1. "), "\(screen)") }
     for step in report.withStoreName.plan ?? [] where step.urgency == .now {
-      #expect(screen.contains(step.summary.prefix(30)), "no urgent step is hidden:\n\(screen)")
+      let brief = try #require(step.brief)
+      let isRepeated = step.member.map { screen.contains("Do the same for \($0)") } ?? false
+      #expect(screen.contains(brief.text.prefix(30)) || isRepeated, "no urgent step is hidden:\n\(screen)")
+      #expect(brief.command.allSatisfy { screen.contains("\n       \($0)\n") }, "\(screen)")
+    }
+    #expect(!screen.contains(#/\n *# (?!on | Began)|\$\{/#), "no comment explains or hides a command:\n\(screen)")
+    #expect(screen.ranges(of: "failscope check").count <= 1, "\(screen)")
+    let plan = report.plan ?? []
+    for rebuild in plan where rebuild.code == .reinitMember {
+      let isCopied = plan.prefix { $0 != rebuild }.contains {
+        $0.code == .salvageDivergedWrites && $0.member == rebuild.member
+      }
+      let isForced = rebuild.brief?.command.contains { $0.contains(#/ reinit .*--force/#) } == true
+      #expect(!(isCopied && isForced), "patronictl asks before it deletes the only copy:\n\(screen)")
+      #expect(rebuild.brief?.text.contains("destroys") == true)
     }
     for cause in report.incidents.map(\.rootCause) where cause.presumed == true {
       #expect(cause.explanation.hasPrefix("Probably"))

@@ -93,11 +93,7 @@ struct PastedBlockTests {
     #expect(held > 10)
   }
 
-  @Test func checksHaveVariablesAndCommentsOnlyWhereABareWordCouldHarm() {
-    let command = #"patronictl -c "${PATRONI_YML:?}" list"#
-    #expect(
-      CommandBlock.withVariables("patronictl -c PATRONI_YML list (CLUSTER: a name)") == command + " (CLUSTER: a name)"
-    )
+  @Test func commentsHaveVariablesOnlyWhereABareWordCouldHarm() {
     let change = CommandBlock(["# then:", "patronictl edit-config CLUSTER -p max_connections=MAX_CONNECTIONS"])
     #expect(change.lines.last == ##"#   patronictl edit-config CLUSTER -p max_connections="${MAX_CONNECTIONS:?}""##)
   }

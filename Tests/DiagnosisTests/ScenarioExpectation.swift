@@ -5,7 +5,7 @@ import Reporting
 /// One expectation of a scenario, checked against a report.
 ///
 /// `key[2]` speaks of the second incident, `key` of the first. Alternatives are separated by `|`, several codes by commas.
-/// `findings` names some of the findings, `all_findings` all of them. In `screen`, ` … ` stands for any text.
+/// `findings` names some of the findings, `all_findings` all of them. In `screen` and `full`, ` … ` stands for any text.
 struct ScenarioExpectation {
   let key: String
   let index: Int
@@ -32,12 +32,13 @@ struct ScenarioExpectation {
     case "notable", "no_notable":
       let meanings = report.notable.map(\.meaning)
       return meanings.contains { $0.contains(value) } == (key == "notable") ? [] : ["\(key) \(value): \(meanings)"]
-    case "screen", "no_screen":
-      let screen = terminal(report, options: TerminalOptions(width: 600, isBrief: true))
+    case "has_noise": return one(of: "\(report.notable.contains { $0.noise == true })")
+    case "screen", "no_screen", "full":
+      let screen = terminal(report, options: TerminalOptions(width: 600, isBrief: key != "full"))
       let rest = value.split(separator: " … ").reduce(Optional(screen[...])) { rest, words in
         rest?.firstRange(of: words).map { screen[$0.upperBound...] }
       }
-      return (rest != nil) == (key == "screen") ? [] : ["\(key) \(value): \(screen)"]
+      return (rest != nil) == (key != "no_screen") ? [] : ["\(key) \(value): \(screen)"]
     case "top_says":
       let summaries = report.findings.map(\.summary)
       return summaries.contains { $0.contains(value) } ? [] : ["\(key) \(value): \(summaries)"]
@@ -53,7 +54,7 @@ struct ScenarioExpectation {
     case "plan": return kinds((report.plan ?? []).map { $0.code.rawValue + ($0.member.map { "=\($0)" } ?? "") })
     case "pastes", "no_pastes", "pastes_at_once", "no_pastes_at_once":
       // What only waits for a value counts, too, unless it has to run at once.
-      let waits = key.hasSuffix("at_once") ? [] : ["failscope check ", "# the check prints", "# only after the copy"]
+      let waits = key.hasSuffix("at_once") ? [] : ["failscope check ", "# only after the copy, or if you need none:"]
       let blocks = (report.plan ?? []).map { $0.commands.filter { !waits.contains(where: $0.hasPrefix) } }
       let lines = blocks.flatMap { CommandBlock($0).lines }.filter { !$0.hasPrefix("#") }
       return lines.contains { $0.contains(value) } != key.hasPrefix("no_") ? [] : ["\(key) \(value): \(lines)"]

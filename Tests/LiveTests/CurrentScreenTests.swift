@@ -120,7 +120,7 @@ struct CurrentScreenTests {
     #expect(words(state).contains("monitor ✗ ── pgbouncer ✗ ── haproxy ✓"))
     #expect(words(state).contains("Give clients a moment to reach pg2"))
     #expect(
-      ScreenTests.text(state, ViewState(), ScreenSize(columns: 160, rows: 50)).contains("the pooler to connect to pg2")
+      ScreenTests.text(state, ViewState(), ScreenSize(columns: 160, rows: 50)).contains("PgBouncer to connect to pg2")
     )
     #expect(state.outlook?.pendingPhases.values.map(\.name) == [.clientRecovery])
   }

@@ -12,7 +12,7 @@ struct AdviceContextTests {
     log.add("pg1", .server, .serverReady)
     log.add("pg2", .server, .serverReadyReadOnly)
     log.beat(leader: "pg1", replica: "pg2")
-    log.add("compose", .runtime, .runtimeExited, [.name: "pg1", .code: "137"])
+    if framing != .plain { log.add("compose", .runtime, .runtimeExited, [.name: "pg1", .code: "137"]) }
     log.add("pg2", .agent, .leaderAcquired, [.name: "pg2"])
     log.add("pg2", .server, .timelineSelected, [.timeline: "2"])
     log.add("pg2", .server, .serverReady)
@@ -260,7 +260,7 @@ struct AdviceContextTests {
     log.pods = ["pg1": "pg1-0"]
     log.beat(leader: "pg1")
     let runtime = AdviceContext(observations: log.observations).member("pg1").runtime
-    #expect(runtime.running("date") == "kubectl exec pg1-0 -- date")
+    #expect(runtime.running("date").line == "kubectl exec pg1-0 -- date")
   }
 
   @Test(arguments: [
@@ -271,7 +271,7 @@ struct AdviceContextTests {
   func memberWithoutLogIsNamedLikeTheOthers(container: String, command: String) {
     var log = WrittenLog()
     log.add(container, .agent, .agentHeartbeat, [.name: "db2", .role: "replica", .leader: "db1"])
-    #expect(AdviceContext(observations: log.observations).member("db1").runtime.starting() == command)
+    #expect(AdviceContext(observations: log.observations).member("db1").runtime.starting().line == command)
   }
 
   @Test(arguments: [
@@ -284,7 +284,7 @@ struct AdviceContextTests {
     var log = failover(.kubectl)
     log.add("shell", .operation, .operatorCommand, [.action: "list"], text: command)
     let runtime = AdviceContext(observations: log.observations).member("pg1").runtime
-    #expect(runtime.restarting() == "kubectl delete pod pg1" + option)
+    #expect(runtime.restarting().line == "kubectl delete pod pg1" + option)
   }
 
   @Test(arguments: [
@@ -296,8 +296,8 @@ struct AdviceContextTests {
     log.viewer = LogViewer(framing, command: "", target: target)
     log.add("pasted", .agent, .agentHeartbeat, [.name: "db2", .role: "replica", .leader: "db1"])
     let context = AdviceContext(observations: log.observations)
-    #expect(context.member("db1").runtime.starting() == command)
-    #expect(context.member("db2").runtime.starting() == command.replacing("db1", with: "db2"))
+    #expect(context.member("db1").runtime.starting().line == command)
+    #expect(context.member("db2").runtime.starting().line == command.replacing("db1", with: "db2"))
   }
 
   @Test("a request to Kubernetes shows that members are pods, and where")
@@ -305,7 +305,13 @@ struct AdviceContextTests {
     var log = failover(.plain)
     log.add("pg2", .agent, .dcsUnreachable, text: "Retrying: /api/v1/namespaces/shop/pods/pg2")
     let runtime = AdviceContext(observations: log.observations).member("pg1").runtime
-    #expect(runtime.running("date") == "kubectl exec pg1 --namespace=shop -- date")
+    #expect(runtime.running("date").line == "kubectl exec pg1 --namespace=shop -- date")
+  }
+
+  @Test func composeShowsAContainerWithoutItsPrefixes() {
+    var log = failover(.plain)
+    log.add("compose", .runtime, .runtimeExited, [.name: "pg1", .code: "137"])
+    #expect(AdviceContext(observations: log.observations).member("pg1").runtime.kind == .container)
   }
 
   @Test(arguments: [("kubernetes", Runtime.Kind.pod), ("consul", .host)])
@@ -320,7 +326,7 @@ struct AdviceContextTests {
     var log = failover()
     log.add("compose", .runtime, .runtimeExited, [.name: "consul2", .code: "137"])
     let store = AdviceContext(observations: log.observations).store
-    #expect(store.unit == "consul" && StoreCommands.health(of: store).allSatisfy { $0.hasPrefix("consul ") })
+    #expect(store.unit == "consul" && StoreCommands.health(of: store).allSatisfy { $0.line.hasPrefix("consul ") })
   }
 
   @Test("the end of a timeline is no fork for a member that led or followed after it", arguments: [true, false])

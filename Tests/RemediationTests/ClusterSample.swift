@@ -105,5 +105,5 @@ extension [Remedy] {
 func remedies(in incident: IncidentOutlook, context: AdviceContext) -> [Remedy] {
   let advice = Advice(incident: incident, context: context)
   let all = advice.remedies(of: remedyDefinitions)
-  return advice.inOrder(all.filter { $0.urgency == .now }).followed(by: all)
+  return advice.inOrder(all.filter { $0.urgency == .now }).map(advice.written).followed(by: all.map(advice.written))
 }

@@ -23,32 +23,41 @@ struct CommandPlaceTests {
 
   @Test func aHostGetsItsOwnPathsAndUnits() {
     let steps = ClusterSample(runtime: Self.host, dataDirectory: nil).failover(.timelineSplit)
-    let copy = "ssh -n dba@pg1 sudo tar --create --dereference --directory /srv/pg1 . > pg1-diverged-"
+    let copy = "ssh -n dba@pg1 sudo tar -chC /srv/pg1 . > pg1-diverged-"
     #expect(steps[0].commands[0].hasPrefix(copy))
     #expect(
-      steps[1].commands == ["ssh -n dba@pg2 sudo patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force"]
+      steps[1].brief?.command == [
+        "ssh -n dba@pg2 sudo patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force"
+      ]
     )
-    #expect(Self.host("pg1").starting() == "ssh -n dba@pg1 sudo systemctl start ha")
+    #expect(Self.host("pg1").starting().line == "ssh -n dba@pg1 sudo systemctl start ha")
   }
 
   @Test func aHostWithoutALogDoesNotTakeTheWayToAnother() {
     var place = Self.host("pg2")
     place.name = "pg1"
-    #expect(place.stopping() == "ssh -n pg1 sudo systemctl stop patroni")
+    #expect(place.stopping().line == "ssh -n pg1 sudo systemctl stop patroni")
     place.origin.access.check = ["ssh://pg2", "ssh://me@pg1:2222"]
-    #expect(place.stopping() == "ssh -n ssh://me@pg1:2222 sudo systemctl stop patroni")
+    #expect(place.stopping().line == "ssh -n ssh://me@pg1:2222 sudo systemctl stop patroni")
   }
 
   @Test(arguments: ["a", "a  b | c", "SELECT $$x$$, *", "it's `id`", #""$(id)" \ !"#])
   func theRemoteShellGetsTheWordsUnchanged(text: String) throws {
     let command = Self.host("pg1").runningHere("printf %s " + ShellWord.quoted(text))
-    #expect(try runTool(["sh", "-c", #"ssh() { shift 2; sh -c "$*"; }; "# + command]).output == text)
+    #expect(try runTool(["sh", "-c", #"ssh() { shift 2; sh -c "$*"; }; "# + command.line]).output == text)
   }
 
   @Test func aRemovedContainerIsCopiedAndStartedByCompose() {
     let member = MemberOutlook(name: "pg1", condition: .down, runtime: Self.container("pg1", "removed"))
-    #expect(member.runtime.starting() == "docker compose up --detach --no-deps db")
-    #expect(SalvageDivergedWrites.copy(member, as: "diverged").contains("--entrypoint tar db --create"))
+    #expect(member.runtime.starting().line == "docker compose up --detach --no-deps db")
+    #expect(DataCopy(of: member).commands[0].text.contains("--entrypoint tar db -chC"))
+  }
+
+  @Test(arguments: [["/data"], ["/dat"], nil]) func theCopyOfAStoppedContainerHasItsWAL(mounts: [String]?) {
+    var member = MemberOutlook(name: "pg1", condition: .down, runtime: Self.container("pg1", "exited"))
+    member.runtime.container?.mounts = mounts
+    let expected = mounts == ["/data"] ? "--entrypoint tar" : "docker cp -L pg1:/data/pg_wal -"
+    #expect(DataCopy(of: member).commands.last?.text.contains(expected) == true)
   }
 
   @Test(arguments: [("running", ["docker kill pg1", "docker start pg1"]), ("exited", ["docker unpause pg1"])])
@@ -68,11 +77,11 @@ struct CommandPlaceTests {
     var log = WrittenLog(framing: framing)
     log.beat(leader: "pg1", replica: "pg2")
     var context = AdviceContext(observations: log.observations)
-    #expect(CommandWriter(context: context).dueCheck == check)
+    #expect(CommandWriter(context: context).dueCheck?.text == check)
     (context.origin.access.check, context.present) = (
       ["--compose", "--", "-f", "a b.yml"], Present(at: log.observations.lastAt)
     )
-    #expect(CommandWriter(context: context).check == "failscope check --compose -- -f 'a b.yml'")
+    #expect(CommandWriter(context: context).check?.text == "failscope check --compose -- -f 'a b.yml'")
     #expect(CommandWriter(context: context).dueCheck == nil)
   }
 }

@@ -29,10 +29,10 @@ struct HarmlessStepTests {
     var log = WrittenLog()
     log.add("pgbouncer", .pooler, .poolerPaused, text: "LOG \(order) command issued")
     let incident = IncidentOutlook(kind: .failover, status: .degraded, findings: [])
-    let step = StartPooler.remedy(
+    let step = StartPooler.remedies(
       in: Advice(incident: incident, context: AdviceContext(observations: log.observations))
     )
-    #expect(step?.commands.first?.contains("-c \(undoing)") == true)
+    #expect(step.first?.commands.first?.text.contains("-c \(undoing)") == true)
   }
 
   @Test(arguments: ["http", "https"])
@@ -42,7 +42,7 @@ struct HarmlessStepTests {
     log.add("etcd", .dcs, .dcsReady)
     log.add("pg1", .agent, .dcsUnreachable, [.address: "\(scheme)://etcd:2379", .host: "etcd", .port: "2379"])
     let store = AdviceContext(observations: log.observations).store
-    for command in StoreCommands.health(of: store) + [StoreCommands.reach(store)] {
+    for command in StoreCommands.health(of: store).map(\.text) + [StoreCommands.reach(store)] {
       #expect(command.contains("\(scheme)://etcd:2379"))
     }
   }
@@ -50,7 +50,7 @@ struct HarmlessStepTests {
   @Test("clients on a host run as the system user that `peer` admits")
   func superuser() {
     let commands = [Runtime.Kind.host, .container].map { Runtime(kind: $0, name: "a").runningAsSuperuser("psql", "-l") }
-    #expect(commands == ["sudo -u postgres psql -l  # on a", "docker exec a psql -U postgres -l"])
+    #expect(commands.map(\.line) == ["sudo -u postgres psql -l  # on a", "docker exec a psql -U postgres -l"])
   }
 
   @Test(arguments: ["", "|  1 "])
@@ -64,13 +64,13 @@ struct HarmlessStepTests {
       text: group + "| pg2 | a | Replica | running | 1 |"
     )
     let command = CommandWriter(context: AdviceContext(observations: log.observations)).promote("pg2")
-    #expect(command.contains("--group CITUS_GROUP") == !group.isEmpty)
+    #expect(command.text.contains("--group CITUS_GROUP") == !group.isEmpty)
   }
 
   @Test("a new container of Spilo writes Patroni's file first")
   func spilo() {
     let place = Runtime(kind: .composeService, name: "pg1", isSpilo: true)
-    #expect(place.runningBeside("patronictl", "list").hasSuffix(#"patroni && exec patronictl "$@"' sh list"#))
-    #expect(place.runningBeside("mv", "a b").hasSuffix("--entrypoint mv pg1 a b"))
+    #expect(place.runningBeside("patronictl", "list").text.hasSuffix(#"patroni && exec patronictl "$@"' sh list"#))
+    #expect(place.runningBeside("mv", "a b").text.hasSuffix("--entrypoint mv pg1 a b"))
   }
 }

@@ -42,7 +42,7 @@ struct PromotionStateTests {
     #expect(Array(advice.codes.prefix(2)) == [.restartMember, .promoteManually])
     let promotion = try #require(advice.first(.promoteManually))
     #expect(promotion.commands.contains { $0.hasSuffix("failover postgres-cluster --candidate pg2 --force") })
-    #expect(promotion.risk?.contains("Loses every write") == true)
+    #expect(promotion.risk?.contains("loses every write") == true)
     #expect(!promotion.preconditions.isEmpty)
   }
 

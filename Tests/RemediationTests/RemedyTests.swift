@@ -13,8 +13,10 @@ struct RemedyTests {
     #expect(Array(advice.codes.prefix(3)) == [.salvageDivergedWrites, .reinitMember, .rewindMember])
     let reinit = try #require(advice.first(.reinitMember))
     #expect(reinit.urgency == .now)
-    #expect(reinit.commands == ["docker exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force"])
-    #expect(reinit.risk?.contains("Destroys pg1's data directory") == true)
+    let asking = "docker exec -i pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1"
+    #expect(reinit.brief?.command == [asking])
+    #expect(reinit.commands == ["# only after the copy, or if you need none:", asking])
+    #expect(reinit.risk?.contains("destroys pg1's data") == true)
     #expect(reinit.preconditions.contains { $0.contains("running leader on timeline 2") })
     #expect(reinit.preconditions.contains { $0.hasPrefix("copy pg1's data directory aside") })
     #expect(reinit.verify.contains { $0.contains("pg1 streaming on timeline 2") })
@@ -63,7 +65,7 @@ struct RemedyTests {
   )
   func places(_ place: Place) {
     var sample = ClusterSample(runtime: { Runtime(kind: place.runtime.kind, name: $0) })
-    #expect(sample.failover(.timelineSplit).first(.reinitMember)?.commands == [place.reinit])
+    #expect(sample.failover(.timelineSplit).first(.reinitMember)?.brief?.command == [place.reinit])
     sample.condition = .down
     sample.isAgentAlive = false
     #expect(sample.failover(.leaderLost).first(.restartMember)?.commands == [place.start])
@@ -73,7 +75,7 @@ struct RemedyTests {
   func unlistedPrimary() throws {
     var sample = ClusterSample()
     let unlisted = try #require(sample.failover(.proxyMissedPrimary, status: .ongoing).first(.restartProxy))
-    #expect(unlisted.commands.first == "docker exec lb grep -w server HAPROXY_CFG")
+    #expect(unlisted.summary.contains("server line") && unlisted.commands.first == "# only after the correction:")
     sample.proxiedMembers = ["pg1"]
     let listed = try #require(sample.failover(.proxyMissedPrimary, status: .ongoing).first(.restartProxy))
     #expect(listed.commands == ["docker restart lb"])
@@ -103,7 +105,7 @@ struct RemedyTests {
       lostMembers: ["pg1", "pg2"]
     )
     let starts = remedies(in: outlook, context: context).filter { $0.code == .restartMember }
-    #expect(starts.map(\.commands) == [["docker start pg2"], ["# when pg2 leads again:", "docker start pg1"]])
+    #expect(starts.map(\.commands) == [["docker start pg2"], ["# only when pg2 leads again:", "docker start pg1"]])
     #expect(starts.last?.summary.hasPrefix("Start pg1 only when pg2 leads again") == true)
   }
 
@@ -115,12 +117,12 @@ struct RemedyTests {
     #expect(restore.commands == ["docker exec pg2 patronictl -c /etc/patroni.yml list postgres-cluster"])
   }
 
-  @Test("a paste does not resume the cluster after a start of its leader that lacks a value", arguments: [nil, "shop"])
+  @Test("a script does not resume the cluster before its leader is back", arguments: [nil, "shop"])
   func resumeAfterStart(scope: String?) throws {
     let sample = ClusterSample(condition: .down, scope: scope, leader: "pg1", isLeaderHealthy: false, isPaused: true)
     let steps = sample.remedies(.primaryOutage, [.leaderLost, .clusterPaused], status: .ongoing)
     let resume = try #require(steps.first(.resumeCluster))
-    #expect(resume.commands[0].hasPrefix("# only when pg1 leads") == (scope == nil))
+    #expect(resume.commands[0].hasPrefix("# only when pg1 leads"))
   }
 
   @Test("a member that is back needs nothing", arguments: [MemberCondition.streaming, .running, .leader])
@@ -172,7 +174,7 @@ struct RemedyTests {
   func fencedPod() {
     let advice = ClusterSample(condition: .primary, runtime: { Runtime(kind: .pod, name: $0) }).failover(.dualPrimary)
     #expect(Array(advice.codes.prefix(2)) == [.salvageDivergedWrites, .fenceOldPrimary])
-    #expect(advice.first(.fenceOldPrimary)?.risk?.contains("unchanged") == false)
+    #expect(advice.first(.fenceOldPrimary)?.risk?.contains("keeps its data") == false)
     #expect(advice.first(.salvageDivergedWrites)?.risk?.contains("is stopped") == false)
   }
 
@@ -191,7 +193,7 @@ struct RemedyTests {
     let sample = ClusterSample(condition: .primary, isLeaderHealthy: false, isPaused: true)
     let resume = try #require(sample.failover(.dualPrimary, .clusterPaused).first(.resumeCluster))
     #expect(resume.commands.first?.hasPrefix("docker exec pg2 ") == true)
-    #expect(!resume.preconditions.contains { $0.hasPrefix("start PostgreSQL") })
+    #expect(!resume.preconditions.contains { $0.contains("start PostgreSQL") })
   }
 
   @Test("the name that did not resolve is looked up, not that of the old primary")
@@ -345,7 +347,7 @@ struct RemedyTests {
     let stopped = ClusterSample(condition: .down, isAgentAlive: false, dataDirectory: nil)
     let copy = try #require(stopped.failover(.timelineSplit).first(.salvageDivergedWrites))
     #expect(copy.commands.contains { $0.hasPrefix("# DATA_DIRECTORY: ") })
-    #expect(copy.commands.first == "docker cp pg1:DATA_DIRECTORY - > pg1-diverged-$(date +%Y%m%d-%H%M%S).tar")
+    #expect(copy.commands.first == "docker cp -L pg1:DATA_DIRECTORY - > pg1-diverged-$(date +%F-%H%M%S).tar")
     #expect(!copy.commands.contains { $0.hasPrefix("docker exec pg1") })
   }
 

@@ -90,7 +90,7 @@ struct ExchangeTests {
   func jiraFold() throws {
     let text = jira(.failover)
     let fold = try #require(text.firstRange(of: "{expand:"))
-    for needed in ["*Cause:*", "*Data lost?*", "1. now:"] {
+    for needed in ["*Cause:*", "*Data lost?*", "Step 1:", "docker start pg1"] {
       #expect(text[..<fold.lowerBound].contains(needed), "\(needed)")
     }
     for command in Remedy.failover.flatMap(\.commands) {
@@ -98,12 +98,25 @@ struct ExchangeTests {
     }
   }
 
-  @Test("A ticket begins with about ten lines and the moments", arguments: [1, 40])
+  @Test("A ticket begins with about ten lines, the moments and the command", arguments: [1, 40])
   func beginning(incidents: Int) {
     var report = Report.failover
     report.incidents = Array(repeating: report.incidents[0], count: incidents)
     let head = markdown(report).split(separator: "\n").prefix { $0 != "<details>" }.filter { !$0.hasPrefix("|") }
-    #expect(head.count <= (incidents == 1 ? 10 : 12))
+    #expect(head.count <= (incidents == 1 ? 11 : 13))
+  }
+
+  @Test func everyStepOfALongPlanHasItsPlainCommand() throws {
+    var report = Report.failover
+    let commands = (1...6).map {
+      "docker exec pg2 patronictl -c /etc/patroni/patroni.yml reinit postgres-cluster db\($0)"
+    }
+    let risk = String(repeating: "This destroys data. ", count: 8)
+    report.plan = commands.map {
+      Remedy(code: .reinitMember, urgency: .now, summary: "Rebuild.", commands: [$0], risk: risk)
+    }
+    let steps = try #require(JSONValue(parsing: summaryJSON(report).utf8)?["next_steps"]?.elements)
+    #expect(steps.map { $0["plain_command"]?.string } == commands && steps[0]["is_whole"] == true)
   }
 
   @Test("A ticket that is too long keeps its commands", arguments: [(8, 0), (1, 500)])

@@ -196,22 +196,16 @@ struct TerminalTests {
     #expect(lines.contains { $0.hasPrefix("  1. ") })
   }
 
-  @Test("Urgent steps keep their commands however many they are; another one that does not fit has its summary")
+  @Test("Steps keep their commands however many they are, and a long screen gives up the waits instead")
   func longStep() {
     var report = Report.failover
     report.incidents[0].whatIf = nil
-    let parts = (1...30).map { "cp part\($0) aside" }
-    report.plan =
-      report.steps + [Remedy(code: .collectMoreLogs, urgency: .soon, summary: "Copy the logs.", commands: parts)]
-    let small = terminal(report, options: TerminalOptions(isBrief: true))
-    #expect(small.count { $0 == "\n" } <= 40)
-    #expect(small.contains(". Copy the logs. (--full shows how)"))
-    #expect(!small.contains("cp part") && small.contains("docker start pg1"))
     report.plan = (1...20).map {
       Remedy(code: .restartMember, urgency: .now, summary: "Start.", commands: ["docker start db\($0)"])
     }
     let tall = terminal(report, options: TerminalOptions(isBrief: true))
-    #expect((1...20).allSatisfy { tall.contains("docker start db\($0)\n") } && !tall.contains("more step"))
+    #expect((1...20).allSatisfy { tall.contains("docker start db\($0)\n") } && !tall.contains("Why so long"))
+    #expect(tall.contains("Data lost?") && tall.contains("pg2 takes over"))
   }
 
   @Test func aClosingCommandIsWhole() {
@@ -248,7 +242,7 @@ struct TerminalTests {
     var earlier = Incident.switchover
     earlier.title = String(repeating: "A long title. ", count: 5)
     report.incidents = Array(repeating: earlier, count: 29) + report.incidents
-    #expect(terminal(report, options: TerminalOptions(isBrief: true)).contains("and 10 earlier incidents\n  In all, "))
+    #expect(terminal(report, options: TerminalOptions(isBrief: true)).contains(" more incidents.\n"))
   }
 
   @Test func theBriefReportFitsOneScreen() {
@@ -279,10 +273,11 @@ struct TerminalTests {
     #expect(Answers.clients(of: report.incidents[0], in: report).contains("not known whether writes failed"))
   }
 
-  @Test("The newest incident is described, and lost writes stay in the headline and in a short table")
+  @Test("The newest incident is described, and lost writes stay in a short table, but not in a later headline")
   func chiefIncident() {
     var report = Report.failover
     var lossy = Incident.switchover
+    lossy.id = "lossy"
     lossy.impact.lostWrites.verdict = .confirmed
     var long = Incident.switchover
     long.impact.writeOutage?.duration = 60
@@ -290,8 +285,8 @@ struct TerminalTests {
     #expect(report.incidentTable(most: 3).rows.map(\.first) == ["1", "9", "10"])
     report.verdict = Verdict(on: report, Self.working)
     let text = terminal(report, options: TerminalOptions(width: 120, isBrief: true))
-    #expect(text.prefix(240).contains("In all, at least 1"))
-    #expect(text.contains("\nIncident 10 "))
+    #expect(!text.prefix(120).contains("lost") && text.contains("\n  1  "))
+    #expect(text.contains("Incident 10: "))
     report.incidents.append(.failover)
     #expect(report.mainIncidentIndex == 10)
   }
@@ -341,9 +336,11 @@ struct TerminalTests {
     report.incidents[0].impact.lostWrites.scope = .loggedClients
     report.incidents[0].status = .resolved
     report.incidents[0].remediation = []
-    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("No for the clients in the log; not known for others. "))
+    #expect(
+      Answers.loss(in: report.incidents[0]).hasPrefix("None of the logged writes. Other clients are not in the log. ")
+    )
     report.incidents[0].impact.lostWrites.scope = .allClients
-    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("No, for all clients. "))
+    #expect(Answers.loss(in: report.incidents[0]).hasPrefix("No client lost a confirmed write. "))
     report.incidents[0].status = .ongoing
     #expect(Answers.loss(in: report.incidents[0]).hasPrefix("Not so far. "))
   }
@@ -363,8 +360,8 @@ struct TerminalTests {
     other.preconditions = ["see that pg1 stays down"]
     other.commands = ["patronictl failover", "# CLUSTER: its name"]
     report.incidents[0].remediation.append(other)
-    let text = terminal(report, options: TerminalOptions(isBrief: true))
-    #expect(text.ranges(of: "# CLUSTER: ").count == 1)
+    let text = terminal(report, options: TerminalOptions(width: 200, isBrief: true))
+    #expect(text.ranges(of: "CLUSTER: its name").count == 1)
     let condition = try #require(text.firstRange(of: "see that pg1 stays down"))
     let command = try #require(text.firstRange(of: "patronictl failover"))
     #expect(condition.upperBound < command.lowerBound)

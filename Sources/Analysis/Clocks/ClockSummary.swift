@@ -79,7 +79,7 @@ struct ClockSummary {
 
   private func assumedZones() -> ClockWarning? {
     let names = names(of: groups.filter { $0.origin == .assumed && !$0.printsZone && $0.option == nil })
-    return ClockWarning("UTC is assumed for the times in ", names, "; --timezone sets another zone.")
+    return ClockWarning(Input.assumedZone, names, "; --timezone sets another zone.")
   }
 
   /// Summer time begins on a Sunday by skipping a full hour of the night, which cannot be told from a silence.

@@ -10,7 +10,9 @@ struct Advice {
   /// The members that are broken; the last leader first, as it has the newest data.
   let concerned: [MemberOutlook]
   /// What is advised so far.
-  var remedies: [Remedy] = []
+  private(set) var remedies: [GuardedStep] = []
+  /// For a plan: what the answers to `failscope check` show to be broken.
+  private(set) var faults: [Fault] = []
   /// For a plan: the last incident of each broken member, which says what only that member has.
   private var pasts: [String: IncidentOutlook] = [:]
 
@@ -54,24 +56,29 @@ struct Advice {
     self.init(incident: present, context: context, broken: broken)
     for name in broken { pasts[name] = open.last { $0.troubledMembers.contains(name) } ?? outside }
     areClientsShutOut = doWritesFail
+    faults = context.present?.faults ?? []
   }
 
-  /// What these definitions advise, with the names from the log, after the gate for harm.
-  func remedies(of definitions: [any RemedyDefinition.Type]) -> [Remedy] {
+  /// What these definitions advise, after the safety gate.
+  func remedies(of definitions: [any RemedyDefinition.Type]) -> [GuardedStep] {
     var advice = self
     for definition in definitions where context.manager == .patroni || !definition.kind.isForPatroni {
-      advice.remedies += definition.remedies(in: advice).map(advice.guarded)
+      advice.remedies += definition.remedies(in: advice).distinct.map(advice.guarded)
     }
-    return advice.remedies.map(finished)
+    return advice.remedies
   }
 
-  func finished(_ remedy: Remedy) -> Remedy {
-    var remedy = remedy
-    remedy.commands = commands.placed(remedy.commands)
-    Placeholder.fill(&remedy, with: context.placeholders)
-    commands.avoidVariables(in: &remedy)
-    Placeholder.explain(in: &remedy, by: context.manager)
-    return remedy
+  func written(_ step: GuardedStep) -> Remedy { StepWriter(step, with: commands).remedy }
+
+  /// Whether clients fail although nothing is known to be broken, as beside a proxy or pooler that died silently.
+  var mayEntranceBeStopped: Bool {
+    let isEntranceBlamed =
+      context.stoppedProxy != nil || context.isPoolerDown || context.poolerPause != nil
+      || has(.proxyMissedPrimary) && !isOver
+    let isExplained =
+      incident.refusal != nil || context.isRouteLost || context.isRouteNew
+      || has(.commitsWaiting, .connectionsExhausted, .poolExhausted)
+    return context.isLeaderHealthy && areClientsShutOut && !isEntranceBlamed && !isExplained
   }
 
   func has(_ codes: FindingCode...) -> Bool { codes.contains { self.codes.contains($0) } }

@@ -12,7 +12,8 @@ extension AdviceContext {
   package func followUps(of findings: [Finding]) -> [Remedy] { followUps(of: IncidentOutlook(outside: findings)) }
 
   private func followUps(of incident: IncidentOutlook) -> [Remedy] {
-    Advice(incident: incident, context: self).remedies(of: followUpDefinitions).filter { $0.urgency != .now }
+    let advice = Advice(incident: incident, context: self)
+    return advice.remedies(of: followUpDefinitions).filter { $0.urgency != .now }.map(advice.written)
   }
 }
 

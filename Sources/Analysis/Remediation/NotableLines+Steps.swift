@@ -5,7 +5,7 @@ import Model
 /// The steps that the rules for log lines advise.
 extension NotableLines {
   /// The deciding trouble, and the steps that the guarded remedies lack.
-  func answers(besides plan: [Remedy], in report: Report) -> (deciding: TroubleEpisode?, steps: [KnownStep]) {
+  func answers(besides plan: [GuardedStep], in report: Report) -> (deciding: TroubleEpisode?, steps: [KnownStep]) {
     let due = choice.troubles.filter { ($0.isUrgent || $0.isOpen && $0.isUsers) && needsStep($0, besides: plan) }
     // The title and the first step must speak of the same trouble.
     let titled = choice.troubles.first { $0.isCause && $0.isOpen && report.verdictParts.evidence.contains($0.first) }
@@ -42,17 +42,16 @@ extension NotableLines {
     guard let advice = words.advice(trouble) else { return nil }
     let isDue = !isClear && (trouble.isOpen || choice.openIncident != nil || choice.log.incidents.isEmpty)
     let answers: [FindingCode] = choice.problems.contains(trouble) ? [.knownProblem] : []
-    let step = Remedy(
-      code: .fixKnownProblem,
+    return KnownStep(
+      advice,
       urgency: isDue ? .now : .soon,
       member: trouble.member,
-      summary: advice,
-      answers: answers
+      answers: answers,
+      in: choice.incident(of: trouble).map { choice.log.incidents[$0].id }
     )
-    return KnownStep(step, in: choice.incident(of: trouble).map { choice.log.incidents[$0].id })
   }
 
-  private func needsStep(_ trouble: TroubleEpisode, besides plan: [Remedy]) -> Bool {
+  private func needsStep(_ trouble: TroubleEpisode, besides plan: [GuardedStep]) -> Bool {
     if trouble.isUsers { return true }
     let isInRepair = choice.log.grounds.end?.members.contains { $0.name == trouble.member && $0.isInRepair } == true
     if isInRepair, trouble.answer.remedies.contains(RemedyCode.reinitMember.rawValue) { return false }
@@ -82,14 +81,10 @@ extension Report {
   fileprivate var isClear: Bool { verdict.status == .healthy || verdict.status == .recovered }
 }
 
-extension Remedy {
-  var mends: Bool { code.isCure || code == .fixNetwork }
-}
-
-extension [Remedy] {
+extension [GuardedStep] {
   /// Whether a guarded remedy among them does what the trouble's advice would say.
   fileprivate func answers(_ trouble: TroubleEpisode, advice: String) -> Bool {
-    if contains(where: { $0.summary.hasSuffix(advice) }) { return true }
+    if contains(where: { $0.ruleAdvice == advice }) { return true }
     let isOfStart = trouble.answer.breaks != nil && trouble.component.role.isOnNode
     return contains { step in
       (trouble.answer.remedies.contains(step.code.rawValue) || isOfStart && step.code == .fixConfiguration)

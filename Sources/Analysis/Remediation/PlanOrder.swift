@@ -10,14 +10,14 @@ private enum Stage: Comparable {
 
 extension Advice {
   /// Steps of one stage keep their order.
-  func inOrder(_ steps: [Remedy]) -> [Remedy] {
+  func inOrder(_ steps: [GuardedStep]) -> [GuardedStep] {
     func members(_ code: RemedyCode) -> [String?] { steps.filter { $0.code == code }.map(\.member) }
     func has(_ code: RemedyCode) -> Bool { steps.contains { $0.code == code } }
     let fencedPods = members(.fenceOldPrimary).filter { $0.map(context.member)?.runtime.kind == .pod }
     let copied = members(.salvageDivergedWrites)
     let hasRival =
       context.members.contains { $0.name != context.leader && !$0.runtime.isHalted } || context.members.count < 2
-    func stage(of step: Remedy) -> Stage {
+    func stage(of step: GuardedStep) -> Stage {
       switch step.code {
       // A fenced pod starts again and may be rewound.
       case .salvageDivergedWrites where fencedPods.contains(step.member): .lastCopy
@@ -37,6 +37,7 @@ extension Advice {
       case .restartProxy: has(.restartMember) ? .lateRoute : .route
       case .restoreDCS: .lock
       case .restoreDCSMember: .members
+      case .inspectCluster where step.purpose == .identification: .server
       case .inspectCluster where step.member == nil && has(.fixKnownProblem) && lockWait == nil: .decision
       case .resumeCluster, .disableStrictMode, .promoteManually: .decision
       case _ where step.urgency != .now: .rest
@@ -48,6 +49,11 @@ extension Advice {
       default: copied.contains(step.member) ? .copiedMembers : .members
       }
     }
-    return steps.map { (stage(of: $0), $0) }.sorted { $0.0 < $1.0 }.map(\.1)
+    // What keeps a server from starting is corrected before its restart.
+    func waits(_ step: GuardedStep) -> Bool {
+      step.code == .restartMember && members(.fixConfiguration).contains(step.member)
+        && step.conditions.contains(.corrected)
+    }
+    return steps.map { (rank: (stage(of: $0), waits($0) ? 1 : 0), step: $0) }.sorted { $0.rank < $1.rank }.map(\.step)
   }
 }

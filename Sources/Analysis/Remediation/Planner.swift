@@ -29,39 +29,51 @@ package struct Planner {
   /// Gives a report that has its verdict the plan, and each incident its share of it.
   package func advise(_ report: inout Report, settings: [KnownStep]) {
     let all = advice.remedies(of: remedyDefinitions)
-    let faults = advice.context.present.map { FaultSteps(advice: advice, present: $0) }
-    let due = faults?.plan(with: advice.due(among: all)) ?? advice.due(among: all)
+    let due = advice.due(among: all)
     let ruled = lines.answers(besides: due, in: report)
-    let known = (settings + ruled.steps).filter { new in !due.contains { $0.summary == new.step.summary } }
-      .uniqued(on: \.step.summary)
+    let known = (settings + ruled.steps).filter { new in !due.contains { $0.ruleAdvice == new.step.ruleAdvice } }
+      .uniqued(on: \.step.ruleAdvice)
     // Once a rule has named the cause, steps that only search for it are left out.
     let cause = ruled.deciding.flatMap { $0.isCause && $0.isOpen && ruled.steps.contains(where: \.isDue) ? $0 : nil }
-    let searches = cause.map { cause in due.filter { InspectCluster.isSearch($0, on: cause.member) } } ?? []
-    let steps = advice.inOrder(known.filter(\.isDue).map(\.step) + due.filter { !searches.contains($0) })
-    let lasting = lines.risks.filter { $0.span.end == nil }.map { span, line in
-      (risk: span.risk, step: advice.step(for: span, among: steps, ruled: line?.advice))
+    let searches = cause.map { cause in due.filter { InspectCluster.isSearch($0.step, on: cause.member) } } ?? []
+    let steps = advice.inOrder(
+      known.filter(\.isDue).map { advice.guarded($0.step) } + due.filter { !searches.contains($0) }
+    )
+    let lasting = lastingTroubles(besides: steps)
+    let optional = steps.filter { $0.purpose == .optional }.map(advice.written)
+    var plan = steps.map(advice.written)
+    let further = lasting.map(\.step).filter { !plan.contains($0) }
+    plan.insert(contentsOf: further, at: plan.lastIndex { $0.urgency == .now }.map { $0 + 1 } ?? 0)
+    let needed = plan.filter { !optional.contains($0) }
+    if let look = InspectCluster.closingLook(after: needed, isTroubleOpen: report.isTroubleOpen, in: advice) {
+      plan.append(advice.written(advice.guarded(look)))
     }
-    let further = lasting.map(\.step).filter { new in !steps.contains { new.summary.hasPrefix($0.summary) } }
-    var plan = steps
-    plan.insert(contentsOf: further, at: steps.lastIndex { $0.urgency == .now }.map { $0 + 1 } ?? 0)
-    if let look = faults?.look(after: plan) { plan.append(look) }
-    if plan.isEmpty, report.isTroubleOpen { plan = [advice.lastResort] }
 
     let alternatives = all.filter { other in
-      !due.contains(other) && (faults == nil || other.urgency != .now)
-        && !followUpDefinitions.contains { $0.code == other.code }
-    }
+      !due.contains(other) && !followUpDefinitions.contains { $0.code == other.code }
+    }.map(advice.written)
     var shares = Dictionary(grouping: plan.filter { !lasting.map(\.step).contains($0) } + alternatives, by: incident)
     for open in report.incidents where open.risk != nil && open.status != .resolved {
       shares[open.id] = lasting.filter { $0.risk == open.risk }.map(\.step)
     }
-    for later in known where !later.isDue { shares[later.incident, default: []].append(later.step) }
+    for later in known where !later.isDue {
+      shares[later.incident, default: []].append(advice.written(advice.guarded(later.step)))
+    }
     for (index, incident) in report.incidents.enumerated() {
       report.incidents[index].remediation = shares[incident.id, default: []].followed(by: incident.remediation)
     }
     report.remediation = shares[nil, default: []].followed(by: report.remediation)
-    report.plan = plan
+    report.plan = plan.filter { !optional.contains($0) }
     if let deciding = ruled.deciding { lines.mark(deciding, in: &report) }
+  }
+
+  /// The step for each lasting trouble; one whose lines are no longer held keeps the step that it was given.
+  private func lastingTroubles(besides steps: [GuardedStep]) -> [(risk: Risk, step: Remedy)] {
+    lines.risks.filter { $0.span.end == nil }.map { span, line in
+      let planned = advice.cure(of: span, among: steps, ruleAdvice: line?.advice).map(advice.written)
+      let step = planned ?? span.earlier?.remediation.first
+      return (span.risk, step ?? advice.written(advice.step(for: span, ruleAdvice: line?.advice)))
+    }
   }
 
   /// The id of the incident that a step belongs to; nil if it belongs to none.
@@ -75,11 +87,15 @@ package struct Planner {
 
 /// A step in the words of a rule for lines or for settings.
 package struct KnownStep {
-  let step: Remedy
+  let step: Step
   /// The id of the incident that the trouble is part of; nil if there is none.
   let incident: String?
 
-  package init(_ step: Remedy, in incident: String?) { (self.step, self.incident) = (step, incident) }
+  package init(_ advice: String, urgency: Urgency, member: String? = nil, answers: [FindingCode], in incident: String?)
+  {
+    step = FixKnownProblem.step(advice, urgency: urgency, member: member, answers: answers)
+    self.incident = incident
+  }
 
   /// Whether it is a part of the plan, and no lesson from an incident that is over.
   fileprivate var isDue: Bool { step.urgency == .now || incident == nil }
@@ -87,27 +103,22 @@ package struct KnownStep {
 
 extension Advice {
   /// The urgent remedies, and those that can wait but are all that there is to do.
-  fileprivate func due(among all: [Remedy]) -> [Remedy] {
-    func isUrgent(_ step: Remedy) -> Bool {
+  fileprivate func due(among all: [GuardedStep]) -> [GuardedStep] {
+    func isUrgent(_ step: GuardedStep) -> Bool {
       step.urgency == .now || [.restoreDCSMember, .checkCloneSource].contains(step.code)
     }
     let hasCure = all.contains { isUrgent($0) && $0.mends }
     return all.filter { step in
       // Missing logs are told apart from the plan.
       guard !isUrgent(step), step.urgency == .soon, step.code != .collectMoreLogs else { return isUrgent(step) }
+      let preventsNextCrash = incident.isCrashLoop && step.code == .investigateCrash
+      // Once the cluster has answered, the search for an earlier cause is a lesson and no repair.
+      let isSearch = [.investigateStall, .investigateCrash, .fixNetwork, .fixDNS, .fixDCSLatency].contains(step.code)
+      if context.isAsked, isSearch { return preventsNextCrash }
       guard incident.kind != nil else { return !step.answers.isEmpty || step.code == .resumeCluster }
       let findsCure = incident.status == .degraded && step.code.definition.kind.effect == .findsOut
-      let preventsNextCrash = incident.isCrashLoop && step.code == .investigateCrash
       return preventsNextCrash || !hasCure && (findsCure || step.code == .promoteManually)
     }
-  }
-
-  /// Trouble that is not shown to be over never stands without a step.
-  fileprivate var lastResort: Remedy {
-    let summary = "Check that there is a leader, that every other member follows it, and that clients can write."
-    var look = InspectCluster.listing(summary, until: "one leader, and all other members \(commands.streaming)", self)
-    look.urgency = .soon
-    return finished(look)
   }
 }
 

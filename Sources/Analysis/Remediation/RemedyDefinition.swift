@@ -8,7 +8,7 @@ protocol RemedyDefinition: Sendable {
   static var meanings: Glossary { get }
 
   /// The advice for an incident, with the names from the log.
-  static func remedies(in advice: Advice) -> [Remedy]
+  static func remedies(in advice: Advice) -> [Step]
 
   /// Whether a live cluster still needs the remedy.
   static func check(_ question: Question) -> Decision
@@ -36,23 +36,23 @@ struct RemedyKind: Sendable {
 
 /// A remedy that is advised at most once for an incident.
 protocol SingleRemedy: RemedyDefinition {
-  static func remedy(in advice: Advice) -> Remedy?
+  static func remedy(in advice: Advice) -> Step?
 }
 
 extension SingleRemedy {
-  static func remedies(in advice: Advice) -> [Remedy] { remedy(in: advice).map { [$0] } ?? [] }
+  static func remedies(in advice: Advice) -> [Step] { remedy(in: advice).map { [$0] } ?? [] }
 }
 
 /// A remedy for each member whose repair has a certain step.
 protocol MemberRepair: RemedyDefinition {
   static var step: RepairPlan { get }
-  static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy?
+  static func remedy(for member: MemberOutlook, in advice: Advice) -> Step?
 }
 
 extension MemberRepair {
-  static func remedies(in advice: Advice) -> [Remedy] { repairs(in: advice) }
+  static func remedies(in advice: Advice) -> [Step] { repairs(in: advice) }
 
-  static func repairs(in advice: Advice) -> [Remedy] {
+  static func repairs(in advice: Advice) -> [Step] {
     advice.concerned.filter { advice.plan(for: $0).contains(step) }.compactMap { remedy(for: $0, in: advice) }
   }
 }
@@ -72,8 +72,9 @@ let remedyDefinitions: [any RemedyDefinition.Type] = repairs + lessons + [Restor
 let followUpDefinitions: [any RemedyDefinition.Type] = [FreeDiskSpace.self, VacuumDatabases.self] + lessons
 
 private let repairs: [any RemedyDefinition.Type] = [
-  FenceOldPrimary.self, SalvageDivergedWrites.self, RestartProxy.self, StartPooler.self, RestoreDCS.self,
-  FreeDiskSpace.self, VacuumDatabases.self, RestartMember.self, DisableStrictMode.self, ResumeCluster.self,
+  FenceOldPrimary.self, SalvageDivergedWrites.self, StartPooler.self, RestoreDCS.self,
+  FreeDiskSpace.self, VacuumDatabases.self, RestartMember.self, RestartProxy.self, DisableStrictMode.self,
+  ResumeCluster.self,
   RestartPatroni.self, ReinitMember.self, RewindMember.self, RebuildDataDirectory.self, PromoteManually.self,
   RemoveDCSState.self, RestoreFromBackup.self, FixKnownProblem.self, FixConfiguration.self, CheckCloneSource.self,
 ]

@@ -14,7 +14,7 @@ struct Lack {
     let old = end.members.first { $0.name == incident.oldPrimary && $0.name != incident.newPrimary ?? $0.name }
     let isDual =
       incident.impact.dualPrimary == .proven && incident.phases.contains { $0.name == .dualPrimary && $0.to == nil }
-    let second = end.members.first { isDual && $0.condition == .primary }
+    let second = end.members.first { $0.condition == .primary && (isDual || $0.name == old?.name) }
     let idle = end.members.filter { member in
       member.state == .running && member.part != .leader && member.name != second?.name
         && (member.replication?.value == .broken
@@ -25,9 +25,10 @@ struct Lack {
         && !idle.contains { $0.name == member.name }
     }
     let short = incident.isShortageOfStandby ? incident.rootCause.member : nil
+    let runs = !isDual ? "may still run" : second?.server?.current == nil ? "probably still runs" : "still runs"
     let clauses = [
       short.map { "\($0) is out of \(incident.rootCause.code == .diskFull ? "disk space" : "connections")" },
-      second.map { "\($0.name) \($0.server?.current == nil ? "probably " : "")still runs as a second primary" },
+      second.map { "\($0.name) \(runs) as a second primary" },
       cluster.outOfService, clause(idle.map(\.name), "does not replicate", "do not replicate"),
       clause(cutOff.map(\.name), "cannot reach the DCS", "cannot reach the DCS"),
       old.flatMap { $0.state == .unknown && $0.isInRepair ? "\($0.name) is being rewound or rebuilt" : nil },

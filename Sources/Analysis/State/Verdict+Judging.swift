@@ -243,7 +243,11 @@ private struct Judge {
     guard let last = report.incidents.last else {
       let calm = silence.map { "The log shows no incident, and the primary is working; \($0)" } ?? grounds.calm
       let doubts = end.members.count < 2 && end.present == nil ? ["whether a standby replicates"] : []
-      guard let refusal = grounds.refusal else { return clear.verdict(.healthy, calm + aside).titled(doubts: doubts) }
+      guard let refusal = grounds.refusal else {
+        // After a check, a row of its own says who does what.
+        let title = end.present == nil ? "\(clear.standing) \(calm)\(aside)." : nil
+        return clear.verdict(.healthy, calm + aside).titled(title, doubts: doubts)
+      }
       return clear.verdict(.healthy, "\(refusal.sentence) \(calm)\(aside)")
         .titled(silence == nil && aside.isEmpty ? "\(refusal.sentence) \(clear.standing)" : nil, by: refusal.evidence)
     }
@@ -303,8 +307,9 @@ extension Report {
       .titled(sentence, by: evidence, doubts: [Verdict.writesDoubt])
   }
 
-  /// What all incidents did to the data, as a further sentence.
+  /// What the newest incident and the open ones did to the data, as a further sentence; the table tells the others.
   fileprivate var harm: String {
+    let incidents = self.incidents.filter { $0.status != .resolved || $0.id == self.incidents.last?.id }
     let losses = incidents.map(\.impact.lostWrites).filter { $0.verdict == .confirmed }
     let count = losses.reduce(0) { $0 + min(max(1, $1.lower ?? 1), .max - $0) }
     guard count > 0 else {
@@ -314,7 +319,7 @@ extension Report {
           " Writes may have been lost\($0.startedAt.isDated ? " at \($0.startedAt.timeOfDay.prefix(8))" : "")."
         } ?? ""
     }
-    let least = losses.allSatisfy { $0.lower != nil && $0.lower == $0.upper } ? "" : "at least "
-    return " In all, \(least)\(count) confirmed \(count == 1 ? "write was" : "writes were") lost."
+    let least = losses.allSatisfy { $0.lower != nil && $0.lower == $0.upper } ? "" : "At least "
+    return " \(least)\(count) confirmed \(count == 1 ? "write was" : "writes were") lost."
   }
 }

@@ -49,7 +49,9 @@ extension ConfiguredCluster {
     let directory = own("postgresql.data_dir").flatMap { path in
       hosts.keys.contains(where: path.contains) || !path.hasPrefix("/") ? nil : path
     }
+    let port = own("postgresql.listen")?.split(separator: ":").dropFirst().last.flatMap { UInt16($0) }
     let values = [
+      "PGPORT": port == 5432 ? nil : port.map { String($0) },
       "CLUSTER": scope, "DATA_DIRECTORY": directory, "PG_BIN": own("postgresql.bin_dir"),
       "PATRONI_YML": origin("PATRONI_YML", .patroni), "HAPROXY_CFG": origin("HAPROXY_CFG", .haproxy),
       "REPMGR_CONF": origin("REPMGR_CONF", .repmgr),

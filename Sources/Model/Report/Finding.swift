@@ -37,6 +37,22 @@ public struct Remedy: Codable, Hashable, Sendable {
   public var verify: [String]
   /// The findings that the remedy is for.
   public var answers: [FindingCode]
+  /// Nil for a lesson that can wait, and in a report that was stored without it.
+  public var brief: Brief?
+
+  /// The step as the first screen gives it to a person.
+  public struct Brief: Codable, Hashable, Sendable {
+    /// What to do, with the condition and the risk that matter.
+    public var text: String
+    /// The lines to type; unlike `commands`, they wait for no decision.
+    public var command: [String]
+    /// Sentences that say where to find the values of placeholders.
+    public var hints: [String]
+
+    package init(text: String, command: [String], hints: [String] = []) {
+      (self.text, self.command, self.hints) = (text, command, hints)
+    }
+  }
 
   public init(
     code: RemedyCode,

@@ -12,6 +12,8 @@ public struct Input: Codable, Hashable, Sendable {
   public var firstAt: Instant?
   public var lastAt: Instant?
   public var warnings: [String]
+  /// How the warning begins that only tells an assumed zone.
+  package static let assumedZone = "UTC is assumed for the times in "
 
   public init(
     sources: [InputSource] = [],

@@ -226,6 +226,11 @@ private struct TextChange {
     change(&remedy.risk, .sentence)
     change(&remedy.preconditions, .step)
     change(&remedy.verify, .step)
+    guard var brief = remedy.brief else { return }
+    change(&brief.text, isOfRule ? .step : .sentence)
+    change(&brief.command, .command)
+    change(&brief.hints, .step)
+    remedy.brief = brief
   }
 
   func change(_ evidence: inout Evidence) {

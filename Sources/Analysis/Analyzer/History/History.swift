@@ -165,6 +165,7 @@ extension Incident {
       remediation[index].commands = []
       remediation[index].preconditions = []
       remediation[index].verify = []
+      remediation[index].brief = nil
     }
     if timeline.count > Self.shortTimeline, let last = timeline.last {
       timeline = timeline.prefix(Self.shortTimeline - 1) + [last]

@@ -23,8 +23,7 @@ struct SettingAnswers {
     answers.filter { !$0.advice.isEmpty }.map { finding, advice, index in
       let incident = index.map { report.incidents[$0] }
       let urgency: Urgency = incident?.status == .resolved ? .soon : .now
-      let step = Remedy(code: .fixKnownProblem, urgency: urgency, summary: advice, answers: [finding.code])
-      return KnownStep(step, in: incident?.id)
+      return KnownStep(advice, urgency: urgency, answers: [finding.code], in: incident?.id)
     }
   }
 

@@ -70,8 +70,7 @@ package struct TroubleWords {
     let plain = all.map { $0.split(separator: ". ").prefix { !$0.contains("atroni") }.joined(separator: ". ") }
     let best = plain.first { !$0.isEmpty }.map { $0.hasSuffix(".") ? $0 : $0 + "." }
     return
-      (best ?? all.first.flatMap { trouble.severity == .critical ? "With Patroni, the step would be: " + $0 : nil }).map
-    { step($0, trouble.component, trouble) }
+      (best ?? all.first.map { "With Patroni, the step would be: " + $0 }).map { step($0, trouble.component, trouble) }
   }
 
   private func sentence(_ trouble: TroubleEpisode) -> String {

@@ -19,68 +19,84 @@ struct CommandWriter {
   }
 
   /// The command that asks the running cluster; nil if it cannot be asked.
-  var check: String? {
+  var check: Command? {
     let given = context.origin.access.check
     let arguments = given.isEmpty ? context.checkArguments : given
     guard context.manager == .patroni, !arguments.isEmpty else { return nil }
-    return CommandBlock.checking(arguments)
+    return Command(CommandBlock.checking(arguments), .reads)
   }
 
   /// The same, unless it has just been run.
-  var dueCheck: String? { context.isAsked ? nil : check }
+  var dueCheck: Command? { context.isAsked ? nil : check }
 
   /// What best shows the present state.
-  var look: String { dueCheck ?? list }
+  var look: Command { dueCheck ?? list }
+
+  /// Whether `list` works before any step of the plan.
+  var canList: Bool { host?.isHalted != true && !context.store.needsRestoring }
 
   /// A `patronictl` command, run on a working member, preferably the leader.
-  func patronictl(_ arguments: String) -> String {
+  func patronictl(_ arguments: String, asks: Bool = false) -> Command {
     let arguments = "-c \(configurationFile) \(arguments)"
     if let place = host?.runtime, place.isHalted {
       return place.runningBeside("patronictl", arguments)
     }
-    return anywhere("patronictl \(arguments)")
+    return anywhere("patronictl \(arguments)", isInteractive: asks)
   }
 
   /// A command that any working member can run, preferably the leader.
-  func anywhere(_ command: String) -> String { host.map { $0.runtime.running(command) } ?? command }
-
-  /// Says where the manager's tool is to be run, to a user who has read the hosts from elsewhere.
-  func placed(_ commands: [String]) -> [String] {
-    guard let place = host?.runtime, place.kind == .host, place.origin.isOfHost,
-      // Beside a command for another host, the block runs there as a whole.
-      !commands.contains(where: { $0.contains("  # ") })
-    else { return commands }
-    let tools = ["patronictl ", "pg_autoctl ", "sudo -iu postgres repmgr "]
-    return commands.map { tools.contains(where: $0.hasPrefix) ? place.runningHere($0) : $0 }
+  func anywhere(_ command: String, isInteractive: Bool = false) -> Command {
+    guard let place = host?.runtime else { return Command(command) }
+    // A user who has read the hosts from elsewhere has to be told where to go.
+    let host = place.origin.isOfHost ? place.localHost : nil
+    return place.running(command, isInteractive: isInteractive).changed { $0.host = host }
   }
 
   var configurationFile: String { ShellWord.word(context.configurationFile, or: "PATRONI_YML") }
 
   /// A change of the whole cluster's configuration; without --quiet, the command would wait in a pager.
-  func editConfig(_ options: String) -> String {
+  func editConfig(_ options: String) -> Command {
     guard let resource = context.origin[.resource] else {
-      return patronictl("edit-config\(knownScope) \(options) --force --quiet")
+      // patronictl would store a placeholder as the value, so it has to show the change and ask.
+      let asks = !Command(options).unknownValues.isEmpty
+      return patronictl("edit-config\(knownScope) \(options)\(asks ? "" : " --force --quiet")", asks: asks)
     }
-    return
+    return Command(
       "kubectl edit \(resource) \(resourceName)\(context.origin.kubectlOptions)  # set \(options.dropFirst(3)) in the manifest: the operator undoes patronictl's changes"
+    )
   }
 
-  /// The present value may be higher than any that is advised, so a paste must not change it.
-  func raising(_ option: String, _ setting: String, to value: String, hint: String = "") -> [String] {
-    ["# only if \(setting) is below \(value) now\(hint):", editConfig("\(option) \(setting)=\(value)")]
+  /// The present value may be higher than any that is advised, so a script must not change it.
+  func raising(_ option: String, _ setting: String, to value: String, hint: String = "") -> Step.Sequel {
+    Step.Sequel("only if \(setting) is below \(value) now\(hint)", [editConfig("\(option) \(setting)=\(value)")])
   }
 
-  /// A query on one member, run as the superuser.
-  func psql(_ query: String, on member: MemberOutlook) -> String {
-    member.runtime.runningAsSuperuser("psql", "-c \(ShellWord.quoted(query))")
+  /// A statement on one member, run as the superuser.
+  func execute(_ statement: String, on member: MemberOutlook) -> Command {
+    member.runtime.runningAsSuperuser("psql", "-c \(ShellWord.quoted(statement))")
   }
+
+  /// The same for a statement that changes nothing.
+  func query(_ query: String, on member: MemberOutlook) -> Command { execute(query, on: member).reading }
 
   /// Commands that validate HAProxy's changed configuration and load it.
-  var reloadProxy: [String] {
+  var reloadProxy: Step.Sequel {
     let proxy = context.proxy
-    let check = "haproxy -c -f HAPROXY_CFG"
     // On Debian, the program is only in root's PATH.
-    return [proxy.runningHere(proxy.kind == .host ? "sudo \(check)" : check), proxy.reloading("haproxy")]
+    let check = (proxy.kind == .host ? "sudo " : "") + "haproxy -c -f HAPROXY_CFG"
+    return Step.Sequel("then", [proxy.runningHere(check), proxy.reloading("haproxy")])
+  }
+
+  /// A command for PgBouncer's console, by the way that `check` has found, or else by the usual one.
+  func console(_ order: String, of entrance: AskedEntrance? = nil) -> Command {
+    let known = entrance ?? context.present?.entrances.first { $0.console != nil }
+    let login = "-U pgbouncer pgbouncer -c \(ShellWord.argument(order))"
+    guard let known, let console = known.console else { return context.pooler.runningHere("psql -p 6432 \(login)") }
+    // PgBouncer's own account needs no password on the Unix socket.
+    var place = Runtime(known.program)
+    place.container?.user = console.account
+    let rights = place.kind == .host ? "sudo -u \(console.account) " : ""
+    return place.runningHere("\(rights)psql -h \(console.folder) -p \(console.port) \(login)")
   }
 
   /// The name of the cluster for its operator.
@@ -88,9 +104,9 @@ struct CommandWriter {
 
   var isRemote: Bool { !context.origin.access.ssh.isEmpty }
 
-  /// Whether a command needs a value that neither lines nor files give.
-  func isIncomplete(_ command: String) -> Bool {
-    !CommandBlock.placeholders(in: Placeholder.filled(command, with: context.placeholders)).isEmpty
+  /// Whether a command needs a value that neither lines nor files give; patronictl often finds its file itself.
+  func isIncomplete(_ command: Command) -> Bool {
+    command.unknownValues.contains { context.placeholders[$0] == nil && $0 != "PATRONI_YML" }
   }
 
   var leader: MemberOutlook? { context.leader.map { context.member($0) } }

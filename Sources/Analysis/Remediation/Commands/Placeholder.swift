@@ -17,9 +17,9 @@ public func placeholderMeaning(of word: String) -> CodeMeaning? {
 /// Upper-case words in commands for values that the log does not show, with an explanation of where to find them.
 enum Placeholder {
   static let places: [(word: String, place: String)] = [
-    ("CLUSTER", "`scope` in Patroni's configuration; patronictl list shows it"),
+    ("CLUSTER", "the name above the table of patronictl list"),
     ("PATRONI_YML", "Patroni's file in ps -ef, such as /etc/patroni/config.yml"),
-    ("DATA_DIRECTORY", "postgresql.data_dir in Patroni's configuration"),
+    ("DATA_DIRECTORY", "Patroni's data_dir"),
     ("PG_BIN", "/usr/lib/postgresql/VERSION/bin or /usr/pgsql-VERSION/bin"),
     // Only stored reports have it.
     ("BACKUP_DIRECTORY", "a folder with room for all data of the member"),
@@ -62,7 +62,7 @@ enum Placeholder {
   fileprivate static let otherPlaces = [
     "REPMGR_CONF": "repmgr's configuration file, often /etc/repmgr.conf",
     "FORK_LSN": "where the timelines part; the last line of the primary's newest pg_wal/*.history has it",
-    "DATA_DIRECTORY": "SHOW data_directory prints it",
+    "DATA_DIRECTORY": "what SHOW data_directory prints",
     "CLUSTER": "the name in kubectl get clusters",
     "CANDIDATE": "the standby that has received the most WAL",
     "MEMBER": "the member's name",
@@ -80,31 +80,24 @@ enum Placeholder {
     places.filter { otherPlaces[$0.word] == nil } + otherPlaces.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
 
   /// Replaces the placeholders whose values are known.
-  static func fill(_ remedy: inout Remedy, with values: [String: String]) {
-    guard !values.isEmpty else { return }
-    func filled(_ text: String) -> String { Self.filled(text, with: values) }
-    (remedy.commands, remedy.preconditions, remedy.verify) = (
-      remedy.commands.map(filled), remedy.preconditions.map(filled), remedy.verify.map(filled)
-    )
-  }
-
   static func filled(_ text: String, with values: [String: String]) -> String {
-    text.chunked { $0.isLetter || $0.isNumber || $0 == "_" }.map { values[String($1)] ?? String($1) }.joined()
+    guard !values.isEmpty else { return text }
+    return text.chunked { $0.isLetter || $0.isNumber || $0 == "_" }.map { values[String($1)] ?? String($1) }.joined()
   }
 
   /// Explains the placeholders of commands and conditions in comments after the commands, and others in their check.
   static func explain(in remedy: inout Remedy, by manager: ClusterManager) {
     var explained = explanations(for: remedy.commands + remedy.preconditions, by: manager)
-    remedy.commands += explained.map { "# \($0)" }
+    remedy.commands += explained.map { "# \($0.word): \($0.place)" }
     // Some formats leave the checks out, where a comment about them would explain nothing.
     for (index, check) in remedy.verify.enumerated() {
-      let new = explanations(for: [check], by: manager).filter { !explained.contains($0) }
-      remedy.verify[index] += new.map { " (\($0))" }.joined()
+      let new = explanations(for: [check], by: manager).filter { !explained.map(\.word).contains($0.word) }
+      remedy.verify[index] += new.map { " (\($0.word): \($0.place))" }.joined()
       explained += new
     }
   }
 
-  private static func explanations(for texts: [String], by manager: ClusterManager) -> [String] {
+  static func explanations(for texts: [String], by manager: ClusterManager) -> [(word: String, place: String)] {
     var words: [String] = []
     for var text in texts {
       text.withUTF8 { bytes in
@@ -114,6 +107,6 @@ enum Placeholder {
     }
     guard !words.isEmpty else { return [] }
     let known = manager == .patroni ? places : placesWithoutPatroni
-    return known.filter { words.contains($0.word) }.map { "\($0.word): \($0.place)" }
+    return known.filter { words.contains($0.word) }
   }
 }

@@ -25,6 +25,12 @@ struct Runtime: Hashable, Sendable {
   var units: Set<String> = []
 
   var isSpilo = false
+  /// The programs that supervisord runs there.
+  var supervised: [String: Supervision] = [:]
+  /// The id of HAProxy's master process, which can reload it.
+  var proxyMaster: Int?
+  /// PostgreSQL's port by the configuration files, unless it is the usual one.
+  var serverPort: String?
 
   var isDocker: Bool { kind == .container || kind == .composeService }
 
@@ -37,6 +43,9 @@ struct Runtime: Hashable, Sendable {
   /// Nil for a host that gave no log, as that has the origin of another.
   private var access: Access? { kind == .host && origin[.host] == name ? origin.access : nil }
 
+  /// The values that were found in this container or on this host.
+  var paths: [String: String] { container?.paths ?? access?.paths ?? [:] }
+
   /// Nil unless its service has no container any more.
   var removed: ContainerFacts? { container?.state == "removed" ? container : nil }
 
@@ -47,22 +56,11 @@ struct Runtime: Hashable, Sendable {
     return instances.isEmpty ? program : ShellWord.word(instances.only, or: "UNIT")
   }
 
-  /// Shows from outside whether a component runs.
-  func status(_ program: String = "patroni") -> String {
-    switch kind {
-    case .host: runningHere("systemctl status --no-pager \(unit(of: program))")
-    case .container: "docker inspect --format '{{.State.Status}}' \(word)"
-    case .composeService: "\(compose) ps --all \(word)"
-    case .pod: "kubectl get pod \(word)"
-    }
-  }
-
   /// `docker`, or `docker compose` for a service.
   var docker: String { kind == .composeService ? compose : "docker" }
 
   /// A command with the paths that this container or host has.
   func filling(_ command: String) -> String {
-    guard let paths = container?.paths ?? access?.paths else { return command }
     let bare =
       paths["PATRONI_YML"] == ""
       ? command.replacing("-c PATRONI_YML ", with: "").replacing("-config PATRONI_YML", with: "-config") : command
@@ -91,38 +89,42 @@ struct Runtime: Hashable, Sendable {
       ? ShellWord.word(pod ?? name, or: kind.rawValue) + origin.kubectlOptions : ShellWord.word(name, or: kind.rawValue)
   }
 
-  /// A command that is run at the member.
-  func running(_ command: String) -> String {
-    switch kind {
-    case .host: isRemote ? ssh(command) : filling(command)
-    case .container: "docker exec\(container?.userOption ?? "") \(word) \(filling(command))"
-    case .composeService: "\(compose) exec \(word) \(filling(command))"
-    case .pod: "kubectl exec \(word) -- \(command)"
-    }
+  /// A command that is run at the member; an interactive one can read the answer to its question.
+  func running(_ command: String, isInteractive: Bool = false) -> Command {
+    let input = isInteractive ? " -i" : ""
+    let text =
+      switch kind {
+      case .host: isRemote ? ssh(command, isInteractive: isInteractive) : filling(command)
+      case .container: "docker exec\(input)\(container?.userOption ?? "") \(word) \(filling(command))"
+      case .composeService: "\(compose) exec \(word) \(filling(command))"
+      case .pod: "kubectl exec\(input) \(word) -- \(command)"
+      }
+    return Command(text).changed { $0.container = isDocker ? word : nil }
   }
 
   /// A command that has to be run at this member; on a host without ssh, a comment names it.
-  func runningHere(_ command: String) -> String {
-    running(command) + (kind == .host && !isRemote ? "  # on \(word)" : "")
-  }
+  func runningHere(_ command: String) -> Command { running(command).changed { $0.host = localHost } }
+
+  /// The host on which the user has to type its commands; nil if ssh, Docker or kubectl leads there.
+  var localHost: String? { kind == .host && !isRemote ? word : nil }
 
   /// Runs a client of PostgreSQL; on a host, `peer` admits only the system user of the same name.
-  func runningAsSuperuser(_ program: String, _ arguments: String) -> String {
+  func runningAsSuperuser(_ program: String, _ arguments: String) -> Command {
     let user = ShellWord.word(container?.superuser, or: "postgres")
-    let known = container?.paths ?? access?.paths ?? [:]
-    let options = [("-h", "PGHOST"), ("-p", "PGPORT")] + (program == "psql" ? [("-d", "PGDATABASE")] : [])
-    let place = options.compactMap { option, key in known[key].map { "\(option) \(ShellWord.argument($0)) " } }.joined()
+    let database = program == "psql" ? paths["PGDATABASE"] : nil
+    let options = [("-h", paths["PGHOST"]), ("-p", paths["PGPORT"] ?? serverPort), ("-d", database)]
+    let place = options.compactMap { option, value in value.map { "\(option) \(ShellWord.argument($0)) " } }.joined()
     return runningHere((kind == .host ? "sudo -u \(user) \(program) " : "\(program) -U \(user) ") + place + arguments)
   }
 
   /// A script with pipes or expansions that has to be run at this member.
-  func runningScript(_ script: String) -> String {
+  func runningScript(_ script: String) -> Command {
     guard kind == .host else { return running("sh -c \(ShellWord.quoted(script))") }
     return runningHere(script)
   }
 
   /// Runs a program with the files, settings and network of a stopped container, in which no command can be run.
-  func runningBeside(_ program: String, _ arguments: String) -> String {
+  func runningBeside(_ program: String, _ arguments: String) -> Command {
     let (program, arguments) = (filling(program), filling(arguments))
     // Spilo's own entry point would have written Patroni's file from the variables.
     let script = "python3 /scripts/configure_spilo.py patroni && exec \(program) \"$@\""
@@ -130,84 +132,51 @@ struct Runtime: Hashable, Sendable {
       isSpilo && program.hasPrefix("patroni")
       ? ("sh", "-c \(ShellWord.quoted(script)) sh \(arguments)") : (program, arguments)
     if let removed {
-      return
+      return Command(
         "\(removed.compose) run --rm -T --no-deps --user root --entrypoint \(entry) \(removed.serviceWord) \(words)"
+      )
     }
     // patronictl asks before it removes anything.
     let isInteractive = program == "patronictl"
     switch kind {
-    case .host where isRemote && isInteractive: return ssh("\(program) \(arguments)", isInteractive: true)
+    case .host where isRemote && isInteractive: return running("\(program) \(arguments)", isInteractive: true)
     // Only the server's user may read its data directory.
     case .host where !program.hasPrefix("patroni"): return runningHere("sudo \(program) \(arguments)")
     case .host, .pod: return runningHere("\(program) \(arguments)")
     case .composeService:
-      return "\(compose) run --rm -T --no-deps --user root --entrypoint \(entry) \(word) \(words)"
+      return Command("\(compose) run --rm -T --no-deps --user root --entrypoint \(entry) \(word) \(words)")
     case .container:
       // Only Compose gives a new container the variables, which are a part of Patroni's configuration.
       if let container, program.hasPrefix("patroni") {
-        return "\(container.compose) run --rm --no-deps\(container.userOption) --entrypoint \(entry) "
-          + "\(container.serviceWord) \(words)"
+        return Command(
+          "\(container.compose) run --rm --no-deps\(container.userOption) --entrypoint \(entry) "
+            + "\(container.serviceWord) \(words)"
+        )
       }
       func asked(_ field: String) -> String { "$(docker inspect --format '{{\(field)}}' \(word))" }
       let options = isInteractive ? " --interactive --tty" : ""
       let network = program.hasPrefix("patroni") ? asked(".HostConfig.NetworkMode") : "none"
-      return
+      return Command(
         "docker run --rm\(options) --volumes-from \(word) --network \(network) --user root "
-        + "--entrypoint \(program) \(asked(".Config.Image")) \(arguments)"
+          + "--entrypoint \(program) \(asked(".Config.Image")) \(arguments)"
+      )
     }
   }
 
-  /// A command for the machine itself, such as one about clocks, disks or the kernel's log.
-  func runningOnHost(_ command: String) -> String {
-    if kind == .host { return runningHere(command) }
-    return "\(command)  # on the machine that runs \(ShellWord.word(name, or: "CONTAINER"))"
-  }
-
-  /// Starts a component, by its systemd unit; in Kubernetes the controller does that, so the command shows why it does
-  /// not.
-  func starting(_ unit: String = "patroni") -> String {
-    if let removed { return "\(removed.compose) up --detach --no-deps \(removed.serviceWord)" }
-    return switch kind {
-    case .host: runningHere("sudo systemctl start \(self.unit(of: unit))")
-    case .container: "docker \(container?.state == "paused" ? "unpause" : "start") \(word)"
-    // Plain `up` may replace this service and all that it depends on, and `start` starts and awaits those.
-    case .composeService: "\(compose) up --detach --no-deps --no-recreate \(word)"
-    case .pod: "kubectl describe pod \(word)"
-    }
-  }
-
-  /// Stops a component and keeps it stopped.
-  func stopping(_ unit: String = "patroni") -> String { controlling("stop", unit) }
-
-  func restarting(_ unit: String = "patroni") -> String { controlling("restart", unit) }
-
-  private func controlling(_ verb: String, _ unit: String) -> String {
-    switch kind {
-    case .host: runningHere("sudo systemctl \(verb) \(self.unit(of: unit))")
-    case .container: "docker \(verb) \(word)"
-    case .composeService: "\(compose) \(verb)\(verb == "restart" ? " --no-deps" : "") \(word)"
-    case .pod: "kubectl delete pod \(word)"
-    }
-  }
-
-  /// Loads a component's configuration; a container is restarted, as it may not see a file that an editor has replaced.
-  func reloading(_ unit: String) -> String {
-    guard kind == .host else { return restarting(unit) }
-    return runningHere("sudo systemctl reload \(self.unit(of: unit))")
-  }
-
-  /// The risk of `reloading`, with a leading blank; empty on a host.
-  var reloadRisk: String {
-    kind == .host ? "" : " Loading the new configuration restarts the container, which ends all sessions through it."
+  /// A look at the machine itself, such as at its clock, its disks or the kernel's log.
+  func readingOnHost(_ command: String) -> Command {
+    if kind == .host { return runningHere(command).reading }
+    return Command(command, .reads, on: "the machine that runs \(ShellWord.word(name, or: "CONTAINER"))")
   }
 
   /// Where logs are fetched to, as the analysed ones may have the same names.
   static let logFolder = "more-logs"
 
   /// Fetches the member's log with a time on each line.
-  func log(of unit: String) -> String {
+  func log(of unit: String) -> Command {
     let file = ShellWord.word(name.contains("/") ? nil : Unnamed.name(name).map { $0 + ".log" }, or: "MEMBER.log")
-    return "mkdir -p \(Self.logFolder) && " + log(of: unit, into: "\(Self.logFolder)/\(file)")
+    let fetch = log(of: unit, into: "\(Self.logFolder)/\(file)")
+    return Command("mkdir -p \(Self.logFolder) && \(fetch)", .reads, on: localHost)
   }
 
   private func log(of unit: String, into file: String) -> String {
@@ -216,7 +185,7 @@ struct Runtime: Hashable, Sendable {
       ssh("sudo journalctl --unit \(self.unit(of: unit)) --output short-iso-precise --since 'SINCE' --until 'UNTIL'")
         + " > \(file)"
     case .host:
-      "journalctl --unit \(self.unit(of: unit)) --output short-iso-precise --since SINCE --until UNTIL > \(file)  # on \(word)"
+      "journalctl --unit \(self.unit(of: unit)) --output short-iso-precise --since SINCE --until UNTIL > \(file)"
     case .container: "docker logs --timestamps \(word) > \(file) 2>&1"
     case .composeService: "\(compose) logs --timestamps --no-color \(word) > \(file)"
     case .pod:

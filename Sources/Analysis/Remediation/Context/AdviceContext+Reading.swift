@@ -6,7 +6,7 @@ extension AdviceContext {
   public init(observations: Observations) {
     let typed = observations.typedCommands
     manager = observations.manager
-    isManagerShown = observations.isManagerShown
+    isManagerShown = observations.isManagerShown || observations.listing != nil
     scope = observations.scope
     placeholders = observations.placeholders
     func isOn(_ name: String) -> Bool {
@@ -96,13 +96,10 @@ extension AdviceContext {
     let (unit, host) = program == .proxy ? ("haproxy", "PROXY_HOST") : ("pgbouncer", "POOLER_HOST")
     if exit.reason == .unit { return Runtime(of: exit.source, unit, unknown: host, in: observations) }
     let name = exit[.name] ?? observations.name(of: exit.source)
-    let framing = observations.framing(of: exit.source)
-    // Compose itself reports the end of a container.
-    let isContainer = framing == .plain && observations.shows(.exit, exit)
-    let isNumbered =
-      (isContainer || [.compose, .composeTimestamps].contains(framing)) && observations.areServicesNumbered
+    let framing = observations.framing(ofSubjectOf: exit)
+    let isNumbered = [.compose, .composeTimestamps].contains(framing) && observations.areServicesNumbered
     return Runtime(containerOf: name, in: observations)
-      ?? Runtime(source: name, framing: isContainer ? .compose : framing, member: isNumbered ? "" : name)
+      ?? Runtime(source: name, framing: framing, member: isNumbered ? "" : name)
   }
 
 }
@@ -120,11 +117,8 @@ extension StoreOutlook {
     let members = observations.store.storeSources.sorted { $0.index < $1.index }.map {
       Runtime(of: $0, "etcd", unknown: "DCS_HOST", in: observations)
     }
-    let byLosses = ["consul", "zookeeper"].first { program in
-      observations.store.lostMembers.contains { ($0.by[.name] ?? $0.name).lowercased().contains(program) }
-    }
     self.init(
-      name: observations.store.name ?? observations.store.nameByAgents ?? byLosses,
+      name: observations.store.name ?? observations.store.nameByAgents ?? observations.store.nameByLosses,
       isOut: isOutForAll || isWithoutQuorum && !cutOff.isEmpty,
       hasMajority: observations.hasStoreMajority,
       isSeenByOne: logging.count == 1 && !isWithoutQuorum && members.isEmpty,
@@ -134,7 +128,7 @@ extension StoreOutlook {
           ?? members.first { $0.name == lost.name } ?? Runtime(containerOf: lost.name, in: observations)
           // All members of the DCS are assumed to run in the same kind of environment.
           ?? members.first.map { Runtime(kind: $0.kind, name: lost.name, origin: $0.origin) }
-          ?? Runtime(source: lost.name, framing: observations.framing(of: lost.by.source), member: lost.name)
+          ?? Runtime(source: lost.name, framing: observations.framing(ofSubjectOf: lost.by), member: lost.name)
       },
       isMemberRemoved: observations.store.lostMembers.contains { $0.by.reason == .removed },
       repair: observations.store.lostMembers.lazy.compactMap(\.failure).first.flatMap { LineAnswer($0).advice },
@@ -156,4 +150,10 @@ extension StoreOutlook {
 
 extension Observations {
   func framing(of source: SourceID) -> Framing { sources[source]?.framing ?? .plain }
+
+  /// Compose reports the end of a container in a line of its own, which has no prefix.
+  fileprivate func framing(ofSubjectOf line: Occurrence) -> Framing {
+    let framing = framing(of: line.source)
+    return framing == .plain && shows(.exit, line) && line.reason != .unit ? .compose : framing
+  }
 }

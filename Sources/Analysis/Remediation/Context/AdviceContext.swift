@@ -106,6 +106,19 @@ public struct AdviceContext: Hashable, Sendable {
     configurationFile = configurationFile ?? earlier.configurationFile
   }
 
+  /// The containers in which no command can be run now.
+  var stoppedContainers: Set<String> {
+    let programs: [(Runtime?, String)] =
+      members.filter(\.isHalted).map { ($0.runtime, "patroni") } + store.lostMembers.map { ($0, store.unit) }
+      + [(stoppedProxy, "haproxy"), (isPoolerDown ? pooler : nil, "pgbouncer")]
+    return Set(
+      programs.compactMap { place, program in
+        guard let place, place.isDocker, place.container?.state != "running" else { return nil }
+        return place.isStoppedBySupervisor(program) ? nil : place.word
+      }
+    )
+  }
+
   /// The facts about a member; nothing is known about one that the log only mentions.
   func member(_ name: String) -> MemberOutlook {
     members.first { $0.name == name } ?? MemberOutlook(name: name, condition: .unknown, isAgentAlive: false)
@@ -145,11 +158,17 @@ struct StoreOutlook: Hashable, Sendable {
   /// Whether a lost member logged no end and has kept its name, so that it may be frozen.
   var areLossesOnlyWitnessed = false
 
-  /// Its lost members, for a sentence.
-  var lostNames: String {
+  /// Its lost members as `check` has found them.
+  var halted: [AskedProgram] = []
+
+  /// What brings its lost members back, as an instruction without a full stop.
+  var revival: String { "\(halted.allSatisfy { $0.process == .absent } ? "Start" : "Bring back") \(lostNames)" }
+
+  private var lostNames: String {
     let names = lostMembers.map(\.name).filter { !Placeholder.words.contains($0) }
     let members = "the lost \(lostMembers.count == 1 ? "member" : "members") of the DCS"
-    return names.isEmpty ? members : "\(members) (\(listText(names)))"
+    guard !names.isEmpty else { return members }
+    return names.allSatisfy { $0.contains(unit) } ? listText(names) : "\(members) (\(listText(names)))"
   }
 
   /// The systemd unit of its members.

@@ -47,23 +47,32 @@ struct MemberOutlook: Hashable, Sendable {
   var isNameGuessed = false
   /// Whether its last lines show a standby, for one that cannot answer.
   var wasStandby = false
+  /// Whether the last table of the members shows it on an earlier timeline than the leader, and not streaming.
+  var isListedOnOldTimeline = false
+
+  var rejoinRisk: String { "Writes that only \(name) has are discarded when it rejoins." }
 
   /// Whether the whole member has to be started, as no Patroni is there to start its server.
   var isAway: Bool { isAgentGone || condition.isStopped && !isAgentAlive }
 
   /// Whether nothing can be run in its container; Docker's word counts more than the log's.
-  var isHalted: Bool { runtime.container?.state == nil ? runtime.isDocker && isAway : runtime.isHalted }
+  var isHalted: Bool {
+    guard runtime.container?.state == nil else { return runtime.isHalted }
+    return runtime.isDocker && isAway && !runtime.isStoppedBySupervisor("patroni")
+  }
 
   /// The data directory as a word of a command.
   var dataDirectoryWord: String { ShellWord.word(dataDirectory, or: "DATA_DIRECTORY") }
 
-  func asRoot(_ program: String, _ arguments: String) -> String {
+  func asRoot(_ program: String, _ arguments: String) -> Command {
     guard runtime.isDocker, !isHalted else { return runtime.runningBeside(program, arguments) }
-    return "\(runtime.docker) exec --user root \(runtime.word) \(program) \(runtime.filling(arguments))"
+    return Command("\(runtime.docker) exec --user root \(runtime.word) \(program) \(runtime.filling(arguments))")
   }
 
-  /// Runs a program that reads the data directory, which needs root on a host, and a new container for a stopped one.
-  func readingData(_ program: String, _ arguments: String) -> String {
+  func readingData(_ program: String, _ arguments: String) -> Command { usingData(program, arguments).reading }
+
+  /// Runs a program on the data directory, which needs root on a host, and a new container for a stopped one.
+  func usingData(_ program: String, _ arguments: String) -> Command {
     runtime.kind == .host || isHalted
       ? runtime.runningBeside(program, arguments) : runtime.runningHere("\(program) \(arguments)")
   }
@@ -108,6 +117,11 @@ extension MemberOutlook {
       } ?? false
     )
     runtime.isSpilo = runtime.filling(dataDirectoryWord).hasPrefix("/home/postgres/pgdata/pgroot/")
+    runtime.serverPort = observations.configuration.placeholders["PGPORT"]
+    runtime.supervised["patroni"] = observations.directory.source(of: name).flatMap {
+      observations.supervision(of: "patroni", in: $0)
+    }
+    isListedOnOldTimeline = observations.listing?.isLeftBehind(name) == true
     (silence, cannotFollow) = (observations.silence(of: name)?.meaning, end.cannotFollow)
     isNameGuessed = observations.directory.isNamedByRole(name) && observations.agents[name]?.lastRound() == nil
   }
@@ -119,6 +133,7 @@ extension MemberOutlook {
       observations.manager == .cloudNativePG
       ? Runtime(kind: .pod, name: member)
       : Runtime(source: place.name, framing: place.framing ?? .plain, member: member, typed: typed, pod: place.pod)
+    if runtime.kind == .host, observations.isNamedAsContainer(member) { runtime.kind = .container }
     if place.isService { runtime = Runtime(kind: .composeService, name: place.name) }
     runtime.locate(observations.directory.source(of: member), in: observations)
     // A log file has no tag, but only Debian's template reads a file that is named after a version and a cluster.

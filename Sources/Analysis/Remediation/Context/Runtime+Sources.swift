@@ -39,6 +39,8 @@ extension Runtime {
     if kind == .host, !observations.namesHost(source) { self.name = unknown }
     locate(source, in: observations)
     self = Runtime(containerOf: observations.name(of: source), in: observations) ?? self
+    supervised[component] = observations.supervision(of: component, in: source)
+    if component == "haproxy" { proxyMaster = observations.proxyMaster(in: source) }
   }
 
   /// The container of a member, a source or a host, if Docker, a Compose file or the other prefixes show its name.

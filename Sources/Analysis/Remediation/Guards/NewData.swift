@@ -6,21 +6,11 @@ protocol DataReplacement: MemberRepair {}
 extension DataReplacement {
   static func preconditions(for member: MemberOutlook, in advice: Advice) -> [String] {
     let state = advice.state(of: member)
-    let timeline = advice.context.leaderTimeline.map { " on timeline \($0)" } ?? ""
-    let leader = Unnamed.name(advice.context.leader) ?? "another member"
-    var conditions = ["check that \(leader) is a running leader\(timeline) (\(advice.commands.list))"]
+    var conditions: [String] = []
     if state.isForeign, step == .reinit {
       conditions.append("check that Patroni is running on \(member.name); it exits as long as the identifiers differ")
     }
-    if step == .reinit, state.cannotFollow, member.condition.isStopped, !member.isAgentAlive {
-      conditions.append("wait until the list shows \(member.name) again; if it streams by then, skip this step")
-    }
     if state.isPaused { conditions.append("resume the cluster, or tell everyone that it stays paused") }
-    if state.holdsUniqueWrites {
-      conditions.append(
-        "copy \(member.name)'s data directory aside, or decide that nobody needs the writes that exist only there"
-      )
-    }
     if state.isForeign {
       conditions.append(
         "check with pg_controldata that the system identifier of \(member.name) is the wrong one, not that of "

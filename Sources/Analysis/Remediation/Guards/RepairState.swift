@@ -63,6 +63,12 @@ struct RepairState: Hashable, Sendable {
       && condition != .startFailed
   }
 
+  /// Whether the log suggests that clients were told of writes that only this member has.
+  var hasSignOfLostWrites: Bool {
+    lostWrites == .confirmed || lostWrites == .possible || condition == .primary
+      || !codes.isDisjoint(with: [.dualPrimary, .writesLost, .writesAtRisk, .standbyAhead])
+  }
+
   /// Whether the member may have acknowledged writes that exist nowhere else.
   var holdsUniqueWrites: Bool {
     // The rewind has discarded them, even if the member then lacks the WAL to start.

@@ -32,13 +32,15 @@ extension AdviceContext {
     isPaused = present.isPaused ?? isPaused
     if present.primary != nil { (stuckPromotion, rivalLeaders, isLeaderUnlisted) = (nil, [], false) }
     hasNamelessStraggler = false
+    if let primary = present.primary, primary.isArchivingFailing { stuckArchiver = primary.name }
     mayLeaderWriteUnwatched = present.members.contains { $0.isPrimary && $0.patroni.trouble != nil }
     (store.isOut, store.hasMajority) = (present.isStoreOut, !present.isStoreOut)
     store.cutOff = members.filter(\.isCutOff).map(\.name)
     if present.stores.contains(where: { $0.health == .full }) { store.refusal = .full }
     if !present.stores.isEmpty {
       store.members = present.stores.map { Runtime($0.program) }
-      store.lostMembers = present.stores.filter { $0.program.trouble != nil }.map { Runtime($0.program) }
+      store.halted = present.stores.map(\.program).filter { $0.trouble != nil }.distinct
+      store.lostMembers = store.halted.map { Runtime($0) }
     }
     if let asked = present.entrances.first(where: \.program.isProxy) { proxy = Runtime(asked.program) }
   }
@@ -53,6 +55,7 @@ extension Runtime {
   fileprivate mutating func place(at program: AskedProgram) {
     (kind, name) = program.container.map { (.container, $0.name) } ?? (.host, program.node)
     (container, origin.access) = (program.container, program.access)
+    (supervised[program.name], proxyMaster, serverPort) = (program.supervision, program.master, nil)
     if kind == .host { origin[.host] = name }
   }
 }

@@ -38,6 +38,11 @@ extension Present {
     entrances = answers.entrances.map { answer in
       var entrance = answer
       if case .member(let name) = answer.way { entrance.way = .member(canonical(name)) }
+      if answer.way == .nowhere, !answer.program.isProxy,
+        observations.isJustResumed(pooler: answer.program.node, at: answers.at)
+      {
+        entrance.way = .unknown
+      }
       // A way may be inferred, or lead to another database than the paused one.
       if let pause = observations.openPause, !answer.program.isProxy,
         observations.name(of: pause.source) == answer.program.node

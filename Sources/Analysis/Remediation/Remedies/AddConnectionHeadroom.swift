@@ -15,15 +15,15 @@ enum AddConnectionHeadroom: SingleRemedy {
       See connections_exhausted
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard let finding = advice.finding(.connectionsExhausted) else { return nil }
     if advice.incident.isPoolerFull {
-      return Remedy(
+      return Step(
         code: code,
         urgency: advice.isShortageOver ? .soon : .now,
         summary: "Find out which clients hold the pooler's connections, or raise its limit, such as max_client_conn.",
-        commands: [advice.context.pooler.runningHere("psql -p 6432 -U pgbouncer pgbouncer -c 'show clients'")],
-        risk: "The pooler needs an open file for each client: its limit of open files must leave room for them.",
+        commands: [advice.commands.console("show clients").reading],
+        sideEffect: "The pooler needs an open file for each client: its limit of open files must leave room for them.",
         verify: ["the client connects"],
         answers: [.connectionsExhausted]
       )
@@ -36,26 +36,28 @@ enum AddConnectionHeadroom: SingleRemedy {
       let limits =
         "SELECT rolname, rolconnlimit FROM pg_roles WHERE rolconnlimit >= 0 UNION ALL "
         + "SELECT datname, datconnlimit FROM pg_database WHERE datconnlimit >= 0"
-      return Remedy(
+      return Step(
         code: code,
         urgency: advice.isShortageOver ? .soon : .now,
         summary: "Find out which clients hold the connections, or raise the CONNECTION LIMIT of the role or database.",
-        commands: [users, limits].map { advice.commands.psql($0, on: member) },
-        risk: "The new limit must leave room below max_connections for all other clients.",
+        commands: [users, limits].map { advice.commands.query($0, on: member) },
+        sideEffect: "The new limit must leave room below max_connections for all other clients.",
         verify: ["the client connects"],
         answers: [.connectionsExhausted]
       )
     }
-    return Remedy(
+    return Step(
       code: code,
       urgency: advice.isShortageOver ? .soon : .now,
       summary:
         "Find out which clients hold the connections and put them behind a pooler; only then raise max_connections.",
-      commands: (member.map { [advice.commands.psql(users, on: $0)] } ?? []) + [
-        "# pgbouncer.ini, section [pgbouncer]:", "max_db_connections = POOL_LIMIT",
-        advice.commands.editConfig("-p max_connections=MAX_CONNECTIONS"),
+      commands: member.map { [advice.commands.query(users, on: $0)] } ?? [],
+      sequels: [
+        Step.Sequel("pgbouncer.ini, section [pgbouncer]", settings: ["max_db_connections = POOL_LIMIT"]),
+        Step.Sequel("to raise the limit", [advice.commands.editConfig("-p max_connections=MAX_CONNECTIONS")]),
       ],
-      risk: "A change of max_connections needs a restart of every server; if you lower it, restart the primary before "
+      sideEffect:
+        "A change of max_connections needs a restart of every server; if you lower it, restart the primary before "
         + "the standbys. Each connection uses memory.",
       preconditions: (advice.isShortageOver
         ? []

@@ -16,14 +16,14 @@ enum CheckCloneSource: SingleRemedy {
       See replica_creation_failed
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard let finding = advice.finding(.replicaCreationFailed), !advice.has(.reinitRan) else { return nil }
     // A refused login is to be corrected first.
     let member = finding.member.map { advice.context.member($0) }
     if let member, member.condition.isGood || member.isLoginRefused { return nil }
     let name = finding.member ?? "the new replica"
     if advice.incident.isCopyTargetInUse {
-      return Remedy(
+      return Step(
         code: code,
         urgency: .soon,
         member: name,
@@ -35,19 +35,19 @@ enum CheckCloneSource: SingleRemedy {
     }
     if finding.evidence.contains(where: { cannotRunProgram($0.text) }) {
       let commands = ["grep bin_dir \(advice.commands.configurationFile)", "ls -lL PG_BIN/pg_basebackup"]
-      return Remedy(
+      return Step(
         code: code,
         urgency: .now,
         member: name,
         summary: "Let Patroni on \(name) run pg_basebackup: install it, or set postgresql.bin_dir to its folder, which "
           + "Patroni's user must be allowed to use. Then restart Patroni there.",
-        commands: commands.map { member?.runtime.runningHere($0) ?? $0 },
+        commands: commands.map { (member?.runtime.runningHere($0) ?? Command($0)).reading },
         verify: ["\(advice.commands.list) shows the member creating replica, then streaming"],
         answers: [.replicaCreationFailed]
       )
     }
     let query = "SELECT pid, backend_start, state FROM pg_stat_replication WHERE application_name LIKE '%basebackup%'"
-    return Remedy(
+    return Step(
       code: code,
       urgency: .soon,
       member: name,
@@ -55,7 +55,7 @@ enum CheckCloneSource: SingleRemedy {
         + "login, free WAL senders, network and disk space.",
       commands: advice.commands.leader.map { source in
         [
-          advice.commands.psql("SHOW max_wal_senders", on: source), advice.commands.psql(query, on: source),
+          advice.commands.query("SHOW max_wal_senders", on: source), advice.commands.query(query, on: source),
           source.readingData("df", "-h \(source.dataDirectoryWord)"),
         ]
       } ?? [],

@@ -15,18 +15,21 @@ enum CheckWritableBeforeRouting: SingleRemedy {
       See read_only_writes, retry_in_application
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard let finding = advice.finding(.readOnlyWrites) else { return nil }
     let isOldPrimary = finding.member != nil && finding.member == advice.incident.oldPrimary
-    let shutdown = ["# haproxy.cfg, in the backend:", "default-server on-marked-down shutdown-sessions"]
-    return Remedy(
+    let shutdown = Step.Sequel(
+      "haproxy.cfg, in the backend",
+      settings: ["default-server on-marked-down shutdown-sessions"]
+    )
+    return Step(
       code: code,
       urgency: .later,
       summary: isOldPrimary
         ? "End sessions to a demoted primary, and let clients connect only to a server that accepts writes."
         : "Let clients search for the server that accepts writes: Patroni answers /primary with 200 as soon as it "
           + "has the leader lock, shortly before PostgreSQL leaves recovery.",
-      commands: (isOldPrimary ? shutdown : []) + connection(in: advice),
+      sequels: (isOldPrimary ? [shutdown] : []) + [connection(in: advice)],
       risk: isOldPrimary
         ? "Sessions end in the middle of their work when the proxy marks a server DOWN."
         : "Keep the proxy's check of /primary: a check that only asks whether a server is in recovery also accepts a "
@@ -41,11 +44,14 @@ enum CheckWritableBeforeRouting: SingleRemedy {
   }
 
   /// Clients without a pooler can search for the writable server themselves.
-  private static func connection(in advice: Advice) -> [String] {
+  private static func connection(in advice: Advice) -> Step.Sequel {
     let names = advice.context.members.map(\.name).filter(isHostName)
     let hosts = names.isEmpty ? "HOST1:5432,HOST2:5432" : names.map { "\($0):5432" }.joined(separator: ",")
     let address = "postgresql://\(hosts)/DATABASE?target_session_attrs=read-write&connect_timeout=3"
-    return ["# clients without a pooler find the writable server themselves:", "psql \(ShellWord.quoted(address))"]
+    return Step.Sequel(
+      "clients without a pooler find the writable server themselves",
+      [Command("psql \(ShellWord.quoted(address))", .reads)]
+    )
   }
 
   private static func isHostName(_ name: String) -> Bool {

@@ -12,13 +12,13 @@ enum CollectMoreLogs: SingleRemedy {
       See missing_source, truncated_log, timeline_skipped, recovery_stuck
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let answered = advice.found(.timelineSkipped, .missingSource, .truncatedLog, .recoveryStuck).filter {
       // If the log names the setting that pauses recovery, more lines are not needed.
       $0 != .recoveryStuck || FixConfiguration.membersWithWrongSettings(in: advice).isEmpty
     }
     guard !answered.isEmpty else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: advice.isOver ? .later : .soon,
       summary: summary(for: answered, in: advice),

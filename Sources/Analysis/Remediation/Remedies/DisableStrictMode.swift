@@ -1,3 +1,4 @@
+import Diagnosis
 import Model
 
 enum DisableStrictMode: SingleRemedy {
@@ -14,9 +15,10 @@ enum DisableStrictMode: SingleRemedy {
       See commits_waiting, enable_synchronous_mode
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard let finding = advice.finding(.commitsWaiting), finding.severity == .critical else { return nil }
-    return Remedy(
+    if let present = advice.context.present, present.primary?.refusal != .commitsWait { return nil }
+    return Step(
       code: code,
       urgency: .now,
       summary: "If no standby can be brought back soon, let writes go on without one.",

@@ -15,18 +15,18 @@ enum EnableFailsafe: SingleRemedy {
       See demoted_without_dcs, failsafe_active, dcs_quorum_lost
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let isStoreTrouble =
       advice.has(.demotedWithoutDCS) || advice.has(.dcsQuorumLost) && advice.incident.kind == .dcsOutage
     guard isStoreTrouble, !advice.context.hasFailsafe, !advice.has(.failsafeActive) else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Enable failsafe mode: the primary then keeps running without the DCS as long as all members answer it.",
       commands: [advice.commands.editConfig("-s failsafe_mode=true")],
       risk: "If the DCS is down and one member does not answer, the primary still steps down.",
       preconditions: ["check that all members run Patroni 3.0 or later and can reach each other's REST API"],
-      verify: [advice.commands.showConfiguration + " shows failsafe_mode: true"],
+      verify: ["\(advice.commands.showConfiguration) shows failsafe_mode: true"],
       answers: advice.found(.demotedWithoutDCS, .dcsQuorumLost)
     )
   }

@@ -14,12 +14,12 @@ enum EnableRewind: SingleRemedy {
       See rewind_impossible
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard !advice.context.isRewindEnabled,
       advice.has(.rewindImpossible)
         || advice.concerned.contains(where: { advice.plan(for: $0).contains(.rewind) })
     else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Enable pg_rewind, so that a former primary rejoins automatically after a failover.",
@@ -32,7 +32,7 @@ enum EnableRewind: SingleRemedy {
       preconditions: [
         "check that Patroni's rewind login exists (postgresql.authentication.rewind), or that it may use the superuser"
       ],
-      verify: [advice.commands.showConfiguration + " shows use_pg_rewind: true"],
+      verify: ["\(advice.commands.showConfiguration) shows use_pg_rewind: true"],
       answers: advice.found(.timelineSplit, .rewindImpossible, .rewindFailed)
     )
   }

@@ -15,10 +15,10 @@ enum EnableSynchronousMode: SingleRemedy {
       See writes_lost, writes_at_risk
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let answered = advice.found(.writesLost, .writesAtRisk)
     guard !answered.isEmpty, !advice.context.isSynchronous else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Enable synchronous mode if a failover must never lose confirmed writes.",

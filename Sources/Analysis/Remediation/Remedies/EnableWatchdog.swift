@@ -15,7 +15,7 @@ enum EnableWatchdog: SingleRemedy {
       See dual_primary, watchdog_unavailable, patroni_killed
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let answered = advice.found(.dualPrimary, .patroniKilled, .watchdogUnavailable)
     guard !answered.isEmpty else { return nil }
     let unfit = advice.has(.noPromotableMember) && !advice.isOver ? advice.context.withoutWatchdog : []
@@ -23,27 +23,33 @@ enum EnableWatchdog: SingleRemedy {
     let blocked = unfit.first { $0 == advice.context.leader } ?? unfit.first
     let member = blocked ?? advice.finding(.watchdogUnavailable)?.member ?? advice.incident.oldPrimary
     let script = "ls -l /dev/watchdog || echo no device"
-    let check = member.map { [advice.context.member($0).runtime.runningScript(script)] } ?? []
+    let check = member.map { [advice.context.member($0).runtime.runningScript(script).reading] } ?? []
     if let blocked {
-      return Remedy(
+      return Step(
         code: code,
         urgency: .now,
         member: blocked,
         summary:
           "Let Patroni on \(blocked) use its watchdog: without it, \(blocked) is not promoted, not even by hand.",
-        commands: check + ["# on its host: sudo modprobe softdog && sudo chown postgres /dev/watchdog"],
+        commands: check,
+        sequels: [
+          Step.Sequel("on its host", [Command("sudo modprobe softdog"), Command("sudo chown postgres /dev/watchdog")])
+        ],
         risk: blocked == advice.context.leader
           ? nil : "Patroni may then promote \(blocked) at once, and writes that it has not received are lost.",
         verify: ["\(advice.commands.list) shows a leader"],
         answers: answered
       )
     }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Enable a watchdog for Patroni: it resets a node on which Patroni hangs or died, before another member "
         + "becomes primary.",
-      commands: check + ["# patroni.yml:", "watchdog: {mode: automatic, device: /dev/watchdog, safety_margin: 5}"],
+      commands: check,
+      sequels: [
+        Step.Sequel("patroni.yml", settings: ["watchdog: {mode: automatic, device: /dev/watchdog, safety_margin: 5}"])
+      ],
       risk: "The watchdog resets the whole node with everything that runs on it. With mode required, a member without "
         + "a working watchdog is never promoted.",
       preconditions: ["check that the device exists (softdog is enough) and that Patroni's user may write to it"],

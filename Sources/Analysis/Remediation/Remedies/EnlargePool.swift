@@ -14,7 +14,7 @@ enum EnlargePool: SingleRemedy {
       See pool_exhausted, add_connection_headroom
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let isProven = advice.has(.poolExhausted)
     let isLikely = advice.incident.kind == .poolerOutage && advice.incident.hasOnlyWaits && !advice.context.isPoolerDown
     guard isProven || isLikely else { return nil }
@@ -22,15 +22,19 @@ enum EnlargePool: SingleRemedy {
     let oldest =
       "SELECT pid, usename, client_addr, state, now() - xact_start AS open FROM pg_stat_activity "
       + "ORDER BY xact_start LIMIT 20"
-    return Remedy(
+    return Step(
       code: code,
       urgency: advice.isOver ? .soon : .now,
       summary: "Find out what holds the pooler's connections: end idle transactions, pool by transaction, or raise "
         + "default_pool_size.",
-      commands: [pooler.runningHere("psql -p 6432 -U pgbouncer pgbouncer -c 'show pools'")]
-        + (advice.commands.leader.map { [advice.commands.psql(oldest, on: $0)] } ?? [])
-        + ["# pgbouncer.ini, section [pgbouncer]:", "default_pool_size = POOL_LIMIT", pooler.reloading("pgbouncer")],
-      risk: "Each connection uses memory on the server. A larger pool does not help if a lock holds the connections."
+      commands: [advice.commands.console("show pools").reading]
+        + (advice.commands.leader.map { [advice.commands.query(oldest, on: $0)] } ?? []),
+      sequels: [
+        Step.Sequel("pgbouncer.ini, section [pgbouncer]", settings: ["default_pool_size = POOL_LIMIT"]),
+        Step.Sequel("then", [pooler.reloading("pgbouncer")]),
+      ],
+      sideEffect:
+        "Each connection uses memory on the server. A larger pool does not help if a lock holds the connections."
         + pooler.reloadRisk,
       preconditions: (isProven
         ? [] : ["check in SHOW POOLS that the pool is full: if it has no connection, the server does not answer"])

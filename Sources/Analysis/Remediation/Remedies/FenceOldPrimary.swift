@@ -38,21 +38,20 @@ enum FenceOldPrimary: MemberRepair {
     }
   }
 
-  static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
+  static func remedy(for member: MemberOutlook, in advice: Advice) -> Step? {
     var commands = [advice.commands.stop(member)]
     if member.runtime.kind == .host {
       // Stopping the unit does not stop a server that is running without Patroni; SIGINT is a fast shutdown.
-      let process = "\"$(sudo head -n 1 \(member.dataDirectoryWord)/postmaster.pid)\""
-      commands.append(member.runtime.runningHere("sudo kill -INT \(process)"))
+      let untilStopped = "while pkill -INT -F postmaster.pid post 2>/dev/null; do sleep 1; done"
+      let script = "cd \(member.dataDirectoryWord) && hash pkill && \(untilStopped)"
+      commands.append(member.runtime.runningHere("sudo sh -c \(ShellWord.quoted(script))"))
     }
-    let isPod = !advice.commands.canStop(member)
     let data =
-      isPod
-      ? "The pod starts again, and a rewind may then overwrite the writes that exist only there."
-      : "Its data stays unchanged."
+      advice.commands.canStop(member)
+      ? ", and keeps its data." : ". The pod starts again, and a rewind may then discard writes that only it has."
     let (leader, isUnsure) = (advice.leaderName, !advice.context.isLockHeld)
     let runs = advice.has(.dualPrimary) && !advice.past(of: member.name).isDualInDoubt ? "still runs" : "may still run"
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       member: member.name,
@@ -60,11 +59,11 @@ enum FenceOldPrimary: MemberRepair {
         ? "Stop \(member.name) only if \(leader) still accepts writes: the end of the log does not show that, so "
           + "\(member.name) may be the only primary left."
         : "Stop \(member.name): it \(runs) as primary beside \(leader), and writes to it are lost to the cluster.",
+      action: isUnsure ? nil : "Stop \(member.name): it \(runs) as a second primary beside \(leader)",
       commands: commands,
-      risk: "Ends all sessions on \(member.name). \(data)",
+      risk: "This ends all sessions on \(member.name)\(data)",
       preconditions: (isUnsure ? ["check that \(leader) is a primary: SELECT pg_is_in_recovery() returns f there"] : [])
-        + ["compare the writes on both: \(leader) has to be the one that stays primary"]
-        + (isPod ? ["copy \(member.name)'s data directory aside"] : []),
+        + ["compare the writes on both: \(leader) has to be the one that stays primary"],
       verify: [
         "\(advice.commands.list) shows one leader",
         "clients of \(member.name) are now connected to \(advice.leaderName)",

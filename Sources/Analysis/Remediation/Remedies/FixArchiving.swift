@@ -16,7 +16,7 @@ enum FixArchiving: SingleRemedy {
       See disk_full
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let full = advice.context.hasArchivingFailures ? advice.finding(.diskFull) : nil
     let stuck = advice.context.stuckArchiver.map(advice.context.member).flatMap { $0.condition.isStopped ? nil : $0 }
     // Unless it has filled a disk, it belongs to no incident.
@@ -24,12 +24,12 @@ enum FixArchiving: SingleRemedy {
     let member = stuck ?? full?.member.map(advice.context.member)
     let query =
       "SELECT archived_count, last_archived_wal, failed_count, last_failed_wal, last_failed_time FROM pg_stat_archiver"
-    return Remedy(
+    return Step(
       code: code,
       urgency: stuck == nil ? .soon : .now,
       summary: "Repair archive_command: WAL that cannot be archived stays on the disk.",
       commands: member.map {
-        [advice.commands.psql(query, on: $0), advice.commands.psql("SHOW archive_command", on: $0)]
+        [advice.commands.query(query, on: $0), advice.commands.query("SHOW archive_command", on: $0)]
       } ?? [],
       risk: "An archive_command that only pretends to work (/bin/true) frees the disk but breaks every later restore.",
       verify: ["last_archived_wal advances and failed_count does not"],

@@ -15,17 +15,17 @@ enum FixClock: RemedyDefinition {
       See clock_skew
     """
 
-  static func remedies(in advice: Advice) -> [Remedy] {
+  static func remedies(in advice: Advice) -> [Step] {
     advice.incident.findings.filter { $0.code == .clockSkew }.map { finding in
       let member = finding.member.map { advice.context.member($0) }
       let check = "chronyc tracking"
-      return Remedy(
+      return Step(
         code: code,
         urgency: .soon,
         member: finding.member,
         summary: "Synchronise the clock of \(finding.member ?? "the source") with NTP: a wrong clock can break leases "
           + "and certificates.",
-        commands: [member.map { $0.runtime.runningOnHost(check) } ?? check],
+        commands: [member.map { $0.runtime.readingOnHost(check) } ?? Command(check, .reads)],
         risk: "If the clock jumps, leases may expire early: correct it gradually (slew).",
         verify: ["chronyc tracking shows an offset below 0.1 s on every host"],
         answers: [.clockSkew]

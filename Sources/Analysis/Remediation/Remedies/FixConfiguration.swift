@@ -17,10 +17,9 @@ enum FixConfiguration: RemedyDefinition {
       See patroni_start_failed, bootstrap_failed, member_start_failed, recovery_stuck, replication_broken
     """
 
-  static func remedies(in advice: Advice) -> [Remedy] {
+  static func remedies(in advice: Advice) -> [Step] {
     [restore(in: advice) ?? patroni(in: advice)].compactMap(\.self)
       + membersWithWrongSettings(in: advice).map { settings(of: $0, in: advice) }
-      .filter { !advice.remedies.covers($0) }
       + logins(in: advice)
       + advice.concerned.compactMap { rewind(of: $0, in: advice) }
       + advice.concerned.compactMap { upstream(of: $0, in: advice) }
@@ -29,9 +28,9 @@ enum FixConfiguration: RemedyDefinition {
   static func check(_ question: Question) -> Decision { question.configuration }
 
   /// The restore of a backup fails because of its settings or its archive.
-  private static func restore(in advice: Advice) -> Remedy? {
+  private static func restore(in advice: Advice) -> Step? {
     guard let failure = advice.incident.restoreFailure, advice.incident.status != .resolved else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       summary: failure == .target
@@ -46,26 +45,30 @@ enum FixConfiguration: RemedyDefinition {
   }
 
   /// Patroni exits, or a new cluster cannot be initialised.
-  private static func patroni(in advice: Advice) -> Remedy? {
+  private static func patroni(in advice: Advice) -> Step? {
     let answered = advice.found(.patroniStartFailed, .bootstrapFailed)
     let names = answered.compactMap { advice.finding($0)?.member }
     let isBack = names.allSatisfy { advice.context.member($0).condition.isGood }
     guard !answered.isEmpty, !advice.isOver || !isBack else { return nil }
     let member = names.first.map { advice.context.member($0) }
+    let name = names.first ?? Unnamed.server
+    let ruleAdvice =
+      advice.context.causeAdvice[name]
+      ?? (advice.incident.startErrors[name] == nil ? advice.context.startAdvice[name] : nil)
     // A container that exits at once cannot run a command, so a new one is used.
     let validation = "--validate-config \(advice.commands.configurationFile)"
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       member: names.first,
-      summary: advice.context.causeAdvice[names.first ?? Unnamed.server]
-        ?? correction(on: names.first, in: advice),
+      summary: ruleAdvice ?? correction(on: names.first, in: advice),
       commands: member.map { [$0.runtime.runningBeside("patroni", validation), $0.runtime.starting()] } ?? [],
       risk: answered.contains(.bootstrapFailed)
         ? "Patroni removes or renames the data directory after a failed bootstrap: check it first if it contained "
           + "data." : nil,
       verify: ["Patroni keeps running", "\(advice.commands.list) shows the member"],
-      answers: answered
+      answers: answered,
+      ruleAdvice: ruleAdvice
     )
   }
 
@@ -73,19 +76,16 @@ enum FixConfiguration: RemedyDefinition {
   private static func correction(on member: String?, in advice: Advice) -> String {
     let validation = "Validate Patroni's configuration before the next start."
     guard let member, let error = advice.incident.startErrors[member] else {
-      return advice.context.startAdvice[member ?? Unnamed.server]
-        ?? "Find the first error of this start in Patroni's output on \(member ?? "the member"). \(validation)"
+      return "Find the first error of this start in Patroni's output on \(member ?? "the member"). \(validation)"
     }
     return
       "Correct the error on \(member): \((error.hasSuffix(".") ? error.dropLast() : error[...]).prefix(200)). \(validation)"
   }
 
-  /// The step against what keeps a member's server from starting; nil if the log does not show that.
-  static func obstacle(of member: MemberOutlook, in advice: Advice) -> Remedy? {
-    guard advice.context.manager == .patroni, member.condition == .startFailed,
-      membersWithWrongSettings(in: advice).contains(member)
-    else { return nil }
-    return settings(of: member, in: advice)
+  /// Whether a step corrects what keeps a member's server from starting.
+  static func removesObstacle(of member: MemberOutlook, in advice: Advice) -> Bool {
+    advice.context.manager == .patroni && member.condition == .startFailed
+      && membersWithWrongSettings(in: advice).contains(member)
   }
 
   /// The members whose settings are wrong while their data is fine.
@@ -95,9 +95,9 @@ enum FixConfiguration: RemedyDefinition {
   }
 
   /// A setting or a file prevents a server from starting, or pauses its replay.
-  private static func settings(of member: MemberOutlook, in advice: Advice) -> Remedy {
+  private static func settings(of member: MemberOutlook, in advice: Advice) -> Step {
     let (name, place, commands) = (member.name, member.runtime, advice.commands)
-    var step = Remedy(
+    var step = Step(
       code: code,
       urgency: .now,
       member: name,
@@ -111,7 +111,7 @@ enum FixConfiguration: RemedyDefinition {
       step.summary =
         "Find out what keeps PostgreSQL on \(name) from taking its lock file: processes of an earlier server, a "
         + "leftover file, or a directory that it cannot write to."
-      step.commands = [place.runningOnHost("ps -eo pid,ppid,etime,args | grep postgres")]
+      step.commands = [place.readingOnHost("ps -eo pid,ppid,etime,args | grep postgres")]
       step.risk =
         "Delete no lock file while a process of the earlier server runs: two servers on one data directory destroy it."
     case .version:
@@ -124,12 +124,12 @@ enum FixConfiguration: RemedyDefinition {
         "Correct the owner and the permissions of \(path.prefix(200)) on \(name): PostgreSQL's user must own the "
         + "data directory with mode 0700, and a key with 0600."
         + (place.kind == .pod ? " Kubernetes sets them at each mount: check fsGroup and defaultMode." : "")
-      step.commands = correctingRights(of: path, on: member)
+      (step.commands, step.sequels) = correctingRights(of: path, on: member)
     case .port:
       step.summary =
         "Find out which process uses PostgreSQL's port on \(name), often a server that was started without Patroni. "
         + "Stop it, or correct postgresql.listen."
-      step.commands = [place.runningHere(place.kind == .host ? "sudo ss -ltnp" : "ss -ltnp")]
+      step.commands = [place.runningHere(place.kind == .host ? "sudo ss -ltnp" : "ss -ltnp").reading]
       step.preconditions = ["before you stop the process, check that no clients depend on it"]
     case .address(let address):
       step.summary = "Correct postgresql.listen on \(name): PostgreSQL cannot listen on \(address.prefix(200))."
@@ -140,40 +140,38 @@ enum FixConfiguration: RemedyDefinition {
     case .memory:
       step.summary = "Give \(name) more memory or huge pages, or lower shared_buffers: PostgreSQL does not get enough."
     case .setting(let setting): step.summary = "Correct \(setting.prefix(200)) on \(name): the data is not the problem."
-    case nil: break
+    case nil: step.ruleAdvice = advice.context.causeAdvice[name]
     }
     guard step.commands.isEmpty else { return step }
     // A server that does not start has no pending restart.
     let options = member.condition == .startFailed ? "--force" : "--pending --force"
     let restart = commands.patronictl("restart \(commands.scope) \(commands.name(name)) \(options)")
     step.commands = [commands.showConfiguration] + (advice.waitsForResume(member) ? [] : [restart])
+    if step.acts { step.summary += " Then restart PostgreSQL there." }
     step.preconditions = [
       "change the value where it is set: patronictl edit-config for the cluster, else \(name)'s own Patroni file"
     ]
     return step
   }
 
-  private static func correctingRights(of path: String, on member: MemberOutlook) -> [String] {
+  private static func correctingRights(of path: String, on member: MemberOutlook) -> ([Command], [Step.Sequel]) {
     if case .mode = member.obstacle {
       // A line of the log must not aim chmod at anything but a data directory.
       let directory = ShellWord.word(path, or: "DATA_DIRECTORY")
-      return [
-        member.readingData("test", "-f \(directory)/PG_VERSION"), member.readingData("chmod", "0700 \(directory)"),
-      ]
+      let isDataDirectory = member.readingData("test", "-f \(directory)/PG_VERSION").essential
+      return ([isDataDirectory, member.usingData("chmod", "0700 \(directory)")], [])
     }
     let place = (path.hasPrefix("/") ? "" : "\(member.dataDirectoryWord)/") + ShellWord.word(path, or: "FILE")
-    return [
-      member.readingData("ls", "-ldL \(place)"), "# if it is PostgreSQL's own, and its user is postgres:",
-      member.asRoot("chown", "postgres \(place)"),
-      member.asRoot("chmod", "u+rwX,go= \(place)"),
-    ]
+    let changes = [member.asRoot("chown", "postgres \(place)"), member.asRoot("chmod", "u+rwX,go= \(place)")]
+    let correction = Step.Sequel("if it is PostgreSQL's own, and its user is postgres", changes)
+    return ([member.readingData("ls", "-ldL \(place)")], [correction])
   }
 
   /// A rewind that works is much cheaper than a new copy.
-  private static func rewind(of member: MemberOutlook, in advice: Advice) -> Remedy? {
+  private static func rewind(of member: MemberOutlook, in advice: Advice) -> Step? {
     guard let obstacle = member.rewindObstacle, !member.condition.isGood else { return nil }
     let rules = "SELECT line_number, database, user_name, address, auth_method FROM pg_hba_file_rules"
-    var commands = advice.commands.leader.map { [advice.commands.psql(rules, on: $0)] } ?? []
+    var commands = advice.commands.leader.map { [advice.commands.query(rules, on: $0)] } ?? []
     var summary =
       "Let Patroni on \(member.name) log in to \(advice.leaderName): allow its rewind user, or else the superuser, for "
       + "the database postgres in pg_hba.conf there, check the password, and reload. Patroni then rewinds "
@@ -181,23 +179,24 @@ enum FixConfiguration: RemedyDefinition {
     if case .error(let error) = obstacle {
       summary =
         "Give pg_rewind on \(member.name) the login or the right that it lacks, then restart Patroni there. Its error: "
-        + "\(error.prefix(240))"
+        + "\(error.prefix(240))."
       commands =
-        (error.contains("pg_hba") ? commands : []) + ["# when that is corrected:", member.runtime.restarting()]
+        (error.contains("pg_hba") ? commands : []) + [member.runtime.restarting()]
     }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       member: member.name,
       summary: summary,
       commands: commands,
+      conditions: [.corrected],
       verify: ["\(advice.commands.list) shows \(member.name) streaming"],
       answers: advice.found(.rewindFailed, .rewindImpossible, .timelineSplit)
     )
   }
 
   /// The upstream lacks a slot or a file, without which a new copy would not stream either.
-  private static func upstream(of member: MemberOutlook, in advice: Advice) -> Remedy? {
+  private static func upstream(of member: MemberOutlook, in advice: Advice) -> Step? {
     guard let lack = member.lackOfUpstream, member.condition == .running, advice.has(.replicationBroken) else {
       return nil
     }
@@ -209,7 +208,7 @@ enum FixConfiguration: RemedyDefinition {
       case .historyFile(let path):
         "Give the upstream of \(member.name) the file \(path), from another member or from the WAL archive."
       }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       member: member.name,
@@ -221,7 +220,7 @@ enum FixConfiguration: RemedyDefinition {
   }
 
   /// The upstream refuses replication logins; members that are refused alike get the same step.
-  private static func logins(in advice: Advice) -> [Remedy] {
+  private static func logins(in advice: Advice) -> [Step] {
     let refused = advice.concerned.filter { $0.isLoginRefused && !$0.condition.isGood }
     return refused.map { member in
       login(
@@ -234,10 +233,11 @@ enum FixConfiguration: RemedyDefinition {
     }
   }
 
-  private static func login(of member: MemberOutlook, named names: String, in advice: Advice) -> Remedy {
+  private static func login(of member: MemberOutlook, named names: String, in advice: Advice) -> Step {
     let summary: String
     let query: String
     var conditions: [String] = []
+    let unlocks = member.missingRole == nil && member.lockedRole != nil
     if let role = member.missingRole {
       summary =
         "Create the role \(role.prefix(200)) on \(advice.leaderName) with LOGIN, REPLICATION and the password in "
@@ -247,7 +247,6 @@ enum FixConfiguration: RemedyDefinition {
       summary = "Let the role \(role) log in on \(advice.leaderName), so that \(names) can replicate."
       // In strict synchronous mode, the commit would wait for the standbys that it lets in.
       query = "SET synchronous_commit = local; ALTER ROLE \"\(role.replacing("\"", with: "\"\""))\" LOGIN"
-      conditions = ["check that it is the replication user, and that nobody locked it on purpose"]
     } else {
       summary =
         "Let \(advice.leaderName) accept the replication login of \(names): correct the password in Patroni's "
@@ -260,12 +259,15 @@ enum FixConfiguration: RemedyDefinition {
           + "matches the role's password"
       ]
     }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       member: member.name,
       summary: summary,
-      commands: advice.commands.leader.map { [advice.commands.psql(query, on: $0)] } ?? [],
+      commands: advice.commands.leader.map {
+        [unlocks ? advice.commands.execute(query, on: $0) : advice.commands.query(query, on: $0)]
+      } ?? [],
+      conditions: unlocks ? [.proviso("if it is the replication user, and nobody locked it on purpose")] : [],
       preconditions: conditions,
       verify: ["\(advice.commands.list) shows \(member.name) streaming"],
       answers: advice.found(.replicationBroken, .memberStartFailed, .replicaCreationFailed)

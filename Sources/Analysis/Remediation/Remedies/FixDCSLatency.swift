@@ -12,7 +12,7 @@ enum FixDCSLatency: SingleRemedy {
       See dcs_slow
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard advice.has(.dcsSlow), advice.context.store.lostMembers.isEmpty, !advice.context.store.isOut else {
       return nil
     }
@@ -20,12 +20,12 @@ enum FixDCSLatency: SingleRemedy {
     let metrics =
       "curl -sS \(advice.context.store.scheme)://DCS_HOST:2379/metrics"
       + " | grep -E 'etcd_disk_(wal_fsync|backend_commit)_duration_seconds_(sum|count)|peer_round_trip'"
-    return Remedy(
+    return Step(
       code: code,
       urgency: .soon,
       summary:
         "Give the DCS its own fast disk and a network with low latency: Patroni treats a slow answer like a failure.",
-      commands: (isEtcd ? [metrics] : []) + advice.commands.storeHealth,
+      commands: (isEtcd ? [Command(metrics, .reads)] : []) + advice.commands.storeHealth,
       preconditions: ["if you raise retry_timeout for now, keep loop_wait + 2 × retry_timeout ≤ ttl"],
       verify: ["99 % of its disk writes take less than 10 ms", "no further warnings about slow requests"],
       answers: [.dcsSlow]

@@ -12,7 +12,7 @@ enum FixDNS: SingleRemedy {
       See dns_failure, promotion_stalled
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard let finding = advice.finding(.dnsFailure) else { return nil }
     let host = advice.incident.unresolvedHost
     // An address would not have made a stopped member of the DCS answer.
@@ -20,14 +20,14 @@ enum FixDNS: SingleRemedy {
     let name = advice.commands.name(host, or: "HOST_NAME")
     let asking = finding.member.map { advice.context.member($0) }
     let lookUp = "date; getent hosts \(name); date"
-    return Remedy(
+    return Step(
       code: code,
       urgency: advice.isOver ? .later : .soon,
       summary: "Make names resolve even while their hosts are down: use fixed addresses or entries in "
         + "/etc/hosts. The name of a stopped container does not resolve.",
-      commands: [
-        asking.map { $0.runtime.runningScript(lookUp) } ?? lookUp,
-        "# /etc/hosts of each member, or extra_hosts in compose.yaml:", "IP_ADDRESS \(name)",
+      commands: [(asking?.runtime.runningScript(lookUp) ?? Command(lookUp)).reading],
+      sequels: [
+        Step.Sequel("/etc/hosts of each member, or extra_hosts in compose.yaml", settings: ["IP_ADDRESS \(name)"])
       ],
       risk: "A fixed entry is wrong as soon as the address changes.",
       verify: ["the name of a stopped host resolves, or fails within two seconds"],

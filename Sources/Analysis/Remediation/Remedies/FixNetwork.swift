@@ -16,11 +16,77 @@ enum FixNetwork: RemedyDefinition {
       See dcs_unreachable, network_partition, no_server_available, replication_broken
     """
 
-  static func remedies(in advice: Advice) -> [Remedy] {
+  static func remedies(in advice: Advice) -> [Step] {
     let store = cutOff(advice)
-    let lasting = store + towardsUpstream(advice).filter { !store.covers($0) }
-    return [towardsMembers(advice)].compactMap(\.self)
-      + (lasting.isEmpty ? [towardsStore(advice)].compactMap(\.self) : lasting)
+    let lasting = store + towardsUpstream(advice).filter { !store.map(\.member).contains($0.member) }
+    let current = (lasting.isEmpty ? [towardsStore(advice)].compactMap(\.self) : lasting).filter {
+      advice.halted($0.member)?.asked.patroni.trouble == nil
+    }
+    let detached = advice.haltedMembers.filter { $0.need == .network }.map {
+      shown($0.summary, for: $0.asked.name, $0.commands)
+    }
+    return detached + advice.brokenRoutes.compactMap { repair(of: $0, advice) }
+      + advice.faults.compactMap { repair(of: $0, advice) } + [towardsMembers(advice)].compactMap(\.self) + current
+  }
+
+  private static func repair(of route: BrokenRoute, _ advice: Advice) -> Step? {
+    switch route.need {
+    case .alias: renaming(route.program)
+    case .network(let target): link(from: route.program.title, to: target, at: route.entrance.unreached[target], advice)
+    case .correction, .release, .refresh: nil
+    }
+  }
+
+  private static func repair(of fault: Fault, _ advice: Advice) -> Step? {
+    let member = advice.context.member(fault.member ?? "")
+    switch fault.kind {
+    case .cutOffStore(let program) where !program.isNew:
+      let summary =
+        "Check that \(program.title) runs, and that firewall and routes let it reach the members and the rest of the DCS."
+      return renaming(program) ?? shown(summary, [advice.commands.check])
+    case .stream where member.cannotConnect:
+      let address = advice.context.present?.member(member.name)?.unreached[advice.leaderName]
+      return link(from: member.name, to: advice.leaderName, at: address, for: member.name, advice)
+    case .lostSource:
+      let summary =
+        "Check that the server in standby_cluster.host runs, and that \(member.name) reaches it and may log in."
+      return shown(summary, for: member.name, [advice.commands.showConfiguration])
+    default: return nil
+    }
+  }
+
+  /// A step against what the cluster's answers show.
+  private static func shown(_ summary: String, for member: String? = nil, _ commands: [Command?]) -> Step {
+    Step(
+      code: code,
+      urgency: .now,
+      member: member,
+      summary: summary,
+      commands: commands.compactMap(\.self),
+      answers: [.atRisk]
+    )
+  }
+
+  private static func link(
+    from source: String,
+    to target: String,
+    at address: String?,
+    for member: String? = nil,
+    _ advice: Advice
+  ) -> Step {
+    if let program = advice.context.present?.member(target)?.patroni, let step = renaming(program) { return step }
+    let summary =
+      "Repair the network between \(source) and \(target): \(address ?? target) takes no connection from there. "
+      + "Check firewall, routes and name resolution; a restart does not help."
+    return shown(summary, for: member, [advice.commands.check])
+  }
+
+  /// Nil if the container has all its names.
+  private static func renaming(_ program: AskedProgram) -> Step? {
+    guard !program.renaming.isEmpty else { return nil }
+    var step = shown("Reconnect \(program.node): it lacks the name by which the others look for it.", program.renaming)
+    step.risk = "This may end all sessions on \(program.node)."
+    return step
   }
 
   /// Patroni knows its own connection to the DCS, not that of the proxy.
@@ -46,7 +112,7 @@ enum FixNetwork: RemedyDefinition {
   }
 
   /// The members that still cannot reach a DCS of which no line says that it is down.
-  private static func cutOff(_ advice: Advice) -> [Remedy] {
+  private static func cutOff(_ advice: Advice) -> [Step] {
     let store = advice.context.store
     let seemsWell =
       !store.members.isEmpty && !store.lacksQuorum && !store.members.contains(where: \.isHalted) && store.refusal == nil
@@ -59,11 +125,8 @@ enum FixNetwork: RemedyDefinition {
       let task =
         store.needsRestoring
         ? "If the DCS is healthy, repair the network between it and \(names)."
-        : "Repair the network of \(member.name): its Patroni runs, but cannot reach the DCS."
-      let detached =
-        member.runtime.isDocker && !advice.context.isAsked
-        ? " A container that has left its network needs `docker network connect`." : ""
-      var step = probe(from: member, "\(task) Check firewall, routes and name resolution.\(detached)", advice)
+        : "Repair the network between \(member.name) and the DCS."
+      var step = probe(from: member, "\(task) Check firewall, routes and DNS.", advice)
       if member.runtime.isDocker || advice.context.isAsked, store.refusal == nil, let check = advice.commands.check {
         step.commands = [check]
       }
@@ -72,7 +135,7 @@ enum FixNetwork: RemedyDefinition {
   }
 
   /// Why a member could not use the DCS for a while.
-  private static func towardsStore(_ advice: Advice) -> Remedy? {
+  private static func towardsStore(_ advice: Advice) -> Step? {
     let store = advice.context.store
     guard let name = advice.finding(.dcsUnreachable)?.member, !store.isOut else { return nil }
     // It has turned from a failed member of the DCS to another, or its lock ran out while it stood still.
@@ -89,9 +152,9 @@ enum FixNetwork: RemedyDefinition {
     return probe(from: advice.context.member(name), summary, advice)
   }
 
-  private static func probe(from member: MemberOutlook, _ summary: String, _ advice: Advice) -> Remedy {
+  private static func probe(from member: MemberOutlook, _ summary: String, _ advice: Advice) -> Step {
     let store = advice.context.store
-    return Remedy(
+    return Step(
       code: code,
       urgency: member.isAgentAlive && store.cutOff.contains(member.name) ? .now : .soon,
       member: member.name,
@@ -104,12 +167,13 @@ enum FixNetwork: RemedyDefinition {
   }
 
   /// A standby that gets no connection although the leader works, which no restart would change.
-  private static func towardsUpstream(_ advice: Advice) -> [Remedy] {
-    guard advice.context.isLeaderReported || advice.context.isLockHeld else { return [] }
+  private static func towardsUpstream(_ advice: Advice) -> [Step] {
+    guard !advice.context.isAsked, advice.context.isLeaderReported || advice.context.isLockHeld else { return [] }
     let host = advice.commands.name(
       advice.commands.leader.flatMap { $0.runtime.kind == .pod ? nil : $0.runtime.name },
       or: "PRIMARY_HOST"
     )
+    let port = advice.commands.leader?.runtime.serverPort.map { " --port=\($0)" } ?? ""
     let doubt = advice.context.isLeaderHealthy ? "" : "that PostgreSQL runs there, "
     return advice.concerned.filter { member in
       let state = advice.state(of: member)
@@ -117,16 +181,16 @@ enum FixNetwork: RemedyDefinition {
         && !advice.context.isLeaderNew
         && state.plan.subtracting(.salvage).isEmpty
     }.map { member in
-      Remedy(
+      Step(
         code: code,
         urgency: .now,
         member: member.name,
         summary:
           "Find out why \(member.name) gets no connection to \(advice.leaderName): check \(doubt)the network and the firewall "
           + "between them, and that primary_conninfo names the right server. A restart of \(member.name) does not help.",
-        commands: [
-          member.runtime.runningHere("pg_isready --host=\(host)"),
-          advice.commands.psql("SHOW primary_conninfo", on: member),
+        commands: [member.runtime.runningHere("pg_isready --host=\(host)\(port)").reading],
+        sequels: [
+          Step.Sequel("to see where it connects", [advice.commands.query("SHOW primary_conninfo", on: member)])
         ],
         verify: ["\(advice.commands.list) shows \(member.name) streaming"],
         answers: [.replicationBroken]
@@ -135,9 +199,9 @@ enum FixNetwork: RemedyDefinition {
   }
 
   /// A proxy that has no server although the leader works cannot reach Patroni's REST API.
-  private static func towardsMembers(_ advice: Advice) -> Remedy? {
+  private static func towardsMembers(_ advice: Advice) -> Step? {
     guard advice.context.isRouteLost, !advice.context.store.needsRestoring, advice.context.stoppedProxy == nil,
-      !advice.isOver,
+      !advice.isOver, advice.askedEntrances(.proxy).isEmpty,
       advice.context.isLeaderHealthy, let leader = advice.context.leader
     else { return nil }
     let (proxy, place) = (advice.context.proxy, advice.context.member(leader).runtime)
@@ -146,15 +210,15 @@ enum FixNetwork: RemedyDefinition {
     // HAProxy's image has no curl, and its log says why a check fails.
     let probe =
       proxy.isDocker
-      ? advice.commands.dueCheck ?? "\(proxy.docker) logs --tail 20 \(proxy.word)"
-      : proxy.isRemote ? proxy.running(request) : "\(request)  # on the proxy's host"
-    return Remedy(
+      ? advice.commands.dueCheck ?? Command("\(proxy.docker) logs --tail 20 \(proxy.word)")
+      : proxy.isRemote ? proxy.running(request) : Command(request, on: "the proxy's host")
+    return Step(
       code: code,
       urgency: .now,
       summary:
         "Find out why the proxy's health checks do not reach \(leader), which accepts writes: check the network, "
         + "firewall and Patroni's REST API.",
-      commands: [probe],
+      commands: [probe.reading],
       verify: ["the proxy marks \(leader) UP"],
       answers: [.noServerAvailable]
     )

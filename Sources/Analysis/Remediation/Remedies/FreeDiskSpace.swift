@@ -13,24 +13,30 @@ enum FreeDiskSpace: RemedyDefinition {
       See disk_full, fix_archiving
     """
 
-  static func remedies(in advice: Advice) -> [Remedy] {
+  static func remedies(in advice: Advice) -> [Step] {
     let found = advice.finding(.diskFull).map { [$0.member] } ?? []
     let full = advice.concerned.filter(\.lacksSpace).map { Optional($0.name) }
-    return (found + full).distinct.map { remedy(for: $0, isFull: full.contains($0), in: advice) }
+    let hasRoomAgain = { (name: String?) in
+      advice.context.present.map { $0.member(name)?.isDiskFull == false && $0.isWell(name) } ?? false
+    }
+    return (found + full).distinct.filter { !hasRoomAgain($0) }.map {
+      remedy(for: $0, isFull: full.contains($0), in: advice)
+    }
   }
 
-  private static func remedy(for name: String?, isFull: Bool, in advice: Advice) -> Remedy {
+  private static func remedy(for name: String?, isFull: Bool, in advice: Advice) -> Step {
     let member = name.map(advice.context.member)
-    return Remedy(
+    return Step(
       code: code,
       // While archiving is stuck, the disk fills up again.
       urgency: advice.isShortageOver && !isFull && advice.context.stuckArchiver == nil ? .soon : .now,
       member: name,
       summary: "Free space on \(name ?? "the full disk"): delete files that do not belong to PostgreSQL, or "
-        + "enlarge the volume.",
+        + "enlarge the volume."
+        + (advice.context.hasArchivingFailures ? " WAL archiving has failed: repair it, or the disk fills again." : ""),
       commands: member.map { commands(for: $0, in: advice) } ?? [],
-      risk: "Never delete files from pg_wal yourself: PostgreSQL may not start without them. If you drop a "
-        + "replication slot, its replica has to be rebuilt.",
+      risk: "Never delete files from pg_wal yourself: PostgreSQL may not start without them.",
+      sideEffect: "If you drop a replication slot, its replica has to be rebuilt.",
       preconditions: ["if you want to drop a replication slot, check that no replica needs it"],
       verify: ["the disk has more free space than the WAL of a busy day", "a CHECKPOINT succeeds"],
       answers: [.diskFull]
@@ -41,7 +47,7 @@ enum FreeDiskSpace: RemedyDefinition {
     question.outOfReach("PostgreSQL does not report how full its disk is.", tell: "Run df on \(question.name).")
   }
 
-  private static func commands(for member: MemberOutlook, in advice: Advice) -> [String] {
+  private static func commands(for member: MemberOutlook, in advice: Advice) -> [Command] {
     let directory = member.dataDirectoryWord
     let slots =
       "SELECT slot_name, active, pg_size_pretty(pg_wal_lsn_diff(CASE WHEN pg_is_in_recovery() THEN "
@@ -50,6 +56,6 @@ enum FreeDiskSpace: RemedyDefinition {
     return [
       member.readingData("df", "-h \(directory) \(directory)/pg_wal"),
       member.readingData("du", "-xsh \(directory)/pg_wal \(directory)/base"),
-    ] + (!member.condition.isAlive ? [] : [advice.commands.psql(slots, on: member)])
+    ] + (!member.condition.isAlive ? [] : [advice.commands.query(slots, on: member)])
   }
 }

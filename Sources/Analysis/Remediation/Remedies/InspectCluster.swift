@@ -18,26 +18,29 @@ enum InspectCluster: RemedyDefinition {
       See collect_more_logs, promote_manually
     """
 
-  static func remedies(in advice: Advice) -> [Remedy] {
-    let general = [remedy(in: advice)].compactMap(\.self)
-    return silentEntrances(in: advice) + general + unhelpedMembers(in: advice, besides: general)
+  static func remedies(in advice: Advice) -> [Step] {
+    let special = specialLook(in: advice)
+    // The answers say what is broken, unless clients fail for a reason that none of them shows.
+    if advice.context.isAsked, !advice.faults.isEmpty || !advice.areClientsShutOut {
+      return advice.faults.compactMap { look(at: $0, in: advice) } + [special].compactMap(\.self)
+    }
+    let general = [special ?? remedy(in: advice) ?? identification(in: advice)].compactMap(\.self)
+    return general + unhelpedMembers(in: advice, besides: general)
   }
 
   /// Remedies that do not end an outage.
   private static let besideClients: [RemedyCode] = [
     .fixArchiving, .fixClock, .restoreDCSMember, .salvageDivergedWrites,
   ]
-  private static let generalLook = "Check which member is the leader and whether each server works."
 
   /// Whether a step only asks what is wrong with the cluster, or with that member.
-  static func isSearch(_ step: Remedy, on member: String?) -> Bool {
-    step.summary == generalLook || step.code == code && step.answers.isEmpty && member != nil && step.member == member
+  static func isSearch(_ step: Step, on member: String?) -> Bool {
+    step.purpose == .search || step.code == code && step.answers.isEmpty && member != nil && step.member == member
   }
 
   /// A look at the members; `expected` is what it should show.
-  static func listing(_ summary: String, for member: String? = nil, until expected: String, _ advice: Advice) -> Remedy
-  {
-    Remedy(
+  static func listing(_ summary: String, for member: String? = nil, until expected: String, _ advice: Advice) -> Step {
+    Step(
       code: code,
       urgency: .now,
       member: member,
@@ -47,33 +50,20 @@ enum InspectCluster: RemedyDefinition {
     )
   }
 
-  /// A proxy or a pooler that is stopped may log nothing, and starting one that runs changes nothing.
-  private static func silentEntrances(in advice: Advice) -> [Remedy] {
-    guard advice.context.isLeaderHealthy, advice.areClientsShutOut,
-      advice.incident.refusal == nil, !advice.context.isRouteLost, !advice.context.isRouteNew,
-      !advice.has(.commitsWaiting, .connectionsExhausted, .poolExhausted),
-      !advice.remedies.contains(where: { [.startPooler, .restartProxy].contains($0.code) })
-    else { return [] }
-    let entrances = [
-      (RemedyCode.startPooler, "pooler", advice.context.pooler), (.restartProxy, "proxy", advice.context.proxy),
-    ]
-    return entrances.filter {
-      ($0 != .startPooler || !advice.context.isPoolerHeard) && $2.isDocker && $2.container?.state != "running"
-    }.map { code, name, place in
-      Remedy(
-        code: code,
-        urgency: .now,
-        summary:
-          "Start the \(name) if it is stopped: clients do not get through, and no line shows a fault of \(advice.leaderName).",
-        commands: [place.starting(name)] + [advice.commands.dueCheck].compactMap(\.self),
-        verify: ["clients can connect through the \(name)"]
-      )
+  /// Nil unless a replica is to be rebuilt that the log does not name.
+  private static func identification(in advice: Advice) -> Step? {
+    let isUnnamed = advice.remedies.contains { step in
+      step.code == .reinitMember && step.urgency == .now
+        && step.commands.contains { $0.unknownValues.contains("MEMBER") }
     }
+    guard isUnnamed else { return nil }
+    let summary = "Find the replica that does not stream, and check that another member leads."
+    return Step(code: code, urgency: .now, summary: summary, commands: [advice.commands.list], purpose: .identification)
   }
 
   /// A look at each broken member that has no step, unless it only waits for a leader.
-  private static func unhelpedMembers(in advice: Advice, besides looks: [Remedy]) -> [Remedy] {
-    let steps = (advice.remedies + looks).filter { $0.urgency == .now || $0.code == .checkCloneSource }
+  private static func unhelpedMembers(in advice: Advice, besides looks: [Step]) -> [Step] {
+    let steps = (advice.remedies.map(\.step) + looks).filter { $0.urgency == .now || $0.code == .checkCloneSource }
     guard advice.context.isLeaderHealthy && !advice.context.store.needsRestoring || steps.isEmpty else { return [] }
     let helped = steps.filter { $0.code != .salvageDivergedWrites }.map(\.member)
     let unhelped = advice.concerned.filter {
@@ -136,10 +126,10 @@ enum InspectCluster: RemedyDefinition {
       + "it tries again. If they still fail, check that proxy and pooler run."
   }
 
-  /// Only if writes fail, or may go to the wrong server, and no remedy before this one mends that.
-  static func remedy(in advice: Advice) -> Remedy? {
+  /// For what only the log shows: a recreated cluster, or a promotion that does not succeed.
+  private static func specialLook(in advice: Advice) -> Step? {
     if let member = advice.incident.recreator.map(advice.context.member) {
-      return Remedy(
+      return Step(
         code: code,
         urgency: .now,
         member: member.name,
@@ -158,13 +148,15 @@ enum InspectCluster: RemedyDefinition {
       step.answers = [.promotionFailed]
       return step
     }
-    if let member = advice.context.stuckPromotion {
-      return promotion(of: member, in: advice)
-    }
+    return advice.context.stuckPromotion.map { promotion(of: $0, in: advice) }
+  }
+
+  /// Only if writes fail, or may go to the wrong server, and no remedy before this one mends that.
+  private static func remedy(in advice: Advice) -> Step? {
     if let step = secondPrimary(in: advice) { return step }
     let isReplaced = advice.incident.newPrimary.map { $0 != advice.incident.oldPrimary } ?? false
     let isHelpless = advice.remedies.allSatisfy { remedy in
-      remedy.urgency == .later || besideClients.contains(remedy.code)
+      remedy.urgency == .later || remedy.purpose == .attempt || besideClients.contains(remedy.code)
         || remedy.code.definition.kind.effect == .findsOut && !(remedy.code == .fixNetwork && remedy.urgency == .now)
         // What restores redundancy does not help clients, who need the new primary.
         || isReplaced && remedy.code == .restartMember && remedy.member != advice.context.leader
@@ -172,7 +164,7 @@ enum InspectCluster: RemedyDefinition {
     let isLeaderless = advice.isOver && advice.context.isLeaderUnlisted
     guard isLeaderless || !advice.isOver, isHelpless else { return nil }
     if let (summary, command) = advice.incident.refusal.flatMap({ answer(to: $0, in: advice) }) {
-      return Remedy(code: code, urgency: .now, summary: summary, commands: [command], verify: ["a write succeeds"])
+      return Step(code: code, urgency: .now, summary: summary, commands: [command], verify: ["a write succeeds"])
     }
     if let summary = patience(in: advice) {
       return listing(summary, until: "a running Leader, and a write succeeds", advice)
@@ -185,30 +177,43 @@ enum InspectCluster: RemedyDefinition {
     // The list has every member's state, so a plan asks only a new primary, which it shows as leader too early.
     let asked = running.filter { isUnsure && $0.name == advice.context.leader }
     let state = "SELECT pg_is_in_recovery(), pg_last_wal_replay_lsn(), now() - pg_postmaster_start_time() AS up"
-    let otherwise = advice.context.isManagerShown || running.isEmpty ? [] : ["# or, without Patroni, ask each server:"]
     let queries = (advice.context.isManagerShown ? asked : running).prefix(4).map {
-      advice.commands.psql(state, on: $0)
+      advice.commands.query(state, on: $0)
     }
-    return Remedy(
+    var step = Step(
       code: code,
       urgency: .now,
-      summary: isUnsure
-        ? "Check whether \(advice.leaderName) accepts writes, and whether the pooler and the proxy send clients to it."
-          + (advice.has(.readOnlyWrites)
-            ? " If it is still in recovery, see what its startup process waits for, often restore_command." : "")
-        : advice.incident.areClientsAnswered
-          ? "Read the client's last error, and PostgreSQL's log on \(advice.leaderName) at that time."
-          : (isReplaced || advice.incident.kind == .routingOutage) && advice.context.isLeaderHealthy
-            ? "Check that the proxy or pooler in front of \(advice.leaderName) runs, and sends clients to it: \(advice.leaderName) itself leads."
-            : generalLook,
-      commands: advice.commands.dueCheck.map { [$0] } ?? [advice.commands.list] + otherwise + queries,
+      summary: "Check which member is the leader and whether each server works.",
+      commands: [advice.commands.look],
       verify: ["it shows a running leader; a server that refuses queries is down or in recovery"],
       answers: isLeaderless ? [.leaderLost] : []
     )
+    if advice.commands.dueCheck == nil, advice.context.isManagerShown {
+      step.commands += queries.map(\.essential)
+    } else if advice.commands.dueCheck == nil, !queries.isEmpty {
+      step.sequels = [Step.Sequel("or, without Patroni, ask each server", queries)]
+    }
+    let leader = advice.leaderName
+    if isUnsure {
+      let recovery = " If it is still in recovery, see what its startup process waits for, often restore_command."
+      step.summary =
+        "Check whether \(leader) accepts writes, and whether clients reach it."
+        + (advice.has(.readOnlyWrites) ? recovery : "")
+    } else if advice.incident.areClientsAnswered {
+      step.summary = "Read the client's last error, and PostgreSQL's log on \(leader) at that time."
+    } else if isReplaced || advice.incident.kind == .routingOutage, advice.context.isLeaderHealthy {
+      step.summary =
+        "Check that the proxy or pooler in front of \(leader) runs. \(leader) itself works."
+      // The list of members would show nothing wrong.
+      step.commands = [advice.commands.dueCheck].compactMap(\.self)
+    } else {
+      step.purpose = .search
+    }
+    return step
   }
 
   /// Nil unless several members claim the lock, or no line shows the end of a second primary.
-  private static func secondPrimary(in advice: Advice) -> Remedy? {
+  private static func secondPrimary(in advice: Advice) -> Step? {
     let second = advice.concerned.first {
       $0.name == advice.finding(.dualPrimary)?.member && $0.name != advice.context.leader
     }
@@ -217,7 +222,7 @@ enum InspectCluster: RemedyDefinition {
     let names = silent == nil ? rivals : [advice.context.leader, silent].compactMap(\.self)
     guard !names.isEmpty else { return nil }
     let query = "SELECT pg_is_in_recovery(), system_identifier FROM pg_control_system()"
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       member: silent,
@@ -227,17 +232,17 @@ enum InspectCluster: RemedyDefinition {
       }
         ?? "Ask \(listText(names)) for their role. If two answer f with the same identifier, one cluster has two primaries: "
         + "keep clients away from one, and compare scope and DCS in their configurations.",
-      commands: names.map { advice.commands.psql(query, on: advice.context.member($0)) },
+      commands: names.map { advice.commands.query(query, on: advice.context.member($0)).essential },
       verify: ["only one server of the cluster answers f"],
       answers: advice.found(.dualPrimary)
     )
   }
 
-  private static func promotion(of member: String, in advice: Advice) -> Remedy {
+  private static func promotion(of member: String, in advice: Advice) -> Step {
     let query =
       "SELECT backend_type, wait_event, pg_last_wal_replay_lsn() FROM pg_stat_activity "
       + "WHERE backend_type IN ($$startup$$, $$walreceiver$$)"
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       member: member,
@@ -245,53 +250,9 @@ enum InspectCluster: RemedyDefinition {
         "See what recovery on \(member) waits for: it has the leader lock, but no line shows the end of its promotion. If the "
         + "position grows, let it replay. If not, look for a restore_command that hangs, or a WAL receiver that still waits "
         + "for the old primary.",
-      commands: [advice.commands.psql(query, on: advice.context.member(member))],
+      commands: [advice.commands.query(query, on: advice.context.member(member))],
       verify: ["the query shows no row, and a write succeeds"]
     )
-  }
-
-  /// Where to look if a server answers writes with an error: the list of members would show nothing wrong.
-  static func answer(to refusal: Refusal.Reason, in advice: Advice) -> (summary: String, command: String)? {
-    let (name, leader) = (advice.leaderName, advice.context.member(advice.context.leader ?? ""))
-    func psql(_ query: String) -> String { advice.commands.psql(query, on: leader) }
-    let shell = leader.runtime.runningHere
-    switch refusal {
-    case .storage, .corruption:
-      let kernel = leader.runtime.runningOnHost("sudo dmesg --ctime --level err,crit,alert,emerg")
-      return (
-        "Check the disk of \(name). If it fails, switch over to a standby; do not rebuild any from \(name).", kernel
-      )
-    case .memory:
-      return ("Find out which processes hold the memory of \(name).", shell("ps -eo rss,pid,args --sort=-rss"))
-    case .descriptors: return ("Raise the limit of open files on \(name).", shell("cat /proc/sys/fs/file-nr"))
-    case .processes:
-      let summary = "Raise the limit of processes on \(name) (nproc, TasksMax or pids.max), or end idle sessions."
-      return (summary, shell("ps -u postgres -o pid,etime,args"))
-    case .diskSpace:
-      let command = leader.readingData("df", "-h \(leader.dataDirectoryWord)")
-      return ("Free space on \(name), but never delete files from pg_wal yourself.", command)
-    case .connections:
-      let query = "SELECT usename, client_addr, state, count(*) FROM pg_stat_activity GROUP BY 1, 2, 3 ORDER BY 4 DESC"
-      return ("Find out which clients hold the connections of \(name).", psql(query))
-    case .synchronousStandby:
-      let query = "SELECT application_name, state, sync_state, reply_time FROM pg_stat_replication"
-      return ("Find out which synchronous standby does not answer \(name).", psql(query))
-    case .readOnly:
-      let query =
-        "SELECT source, sourcefile, setting FROM pg_settings WHERE name = $$default_transaction_read_only$$ "
-        + "UNION ALL SELECT setrole::regrole::text, datname, setconfig::text "
-        + "FROM pg_db_role_setting LEFT JOIN pg_database d ON d.oid = setdatabase"
-      return ("Find out where default_transaction_read_only is set on \(name).", psql(query))
-    case .login:
-      let query = "SELECT line_number, database, user_name, address, auth_method, error FROM pg_hba_file_rules"
-      return ("Check the client's user and password, and pg_hba.conf on \(name).", psql(query))
-    case .other:
-      let query =
-        "SELECT pid, state, wait_event, pg_blocking_pids(pid), now() - xact_start AS age, left(query, 60) "
-        + "FROM pg_stat_activity WHERE xact_start IS NOT NULL ORDER BY xact_start LIMIT 10"
-      return ("Look up the clients' error, and see what runs on \(name).", psql(query))
-    case .transactionIDs: return nil
-    }
   }
 
   static func check(_ question: Question) -> Decision {

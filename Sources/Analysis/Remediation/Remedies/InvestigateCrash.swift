@@ -17,7 +17,7 @@ enum InvestigateCrash: SingleRemedy {
   private static let faultSignals = ["4", "7", "11"]
   private static let dumps = "coredumpctl list postgres"
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let answered = advice.found(.crashRestart, .uncleanStop)
     let disk = advice.incident.failingDisk
     // Refused writes have their own advice about the disk.
@@ -27,12 +27,12 @@ enum InvestigateCrash: SingleRemedy {
     let place = name.map { " on \($0)" } ?? ""
     if disk != nil {
       let kernel = "sudo dmesg -T | grep -iE 'I/O error|xfs|ext4|nfs|nvme|scsi'"
-      return Remedy(
+      return Step(
         code: code,
         urgency: .now,
         member: name,
         summary: "Check the disk and its file system\(place): they returned errors, which can stop PostgreSQL.",
-        commands: [member?.runtime.runningOnHost(kernel) ?? kernel],
+        commands: [member?.runtime.readingOnHost(kernel) ?? Command(kernel, .reads)],
         verify: [
           "the kernel logs no more errors, and pg_amcheck --all finds nothing (first on the primary, with --install-missing)"
         ],
@@ -51,12 +51,13 @@ enum InvestigateCrash: SingleRemedy {
       } else {
         "Find out what stopped \(container ?? "PostgreSQL" + place): lack of memory, a manual kill or trouble on its host."
       }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .soon,
       member: name,
       summary: (advice.incident.isCrashLoop ? "It is likely to crash again. " : "") + summary,
-      commands: isBug ? [member?.runtime.runningOnHost(dumps) ?? dumps] : commands(for: member),
+      commands: isBug
+        ? [member?.runtime.readingOnHost(dumps) ?? Command(dumps, .reads)] : commands(for: member).map(\.reading),
       verify: ["the cause is known, and it is clear how to prevent it"],
       answers: answered
     )
@@ -69,19 +70,19 @@ enum InvestigateCrash: SingleRemedy {
     )
   }
 
-  private static func commands(for member: MemberOutlook?) -> [String] {
+  private static func commands(for member: MemberOutlook?) -> [Command] {
     let kernel = "sudo dmesg -T | grep -iE 'out of memory|oom|killed process|segfault'"
-    guard let place = member?.runtime else { return [kernel] }
+    guard let place = member?.runtime else { return [Command(kernel)] }
     switch place.kind {
     case .container:
       let state = "'{{.State.ExitCode}} {{.State.OOMKilled}} {{.State.FinishedAt}}'"
-      return ["docker inspect --format \(state) \(place.word)", kernel]
-    case .composeService: return ["\(place.docker) ps --all --format json \(place.word)", kernel]
+      return ["docker inspect --format \(state) \(place.word)", kernel].map { Command($0) }
+    case .composeService: return ["\(place.docker) ps --all --format json \(place.word)", kernel].map { Command($0) }
     case .pod:
       return [
         "kubectl describe pod \(place.word)",
         "kubectl get events --sort-by=.lastTimestamp\(place.origin.kubectlOptions)",
-      ]
+      ].map { Command($0) }
     case .host: return [place.runningHere(kernel), place.runningHere(dumps)]
     }
   }

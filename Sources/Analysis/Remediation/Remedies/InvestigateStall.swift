@@ -1,6 +1,7 @@
+import Diagnosis
 import Model
 
-enum InvestigateStall: SingleRemedy {
+enum InvestigateStall: RemedyDefinition {
   static let kind = RemedyKind(.investigateStall, .findsOut)
   static let meanings: Glossary = """
     investigate_stall: Find out what PostgreSQL waits for
@@ -14,7 +15,27 @@ enum InvestigateStall: SingleRemedy {
       See postgres_stalled
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedies(in advice: Advice) -> [Step] {
+    let replays = advice.faults.compactMap { slowReplay($0, in: advice) }
+    let explained = replays.map(\.member) + advice.haltedMembers.map(\.asked.name)
+    return replays + [stall(in: advice)].compactMap(\.self).filter { !explained.contains($0.member) }
+  }
+
+  private static func slowReplay(_ fault: Fault, in advice: Advice) -> Step? {
+    guard case .replay(let replay) = fault.kind, replay != .paused, let name = fault.member else { return nil }
+    let query =
+      "SELECT pid, backend_type, wait_event, now() - xact_start AS age FROM pg_stat_activity ORDER BY xact_start"
+    return Step(
+      code: code,
+      urgency: .now,
+      member: name,
+      summary: "See what the startup process on \(name) waits for. If a long query holds it up, end that.",
+      commands: [advice.commands.query(query, on: advice.context.member(name))],
+      answers: [.atRisk]
+    )
+  }
+
+  private static func stall(in advice: Advice) -> Step? {
     guard let finding = advice.finding(.postgresStalled) else {
       return advice.incident.frozen.map { host(of: advice.context.member($0)) }
     }
@@ -22,7 +43,7 @@ enum InvestigateStall: SingleRemedy {
     let sessions =
       "SELECT pid, state, wait_event_type, wait_event, now() - query_start AS since, left(query, 60) AS query FROM "
       + "pg_stat_activity ORDER BY query_start LIMIT 40"
-    return Remedy(
+    return Step(
       code: code,
       urgency: advice.isOver || advice.has(.diskFull, .connectionsExhausted) ? .soon : .now,
       member: finding.member,
@@ -30,11 +51,11 @@ enum InvestigateStall: SingleRemedy {
         + "frozen process.",
       commands: member.map { member in
         [
-          member.runtime.runningOnHost("ps -eo pid,stat,wchan:32,etime,args --sort=stat | grep postgres"),
-          member.runtime.runningOnHost("vmstat 1 5"), advice.commands.psql(sessions, on: member),
+          member.runtime.readingOnHost("ps -eo pid,stat,wchan:32,etime,args --sort=stat | grep postgres"),
+          member.runtime.readingOnHost("vmstat 1 5"), advice.commands.query(sessions, on: member),
         ]
       } ?? [],
-      risk: "Killing a single server process with SIGKILL ends all sessions.",
+      sideEffect: "Killing a single server process with SIGKILL ends all sessions.",
       verify: ["a query answers at once, and Patroni's loop takes less than a second"],
       answers: [.postgresStalled]
     )
@@ -42,15 +63,15 @@ enum InvestigateStall: SingleRemedy {
 
   private static let kernelLog = "sudo dmesg -T | grep -iE 'blocked for more|lockup|stall|out of memory|I/O error'"
 
-  private static func host(of member: MemberOutlook) -> Remedy {
-    Remedy(
+  private static func host(of member: MemberOutlook) -> Step {
+    Step(
       code: code,
       urgency: .soon,
       member: member.name,
       summary:
         "Find out why Patroni on \(member.name) stood still: swapping, a CPU limit, a hanging disk, or a virtual "
         + "machine that was paused for a snapshot or a move.",
-      commands: ["vmstat 1 5", kernelLog].map(member.runtime.runningOnHost),
+      commands: ["vmstat 1 5", kernelLog].map(member.runtime.readingOnHost),
       verify: ["the cause is known, and Patroni no longer logs `Loop time exceeded`"]
     )
   }

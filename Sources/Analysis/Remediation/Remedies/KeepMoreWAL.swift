@@ -15,26 +15,24 @@ enum KeepMoreWAL: RemedyDefinition {
       See wal_removed, wal_keep_size
     """
 
-  static func remedies(in advice: Advice) -> [Remedy] {
+  static func remedies(in advice: Advice) -> [Step] {
     advice.has(.walRemoved) && !WalKeepSize.isAdvised(in: advice) ? [remedy(in: advice)] : []
   }
 
-  static func remedy(in advice: Advice) -> Remedy {
-    var commands = [advice.commands.showConfiguration] + advice.commands.raising("-p", "wal_keep_size", to: "2GB")
+  static func remedy(in advice: Advice) -> Step {
+    var changes = [advice.commands.raising("-p", "wal_keep_size", to: "2GB")]
     if advice.context.hasLostSlot {
-      commands += advice.commands.raising(
-        "-p",
-        "max_slot_wal_keep_size",
-        to: "20GB",
-        hint: " (unset or -1 is unlimited)"
-      )
+      changes += [
+        advice.commands.raising("-p", "max_slot_wal_keep_size", to: "20GB", hint: " (unset or -1 is unlimited)")
+      ]
     }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Keep as much WAL on the leader as it writes while a member may be down. A WAL archive with "
         + "restore_command has the same effect.",
-      commands: commands,
+      commands: [advice.commands.showConfiguration],
+      sequels: changes,
       risk: "Uses that much disk space on every member.",
       preconditions: ["check that the disks have enough space; before PostgreSQL 13 the setting is wal_keep_segments"],
       verify: ["a member that was stopped for the length of a maintenance replicates again by itself"],

@@ -14,13 +14,14 @@ enum MemberSlotsTtl: SingleRemedy {
       See wal_removed, use_replication_slots
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard advice.has(.walRemoved), advice.context.usesSlots else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Keep the slot of an absent member longer than its maintenance takes.",
-      commands: [advice.commands.showConfiguration] + advice.commands.raising("-s", "member_slots_ttl", to: "24h"),
+      commands: [advice.commands.showConfiguration],
+      sequels: [advice.commands.raising("-s", "member_slots_ttl", to: "24h")],
       risk: "An absent member's slot keeps WAL for that long; max_slot_wal_keep_size limits it.",
       preconditions: [
         "check that all members run Patroni 4.0 or later; earlier versions drop the slot as soon as the member's key "

@@ -16,7 +16,7 @@ enum PromoteManually: SingleRemedy {
       See no_promotable_member, operator_failover
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let context = advice.context
     let candidates = candidates(in: advice)
     guard advice.has(.noPromotableMember, .promotionFailed), !advice.isOver, !candidates.isEmpty else { return nil }
@@ -30,17 +30,18 @@ enum PromoteManually: SingleRemedy {
     let candidate = (candidates.only ?? foremost)?.name
     let word = advice.commands.name(candidate, or: "CANDIDATE")
     let old = advice.incident.oldPrimary ?? "the old primary"
-    return Remedy(
+    return Step(
       code: code,
       urgency: .soon,
       member: candidate,
       summary: "Promote \(candidate ?? "the most advanced member") manually if \(old) cannot be recovered.",
       commands: [advice.commands.list, advice.commands.promote(word)],
-      risk: "Loses every write that \(candidate ?? "the candidate") has not replayed. If \(old) comes back, it has "
-        + "diverged.",
+      risk: "This loses every write that \(candidate ?? "the candidate") has not received.",
+      sideEffect: "If \(old) comes back, it has diverged.",
+      conditions: [.precaution("keep \(old) stopped or disconnected, so that it cannot run as a second primary")]
+        + (context.manager == .repmgr ? [.precaution("run `repmgr service pause` first")] : []),
       preconditions: [
         "try to start \(old): that loses nothing",
-        "if \(old) does not start, keep it stopped or disconnected, so that it cannot run as primary unnoticed",
         "check in the list that no reachable member has more WAL than the candidate",
       ],
       verify: [

@@ -14,29 +14,35 @@ enum RebuildDataDirectory: DataReplacement {
       See reinit_member
     """
 
-  static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
+  static func remedy(for member: MemberOutlook, in advice: Advice) -> Step? {
     let question =
       advice.state(of: member).isForeign
       ? " Before that, find out what is wrong: its data or the identifier in the DCS." : ""
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       member: member.name,
       summary: "Move \(member.name)'s data directory aside and start Patroni, which then copies the data of "
         + "\(advice.leaderName): a reinit does not work while Patroni is not running.\(question)",
+      action: "Move \(member.name)'s data directory aside for a new copy",
       commands: commands(for: member),
-      risk: "\(member.name) starts without data; the old data stays on the disk and uses space until someone removes "
+      risk: advice.state(of: member).holdsUniqueWrites ? "Writes that only \(member.name) has leave the cluster." : nil,
+      sideEffect:
+        "\(member.name) starts without data; the old data stays on the disk and uses space until someone removes "
         + "it. If the directory is a mount point, move its contents instead.",
-      preconditions: preconditions(for: member, in: advice) + [
-        "check that PostgreSQL is not running on \(member.name)",
-        "also move the targets of links in the directory (pg_wal, tablespaces): the new copy is written there",
+      conditions: [
+        .leaderRuns,
+        .precaution(
+          "first make sure that PostgreSQL is stopped there, and move linked folders (pg_wal, tablespaces), too"
+        ),
       ],
+      preconditions: preconditions(for: member, in: advice),
       verify: verify(member, in: advice),
       answers: answers(in: advice)
     )
   }
 
-  private static func commands(for member: MemberOutlook) -> [String] {
+  private static func commands(for member: MemberOutlook) -> [Command] {
     let directory = member.dataDirectoryWord
     let links = "\(directory) -type l"
     let move = "\(directory) \(directory).aside"
@@ -46,18 +52,19 @@ enum RebuildDataDirectory: DataReplacement {
     switch place.kind {
     case .host:
       return [
-        place.runningHere("sudo test \(isFirst)"), place.stopping(), place.runningHere("sudo find \(links)"),
+        place.runningHere("sudo test \(isFirst)"), place.stopping(), place.runningHere("sudo find \(links)").reading,
         place.runningHere("sudo mv \(move)"),
         place.starting(),
       ]
     case .container, .composeService:
       return [
-        place.runningBeside("test", isFirst), place.runningBeside("find", links), place.runningBeside("mv", move),
+        place.runningBeside("test", isFirst), place.runningBeside("find", links).reading,
+        place.runningBeside("mv", move),
         place.starting(),
       ]
     case .pod:
       return [
-        place.running("test \(isFirst)"), place.running("find \(links)"), place.running("mv \(move)"),
+        place.running("test \(isFirst)"), place.running("find \(links)").reading, place.running("mv \(move)"),
         place.restarting(),
       ]
     }

@@ -17,45 +17,67 @@ enum ReinitMember: DataReplacement {
       See salvage_diverged_writes, timeline_split
     """
 
-  static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
-    guard let steps = advice.commands.copyAnew(member) else { return nil }
+  static func remedy(for member: MemberOutlook, in advice: Advice) -> Step? {
     let state = advice.state(of: member)
+    let name = member.isNameGuessed ? nil : Unnamed.name(member.name)
+    // patronictl asks before it deletes what may be the only copy of confirmed writes, or may be sound.
+    let asks =
+      name == nil || state.holdsUniqueWrites && state.hasSignOfLostWrites || !state.isUnusableShown || state.isForeign
+    guard let commands = advice.commands.copyAnew(member, asks: asks) else { return nil }
     let isCertain = advice.plan(for: member).isDisjoint(with: state.cannotFollow ? .rebuild : [.restart, .rebuild])
-    return Remedy(
+    let isCopiedFirst = advice.plan(for: member).contains(.salvage) && state.hasSignOfLostWrites
+    let isStartedFirst = state.cannotFollow && member.condition.isStopped && !member.isAgentAlive
+    return Step(
       code: code,
       urgency: isCertain ? .now : .soon,
       member: member.name,
       summary: summary(for: member, state: state, in: advice),
-      commands: steps,
-      risk: "Destroys \(member.name)'s data directory"
-        + (state.holdsUniqueWrites ? ", and with it writes that exist nowhere else." : ".")
-        + " The copy puts load on \(advice.leaderName), and \(member.name) provides no redundancy until it is "
-        + "finished.",
+      action: "Rebuild \(name ?? "that replica")",
+      commands: commands,
+      sequels: advice.context.isManagerShown ? [] : [advice.commands.baseBackup(for: member)],
+      risk: "This destroys \(name.map { $0 + "'s" } ?? "its") data"
+        + (state.holdsUniqueWrites && !isCopiedFirst
+          ? ", with any writes that never reached \(advice.leaderName)." : "."),
+      sideEffect:
+        "The copy puts load on \(advice.leaderName), and \(member.name) provides no redundancy until it is finished.",
+      conditions: [.leaderRuns] + (isStartedFirst ? [.proviso("if it runs again and still does not stream")] : []),
       preconditions: preconditions(for: member, in: advice),
       verify: verify(member, in: advice),
       answers: answers(in: advice)
     )
   }
 
-  static func remedies(in advice: Advice) -> [Remedy] {
-    let named = repairs(in: advice)
+  static func remedies(in advice: Advice) -> [Step] {
+    let named = repairs(in: advice) + leftBehind(in: advice).compactMap { remedy(for: $0, in: advice) }
     // While writes fail, a standby's data may be the only copy.
     let addresses = advice.incident.status == .degraded ? advice.incident.standbysWithoutWAL : []
     let isOneUnnamed = named.isEmpty && advice.context.hasNamelessStraggler && advice.context.mayLeaderBeWell
     return named + (isOneUnnamed || !addresses.isEmpty ? [unnamed(addresses, in: advice)].compactMap(\.self) : [])
   }
 
+  /// The replicas of which only a table says that they have missed a promotion; the gate asks for their own logs.
+  private static func leftBehind(in advice: Advice) -> [MemberOutlook] {
+    guard advice.context.mayLeaderBeWell, !advice.context.isAsked, !advice.context.isLeaderNew else { return [] }
+    return advice.concerned.filter { member in
+      let hasOtherCure = member.isRepairOrdered || member.isCutOff || !advice.plan(for: member).isEmpty
+      return member.isListedOnOldTimeline && !member.hasServerLog && !hasOtherCure
+    }
+  }
+
   /// For standbys that an upstream names by their addresses or slots, or not at all.
-  private static func unnamed(_ addresses: [String], in advice: Advice) -> Remedy? {
-    guard let steps = advice.commands.copyAnew(MemberOutlook(name: "", condition: .unknown)) else { return nil }
-    return Remedy(
+  private static func unnamed(_ addresses: [String], in advice: Advice) -> Step? {
+    let member = MemberOutlook(name: "", condition: .unknown)
+    guard let commands = advice.commands.copyAnew(member, asks: true) else { return nil }
+    return Step(
       code: code,
       urgency: .now,
       summary: addresses.isEmpty
         ? "Find the standby that does not stream, and rebuild it from the leader. The log does not name it."
         : "Copy the data anew to \(listText(Array(addresses.prefix(8)))): the primary has removed the WAL needed there.",
-      commands: steps,
-      risk: "Destroys that member's data directory, and with it writes that may exist nowhere else.",
+      action: addresses.isEmpty ? "Rebuild that replica" : nil,
+      commands: commands,
+      sequels: advice.context.isManagerShown ? [] : [advice.commands.baseBackup(for: member)],
+      risk: "This destroys its data, with any writes that never reached the leader.",
       preconditions: [
         "check that another member is a running leader, and that this one does not stream (\(advice.commands.list))",
         "copy its data directory aside, or decide that nobody needs the writes that exist only there",
@@ -84,6 +106,8 @@ enum ReinitMember: DataReplacement {
         "it is ahead of \(advice.leaderName) on the same timeline"
       } else if state.cannotFollow {
         "it cannot follow with the data that it has"
+      } else if member.isListedOnOldTimeline, member.condition.isAlive {
+        "it has stayed on an old timeline"
       } else {
         "PostgreSQL does not start there"
       }

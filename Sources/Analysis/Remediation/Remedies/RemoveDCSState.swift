@@ -16,7 +16,7 @@ enum RemoveDCSState: SingleRemedy {
       See waiting_for_leader, system_id_mismatch
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let answered = advice.found(.waitingForLeader, .systemIDMismatch)
     guard !answered.isEmpty else { return nil }
     // The log of one member does not show whether the others need the record.
@@ -27,14 +27,17 @@ enum RemoveDCSState: SingleRemedy {
     let place = advice.context.members.first?.runtime ?? Runtime(kind: .host, name: "HOST")
     let removal =
       "-c \(advice.commands.configurationFile) remove \(advice.commands.scope)\(advice.commands.groupOption)"
-    return Remedy(
+    return Step(
       code: code,
       urgency: advice.has(.waitingForLeader) ? .now : .soon,
       summary: summary(for: answered),
+      action: (answered.contains(.waitingForLeader) ? "Make sure that no member is still creating the cluster. " : "")
+        + "Delete the record of an earlier cluster from the DCS only",
       // The last leader comes first, as it most likely has the right data.
       commands: identifiers(in: advice) + [place.runningBeside("patronictl", removal)]
         + advice.concerned.map { $0.runtime.starting() },
-      risk: "Deletes the leader key, the configuration and the history. The first Patroni that starts then defines the "
+      risk:
+        "This deletes the leader key, the configuration and the history. The first Patroni that starts then defines the "
         + "cluster by its own data, or creates an empty one.",
       preconditions: [
         "check that there is no leader (\(advice.commands.list))",
@@ -55,15 +58,15 @@ enum RemoveDCSState: SingleRemedy {
       + "the right data first. Before that, find out what is wrong: the record or a member's data."
   }
 
-  private static func comparison(in advice: Advice) -> Remedy {
-    Remedy(
+  private static func comparison(in advice: Advice) -> Step {
+    Step(
       code: code,
       urgency: .now,
       summary: "Find out whose data is wrong: compare the system identifiers of all members with those in the line. A "
         + "member whose data is not the leader's needs a new copy.",
-      commands: [advice.commands.list] + identifiers(in: advice),
-      risk: "The data of a member that is copied anew is lost: be sure that it is the wrong one.",
-      preconditions: ["delete nothing, neither data nor keys of the DCS, before you know that"],
+      commands: [advice.commands.list] + identifiers(in: advice).map(\.essential),
+      sideEffect: "The data of a member that is copied anew is lost: be sure that it is the wrong one.",
+      conditions: [.precaution("delete nothing, neither data nor keys of the DCS, before you know that")],
       verify: ["it is known which members belong to the cluster"],
       answers: [.systemIDMismatch]
     )
@@ -105,9 +108,10 @@ enum RemoveDCSState: SingleRemedy {
       && !advice.context.members.contains(where: \.condition.isAlive)
   }
 
-  private static func identifiers(in advice: Advice) -> [String] {
+  private static func identifiers(in advice: Advice) -> [Command] {
     advice.concerned.map { member in
       member.runtime.runningBeside("PG_BIN/pg_controldata", "\(member.dataDirectoryWord) | grep 'system identifier'")
+        .reading
     }
   }
 }

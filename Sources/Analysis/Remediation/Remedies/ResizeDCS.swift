@@ -12,14 +12,14 @@ enum ResizeDCS: SingleRemedy {
       See dcs_single_member
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard advice.has(.dcsSingleMember) else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary:
         "Run the DCS with three members on three hosts: with only one, the primary steps down when that one fails.",
-      commands: advice.context.store.name == "etcd" ? ["etcdctl member list"] : [],
+      commands: advice.context.store.name == "etcd" ? [Command("etcdctl member list", .reads)] : [],
       risk: "Add the members one at a time and start each one before you add the next, or the DCS loses its quorum.",
       verify: ["the DCS lists three healthy members"],
       answers: [.dcsSingleMember]

@@ -14,17 +14,21 @@ enum ResolveAtRuntime: SingleRemedy {
       See proxy_missed_primary, restart_proxy
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard advice.has(.proxyMissedPrimary) else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Let the proxy resolve names while it runs, so that it finds a member that comes back with another "
         + "address.",
-      commands: [
-        "# haproxy.cfg:", "resolvers members", "    parse-resolv-conf", "    hold valid 1s",
-        "# haproxy.cfg, in the backends:", "default-server resolvers members init-addr last,libc,none",
-      ] + advice.commands.reloadProxy,
+      sequels: [
+        Step.Sequel("haproxy.cfg", settings: ["resolvers members", "    parse-resolv-conf", "    hold valid 1s"]),
+        Step.Sequel(
+          "haproxy.cfg, in the backends",
+          settings: ["default-server resolvers members init-addr last,libc,none"]
+        ),
+        advice.commands.reloadProxy,
+      ],
       verify: ["after a restart of a member with another address, the proxy's log says that its IP changed"],
       answers: [.proxyMissedPrimary]
     )

@@ -20,12 +20,52 @@ enum RestartMember: MemberRepair {
 
   static func check(_ question: Question) -> Decision { question.restart }
 
-  /// What keeps a server from starting is corrected before its restart.
-  static func remedies(in advice: Advice) -> [Remedy] {
-    let planned = advice.concerned.filter { advice.plan(for: $0).contains(step) || rejoinsAfterFence($0, in: advice) }
-    return planned.flatMap { member in
-      [FixConfiguration.obstacle(of: member, in: advice), remedy(for: member, in: advice)].compactMap(\.self)
+  static func remedies(in advice: Advice) -> [Step] {
+    let frozen = advice.haltedMembers.filter { $0.need == .kill || $0.need == .wake }
+    let planned = advice.concerned.filter { member in
+      if let need = advice.halted(member.name)?.need, need != .start { return false }
+      return advice.plan(for: member).contains(step) || rejoinsAfterFence(member, in: advice)
     }
+    return frozen.map { revival(of: $0, in: advice) }
+      + planned.flatMap { member -> [Step] in
+        guard let start = remedy(for: member, in: advice) else { return [] }
+        return [start] + [startDuringPause(of: member, in: advice)].compactMap(\.self)
+      }
+  }
+
+  /// In a paused cluster, Patroni starts without its server.
+  private static func startDuringPause(of member: MemberOutlook, in advice: Advice) -> Step? {
+    guard advice.context.isPaused, advice.context.manager == .patroni, member.isAway, !advice.waitsForResume(member)
+    else { return nil }
+    return Step(
+      code: code,
+      urgency: .now,
+      member: member.name,
+      summary: "When Patroni runs on \(member.name), start PostgreSQL there: a paused Patroni does not.",
+      commands: [restartingServer(of: member, in: advice)],
+      conditions: [.statedDecision("when Patroni runs there")],
+      verify: ["\(advice.commands.list) shows \(member.name) running"],
+      answers: advice.found(.leaderLost, .clusterPaused)
+    )
+  }
+
+  private static func restartingServer(of member: MemberOutlook, in advice: Advice) -> Command {
+    advice.commands.patronictl("restart \(advice.commands.scope) \(advice.commands.name(member.name)) --force")
+  }
+
+  private static func revival(of halted: HaltedMember, in advice: Advice) -> Step {
+    let member = advice.context.member(halted.asked.name)
+    let state = advice.state(of: member)
+    return Step(
+      code: code,
+      urgency: .now,
+      member: member.name,
+      summary: halted.summary,
+      commands: halted.commands,
+      risk: halted.need == .kill || state.isOldPrimary || state.holdsUniqueWrites ? member.rejoinRisk : nil,
+      verify: ["\(advice.commands.list) shows \(member.name) streaming or as leader"],
+      answers: [.atRisk]
+    )
   }
 
   /// A stop may leave no line, so the next report could not know that the start is due.
@@ -45,41 +85,53 @@ enum RestartMember: MemberRepair {
       member.condition.isStopped && member.isAgentAlive && !advice.context.isPaused && advice.context.manager != .repmgr
     // It also keeps trying to start the server, so a restart would add nothing to the correction.
     let isRetrying =
-      member.isAgentAlive && !advice.context.isPaused && FixConfiguration.obstacle(of: member, in: advice) != nil
+      member.isAgentAlive && !advice.context.isPaused && FixConfiguration.removesObstacle(of: member, in: advice)
     // A standby that has nobody to follow, or cannot learn whom, would be the same afterwards.
     let isWaiting = member.condition == .running && (member.isCutOff || advice.context.mayLeaderBeGone)
-    return !(advice.has(.diskFull) && member.isAgentAlive) && !isGivingUp && !isAtWork && !isRetrying && !isWaiting
+    let mayRecover = advice.context.isAsked && member.condition == .running && !member.isStreamBroken
+    guard !mayRecover, !FixKnownProblem.resumesReplay(on: member, in: advice) else { return false }
+    let waitsForSpace = (advice.has(.diskFull) || member.lacksSpace) && member.isAgentAlive
+    return !waitsForSpace && !isGivingUp && !isAtWork && !isRetrying && !isWaiting
       && (member.rewindObstacle == nil || !member.isAgentAlive)
   }
 
-  static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
+  static func remedy(for member: MemberOutlook, in advice: Advice) -> Step? {
     guard isAdvised(for: member, in: advice) else { return nil }
     let state = advice.state(of: member)
     let isWhole = advice.context.manager != .patroni || member.isAway || member.condition == .primary
     let waits = advice.waitsForResume(member)
     guard isWhole || !waits else { return nil }
-    // In a paused cluster, Patroni starts without its server.
-    let isLeftStopped = advice.context.isPaused && advice.context.manager == .patroni && !waits
-    let restart = advice.commands.patronictl(
-      "restart \(advice.commands.scope) \(advice.commands.name(member.name)) --force"
-    )
     let start = MemberStart(member, in: advice)
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       member: member.name,
       summary: summary(for: member, in: advice) + start.explanation,
-      commands: isWhole
-        ? start.commands + (isLeftStopped ? ["# once Patroni runs there:", restart] : []) : [restart],
-      risk: [risk(for: member, state: state, in: advice), start.risk].compactMap(\.self).sentences,
-      preconditions: preconditions(for: member, state: state, in: advice),
+      action: member.condition == .primary ? "Start \(member.name) again as a replica" : nil,
+      commands: isWhole ? start.commands : [restartingServer(of: member, in: advice)],
+      sequels: isWhole ? start.sequels : [],
+      risk: [risk(for: member, state: state, in: advice), start.risk].sentences,
+      sideEffect: advice.context.manager == .repmgr && !state.isLeader
+        ? "repmgr's rewind needs wal_log_hints or checksums, and overwrites settings in the data directory." : nil,
+      conditions: conditions(for: member, state: state, in: advice),
+      preconditions: state.codes.contains(.diskFull) ? ["free space on its disk"] : [],
       verify: [
         "\(advice.commands.list) shows \(member.name) \(advice.commands.streaming)"
           + (state.isLeader ? " or as leader" : waits ? " once the cluster is resumed" : "")
       ],
       answers: advice.found(.leaderLost, .memberStartFailed, .replicationBroken, .noPromotableMember)
-        .filter { $0 != .noPromotableMember || state.isLeader }
+        .filter { $0 != .noPromotableMember || state.isLeader },
+      ruleAdvice: ruleAdvice(for: member, in: advice)
     )
+  }
+
+  /// What a rule advises against the error that has to be corrected before the restart.
+  private static func ruleAdvice(for member: MemberOutlook, in advice: Advice) -> String? {
+    switch member.condition {
+    case .down, .unreachable, .primary: nil
+    case .startFailed: advice.context.startAdvice[member.name]
+    default: advice.context.causeAdvice[member.name]
+    }
   }
 
   private static func summary(for member: MemberOutlook, in advice: Advice) -> String {
@@ -89,7 +141,7 @@ enum RestartMember: MemberRepair {
         return "Find out why the pod of \(member.name) does not come back: its controller should restart it."
       }
       if advice.context.isPaused, member.isAgentAlive {
-        return "Start PostgreSQL on \(member.name): Patroni does not do that while the cluster is paused."
+        return "Start PostgreSQL on \(member.name): Patroni runs there, but starts nothing while it is paused."
       }
       if let leader = leaderToWaitFor(member, in: advice) {
         return
@@ -106,15 +158,15 @@ enum RestartMember: MemberRepair {
         ? "Start \(member.name) again: it was the last leader and has all committed writes."
         : advice.context.manager == .repmgr
           ? "Let \(member.name) rejoin as a standby to restore redundancy."
-          : "Start \(member.name) again" + (advice.context.leader == nil ? "." : " to restore redundancy.")
+          : "Start \(member.name) again."
     case .primary: return "Start \(member.name) again once it has stopped: Patroni makes it a standby."
     case .startFailed:
-      return advice.context.startAdvice[member.name].map {
+      return ruleAdvice(for: member, in: advice).map {
         "Restart PostgreSQL on \(member.name) once it can start. \($0)"
       }
         ?? "Find in PostgreSQL's log on \(member.name) what keeps it from starting, correct that, then restart it."
     default:
-      return advice.context.causeAdvice[member.name].map { "Restart \(member.name) only after this: \($0)" }
+      return ruleAdvice(for: member, in: advice).map { "Restart \(member.name) only after this: \($0)" }
         ?? "Restart \(member.name): it is running but not replicating."
     }
   }
@@ -129,42 +181,35 @@ enum RestartMember: MemberRepair {
 
   private static func risk(for member: MemberOutlook, state: RepairState, in advice: Advice) -> String? {
     if state.holdsUniqueWrites, !state.isLeader {
-      return "With use_pg_rewind, Patroni overwrites the writes that exist only on \(member.name) as soon as it starts."
+      return member.rejoinRisk
     }
     if state.isOldPrimary, member.condition.isStopped, !advice.past(of: member.name).isAllWALHandedOver {
-      let writes = state.lostWrites == .none ? "of clients outside this log" : "that never reached the new primary"
-      return "If \(member.name) has writes \(writes), they are discarded when it rejoins."
+      return member.rejoinRisk
     }
     if state.isLeader, member.condition.isStopped, !state.isPaused, advice.context.members.count > 1 {
       return "If another member takes over first, writes that only \(member.name) has are discarded."
     }
-    return member.condition == .running ? "Ends all sessions on \(member.name)." : nil
+    return member.condition == .running ? "This ends all sessions on \(member.name)." : nil
   }
 
-  private static func preconditions(for member: MemberOutlook, state: RepairState, in advice: Advice) -> [String] {
-    var conditions: [String] = []
-    if state.holdsUniqueWrites && !state.isLeader || state.isOldPrimary && state.lostWrites == .confirmed {
-      conditions.append("copy \(member.name)'s data directory aside, if you need the writes that exist only there")
+  private static func conditions(for member: MemberOutlook, state: RepairState, in advice: Advice) -> [Condition] {
+    var conditions: [Condition] = []
+    if let leader = leaderToWaitFor(member, in: advice) {
+      let clause = "when \(advice.commands.name(leader)) leads again"
+      conditions.append(member.condition.isStopped ? .statedDecision(clause) : .decision(clause))
     }
+    if FixConfiguration.removesObstacle(of: member, in: advice) { conditions.append(.corrected) }
     if state.isOldPrimary, advice.context.manager == .repmgr {
-      conditions.append(
+      let instruction =
         member.runtime.kind == .host
-          ? "stop PostgreSQL on \(member.name) if it started at boot: it would be a second primary"
-          : "check that the container runs repmgr node rejoin or standby clone before it starts PostgreSQL: otherwise "
-            + "\(member.name) starts as a second primary"
-      )
+        ? "stop PostgreSQL on \(member.name) if it started at boot: it would be a second primary"
+        : "check that the container runs repmgr node rejoin or standby clone before it starts PostgreSQL: otherwise "
+          + "\(member.name) starts as a second primary"
+      conditions.append(.precaution(instruction))
     }
     let mayOthersRun = advice.context.members.contains { $0.name != member.name && !$0.runtime.isHalted }
-    if state.isLeader, member.condition.isStopped, mayOthersRun {
-      // The list would wait for the DCS, which a later step starts.
-      let how = advice.context.store.needsRestoring ? "" : " (\(advice.commands.list))"
-      let check = "check that no other member leads by now\(how)"
-      conditions.append("\(check); if one does, copy \(member.name)'s data aside")
-    }
-    if state.codes.contains(.diskFull) { conditions.append("free space on its disk") }
-    if member.condition == .unreachable, member.runtime.kind == .host {
-      conditions.append("check that \(member.name)'s host is reachable")
-    }
+    if state.isLeader, member.condition.isStopped, mayOthersRun { conditions.append(.noLeaderBut(member.name)) }
+    if member.condition == .unreachable, member.runtime.kind == .host { conditions.append(.hostAnswers(member.name)) }
     return conditions
   }
 }
@@ -216,8 +261,4 @@ extension Question {
     }
     return decision
   }
-}
-
-extension [String] {
-  fileprivate var sentences: String? { isEmpty ? nil : joined(separator: " ") }
 }

@@ -15,14 +15,16 @@ enum RestartOnFailure: RemedyDefinition {
       See container_stopped, pooler_restart, leader_lost, patroni_killed
     """
 
-  static func remedies(in advice: Advice) -> [Remedy] {
+  static func remedies(in advice: Advice) -> [Step] {
     advice.concerned.filter { isAdvised(for: $0, in: advice) }.map { member in
-      Remedy(
+      Step(
         code: code,
         urgency: .later,
         member: member.name,
         summary: "Let \(member.name) restart automatically when it fails.",
-        commands: commands(for: member),
+        commands: member.runtime.kind == .container
+          ? [Command("docker update --restart unless-stopped \(member.runtime.word)")] : [],
+        sequels: settings(for: member),
         risk: "A program that fails at every start is restarted again and again. A restart does not tell you why it "
           + "failed.",
         verify: ["\(member.name) comes back after its main process was killed in a test"],
@@ -42,16 +44,12 @@ enum RestartOnFailure: RemedyDefinition {
     return code != 0 && code != 143 && member.runtime.kind != .pod
   }
 
-  private static func commands(for member: MemberOutlook) -> [String] {
-    switch member.runtime.kind {
-    case .host:
-      [
-        "# /etc/systemd/system/patroni.service.d/restart.conf on \(member.runtime.word):", "[Service]",
-        "Restart=on-failure",
-      ]
-    case .container: ["docker update --restart unless-stopped \(member.runtime.word)"]
-    case .composeService: ["# compose.yaml, in the service:", "restart: unless-stopped"]
-    case .pod: []
+  private static func settings(for member: MemberOutlook) -> [Step.Sequel] {
+    let file = "/etc/systemd/system/patroni.service.d/restart.conf on \(member.runtime.word)"
+    return switch member.runtime.kind {
+    case .host: [Step.Sequel(file, settings: ["[Service]", "Restart=on-failure"])]
+    case .composeService: [Step.Sequel("compose.yaml, in the service", settings: ["restart: unless-stopped"])]
+    case .container, .pod: []
     }
   }
 }

@@ -1,7 +1,7 @@
 import Diagnosis
 import Model
 
-enum RestartPatroni: SingleRemedy {
+enum RestartPatroni: RemedyDefinition {
   static let kind = RemedyKind(.restartPatroni, .changesCluster, isForPatroni: true)
   static let meanings: Glossary = """
     restart_patroni: Start Patroni again
@@ -16,23 +16,63 @@ enum RestartPatroni: SingleRemedy {
       See patroni_killed
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
-    guard let finding = advice.finding(.patroniKilled), let name = finding.member else { return nil }
+  static func remedies(in advice: Advice) -> [Step] {
+    guard advice.context.isAsked else { return [afterKill(in: advice)].compactMap(\.self) }
+    let halted = advice.haltedMembers.filter { $0.need == .agent }.map {
+      let risk = $0.asked.patroni.needsContainerRestart ? "PostgreSQL restarts, too." : nil
+      return step($0.summary, for: $0.asked.name, $0.commands, risk: risk, in: advice)
+    }
+    return halted + advice.faults.compactMap { restart(after: $0, in: advice) }
+  }
+
+  private static func afterKill(in advice: Advice) -> Step? {
+    guard let name = advice.finding(.patroniKilled)?.member else { return nil }
     let member = advice.context.member(name)
     guard !member.isAgentAlive, !member.condition.isStopped, !advice.plan(for: member).contains(.fence),
       member.condition != .streaming
     else { return nil }
-    return Remedy(
+    let restartsServer = member.runtime.kind != .host && member.runtime.supervised["patroni"] == nil
+    var step = step(
+      "Start Patroni on \(name) again: PostgreSQL has been running without it.",
+      for: name,
+      [member.runtime.restarting()],
+      risk: (restartsServer ? "PostgreSQL restarts, too. " : "")
+        + "If another member is the leader, Patroni demotes the server at once.",
+      in: advice
+    )
+    step.preconditions = [
+      "copy \(name)'s data directory aside if it stayed primary while another member was the leader"
+    ]
+    return step
+  }
+
+  /// Only on a replica that streams, where a restart loses nothing.
+  private static func restart(after fault: Fault, in advice: Advice) -> Step? {
+    guard case .silentAgent = fault.kind, let member = fault.member.map(advice.context.member),
+      member.condition == .streaming, advice.context.present?.member(member.name)?.patroni.isNew == false
+    else { return nil }
+    let risk = "This ends all sessions on \(member.name)."
+    return step(
+      "Restart Patroni on \(member.name).",
+      for: member.name,
+      [member.runtime.restarting()],
+      risk: risk,
+      in: advice
+    )
+  }
+
+  private static func step(_ summary: String, for name: String, _ commands: [Command], risk: String?, in advice: Advice)
+    -> Step
+  {
+    Step(
       code: code,
       urgency: .now,
       member: name,
-      summary: "Start Patroni on \(name) again: PostgreSQL has been running without it.",
-      commands: [member.runtime.restarting()],
-      risk: "If another member is the leader, Patroni demotes the server at once. In a container, PostgreSQL restarts "
-        + "as well.",
-      preconditions: ["copy \(name)'s data directory aside if it stayed primary while another member was the leader"],
-      verify: ["\(advice.commands.list) shows \(name) streaming"],
-      answers: [.patroniKilled]
+      summary: summary,
+      commands: commands,
+      risk: risk,
+      verify: ["\(advice.commands.list) shows \(name) streaming or as leader"],
+      answers: advice.context.isAsked ? [.atRisk] : [.patroniKilled]
     )
   }
 

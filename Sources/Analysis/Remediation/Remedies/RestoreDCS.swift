@@ -15,7 +15,7 @@ enum RestoreDCS: SingleRemedy {
       See dcs_quorum_lost, demoted_without_dcs, failsafe_active
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let answered = advice.found(.dcsQuorumLost, .demotedWithoutDCS, .failsafeActive, .dcsUnreachable)
     let store = advice.context.store
     // A single failed request at the end of the log is no outage.
@@ -24,27 +24,31 @@ enum RestoreDCS: SingleRemedy {
     // The Kubernetes API has no members or data directories that a database's operator could reach.
     let isAboutMembers = store.refusal == nil && store.name != "kubernetes"
     // A member that is killed logs nothing, and starting one that runs changes nothing.
-    let suspects = isAboutMembers ? store.members.filter { $0.isDocker && $0.container?.state != "running" } : []
+    let suspects =
+      isAboutMembers && !advice.context.isAsked
+      ? store.members.filter { $0.isDocker && $0.container?.state != "running" } : []
     let started = (store.lostMembers + (store.lostMembers.count * 2 > store.members.count ? [] : suspects)).distinct
-    return Remedy(
+    return Step(
       code: code,
       urgency: .now,
       summary: summary(for: answered, store),
       commands: advice.commands.startingStore(started, then: advice.commands.againstStoreRefusal),
-      risk: isAboutMembers
+      risk: isAboutMembers ? nil : store.refusal?.risk,
+      sideEffect: isAboutMembers
         ? "While a majority of its members can still be started, do not use force-new-cluster and do not remove "
-          + "their data directories: the DCS would forget the cluster." : store.refusal?.risk,
+          + "their data directories: the DCS would forget the cluster." : nil,
       preconditions: store.lostMembers.isEmpty && isAboutMembers
         ? ["check that the members of the DCS have free disk space"] : [],
       verify: (store.name == "kubernetes" ? [] : ["all members of the DCS are healthy and agree on one leader"])
         + ["\(advice.commands.list) shows a leader"],
-      answers: answered
+      answers: answered,
+      ruleAdvice: store.repair
     )
   }
 
   private static func summary(for answered: [FindingCode], _ store: StoreOutlook) -> String {
     if !store.lostMembers.isEmpty {
-      return "Start \(store.lostNames): without a majority, no member can become leader."
+      return "\(store.revival): Patroni can have no leader until the DCS has a majority."
         + (store.repair.map { " Before that: " + $0 } ?? "")
     }
     if let refusal = store.refusal { return "\(refusal.repair): without the DCS, no member can become leader." }

@@ -12,19 +12,20 @@ enum RestoreDCSMember: SingleRemedy {
       See dcs_member_lost
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let store = advice.context.store
     guard !store.lostMembers.isEmpty, !store.needsRestoring else { return nil }
-    return Remedy(
+    return Step(
       code: code,
-      urgency: .soon,
+      urgency: store.halted.isEmpty || store.isMemberRemoved ? .soon : .now,
       summary: store.isMemberRemoved
         ? "Replace the member of the DCS that was removed: add it as a new one, and start it with an empty data directory."
-        : "Start \(store.lostNames) again: "
-          + "if another one fails, the DCS may lose its quorum." + (store.repair.map { " Before that: " + $0 } ?? ""),
+        : "\(store.revival): if another member fails, the DCS may lose its quorum."
+          + (store.repair.map { " Before that: " + $0 } ?? ""),
       commands: advice.commands.startingStore(store.isMemberRemoved ? [] : store.lostMembers),
       verify: ["all members of the DCS are healthy"],
-      answers: [.dcsMemberLost]
+      answers: [.dcsMemberLost],
+      ruleAdvice: store.isMemberRemoved ? nil : store.repair
     )
   }
 

@@ -14,7 +14,7 @@ enum RestoreFromBackup: SingleRemedy {
       See wal_corrupt, waiting_for_leader, recovery_stuck
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let damaged = advice.concerned.first { advice.plan(for: $0).contains(.restore) }
     let isStuck = advice.has(.recoveryStuck, .waitingForLeader) && !advice.context.isLeaderHealthy && !advice.isOver
     guard damaged != nil || isStuck else { return nil }
@@ -23,14 +23,18 @@ enum RestoreFromBackup: SingleRemedy {
     let urgency: Urgency = damaged != nil ? .now : advice.has(.waitingForLeader) ? .soon : .later
     // Even a standby that lags usually has newer data than a backup.
     let hasStandby = member?.name == advice.incident.oldPrimary && PromoteManually.remedy(in: advice) != nil
-    return Remedy(
+    return Step(
       code: code,
       urgency: hasStandby ? .later : urgency,
-      summary: "If no member's data can be used, restore a backup next to the old data and start only that server.",
-      commands: member.map { [SalvageDivergedWrites.copy($0, as: "damaged")] } ?? [],
-      risk: "Loses everything that was written after the backup and its archived WAL. Do not use pg_resetwal, and do "
+      summary: "If no member's data can be used, restore a backup next to the old data and start only that server."
+        + (member == nil ? "" : " The command saves the old data first."),
+      commands: member.map { DataCopy(of: $0, as: "damaged").commands } ?? [],
+      risk:
+        "A restore loses everything that was written after the backup and its archived WAL. Do not use pg_resetwal, and do "
         + "not delete WAL, history files or backup_label: that makes damage permanent.",
-      preconditions: (advice.has(.dataDirectoryLost) ? ["check that the volume with the data is mounted"] : []) + [
+      conditions: advice.has(.dataDirectoryLost)
+        ? [.precaution("check first that the volume with the data is mounted")] : [],
+      preconditions: [
         "check with pg_controldata that no member has newer usable data",
         "stop all members, and keep their data directories",
       ],

@@ -15,40 +15,39 @@ enum ResumeCluster: SingleRemedy {
       See cluster_paused
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let waiting = advice.concerned.first(where: advice.waitsForResume)?.name
     guard advice.context.isPaused, let command = advice.commands.resume else { return nil }
     // A pause that has harmed nothing may be wanted.
     let mayBeWanted = !advice.has(.clusterPaused) && waiting == nil && advice.incident.kind == nil
     if mayBeWanted, !advice.context.isLeaderHealthy { return nil }
     let agent = advice.context.manager.agent
-    var conditions = ["check that the reason for the pause no longer applies"]
     // Beside a second primary, not even a running leader counts as healthy.
     let isRivalled =
       advice.commands.leader?.condition == .leader && advice.context.members.contains { $0.condition == .primary }
-    if !advice.context.isLeaderHealthy, !isRivalled, let old = advice.context.leader {
-      if !advice.remedies.contains(where: { $0.code == .restartMember && $0.member == old }) {
-        conditions.append(
-          "start PostgreSQL on \(old) if it can be started, and wait until it is the leader: it has the newest writes"
-        )
-      } else if advice.context.member(old).isAgentAlive {
-        conditions.append("wait until \(old) leads: it has the newest writes")
-      }
+    let mayPromote = !advice.context.isLeaderHealthy && !isRivalled
+    let isOver = "if the maintenance is over"
+    // Without a leader, the outage weighs more than the reason for the pause.
+    var conditions: [Condition] = mayPromote ? [] : [mayBeWanted ? .decision(isOver) : .proviso(isOver)]
+    if mayPromote, let old = advice.context.leader,
+      !advice.remedies.contains(where: { $0.code == .restartMember && $0.member == old })
+    {
+      conditions.append(.precaution("first start PostgreSQL on \(old) if you can, and wait until it leads"))
     }
-    if let waiting {
-      conditions.append(
-        "leave PostgreSQL on \(waiting) stopped: started during the pause, it would be a second primary"
-      )
-    }
-    let rejoin = waiting.map { " \($0) rejoins as a standby, which discards writes that exist only there." } ?? ""
-    return Remedy(
+    let promotion = "Resuming without a leader promotes a replica, and writes that it lacks are lost."
+    return Step(
       code: code,
       urgency: mayBeWanted ? .soon : .now,
       summary: "Resume the cluster: while it is paused, \(agent) promotes no standby and starts no server.",
-      commands: (mayBeWanted ? [advice.commands.list, "# only if the maintenance is over:"] : []) + [command],
-      risk: "\(agent) acts at once: without a leader, it promotes the best member that it can reach, and writes that "
-        + "exist only on an unreachable member are lost; a primary without the leader lock is demoted." + rejoin,
-      preconditions: conditions,
+      action: "Resume the paused cluster",
+      commands: (mayBeWanted ? [advice.commands.list] : []) + [command],
+      risk: [mayPromote ? promotion : nil, waiting.map { advice.context.member($0).rejoinRisk }].sentences,
+      sideEffect: [mayPromote ? nil : promotion, "A primary without the leader lock is demoted at once."].sentences,
+      conditions: conditions,
+      preconditions: (mayPromote ? ["check that the reason for the pause no longer applies"] : [])
+        + (waiting.map {
+          ["leave PostgreSQL on \($0) stopped: started during the pause, it would be a second primary"]
+        } ?? []),
       verify: ["\(advice.commands.list) shows a leader and no maintenance mode"],
       answers: advice.found(waiting == nil ? [.clusterPaused] : [.clusterPaused, .leaderLost])
     )

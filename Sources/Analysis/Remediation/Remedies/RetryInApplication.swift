@@ -13,9 +13,9 @@ enum RetryInApplication: SingleRemedy {
       See read_only_writes, client_recovery
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard advice.has(.readOnlyWrites) else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Let the application close the connection and retry the transaction after SQLSTATE 25006 (read-only), "

@@ -15,8 +15,8 @@ enum RewindMember: DataReplacement {
       See enable_rewind, rewind_failed
     """
 
-  static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
-    Remedy(
+  static func remedy(for member: MemberOutlook, in advice: Advice) -> Step? {
+    Step(
       code: code,
       urgency: .soon,
       member: member.name,
@@ -27,8 +27,9 @@ enum RewindMember: DataReplacement {
         advice.commands.editConfig("-s postgresql.use_pg_rewind=true"),
         member.runtime.restarting(),
       ],
-      risk: "Overwrites the writes that exist only on \(member.name). If the rewind fails halfway, the member has to "
-        + "be rebuilt.",
+      risk: "This overwrites the writes that exist only on \(member.name).",
+      sideEffect: "If the rewind fails halfway, the member has to be rebuilt.",
+      conditions: [.leaderRuns],
       preconditions: preconditions(for: member, in: advice) + [
         "check that pg_controldata shows a data page checksum version above 0, or that wal_log_hints was on before the "
           + "fork",

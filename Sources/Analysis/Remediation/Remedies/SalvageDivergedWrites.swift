@@ -11,8 +11,10 @@ enum SalvageDivergedWrites: MemberRepair {
       Why it helps: pg_rewind and reinit delete these writes, and they exist nowhere else.
       When to do it: The old primary has WAL that the new one does not have, two primaries accepted writes, or confirmed
       writes are missing.
-      Before and after: Start the copy on another port and without primary_conninfo, never as a member. The owner of the
-      application decides how to merge the rows: both sides may have used the same ids.
+      Before and after: Unpack the copy into an empty folder, as PostgreSQL's user. If there is a second archive, its
+      folder replaces pg_wal. Delete standby.signal and postmaster.pid, empty postgresql.conf, and put only `local all
+      all peer` into pg_hba.conf. Start it with pg_ctl -D FOLDER -o '-p 5544 -c archive_mode=off' start, never as a
+      member. The owner of the application decides how to merge the rows: both sides may have used the same ids.
       In failscope check: Needed while the member is down, diverged or a second primary, so that its data is unchanged.
       Dangerous if it leads. Undecided if it streams again: then nothing is left to copy.
       See timeline_split, writes_lost, dual_primary
@@ -47,24 +49,26 @@ enum SalvageDivergedWrites: MemberRepair {
     }
   }
 
-  static func remedy(for member: MemberOutlook, in advice: Advice) -> Remedy? {
+  static func remedy(for member: MemberOutlook, in advice: Advice) -> Step? {
     // These steps may overwrite the data; a start may, as Patroni can rewind the member then.
     let overwriting = RepairPlan.destructive.union([.fence, .restore, .restart])
     let mayWrite = member.condition == .primary
+    let copy = DataCopy(of: member)
     let caveat =
       mayWrite && !advice.commands.canStop(member)
-      ? " A pod cannot be stopped: the copy may be inconsistent and lacks later writes."
-      : isCopiedByDocker(member) ? " It lacks what lies behind links, such as tablespaces." : ""
+      ? "A pod cannot be stopped: the copy may be inconsistent and lacks later writes." : copy.caveat
+    // The plan before this one may have had the copy, and then started the member.
+    let once = member.isAgentAlive && !mayWrite ? " if not done yet" : ""
     let timeline = member.fork.map { String($0.timeline) } ?? "OLD_TIMELINE"
     let start = member.fork.map { $0.lsn.description } ?? "FORK_LSN"
-    return Remedy(
+    return Step(
       code: code,
       urgency: advice.plan(for: member).isDisjoint(with: overwriting) && !member.isCutOff ? .soon : .now,
       member: member.name,
-      summary: "Copy \(member.name)'s data directory aside, unless you have a copy or need none: it may be the "
-        + "only place with writes that never reached \(advice.leaderName).",
-      commands: [copy(member, as: "diverged")],
-      risk: "The copy needs as much space as the data directory." + caveat,
+      summary: "Copy \(member.name)'s data\(once): it may have writes that \(advice.leaderName) lacks.",
+      commands: copy.commands,
+      risk: caveat,
+      sideEffect: "The copy needs as much space as the data directory.",
       preconditions: mayWrite ? ["check that no client writes to \(member.name) any more"] : [],
       verify: [
         "in the unpacked copy, PG_BIN/pg_waldump --path=pg_wal --timeline=\(timeline) --start=\(start) lists the "
@@ -73,33 +77,8 @@ enum SalvageDivergedWrites: MemberRepair {
       ],
       answers: advice.found(
         [.timelineSplit, .writesLost, .writesAtRisk, .dualPrimary, .rowCountChanged, .standbyAhead, .rewindFailed]
-      )
+      ),
+      purpose: advice.state(of: member).hasSignOfLostWrites ? .needed : .optional
     )
-  }
-
-  /// Stops nothing, as a standby that cannot follow changes no data; the time in the name protects an earlier copy.
-  static func copy(_ member: MemberOutlook, as state: String) -> String {
-    let place = member.runtime
-    let name = ShellWord.word(member.name.contains("/") ? nil : member.name, or: "MEMBER")
-    let file = "\(name)-\(state)-$(date +%Y%m%d-%H%M%S).tar"
-    let directory = place.filling(member.dataDirectoryWord)
-    if isCopiedByDocker(member) { return "\(place.docker) cp \(place.word):\(directory) - > \(file)" }
-    // `pg_wal` and tablespaces often lie behind a link, and a reinit deletes its target.
-    let options = "--create --dereference --directory \(directory)"
-    if place.removed != nil { return place.runningBeside("tar", "\(options) . > \(file)") }
-    let archive = "tar \(options)"
-    return switch place.kind {
-    case .host where place.isRemote: place.running("sudo \(archive) .") + " > \(file)"
-    // The current folder may be the data directory.
-    case .host: place.runningHere("sudo \(archive) . > ~/\(file)")
-    // A terminal would change the archive's bytes.
-    case .composeService: "\(place.docker) exec -T \(place.word) \(archive) . > \(file)"
-    case .container, .pod: place.running("\(archive) . > \(file)")
-    }
-  }
-
-  /// Nothing runs in a stopped or fenced container, and a new one would not see data that is on no volume.
-  private static func isCopiedByDocker(_ member: MemberOutlook) -> Bool {
-    member.runtime.removed == nil && (member.isHalted || member.runtime.isDocker && member.condition == .primary)
   }
 }

@@ -21,19 +21,23 @@ enum SetConnectTimeout: SingleRemedy {
       See promotion_stalled, fix_dns
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard let finding = advice.finding(.promotionStalled) else { return nil }
     let slow = finding.member.map { advice.context.member($0) }
     let name = advice.commands.name(advice.incident.oldPrimary, or: "OLD_PRIMARY")
-    let lookUp = slow.map { [$0.runtime.runningScript("date; getent hosts \(name); date")] } ?? []
-    return Remedy(
+    let lookUp = slow.map { [$0.runtime.runningScript("date; getent hosts \(name); date").reading] } ?? []
+    return Step(
       code: code,
       urgency: .later,
       summary: "Limit how long a standby waits for the lost primary: use IP addresses instead of names, or let name "
         + "lookups fail within two seconds.",
-      commands: lookUp + [
-        "# patroni.yml of each member, in the section postgresql:", "connect_address: IP_ADDRESS:5432",
-        "# /etc/resolv.conf of each member:", "options timeout:1 attempts:2",
+      commands: lookUp,
+      sequels: [
+        Step.Sequel(
+          "patroni.yml of each member, in the section postgresql",
+          settings: ["connect_address: IP_ADDRESS:5432"]
+        ),
+        Step.Sequel("/etc/resolv.conf of each member", settings: ["options timeout:1 attempts:2"]),
       ],
       risk: "Other members and clients of Patroni's API connect to connect_address: a wrong one cuts the member off. "
         + "A connect_timeout in Patroni's settings does not help, as it is not passed on to primary_conninfo.",

@@ -1,44 +1,102 @@
+import Diagnosis
 import Model
 
-enum StartPooler: SingleRemedy {
+enum StartPooler: RemedyDefinition {
   static let kind = RemedyKind(.startPooler, .changesSurroundings)
   static let meanings: Glossary = """
     start_pooler: Start the pooler
-      What it does: Starts PgBouncer again.
+      What it does: Starts PgBouncer again, resumes it, or lets it open new connections to the server.
       Why it helps: Clients that connect through the pooler cannot work without it, however well the database does.
-      When to do it: The pooler ended, and no later line shows that it was started.
+      When to do it: The pooler has ended, is paused, or does not lead to the primary.
       Before and after: Read its last lines first: if an error ended it, correct that. Check: SHOW POOLS on its console.
       See pooler_outage, pooler_restart
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
-    let pooler = advice.context.pooler
-    if let pause = advice.context.poolerPause {
-      return Remedy(
-        code: code,
-        urgency: .now,
-        summary: "Let the pooler go on: somebody paused it, and clients wait until then.",
-        commands: [pooler.runningHere("psql -p 6432 -U pgbouncer pgbouncer -c \(undoing(pause))")],
-        preconditions: ["ask who paused it, and whether the work is done"],
-        verify: ["clients can connect through the pooler"]
-      )
+  static func remedies(in advice: Advice) -> [Step] {
+    let asked = advice.askedEntrances(.pooler)
+    guard !asked.isEmpty else { return [presumed(in: advice)].compactMap(\.self) }
+    return asked.filter { $0.trouble != nil }.map { step($0.revivalWords(for: $0.title), $0.reviving, in: advice) }
+      + advice.brokenRoutes.filter { !$0.program.isProxy }.compactMap { repair(of: $0, in: advice) }
+  }
+
+  /// By the log alone.
+  private static func presumed(in advice: Advice) -> Step? {
+    let (pooler, start) = (advice.context.pooler, advice.context.pooler.starting("pgbouncer"))
+    if advice.context.poolerPause != nil { return resuming(nil, in: advice) }
+    if advice.context.isPoolerDown {
+      return step("Start the pooler again, unless somebody stopped it on purpose.", [start], in: advice)
     }
-    guard advice.context.isPoolerDown else { return nil }
-    return Remedy(
+    let mayBeStopped = !advice.context.isPoolerHeard && pooler.isDocker && pooler.container?.state != "running"
+    guard advice.mayEntranceBeStopped, mayBeStopped else { return nil }
+    var step = step("Start the pooler if it is stopped.", [start], in: advice)
+    step.purpose = .attempt
+    return step
+  }
+
+  private static func repair(of route: BrokenRoute, in advice: Advice) -> Step? {
+    switch (route.need, route.entrance.way) {
+    case (.alias, _), (.network, _): return nil
+    case (.release, _): return resuming(route.entrance, in: advice)
+    case (.correction(let instruction), _):
+      var step = restart("\(instruction). Then restart the pooler.", route.program, in: advice)
+      step.conditions = [.corrected]
+      return step
+    case (.refresh, .member) where route.entrance.console != nil:
+      let summary = "Let the pooler open new server connections. If that does not help, correct its configuration."
+      return step(summary, [advice.commands.console("RECONNECT", of: route.entrance)], in: advice)
+    case (.refresh, _):
+      return restart("Restart the pooler. If that does not help, correct its configuration.", route.program, in: advice)
+    }
+  }
+
+  /// `entrance` is nil unless `check` has found the pooler, and so knows whether its console can be used.
+  private static func resuming(_ entrance: AskedEntrance?, in advice: Advice) -> Step {
+    let order = advice.context.poolerPause.flatMap(undoing)
+    let reason = "somebody has paused it"
+    var step = step(
+      "Resume the pooler: \(reason).",
+      [advice.commands.console(order ?? "RESUME", of: entrance)],
+      in: advice
+    )
+    if let entrance, entrance.console == nil {
+      if order == nil, case .running(let id?) = entrance.program.process {
+        step.summary = "Send the pooler the signal for RESUME: \(reason)."
+        step.commands = [Runtime(entrance.program).signalling("USR2", [id])]
+      } else {
+        let summary =
+          "Run \(order ?? "RESUME") on the pooler's console: \(reason). If you have no login there, restart it."
+        step = restart(summary, entrance.program, in: advice)
+      }
+    }
+    step.conditions = [.proviso("if that maintenance is over")]
+    return step
+  }
+
+  private static func restart(_ summary: String, _ pooler: AskedProgram, in advice: Advice) -> Step {
+    var step = step(summary, [Runtime(pooler).restarting(pooler.name)], in: advice)
+    step.risk = "The restart ends all sessions through it."
+    return step
+  }
+
+  private static func step(_ summary: String, _ commands: [Command], in advice: Advice) -> Step {
+    Step(
       code: code,
       urgency: .now,
-      summary: "Start the pooler again, unless somebody stopped it on purpose; its last lines say why it ended.",
-      commands: [pooler.starting("pgbouncer")],
-      verify: ["clients can connect through the pooler"]
+      summary: summary,
+      commands: commands,
+      verify: ["clients can connect through the pooler"],
+      answers: advice.context.isAsked ? [.atRisk] : []
     )
   }
 
   /// What was ordered for one database, as in `PAUSE 'shop' command issued`, ends only with its name.
-  private static func undoing(_ pause: String) -> String {
+  ///
+  /// Nil if the whole pooler is paused.
+  private static func undoing(_ pause: String) -> String? {
     let parts = pause.split(separator: "'").map(String.init)
-    guard parts.count == 3 else { return "RESUME" }
+    guard parts.count == 3 else { return nil }
     let database = ShellWord.word(parts[1], or: "") == parts[1] ? parts[1] : "DATABASE"
-    return ShellWord.quoted("\(parts[0].hasSuffix("DISABLE ") ? "ENABLE" : "RESUME") \"\(database)\"")
+    return "\(parts[0].hasSuffix("DISABLE ") ? "ENABLE" : "RESUME") \"\(database)\""
   }
 
   static func check(_ question: Question) -> Decision {

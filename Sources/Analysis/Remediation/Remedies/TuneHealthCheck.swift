@@ -14,18 +14,21 @@ enum TuneHealthCheck: SingleRemedy {
       See slow_proxy_detection, no_server_available, proxy_flapping
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     let answered = advice.found(.noServerAvailable, .slowProxyDetection, .proxyFlapping)
     guard !answered.isEmpty else { return nil }
     let isOnlyFlapping = answered == [.proxyFlapping]
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: isOnlyFlapping
         ? "Let the proxy mark a server DOWN only after more failed checks, and give each check more time."
         : "Make the proxy check more often and close sessions to servers that are DOWN, so that clients reach a new "
           + "primary sooner.",
-      commands: (isOnlyFlapping ? tolerant : quick) + advice.commands.reloadProxy,
+      sequels: [
+        Step.Sequel("haproxy.cfg, in the backend", settings: isOnlyFlapping ? tolerant : quick),
+        advice.commands.reloadProxy,
+      ],
       risk: (isOnlyFlapping
         ? "The proxy notices a lost server later."
         : "Patroni's REST API gets more requests, and with fall 2, two lost packets in a row mark a server DOWN.")
@@ -40,13 +43,13 @@ enum TuneHealthCheck: SingleRemedy {
   }
 
   private static let quick = [
-    "# haproxy.cfg, in the backend:", "option httpchk OPTIONS /primary", "http-check expect status 200",
+    "option httpchk OPTIONS /primary", "http-check expect status 200",
     "timeout check 1s",
     "default-server inter 1s fastinter 500ms downinter 1s fall 2 rise 1 on-marked-down shutdown-sessions",
   ]
 
   private static let tolerant = [
-    "# haproxy.cfg, in the backend:", "timeout check 3s",
+    "timeout check 3s",
     "default-server inter 2s fastinter 1s downinter 1s fall 4 rise 2 on-marked-down shutdown-sessions",
   ]
 }

@@ -14,18 +14,21 @@ enum TunePooler: SingleRemedy {
       See pooler_stuck
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  private static let settings = [
+    "server_login_retry = 1", "server_connect_timeout = 3", "query_wait_timeout = 30", "dns_max_ttl = 5",
+    "dns_nxdomain_ttl = 2", "tcp_keepidle = 5", "tcp_keepintvl = 2", "tcp_keepcnt = 3", "tcp_user_timeout = 10000",
+  ]
+
+  static func remedy(in advice: Advice) -> Step? {
     guard advice.has(.poolerStuck) else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Shorten the pooler's timeouts: by default, a connection attempt can hang for 15 s, and the pooler "
         + "waits another 15 s after a failed login.",
-      commands: [
-        "# pgbouncer.ini, section [pgbouncer]:", "server_login_retry = 1", "server_connect_timeout = 3",
-        "query_wait_timeout = 30", "dns_max_ttl = 5", "dns_nxdomain_ttl = 2", "tcp_keepidle = 5",
-        "tcp_keepintvl = 2", "tcp_keepcnt = 3", "tcp_user_timeout = 10000",
-        advice.context.pooler.reloading("pgbouncer"),
+      sequels: [
+        Step.Sequel("pgbouncer.ini, section [pgbouncer]", settings: settings),
+        Step.Sequel("then", [advice.context.pooler.reloading("pgbouncer")]),
       ],
       risk: "The pooler tries to log in more often while the server is down. query_wait_timeout disconnects clients "
         + "that wait longer." + advice.context.pooler.reloadRisk,

@@ -15,10 +15,10 @@ enum UseReplicationSlots: SingleRemedy {
       See wal_removed, member_slots_ttl
     """
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     // If slots were already in use, they were dropped or invalidated while the member was down.
     guard advice.has(.walRemoved), !advice.context.usesSlots else { return nil }
-    return Remedy(
+    return Step(
       code: code,
       urgency: .later,
       summary: "Let Patroni use replication slots, so that the leader keeps the WAL that an absent member needs.",

@@ -19,24 +19,24 @@ enum VacuumDatabases: SingleRemedy {
     + "ORDER BY age DESC NULLS LAST LIMIT 5"
   private static let ages = "SELECT datname, age(datfrozenxid), mxid_age(datminmxid) FROM pg_database ORDER BY 2 DESC"
 
-  static func remedy(in advice: Advice) -> Remedy? {
+  static func remedy(in advice: Advice) -> Step? {
     guard let finding = advice.finding(.transactionWraparound) else { return nil }
     // Standbys get the result by replication.
     // A warning tells of refusals that are yet to come.
     let isAhead = advice.incident.findings.contains { $0.code == finding.code && $0.severity == .warning }
     let primary = advice.context.member(advice.context.leader ?? finding.member ?? "")
-    return Remedy(
+    return Step(
       code: code,
       urgency: advice.isOver && !isAhead ? .soon : .now,
       member: advice.context.leader ?? finding.member,
       summary: "Run VACUUM on \(advice.context.leader ?? finding.member ?? "the primary"), after ending what keeps old "
         + "transactions alive.",
       commands: [
-        advice.commands.psql(holders, on: primary), primary.runtime.runningAsSuperuser("vacuumdb", "--all"),
-        advice.commands.psql(ages, on: primary),
+        advice.commands.query(holders, on: primary).essential, primary.runtime.runningAsSuperuser("vacuumdb", "--all"),
+        advice.commands.query(ages, on: primary),
       ],
-      risk: "VACUUM reads every table that is not frozen, which can take hours. If you drop a replication slot, what "
-        + "used it has to be rebuilt.",
+      risk: "VACUUM reads every table that is not frozen, which can take hours.",
+      sideEffect: "If you drop a replication slot, what used it has to be rebuilt.",
       preconditions: [
         "if the first query shows an age of many millions, end that session or transaction, or drop that slot"
       ],

@@ -15,7 +15,7 @@ enum WalKeepSize: RemedyDefinition {
       See wal_removed
     """
 
-  static func remedies(in advice: Advice) -> [Remedy] {
+  static func remedies(in advice: Advice) -> [Step] {
     guard isAdvised(in: advice) else { return [] }
     var remedy = KeepMoreWAL.remedy(in: advice)
     remedy.code = code

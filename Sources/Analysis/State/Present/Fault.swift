@@ -154,11 +154,11 @@ extension Present {
       if entrance.way != .closed, behind.contains(where: isShut) { return nil }
       let words =
         switch entrance.way {
-        case .member(let other): "leads to \(other), and not to \(primary.name)"
+        case .member(let other): "sends writes to \(other), and not to \(primary.name)"
         case .closed: "takes no connections"
         default:
           entrance.unreached[primary.name] == nil
-            ? "does not lead to \(primary.name)" : "is cut off from \(primary.name)"
+            ? "does not send writes to \(primary.name)" : "is cut off from \(primary.name)"
         }
       return Fault(kind: .misrouted(entrance), clause: "\(title) \(words)")
     }

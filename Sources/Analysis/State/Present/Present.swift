@@ -160,7 +160,7 @@ extension AskedProgram {
   var containerTrouble: String? {
     switch container?.state {
     case "running", nil: lostNetworks.first.map { "has left the network \($0.name)" }
-    case "paused": "is paused"
+    case "paused": "is frozen (docker pause)"
     case "restarting": "keeps restarting"
     case "removed": "has no container"
     default: "is stopped"

@@ -44,6 +44,14 @@ public struct ClusterListing {
 
   public func has(_ member: String) -> Bool { members.contains { $0.member == member } }
 
+  /// Whether a member runs on an earlier timeline than the leader, and gets no WAL.
+  package func isLeftBehind(_ member: String) -> Bool {
+    guard isLatest, let row = members.last(where: { $0.member == member }), row.state == .running,
+      let timeline = row.integer(.timeline), let newest = leaders.only?.integer(.timeline)
+    else { return false }
+    return timeline < newest
+  }
+
   /// Why no member accepts writes; nil if the listing does not say so.
   public var outage: String? {
     guard let name = leader, let state = Self.fault(of: leaders[0]) else { return nil }
@@ -71,7 +79,9 @@ public struct ClusterListing {
       guard let name = listed.member else { return nil }
       if isLatest, let state = Self.fault(of: listed) {
         let isDown = [.stopped, .crashed, .startFailed, .restartFailed, .stopFailed].contains(listed.state)
-        return Trouble(code: isDown ? .memberStartFailed : nil, text: "\(name) is listed as '\(state)'", by: listed)
+        let text =
+          "\(name) is listed as '\(state)'" + (isPaused && leaders.isEmpty ? ", and no member is the leader" : "")
+        return Trouble(code: isDown ? .memberStartFailed : nil, text: text, by: listed)
       }
       if let newest, let timeline = listed.integer(.timeline), timeline < newest {
         let text = "\(name) is on timeline \(timeline) while the leader is on timeline \(newest)"

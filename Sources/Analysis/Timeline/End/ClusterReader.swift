@@ -14,7 +14,7 @@ struct ClusterReader {
     return Cluster(
       name: scope ?? observations.configuration.scope,
       systemIdentifier: identity?[.systemID],
-      dcs: store ?? observations.store.nameByAgents,
+      dcs: store ?? observations.store.nameByAgents ?? observations.store.nameByLosses,
       members: observations.directory.members.filter { Unnamed.name($0) != nil }.map(member),
       primaryAtStart: Unnamed.name(observations.leadership.terms.first?.member),
       primaryAtEnd: primaryAtEnd,

@@ -75,12 +75,20 @@ extension Observations {
   }
 
   public var poolerSource: SourceID? {
-    occurrences.last(.poolerLoginFailed, .poolerServerClosed, .poolerServerConnected, .poolerStopping)?.source
+    occurrences.last(.poolerLoginFailed, .poolerServerClosed, .poolerServerConnected, .poolerStopping, .poolerPaused)?
+      .source
   }
 
   /// The command that stopped a pooler's traffic, if nothing let it go on.
   public var openPause: Occurrence? {
     occurrences.of(.poolerPaused).last { !isPassed($0) && end(ofPause: $0) == nil }
+  }
+
+  /// Whether a pooler was resumed so lately that it may still hold back a login that failed during its pause.
+  package func isJustResumed(pooler name: String, at now: Instant) -> Bool {
+    occurrences.of(.poolerResumed).contains {
+      self.name(of: $0.source) == name && now < $0.at + ProxyTime.poolerAttempt
+    }
   }
 
   /// The line that shows the end of a pooler's pause.

@@ -56,6 +56,13 @@ public struct StoreHistory: Sendable {
     nameByAgents = Self.name(in: occurrences.of(.dcsUnreachable, .dcsReconnected, .dcsLeaseLost))
   }
 
+  /// The store after which a lost container or unit is named.
+  package var nameByLosses: String? {
+    ["etcd", "consul", "zookeeper"].first { program in
+      absences.contains { ($0.by[.name] ?? $0.name).lowercased().contains(program) }
+    }
+  }
+
   /// The store that a parser names, else the only one that the first lines mention, else the one that a port suggests.
   private static func name(in lines: [Occurrence]) -> String? {
     // Patroni words a failed request to etcd and to Kubernetes alike, so the parser goes by the port.

@@ -18,6 +18,8 @@ struct UntimedRoutes: Sendable {
   private(set) var checks: [Event] = []
   /// The place of each proxy's last start among the lines.
   private(set) var lastStarts: [SourceID: Int] = [:]
+  /// Each proxy's last line about a new worker.
+  private(set) var lastForks: [SourceID: Event] = [:]
   /// The last loss of the route that no primary's start accounts for.
   private(set) var unexplained: Event?
   /// The losses that a member ended by becoming the leader at this time.
@@ -38,6 +40,7 @@ struct UntimedRoutes: Sendable {
     for (source, lines) in proxies.sorted(by: { $0.key < $1.key }) {
       self.source = self.source ?? source
       lastStarts[source] = lines.last { $0.kind == .proxyStarting }?.arrival
+      lastForks[source] = lines.last { $0.kind == .proxyStarting && $0[.pid] != nil }
       let run = lines[(lines.lastIndex { $0.kind == .proxyStarting }.map { $0 + 1 } ?? 0)...]
       let checks = lines.filter { [.proxyServerUp, .proxyServerDown, .proxyNoServer].contains($0.kind) }
       let backends = Dictionary(grouping: checks) { $0[.backend] ?? "" }

@@ -51,6 +51,12 @@ public struct Alert: Sendable, Codable {
 
   var firstStep: Remedy? { report.advice(for: incident).first }
 
+  /// The first step and the urgent ones after it, as many as a chat message has room for.
+  var nextSteps: [Remedy] {
+    let steps = report.advice(for: incident).prefix(6)
+    return Array(steps.prefix(1) + steps.dropFirst().prefix { $0.urgency == .now })
+  }
+
   /// Whether the incident is resolved or withdrawn.
   public var isOver: Bool { notice.incident.isClosed }
   var isWithdrawn: Bool { notice.incident.isWithdrawn }

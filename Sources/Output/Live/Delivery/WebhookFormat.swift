@@ -82,6 +82,8 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
       "description": .string(incident.summary),
       "next_step": .string(step?.summary ?? ""),
       "command": .string(step?.script.joined(separator: "\n") ?? ""),
+      "instruction": .string(step?.forPeople.instruction ?? ""),
+      "plain_command": .string(step?.forPeople.command.joined(separator: "\n") ?? ""),
     ]
   }
 
@@ -90,9 +92,9 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
     let state = alert.notice.incident.isWithdrawn ? "withdrawn" : incident.status.rawValue
     var lines = ["*\(Self.escaped(incident.title))* (\(incident.severity.rawValue), \(state))"]
     lines.append(Self.escaped(incident.summary))
-    if let remedy = alert.firstStep, !alert.isOver {
-      lines.append("To do: \(Self.escaped(remedy.summary))")
-      if !remedy.script.isEmpty { lines.append("```\(remedy.script.map(Self.escaped).joined(separator: "\n"))```") }
+    for step in alert.isOver ? [] : alert.nextSteps.briefs {
+      lines.append("To do: \(Self.escaped(step.instruction))")
+      if !step.command.isEmpty { lines.append("```\(step.command.map(Self.escaped).joined(separator: "\n"))```") }
     }
     lines.append("`\(alert.id)`")
     return ["text": .string(lines.joined(separator: "\n"))]

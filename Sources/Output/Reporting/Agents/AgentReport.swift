@@ -80,7 +80,10 @@ struct AgentPage {
     line("\(entry.lead): \(entry.sentences)" + (entry.places.isEmpty ? "" : " [\(entry.places)]"))
     for caution in entry.cautions { line(caution, indent: 3) }
     // A truncated command could do something else.
-    for command in entry.commands { line(command, indent: 3, limit: .max) }
+    for passage in entry.commands {
+      if !passage.lead.isEmpty { line(passage.lead, indent: 3) }
+      for command in passage.lines { line(command, indent: 5, limit: .max) }
+    }
   }
 
   mutating func answers(at index: Int, in report: Report) {

@@ -58,6 +58,11 @@ extension Incident {
       "milestones": try JSONValue(encoding: milestones),
       "findings": .array(findings.prefix(30).map { .string($0.code.rawValue) }),
       "next_steps": .array(steps.prefix(20).map { .visible($0.summary, limit: 1000) }),
+      "instructions": .array(
+        Array(steps.prefix(8)).briefs.map { step in
+          ["instruction": .visible(step.instruction, limit: 1000), "plain_command": step.commandValue]
+        }
+      ),
       "commands": .array(steps.flatMap(\.script).prefix(20).map { .visible($0, limit: 1000) }),
     ]
   }

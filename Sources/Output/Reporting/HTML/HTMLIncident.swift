@@ -22,7 +22,7 @@ struct HTMLIncident {
       HTMLText.section($0, level: isOnly ? 2 : 3, isOpen: false)
     }
     return "<article id=\"incident-\(number)\" aria-label=\"Incident \(number)\">\n"
-      + ([head, answers(summary), lanes, moments(summary)] + first + others).joined(separator: "\n")
+      + ([head, answers(summary)] + first + [lanes, moments(summary)] + others).joined(separator: "\n")
       + "\n</article>"
   }
 
@@ -59,7 +59,7 @@ struct HTMLIncident {
     case .now: incident.timeline.suffix(2).map(\.evidence)
     case .waits: incident.phases.filter { $0.slack == 0 || $0.to == nil }.compactMap(\.evidence.last)
     case .known, .line: incident.findings.filter(\.code.isAnswer).flatMap(\.evidence)
-    case .soon, .also, .noise, .missing, .advice, .witness, .trouble, .detail: []
+    case .soon, .also, .missing, .advice, .trouble, .detail: []
     }
   }
 

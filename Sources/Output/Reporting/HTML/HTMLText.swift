@@ -1,4 +1,5 @@
 import Model
+import Remediation
 
 enum HTMLText {
   /// Text without markup and without invisible characters; after `limit` scalars, `…` replaces the rest.
@@ -113,6 +114,9 @@ enum HTMLText {
   private static let maxLines = 200
 
   static func section(_ section: Section, level: Int, isOpen: Bool = true) -> String {
+    if let (brief, details) = section.briefAndDetails {
+      return self.section(brief, level: level) + "\n" + self.section(details, level: level, isOpen: false)
+    }
     let note = section.note.isEmpty ? "" : "<p class=\"soft\">\(escaped(section.note))</p>\n"
     let blocks = section.blocks.map { block($0, title: section.title) }.filter { !$0.isEmpty }
     guard isOpen else {
@@ -149,11 +153,15 @@ enum HTMLText {
     let title = entry.title.isEmpty ? "" : "<strong>\(escaped(entry.title))</strong><br>"
     let parts = [
       "<p>\(lead)\(title)\(escaped(entry.text))</p>", entry.span.map(bar) ?? "", list(entry.cautions, style: "risk"),
-      commands(entry.commands), list(entry.checks.map { "Check: \($0)" }, style: "checks"),
+      entry.commands.map(passage).joined(), list(entry.checks.map { "Check: \($0)" }, style: "checks"),
       entry.note.isEmpty ? "" : "<p class=\"soft\">\(escaped(entry.note))</p>", evidence(entry.evidence, limit: 4),
     ]
     let markup = parts.filter { !$0.isEmpty }.joined(separator: "\n")
     return "<div class=\"entry \(entry.style.rawValue)\">\n\(markup)\n</div>"
+  }
+
+  private static func passage(_ passage: CommandPassage) -> String {
+    (passage.lead.isEmpty ? "" : "<p>\(escaped(passage.lead))</p>") + commands(passage.lines)
   }
 
   private static func list(_ items: [String], style: String) -> String {

@@ -281,11 +281,16 @@ private let contract = """
     urgency Urgency
     member text?+: Null if it is for the whole cluster
     summary text
-    commands [text]: Ready to paste; failscope runs none of them
+    commands [text]: What follows a comment waits for a person; failscope runs none of them
     risk text?
     preconditions [text]
     verify [text]
     answers [FindingCode]
+    brief brief?+: Null for a lesson that can wait
+  brief: The step as the first screen gives it to a person
+    text text: What to do, with the condition and the risk that matter
+    command [text]: The lines to type; unlike commands, they wait for no decision
+    hints [text]: Where to find the values of placeholders
   $impact: What the incident did to clients
     write_outage impact_window?: The longest
     other_write_outages [impact_window]

@@ -50,6 +50,8 @@ let summaryContract = """
     member text?
     text text
     is_whole flag: false if risk, preconditions and commands are only in the full report
+    instruction text?+: For a person: what to do, with the condition and the risk that matter
+    plain_command text?+: What that person types; unlike commands, it waits for no decision
     risk text?
     preconditions [text]
     commands [text]: The lines of one block for a shell, which stops at the first failure

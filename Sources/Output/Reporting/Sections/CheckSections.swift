@@ -94,7 +94,7 @@ extension CheckedRemedy {
     let question = wouldTell.map { ["To find out: \($0)"] } ?? []
     entry.text = (reasons + step + question).list(separator: " ")
     entry.cautions = preconditions.map { "First: \($0)" }
-    entry.commands = CommandBlock(commands).lines
+    entry.commands = commands.isEmpty ? [] : [CommandPassage(CommandBlock(commands).lines)]
     return entry
   }
 

@@ -10,7 +10,9 @@ extension Incident {
     let store = report.store
     let told = phases.flatMap(findings(of:))
     return [
-      .steps(isMain ? report.shownSteps : [], title: "Next", importance: .answers, store: store), whatIfSection,
+      .steps(isMain ? report.stepsWithCopies : [], title: "Next", importance: .answers, store: store).headed(
+        by: isMain ? report.shownSteps : []
+      ), whatIfSection,
       causeSection(store),
       .findings(findings.filter { !told.contains($0) }, title: "Findings", importance: .story, store: store),
       impactSection,

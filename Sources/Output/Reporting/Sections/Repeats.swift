@@ -54,14 +54,14 @@ struct Repeats {
 
   /// An urgent step stays whole, so that nobody has to search for its command.
   private mutating func step(_ entry: Entry, place: String) -> Entry {
-    let key = [entry.text] + entry.cautions + entry.commands
+    let key = [entry.text] + entry.cautions + entry.commands.flatMap(\.lines)
     if let first = steps[key], entry.style != Urgency.now.style {
       return Entry(lead: entry.lead, style: entry.style, text: "As in \(first). \(entry.note)")
     }
     steps[key] = place
     var short = entry
     short.commands.removeAll {
-      CommandBlock.isHint($0) && !placeholders.insert($0).inserted && entry.style != Urgency.now.style
+      $0.lines.isEmpty && !placeholders.insert($0.lead).inserted && entry.style != Urgency.now.style
     }
     return short
   }

@@ -55,19 +55,24 @@ extension Report {
 
   /// All incidents, if there are several.
   var overview: Section {
-    let blocks = incidents.count > 1 ? [Block.table(incidentTable)] : []
+    let blocks = incidents.count > 1 ? [Block.table(incidentTable), .text(String(totalOutageText.dropLast()))] : []
     return Section(title: "\(incidents.count) incidents", importance: .answers, blocks: blocks)
   }
 
   /// The advice that stands with no incident.
-  var otherSteps: [Remedy] { (incidents.isEmpty ? shownSteps : []) + remediation.filter { !steps.covers($0) } }
+  var otherSteps: [Remedy] {
+    let plan = stepsWithCopies
+    return (incidents.isEmpty ? plan : []) + remediation.filter { !steps.covers($0) && !plan.covers($0) }
+  }
 
   /// The sections that belong to no incident.
   var sections: [Section] {
     let title = incidents.isEmpty ? "Findings" : "Findings outside the incidents"
     return [
       .notable(notable), .findings(findings, title: title, importance: .answers, store: store),
-      .steps(otherSteps, title: "What to do", importance: .answers, store: store), sourceSection, memberSection,
+      .steps(otherSteps, title: "What to do", importance: .answers, store: store).headed(
+        by: incidents.isEmpty ? shownSteps : []
+      ), sourceSection, memberSection,
       settingSection,
       coverageSection,
     ]
@@ -127,7 +132,7 @@ extension Report {
       source.clock.note.map { Entry(lead: "clock", title: source.name, text: $0) }
     }
     let clients = input.sources.compactMap(\.client).map {
-      Entry(lead: "client", text: "\($0.text): \($0.evidence.text.prefix(160))")
+      Entry(lead: "client", text: "\($0.text), which --client can change: \($0.evidence.text.prefix(160))")
     }
     let warnings = input.warnings.prefix(20).map { Entry(lead: "warning", style: .warning, text: $0) }
     let whole = "\(countText(coverage.count - incomplete.count, "other log")) without gaps."

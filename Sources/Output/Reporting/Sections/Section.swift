@@ -1,4 +1,5 @@
 import Model
+import Remediation
 
 /// A part of a report that every format writes in its own markup.
 ///
@@ -20,6 +21,8 @@ struct Section {
   var note = ""
   let importance: Importance
   var blocks: [Block]
+  /// For the plan: its steps as on the first screen, which a format with folds shows in front of the rest.
+  var briefSteps: [Entry] = []
 
   var isEmpty: Bool { blocks.allSatisfy(\.isEmpty) }
 }
@@ -64,7 +67,7 @@ struct Entry {
   var text = ""
   /// The conditions and risks of the commands.
   var cautions: [String] = []
-  var commands: [String] = []
+  var commands: [CommandPassage] = []
   /// How to verify that the commands worked.
   var checks: [String] = []
   /// Secondary information.
@@ -120,14 +123,30 @@ extension Section {
         style: remedy.urgency.style,
         text: remedy.summary,
         cautions: remedy.cautions,
-        commands: remedy.block,
-        checks: remedy.checks,
+        commands: CommandPassage.all(in: remedy.commands),
+        checks: remedy.verify,
         note: "\(reason)More: failscope explain \(remedy.code.rawValue)",
         isStep: true
       )
     }
     let note = "failscope runs none of these commands"
     return Section(title: title, note: note, importance: importance, blocks: [.entries(entries)])
+  }
+
+  /// The same section with the plan in its brief form.
+  func headed(by plan: [Remedy]) -> Section {
+    var section = self
+    section.briefSteps = plan.briefs.enumerated().map { $1.entry("Step \($0 + 1)") }
+    return section
+  }
+
+  /// The brief steps as a section, and the rest as another; nil unless it has them.
+  var briefAndDetails: (brief: Section, details: Section)? {
+    guard !briefSteps.isEmpty else { return nil }
+    return (
+      Section(title: title, importance: importance, blocks: [.entries(briefSteps)]),
+      Section(title: "All conditions, alternatives and checks", note: note, importance: importance, blocks: blocks)
+    )
   }
 
   /// Lines that report trouble outside the incidents, each with its meaning and advice.

@@ -10,14 +10,12 @@ struct Answer {
     case waits = "Why so long:"
     case soon = "Soon:"
     case advice = "Advice:"
-    case witness = "Client log:"
     case known = "Known:"
     case trouble = "Trouble:"
     case detail = "Detail:"
     case line = "Line:"
     case also = "Also:"
-    case noise = "Noise:"
-    case missing = "Not shown:"
+    case missing = "Missing:"
   }
 
   let topic: Topic
@@ -25,12 +23,28 @@ struct Answer {
   let style: Style
   /// The log line that it quotes.
   var line: Evidence?
+  /// A shorter text for a screen that is too long.
+  let gist: String?
 
-  init(_ topic: Topic, _ text: String, style: Style = .plain) {
+  init(_ topic: Topic, _ text: String, style: Style = .plain, gist: String? = nil) {
     self.topic = topic
     self.text = text
     self.style = style
+    self.gist = gist
   }
 
   var label: String { topic.rawValue }
+
+  /// For a place without the label.
+  var sentence: String {
+    switch topic {
+    case .line: "The line is \(text)".withFullStop
+    case .detail: "The log adds: \(text)".withFullStop
+    default: text
+    }
+  }
+}
+
+extension String {
+  var withFullStop: String { hasSuffix(".") ? self : self + "." }
 }

@@ -18,7 +18,7 @@ enum Answers {
     if let new = incident.newPrimary, let old = incident.oldPrimary, new != old,
       incident.milestones.leaderElectedAt == nil
     {
-      sentences.append("\(new) took over at an unknown time.")
+      sentences.append("The moment when \(new) took over is not logged.")
     }
     return sentences.joined(separator: " ")
   }
@@ -28,7 +28,7 @@ enum Answers {
   }
 
   /// From when to when clients could not write.
-  static func clients(of incident: Incident, in report: Report) -> String {
+  static func clients(of incident: Incident, in report: Report, besideTimeline: Bool = false) -> String {
     let impact = incident.impact
     guard let window = impact.writeOutage else {
       let proxy = impact.routingOutage == nil ? "" : "The proxy had no server to send clients to. "
@@ -57,7 +57,9 @@ enum Answers {
       impact.failedWrites.map { $0 > 0 ? "; \(countText($0, "write")) failed\(others.isEmpty ? "" : " in all")" : "" }
       ?? ""
     let which = others.count == 1 ? "another outage" : "\(others.count) other outages, the first"
-    let more = others.min().map { " The log also shows \(which) at \(incident.timeText($0))." } ?? ""
+    let areInTimeline = besideTimeline && others.count < mostOutages
+    let more =
+      (areInTimeline ? nil : others.min()).map { " The log also shows \(which) at \(incident.timeText($0))." } ?? ""
     let isVague = window.isStartVague(inLogUpTo: report.input.lastAt)
     let soFar =
       window.minimum.flatMap { $0 >= 1 ? ", \(isVague ? "at least " : "")\(durationText($0)) so far" : nil } ?? ""
@@ -79,7 +81,7 @@ enum Answers {
       return "No client in the log shows a write outage."
     }
     let isInCause = harm.evidence.contains { incident.rootCause.evidence.contains($0) }
-    return "No client in the log shows a write outage, but other clients may have had errors"
+    return "The logged clients could write. Others may have had errors"
       + (isInCause ? "." : ": \(harm.summary)")
   }
 
@@ -114,22 +116,24 @@ enum Answers {
   // MARK: - Was data lost
 
   /// Whether confirmed writes are missing, and what else may be wrong with the data.
-  static func loss(in incident: Incident, besideTitle: Bool = false) -> String {
+  static func loss(in incident: Incident, besideTitle: Bool = false, isBrief: Bool = false) -> String {
     let impact = incident.impact
     let lost = impact.lostWrites
     let verdict =
       switch lost.verdict {
       case .none where incident.status == .ongoing:
         incident.hasNewLeader && !impact.otherWriteOutages.isEmpty ? "Not so far. At the takeover:" : "Not so far."
-      case .none where lost.scope == .allClients: "No, for all clients."
-      case .none where lost.scope == .loggedClients: "No for the clients in the log; not known for others."
+      case .none where lost.scope == .allClients: "No client lost a confirmed write."
+      case .none where lost.scope == .loggedClients: "None of the logged writes. Other clients are not in the log."
       case .none: "The log shows no loss."
       case .unknown: lost.lower == 0 ? "Not so far." : "Not known."
       case .possible: lost.upper.map { "Possibly, up to \(countText($0, "confirmed write"))." } ?? "Possibly."
       case .confirmed:
         besideTitle && lost.lower != nil && lost.lower == lost.upper ? "YES." : "YES, \(range(of: lost))."
       }
-    var parts = [verdict, besideTitle && lost.isBlank ? "" : lost.explanation]
+    // A plain "no" needs its proof only in the full report.
+    let isPlainNo = isBrief && lost.verdict == .none && lost.scope != nil && incident.status != .ongoing
+    var parts = [verdict, isPlainNo || besideTitle && lost.isBlank ? "" : lost.explanation]
     // If a loss is possible but has no upper bound, its explanation already mentions this WAL.
     if let bytes = lost.walBytes, bytes > 0, lost.verdict != .possible || lost.upper != nil {
       parts.append("The old primary wrote \(bytesText(bytes)) of WAL that the new one does not have.")

@@ -51,7 +51,7 @@ struct IncidentSummary {
       causes(in: report) + shortages + [
         Answer(.clients, clients(in: report, setting), style: incident.isFailing(in: report) ? .critical : .plain),
         Answer(.now, now.compactMap(\.self).joined(separator: " "), style: report.verdict.status.style),
-        Answer(.loss, loss(in: report), style: incident.impact.lostWrites.verdict.style),
+        loss(in: report, isBrief: setting != .alone),
         Answer(.waits, Answers.waits(of: incident, besideReason: report.decidingLine(of: incident)?.cause == true)),
         Answer(.soon, beforeSteps ? "" : store.sentence(incident.followUps.joined(separator: " "))),
       ]
@@ -77,7 +77,8 @@ struct IncidentSummary {
   /// One cause: a rule's words for a line are more exact than the conclusion that was drawn from the same line.
   private mutating func causes(in report: Report) -> [Answer] {
     let root = incident.rootCause
-    let own = [Answer(.cause, Answers.cause(of: incident))]
+    let text = Answers.cause(of: incident)
+    let own = [Answer(.cause, text, gist: text == root.explanation ? root.conclusion : nil)]
     let findings = incident.findings + (report.isPastBesideTrouble ? [] : report.findings)
     guard let line = report.decidingLine(of: incident) else {
       let known = lines.known(among: findings, most: 2, as: root.code == .unknown ? .known : .also)
@@ -135,17 +136,19 @@ struct IncidentSummary {
       } else {
         incident.concernsClients && (impact.failedWrites != nil && !isUndecided || !impact.errors.isEmpty)
       }
-    return isNews ? Answers.clients(of: incident, in: report) : ""
+    return isNews
+      ? Answers.clients(of: incident, in: report, besideTimeline: setting != .alone && !moments.isEmpty) : ""
   }
 
   /// After a change of primary, even "not known" is an answer.
-  private func loss(in report: Report) -> String {
+  private func loss(in report: Report, isBrief: Bool) -> Answer {
     guard incident.concernsData,
       incident.hasNewLeader || !incident.impact.lostWrites.isBlank || incident.stepAfterLoss != nil
-    else { return "" }
+    else { return Answer(.loss, "") }
     // The titles of the first release name no harm.
-    return Answers.loss(in: incident, besideTitle: !report.isOfFirstRelease)
-      + (incident.stepAfterLoss.map { " " + $0 } ?? "")
+    let text = Answers.loss(in: incident, besideTitle: !report.isOfFirstRelease, isBrief: isBrief)
+    let step = incident.stepAfterLoss.map { " " + $0 } ?? ""
+    return Answer(.loss, text + step, style: incident.impact.lostWrites.verdict.style, gist: text)
   }
 
   /// The moments as rows of time, text, phase and length.

@@ -1,7 +1,8 @@
 import Diagnosis
 import Model
+import Remediation
 
-/// The last row of a summary: what the log leaves open, and which logs would show it.
+/// The last row of a summary: the one gap in the logs that is most likely to change the answer.
 struct Missing {
   let answer: Answer
   /// Fetches the first of those logs.
@@ -23,34 +24,35 @@ struct Missing {
       ? [] : report.coverage.filter { $0.lacks != nil }
     guard !isPaste || !isAnswered || main?.incident.status == .resolved else { return nil }
     let absent = report.coverage.filter { $0.source == nil }
-    let isPresumed =
-      report.verdict.status == .healthy && report.verdict.asked == nil && report.input.lines > Self.pasteLines
-      && absent.contains { $0.component == "postgresql" }
-    let open = (main?.openQuestions ?? []) + doubts + (isPresumed ? ["errors of replication"] : [])
     let unheard = report.findings.filter { $0.code == .missingSource }.compactMap(\.member)
-    let helps = !open.isEmpty || report.verdict.status == .unknown
-    let lacksServer = main.map { !$0.incident.rootCause.isTelling && helps } ?? isPresumed
-    let halves = absent.filter { lacksServer && $0.component == "postgresql" }
-      .compactMap(\.member)
-    let logs = [
-      Self.names(unheard).map { "the \(unheard.count == 1 ? "log" : "logs") of \($0)" },
-      main?.incident.hasNewLeader ?? !open.isEmpty && report.cluster.members.count < 2
-        ? "the logs of all members" : nil,
-      Self.names(halves).map { "PostgreSQL's log of \($0)" },
-      main?.lacksClient == true ? Self.clientLog(lackedBy: report) : nil,
-      helps && cut.isEmpty && main?.incident.rootCause.isTelling != true
-        && report.findings.contains { $0.code == .truncatedLog }
-        ? "the minutes around these lines" : nil,
-    ].compactMap(\.self)
-    let asked = open.isEmpty && !unheard.isEmpty ? ["what the other members did"] : open
-    let sentences = [
-      asked.isEmpty ? nil : asked.joined(separator: "; ").capitalised + ".",
+    let memberLogs =
+      Self.names(unheard).map { "the \(unheard.count == 1 ? "log" : "logs") of \($0)" }
+      ?? (report.cluster.members.count < 2 ? "the logs of all members" : nil)
+    let serverLogs = Self.names(absent.filter { $0.component == "postgresql" }.compactMap(\.member))
+      .map { "PostgreSQL's log of \($0)" }
+    let longerLogs = report.findings.contains { $0.code == .truncatedLog } ? "the minutes around these lines" : nil
+    let clientLog = main?.lacksClient == true ? Self.clientLog(lackedBy: report) : nil
+    let isPresumedHealthy = report.verdict.status == .healthy && report.verdict.asked == nil && !isPaste
+    func gap(_ question: String?, _ logs: String?) -> String? {
+      question.map { question in logs.map { "Add \($0) to learn \(question)." } ?? "No line shows \(question)." }
+    }
+    // The first one is the most likely to change the answer.
+    let gaps = [
       Self.sentence(on: cut),
       Self.names(barely).map { "Most lines of \($0) were not understood." },
-      logs.isEmpty ? nil : "Add \(logs.prefix(2).joined(separator: ", and ")).",
-    ].compactMap(\.self)
-    guard !sentences.isEmpty else { return nil }
-    answer = Answer(.missing, sentences.joined(separator: " "), style: .faint)
+      gap(
+        main?.lacksCause == true ? listText(["the cause"] + doubts) : nil,
+        memberLogs ?? serverLogs ?? longerLogs
+      ),
+      gap(doubts.isEmpty ? nil : listText(doubts), memberLogs ?? clientLog),
+      gap(main?.openLoss, memberLogs),
+      gap(isPresumedHealthy && serverLogs != nil ? "whether replication has errors" : nil, serverLogs),
+      gap(unheard.isEmpty ? nil : "what the other members did", memberLogs),
+      gap(clientLog == nil ? nil : "what clients saw", clientLog),
+    ]
+    guard let sentence = gaps.compactMap(\.self).first else { return nil }
+    answer = Answer(.missing, sentence, style: .faint)
+    let helps = main?.lacksCause == true || !doubts.isEmpty || report.verdict.status == .unknown
     let lost = absent.first { $0.member == main?.incident.oldPrimary }?.command
     let fetch = helps && !unheard.isEmpty ? lost ?? absent.lazy.compactMap(\.command).first : nil
     command = cut.lazy.compactMap(\.command).first ?? fetch
@@ -94,14 +96,12 @@ extension IncidentSummary {
       && incident.impact.writeOutage?.observedBy != .client
   }
 
-  /// What the rows that were left out would have called not known.
-  fileprivate var openQuestions: [String] {
-    [
-      incident.rootCause.isTelling || answer(.cause) ?? answer(.known) != nil ? nil : "the cause",
-      lacksClient ? "what clients saw" : nil,
-      incident.concernsData && answer(.loss) == nil && incident.status != .ongoing
-        ? (incident.kind == .dcsOutage
-          ? "whether another member led in between, and its writes were lost" : "whether writes were lost") : nil,
-    ].compactMap(\.self)
+  fileprivate var lacksCause: Bool { !incident.rootCause.isTelling && answer(.cause) == nil && answer(.known) == nil }
+
+  /// Nil if a row answers whether writes were lost, or if that is no question.
+  fileprivate var openLoss: String? {
+    guard incident.concernsData, answer(.loss) == nil, incident.status != .ongoing else { return nil }
+    return incident.kind == .dcsOutage
+      ? "whether another member led in between, and its writes were lost" : "whether writes were lost"
   }
 }

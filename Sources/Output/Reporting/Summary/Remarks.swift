@@ -22,12 +22,8 @@ struct Remarks {
     addFindings()
     if main == nil {
       addOtherLines()
-      addNoise()
     } else {
       addGraveLines()
-    }
-    if let clients = report.input.clientsText, main != nil || report.bearing == nil || !report.input.isPost {
-      rows.append(Answer(.witness, clients, style: .faint))
     }
   }
 
@@ -88,7 +84,7 @@ struct Remarks {
   }
 
   private func isCause(_ finding: Finding) -> Bool {
-    finding.code == .standbyStalled
+    [.standbyStalled, .dcsMemberLost].contains(finding.code)
       && report.incidents.contains { $0.rootCause.evidence.contains(where: finding.evidence.contains) }
   }
 
@@ -117,16 +113,14 @@ struct Remarks {
         lines.rows(.also, line) + (line.open ?? (line.cause == true || report.input.isPost) ? advice(for: line) : [])
     }
     if others.count > Self.most {
-      rows.append(Answer(.also, "\(countText(others.count - Self.most, "more line")) worth checking.", style: .faint))
+      rows.append(
+        Answer(
+          .also,
+          "The full report has \(countText(others.count - Self.most, "more line")) worth checking.",
+          style: .faint
+        )
+      )
     }
-  }
-
-  private mutating func addNoise() {
-    let noise = report.notable.filter { $0.noise == true }
-    guard !noise.isEmpty else { return }
-    let count =
-      (noise.count < NotableLines.most ? "" : "At least ") + countText(noise.reduce(0) { $0 + $1.count }, "line")
-    rows.append(Answer(.noise, "\(count) on single sessions or passing trouble.", style: .faint))
   }
 
   /// The plan has already judged the lines of a member that it repairs.

@@ -6,17 +6,14 @@ import Remediation
 struct Summary {
   struct Step {
     let remedy: Remedy
+    let brief: Remedy.Brief
     /// Whether it comes with its cautions and commands; one is never shown without the other.
     var isWhole = true
 
     var isUrgent: Bool { remedy.urgency == .now || remedy.code == .restoreDCSMember }
 
-    var entry: Entry {
-      guard !isWhole else {
-        return Entry(lead: "", text: remedy.summary, cautions: remedy.cautions, commands: remedy.block)
-      }
-      let hasMore = !remedy.cautions.isEmpty || !remedy.commands.isEmpty
-      return Entry(lead: "", text: remedy.summary + (hasMore ? " (--full shows how)" : ""))
+    func entry(_ lead: String) -> Entry {
+      isWhole ? brief.entry(lead) : Entry(lead: lead, text: remedy.summary + " (--full shows how)")
     }
   }
 
@@ -44,7 +41,7 @@ struct Summary {
     let opensWithState = isAsked || report.incidents.count != 1 || !state.explained
     self.report = report
     self.opensWithState = opensWithState
-    steps = report.shownSteps.map { Step(remedy: $0) }
+    steps = zip(report.shownSteps, report.shownSteps.briefs).map { Step(remedy: $0, brief: $1) }
     main = report.mainIncidentIndex.map {
       IncidentSummary(
         at: $0,
@@ -54,9 +51,9 @@ struct Summary {
       )
     }
     remarks = Remarks(in: report, beside: main).rows
-    // A title that stands for an incident's has the doubts in it.
+    // A title that gives the state already names the doubts about it.
     missing = Missing(in: report, beside: main, doubts: opensWithState && state.explained ? [] : state.doubts)
-    let warnings = report.input.warnings
+    let warnings = report.input.warnings.filter { !$0.hasPrefix(Input.assumedZone) }
     note = warnings.first.map { $0 + (warnings.count > 1 ? " (\(restText(warnings.count - 1, "more note")))" : "") }
   }
 
@@ -70,7 +67,8 @@ struct Summary {
       let isPast = report.bearing == .problem && main != nil && report.titleLine.map { $0.open != true } == true
       return (isPast ? "Logged earlier: " : "") + state.title
     }
-    return Answers.clients(of: open, in: report) + (state.service.map { " " + $0 } ?? "")
+    return Answers.clients(of: open, in: report, besideTimeline: main?.moments.isEmpty == false)
+      + (state.service.map { " " + $0 } ?? "")
   }
 
   /// What works by the answers of the cluster; nil if it was not asked.
@@ -86,20 +84,11 @@ struct Summary {
     main != nil || steps.contains(where: \.isUrgent) ? "Next" : "Soon"
   }
 
-  /// The summary with as much of its other steps as fits beside the urgent ones, which stay whole.
-  func fitted(_ fits: (Summary) -> Bool) -> Summary {
-    shortened(fits) { $0 == 0 || steps[$0].isUrgent }
-  }
-
   /// For a form with a fixed size: only the first cure is sure to keep its commands.
   func squeezed(_ fits: (Summary) -> Bool) -> Summary {
     let cure = steps.firstIndex { $0.remedy.code.isCure && !$0.remedy.commands.isEmpty } ?? 0
-    return shortened(fits) { $0 == cure }
-  }
-
-  private func shortened(_ fits: (Summary) -> Bool, keeping isKept: (Int) -> Bool) -> Summary {
     var short = self
-    for index in steps.indices.reversed() where !isKept(index) && !fits(short) { short.steps[index].isWhole = false }
+    for index in steps.indices.reversed() where index != cure && !fits(short) { short.steps[index].isWhole = false }
     while let last = short.steps.last, !last.isWhole, !last.isUrgent || short.steps.count > Self.sureSteps, !fits(short)
     {
       short.steps.removeLast()

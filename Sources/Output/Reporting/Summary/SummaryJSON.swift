@@ -1,19 +1,22 @@
 public import Model
 import Remediation
 
-/// The short report as JSON (`failscope.summary/1`), at most 4 kB for one incident.
+/// The short report as JSON (`failscope.summary/1`).
+///
+/// It has at most 4 kB for one incident; only for a long plan, the steps' form for people comes in addition.
 public func summaryJSON(_ report: Report, isOneLine: Bool = false) -> String {
   let summary = Summary(report)
   var document = SummaryDocument(summary: summary, textLimit: 0)
   // Only names and errors of hundreds of characters call for the lower limits.
-  for limit in [600, 200, 80, 30] {
-    document = SummaryDocument(
-      summary: summary.squeezed { SummaryDocument(summary: $0, textLimit: limit).fits },
-      textLimit: limit
-    )
+  for (limit, countsBriefs) in [(600, true), (600, false), (200, false), (80, false), (30, false)] {
+    func candidate(_ summary: Summary) -> SummaryDocument {
+      SummaryDocument(summary: summary, textLimit: limit, hasBriefs: countsBriefs)
+    }
+    document = candidate(summary.squeezed { candidate($0).fits })
     if document.fits { break }
   }
-  if !document.fits { document.hasCommands = false }
+  document.hasCommands = document.fits
+  document.hasBriefs = document.summary.steps.allSatisfy(\.isOfOrdinarySize)
   let value = document.value(of: report.incidentsByImportance.prefix(maxTicketIncidents).map(\.number).sorted())
   return (isOneLine ? value.line : value.rows()) + "\n"
 }
@@ -23,6 +26,7 @@ private struct SummaryDocument {
   /// The most characters of a sentence; commands and their cautions are never cut.
   let textLimit: Int
   var hasCommands = true
+  var hasBriefs = true
   private var report: Report { summary.report }
 
   var fits: Bool { value(of: summary.main.map { [$0.number] } ?? []).rows().utf8.count < Summary.maxBytes }
@@ -33,10 +37,10 @@ private struct SummaryDocument {
     }
     let now = report.incidents.count == 1 ? report.verdict.parts?.title ?? report.verdict.state : nil
     let notes =
-      summary.remarks.map(\.text)
+      summary.remarks.map(\.sentence)
       + [
         summary.now?.text, summary.main?.incident.stepAfterLoss, summary.main?.answer(.soon),
-        summary.missing?.answer.text, summary.note,
+        summary.missing?.answer.text, summary.note.map(\.withFullStop),
       ]
       .compactMap(\.self)
     return [
@@ -89,6 +93,8 @@ private struct SummaryDocument {
         remedy.member
       ),
       "text": text(remedy.summary), "is_whole": .boolean(isWhole),
+      "instruction": hasBriefs ? .visible(remedy.forPeople.instruction, limit: .max) : .null,
+      "plain_command": hasBriefs ? remedy.forPeople.commandValue : .null,
       "risk": whole([remedy.risk].compactMap(\.self))[0] ?? .null,
       "preconditions": whole(remedy.preconditions), "commands": whole(remedy.block),
     ]
@@ -99,6 +105,11 @@ private struct SummaryDocument {
   private func number(_ value: Double?) -> JSONValue { value.map(JSONValue.number) ?? .null }
 
   private func instant(_ at: Instant?) -> JSONValue { at.flatMap { $0.isDated ? .string($0.rfc3339) : nil } ?? .null }
+}
+
+extension Summary.Step {
+  /// False only with names of hundreds of characters.
+  fileprivate var isOfOrdinarySize: Bool { brief.text.utf8.count + brief.command.joined().utf8.count <= 2_000 }
 }
 
 extension JSONValue {

@@ -8,15 +8,46 @@ struct BriefReport {
     case overview, moments, answers, remarks, firstStep, firstSentence, steps, whatIf, missing
   }
 
-  /// For one incident; a table of several and the last line come on top of it.
-  private static let maxRows = 38
-  private static let maxListedIncidents = 20
+  /// What a screen gives up until it fits, in this order; `--full` has all of it.
+  private enum Cut: Comparable, CaseIterable {
+    case nothing, quotes, pastIncidents, asides, reasons, waits
+  }
 
-  let summary: Summary
-  let options: TerminalOptions
+  private static let mostRows = 32
+  /// The table has so many of the newest incidents, besides those that are open or have harmed data.
+  private static let newestIncidents = 3
+  private static let maxListedIncidents = 12
+
+  private let summary: Summary
+  private var options: TerminalOptions
   /// Whether a live screen shows these rows without scrolling; the steps move up if that brings the first into view.
-  var fits: (([String]) -> Bool)?
+  private var fits: (([String]) -> Bool)?
+  private var cut = Cut.nothing
   private var report: Report { summary.report }
+
+  init(summary: Summary, options: TerminalOptions, fits: (([String]) -> Bool)? = nil) {
+    (self.summary, self.options) = (summary, options)
+    // A narrow terminal shows the same as one of 80 columns, and --what-if comes in addition.
+    var trial = self
+    trial.options.width = max(80, options.width)
+    let room = Self.mostRows + trial.page(of: [.whatIf]).lines.count
+    for cut in Cut.allCases {
+      trial.cut = cut
+      if trial.page.lines.count <= room { break }
+    }
+    (cut, self.fits) = (trial.cut, fits)
+  }
+
+  /// The timeline, the cause, the steps and whatever warns of lost data always stay.
+  private func shows(_ answer: Answer) -> Bool {
+    let isBroken = [.degraded, .outage].contains(report.verdict.status)
+    return switch answer.topic {
+    case .line, .detail: cut < .quotes || summary.main?.moments.isEmpty != false
+    case .also, .missing, .soon: cut < .asides || answer.style == .critical || !isBroken
+    case .waits: cut < .waits
+    case .cause, .clients, .now, .loss, .advice, .known, .trouble: true
+    }
+  }
 
   var page: TerminalPage {
     var page = TerminalPage(options: options)
@@ -29,26 +60,26 @@ struct BriefReport {
       page.labelled(now.label, now.text, style: now.style, most: 12)
       page.blank()
     }
+    let gain = summary.steps.allSatisfy(\.brief.hints.isEmpty) ? "asks the cluster" : "fills in the values"
     page.append(rows)
     page.blank()
-    let places = options.checkArguments.isEmpty && report.isOfCompose ? ["--compose"] : options.checkArguments
-    if report.isUnaskedAllClear, !places.isEmpty {
-      page.paragraph(
-        "A log shows no dead proxy or frozen replay; \(CommandBlock.checking(places)) asks.",
-        style: .faint
-      )
-    }
-    page.paragraph("All phases, evidence and advice: \(options.rest).", style: .faint)
+    page.paragraph(
+      "More: \(options.rest) shows the evidence\(check.map { "; \($0) \(gain)" } ?? "").",
+      style: .faint
+    )
     if let command = options.restCommand { page.command(command, indent: 2) }
     return page
   }
 
   /// What stands between the state and the last line.
-  var rows: TerminalPage {
-    let order = order
-    // The table, and what --what-if asks for, come in addition to the screen.
-    let counted = order.filter { $0 != .overview && $0 != .whatIf }
-    return page(of: summary.fitted { page(of: $0, counted).screenRows <= Self.maxRows }, order)
+  var rows: TerminalPage { page(of: order) }
+
+  /// Nil if the cluster cannot be asked or has just been, or if a step has that command.
+  private var check: String? {
+    let places = options.checkArguments.isEmpty && report.isOfCompose ? ["--compose"] : options.checkArguments
+    let isInStep = summary.steps.contains { $0.brief.command.contains { $0.hasPrefix(CommandBlock.check) } }
+    guard !places.isEmpty, !isInStep, report.verdict.asked == nil, report.isOfPatroni else { return nil }
+    return CommandBlock.checking(places)
   }
 
   private var order: [Part] {
@@ -56,7 +87,7 @@ struct BriefReport {
     let story: [Part] = [.overview, .moments, .answers, .remarks]
     guard let fits, summary.main != nil, summary.steps.first?.isUrgent == true,
       [Part.firstStep, .firstSentence].contains(where: {
-        !fits(page(of: summary, story + [$0]).lines) && fits(page(of: summary, [.overview, .moments, $0]).lines)
+        !fits(page(of: story + [$0]).lines) && fits(page(of: [.overview, .moments, $0]).lines)
       })
     else { return story + [.steps, .whatIf, .missing] }
     return [.overview, .moments, .steps, .answers, .remarks, .whatIf, .missing]
@@ -74,22 +105,32 @@ struct BriefReport {
     return count > 1 ? countText(count, "time") + (time.map { " since " + $0 } ?? "") : time ?? ""
   }
 
-  /// A table of the incidents, if there are several.
+  /// Below present trouble, an incident that is over must not be read as its story.
+  private var age: String { report.isPastBesideTrouble ? "Earlier, now over: " : "" }
+
+  private var hasOverview: Bool { report.incidents.count > 1 && report.chosenIncident == nil }
+
+  /// Of several incidents: a table of the others, and the title of the one that is explained.
   private var overview: TerminalPage {
     var page = TerminalPage(options: options)
-    guard let main = summary.main, report.incidents.count > 1, report.chosenIncident == nil else { return page }
-    let table = report.shortIncidentTable(most: Self.maxListedIncidents)
-    page.table(table)
-    page.paragraph(restText(report.incidents.count - table.rows.count, "earlier incident"), indent: 2, style: .faint)
-    if report.incidents.count(where: { $0.impact.writeOutage != nil }) > 1 {
-      page.paragraph(report.totalOutageText, indent: 2, style: .faint)
+    guard let main = summary.main, hasOverview else { return page }
+    let newest = cut < .pastIncidents ? Self.newestIncidents : 0
+    let table = report.shortIncidentTable(newest: newest, most: Self.maxListedIncidents)
+    let omitted = report.incidents.count - 1 - table.rows.count
+    if !table.rows.isEmpty { page.table(table) }
+    if omitted > 0 {
+      page.paragraph(
+        "--full has \(countText(omitted, "more incident")).",
+        indent: table.rows.isEmpty ? 0 : 2,
+        style: .faint
+      )
     }
-    page.blank()
-    page.line(Run("Incident \(main.number)", .strong), Run("  (others: --incident N)", .faint))
+    if !table.rows.isEmpty { page.blank() }
+    page.paragraph(age + main.title, style: main.style)
     return page
   }
 
-  private func page(of summary: Summary, _ parts: [Part]) -> TerminalPage {
+  private func page(of parts: [Part]) -> TerminalPage {
     var page = TerminalPage(options: options)
     for part in parts {
       switch part {
@@ -97,17 +138,27 @@ struct BriefReport {
         page.blank()
         page.append(overview)
       case .moments: moments(on: &page)
-      case .answers: if let main = summary.main { page.answers(of: main) }
+      case .answers:
+        if summary.main?.moments.isEmpty == false || !hasOverview { page.blank() }
+        for answer in summary.main?.answers ?? [] where shows(answer) {
+          page.labelled(
+            answer.label,
+            cut < .reasons ? answer.text : answer.gist ?? answer.text,
+            style: answer.style,
+            most: 7
+          )
+        }
       case .remarks:
-        for remark in summary.remarks where remark.topic != .witness {
+        for remark in summary.remarks where shows(remark) {
           page.labelled(remark.label, remark.text, style: remark.style, most: 6)
         }
       case .firstStep: steps(summary.steps.prefix(1), on: &page)
       case .firstSentence:
-        steps(summary.steps.prefix(1).map { Summary.Step(remedy: $0.remedy, isWhole: false) }[...], on: &page)
-      case .steps:
-        steps(summary.steps[...], on: &page)
-        page.paragraph(restText(summary.omittedSteps, "more step"), indent: 2, style: .faint)
+        steps(
+          summary.steps.prefix(1).map { Summary.Step(remedy: $0.remedy, brief: $0.brief, isWhole: false) }[...],
+          on: &page
+        )
+      case .steps: steps(summary.steps[...], on: &page)
       case .whatIf: if let main = summary.main { page.section(main.incident.whatIfSection) }
       case .missing: missing(on: &page)
       }
@@ -121,20 +172,20 @@ struct BriefReport {
       if !summary.opensWithState {
         page.title(Run(""), Run(main.title, main.style), note: main.when)
       } else if report.incidents.count == 1 || report.chosenIncident != nil {
-        page.paragraph(main.title, style: main.style)
+        page.paragraph(age + main.title, style: main.style)
       }
       page.moments(of: main)
-    } else if report.bearing == nil {
-      page.paragraph("\(report.input.periodText) \(report.input.linesText).")
+    } else if report.bearing == nil, report.steps.isEmpty {
+      let isUnknown = report.verdict.status == .unknown
+      page.paragraph(report.input.periodText + (isUnknown ? " \(report.input.linesText)." : ""))
       page.blank()
     }
   }
 
   private func missing(on page: inout TerminalPage) {
-    let witness = summary.remarks.first { $0.topic == .witness }
-    if summary.missing != nil || summary.note != nil || witness != nil { page.blank() }
-    if let witness { page.labelled(witness.label, witness.text, style: witness.style, most: 6) }
-    if let missing = summary.missing {
+    let missing = summary.missing.flatMap { shows($0.answer) ? $0 : nil }
+    if missing != nil || summary.note != nil { page.blank() }
+    if let missing {
       page.labelled(missing.answer.label, missing.answer.text, style: .faint, most: 6)
       if let command = missing.command { page.command(command, indent: 5) }
     }
@@ -145,30 +196,29 @@ struct BriefReport {
     guard !steps.isEmpty else { return }
     page.blank()
     page.line(Run(summary.stepsTitle, .strong))
-    var explained: Set<String> = []
     for (index, step) in steps.enumerated() {
-      var entry = step.entry
-      entry.commands.removeAll { CommandBlock.isHint($0) && !explained.insert($0).inserted }
-      (entry.lead, entry.style) = ("  \(index + 1).", .strong)
-      page.entry(entry, column: 5, indent: 5)
+      let lead = "\(index + 1).".leftPadded(to: 4)
+      page.entry(step.entry(lead), column: lead.count + 1, indent: 5)
     }
   }
 }
 
 extension Report {
-  /// Whether all seems well with a cluster under Patroni, by its logs alone.
-  fileprivate var isUnaskedAllClear: Bool {
-    [.healthy, .recovered].contains(verdict.status) && verdict.asked == nil
-      && input.sources.contains { $0.components.contains("patroni") }
-  }
+  fileprivate var isOfPatroni: Bool { input.sources.contains { $0.components.contains("patroni") } }
 
   fileprivate var isOfCompose: Bool {
     input.sources.contains { $0.framing.hasPrefix(Framing.compose.rawValue) && $0.components.contains("patroni") }
   }
 
   /// The table in fewer columns, so that a title fits on its row.
-  fileprivate func shortIncidentTable(most count: Int) -> Table {
-    let rows = rankedIndices.prefix(count).sorted().map { index in
+  fileprivate func shortIncidentTable(newest: Int, most count: Int) -> Table {
+    let main = mainIncidentIndex
+    let listed = rankedIndices.filter { index in
+      let incident = incidents[index]
+      let matters = incident.status != .resolved || incident.impact.isDataHarmed || incident.impact.isLossSuspected
+      return index != main && (matters || index >= incidents.count - newest)
+    }
+    let rows = listed.prefix(count).sorted().map { index in
       let incident = incidents[index]
       let title = (incident.shortTitle ?? incident.title) + (incident.status == .resolved ? "" : " (not over)")
       return [
@@ -176,6 +226,10 @@ extension Report {
         title,
       ]
     }
-    return Table(titles: ["#", "Began", "No writes", "Incident"], rows: rows, right: [0, 2])
+    return Table(
+      titles: ["#", "Began", "No writes", "Other incidents (--incident N explains one)"],
+      rows: rows,
+      right: [0, 2]
+    )
   }
 }

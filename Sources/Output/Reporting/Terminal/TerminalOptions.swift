@@ -8,7 +8,7 @@ public struct TerminalOptions: Hashable, Sendable {
   public var ascii: Bool
   /// Whether to print only the first screen, without evidence.
   public var isBrief: Bool
-  /// How to get the full report, for the last sentence of the first screen.
+  /// What gives the full report, as the subject of the last sentence of the first screen.
   public var rest: String
   /// A command to print below that sentence.
   public var restCommand: String?
@@ -22,7 +22,7 @@ public struct TerminalOptions: Hashable, Sendable {
     color: Bool = false,
     ascii: Bool = false,
     isBrief: Bool = false,
-    rest: String = "the same command with --full",
+    rest: String = "--full",
     restCommand: String? = nil,
     threads: Int = 1
   ) {

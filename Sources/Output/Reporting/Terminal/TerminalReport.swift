@@ -44,13 +44,6 @@ extension TerminalPage {
     }
   }
 
-  mutating func answers(of summary: IncidentSummary) {
-    blank()
-    for answer in summary.answers {
-      labelled(answer.label, answer.text, style: answer.style, most: 7)
-    }
-  }
-
   mutating func footer(_ text: String) {
     blank()
     rule()

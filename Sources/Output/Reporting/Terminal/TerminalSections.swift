@@ -1,4 +1,5 @@
 import Model
+import Remediation
 
 extension TerminalPage {
   mutating func section(_ section: Section) {
@@ -29,8 +30,16 @@ extension TerminalPage {
   /// An entry whose other texts are indented below its first line.
   mutating func entry(_ entry: Entry, column: Int, indent: Int = 4) {
     let isTitled = !entry.title.isEmpty
+    // A command never stands without the end of its sentences, which tell its risk.
+    let most = entry.commands.isEmpty ? 8 * max(1, 80 / width) : 60
     let lead = entry.lead.padded(to: column)
-    item(lead, isTitled ? entry.title : entry.text, style: entry.style, textStyle: isTitled ? .strong : .plain)
+    item(
+      lead,
+      isTitled ? entry.title : entry.text,
+      style: entry.style,
+      textStyle: isTitled ? .strong : .plain,
+      most: most
+    )
     let cited = entry.citations.isEmpty ? "" : "(\(entry.citations.map(\.place).list()) above)"
     let rest = [isTitled ? entry.text : "", entry.note, cited].filter { !$0.isEmpty }.list(separator: " ")
     if isTitled { paragraph(rest, indent: indent, most: 18) }
@@ -40,7 +49,10 @@ extension TerminalPage {
       let text = String(caution.dropFirst(word.count))
       item(blanks(indent) + word, text, style: .warning, textStyle: .warning, most: 20)
     }
-    for text in entry.commands { command(text, indent: indent) }
+    for passage in entry.commands {
+      paragraph(passage.lead, indent: indent, style: passage.lines.isEmpty ? .faint : .warning)
+      for text in passage.lines { command(text, indent: indent + 2) }
+    }
     for check in entry.checks { paragraph("Check: \(check)", indent: indent) }
     if !isTitled { paragraph(rest, indent: indent, style: .faint, most: 8) }
     evidence(entry.evidence, indent: indent, most: Entry.mostLines)

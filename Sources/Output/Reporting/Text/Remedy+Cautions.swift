@@ -4,12 +4,10 @@ import Remediation
 extension Remedy {
   /// The conditions and the risk of the commands: no format prints commands without them.
   public var cautions: [String] {
-    preconditions.map { "First: \(CommandBlock.withVariables($0))" } + (risk.map { ["Risk: \($0)"] } ?? [])
+    preconditions.map { "First: \($0)" } + (risk.map { ["Risk: \($0)"] } ?? [])
   }
 
-  var checks: [String] { verify.map(CommandBlock.withVariables) }
-
-  /// The commands in the form that is safe to paste as a whole.
+  /// The commands in the form that a script can run as a whole.
   public var block: [String] { CommandBlock(commands).lines }
 
   /// The commands after their cautions as comments, for formats that take a single text.

@@ -1,6 +1,8 @@
 public import Model
 
 /// Puts "etcd" or another name in the place of "DCS", if the log shows which one the cluster uses.
+///
+/// In the same way, "the proxy" becomes HAProxy and "the pooler" PgBouncer.
 public struct StoreName: Sendable {
   static let names = [
     "etcd": "etcd", "consul": "Consul", "zookeeper": "ZooKeeper", "exhibitor": "ZooKeeper",
@@ -8,11 +10,18 @@ public struct StoreName: Sendable {
   ]
 
   fileprivate let name: String?
+  /// The names of the known programs, by their role.
+  fileprivate let programs: [(role: String, name: String)]
 
   public init(of report: Report?) {
     let names = (report?.cluster.members.map(\.name) ?? []) + (report?.input.sources.map(\.name) ?? [])
     // Raft runs within Patroni, so its name would not help; a member that is called DCS must keep its name.
     name = report?.cluster.dcs.flatMap { $0 == "raft" || names.contains("DCS") ? nil : Self.names[$0] ?? $0 }
+    let components = Set(report?.input.sources.flatMap(\.components) ?? [])
+    // `check` asks no other proxy or pooler.
+    programs = [("proxy", "HAProxy"), ("pooler", "PgBouncer")].filter {
+      components.contains($1.lowercased()) || report?.verdict.asked != nil
+    }
   }
 
   /// The store that all reports name whose incidents concern it.
@@ -22,7 +31,13 @@ public struct StoreName: Sendable {
   }
 
   /// A sentence with the name; a bare "DCS" stays, since it may be part of a quoted log line.
-  public func sentence(_ text: String) -> String {
+  public func sentence(_ general: String) -> String {
+    let text = programs.reduce(general) { text, program in
+      guard text.contains("he " + program.role), !text.contains("proxy or pooler") else { return text }
+      return Self.changingUnquoted(text) {
+        $0.replacing("The " + program.role, with: program.name).replacing("the " + program.role, with: program.name)
+      }
+    }
     guard let name, text.contains("DCS") else { return text }
     let (opening, inner) = name.hasSuffix("API") ? ("The \(name)", "the \(name)") : (name, name)
     return Self.changingUnquoted(text) {
@@ -63,7 +78,7 @@ extension Report {
   /// The report with the store's name in its sentences.
   public var withStoreName: Report {
     let store = store
-    guard store.name != nil else { return self }
+    guard store.name != nil || !store.programs.isEmpty else { return self }
     var report = self
     report.changeTexts { text, origin in
       let isComment = origin == .command && text.hasPrefix("# ")

@@ -73,11 +73,7 @@ extension Ticket {
     if summary.opensWithState { head(of: report, word: summary.word, saying: summary.title) }
     if let main = summary.main { add(main, level: summary.opensWithState ? 2 : 1) }
     add(summary.remarks + [summary.missing?.answer].compactMap(\.self))
-    let steps = summary.steps.enumerated().map { index, step in
-      var entry = step.entry
-      entry.lead = "Step \(index + 1)"
-      return entry
-    }
+    let steps = summary.steps.enumerated().map { $1.entry("Step \($0 + 1)") }
     let rest = Block.text(restText(summary.omittedSteps, "more step"))
     add(Section(title: summary.stepsTitle, importance: .answers, blocks: [.entries(steps), rest]), level: 2)
     if report.incidents.count > 1 {

@@ -1,4 +1,5 @@
 import Model
+import Remediation
 
 extension Ticket {
   /// Adds the answers, and everything else folded.
@@ -7,15 +8,12 @@ extension Ticket {
     fold(sections.filter { $0.importance != .answers }, level: level, title: title)
   }
 
-  /// Shows one line for each step, and folds the commands together with their conditions.
+  /// Shows the steps as the first screen does, and folds the rest.
   private mutating func addAnswers(_ section: Section, level: Int) {
-    guard case .entries(let steps)? = section.blocks.first,
-      steps.contains(where: { !($0.cautions + $0.commands + $0.checks).isEmpty })
-    else { return add(section, level: level) }
-    let lines = steps.map { Entry(lead: $0.lead, text: $0.text) }
-    add(Section(title: section.title, importance: .answers, blocks: [.entries(lines)]), level: level)
-    let commands = Section(title: "Step by step", note: section.note, importance: .answers, blocks: [.entries(steps)])
-    fold([commands], level: level + 1, title: "Conditions, commands and checks")
+    guard case (let brief, var details)? = section.briefAndDetails else { return add(section, level: level) }
+    add(brief, level: level)
+    let title = exchange(&details.title, with: "Step by step")
+    fold([details], level: level + 1, title: title)
   }
 
   private mutating func fold(_ sections: [Section], level: Int, title: String) {
@@ -63,7 +61,8 @@ extension Ticket {
     let item = Markup.item(Markup.strong(entry.lead + ":") + " " + Markup.prose(entry.sentences, limit: 1_200) + places)
     let cautions = entry.cautions.map { Markup.item(Markup.prose($0)) }
     let checks = entry.checks.map { Markup.task("Check: \(Markup.prose($0))") }
-    return [([item] + cautions).joined(separator: "\n"), commands(entry.commands), checks.joined(separator: "\n")]
+    let passages = entry.commands.flatMap { [$0.lead.isEmpty ? "" : Markup.prose($0.lead), commands($0.lines)] }
+    return ([([item] + cautions).joined(separator: "\n")] + passages + [checks.joined(separator: "\n")])
       .filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 

@@ -65,10 +65,9 @@ struct TailOutput {
 
   private static func lines(ofPlanIn report: Report) -> String {
     var lines: [String] = []
-    for (index, step) in report.withStoreName.shownSteps.enumerated() {
-      lines.append("NEXT  \(index + 1). \(step.summary)")
-      lines += step.cautions.map { "      # \($0)" }
-      lines += step.block.map { "      \($0)" }
+    for (index, step) in report.withStoreName.shownSteps.briefs.enumerated() {
+      lines.append("NEXT  \(index + 1). \(step.instruction)")
+      lines += step.command.map { "      \($0)" }
     }
     return lines.map { visible($0) + "\n" }.joined()
   }
@@ -105,7 +104,7 @@ struct TailOutput {
   private func last(_ state: LiveState, _ command: FullReportCommand) -> String? {
     guard let report = state.fullReport else { return nil }
     let display = Display.standardOutput
-    let rest = command.needsPipe ? "pipe the log into this command" : "the command below"
+    let rest = command.needsPipe ? "with the log piped in, the command below" : "the command below"
     let options = TerminalOptions(
       width: display.width(nil),
       color: isColored,

@@ -1,0 +1,35 @@
+package import Model
+
+/// What lines show of the way in which a program is started and reloaded.
+extension Observations {
+  /// Nil unless supervisord's lines in that source name the program.
+  package func supervision(of program: String, in source: SourceID) -> Supervision? {
+    let lines = occurrences.of(.runtimeExited, .runtimeStateChanged).suffix(200)
+    let own = lines.filter { $0.source == source && $0.shows(.supervised) }
+    guard let last = own.last(where: { $0[.name]?.contains(program) == true }), let name = last[.name] else {
+      return nil
+    }
+    // Only the line about supervisord's own exit names no program.
+    let isSupervisorGone = own.last { $0[.name] == nil || $0.state == .started }.map { $0[.name] == nil } ?? false
+    let isContainerGone = lines.contains {
+      $0.index > last.index && $0.kind == .runtimeExited && $0.reason != .unit
+        && $0[.name]?.isContainer(ofSource: self.name(of: source)) == true
+    }
+    guard !isSupervisorGone, !isContainerGone else { return nil }
+    return Supervision(name: name, isStopped: last.state != .started)
+  }
+
+  /// Whether Compose has reported the end of a container with this name, as it does even without its prefixes.
+  package func isNamedAsContainer(_ member: String) -> Bool {
+    occurrences.of(.runtimeExited, member: member).contains {
+      $0[.name] == member && $0[.code] != nil && $0.reason == nil && sources[$0.source]?.framing == .plain
+    }
+  }
+
+  /// The id of HAProxy's master process, which stands before its line about a new worker.
+  package func proxyMaster(in source: SourceID) -> Int? {
+    let start = occurrences.of(.proxyStarting).last { $0.source == source && $0[.pid] != nil }
+    let text = (start?.event ?? proxies.untimed.lastForks[source])?.text
+    return text?.firstMatch(of: #/\(([1-9]\d{0,6})\) :\s/#).flatMap { Int($0.1) }
+  }
+}
