@@ -32,10 +32,15 @@ struct OneStoryTests {
       let others = try channelsWithAnotherStep(state, report)
       #expect(others == [], when)
       for incident in report.incidents {
-        let urgent = incident.remediation.filter { $0.urgency == .now }
+        let urgent = incident.remediation.filter { $0.urgency == .now && !isOptionalCopy($0, in: report) }
         #expect(urgent.map(\.summary) == plan.filter(urgent.contains).map(\.summary), when)
       }
     }
+  }
+
+  /// Without a sign of lost writes, the copy of a member's data is only in the full report.
+  private func isOptionalCopy(_ step: Remedy, in report: Report) -> Bool {
+    step.code == .salvageDivergedWrites && report.plan?.contains(step) == false
   }
 
   private func contradicts(_ step: Remedy, _ cluster: Cluster) -> Bool {
@@ -82,12 +87,15 @@ struct OneStoryTests {
     func letters(_ text: String) -> [UInt8] {
       text.utf8.filter { (0x61...0x7A).contains($0) || (0x30...0x39).contains($0) }
     }
-    let all = ((named.plan ?? []) + named.incidents.flatMap(\.remediation)).map { letters($0.summary) }
+    func wordings(_ step: Remedy) -> [[UInt8]] { [letters(step.summary), letters(step.brief?.text ?? step.summary)] }
+    let steps: [Remedy] = (named.plan ?? []) + named.incidents.flatMap(\.remediation)
+    let all = steps.filter { !isOptionalCopy($0, in: named) }.flatMap(wordings)
     return others
       + texts.filter { _, text in
         let text = letters(text)
-        guard let place = text.firstRange(of: letters(first.summary)) else { return true }
-        return all.contains { text[..<place.lowerBound].contains($0) }
+        let places: [Int] = wordings(first).compactMap { text.firstRange(of: $0)?.lowerBound }
+        guard let place = places.min() else { return true }
+        return all.contains { text[..<place].contains($0) }
       }.map(\.0)
   }
 
