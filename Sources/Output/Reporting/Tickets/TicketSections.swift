@@ -61,7 +61,10 @@ extension Ticket {
     let item = Markup.item(Markup.strong(entry.lead + ":") + " " + Markup.prose(entry.sentences, limit: 1_200) + places)
     let cautions = entry.cautions.map { Markup.item(Markup.prose($0)) }
     let checks = entry.checks.map { Markup.task("Check: \(Markup.prose($0))") }
-    let passages = entry.commands.flatMap { [$0.lead.isEmpty ? "" : Markup.prose($0.lead), commands($0.lines)] }
+    // GitLab takes a line that begins with a path for a quick action.
+    let passages = entry.commands.flatMap {
+      [$0.lead.isEmpty ? "" : Markup.item(Markup.prose($0.lead)), commands($0.lines)]
+    }
     return ([([item] + cautions).joined(separator: "\n")] + passages + [checks.joined(separator: "\n")])
       .filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
