@@ -12,7 +12,7 @@ LINK_DEBUG_FOLDER = ln -sfn quick/release "$(DEBUG_FOLDER)"
 TEST_PATH = PATH="$(CURDIR)/.build/python/bin:$$PATH"
 
 SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py) Examples/file-tickets
-PYTHON = lab Sources/Remote/Probing/Inside/Scripts Tests/Integration packaging/man-pages $(SCRIPTS)
+PYTHON = lab Sources/Remote/Probing/Inside/Scripts Tests/Integration Tests/WAL packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
 .PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms bench bench-live endure stages forms floods instructions lint format golden snapshot pictures clean
@@ -40,6 +40,7 @@ test-slow: setup-test build-tests ## run the other tests: on real servers, which
 	$(if $(ONLY),,@echo "Running the slow tests: 10 to 25 minutes on two cores.")
 	@$(TEST_PATH) scripts/run-tests slow "$(DEBUG_FOLDER)"/*.xctest $(ONLY)
 	$(if $(ONLY),,FAILSCOPE="$(DEBUG_FOLDER)/failscope" lab/lab chaos -o Tests/Chaos)
+	$(if $(ONLY),,/usr/bin/python3 -B -m unittest discover --start-directory Tests/WAL)
 
 build-tests:
 	@echo "Building the tests: 2 to 6 minutes on two cores the first time, and 3 to 9 more before a first 'make demo'."

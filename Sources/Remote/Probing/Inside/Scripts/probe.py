@@ -1,4 +1,4 @@
-"""What both rounds of questions share: Patroni's configuration, a connection to its server, and questions side by side.
+"""What all rounds of questions share: Patroni's configuration, a connection to its server, and questions side by side.
 
 A round prints one JSON object. Errors are told in fixed words, since their texts may quote a password. Runs on Python 3.6.
 """
@@ -122,6 +122,15 @@ def driver() -> Callable[..., Any]:
     return connect
 
 
+def rows(link: Any, statement: str, *values: Any) -> List[Any]:
+    cursor = link.cursor()
+    cursor.execute("BEGIN READ ONLY")
+    cursor.execute(statement, values or None)
+    found = cursor.fetchall()
+    cursor.execute("ROLLBACK")
+    return found
+
+
 class Probe:
     def __init__(self, request: Json) -> None:
         self.request, self.patience = request, request["patience"]
@@ -179,7 +188,7 @@ class Probe:
         hosts = {name.strip().lower() for name in re.sub(r":\d+$", "", listen).split(",")}
         return "localhost" if hosts & {"*", "0.0.0.0", "127.0.0.1", "localhost"} else host, number
 
-    def connect(self) -> Any:
+    def connect(self, database: Optional[str] = None) -> Any:
         """To the member's own server, which must be known to run."""
         host, port = self.server_place()
         login = {key: str(value) for key, value in self.login.items() if key != "username" and value is not None}
@@ -187,7 +196,7 @@ class Probe:
         if host == "localhost" and self.lock_file[5] not in ("*", "localhost"):
             login["hostaddr"] = "127.0.0.1"
         link = driver()(host=host, port=port, user=self.user, application_name="failscope",
-                        dbname=self.postgres.get("database", "postgres"), options=self.request["options"], **login)
+                        dbname=database or self.postgres.get("database", "postgres"), options=self.request["options"], **login)
         link.autocommit = True
         return link
 
