@@ -15,6 +15,7 @@ from .heal.container_site import ContainerSite
 from .heal.host_site import HostSite
 from .heal.stack_site import StackSite
 from .lab import Lab
+from .losses import failover
 from .options import Options
 
 
@@ -64,6 +65,7 @@ def parser():
                        help=f"play these in place of seeds, while `failscope tail` reads along; default: {' '.join(drill.USUAL)}")
     storm.set_defaults(run=run_chaos)
     add_heal(commands)
+    add_losses(commands)
     add_alarms(commands)
     form = commands.add_parser("form", help="write a recording in another form")
     form.add_argument("form", choices=sorted(forms.FORMS))
@@ -107,6 +109,25 @@ def add_heal(commands: argparse._SubParsersAction) -> None:
     kinds.add_argument("--cures", nargs="*", metavar="WORD",
                        help="without seeds: try the advice that needs a decision or can wait, in the cases with such a word in their name")
     heal.set_defaults(run=run_heal)
+
+
+def add_losses(commands: argparse._SubParsersAction) -> None:
+    losses = commands.add_parser("losses", help="make failovers, and compare the lost commits that `failscope check` counts with the databases")
+    losses.add_argument("seeds", nargs="+", type=int, metavar="SEED", help="1 to 12 cover all cases; odd seeds lose commits")
+    losses.add_argument("-o", "--output", default=".build/losses", type=Path, metavar="FOLDER", help="default: %(default)s")
+    losses.add_argument("--jobs", type=int, default=2, help="how many runs go side by side; default: %(default)s")
+    losses.add_argument("--loopback", action="store_true", help="kill a primary on hosts that need no Docker engine, as the slow tests do")
+    losses.set_defaults(run=run_losses)
+
+
+def run_losses(arguments: argparse.Namespace) -> int:
+    if arguments.jobs < 1:
+        sys.exit("lab: --jobs must be at least 1")
+    failscope = programs.failscope()
+    require_root()
+    if not arguments.loopback:
+        engine.make_images(StackSite.images + HostSite.images)
+    return failover.play_all(failscope, arguments.seeds, arguments.loopback, arguments.output.resolve(), arguments.jobs)
 
 
 def add_alarms(commands):

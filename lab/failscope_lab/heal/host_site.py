@@ -17,8 +17,8 @@ class HostSite(Site):
     foreign_programs = ("sudo", "systemctl", "kubectl", "docker")
     patroni_file = "/etc/patroni/config.yml"
 
-    def __init__(self, seed: int, settings: list[str], scratch: Path) -> None:
-        stack = stacks.choose(seed)
+    def __init__(self, seed: int, settings: list[str], scratch: Path, stack: stacks.Stack | None = None) -> None:
+        stack = stack or stacks.choose(seed)
         options = Options(members=[f"db{number + 1}" for number in range(len(stack.names))],
                           dcs=[f"etcd{number + 1}" for number in range(len(stack.options.dcs))],
                           proxy="lb", pooler="pool", client="", settings=stack.options.settings + CALM_ETCD + settings)

@@ -26,8 +26,8 @@ def grouped(lines: list[str], seed: int) -> list[str]:
 class StackSite(Site):
     images = ("pooled", "client")
 
-    def __init__(self, seed: int, settings: list[str], scratch: Path) -> None:
-        stack = stacks.choose(seed)
+    def __init__(self, seed: int, settings: list[str], scratch: Path, stack: stacks.Stack | None = None) -> None:
+        stack = stack or stacks.choose(seed)
         options = replace(stack.options, settings=stack.options.settings + CALM_ETCD + settings)
         super().__init__(Layout(options, "stack", stack.names, stack.prefixes, stack.ttl), scratch)
         self.seed, self.stack = seed, replace(stack, options=options)

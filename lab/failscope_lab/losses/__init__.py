@@ -1,0 +1,1 @@
+"""Real failovers, in which the lost commits that failscope counts are compared with the two databases."""
