@@ -66,7 +66,8 @@ public struct Event: Hashable, Sendable {
     traits: [Trait: String] = [:],
     text: String,
     matches: [RuleMatch],
-    record: Int?
+    record: Int?,
+    skipped: UInt16 = 0
   ) {
     self.kind = kind
     concernsRules = !matches.isEmpty || record != nil
@@ -91,7 +92,8 @@ public struct Event: Hashable, Sendable {
       traits: traits,
       text: text,
       matches: matches,
-      record: record
+      record: record,
+      skipped: skipped
     )
     parts = Parts(values)
   }
@@ -117,6 +119,9 @@ public struct Event: Hashable, Sendable {
   public var text: String { parts.values.text }
   /// Similar events dropped since the last one kept.
   @inlinable public var folded: FoldedRun? { parts.values.folded }
+
+  /// A fast client's successes that closely followed its previous one, and were dropped.
+  package var skipped: Int { Int(parts.values.skipped) }
 
   package var matches: [RuleMatch] { parts.values.matches }
   /// The number of the line whose record this one continues, as a DETAIL or the end of a traceback does.
@@ -193,6 +198,7 @@ public struct Event: Hashable, Sendable {
     @usableFromInline var folded: FoldedRun?
     var matches: [RuleMatch] = []
     var record: Int?
+    var skipped: UInt16
   }
 
   @usableFromInline final class Parts: Sendable {

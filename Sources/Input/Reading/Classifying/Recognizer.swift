@@ -265,7 +265,8 @@ struct Recognizer: ~Copyable {
       traits: traitFinder.traits(of: kind, fields: fields, text: text),
       text: text,
       matches: matches,
-      record: record
+      record: record,
+      skipped: line.reading.skipped
     )
     return event.telling(of: folded)
   }

@@ -7,6 +7,8 @@ struct LineSeries {
   var recent = (lines: 0, pauses: 0)
   /// The number of the record with the latest line.
   var record = -1
+  /// The lines that were dropped since the last one that was kept.
+  var skipped = 0
   private var last: Int64?
   private var rhythm: Int64 = 0
   private var steadySteps = 0

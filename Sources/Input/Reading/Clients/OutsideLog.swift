@@ -157,7 +157,7 @@ final class OutsideLog {
     else { return nil }
     defer { series[key] = own }
     if exchange(&own.record, with: record.number) == record.number { record = Record(number: record.number) }
-    let reading = dated(line)
+    var reading = dated(line)
     let isReturn = isWorded && total != 0 && exchange(&isFailing, with: false)
     if isWorded { endAttempt() }
     let isTelling = isWorded && own.count >= Self.proof && traits[.saysWrite] ?? traits[.namesPostgres] != nil
@@ -165,8 +165,12 @@ final class OutsideLog {
     if let total, !own.advances(to: total) { return (.clientFailed, reading, nil) }
     let isKept = own.add(at: reading.time)
     // Of a fast client's excerpt, thinning would leave too few lines to show a series.
-    return isKept && reading.time != nil || isReturn || own.count <= Self.proof * 2
-      ? (.clientSucceeded, reading, key) : nil
+    guard isKept && reading.time != nil || isReturn || own.count <= Self.proof * 2 else {
+      if reading.time != nil { own.skipped += 1 }
+      return nil
+    }
+    reading.skipped = UInt16(clamping: exchange(&own.skipped, with: 0))
+    return (.clientSucceeded, reading, key)
   }
 
   private func endAttempt() {

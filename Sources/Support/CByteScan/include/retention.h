@@ -27,6 +27,8 @@ struct clock_reading {
   bool follows_others;
   /* Whether it borders on a silence, which only the readings show. */
   bool is_edge;
+  /* A fast client's successes that were dropped since its previous one. */
+  uint16_t skipped;
 };
 
 /* Samples one source's clocks: once a second, and every 200 ms where other sources' lines come in between. */
