@@ -87,7 +87,7 @@ struct SchemaWalk {
     "sources.client", "incident.short_title", "remedy.member", "input.prose_lines", "input.configuration_lines",
     "notable.detail", "notable.cause", "notable.open", "notable.deciding", "schema.plan",
     "verdict.asked", "verdict.state", "verdict.presumption", "incident.other_outages", "lost_writes.scope",
-    "incident.key", "verdict.clusters", "remedy.brief",
+    "incident.key", "verdict.clusters", "remedy.brief", "lost_writes.of_logged_clients", "lost_writes.wal",
     "incident.interim_leaders", "incident.risk", "notable.noise",
     "verdict.parts", "root_cause.conclusion", "root_cause.presumed", "coverage.command", "coverage.lacks",
   ]

@@ -47,7 +47,9 @@ public struct CorrelatedLog: Sendable {
     let found = LogFindings(observations: observations, incidents: facts, writes: writes.atEnd, options: options)
       .findings(beside: risks)
     grounds = stages.grounds(at: end, incidents, facts, findings: found, risks: risks, writes: writes)
-    findings = found + stages.objections(in: grounds, besides: found, facts, of: cluster)
+    findings =
+      found + stages.objections(in: grounds, besides: found, facts, of: cluster)
+      + stages.lostCommits(besides: incidents)
     troubles = stages.troubles(in: lines, besides: incidents, findings, risks)
     (coverage, missingLogs) = stages.coverage(by: summaries, of: incidents, facts)
   }

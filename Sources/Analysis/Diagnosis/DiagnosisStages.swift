@@ -112,6 +112,15 @@ struct DiagnosisStages {
     return faults + Self.untold(others, besides: found, facts, members: cluster.members.map(\.name))
   }
 
+  /// The commits beyond a fork that no incident tells, as when the log begins after the failover.
+  func lostCommits(besides incidents: [Incident]) -> [Finding] {
+    let told = incidents.compactMap(\.impact.lostWrites.wal)
+    return (present?.members ?? []).compactMap(\.wal).filter { wal in
+      // A standby that was ahead of the new primary has the first of the same commits.
+      wal.hasCommits == true && !told.contains { $0.member == wal.member || $0.from == wal.from }
+    }.map { Finding(code: .writesLost, severity: .critical, member: $0.member, summary: $0.sentences, confidence: 1) }
+  }
+
   /// The lines that rules of the parser files match, without those that a lasting trouble tells.
   func troubles(in lines: TroubleReader, besides incidents: [Incident], _ findings: [Finding], _ risks: [RiskSpan])
     -> [TroubleEpisode]

@@ -125,7 +125,8 @@ extension Advice {
       isAgentAlive: member.isAgentAlive,
       isLoginRefused: member.isLoginRefused,
       cannotConnect: member.cannotConnect || member.isStreamRefused,
-      cannotFollow: member.cannotFollow
+      cannotFollow: member.cannotFollow,
+      hasCommitsBeyondFork: member.wal?.hasCommits
     )
   }
 

@@ -20,8 +20,9 @@ extension AdviceContext {
 extension Incident {
   /// What to do about writes that are or may be lost, which no command repairs.
   package var stepAfterLoss: String? {
-    if impact.lostWrites.verdict == .confirmed { return "Tell the application's owners." }
-    let isPossible = impact.lostWrites.verdict == .possible || impact.dualPrimary == .proven
+    let lost = impact.lostWrites
+    if lost.verdict == .confirmed || lost.lower ?? 0 > 0 { return "Tell the application's owners." }
+    let isPossible = lost.verdict == .possible || impact.dualPrimary == .proven && lost.scope != .allClients
     return isPossible ? "Check whether the application is missing writes from that time." : nil
   }
 

@@ -316,7 +316,8 @@ extension Report {
       return incidents.contains { $0.impact.dualPrimary == .proven && $0.status == .resolved }
         ? " For a time there were two primaries."
         : incidents.last(where: \.impact.isLossSuspected).map {
-          " Writes may have been lost\($0.startedAt.isDated ? " at \($0.startedAt.timeOfDay.prefix(8))" : "")."
+          let verb = $0.impact.lostWrites.lower == nil ? "may have been" : "were probably"
+          return " Writes \(verb) lost\($0.startedAt.isDated ? " at \($0.startedAt.timeOfDay.prefix(8))" : "")."
         } ?? ""
     }
     let least = losses.allSatisfy { $0.lower != nil && $0.lower == $0.upper } ? "" : "At least "

@@ -17,7 +17,7 @@ extension Observations {
   }
 
   /// The assumed error of a clock without bounds, in seconds.
-  private static let usualDoubt = 2.0
+  static let usualDoubt = 2.0
   /// The maximum assumed error of a clock that no line shows to be wrong, in seconds.
   private static let mostDoubt = 10.0
 }

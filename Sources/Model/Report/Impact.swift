@@ -54,7 +54,7 @@ public struct Impact: Codable, Hashable, Sendable {
   public var isDataHarmed: Bool { lostWrites.verdict == .confirmed || dualPrimary == .proven }
 
   /// Whether a line points to lost writes; a loss that is only not ruled out has a lower bound of 0.
-  package var isLossSuspected: Bool { lostWrites.verdict == .possible && lostWrites.lower == nil }
+  package var isLossSuspected: Bool { lostWrites.verdict == .possible && lostWrites.lower != 0 }
 
   private enum CodingKeys: String, CodingKey {
     case writeOutage = "write_outage"
@@ -143,48 +143,5 @@ public struct ErrorCount: Codable, Hashable, Sendable {
   public init(text: String, count: Int = 0) {
     self.text = text
     self.count = count
-  }
-}
-
-/// Whether acknowledged writes are missing on the new primary.
-public struct LostWrites: Codable, Hashable, Sendable {
-  /// Whose writes are proven to be there.
-  public enum Scope: String, Codable, CaseIterable, Hashable, Sendable {
-    case allClients = "all_clients"
-    case loggedClients = "logged_clients"
-  }
-
-  public var verdict: LostWritesVerdict
-  /// Nil unless the verdict is `none`, and in reports that were stored without it.
-  public var scope: Scope?
-  /// The minimum number of lost acknowledged writes.
-  public var lower: Int?
-  /// The maximum number of lost acknowledged writes.
-  public var upper: Int?
-  /// The size of the old primary's WAL that is not part of the new timeline.
-  public var walBytes: Int?
-  public var explanation: String
-  public var evidence: [Evidence]
-
-  public init(
-    verdict: LostWritesVerdict,
-    lower: Int? = nil,
-    upper: Int? = nil,
-    walBytes: Int? = nil,
-    explanation: String,
-    evidence: [Evidence] = []
-  ) {
-    self.verdict = verdict
-    self.lower = lower
-    self.upper = upper
-    self.walBytes = walBytes
-    self.explanation = explanation
-    self.evidence = evidence
-  }
-
-  private enum CodingKeys: String, CodingKey {
-    case verdict, scope, lower, upper
-    case walBytes = "wal_bytes"
-    case explanation, evidence
   }
 }

@@ -38,6 +38,12 @@ private struct TextChange {
     for index in parts.indices { change(&parts[index]) }
   }
 
+  func ifPresent<Part>(_ part: inout Part?, _ change: (inout Part) -> Void) {
+    guard var known = part else { return }
+    change(&known)
+    part = known
+  }
+
   // MARK: The report and its input
 
   func change(_ report: inout Report) {
@@ -140,8 +146,7 @@ private struct TextChange {
       incident.interimLeaders = leaders
     }
     each(&incident.impact.errors) { change(&$0.text) }
-    change(&incident.impact.lostWrites.explanation, .sentence)
-    each(&incident.impact.lostWrites.evidence, change)
+    change(&incident.impact.lostWrites)
     each(&incident.phases, change)
     each(&incident.downtime, change)
     if var others = incident.otherOutages {
@@ -158,6 +163,26 @@ private struct TextChange {
     each(&incident.timeline, change)
     each(&incident.findings, change)
     each(&incident.remediation, change)
+  }
+
+  func change(_ lost: inout LostWrites) {
+    change(&lost.explanation, .sentence)
+    each(&lost.evidence, change)
+    ifPresent(&lost.ofLoggedClients) { logged in
+      each(&logged.clients) { client in
+        change(&client.name)
+        ifPresent(&client.first, change)
+        ifPresent(&client.last, change)
+      }
+    }
+    ifPresent(&lost.wal) { wal in
+      change(&wal.member)
+      change(&wal.reason, .sentence)
+      each(&wal.tables) { table in
+        change(&table.database)
+        change(&table.name)
+      }
+    }
   }
 
   func change(_ cause: inout RootCause) {

@@ -98,6 +98,29 @@ public func listText(_ items: [String]) -> String {
   return items.dropLast().joined(separator: ", ") + " and " + last
 }
 
+/// A count with its noun: `1 write`, `5 writes`, `12,345 writes`.
+public func countText(_ count: Int, _ noun: String) -> String {
+  "\(groupedText(count)) \(noun)\(count == 1 ? "" : "s")"
+}
+
+/// A number with commas between groups of three digits.
+public func groupedText(_ number: Int) -> String {
+  let digits = String(number.magnitude)
+  var text = ""
+  for (index, digit) in digits.enumerated() {
+    if index > 0, (digits.count - index) % 3 == 0 { text.append(",") }
+    text.append(digit)
+  }
+  return number < 0 ? "-" + text : text
+}
+
+/// A count that may be uncertain: `5 writes`, `4 to 6 writes`, `up to 2 writes`, `at least 5 writes`.
+package func countText(from lower: Int, to upper: Int?, _ noun: String) -> String {
+  guard let upper else { return "at least " + countText(lower, noun) }
+  if lower == upper { return countText(upper, noun) }
+  return "\(lower == 0 ? "up" : groupedText(lower)) to \(countText(upper, noun))"
+}
+
 /// Names with the verb that fits their number; nil if there are none.
 package func clause(_ names: [String], _ one: String, _ several: String) -> String? {
   names.isEmpty ? nil : "\(listText(names)) \(names.count == 1 ? one : several)"

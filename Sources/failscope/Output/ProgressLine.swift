@@ -1,4 +1,5 @@
 import Analyzer
+import Model
 import Platform
 import Reporting
 import Synchronization

@@ -25,6 +25,8 @@ package struct InsideAnswers: Sendable {
     package var reachesSender: Bool?
     /// What a standby had received after some seconds more; nil if it was not watched.
     package var laterPosition: LSN?
+    /// Nil if it follows the leader, or if there is no leader to compare it with.
+    package var wal: DivergedWAL?
 
     package init(_ name: String, patroni: AskedProgram, postgres: AskedProgram) {
       (self.name, self.patroni, self.postgres) = (name, patroni, postgres)

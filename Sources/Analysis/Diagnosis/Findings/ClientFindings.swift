@@ -178,7 +178,7 @@ extension FindingDetectors {
       code: isSure ? .writesLost : .writesAtRisk,
       severity: isSure ? .critical : .warning,
       member: facts.newPrimary,
-      summary: lostWrites.explanation,
+      summary: lostWrites.account,
       confidence: isSure ? 0.9 : 0.6,
       evidence: lostWrites.evidence
     )

@@ -37,9 +37,13 @@ struct IncidentWords {
   private var harm: String {
     let dual = isDualProven && facts.kind != .splitBrain ? ", two primaries" : ""
     let lost = impact.lostWrites
+    if lost.verdict == .possible, let count = lost.lower, count > 0 {
+      return dual + ", probably \(countText(from: count, to: lost.upper, "write")) lost"
+    }
     guard lost.verdict == .confirmed else { return dual + (impact.isLossSuspected ? ", writes possibly lost" : "") }
     guard let count = lost.lower, count > 0 else { return dual + ", writes lost" }
-    return dual + ", \(count == lost.upper ? "" : "at least ")\(count) \(count == 1 ? "write" : "writes") lost"
+    let noun = count == lost.wal?.commits ? "commit" : "write"
+    return dual + ", \(count == lost.upper ? "" : "at least ")\(countText(count, noun)) lost"
   }
 
   /// What became of a promotion, if the new primary's own lines do not show that it accepted writes.
@@ -274,8 +278,8 @@ struct IncidentWords {
 
   private var dataSentence: String? {
     switch impact.lostWrites.verdict {
-    case .confirmed: "Confirmed writes were lost. \(impact.lostWrites.explanation)"
-    case .possible: "Confirmed writes may be lost. \(impact.lostWrites.explanation)"
+    case .confirmed: "Confirmed writes were lost. \(impact.lostWrites.account)"
+    case .possible: "Confirmed writes may be lost. \(impact.lostWrites.account)"
     case .unknown, .none: nil
     }
   }

@@ -49,8 +49,13 @@ struct MemberOutlook: Hashable, Sendable {
   var wasStandby = false
   /// Whether the last table of the members shows it on an earlier timeline than the leader, and not streaming.
   var isListedOnOldTimeline = false
+  /// What `failscope check` has read of its WAL beyond the fork.
+  var wal: DivergedWAL?
 
-  var rejoinRisk: String { "Writes that only \(name) has are discarded when it rejoins." }
+  /// Nil if its WAL shows that there is nothing to discard.
+  var rejoinRisk: String? {
+    wal?.hasCommits == false ? nil : "Writes that only \(name) has are discarded when it rejoins."
+  }
 
   /// Whether the whole member has to be started, as no Patroni is there to start its server.
   var isAway: Bool { isAgentGone || condition.isStopped && !isAgentAlive }

@@ -30,7 +30,7 @@ extension RepairState {
   var plan: RepairPlan {
     guard !isHealed else { return [] }
     var plan = repair
-    let isDataInReach = !condition.isGood && condition != .unknown && !isRepairOrdered
+    let isDataInReach = hasCommitsBeyondFork == true || !condition.isGood && condition != .unknown && !isRepairOrdered
     if holdsUniqueWrites, isDataInReach, !isReplaced, !codes.contains(.dataDirectoryLost) { plan.insert(.salvage) }
     return plan
   }

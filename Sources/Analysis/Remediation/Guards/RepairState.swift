@@ -33,6 +33,8 @@ struct RepairState: Hashable, Sendable {
   var cannotConnect: Bool = false
   /// Whether its last word is that it has diverged or lacks WAL, even if it has stopped since.
   var cannotFollow: Bool = false
+  /// By its WAL, which overrules what the log suggests; nil if that was not read.
+  var hasCommitsBeyondFork: Bool?
 
   /// Findings that mean that the member cannot follow the leader with its own data.
   static let unusableData: Set<FindingCode> = [
@@ -60,17 +62,19 @@ struct RepairState: Hashable, Sendable {
   /// Whether it already has new data from a rewind or reinit, and has not failed again.
   var isReplaced: Bool {
     !codes.isDisjoint(with: [.reinitRan, .rewindRan]) && !cannotFollow && condition != .diverged
-      && condition != .startFailed
+      && condition != .startFailed && hasCommitsBeyondFork != true
   }
 
   /// Whether the log suggests that clients were told of writes that only this member has.
   var hasSignOfLostWrites: Bool {
-    lostWrites == .confirmed || lostWrites == .possible || condition == .primary
+    if let hasCommitsBeyondFork { return hasCommitsBeyondFork }
+    return lostWrites == .confirmed || lostWrites == .possible || condition == .primary
       || !codes.isDisjoint(with: [.dualPrimary, .writesLost, .writesAtRisk, .standbyAhead])
   }
 
   /// Whether the member may have acknowledged writes that exist nowhere else.
   var holdsUniqueWrites: Bool {
+    if let hasCommitsBeyondFork { return hasCommitsBeyondFork }
     // The rewind has discarded them, even if the member then lacks the WAL to start.
     if condition == .startFailed, codes.isSuperset(of: [.rewindRan, .walRemoved]) { return false }
     // A member that needs a rewind has diverged, even if no line shows where.

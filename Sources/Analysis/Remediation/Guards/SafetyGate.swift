@@ -93,6 +93,9 @@ extension Advice {
     case .restartMember, .reinitMember, .rewindMember, .rebuildDataDirectory: break
     default: return
     }
+    if step.code == .restartMember, endangered.contains(where: isWorthCounting) {
+      step.conditions.append(.precaution("to count them first, repeat the check with --read-stopped"))
+    }
     for member in endangered where member.name != context.leader && plan(for: member).contains(.salvage) {
       guard state(of: member).hasSignOfLostWrites else {
         step.conditions.append(.copyIsConsidered(member.name))
@@ -102,6 +105,13 @@ extension Advice {
       let needsPerson = isCopyIncomplete || step.code == .reinitMember
       step.conditions.insert(.dataIsCopied(member.name, needsPerson: needsPerson), at: 0)
     }
+  }
+
+  /// Whether a start may discard commits that no step copies, and that `check` could still count.
+  private func isWorthCounting(_ member: MemberOutlook) -> Bool {
+    let state = state(of: member)
+    return member.wal?.needsPermission == true && state.isOldPrimary && !state.hasSignOfLostWrites
+      && !past(of: member.name).isAllWALHandedOver
   }
 
   /// A command for the inside of a stopped container waits for its start.

@@ -14,6 +14,7 @@ extension AdviceContext {
       if asked.patroni.process != .unknown { outlook.runtime.place(at: asked.patroni) }
       outlook.wasStandby = log.observations.servers[asked.name]?.finalState == .recovery && asked.name != leader
       if asked.patroni.isRunning { outlook.cannotConnect = asked.unreached[leader ?? ""] != nil }
+      outlook.wal = asked.wal
       outlook.lacksSpace = asked.isDiskFull ?? outlook.lacksSpace
       // A stalled receiver connects again by itself.
       let mayRecover = isLeaderNew || asked.postgres.isNew || asked.reception == .stalled

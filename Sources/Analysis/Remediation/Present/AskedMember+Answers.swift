@@ -26,6 +26,8 @@ extension AskedMember {
     isPrimary = condition == .primary || condition == .leader && observed.isInRecovery?.value != true
     (timeline, isServerAsked) = (observed.timeline?.value, answer.server != nil)
     position = observed.position?.value
+    wal = answer.wal
+    wal?.member = name
     isAgentSilent = observed.agentProblem.map { $0.failure != .unwilling } ?? false
     let isCutOff = answer.reachesStore == false || observed.agent?.isFailsafeActive == true && isPrimary
     usesStore = isCutOff ? false : cluster.isStoreSeen(by: observed)

@@ -27,6 +27,9 @@ enum ReinitMember: DataReplacement {
     let isCertain = advice.plan(for: member).isDisjoint(with: state.cannotFollow ? .rebuild : [.restart, .rebuild])
     let isCopiedFirst = advice.plan(for: member).contains(.salvage) && state.hasSignOfLostWrites
     let isStartedFirst = state.cannotFollow && member.condition.isStopped && !member.isAgentAlive
+    let risk =
+      "This destroys \(name.map { $0 + "'s" } ?? "its") data"
+      + (state.holdsUniqueWrites && !isCopiedFirst ? ", with any writes that never reached \(advice.leaderName)." : ".")
     return Step(
       code: code,
       urgency: isCertain ? .now : .soon,
@@ -35,9 +38,7 @@ enum ReinitMember: DataReplacement {
       action: "Rebuild \(name ?? "that replica")",
       commands: commands,
       sequels: advice.context.isManagerShown ? [] : [advice.commands.baseBackup(for: member)],
-      risk: "This destroys \(name.map { $0 + "'s" } ?? "its") data"
-        + (state.holdsUniqueWrites && !isCopiedFirst
-          ? ", with any writes that never reached \(advice.leaderName)." : "."),
+      risk: state.hasCommitsBeyondFork == false ? nil : risk,
       sideEffect:
         "The copy puts load on \(advice.leaderName), and \(member.name) provides no redundancy until it is finished.",
       conditions: [.leaderRuns] + (isStartedFirst ? [.proviso("if it runs again and still does not stream")] : []),

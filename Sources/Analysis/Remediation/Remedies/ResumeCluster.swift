@@ -41,7 +41,7 @@ enum ResumeCluster: SingleRemedy {
       summary: "Resume the cluster: while it is paused, \(agent) promotes no standby and starts no server.",
       action: "Resume the paused cluster",
       commands: (mayBeWanted ? [advice.commands.list] : []) + [command],
-      risk: [mayPromote ? promotion : nil, waiting.map { advice.context.member($0).rejoinRisk }].sentences,
+      risk: [mayPromote ? promotion : nil, waiting.flatMap { advice.context.member($0).rejoinRisk }].sentences,
       sideEffect: [mayPromote ? nil : promotion, "A primary without the leader lock is demoted at once."].sentences,
       conditions: conditions,
       preconditions: (mayPromote ? ["check that the reason for the pause no longer applies"] : [])

@@ -27,7 +27,7 @@ enum RewindMember: DataReplacement {
         advice.commands.editConfig("-s postgresql.use_pg_rewind=true"),
         member.runtime.restarting(),
       ],
-      risk: "This overwrites the writes that exist only on \(member.name).",
+      risk: member.wal?.hasCommits == false ? nil : "This overwrites the writes that exist only on \(member.name).",
       sideEffect: "If the rewind fails halfway, the member has to be rebuilt.",
       conditions: [.leaderRuns],
       preconditions: preconditions(for: member, in: advice) + [

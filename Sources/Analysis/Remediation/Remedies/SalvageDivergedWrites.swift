@@ -52,6 +52,8 @@ enum SalvageDivergedWrites: MemberRepair {
   static func remedy(for member: MemberOutlook, in advice: Advice) -> Step? {
     // These steps may overwrite the data; a start may, as Patroni can rewind the member then.
     let overwriting = RepairPlan.destructive.union([.fence, .restore, .restart])
+    let isUrgent =
+      !advice.plan(for: member).isDisjoint(with: overwriting) || member.isCutOff || member.wal?.hasCommits == true
     let mayWrite = member.condition == .primary
     let copy = DataCopy(of: member)
     let caveat =
@@ -59,13 +61,14 @@ enum SalvageDivergedWrites: MemberRepair {
       ? "A pod cannot be stopped: the copy may be inconsistent and lacks later writes." : copy.caveat
     // The plan before this one may have had the copy, and then started the member.
     let once = member.isAgentAlive && !mayWrite ? " if not done yet" : ""
+    let saved = member.wal.flatMap { $0.hasCommits == true ? "has \($0.commitsText)" : nil } ?? "may have writes"
     let timeline = member.fork.map { String($0.timeline) } ?? "OLD_TIMELINE"
     let start = member.fork.map { $0.lsn.description } ?? "FORK_LSN"
     return Step(
       code: code,
-      urgency: advice.plan(for: member).isDisjoint(with: overwriting) && !member.isCutOff ? .soon : .now,
+      urgency: isUrgent ? .now : .soon,
       member: member.name,
-      summary: "Copy \(member.name)'s data\(once): it may have writes that \(advice.leaderName) lacks.",
+      summary: "Copy \(member.name)'s data\(once): it \(saved) that \(advice.leaderName) lacks.",
       commands: copy.commands,
       risk: caveat,
       sideEffect: "The copy needs as much space as the data directory.",

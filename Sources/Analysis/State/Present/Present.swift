@@ -134,6 +134,8 @@ package struct AskedMember: Hashable, Sendable {
   package var isArchivingFailing = false
   package var hasBlockedWriters = false
   package var hasLostSlot = false
+  /// Nil if it follows the leader, or if there is no leader to compare it with.
+  package var wal: DivergedWAL?
   /// By other member, the address of its server if that takes no connection from here.
   package var unreached: [String: String] = [:]
 

@@ -77,7 +77,7 @@ extension Observations {
   ///
   /// PostgreSQL prints the time from the commit's WAL record (`xact_time`), so it comes from the clock of the primary
   /// that wrote the record, not from the standby's.
-  public func commitTime(printed: Instant, by primary: String) -> (earliest: Instant, latest: Instant) {
+  func commitTime(printed: Instant, by primary: String) -> (earliest: Instant, latest: Instant) {
     let clock = directory.source(of: primary).flatMap { clocks[$0] }
     guard let clock, let offset = clock.offset, offset != 0, let upper = clock.upper else {
       // A clock that no line shows to be wrong is taken as it is, but proves nothing beyond its bounds. One without
@@ -88,7 +88,7 @@ extension Observations {
   }
 
   /// How far a source's clock may be ahead, in seconds, although its times are not corrected.
-  public func mostAhead(_ source: SourceID) -> Double {
+  func mostAhead(_ source: SourceID) -> Double {
     guard let clock = clocks[source], clock.offset == 0 else { return 0 }
     return max(0, clock.upper ?? 0)
   }

@@ -87,7 +87,7 @@ public struct ClientHistory: Sendable {
   let errorRuns: [[Occurrence]]
   let outsiders: ClientSources
   /// The times in which lines of successful writes are missing, in order.
-  private let omissions: [Window]
+  let omissions: [Window]
 
   init(_ occurrences: Occurrences, outsiders: ClientSources, startup: Window?, logEnd: Instant, coverage: LogCoverage) {
     self.outsiders = outsiders
@@ -135,11 +135,6 @@ public struct ClientHistory: Sendable {
 
   /// Whether lines of successful writes were left out.
   var isThinned: Bool { omissions.contains { $0.seconds ?? .infinity > patience } }
-
-  /// Whether the client's log had begun by the start of a span, and lacks no lines in it.
-  package func showsEachWrite(in span: Window) -> Bool {
-    writesSucceeded.first.map { $0.at <= span.from + longestPause } == true && !omissions.contains(where: span.overlaps)
-  }
 
   /// Whether the client lines cover a span.
   public func areThere(in span: Window) -> Bool {

@@ -18,6 +18,9 @@ public struct NameCollector: Sendable {
     let sources = report.input.sources.flatMap { [$0.name, $0.member] }
     let covered = report.coverage.flatMap { [$0.member, $0.source] }
     for name in members + (sources + covered).compactMap(\.self) { addAlias(name) }
+    for table in report.incidents.flatMap({ $0.impact.lostWrites.wal?.tables ?? [] }) {
+      for name in [table.database, table.name] { add(name, as: .database) }
+    }
     paths.formUnion(report.input.sources.map(\.path).filter { $0.contains("/") })
     let steps = (report.plan ?? []) + report.remediation + report.incidents.flatMap(\.remediation)
     for command in Set(steps.flatMap { $0.commands + $0.verify }).sorted() { addArguments(of: command) }

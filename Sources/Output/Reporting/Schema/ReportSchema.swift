@@ -321,6 +321,35 @@ private let contract = """
     wal_bytes count?: WAL that the fork discards
     explanation text
     evidence [evidence]
+    of_logged_clients logged_loss?+
+    wal diverged_wal?+
+  logged_loss: The lost writes of the clients that log each write
+    lower count
+    upper count?: null if they may have lost more than their logs show
+    clients [client_loss]
+  client_loss: The lost writes of one client
+    name text
+    lower count
+    upper count?
+    first evidence?: The line of the first lost write
+    last evidence?
+  diverged_wal: The commits that a member has beyond the fork, as `check` has read them
+    member text
+    timeline count?: The last one that it shares with the leader
+    commits count?: null if no WAL could be read
+    complete flag: If false, `commits` is a lower bound
+    reason text?: Why the count is not complete
+    from instant?
+    to instant?
+    schema_commits count: Those that change the schema
+    tables [changed_table]
+    more_tables count: Changed tables that are not listed
+  changed_table: The changes to the rows of one table
+    database text?
+    name text?: null if the leader does not have the table
+    inserts count
+    updates count
+    deletes count
   generator: The program that wrote it
     name text
     version text

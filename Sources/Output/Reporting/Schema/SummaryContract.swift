@@ -38,6 +38,8 @@ let summaryContract = """
   lost_writes: Whether confirmed writes are missing
     verdict LostWritesVerdict
     text text?: null where the primary was never in question
+    lower count?+: The fewest lost writes
+    upper count?+: The most lost writes
   phase: A phase that belongs to a moment of the timeline
     name PhaseName
     from instant?

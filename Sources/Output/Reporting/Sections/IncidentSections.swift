@@ -79,7 +79,25 @@ extension Incident {
       .text(impact.countsText), .table(Table(titles: ["Times", "Error"], rows: errors, right: [0])),
       .text(restText(impact.errors.count - errors.count, "other error")), .entries(lost.evidence.isEmpty ? [] : [loss]),
     ]
-    return Section(title: "Impact", importance: .causes, blocks: blocks)
+    return Section(title: "Impact", importance: .causes, blocks: blocks + lossTables)
+  }
+
+  /// The answer to "Data lost?" names only the first few clients and tables.
+  private var lossTables: [Block] {
+    let clients = (impact.lostWrites.ofLoggedClients?.clients ?? []).map { client in
+      [client.name, countText(from: client.lower, to: client.upper, "write")]
+        + [client.first, client.last].map { $0?.at?.timeOfDay ?? "" }
+    }
+    let tables = (impact.lostWrites.wal?.tables ?? []).map { table in
+      [table.name ?? "(not on the leader)", table.database ?? ""]
+        + [table.inserts, table.updates, table.deletes].map(groupedText)
+    }
+    return [
+      .table(Table(titles: ["Client", "Lost", "First", "Last"], rows: clients.count > 1 ? clients : [], right: [1])),
+      .table(
+        Table(titles: ["Lost in table", "Database", "Inserts", "Updates", "Deletes"], rows: tables, right: [2, 3, 4])
+      ),
+    ]
   }
 
   /// What the write outage was spent on, and which settings would shorten it.

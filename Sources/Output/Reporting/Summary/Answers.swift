@@ -112,49 +112,6 @@ enum Answers {
     let refusals = isOver ? incident.findings.first { $0.code == .noPromotableMember }?.summary : nil
     return [waits.isEmpty ? nil : list.capitalised, reason ?? refusals].compactMap(\.self).joined(separator: ". ")
   }
-
-  // MARK: - Was data lost
-
-  /// Whether confirmed writes are missing, and what else may be wrong with the data.
-  static func loss(in incident: Incident, besideTitle: Bool = false, isBrief: Bool = false) -> String {
-    let impact = incident.impact
-    let lost = impact.lostWrites
-    let verdict =
-      switch lost.verdict {
-      case .none where incident.status == .ongoing:
-        incident.hasNewLeader && !impact.otherWriteOutages.isEmpty ? "Not so far. At the takeover:" : "Not so far."
-      case .none where lost.scope == .allClients: "No client lost a confirmed write."
-      case .none where lost.scope == .loggedClients: "None of the logged writes. Other clients are not in the log."
-      case .none: "The log shows no loss."
-      case .unknown: lost.lower == 0 ? "Not so far." : "Not known."
-      case .possible: lost.upper.map { "Possibly, up to \(countText($0, "confirmed write"))." } ?? "Possibly."
-      case .confirmed:
-        besideTitle && lost.lower != nil && lost.lower == lost.upper ? "YES." : "YES, \(range(of: lost))."
-      }
-    // A plain "no" needs its proof only in the full report.
-    let isPlainNo = isBrief && lost.verdict == .none && lost.scope != nil && incident.status != .ongoing
-    var parts = [verdict, isPlainNo || besideTitle && lost.isBlank ? "" : lost.explanation]
-    // If a loss is possible but has no upper bound, its explanation already mentions this WAL.
-    if let bytes = lost.walBytes, bytes > 0, lost.verdict != .possible || lost.upper != nil {
-      parts.append("The old primary wrote \(bytesText(bytes)) of WAL that the new one does not have.")
-    }
-    switch impact.dualPrimary {
-    case .proven where !besideTitle: parts.append("TWO MEMBERS WERE WRITABLE AT THE SAME TIME.")
-    case .possible: parts.append("Two members may have been writable at the same time.")
-    case .proven, .excluded, .unknown: break
-    }
-    return parts.filter { !$0.isEmpty }.joined(separator: " ")
-  }
-
-  private static func range(of lost: LostWrites) -> String {
-    switch (lost.lower, lost.upper) {
-    case (let lower?, let upper?) where lower == upper: countText(lower, "confirmed write")
-    case (let lower?, let upper?): "\(groupedText(lower)) to \(countText(upper, "confirmed write"))"
-    case (let lower?, nil): "at least \(countText(lower, "confirmed write"))"
-    case (nil, let upper?): "up to \(countText(upper, "confirmed write"))"
-    case (nil, nil): "confirmed writes are missing"
-    }
-  }
 }
 
 extension RootCause {

@@ -19,6 +19,9 @@ struct Remarks {
     self.report = report
     lines = main?.lines ?? LineRows(report)
     if main == nil || report.isPastBesideTrouble { addReasons() }
+    for loss in report.findings where loss.code == .writesLost {
+      rows.append(Answer(.loss, loss.summary, style: .critical))
+    }
     addFindings()
     if main == nil {
       addOtherLines()
@@ -51,7 +54,7 @@ struct Remarks {
   private mutating func addFindings() {
     let serious = report.findings.filter { finding in
       (finding.severity != .info || finding.code == .openQuestion && finding.member != nil) && !finding.code.isAnswer
-        && !finding.concernsWholeLog && !lines.isTold(finding)
+        && finding.code != .writesLost && !finding.concernsWholeLog && !lines.isTold(finding)
         && !(finding.evidence.isEmpty && FindingCode.reservations.contains(finding.code)
           && !report.verdictParts.explained)
         && !isInTitle(finding) && !isCause(finding) && !isLongOver(finding)

@@ -77,6 +77,8 @@ private struct SummaryDocument {
       "lost_writes": [
         "verdict": .string(impact.lostWrites.verdict.rawValue),
         "text": text(incident.concernsData ? Answers.loss(in: incident) : nil),
+        "lower": impact.lostWrites.lower.map(JSONValue.integer) ?? .null,
+        "upper": impact.lostWrites.upper.map(JSONValue.integer) ?? .null,
       ],
       "dual_primary": .string(impact.dualPrimary.rawValue), "why_so_long": text(summary.answer(.waits)),
       "phases": .array(phases),

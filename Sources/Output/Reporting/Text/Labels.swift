@@ -82,21 +82,5 @@ func percentText(_ share: Double) -> String {
   return "\(Int((share * 100).rounded())) %"
 }
 
-/// A count with its noun: `1 write`, `5 writes`, `12,345 writes`.
-public func countText(_ count: Int, _ noun: String) -> String {
-  "\(groupedText(count)) \(noun)\(count == 1 ? "" : "s")"
-}
-
 /// What a list leaves out: `and 3 more lines`; empty unless `count` is positive.
 func restText(_ count: Int, _ noun: String) -> String { count > 0 ? "and \(countText(count, noun))" : "" }
-
-/// A number with commas between groups of three digits.
-public func groupedText(_ number: Int) -> String {
-  let digits = String(number.magnitude)
-  var text = ""
-  for (index, digit) in digits.enumerated() {
-    if index > 0, (digits.count - index) % 3 == 0 { text.append(",") }
-    text.append(digit)
-  }
-  return number < 0 ? "-" + text : text
-}

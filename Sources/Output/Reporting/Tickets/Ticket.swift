@@ -1,3 +1,5 @@
+import Model
+
 /// The markup of an issue tracker.
 ///
 /// All functions but `prose`, `code` and `block` take text that is already escaped.

@@ -1,0 +1,71 @@
+import Model
+
+/// What `failscope check` has read from the members' WAL, which holds for all clients.
+extension LostWrites {
+  mutating func learn(from present: Present, about facts: IncidentFacts) {
+    guard let read = facts.divergedWAL(in: present) else { return }
+    switch read.hasCommits {
+    case true?: learnCommits(read, about: facts)
+    case false?: learnAbsence(read, about: facts)
+    case nil: if scope != .allClients { wal = read }
+    }
+  }
+
+  private mutating func learnCommits(_ read: DivergedWAL, about facts: IncidentFacts) {
+    let hasLoggedLoss = lower ?? 0 > 0
+    let isSynchronous = facts.change.flatMap(facts.observations.synchronousProof) != nil
+    if verdict == .none { evidence = [] }
+    (wal, scope, explanation) = (read, nil, read.sentences)
+    upper = read.isComplete && facts.draft.changes.count < 2 ? read.commits : nil
+    guard hasLoggedLoss || !isSynchronous else {
+      (verdict, lower) = (.possible, nil)
+      explanation += " In synchronous mode, only a session that skipped the wait saw its commit confirmed."
+      return
+    }
+    // With synchronous_commit off, a crash also loses commits that never reached the WAL.
+    let counted = verdict == .confirmed ? lower ?? 0 : 0
+    if counted > read.commits ?? 0 { upper = nil }
+    (verdict, lower) = (.confirmed, max(counted, read.commits ?? 0))
+  }
+
+  private mutating func learnAbsence(_ read: DivergedWAL, about facts: IncidentFacts) {
+    wal = read
+    let absence = "\(read.member)'s WAL has no commit beyond the fork."
+    // Another primary's WAL is gone, or clients miss commits that never reached the WAL.
+    guard facts.draft.changes.count == 1, lower ?? 0 == 0, facts.recreation == nil else {
+      explanation += " " + absence
+      return
+    }
+    (verdict, scope, lower, upper) = (.none, .allClients, 0, 0)
+    (explanation, evidence, ofLoggedClients) = (absence, [], nil)
+  }
+}
+
+extension IncidentFacts {
+  /// The reading that is about this incident, with the most commits if there are several.
+  ///
+  /// A standby may have a part of the lost commits, but only the old primary's WAL can show that there are none.
+  fileprivate func divergedWAL(in present: Present) -> DivergedWAL? {
+    guard let change else { return nil }
+    let laterLeaders = observations.leadership.terms.after(change.acquiredAt).map(\.member)
+    let isLastChange = laterLeaders.allSatisfy { $0 == change.newPrimary }
+    let readings = present.members.compactMap(\.wal).filter { read in
+      let wasReplaced = draft.changes.contains { $0.oldPrimary == read.member }
+      let hasRejoined = observations.replication[read.member]?.lastingStream(after: change.acquiredAt) != nil
+      guard wasReplaced else {
+        return read.hasCommits == true && isLastChange && !hasRejoined && !ledEarlier(read.member)
+      }
+      return !hasRejoined && !laterLeaders.contains(read.member)
+        && (isLastChange || read.timeline == timelineIDs?.from || read.hasCommits != false)
+    }
+    return readings.max { $0.commits ?? 0 < $1.commits ?? 0 }
+  }
+
+  /// Whether the member was replaced in an earlier incident, and has not replicated since.
+  private func ledEarlier(_ member: String) -> Bool {
+    guard let term = observations.leadership.terms.last(where: { $0.member == member }) else {
+      return false
+    }
+    return observations.replication[member]?.lastingStream(after: term.from) == nil
+  }
+}

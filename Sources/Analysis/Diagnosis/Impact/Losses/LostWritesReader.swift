@@ -1,0 +1,115 @@
+import Model
+
+/// Judges whether writes that were confirmed before a failover are missing after it.
+///
+/// Each logged client's lost writes are counted first. The servers' lines then speak for the other clients. `none`
+/// always needs a proof, and its scope says for whom that holds.
+struct LostWritesReader {
+  let facts: IncidentFacts
+  let change: LeadershipChange?
+  let replayEnd: ReplayEnd?
+  let fork: TimelineFork?
+
+  var walBytes: Int? { fork?.discardedBytes }
+
+  /// Each takes a pass over the incident, so the loss in further ones counts as unknown.
+  private static let mostChanges = 16
+
+  private init(facts: IncidentFacts, change: LeadershipChange?) {
+    (self.facts, self.change) = (facts, change)
+    let next = facts.draft.changes.first { $0.acquiredAt > change?.acquiredAt ?? $0.acquiredAt }
+    replayEnd = change.flatMap { ReplayEnd(at: $0, until: next?.acquiredAt ?? facts.window.to, in: facts.observations) }
+    fork = change.map { facts.fork(of: $0.oldPrimary) }
+  }
+
+  /// Each change of the primary has its own loss; the incident tells the worst, and the last of equal ones.
+  static func worst(in facts: IncidentFacts) -> LostWrites {
+    let rows = RowCounts(facts: facts)
+    let (shortfall, fall) = (rows.shortfall, rows.fall)
+    let earlier = facts.draft.changes.dropLast()
+    var all = ([facts.change] + earlier.prefix(mostChanges).map(Optional.some)).map {
+      Self(facts: facts, change: $0).lostWrites(shortfall: shortfall, fall: fall)
+    }
+    if earlier.count > mostChanges { all.append(Self(facts: facts, change: nil).unknown) }
+    var worst = all.remove(at: all.indices.reduce(0) { all[$1].gravity > all[$0].gravity ? $1 : $0 })
+    // Row counts cover the whole incident, while other counts cover one change.
+    let isWhole = shortfall != nil && worst.ofLoggedClients?.clients.count == 1
+    if !isWhole, all.contains(where: { $0.verdict != .none && $0.ofLoggedClients?.upper != 0 }) {
+      worst.removeUpperBounds()
+    }
+    return worst
+  }
+
+  private func lostWrites(shortfall: RowCounts.Shortfall?, fall: RowCounts.Shortfall?) -> LostWrites {
+    if let anew = facts.recreation {
+      return found(.possible, by: [anew]) {
+        "\(anew.member ?? "A member") created a new cluster: what was written before is only in the old data or a backup."
+      }
+    }
+    let clients = verdict(on: replayEnd?.losses ?? [], shortfall: shortfall)
+    if let clients, shortfall?.missing ?? 0 > 0 { return clients }
+    let fallen = shortfall == nil ? fall.map(verdict) : nil
+    guard let change else {
+      let judged = withoutChange
+      return judged.verdict == .none || isUndecided ? judged : fallen ?? clients ?? judged
+    }
+    if let fallen, fallen.lower ?? 0 > clients?.lower ?? 0 { return fallen }
+    if let certain = takenBack(change) ?? cleanHandover(change) { return certain }
+    // A commit that waits for its standby is confirmed late, so one write does not refute synchronous mode.
+    if clients?.lower ?? 0 <= 1, let proof = synchronous(change) { return proof }
+    guard let clients else { return signOfLoss(change) ?? unknown }
+    return clients.lower ?? 0 > 0 ? clients : addingOtherClients(to: clients, change)
+  }
+
+  /// The logged clients lost little or nothing, but others may have.
+  private func addingOtherClients(to clients: LostWrites, _ change: LeadershipChange) -> LostWrites {
+    var lost = clients
+    guard let sign = signOfLoss(change) else {
+      if lost.verdict == .none, fork?.isSplit == true, walBytes == nil {
+        lost.explanation += " Others' last writes may have reached only \(change.oldPrimary)."
+      }
+      return lost
+    }
+    lost = sign
+    (lost.lower, lost.ofLoggedClients) = (clients.ofLoggedClients?.lower, clients.ofLoggedClients)
+    lost.evidence = clients.evidence + sign.evidence
+    return lost
+  }
+
+  /// A verdict with the least and the greatest number of lost writes, as far as they are known.
+  func found(
+    _ verdict: LostWritesVerdict,
+    from lower: Int? = nil,
+    to upper: Int? = nil,
+    by lines: [Occurrence] = [],
+    _ explanation: () -> String
+  ) -> LostWrites {
+    LostWrites(
+      verdict: verdict,
+      lower: lower,
+      upper: upper,
+      walBytes: walBytes,
+      explanation: Unnamed.capitalised(explanation()),
+      evidence: lines.map(facts.observations.evidence)
+    )
+  }
+
+  func noLoss(for scope: LostWrites.Scope, by lines: [Occurrence] = [], _ proof: () -> String) -> LostWrites {
+    var lost = found(.none, from: 0, to: 0, by: lines, proof)
+    lost.scope = scope
+    return lost
+  }
+}
+
+extension LostWrites {
+  fileprivate var gravity: (Int, Int) {
+    let order: [LostWritesVerdict] = [.none, .unknown, .possible, .confirmed]
+    return (scope == .allClients ? -1 : order.firstIndex(of: verdict) ?? 0, lower ?? 0)
+  }
+
+  fileprivate mutating func removeUpperBounds() {
+    var losers = ofLoggedClients?.clients.filter { $0.lower > 0 } ?? []
+    for index in losers.indices { losers[index].upper = nil }
+    (upper, ofLoggedClients) = (nil, losers.isEmpty ? nil : LoggedLoss(losers))
+  }
+}

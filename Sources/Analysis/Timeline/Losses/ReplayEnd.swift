@@ -1,0 +1,46 @@
+package import Model
+
+/// The last commit that a standby had replayed at its promotion. What the old primary confirmed later is lost.
+package struct ReplayEnd {
+  /// The line in which the new primary logs it.
+  package let line: Occurrence
+  package let printed: Instant
+  /// `printed`, corrected for the old primary's clock.
+  let at: Instant
+  /// The latest time that the bounds of that clock allow.
+  let latest: Instant
+  /// From when on writes can be on the new primary.
+  let promotion: Instant
+  let change: LeadershipChange
+  let observations: Observations
+
+  /// Nil if the new primary does not log its last commit before `end`.
+  package init?(at change: LeadershipChange, until end: Instant?, in observations: Observations) {
+    let window = Window(from: change.acquiredAt - Slack.step, to: end)
+    guard let line = observations.first(.lastCommit, of: change.newPrimary, in: window),
+      let printed = line[.time].flatMap({ Instant(rfc3339: $0) })
+    else { return nil }
+    (self.line, self.printed, self.change, self.observations) = (line, printed, change, observations)
+    (at, latest) = observations.commitTime(printed: printed, by: change.oldPrimary)
+    promotion = max(line.at, change.acquiredAt)
+  }
+
+  /// What each client lost, as far as its log shows.
+  package var losses: [ClientLoss] {
+    let reach = Window(from: min(at, promotion), to: promotion).widened(bySeconds: ClientTime.longestWait)
+    let writes = Dictionary(grouping: observations.clients.writesSucceeded.within(reach), by: \.source)
+    let (closedAt, overlap) = (closedAt, DualPrimaryReader(observations: observations).overlap(in: [change]))
+    return writes.sorted { $0.key < $1.key }.compactMap {
+      ClientLossCounter($0.value, after: self, closedAt: closedAt, overlap: overlap)?.loss
+    }
+  }
+
+  /// When the old primary closed its port and fell silent, so that it confirmed no more, whatever a client's clock says.
+  private var closedAt: Instant? {
+    let window = Window(from: at, to: at + Slack.step)
+    guard let sign = observations.agents[change.oldPrimary]?.lastSign(upTo: change.acquiredAt),
+      sign.at <= at + Slack.step, sign.at > at - observations.timing.lateRound
+    else { return nil }
+    return observations.episode(.unreachableUpstream, of: change.newPrimary, in: window)?.because(.refused)?.first.at
+  }
+}

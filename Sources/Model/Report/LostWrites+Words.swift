@@ -1,0 +1,58 @@
+extension LoggedLoss {
+  /// Such as `shop-1's writes`.
+  package var writesText: String {
+    let names = clients.map(\.name)
+    if let name = names.only { return "\(name)'s writes" }
+    return names.count > 3 ? "the writes of \(names.count) clients" : "the writes of \(listText(names))"
+  }
+
+  /// Such as `39 writes of shop-1, confirmed from 23:40:02 to 23:40:41`.
+  package var lossText: String {
+    let losers = clients.filter { $0.lower > 0 || lower == 0 && $0.upper != 0 }
+    let counts =
+      losers.count > 3
+      ? ["\(countText(from: lower, to: upper, "write")) of \(losers.count) clients"]
+      : losers.map { "\(countText(from: $0.lower, to: $0.upper, "write")) of \($0.name)" }
+    let span = spanText(from: losers.compactMap(\.first?.at).min(), to: losers.compactMap(\.last?.at).max())
+    return listText(counts) + (span.map { ", confirmed " + $0 } ?? "")
+  }
+}
+
+extension DivergedWAL {
+  /// Such as `at least 39 commits`.
+  package var commitsText: String { (isComplete ? "" : "at least ") + countText(commits ?? 0, "commit") }
+
+  /// The commits that were found, their time span and what they change.
+  package var sentences: String {
+    let span = spanText(from: from, to: to).map { ", " + $0 } ?? ""
+    let found = "\(commitsText) \(commits == 1 ? "exists" : "exist") only on \(member)\(span).".capitalised
+    let named = tables.prefix(tables.count + moreTables > 3 ? 2 : 3)
+    let others = tables.count + moreTables - named.count
+    let changed =
+      named.map(text) + (others > 0 ? [countText(others, "more table")] : [])
+      + (schemaCommits > 0 ? ["the schema"] : [])
+    let effect = changed.isEmpty ? nil : "\(commits == 1 ? "It changes" : "They change") \(listText(changed))."
+    return [found, effect, reason.map { "There may be more: \($0)." }].compactMap(\.self).joined(separator: " ")
+  }
+
+  private func text(of table: Table) -> String {
+    let needsDatabase = tables.contains { $0.database != table.database }
+    let name =
+      (table.name ?? "a table that the leader lacks") + (needsDatabase ? table.database.map { " in " + $0 } ?? "" : "")
+    let counts = [(table.inserts, "insert"), (table.updates, "update"), (table.deletes, "delete")].filter { $0.0 > 0 }
+    return counts.isEmpty ? name : "\(name) (\(counts.map { countText($0, $1) }.joined(separator: ", ")))"
+  }
+}
+
+private func spanText(from: Instant?, to: Instant?) -> String? {
+  guard let first = from?.timeOfDay.prefix(8), let last = to?.timeOfDay.prefix(8) else { return nil }
+  return first == last ? "at \(first)" : "from \(first) to \(last)"
+}
+
+extension LostWrites {
+  /// The explanation after the logged clients' counts, for a reader who has not seen those.
+  package var account: String {
+    guard let logged = ofLoggedClients, logged.lower > 0, wal?.hasCommits != true else { return explanation }
+    return "\(verdict == .confirmed ? "Lost" : "Probably lost"): \(logged.lossText). \(explanation)"
+  }
+}

@@ -1,0 +1,61 @@
+import Model
+
+/// The answer to "Data lost?".
+extension Answers {
+  /// Whether confirmed writes are missing, and what else may be wrong with the data.
+  static func loss(in incident: Incident, besideTitle: Bool = false, isBrief: Bool = false) -> String {
+    let lost = incident.impact.lostWrites
+    let isRead = lost.wal?.hasCommits != nil
+    // A plain "no" from the log needs its proof only in the full report.
+    let isPlainNo = isBrief && lost.verdict == .none && lost.scope != nil && incident.status != .ongoing && !isRead
+    var parts = [
+      verdict(in: incident, besideTitle: besideTitle), isPlainNo || besideTitle && lost.isBlank ? "" : lost.explanation,
+    ]
+    // A count says more, and the explanation of a loss that is only possible already mentions this WAL.
+    let isSizeNews = lost.ofLoggedClients == nil && !isRead && (lost.verdict != .possible || lost.upper != nil)
+    if let bytes = lost.walBytes, bytes > 0, isSizeNews {
+      parts.append("The old primary wrote \(bytesText(bytes)) of WAL that the new one does not have.")
+    }
+    if let wal = lost.wal, let reason = wal.reason, !isRead {
+      parts.append("The commits on \(wal.member) were not counted: \(reason).")
+    }
+    switch incident.impact.dualPrimary {
+    case .proven where !besideTitle: parts.append("TWO MEMBERS WERE WRITABLE AT THE SAME TIME.")
+    case .possible where !isRead: parts.append("Two members may have been writable at the same time.")
+    case .proven, .possible, .excluded, .unknown: break
+    }
+    return parts.filter { !$0.isEmpty }.joined(separator: " ")
+  }
+
+  private static func verdict(in incident: Incident, besideTitle: Bool) -> String {
+    let lost = incident.impact.lostWrites
+    if lost.wal?.hasCommits == true { return lost.verdict == .confirmed ? "YES." : "Possibly." }
+    if lost.verdict == .none, incident.status == .ongoing {
+      let isOutageNew = incident.hasNewLeader && !incident.impact.otherWriteOutages.isEmpty
+      return isOutageNew ? "Not so far. At the takeover:" : "Not so far."
+    }
+    if let logged = lost.ofLoggedClients { return verdict(lost, of: logged) }
+    let count = countText(from: lost.lower ?? 0, to: lost.upper, "confirmed write")
+    return switch lost.verdict {
+    case .none where lost.scope == .allClients: "No client lost a confirmed write."
+    case .none where lost.scope == .loggedClients: "None of the logged writes. Other clients are not in the log."
+    case .none: "The log shows no loss."
+    case .unknown: lost.lower == 0 ? "Not so far." : "Not known."
+    case .possible where lost.lower ?? 0 > 0: "Probably \(count)."
+    case .possible: lost.upper == nil ? "Possibly." : "Possibly, \(count)."
+    case .confirmed where lost.lower == nil && lost.upper == nil: "YES, confirmed writes are missing."
+    case .confirmed: besideTitle && lost.lower == lost.upper ? "YES." : "YES, \(count)."
+    }
+  }
+
+  private static func verdict(_ lost: LostWrites, of logged: LoggedLoss) -> String {
+    switch lost.verdict {
+    case .confirmed: "YES: \(logged.lossText)."
+    case .possible where logged.lower > 0: "Probably \(logged.lossText)."
+    case .possible where logged.upper == 0: "None of \(logged.writesText), but possibly other clients'."
+    case .possible: "Possibly \(logged.lossText)."
+    case .unknown: "Probably none of \(logged.writesText); at most \(groupedText(logged.upper ?? 0))."
+    case .none: "None of \(logged.writesText). Other clients are not in the log."
+    }
+  }
+}
