@@ -136,9 +136,10 @@ let package = Package(
     module(
       "Remote/Probing",
       on: ["ClusterFacts", "DockerAccess", "Postgres"],
-      embedding: ["survey.sh", "ask.sh", "run-probe.sh", "probe.py", "member.py", "follow_up.py", "wire.py"].map {
-        "Inside/Scripts/" + $0
-      }
+      embedding: [
+        "survey.sh", "ask.sh", "run-probe.sh", "probe.py", "member.py", "follow_up.py", "wire.py", "lineage.py",
+        "waldump.py", "wal.py", "tables.py",
+      ].map { "Inside/Scripts/" + $0 }
     ),
 
     // MARK: Output: for people, scripts and agents

@@ -47,11 +47,24 @@ final class Docker {
     return String(decoding: bytes, as: UTF8.self)
   }
 
+  /// Gives the output of one command to another, like a shell's pipe.
+  func pipe(_ source: [String], into sink: [String]) throws {
+    guard let child = ChildProcess(program: "docker", arguments: source) else {
+      throw DockerError("too many files are open")
+    }
+    defer { child.stop() }
+    try run(sink, input: child.output.number, limit: 1 << 20) { _ in }
+    child.wait(seconds: 5)
+    guard child.end != .exited(0) else { return }
+    let complaint = System.isReadable([child.errors.number]) ? child.errors.read(upTo: 16384) ?? [] : []
+    throw DockerError(complaint: String(decoding: complaint, as: UTF8.self), status: "the copy broke off")
+  }
+
   /// Hands over the output as it arrives, and returns the warnings.
   @discardableResult
-  func run(_ arguments: [String], limit: Int, take: ([UInt8]) throws -> Void) throws -> String {
+  func run(_ arguments: [String], input: Int32? = nil, limit: Int, take: ([UInt8]) throws -> Void) throws -> String {
     if let obstacle { throw obstacle }
-    guard let child = ChildProcess(program: "docker", arguments: arguments) else {
+    guard let child = ChildProcess(program: "docker", arguments: arguments, input: input) else {
       throw DockerError("too many files are open")
     }
     defer { child.stop() }

@@ -19,7 +19,7 @@ package struct Inquiry {
   /// Seconds for a login.
   package static let allowance = 3
   /// The scripts end by themselves when a program hangs, so only a machine that is overloaded needs so many seconds more.
-  private static let slack = 15
+  static let slack = 15
 
   init(sites: [Site]) { self.sites = sites }
 
@@ -42,6 +42,16 @@ package struct Inquiry {
       questions.followUp(for: $0, through: routes.entrances(openTo: $0), awaiting: $0.awaitedPosition(among: members))
     }
     learn(followUps: ScriptRun.all(followUps, usesSudo: usesSudo, seconds: patience + Self.slack))
+  }
+
+  /// Counts the commits of each member that does not follow its leader.
+  ///
+  /// With `project`, the WAL of a container that does not run is read in a throwaway container.
+  package mutating func readWAL(patience: Int, usesSudo: Bool, ofStoppedIn project: ComposeProject?) {
+    let inquiry = WALInquiry(patience: patience, usesSudo: usesSudo, project: project)
+    for indices in Dictionary(grouping: members.indices, by: { cluster(of: members[$0]) }).values {
+      for (index, wal) in zip(indices, inquiry.readings(of: indices.map { members[$0] })) { members[index].wal = wal }
+    }
   }
 
   var routes: RouteMap { RouteMap(members: members, entrances: entrances, replies: replies) }

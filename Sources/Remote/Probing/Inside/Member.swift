@@ -10,6 +10,7 @@ struct Member {
   private(set) var idleAccount: Survey.Account?
   private(set) var reply: MemberReply?
   var followUp: MemberReply?
+  var wal: DivergedWAL?
   /// Why a reply is missing.
   var failure: String?
 
@@ -64,6 +65,12 @@ struct Member {
     return program
   }
 
+  /// Whether its server runs as a primary, or may do so as soon as it is thawed.
+  var mayStillCommit: Bool {
+    let isStarting = reply?.serverAnswer?.failure == "busy"
+    return postgres.process != .absent && reply?.serverFacts?.isInRecovery != true && !isStarting
+  }
+
   /// The position that this standby must reach to show that it receives WAL; nil if its first answer has shown that.
   func awaitedPosition(among members: [Member]) -> LSN? {
     guard let facts = reply?.serverFacts, facts.isInRecovery == true, let own = facts.position else { return nil }
@@ -99,7 +106,7 @@ struct Member {
     member.hasNoConnectionAtAll = reply?.serverAnswer?.failure == "full"
     (member.isLoopRunning, member.reachesSender) = (reply?.isLoopRunning, reply?.reachesSender)
     member.laterPosition = followUp?.watchedPosition
-    member.freeBytes = reply?.freeBytes
+    (member.freeBytes, member.wal) = (reply?.freeBytes, wal)
     (member.reachesStore, member.unreached) = (reply?.reachesStore, reply?.unreached ?? [:])
     return member
   }

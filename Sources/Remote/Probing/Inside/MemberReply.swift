@@ -73,6 +73,7 @@ struct MemberReply {
   var stores: [Answer] { answers("stores").map(\.answer) }
 
   func rest(_ path: String) -> Answer? { json["rest"]?[path].map(Answer.init) }
+  func answer(_ topic: String) -> Answer? { json[topic].map(Answer.init) }
   func way(_ id: String) -> Answer? { json["ways"]?[id].map(Answer.init) }
 
   var paths: [String: String] {

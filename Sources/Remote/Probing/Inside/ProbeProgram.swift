@@ -2,18 +2,19 @@ import Model
 
 /// The Python program of one round of questions; it comes through standard input, and so carries its modules along.
 enum ProbeProgram {
-  case member, followUp
+  case member, followUp, lineage, wal, tables
 
   /// In the order of their imports; the last has the round.
   private var modules: [(name: String, source: [UInt8])] {
-    switch self {
-    case .member: [("probe", PackageResources.probe_py), ("member", PackageResources.member_py)]
-    case .followUp:
-      [
-        ("probe", PackageResources.probe_py), ("wire", PackageResources.wire_py),
-        ("follow_up", PackageResources.follow_up_py),
-      ]
-    }
+    let own: [(name: String, source: [UInt8])] =
+      switch self {
+      case .member: [("member", PackageResources.member_py)]
+      case .followUp: [("wire", PackageResources.wire_py), ("follow_up", PackageResources.follow_up_py)]
+      case .lineage: [("lineage", PackageResources.lineage_py)]
+      case .wal: [("waldump", PackageResources.waldump_py), ("wal", PackageResources.wal_py)]
+      case .tables: [("tables", PackageResources.tables_py)]
+      }
+    return [("probe", PackageResources.probe_py)] + own
   }
 
   func text(asking request: JSONValue) -> String {

@@ -43,6 +43,21 @@ struct Questions {
     return probe(member, with: .followUp, ["entrances": .array(sessions), "awaited": awaited])
   }
 
+  func lineage(of leader: Member) -> ScriptRun? { probe(leader, with: .lineage, [:]) }
+
+  func wal(of member: Member, after lineage: JSONValue) -> ScriptRun? {
+    let paths = member.site.container?.paths ?? member.site.access.paths
+    return probe(
+      member,
+      with: .wal,
+      ["lineage": lineage, "data": .text(paths["DATA_DIRECTORY"]), "bin": .text(paths["PG_BIN"])]
+    )
+  }
+
+  func tables(_ changes: JSONValue, on leader: Member) -> ScriptRun? {
+    probe(leader, with: .tables, ["changes": changes])
+  }
+
   private func probe(_ member: Member, with program: ProbeProgram, _ more: KeyValuePairs<String, JSONValue>)
     -> ScriptRun?
   {

@@ -62,6 +62,9 @@ struct Survey {
   /// What may not be read.
   private(set) var closed: Set<String> = []
 
+  /// Of a place where no program runs.
+  init() {}
+
   init(_ reply: ScriptRun.Reply) {
     for section in reply.sections {
       let words = section.value.split(separator: " ").map(String.init)

@@ -24,7 +24,8 @@ struct CheckCommand: ParsableCommand {
       """,
     discussion: """
       Fetches the logs as 'analyze' does. Then it asks Patroni, PostgreSQL, etcd, HAProxy and PgBouncer from inside their \
-      containers or hosts, and prints the report that follows from both. It changes nothing.
+      containers or hosts, and prints the report that follows from both. After a failover, the old primary's pg_waldump \
+      counts the commits that exist only there. It changes nothing.
 
       With --report, it queries the given addresses instead, and says which remedies of that report are still needed, \
       already done, or have become dangerous. The role pg_monitor is enough for that.
@@ -57,6 +58,9 @@ struct CheckCommand: ParsableCommand {
 
   @Flag(help: "Ask the containers of a Compose project. Give Compose's options after --.")
   var compose = false
+
+  @Flag(help: "Count the lost commits of a stopped container in a throwaway one, without network and read-only.")
+  var readStopped = false
 
   @Flag(help: "Ask hosts with 'sudo -n'.")
   var sudo = false
@@ -112,6 +116,7 @@ struct CheckCommand: ParsableCommand {
 
   mutating func validate() throws {
     if wantsJSON { format = try format?.replacedByJSON() ?? .json }
+    guard compose || !readStopped else { throw ValidationError("--read-stopped needs --compose") }
     guard report == nil else { return try validateForReport() }
     guard !sources.needsReport else { throw ValidationError("Addresses, certificates and saved lists need --report") }
     guard compose || !hosts.isEmpty else {
@@ -142,8 +147,14 @@ struct CheckCommand: ParsableCommand {
     (options.full, options.color, options.width, options.ascii) = (full, color, width, ascii)
     var reading = try ReadingOptions.parse([])
     reading.clients = clients
-    try InsideCheck(input: input, reading: reading, output: options, redaction: redaction, patience: sources.timeout)
-      .run()
+    try InsideCheck(
+      input: input,
+      reading: reading,
+      output: options,
+      redaction: redaction,
+      patience: sources.timeout,
+      readsStopped: readStopped
+    ).run()
   }
 
   private func check(_ report: Report) throws {

@@ -13,6 +13,8 @@ struct InsideCheck {
   let redaction: RedactionOptions
   /// Seconds that each answer may take.
   let patience: Int
+  /// Whether throwaway containers may read the WAL of stopped members.
+  let readsStopped: Bool
 
   /// Throws the exit status, unless all is well.
   func run() throws {
@@ -21,6 +23,7 @@ struct InsideCheck {
     var inquiry = Inquiry(project: fetched.project, hosts: fetched.copies)
     let isInterrupted = System.catchingInterrupt(orTermination: true) {
       inquiry.ask(patience: patience, usesSudo: input.sudo)
+      inquiry.readWAL(patience: patience, usesSudo: input.sudo, ofStoppedIn: readsStopped ? fetched.project : nil)
       return System.isInterrupted
     }
     guard !isInterrupted else { throw Failure("stopped with Ctrl-C.", status: .noAnswer) }
