@@ -14,7 +14,7 @@ traits:
     near_misses: ['inserting order 7', 'order not saved', 'token']
   - trait: says_write
     events: [client.succeeded, client.failed]
-    pattern: '(?i)(?<![a-z])(?:writ(?:e|es|er|ing|ten)|wrote|insert(?:s|ed|ing|er)?|upsert\w*|update|(?-i:DELETE(?! /)|UPDATED|DELETED)|commit(?:s|ted)?|saved|builtin: (?:TPC-B|simple update)|r/w/o: [\d.]+/(?!0\.00)[\d.]+)(?![a-z])'
+    pattern: '(?i)(?<![a-z])(?:writ(?:e|es|er|ing|ten)|wrote|insert(?:s|ed|ing|er)?|upsert\w*|updated?|deleted|(?-i:DELETE(?! /))|commit(?:s|ted)?|saved|stored|builtin: (?:TPC-B|simple update)|r/w/o: [\d.]+/(?!0\.00)[\d.]+)(?![a-z])'
     examples: ['write ok', 'INSERT failed', 'transaction type: <builtin: TPC-B (sort of)>', '(r/w/o: 4760.00/1360.00/680.00)']
     near_misses: ['overwrite', '(r/w/o: 4760.00/0.00/680.00)']
   - trait: says_read

@@ -69,7 +69,7 @@ struct LoggedLossTests {
     let client = try #require(failover.lostWrites().ofLoggedClients?.clients.first)
     #expect(client.first?.text.hasSuffix("id=122") == true && client.last?.text.hasSuffix("id=160") == true)
     #expect(try failover.report().plan?.map(\.code) == [.salvageDivergedWrites, .restartMember])
-    #expect(try LossyFailover(lost: 0).screen().contains("None of shop-1's writes. Other clients are not in the log."))
+    #expect(try LossyFailover(lost: 0).screen().contains("None of shop-1's writes. Other clients were not counted."))
   }
 
   @Test func eachClientHasItsCount() throws {
@@ -83,6 +83,21 @@ struct LoggedLossTests {
       screen.contains("Probably 10 writes of shop-1 and 5 writes of billing, confirmed from 10:00:50"),
       "\(screen)"
     )
+  }
+
+  @Test func everyKindOfWriteCounts() throws {
+    let others = ["58.4 shop-1 app updated customer 7", "59.4 shop-1 app deleted cart 7"]
+    #expect(try LossyFailover(lost: 5, more: others).lostWrites().lower == 7)
+  }
+
+  @Test func clientThatWritesInBursts() throws {
+    let bursts = (1...4).map { "0.\($0)..56/5 shop-1 app insert ok id={n}" }
+    #expect(try LossyFailover(lost: 2, pace: 5, more: bursts).lostWrites().upper == 10)
+  }
+
+  @Test func clockThatIsShownToBeBehind() throws {
+    let logged = try #require(LossyFailover(lost: 4, skew: -5, framing: "files").lostWrites().ofLoggedClients)
+    #expect(logged.upper ?? 0 >= 4 && logged.clients[0].last?.text.hasSuffix("id=160") == true, "\(logged)")
   }
 
   @Test func foldedLinesCount() throws {

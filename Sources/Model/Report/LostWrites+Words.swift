@@ -30,7 +30,7 @@ extension DivergedWAL {
     let others = tables.count + moreTables - named.count
     let changed =
       named.map(text) + (others > 0 ? [countText(others, "more table")] : [])
-      + (schemaCommits > 0 ? ["the schema"] : [])
+      + (schemaCommits > 0 ? [tables.isEmpty ? "the schema or temporary tables" : "the schema"] : [])
     let effect = changed.isEmpty ? nil : "\(commits == 1 ? "It changes" : "They change") \(listText(changed))."
     return [found, effect, reason.map { "There may be more: \($0)." }].compactMap(\.self).joined(separator: " ")
   }

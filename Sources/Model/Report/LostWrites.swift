@@ -41,8 +41,9 @@ public struct LostWrites: Codable, Hashable, Sendable {
   private enum CodingKeys: String, CodingKey {
     case verdict, scope, lower, upper
     case walBytes = "wal_bytes"
-    case explanation, evidence, wal
+    case explanation, evidence
     case ofLoggedClients = "of_logged_clients"
+    case wal
   }
 }
 
@@ -130,9 +131,11 @@ public struct DivergedWAL: Codable, Hashable, Sendable {
   }
 
   private enum CodingKeys: String, CodingKey {
-    case member, timeline, commits, reason, from, to, tables
-    case schemaCommits = "schema_commits"
+    case member, timeline, commits
     case isComplete = "complete"
+    case reason, from, to
+    case schemaCommits = "schema_commits"
+    case tables
     case moreTables = "more_tables"
   }
 }

@@ -52,10 +52,11 @@ struct ClientLossCounter {
     (self.end, self.closedAt, self.overlap) = (end, closedAt, overlap)
     pace = writes.indices.dropFirst().map(pause).median ?? Slack.stamp
     // The pause separates the two primaries' writes, even if the client's clock is a little off.
-    let near = writes.upTo(end.promotion - Slack.client).count...writes.upTo(end.promotion + Slack.client).count
+    let mostLag = overlap == nil ? ClientTime.timeout : Slack.client
+    let near = writes.upTo(end.promotion - mostLag).count...writes.upTo(end.promotion + Slack.client).count
     let byTime = writes.upTo(end.promotion).count
     let longPause = max(pace * 2, Slack.stamp)
-    let resumed = ([byTime] + near).first { pause(before: $0) > longPause }
+    let resumed = near.sorted { abs($0 - byTime) < abs($1 - byTime) }.first { pause(before: $0) > longPause }
     hasPaused = resumed != nil
     (earlier, later) = (writes[..<(resumed ?? byTime)], writes[(resumed ?? byTime)...])
     if earlier.isEmpty { return nil }
@@ -64,7 +65,7 @@ struct ClientLossCounter {
   /// Nil if the client's log shows neither a lost write nor that there is none.
   var loss: ClientLoss? {
     let series = WriteSeries(earlier, next: later.first)
-    let fork = end.at + clockLead
+    let fork = end.at + clockLead - shownLag
     let likely = mostLost(in: series, after: fork)
     let lines = likely == 0 ? [] : Array(earlier.suffix(likely).filter { $0.latest > fork || $0 == last }).ends
     guard isCountable else {
@@ -73,8 +74,8 @@ struct ClientLossCounter {
     }
     let latestFork = end.latest + max(clockLead, observations.mostAhead(last.source))
     let proven = observations.clients.isByShape(last) ? 0 : series.fewest(after: latestFork + Slack.answer)
-    let lower = proven > 0 ? proven : fewestLost(in: series, after: fork + clockDoubt)
-    let most = max(lower, likely, mostLost(in: series, after: end.at - clockLag))
+    let lower = proven > 0 ? proven : fewestLost(in: series, after: end.at + clockLead + clockDoubt)
+    let most = max(lower, likely, mostLost(in: series, after: end.at - shownLag - clockLag))
     let upper = showsEachWrite ? writesToSecondPrimary.map { most + $0 } : nil
     guard lower > 0 || upper != nil else { return nil }
     let basis: ClientLoss.Basis = proven > 0 ? .proven : .probable
@@ -126,6 +127,9 @@ struct ClientLossCounter {
     guard let closedAt, last.earliest > closedAt + Slack.answer else { return 0 }
     return last.latest.seconds(since: end.at)
   }
+
+  /// By how many seconds it is behind, if it dates a write to the new primary before the promotion.
+  private var shownLag: Double { max(0, later.first.map { end.promotion.seconds(since: $0.latest) } ?? 0) }
 
   /// By how many seconds it may be behind; its last write was before the old primary's end.
   private var clockLag: Double { min(clockDoubt, max(0, closedAt?.seconds(since: last.earliest) ?? .infinity)) }

@@ -303,6 +303,9 @@ private struct ClientRhythm {
       gaps.append(gap > Slack.report ? gap / (1 + counter.unseen(between: last, and: next)) : gap)
     }
     seconds = gaps.median ?? seconds
+    // A client that writes in bursts shows nothing between them.
+    let pauses = gaps.filter { $0 > longest && $0 <= ClientTime.timeout }
+    if pauses.count > 2 + gaps.count / 16, good.first?[.rowID] == nil { seconds = pauses.median ?? seconds }
   }
 
   /// Whether the client has worked for a good part of the time between two successes, in lines that are missing.

@@ -101,13 +101,17 @@ private struct Successes {
   let lines: [Event]
   private let rhythm: Int64
 
+  /// The longest pause of a client that writes in bursts, in milliseconds.
+  private static let betweenBursts: Int64 = 10_000
+
   init?(_ all: [Event]) {
     lines = all.filter { $0.time != nil }
     let steps = lines.adjacentPairs().filter { $1.folded == nil }.map(Self.step).sorted()
     guard lines.count * 2 > all.count, lines.count >= 3 || lines[0].kind != .clientSucceeded else { return nil }
     let rhythm = steps.isEmpty ? 1000 : steps[(steps.count - 1) / 2]
     self.rhythm = rhythm
-    let pauses = steps.count { $0 > max(rhythm * 3, rhythm + 2000) }
+    let mayComeInBursts = lines[0].shows(.saysWrite) && lines[0].shows(.saysSuccess)
+    let pauses = steps.count { $0 > max(rhythm * 3, rhythm + (mayComeInBursts ? Self.betweenBursts : 2000)) }
     guard lines[0].kind != .clientSucceeded || pauses <= 2 + steps.count / 16 else { return nil }
   }
 

@@ -55,7 +55,7 @@ extension Answers {
     case .possible where logged.upper == 0: "None of \(logged.writesText), but possibly other clients'."
     case .possible: "Possibly \(logged.lossText)."
     case .unknown: "Probably none of \(logged.writesText); at most \(groupedText(logged.upper ?? 0))."
-    case .none: "None of \(logged.writesText). Other clients are not in the log."
+    case .none: "None of \(logged.writesText). Other clients were not counted."
     }
   }
 }
