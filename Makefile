@@ -40,6 +40,8 @@ test-slow: setup-test build-tests ## run the other tests: on real servers, which
 	$(if $(ONLY),,@echo "Running the slow tests: 10 to 25 minutes on two cores.")
 	@$(TEST_PATH) scripts/run-tests slow "$(DEBUG_FOLDER)"/*.xctest $(ONLY)
 	$(if $(ONLY),,FAILSCOPE="$(DEBUG_FOLDER)/failscope" lab/lab chaos -o Tests/Chaos)
+	$(if $(ONLY),,if [ "$$(id -u)" = 0 ]; then FAILSCOPE="$(DEBUG_FOLDER)/failscope" lab/lab losses --loopback 1; \
+	  else echo "- Test lab losses skipped: it needs root"; fi)
 	$(if $(ONLY),,/usr/bin/python3 -B -m unittest discover --start-directory Tests/WAL)
 
 build-tests:
