@@ -2,19 +2,23 @@
 import gzip
 import json
 import random
+import shutil
 import sys
 import time
+from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from functools import partial
 from pathlib import Path
 
-from . import printing, stacks, truth, wire
+from . import printing, processes, stacks, truth, wire
 from .journal import Line
 from .stack_lab import StackLab, without_observer
 from .workers import side_by_side
 
 # How something breaks and is mended, and where; `heal` mends the whole network at once.
-FAULTS = [
+Kind = tuple[str, str | None, str]
+FAULTS: list[Kind] = [
     ("kill {}", "start {}", "primary"),
     ("stop {}", "start {}", "primary"),
     ("freeze {} patroni", "thaw {}", "primary"),
@@ -29,9 +33,21 @@ FAULTS = [
     ("kill {}", "start {}", "dcs"),
     ("stop {}", "start {}", "entrance"),
 ]
+SUPERVISED_FAULTS = [
+    ("supervisorctl {} stop", "supervisorctl {} start", "primary"),
+    ("supervisorctl {} stop", "supervisorctl {} start", "standby"),
+    ("supervisorctl {} restart", None, "primary"),
+    ("kill-process {} patroni", None, "primary"),
+]
+# These leave no line of their own, so a neighbour is easily blamed.
+SILENT_FAULTS = [("kill {}", "start {}", "entrance"), ("freeze {} all", "thaw {}", "standby")]
 CALM_START, CALM_END = 20.0, 45.0
+SERIES_LENGTH, SERIES_PAUSE = 10, 20.0
+# By then a client has timed out, but no lock has expired.
+FIRST_LOOK = 8.0
 # The slowest clients pause for a second between two writes.
 CLIENT_GAP = 2.0
+CLIENT_TAIL = 10
 
 
 @dataclass(frozen=True)
@@ -43,11 +59,37 @@ class Fault:
     place: str
 
 
-def plan(seed: int, ttl: int, one_fault: bool) -> list[Fault]:
+@dataclass(frozen=True)
+class Moment:
+    """What the observer had seen by then, and the members' log files by their path in the recording."""
+
+    observed: dict
+    files: dict[str, str]
+
+
+def repertoire(seed: int, stack: stacks.Stack) -> list[Kind]:
+    if seed < stacks.FIRST_VARIED_SEED:
+        return FAULTS
+    # Twice, so that most runs under supervisord have one.
+    return [*FAULTS, *SILENT_FAULTS, *(2 * SUPERVISED_FAULTS if stack.is_supervised else [])]
+
+
+def is_series(seed: int) -> bool:
+    return seed >= stacks.FIRST_VARIED_SEED and seed % 10 == 0
+
+
+def plan_series(seed: int, ttl: int, kinds: list[Kind]) -> list[Fault]:
+    """Each fault is played by itself, and most outlast the leader lock."""
+    dice = random.Random(seed)
+    return [Fault(0, dice.uniform(ttl - 5, ttl + 20) if cure else FIRST_LOOK, step, cure, place)
+            for step, cure, place in dice.sample(kinds, SERIES_LENGTH)]
+
+
+def plan(seed: int, ttl: int, one_fault: bool, kinds: list[Kind] = FAULTS) -> list[Fault]:
     dice = random.Random(seed)
     faults, at = [], CALM_START
     for _ in range(dice.randint(2, 4)):
-        faults.append(Fault(at, dice.uniform(5, 2 * ttl), *dice.choice(FAULTS)))
+        faults.append(Fault(at, dice.uniform(5, 2 * ttl), *dice.choice(kinds)))
         at += dice.uniform(3, 1.5 * ttl)
     if not one_fault:
         return faults
@@ -64,22 +106,55 @@ def candidates(lab: StackLab, place: str) -> list[str]:
     return [service for service in services if lab.cluster.boxes[service].running]
 
 
-def play(lab: StackLab, faults: list[Fault], dice: random.Random) -> None:
-    """A fault hits whoever has its role at that moment and is not broken yet; without one it is left out."""
-    agenda = sorted([(fault.at, index, False) for index, fault in enumerate(faults)]
-                    + [(fault.at + fault.seconds, index, True) for index, fault in enumerate(faults)])
+def agenda(faults: list[Fault]) -> list[tuple[float, int, str]]:
+    entries = []
+    for index, fault in enumerate(faults):
+        entries += [(fault.at, index, "break"), (fault.at + fault.seconds, index, "mend")]
+        if fault.seconds > 2 * FIRST_LOOK:
+            entries.append((fault.at + FIRST_LOOK, index, "look"))
+    return sorted(entries)
+
+
+def play(lab: StackLab, faults: list[Fault], dice: random.Random) -> Iterator[None]:
+    """Yields when a user would look at the logs: soon after a fault, and before its cure.
+
+    A fault hits whoever has its role at that moment and is not broken yet; without one it is left out.
+    """
     broken: dict[int, str] = {}
     start = time.monotonic()
-    for at, index, is_cure in agenda:
+    for at, index, task in agenda(faults):
         lab.idle(start + at - time.monotonic())
         fault = faults[index]
-        if is_cure:
-            service = broken.pop(index, None)
-            if service and fault.cure:
-                lab.perform(fault.cure.format(service))
-        elif whole := [service for service in candidates(lab, fault.place) if service not in broken.values()]:
-            broken[index] = dice.choice(whole)
-            lab.perform(fault.step.format(broken[index]))
+        if task == "break":
+            if whole := [service for service in candidates(lab, fault.place) if service not in broken.values()]:
+                broken[index] = dice.choice(whole)
+                lab.perform(fault.step.format(broken[index]))
+        elif index in broken:
+            yield
+            if task == "mend":
+                service = broken.pop(index)
+                if fault.cure:
+                    lab.perform(fault.cure.format(service))
+
+
+def play_series(lab: StackLab, faults: list[Fault], dice: random.Random) -> Iterator[None]:
+    """Yields as `play` does, and after each recovery."""
+    lab.idle(CALM_START)
+    for fault in faults:
+        yield from play(lab, [fault], dice)
+        # A cluster that does not recover by itself is a case too.
+        with suppress(TimeoutError):
+            lab.until(lambda: lab.is_whole() and lab.view.last_write_ok() > time.time() - 1, "recovery", CALM_END)
+        lab.idle(SERIES_PAUSE)
+        yield
+
+
+def play_seed(lab: StackLab, seed: int, one_fault: bool) -> Iterator[None]:
+    kinds, dice = repertoire(seed, lab.stack), random.Random(seed)
+    if is_series(seed) and not one_fault:
+        yield from play_series(lab, plan_series(seed, lab.stack.ttl, kinds), dice)
+    else:
+        yield from play(lab, plan(seed, lab.stack.ttl, one_fault, kinds), dice)
     lab.idle(CALM_END)
 
 
@@ -90,12 +165,13 @@ def record_all(seeds: list[int], folder: Path, one_fault: bool, jobs: int) -> bo
 
 
 def record(seed: int, folder: Path, one_fault: bool) -> bool:
-    stack = stacks.choose(seed)
+    stack = stacks.choose_varied(seed)
     lab = StackLab(stack)
     try:
         lab.up()
-        play(lab, plan(seed, stack.ttl, one_fault), random.Random(seed))
-        save(lab, observe(lab, seed), folder / str(seed))
+        # The cuts cannot be made afterwards, because pg_rewind replaces log files and discards rows.
+        cuts = [take(lab, seed) for _ in play_seed(lab, seed, one_fault) if seed >= stacks.FIRST_VARIED_SEED]
+        save(lab, take(lab, seed), cuts, folder / str(seed))
     except (OSError, RuntimeError, wire.ServerError) as error:
         log = folder / f"{seed}-failed.log"
         write(log, printing.compose_log(lab.cluster.journal.snapshot(), stack.prefixes, "follow-timestamps", seed))
@@ -105,6 +181,11 @@ def record(seed: int, folder: Path, one_fault: bool) -> bool:
         lab.down()
     print(f"recorded {seed}: {stack}", file=sys.stderr)
     return True
+
+
+def take(lab: StackLab, seed: int) -> Moment:
+    files = {f"files/{name}/{file}": text for service, name in lab.stack.names.items() for file, text in lab.log_files(service).items()}
+    return Moment(observe(lab, seed), files)
 
 
 def observe(lab: StackLab, seed: int) -> dict:
@@ -117,12 +198,16 @@ def observe(lab: StackLab, seed: int) -> dict:
     if lab.client and not lab.cluster.boxes[lab.options.client].running:
         raise RuntimeError("the client ended")
     looks = {name: lab.view.select("member", service) for service, name in stack.names.items()}
+    stopped = lab.stopped()
+    client_lines = [line for line in lab.cluster.journal.snapshot() if line.service == lab.options.client and line.at <= ended]
     return {
         "seed": seed, "summary": str(stack), "steps": steps, "up": lab.started, "from": lab.ready, "to": ended,
         "client": stack.prefixes.get(lab.options.client), "stack": asdict(stack),
         "servers": {name: [[event["t"], state(event["value"])] for event in events] for name, events in looks.items()},
         "receivers": {name: [[event["t"], event["value"].get("receiver")] for event in events] for name, events in looks.items()},
-        "unmended": bool(lab.frozen or lab.cluster.network.filters or not all(box.running for box in lab.cluster.boxes.values())),
+        "unmended": bool(lab.frozen or lab.cluster.network.filters or stopped),
+        "stopped": stopped,
+        "client_tail": [[line.at, line.text] for line in client_lines[-CLIENT_TAIL:]],
         "outages": outages,
         "client_gaps": [[before, after] for before, after in zip(rows, [*rows[1:], ended]) if after - before > CLIENT_GAP],
         "two_primaries": [[span["from"], span["to"] or ended] for span in truth.dual_primary(lab)],
@@ -133,30 +218,36 @@ def observe(lab: StackLab, seed: int) -> dict:
 def lost_rows(lab: StackLab) -> list[float] | None:
     """The client's rows that the primary lacks, or the observer's if no client writes; None if neither answer would be false."""
     primaries = lab.primaries()
-    if len(primaries) != 1:
+    if len(primaries) != 1 or any(pid == processes.postmaster(lab.cluster.boxes[primaries[0]]) for _, pid in lab.frozen):
         return None
 
     def missing(rows: list[float], query: str) -> list[float]:
         return sorted(set(rows) - {float(row[0]) for row in lab.sql(primaries[0], query)})
 
-    own = missing([event["value"]["n"] for event in lab.view.select("write", "ok")], "SELECT n FROM probe_writes")
-    if not lab.rows_query:
-        return own
-    return missing(lab.seen_rows(), lab.rows_query) or (None if own else [])
+    try:
+        own = missing([event["value"]["n"] for event in lab.view.select("write", "ok")], "SELECT n FROM probe_writes")
+        if not lab.rows_query:
+            return own
+        return missing(lab.seen_rows(), lab.rows_query) or (None if own else [])
+    except (OSError, wire.ServerError):
+        # In the middle of a fault, the primary may have gone since the observer's last look.
+        return None
 
 
-def save(lab: StackLab, observed: dict, folder: Path) -> None:
-    address = lab.options.address("observer")
+def save(lab: StackLab, end: Moment, cuts: list[Moment], folder: Path) -> None:
+    address, seed = lab.options.address("observer"), end.observed["seed"]
     lines = [line._replace(text=text) for line in lab.cluster.journal.snapshot()
-             if line.at <= observed["to"] and (text := without_observer(line.text, address)) is not None]
-    save_logs(lines, lab.stack, observed["seed"], folder)
-    save_logs([line for line in lines if line.at < observed["steps"][0][0]], lab.stack, observed["seed"], folder / "start")
-    for service, name in lab.stack.names.items():
-        if paths := lab.server_logs(service):
-            texts = [without_observer(text, address) for path in paths for text in path.read_text().splitlines(keepends=True)]
-            write(folder / "postgresql" / f"{name}.log", "".join(filter(None, texts)))
+             if (text := without_observer(line.text, address)) is not None]
+    # An earlier recording of the seed has log files of other names.
+    shutil.rmtree(folder, ignore_errors=True)
+    save_logs([line for line in lines if line.at < end.observed["steps"][0][0]], lab.stack, seed, folder / "start")
     write(folder / "haproxy.cfg", stacks.haproxy_configuration(lab.stack))
-    write(folder / "observed.json", json.dumps(observed) + "\n")
+    places = {folder / f"cuts/{number:02}": cut for number, cut in enumerate(cuts, 1)} | {folder: end}
+    for place, moment in places.items():
+        save_logs([line for line in lines if line.at <= moment.observed["to"]], lab.stack, seed, place)
+        for path, content in moment.files.items():
+            write(place / path, "".join(without_observer(row, address) or "" for row in content.splitlines(keepends=True)))
+        write(place / "observed.json", json.dumps(moment.observed) + "\n")
 
 
 def save_logs(lines: list[Line], stack: stacks.Stack, seed: int, folder: Path) -> None:

@@ -106,8 +106,8 @@ def false_clocks(report: dict) -> Iterator[str]:
             yield f"the clock of {source['name']} is corrected by {offset:g} s"
 
 
-def problems_of_start(report: dict) -> Iterator[str]:
-    if report["verdict"]["status"] != "healthy":
+def problems_of_start(report: dict, may_be_unknown: bool = False) -> Iterator[str]:
+    if report["verdict"]["status"] not in (("healthy", "unknown") if may_be_unknown else ("healthy",)):
         yield f"{report['verdict']['status']}: {report['verdict']['headline']}"
     yield from (f"an incident: {incident['title']}" for incident in report["incidents"])
     yield from (f"a finding: {finding['summary']}" for finding in report["findings"] if finding["severity"] == "critical")
@@ -123,11 +123,19 @@ def leaders(observed: dict) -> list[str]:
     return [member for member, _ in groupby(member for _, member in sorted(promotions))]
 
 
+def had_other_primary(incident: dict, observed: dict) -> bool:
+    start, end = epoch(incident["started_at"]), epoch(incident["ended_at"]) if incident["ended_at"] else observed["to"]
+    return any("primary" in states(changes, start, end) for member, changes in observed["servers"].items() if member != incident["old_primary"])
+
+
 def wrong_changes(report: dict, observed: dict) -> Iterator[str]:
     """An incident names only its first and last primary, however many changes it holds."""
     real, position = leaders(observed), 0
     for incident in sorted(report["incidents"], key=lambda incident: incident["started_at"]):
         old, new = incident["old_primary"], incident["new_primary"]
+        # An interruption of one primary must not be matched with a later term of the same member.
+        if old == new and not had_other_primary(incident, observed):
+            continue
         if old == real[position] and new in real[position + 1:]:
             position = real.index(new, position + 1)
         elif new not in (None, old):
@@ -149,6 +157,12 @@ def touches(window: dict, gap: list[float], observed: dict) -> bool:
     return overlap([ends(window, observed)], gap[0] - SLACK, gap[1] + SLACK) > 0
 
 
+def tells(window: dict, gap: list[float], observed: dict) -> bool:
+    """The window of one outage does not also tell the next, even if that begins within the slack."""
+    span = ends(window, observed)
+    return overlap([gap], *span) > 0 if overlap(observed["outages"], *span) else touches(window, gap, observed)
+
+
 def invented_incidents(report: dict, observed: dict) -> Iterator[str]:
     first_fault = observed["steps"][0][0]
     settled = max([observed["steps"][-1][0], *(last for _, last in observed["outages"] + observed["client_gaps"]),
@@ -162,7 +176,7 @@ def invented_incidents(report: dict, observed: dict) -> Iterator[str]:
     if len(report["incidents"]) > len(observed["steps"]):
         yield f"{len(report['incidents'])} incidents for {len(observed['steps'])} steps"
     for gap in observed["outages"]:
-        if sum(any(touches(window, gap, observed) for window in windows([incident])) for incident in report["incidents"]) > 1:
+        if sum(any(tells(window, gap, observed) for window in windows([incident])) for incident in report["incidents"]) > 1:
             yield f"one outage of {gap[1] - gap[0]:.1f} s is told in several incidents"
 
 

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from . import cluster as clusters
-from . import chaos, control, drill, faults, forms, managers, programs, recorder, scenario, scoring
+from . import chaos, control, drill, faults, forms, managers, programs, recorder, scenario, scoring, stacks
 from .alarms import shift, troubles
 from .heal import cures, engine, seeds, tour, trial
 from .heal.container_site import ContainerSite
@@ -56,7 +56,9 @@ def parser():
     expect.add_argument("recording", metavar="FOLDER")
     expect.set_defaults(run=run_expect)
     storm = commands.add_parser("chaos", help="play random faults on random stacks, and compare timeline and report with the observer")
-    storm.add_argument("seeds", nargs="*", type=int, metavar="SEED", help="without any, compare what FOLDER already holds")
+    storm.add_argument("seeds", nargs="*", type=int, metavar="SEED",
+                       help=f"from {stacks.FIRST_VARIED_SEED} on, stacks vary more, and multiples of ten have ten faults; "
+                            "without any, compare what FOLDER already holds")
     storm.add_argument("-o", "--output", required=True, type=Path, metavar="FOLDER")
     storm.add_argument("--one-fault", action="store_true", help="give each run exactly one fault")
     storm.add_argument("--jobs", type=int, default=4, help="how many runs go side by side; default: %(default)s")

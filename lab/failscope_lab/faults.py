@@ -81,6 +81,15 @@ def start_program(lab, member):
     return "Patroni started again"
 
 
+@action
+def supervisorctl(lab, member: str, verb: str) -> str:
+    """supervisorctl MEMBER stop|start|restart: for Patroni, on a random stack that has supervisord."""
+    run = lab.cluster.boxes[member].execute("supervisorctl", "-c", "/etc/supervisord.conf", verb, "patroni")
+    if run.returncode:
+        raise RuntimeError(f"supervisorctl failed: {(run.stdout + run.stderr).strip()}")
+    return f"supervisorctl {verb} patroni"
+
+
 @fault
 def freeze(lab, service, what="all"):
     """freeze SERVICE patroni|postgres|postmaster|all: SIGSTOP."""

@@ -3,9 +3,10 @@ import re
 import shlex
 import shutil
 import time
+from contextlib import suppress
 from pathlib import Path
 
-from . import configuration, stacks
+from . import configuration, processes, stacks
 from .box import Box
 from .cluster import LAB, PASSWORDS, Cluster
 from .lab import Lab
@@ -27,8 +28,8 @@ class StackCluster(Cluster):
         super().__init__(stack.options, echo=False)
         self.stack = stack
         parameters = ["checkpoint_timeout=5min", *([f"log_line_prefix={MARKED_PREFIX}"] if marks_sessions else [])]
-        if stack.server_log == "files":
-            parameters += ["logging_collector='on'", "log_directory=../pg_log"]
+        if directory := stacks.LOG_DIRECTORIES.get(stack.server_log):
+            parameters += ["logging_collector='on'", f"log_directory={directory}"]
         self.settings = configuration.Settings(stack.options.settings + [f"postgresql.parameters.{text}" for text in parameters])
 
     def proxy_configuration(self) -> str:
@@ -42,14 +43,21 @@ class StackCluster(Cluster):
         super().prepare_member(member, etc)
         if self.stack.pooler == "members":
             self.prepare_pooler(etc)
+        if self.stack.patroni_log == "files":
+            self.folder(member, "database/patroni_log")
 
     def member_environment(self, member: str) -> dict[str, str]:
-        return super().member_environment(member) | {"PATRONI_NAME": self.stack.names[member]}
+        log = {"PATRONI_LOG_DIR": "/var/lib/postgresql/patroni_log"} if self.stack.patroni_log == "files" else {}
+        return super().member_environment(member) | log | {"PATRONI_NAME": self.stack.names[member]}
 
     def make_box(self, service: str) -> Box:
         box = super().make_box(service)
+        if service in self.options.members and self.stack.is_supervised:
+            (box.etc / "supervisord.conf").write_text(self.conf("supervisord.conf").format(patroni=shlex.join(box.command)))
+            box.command, box.user = ["supervisord", "-c", "/etc/supervisord.conf"], "root"
         if service in self.options.members and self.stack.pooler == "members":
-            box.command = ["sh", "-c", f"/usr/sbin/pgbouncer /etc/pgbouncer/pgbouncer.ini & exec {shlex.join(box.command)}"]
+            user = "-u postgres " if box.user == "root" else ""
+            box.command = ["sh", "-c", f"/usr/sbin/pgbouncer {user}/etc/pgbouncer/pgbouncer.ini & exec {shlex.join(box.command)}"]
         if service == self.options.proxy and self.stack.proxy.log == "none":
             # As a daemon HAProxy would be silent too, but its box would end.
             box.command = ["sh", "-c", f"exec {shlex.join(box.command)} >/dev/null 2>&1"]
@@ -112,5 +120,17 @@ class StackLab(Lab):
         """When the client wrote, by the rows that any member had at any time."""
         return sorted({float(at) for event in self.view.select("rows") for at in event["value"]})
 
-    def server_logs(self, member: str) -> list[Path]:
-        return sorted((self.cluster.data_folder(member) / "pg_log").glob("*"))
+    def stopped(self) -> list[str]:
+        """Under supervisord, a member's box outlives its Patroni."""
+        return [service for service, box in self.cluster.boxes.items()
+                if not box.running or service in self.options.members and not processes.patroni(box)]
+
+    def log_files(self, member: str) -> dict[str, str]:
+        """The text of Patroni's and PostgreSQL's log files as they are now, by name."""
+        texts = {}
+        for directory in ("../patroni_log", *stacks.LOG_DIRECTORIES.values()):
+            for path in (self.cluster.data_folder(member) / "data" / directory).resolve().glob("*"):
+                # pg_rewind may be removing it.
+                with suppress(FileNotFoundError):
+                    texts[path.name] = path.read_text(errors="replace")
+        return texts

@@ -1,6 +1,6 @@
 """The stack that a seed chooses; weights that add up to 20, 21 or 24 are counts among 24 public Compose projects."""
 import random
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TypeVar
 
 from . import printing, programs
@@ -28,7 +28,10 @@ class Client:
 
 
 JAVA = f"java -Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp {':'.join(programs.JARS)}"
+IMPATIENT_CLIENTS = {f"impatient-{wording}": Client(f"{programs.SYSTEM_PYTHON} -u impatient.py {wording}", "readings")
+                     for wording in ("terse", "prose", "logfmt", "rows")}
 CLIENTS = {
+    **IMPATIENT_CLIENTS,
     "psql-ok-failed": Client("bash heartbeat.sh", "heartbeat"),
     "psql-below-date": Client("bash loop.sh", "test"),
     "psql-ticks": Client("bash ticks.sh", "ha_test"),
@@ -49,6 +52,16 @@ BACKENDS = {("primary", "replicas"): 5, ("master", "replica"): 3, ("postgres_wri
 # ttl, loop_wait and retry_timeout, within Patroni's rule.
 TIMINGS = {(30, 10, 10): 4, (20, 4, 7): 1, (40, 10, 10): 1}
 WRITE_PORT, READ_PORT, POOLER_PORT = 5000, 5001, 6432
+# Lower seeds keep the stacks and faults with which they were recorded.
+FIRST_VARIED_SEED = 10_000
+# PostgreSQL's log_directory, relative to the data directory. pg_rewind and pg_basebackup copy what lies within that.
+LOG_DIRECTORIES = {"files": "../pg_log", "data": "log"}
+PROXY_LOGS = {
+    "raw": "log stdout format raw local0",
+    "dated": "log stdout format local local0",
+    # Not /dev/log, which a box shares with the machine. HAProxy's complaint does not name the path.
+    "missing-socket": "log /var/lib/haproxy/dev/log local0",
+}
 
 
 @dataclass(frozen=True)
@@ -60,6 +73,7 @@ class Proxy:
     method: str
     resolves: bool
     logs_sessions: bool
+    check: str = "httpchk"
 
 
 @dataclass(frozen=True)
@@ -78,6 +92,8 @@ class Stack:
     client_zone: str
     client_waits: bool
     order: str
+    patroni_log: str = "stdout"
+    is_supervised: bool = False
 
     @property
     def entrance(self) -> tuple[str, int]:
@@ -86,9 +102,11 @@ class Stack:
     def __str__(self) -> str:
         first = self.options.members[0]
         client = f"{self.client} in {self.client_file or 'the stream'} ({self.client_zone})" if self.client else "no client"
+        traits = {"supervisord": self.is_supervised, "Patroni log files": self.patroni_log == "files",
+                  "tcp-check": self.proxy.check == "tcp-check", "resolvers": self.proxy.resolves}
         return (f"{len(self.names)} members ({self.names[first]} as {self.prefixes[first]}), {len(self.options.dcs)} etcd, "
                 f"server log {self.server_log}, proxy log {self.proxy.log}{', read backend' if self.proxy.read_backend else ''}, "
-                f"pooler {self.pooler}, {client}, {self.order}")
+                f"pooler {self.pooler}, {client}, {self.order}" + "".join(f", {trait}" for trait, has in traits.items() if has))
 
 
 def weighted(dice: random.Random, weights: dict[Choice, int] | dict[Choice, float]) -> Choice:
@@ -121,6 +139,20 @@ def choose(seed: int) -> Stack:
         client_waits=is_file or dice.random() < 0.5, order=weighted(dice, printing.ORDERS))
 
 
+def choose_varied(seed: int) -> Stack:
+    """The stack of `choose` with the traits that only `chaos` can run. They are drawn often, so that a few runs combine them."""
+    stack = choose(seed)
+    if seed < FIRST_VARIED_SEED:
+        return stack
+    dice = random.Random(f"traits {seed}")
+    proxy = replace(stack.proxy, check=weighted(dice, {"httpchk": 3, "tcp-check": 2}), resolves=dice.random() < 0.5,
+                    log=weighted(dice, {stack.proxy.log: 2, "missing-socket": 1}))
+    return replace(
+        stack, proxy=proxy, is_supervised=dice.random() < 0.4, patroni_log=weighted(dice, {"stdout": 2, "files": 1}),
+        server_log=weighted(dice, {stack.server_log: 2, "data": 1}),
+        client=dice.choice(list(IMPATIENT_CLIENTS)) if stack.client and dice.random() < 0.6 else stack.client)
+
+
 def choose_names(dice: random.Random, options: Options) -> tuple[dict[str, str], dict[str, str]]:
     prefix = weighted(dice, {"{service}": 12, "{service}-1": 5, "demo-{service}": 4, "shop-{service}": 3})
     prefixes = numbered(prefix, options.services)
@@ -138,13 +170,19 @@ def choose_proxy(dice: random.Random, members: list[str]) -> Proxy:
                  method=weighted(dice, {"OPTIONS": 2, "GET": 1}), resolves=dice.random() < 0.3, logs_sessions=dice.random() < 0.5)
 
 
+def health_check(proxy: Proxy, role: str) -> list[str]:
+    if proxy.check == "tcp-check":
+        return ["option tcp-check", rf'tcp-check send "GET /{role} HTTP/1.0\r\n\r\n"', 'tcp-check expect string "200 OK"']
+    return [f"option httpchk {proxy.method} /{role}", "http-check expect status 200"]
+
+
 def haproxy_configuration(stack: Stack) -> str:
     proxy = stack.proxy
     # Without a `log` line, HAProxy in the foreground still warns on stderr.
-    log = {"stderr": "", "none": "", "raw": "log stdout format raw local0", "dated": "log stdout format local local0"}[proxy.log]
+    log = PROXY_LOGS.get(proxy.log, "")
     sections = {"global": ["maxconn 100", log],
                 "defaults": ["mode tcp", "retries 2", "timeout connect 4s", "timeout check 5s", "timeout client 30m", "timeout server 30m"]}
-    if proxy.log in ("raw", "dated"):
+    if log:
         sections["defaults"] += ["log global", "option tcplog" if proxy.logs_sessions else ""]
     if proxy.resolves:
         sections["resolvers docker"] = ["parse-resolv-conf"]
@@ -152,7 +190,7 @@ def haproxy_configuration(stack: Stack) -> str:
     for backend, port, role in ((proxy.write_backend, WRITE_PORT, "primary"), (proxy.read_backend, READ_PORT, "replica")):
         if backend:
             sections[f"listen {backend}"] = [
-                f"bind *:{port}", f"option httpchk {proxy.method} /{role}", "http-check expect status 200",
+                f"bind *:{port}", *health_check(proxy, role),
                 "default-server inter 3s fall 3 rise 2 on-marked-down shutdown-sessions init-addr libc,none"
                 + (" resolvers docker" if proxy.resolves else ""),
                 *(f"server {name} {service}:{target} check port 8008" for service, name in proxy.servers.items())]

@@ -58,6 +58,12 @@ class Checks(unittest.TestCase):
     def test_a_change_of_primary_must_be_told(self) -> None:
         self.assertEqual([any(claims.wrong_changes(self.report(new=new), self.RUN)) for new in ("b", "c", None)], [False, True, True])
 
+    def test_an_interruption_does_not_stand_for_later_failovers(self) -> None:
+        servers = {"a": [[0, "primary"], [20, "standby"], [50, "primary"]], "b": [[0, "standby"], [30, "primary"], [45, "down"]]}
+        (interruption,), (there,), (back,) = (self.report(first, first + 10, new=new)["incidents"] for first, new in [(5, "a"), (20, "b"), (45, "a")])
+        stories = [[interruption, there, back | {"old_primary": "b"}], [interruption]]
+        self.assertEqual([any(claims.wrong_changes({"incidents": told}, self.RUN | {"servers": servers})) for told in stories], [False, True])
+
     def test_a_primary_that_wakes_is_not_promoted(self) -> None:
         servers = {"a": [[0, "primary"], [20, "unresponsive"], [40, "primary"]], "b": [[0, "standby"], [30, "primary"]]}
         self.assertEqual(claims.leaders({"servers": servers}), ["a", "b"])
@@ -65,6 +71,11 @@ class Checks(unittest.TestCase):
     def test_an_incident_before_the_fault_or_told_twice_is_invented(self) -> None:
         reports = [self.report(), self.report(2, 8), {"incidents": self.report()["incidents"] * 2}]
         self.assertEqual([any(claims.invented_incidents(report, self.RUN)) for report in reports], [False, True, True])
+
+    def test_two_outages_in_quick_succession_may_be_two_incidents(self) -> None:
+        report = {"incidents": self.report()["incidents"] + self.report(32, 40)["incidents"]}
+        runs = [self.RUN | {"steps": [[20, "kill a"], [32, "kill lb"]], "outages": gaps} for gaps in ([[20, 30], [32, 40]], [[20, 40]])]
+        self.assertEqual([any(claims.invented_incidents(report, run)) for run in runs], [False, True])
 
     def test_a_cluster_without_its_standby_is_degraded(self) -> None:
         for status in ("healthy", "recovered", "degraded", "outage", "unknown"):

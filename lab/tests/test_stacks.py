@@ -1,3 +1,4 @@
+import json
 import tempfile
 import unittest
 from dataclasses import asdict, replace
@@ -9,6 +10,7 @@ from failscope_lab.journal import LIFECYCLE, Line
 from failscope_lab.stack_lab import without_observer
 
 STACKS = [stacks.choose(seed) for seed in range(1000)]
+VARIED = [stacks.choose_varied(stacks.FIRST_VARIED_SEED + offset) for offset in range(1000)]
 
 
 class Stacks(unittest.TestCase):
@@ -21,7 +23,7 @@ class Stacks(unittest.TestCase):
             self.assertAlmostEqual(len(list(filter(has, STACKS))) / len(STACKS), share, delta=0.05)
 
     def test_every_client_is_chosen_and_has_its_program(self) -> None:
-        self.assertEqual({stack.client for stack in STACKS}, {"", *stacks.CLIENTS})
+        self.assertEqual({stack.client for stack in VARIED}, {"", *stacks.CLIENTS})
         files = {path.name for path in (LAB / "clients").iterdir()}
         for client in stacks.CLIENTS.values():
             self.assertTrue(files & set(client.command.split()), client)
@@ -34,6 +36,49 @@ class Stacks(unittest.TestCase):
         for stack in STACKS:
             servers = stacks.haproxy_configuration(stack).count(":6432 check" if stack.pooler == "members" else ":5432 check")
             self.assertEqual(servers, len(stack.names) * (2 if stack.proxy.read_backend else 1))
+
+
+class Variations(unittest.TestCase):
+    def test_recorded_seeds_keep_their_stacks_and_faults(self) -> None:
+        recordings = [json.loads(path.read_text()) for path in LAB.parent.glob("Tests/Chaos/*/observed.json")]
+        recorded = {observed["seed"]: observed["stack"] for observed in recordings if "stack" in observed}
+        self.assertTrue(recorded)
+        for seed, then in recorded.items():
+            stack = stacks.choose_varied(seed)
+            self.assertEqual((stack.prefixes, stack.client, stack.server_log, stack.proxy),
+                             (then["prefixes"], then["client"], then["server_log"], stacks.Proxy(**then["proxy"])))
+        self.assertEqual([stacks.choose_varied(seed) for seed in range(1000)], STACKS)
+        self.assertEqual(chaos.repertoire(7, STACKS[7]), chaos.FAULTS)
+
+    def test_each_trait_is_common(self) -> None:
+        for trait in ("supervisord", "Patroni log files", "server log data", "tcp-check", "resolvers", "missing-socket", "impatient"):
+            self.assertTrue(250 < sum(trait in str(stack) for stack in VARIED) < 600, trait)
+
+    def test_the_proxy_checks_in_one_way(self) -> None:
+        for stack in VARIED:
+            options = [check for check in ("httpchk", "tcp-check") if f"option {check}" in stacks.haproxy_configuration(stack)]
+            self.assertEqual(options, [stack.proxy.check])
+
+    def test_supervisorctl_needs_supervisord(self) -> None:
+        for seed, stack in enumerate(VARIED, stacks.FIRST_VARIED_SEED):
+            self.assertEqual(any("supervisorctl" in step for step, _, _ in chaos.repertoire(seed, stack)), stack.is_supervised)
+
+    def test_every_tenth_varied_seed_has_ten_faults(self) -> None:
+        self.assertEqual([chaos.is_series(seed) for seed in (10, 10_010, 10_011)], [False, True, False])
+        self.assertEqual(len(chaos.plan_series(10_010, 30, chaos.FAULTS)), 10)
+
+    def test_only_a_long_fault_gets_an_early_look(self) -> None:
+        faults = [chaos.Fault(0, 30, *chaos.FAULTS[0]), chaos.Fault(5, 6, *chaos.FAULTS[0])]
+        self.assertEqual(chaos.agenda(faults), [(0, 0, "break"), (5, 1, "break"), (8, 0, "look"), (11, 1, "mend"), (30, 0, "mend")])
+
+    def test_log_files_are_scored_both_left_out_and_given(self) -> None:
+        stack = next(stack for stack in VARIED if stack.patroni_log == "files")
+        with tempfile.TemporaryDirectory() as name:
+            folder = Path(name)
+            chaos.save_logs([], stack, 1, folder)
+            (folder / "files").mkdir()
+            self.assertEqual([(view.kind, view.logs.files) for view in scoring.screens(folder, asdict(stack), stack.order, "cut")],
+                             [("indirect", None), ("whole", folder / "files")])
 
 
 class Printing(unittest.TestCase):
