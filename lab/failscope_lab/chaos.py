@@ -188,11 +188,19 @@ def take(lab: StackLab, seed: int) -> Moment:
     return Moment(observe(lab, seed), files)
 
 
+def probe_outages(writes: list[dict], ended: float) -> list[list[float]]:
+    outages = [[gap["last_ok_before"], gap["first_ok_after"] or ended] for gap in truth.client_summary(writes, ended)["outages"]]
+    since_last_success = [max(write["t"] for write in writes if write["key"] == "ok"), ended]
+    # A cut may fall into the first moment of an outage, which is still too short to count as a gap.
+    if writes[-1]["key"] == "failed" and since_last_success not in outages:
+        outages.append(since_last_success)
+    return outages
+
+
 def observe(lab: StackLab, seed: int) -> dict:
     stack, ended, rows = lab.stack, time.time(), lab.seen_rows()
     steps = sorted([entry["t"], entry["step"]] for entries in lab.performed.values() for entry in entries)
-    outages = [[gap["last_ok_before"], gap["first_ok_after"] or ended]
-               for gap in truth.client_summary(lab.view.select("write"), ended)["outages"]]
+    outages = probe_outages(lab.view.select("write"), ended)
     if not steps or any(min(last, steps[0][0]) - first > CLIENT_GAP for first, last in outages):
         raise RuntimeError("the cluster was not well before the first fault")
     if lab.client and not lab.cluster.boxes[lab.options.client].running:

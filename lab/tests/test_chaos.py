@@ -18,6 +18,11 @@ class ChaosTest(unittest.TestCase):
     def test_a_plan_can_have_exactly_one_fault(self) -> None:
         self.assertEqual({len(chaos.plan(seed, 30, one_fault=True)) for seed in range(100)}, {1})
 
+    def test_an_outage_at_a_cut_counts_from_its_first_failure(self) -> None:
+        writes = [{"t": 1, "key": "ok", "value": {"by": "a"}}, {"t": 1.1, "key": "failed", "value": {"error": "closed"}}]
+        self.assertEqual([chaos.probe_outages(writes, end) for end in (1.2, 9)], [[[1, 1.2]], [[1, 9]]])
+        self.assertEqual(chaos.probe_outages(writes[:1], 1.2), [])
+
     def test_a_span_that_outlasts_its_server_is_false(self):
         track = {"subject": "server", "member": "a", "spans": [{"from": at(0), "to": at(30), "value": "primary"}]}
         self.assertEqual(list(claims.judged_seconds({"clusters": [{"tracks": [track]}]}, OBSERVED)).count(False), 8)
