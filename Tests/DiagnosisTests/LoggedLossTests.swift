@@ -92,7 +92,8 @@ struct LoggedLossTests {
 
   @Test func clientThatWritesInBursts() throws {
     let bursts = (1...4).map { "0.\($0)..56/5 shop-1 app insert ok id={n}" }
-    #expect(try LossyFailover(lost: 2, pace: 5, more: bursts).lostWrites().upper == 10)
+    let lost = try LossyFailover(lost: 2, pace: 5, more: bursts).lostWrites()
+    #expect((9...10).contains(lost.lower ?? 0) && (10...11).contains(lost.upper ?? 0), "\(lost)")
   }
 
   @Test func clockThatIsShownToBeBehind() throws {

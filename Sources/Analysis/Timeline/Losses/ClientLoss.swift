@@ -75,6 +75,8 @@ struct ClientLossCounter {
     let latestFork = end.latest + max(clockLead, observations.mostAhead(last.source))
     let proven = observations.clients.isByShape(last) ? 0 : series.fewest(after: latestFork + Slack.answer)
     let lower = proven > 0 ? proven : fewestLost(in: series, after: end.at + clockLead + clockDoubt)
+    // A clock that is behind hides lost writes, but none can have followed the old primary's end.
+    let clockLag = likely == 0 && (closedAt != nil || end.hasStreamedToEnd) ? 0 : clockDoubt
     let most = max(lower, likely, mostLost(in: series, after: end.at - shownLag - clockLag))
     let upper = showsEachWrite ? writesToSecondPrimary.map { most + $0 } : nil
     guard lower > 0 || upper != nil else { return nil }
@@ -130,9 +132,6 @@ struct ClientLossCounter {
 
   /// By how many seconds it is behind, if it dates a write to the new primary before the promotion.
   private var shownLag: Double { max(0, later.first.map { end.promotion.seconds(since: $0.latest) } ?? 0) }
-
-  /// By how many seconds it may be behind; its last write was before the old primary's end.
-  private var clockLag: Double { min(clockDoubt, max(0, closedAt?.seconds(since: last.earliest) ?? .infinity)) }
 
   // MARK: - The client's log
 

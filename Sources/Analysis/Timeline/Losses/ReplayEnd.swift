@@ -35,12 +35,19 @@ package struct ReplayEnd {
     }
   }
 
+  /// Whether the new primary's stream broke right after the commit, and the old primary fell silent with it.
+  var hasStreamedToEnd: Bool {
+    let sign = observations.agents[change.oldPrimary]?.lastSign(upTo: change.acquiredAt)
+    return change.brokenStream.map { aftermath.contains($0.at) } == true && sign?.at ?? at <= at + Slack.step
+  }
+
   /// When the old primary closed its port and fell silent, so that it confirmed no more, whatever a client's clock says.
   private var closedAt: Instant? {
-    let window = Window(from: at, to: at + Slack.step)
     guard let sign = observations.agents[change.oldPrimary]?.lastSign(upTo: change.acquiredAt),
       sign.at <= at + Slack.step, sign.at > at - observations.timing.lateRound
     else { return nil }
-    return observations.episode(.unreachableUpstream, of: change.newPrimary, in: window)?.because(.refused)?.first.at
+    return observations.episode(.unreachableUpstream, of: change.newPrimary, in: aftermath)?.because(.refused)?.first.at
   }
+
+  private var aftermath: Window { Window(from: at, to: at + Slack.step) }
 }
