@@ -4,12 +4,12 @@
 traits:
   - trait: says_failure
     events: [client.failed]
-    pattern: '(?i)(?<value>(?<![a-z])(?<!\d )(?<!no )(?:(?:err(?:ors?)?|fail(?:ed|ures?|s)?|exception|timeouts?)(?![a-z])(?!(?:/s|_\w+)?"?(?:[=:] *| +)(?:0(?:\.0+)?(?![\d.:])|null|<?nil|none|false|""))(?!=-?(?: |$))|fatal|critical|refused|timed out|unavailable|unreachable|could not|cannot|unable|not ok)[a-z ]{0,60}|(?<=\d )(?<![ ,(]0 )(?:fail(?:ed|ure)?|err(?:or)?|fatal|timeout)(?![a-z=])(?!(?:/s)?: *0)|(?-i:\b(?:DOWN|KO|NOK|[A-Z]\w+(?:Error|Exception))\b)|(?<=[=,"])down\b|\b(?:ok|success|up)"?[=:] *false|\b(?:rc|exit(?:[_ ]?code)?)"?[=: ]+[1-9]|^[^,;\t]{8,40}[,;\t]\K(?:0|false)(?=[,;\t]|$)|❌|✗|✘|✖|🔴)'
-    examples: ['21:57:31 FAIL', 'write #3 failed', 'level=error msg=insert', '{"ok":false}', '3,error,2.7', '❌ 4', 'OperationalError', '21:57:31 rc=2', '21:57:31,0,4.2']
+    pattern: '(?i)(?<value>(?<![a-z])(?<!\d )(?<!no )(?:(?:err(?:ors?)?|fail(?:ed|ures?|s)?|exception|timeouts?)(?![a-z])(?!(?:/s|_\w+)?"?(?:[=:] *| +)(?:0(?:\.0+)?(?![\d.:])|null|<?nil|none|false|""))(?!=-?(?: |$))|fatal|critical|refused|timed out|deadline.exceeded|g[ai]v(?:e|ing) up|no (?:answer|response|reply)|unavailable|unreachable|could not|cannot|unable|not ok)[a-z ]{0,60}|(?<=\d )(?<![ ,(]0 )(?:fail(?:ed|ure)?|err(?:or)?|fatal|timeout|timed out)(?![a-z=])(?!(?:/s)?: *0)|(?-i:\b(?:DOWN|KO|NOK|[A-Z]\w+(?:Error|Exception))\b)|(?<=[=,"])down\b|\b(?:ok|success|up)"?[=:] *false|\b(?:rc|exit(?:[_ ]?code)?)"?[=: ]+[1-9]|^[^,;\t]{8,40}[,;\t]\K(?:0|false)(?=[,;\t]|$)|❌|✗|✘|✖|🔴)'
+    examples: ['21:57:31 FAIL', 'write #3 failed', 'write 4 timed out', 'level=error msg=insert', '{"ok":false}', '3,error,2.7', '❌ 4', 'OperationalError', '21:57:31 rc=2', '21:57:31,0,4.2']
     near_misses: ['340.0 tps, 0 failed', '{"ok":true,"error":null}', 'ok err=<nil>', 'lat 2.1 err/s: 0.00', 'id=4 err= ms=3', 'failover test']
   - trait: says_success
     events: [client.succeeded, client.failed]
-    pattern: '(?i)(?<![a-z])(?<!not )(?:ok|succe(?:ss(?:ful(?:ly)?)?|eded)|inserted|updated|committed|wrote|written|saved|stored|acked|created|deleted|done|(?-i:UP|PASS|(?:INSERT|UPDATE|DELETE)(?=[:\]]| +[|-]| id))|(?:rc|exit(?:[_ ]?code)?)"?[=: ]+0)(?![a-z])|^[^,;\t]{8,40}[,;\t]true\b|✅|✓|✔|🟢'
+    pattern: '(?i)(?<![a-z])(?<!not )(?:ok|succe(?:ss(?:ful(?:ly)?)?|eded)|inserted|updated|committed|wrote|written|saved|stored|acked|recovered|created|deleted|done|(?-i:UP|PASS|(?:INSERT|UPDATE|DELETE)(?=[:\]]| +[|-]| id))|(?:rc|exit(?:[_ ]?code)?)"?[=: ]+0)(?![a-z])|^[^,;\t]{8,40}[,;\t]true\b|✅|✓|✔|🟢'
     examples: ['21:57:22 OK', 'inserted order 7', '✅ 4', 'UPDATE: order 7', 'rc=0']
     near_misses: ['inserting order 7', 'order not saved', 'token']
   - trait: says_write
@@ -23,10 +23,11 @@ traits:
     examples: ['read ok', '10.0.0.4|t', 'SELECT failed', 'transaction type: <builtin: select only>', '(r/w/o: 4760.00/0.00/680.00)']
     near_misses: ['cannot execute INSERT in a read-only transaction', 'read tcp 10.0.0.1:5432', 'ready']
   - trait: write_worked
-    events: [client.failed]
-    pattern: '(?i)\b(?:write|insert)\W{1,4}(?:ok|true|success)\b(?!"?[=:] *(?:\d|false))'
-    examples: ['write=OK read=FAIL']
-    near_misses: ['write=FAIL read=OK', 'op=write ok=false']
+    events: [client.succeeded, client.failed]
+    # The first verdict in a line counts; later words may be a row's data.
+    pattern: '(?i)\b(?:write|insert)\W{1,4}(?:ok|true|success)\b(?!"?[=:] *(?:\d|false))|^(?:(?!fail|err|fatal|warn|exception|\bnot?\b|n''t|nothing|never|unable|cannot|time.{0,2}out).){0,120}?\b(?:inserted|wrote|saved|committed|stored|recovered)\b(?!"?[=:]| 0\b| no| from|.*\b(?:but|then|err(?:or)?"?[=:]))'
+    examples: ['write=OK read=FAIL', 'inserted order 7 status=failed', 'recovered after 12 failed attempts']
+    near_misses: ['write=FAIL read=OK', 'op=write ok=false', 'error: order not saved', 'inserted 0 rows: timeout', 'inserted 7, but the commit failed']
   - trait: good_total
     events: [client.succeeded, client.failed]
     pattern: '(?i)(?|(?<![\d.])(?<value>\d+(?:\.\d+)?) (?:tps(?!:)|(?:ok|writes|inserts|commits)(?=, \d+ (?:fail|err)))|\b(?:tps|ok|success(?:es|ful)?|succeeded|writes(?:_ok)?|inserts|commits)"?[=:] *(?<value>\d+(?:\.\d+)?)(?![\d.]| ?ms))'
@@ -39,12 +40,12 @@ traits:
     near_misses: ['write ok']
   - trait: names_other_matter
     events: [client.succeeded, client.failed]
-    pattern: '(?i)redis|valkey|memcache|\bcache\b|kafka|rabbit|amqp|mongo|mysql|mariadb|elastic|smtp|\bs3\b|minio|gateway|upstream|https?://|duplicate key|violates |deadlock detected|could not serialize|syntax error|exporter|scrap(?:e|ing)|:(?:6379|3306|9092|5672|27017)\b|(?-i:\b(?:GET|HEAD) /)'
+    pattern: '(?i)redis|valkey|memcache|\bcache\b|kafka|rabbit|amqp|mongo|mysql|mariadb|elastic|smtp|\bs3\b|minio|gateway|upstream|https?://(?!.*\b(?:database|postgres))|send (?:\w+ )?(?:e-?)?mail|duplicate key|violates |deadlock detected|could not serialize|syntax error|exporter|scrap(?:e|ing)|:(?:6379|3306|9092|5672|27017)\b|(?-i:\b(?:GET|HEAD) /)'
     examples: ['write failed: redis: connection refused', 'GET /health 200 OK', 'caller=postgres_exporter.go:731']
-    near_misses: ['write failed: timeout expired']
+    near_misses: ['write failed: timeout expired', 'POST https://shop/orders: database timeout']
   - trait: names_driver
     events: [client.failed, client.write_failed, client.connect_failed]
-    pattern: '^psql:|PG::|PSQLException|psycopg2?\.|Npgsql\.|SQLSTATE\['
+    pattern: '^psql:|PG::|PSQLException|psycopg2?\.|Npgsql\.|SQLSTATE\[|: (?:connection )?timeout expired|query_wait_timeout'
     examples: ['psql: error: connection to server was lost', 'PG::ReadOnlySqlTransaction: ERROR:  cannot execute INSERT']
     near_misses: ['app=psql ERROR:  cannot execute INSERT']
   - trait: names_agent

@@ -78,10 +78,12 @@ private struct Service {
       // It may write to another database, so its lasting failure is a question and no outage.
       let failures = lines.suffix(while: \.event.kind.isClientFailure).count
       client.use = .unclear
-      return outsider.use == .writes && failures >= ClientSources.fewestRetries ? client : nil
+      return [.writes, .unclear].contains(outsider.use) && failures > 0 ? client : nil
     }
-    // One pause at the right time is too weak a tie to say that writes fail now.
-    let isDoubtful = !outsider.isTied && lines.last != good.last
+    // A pause at the right time is too weak a tie to say that writes fail now, unless its writes failed then, too.
+    let earlierFailures = lines.trimming(while: \.event.kind.isClientFailure).count(where: \.event.kind.isClientFailure)
+    let hasFailedWithCluster = outsider.use == .writes && earlierFailures >= ClientSources.fewestRetries
+    let isDoubtful = !outsider.isTied && lines.last != good.last && !hasFailedWithCluster
     (client.use, client.isPresumed) = (isDoubtful ? .unclear : .writes, outsider.use == .unclear)
     return client
   }
@@ -106,7 +108,9 @@ private struct Service {
         )
       ).isEmpty
     }
-    guard awaited > 0, outsider.isTied || awaited >= pauses.count && !pauses.isEmpty else { return false }
+    // No line with a time may show the end of some of a writer's outages, such as those of a dead proxy.
+    let needed = outsider.use == .writes && awaited > 1 ? pauses.count / 2 : pauses.count
+    guard awaited > 0, outsider.isTied || awaited >= needed && !pauses.isEmpty else { return false }
     return outsider.use == .writes
       || promotions.within(Window(from: first + Slack.stamp, to: last)).allSatisfy { promotion in
         waits[..<waits.partitioningIndex { $0.from > promotion }].last?.contains(promotion) == true

@@ -161,7 +161,8 @@ package struct WritesTrack: Sendable {
       outages[index].window = outages[index].window.around([Window(from: first.at, to: last.at)])
     }
     let isOver = isWithin && (reach?.to == nil || !observations.goesOn(run))
-    if !isOver, !isStarting, run.count > 2, !observations.clients.wouldShow(span) { unexplained.append(run) }
+    let isTelling = run.count > 2 || isUnclear && observations.isLastAttempt(run[run.count - 1])
+    if !isOver, !isStarting, isTelling, !observations.clients.wouldShow(span) { unexplained.append(run) }
   }
 
   /// Joins outages that have grown into each other, and a client's last failures with the loss that others noticed next.
@@ -218,5 +219,13 @@ package struct WritesTrack: Sendable {
       let isWaiting = claim == nil && open.breaks.contains { $0.link == .synchrony && $0.window.to == nil }
       last = StateSpan(state: .fail, from: from, began: line, basis: .presumed(isWaiting ? .links : .outdated))
     }
+  }
+}
+
+extension Observations {
+  /// Whether a client that had worked ends with this line, and so does the log.
+  fileprivate func isLastAttempt(_ line: Occurrence) -> Bool {
+    let success = occurrences.last(Sign(.clientSucceeded) { $0.source == line.source }, member: nil, in: nil)
+    return success.map { $0.index < line.index } == true && lastAt < line.at + ClientTime.timeout
   }
 }

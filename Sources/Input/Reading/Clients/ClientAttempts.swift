@@ -32,11 +32,15 @@ struct ClientAttempts {
     let own = failed.filter {
       $0.kind == .clientFailed && (!$0.shows(.namesOtherMatter) || $0.arrival > stop && $0.shows(.statementError))
     }
-    let isRefusedByDatabase = stop < .max || own.count { $0.shows(.namesPostgres) || $0.shows(.namesDriver) } > 2
+    let isRefusedByDatabase = stop < .max || own.count(where: \.isInWordsOfDatabase) > 2
     let best = series.filter { $0.stops(during: errors.isEmpty ? own : errors) }.max { $0.rank < $1.rank }
 
+    // Beside steady writes, the first failure in the words of a driver is enough.
+    let isWriterRefused =
+      best?.isWrite == true && own.contains { $0.isInWordsOfDatabase && !$0.shows(.statementError) }
     let isTied =
-      given != nil || !errors.isEmpty || isRefusedByDatabase || lines.contains { $0.kind == .clientWriteSucceeded }
+      given != nil || isWriterRefused || !errors.isEmpty || isRefusedByDatabase
+      || lines.contains { $0.kind == .clientWriteSucceeded }
     guard let best else {
       let isTimed = errors.count { $0.time != nil } * 2 > errors.count
       let untimed = lines.filter { line in
@@ -84,7 +88,8 @@ struct ClientAttempts {
         return errors.isEmpty && stalls.count >= shortestStall ? stalls : errors
       }
       let isEdge = place == 0 || place == good.lines.count
-      guard good.isMissing(at: place), run.count > 2 || !isEdge else { return errors }
+      let endsWrites = place > 0 && good.isWrite && run.contains { $0.shows(.saysWrite) || good.isDue(at: $0) }
+      guard good.isMissing(at: place), run.count > 2 || !isEdge || endsWrites else { return errors }
       let times = errors.compactMap(\.time).sorted()
       return errors
         + run.filter { line in
@@ -107,7 +112,9 @@ private struct Successes {
   init?(_ all: [Event]) {
     lines = all.filter { $0.time != nil }
     let steps = lines.adjacentPairs().filter { $1.folded == nil }.map(Self.step).sorted()
-    guard lines.count * 2 > all.count, lines.count >= 3 || lines[0].kind != .clientSucceeded else { return nil }
+    guard lines.count * 2 > all.count,
+      lines.count >= 3 || lines[0].kind != .clientSucceeded || lines[0].shows(.writeWorked)
+    else { return nil }
     let rhythm = steps.isEmpty ? 1000 : steps[(steps.count - 1) / 2]
     self.rhythm = rhythm
     let mayComeInBursts = lines[0].shows(.saysWrite) && lines[0].shows(.saysSuccess)
@@ -132,6 +139,9 @@ private struct Successes {
   /// The number of successes before a line.
   func place(of line: Event) -> Int { lines.partitioningIndex { $0.arrival > line.arrival } }
 
+  /// Whether the next success after the last one should have come by the time of a line.
+  func isDue(at line: Event) -> Bool { line.time != nil && Self.step(lines[lines.count - 1], line) >= rhythm }
+
   func isMissing(at place: Int) -> Bool {
     place == 0 || place == lines.count || Self.step(lines[place - 1], lines[place]) * 2 > rhythm * 3
   }
@@ -150,6 +160,8 @@ private struct Successes {
 
 extension Event {
   fileprivate var time: Int64? { (stamp ?? outer)?.milliseconds }
+
+  fileprivate var isInWordsOfDatabase: Bool { shows(.namesPostgres) || shows(.namesDriver) }
 
   fileprivate var isSuccess: Bool {
     kind == .clientSucceeded || kind == .clientWriteSucceeded || kind == .clientReadSucceeded
