@@ -141,7 +141,7 @@ public struct ReportMaker: Sendable {
     options.correlation.patroniVersion =
       material.post?.patroniVersion ?? Set(options.hosts.compactMap(\.patroniVersion)).only
     let refusal = heard.dropLinesOfTooManyMembers()
-    heard.classified = heard.classified.withoutDuplicates(in: material.sources)
+    heard.classified = heard.classified.withoutDuplicates(in: material.sources).withoutCopies(in: material.sources)
     var analysis = ClusterAnalysis(material: heard, catalogue: catalogue, components: components, options: options)
     let chronology = analysis.chosenPart(
       of: Clocks.chronology(

@@ -42,6 +42,14 @@ struct DuplicateFiles {
       // A copy tends to have the longer name.
       return ((one.path.utf8.count, one.path) > (other.path.utf8.count, other.path), true)
     }
-    return (left.lexicographicallyPrecedes(right), left.starts(with: right) || right.starts(with: left))
+    let (shorter, longer) = left.count < right.count ? (left, right) : (right, left)
+    let isBeginning = longer.starts(with: shorter) && !isInherited(shorter, before: longer.dropFirst(shorter.count))
+    return (left.lexicographicallyPrecedes(right), isBeginning)
+  }
+
+  /// Whether the log of a running server goes on with a start, as on a member to which pg_rewind has copied it.
+  private static func isInherited(_ shared: ArraySlice<UInt8>, before rest: ArraySlice<UInt8>) -> Bool {
+    rest.prefix { $0 != UInt8(ascii: "\n") }.contains("starting PostgreSQL".utf8)
+      && !shared.suffix(64).contains("is shut down".utf8)
   }
 }
