@@ -69,6 +69,17 @@ troubles:
     example: |
       2025-08-10 21:57:43,740 INFO: demoting self because DCS is not accessible and I was a leader
       2025-08-10 21:57:43,740 WARNING: AsyncExecutor is busy, demoting from the main thread
+  - id: etcd_watch_not_closed
+    signs: ['^Connected to Etcd node with term', '^get_cluster']
+    quote: 2
+    breaks: dcs
+    fixed_in: [3.3.8, 4.0.7]
+    weak: true
+    says: 'Patroni could not read the cluster after leaving a stale etcd member. This may be a bug: with pyOpenSSL it cannot close its old watch.'
+    advice: 'If etcd is healthy and reachable, but the errors go on, upgrade and restart Patroni on {member}, which restarts its PostgreSQL too.'
+    example: |
+      2025-08-10 21:57:43,740 WARNING: Connected to Etcd node with term 3. Old known term 4. Switching to another node.
+      2025-08-10 21:57:43,740 ERROR: get_cluster
   - id: patroni_3278
     signs: ['QuorumError', 'please report it as a BUG']
     fixed_in: [4.0.5]
@@ -187,12 +198,47 @@ troubles:
     example: |
       OSError: [Errno 5] Input/output error: '/data'
       2025-08-10 21:57:43,740 WARNING: Primary (pg1) is still alive
+  - id: lost_data_blocks_failover
+    program: []
+    signs: ['released leader key voluntarily as data dir', '^Primary ( … ) is still alive | ^Master ( … ) is still alive']
+    breaks: server
+    says: '{member} released the leader lock because its data directory is empty or unreadable. A replica held back because the old leader still answered as primary.'
+    advice: 'Check the mount and permissions of postgresql.data_dir on {member} (`findmnt -T DATA_DIR`, `dmesg -T`) soon: Patroni fills an empty directory with a new copy. No replica takes over while its REST API answers as primary.'
+    example: |
+      2025-08-10 21:57:43,740 INFO: released leader key voluntarily as data dir not accessible and currently leader
+      2025-08-10 21:57:43,740 WARNING: Primary (pg1) is still alive
+  - id: candidate_address_is_local
+    # A primary's answer has no replay position, which Patroni takes for lag.
+    signs:
+      - '^received failover request | ^received switchover request'
+      - '^Got response from … //127.0.0.1: … "role": "primary" | ^Got response from … //127.0.0.1: … "role": "master" | ^Got response from … //localhost: … "role": "primary" | ^Got response from … //localhost: … "role": "master" | ^Got response from … //0.0.0.0: … "role": "primary" | ^Got response from … //0.0.0.0: … "role": "master"'
+      - '^Member … exceeds maximum replication lag'
+    quote: 2
+    says: 'The lag may not be real: a primary answered at the candidate''s address, which is a local one, so the leader probably asked itself.'
+    advice: 'Set restapi.connect_address on each member to its own address as the others reach it, and reload Patroni.'
+    example: |
+      2025-08-10 21:57:43,740 INFO: received switchover request with leader=pg1 candidate=pg2 scheduled_at=None
+      2025-08-10 21:57:43,740 INFO: Got response from pg2 http://localhost:8008/patroni: {"state": "running", "role": "primary"}
+      2025-08-10 21:57:43,740 INFO: Member pg2 exceeds maximum replication lag
+    near_misses:
+      - |
+        2025-08-10 21:57:43,740 INFO: received switchover request with leader=pg1 candidate=pg2 scheduled_at=None
+        2025-08-10 21:57:43,740 INFO: Got response from pg2 http://localhost:8009/patroni: {"state": "running", "role": "replica"}
+        2025-08-10 21:57:43,740 INFO: Member pg2 exceeds maximum replication lag
   - id: storage_fails
     signs: ['[Errno 5] Input/output error | [Errno 30] Read-only file system']
     breaks: agent
     says: 'Patroni cannot use a file of {member}: its storage fails or is read-only.'
     advice: 'Check the mount and `dmesg`. No replica takes over from a primary that still answers.'
     example: 'OSError: [Errno 30] Read-only file system: ''/data'''
+  - id: notice_of_child_ignored
+    program: runtime
+    rank: symptom
+    severity: info
+    signs: ['patroni … Got notification message from PID … reception only permitted for main PID']
+    says: 'systemd ignored a notice from a child of Patroni, usually PostgreSQL.'
+    advice: 'This matters only if the unit stays "activating": then set Type=simple, or use Patroni 4.1 or later with python3-systemd.'
+    example: 'patroni.service: Got notification message from PID 77, but reception only permitted for main PID 41'
   - id: promotion_postponed
     signs: ['Postponing promotion because synchronous replication state was updated']
     says: '{member} had the lock but postponed its promotion for a round, because its update of the synchronous state seemed to fail.'

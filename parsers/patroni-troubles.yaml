@@ -537,7 +537,7 @@ troubles:
   - id: rewind_waits
     messages: [rewind_wait_checkpoint, rewind_leader_in_recovery]
     rank: symptom
-    advice: 'Wait: Patroni goes on when the leader has finished its promotion and a checkpoint. If that takes minutes, PostgreSQL''s log on the leader shows which of the two hangs.'
+    advice: 'Wait: Patroni goes on when the leader has finished its promotion and a checkpoint. If that takes minutes, run `CHECKPOINT` on the leader, and read the logs of PostgreSQL and Patroni there.'
   - id: leader_replication_login
     messages: [rewind_check_failed]
     signs: ['via replication connection']

@@ -133,7 +133,7 @@ troubles:
     messages: [connect_read_only]
     rank: symptom
     breaks: replication
-    advice: List all members of the source cluster in standby_cluster.host or primary_conninfo, and check that one of them is a primary with default_transaction_read_only off.
+    advice: List all members of the source cluster in standby_cluster.host or primary_conninfo, and check that one is a primary with default_transaction_read_only off. To follow a standby on purpose, give only one host; with a slot, that needs Patroni 3.3 or later.
   - id: standby_not_in_hba
     messages: [connect_not_allowed]
     signs: ['no pg_hba.conf entry | pg_hba.conf rejects']

@@ -48,6 +48,20 @@ troubles:
     rank: symptom
     severity: info
     advice: 'Add the logs of all members from before and after this line: they show who was the leader before, and why that ended.'
+  - id: leader_acquired_as_primary
+    program: patroni
+    events: [leader.acquired]
+    when: {reason: already_primary}
+    rank: symptom
+    severity: info
+    advice: 'This is normal once after a restart or an outage of the DCS. If it repeats, the lock expires or is deleted between rounds: compare ttl with loop_wait, and check the health and clocks of the DCS''s hosts.'
+  - id: leader_acquired_with_lock
+    program: patroni
+    events: [leader.acquired]
+    when: {reason: held, role: leader}
+    rank: symptom
+    severity: info
+    advice: 'This is normal after a restart of the leader''s PostgreSQL. A standby leader does it when standby_cluster is gone from `patronictl show-config`; in that case, check that the source cluster no longer takes writes.'
   - id: leader_renewed
     events: [leader.renewed]
     rank: symptom

@@ -47,9 +47,13 @@ enum LineShape {
   static func unindented(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Range<Int> {
     var cursor = LineCursor(line)
     guard 1...deepestIndent ~= cursor.skipBlanks(bytes) else { return line }
-    let isTimed = ["0000-00-00 00:00:00", "0000-00-00T00:00:00", "[00:00:00"].contains { (shape: StaticString) in
+    let isTimed = ["0000-00-00 00:00:00", "0000-00-00T00:00:00", "[00:00:00", "00:00:00"].contains {
+      (shape: StaticString) in
       bytes.looksLike(shape, at: cursor.at, end: cursor.end)
     }
-    return isTimed || isRecord(bytes, cursor.at..<line.upperBound) ? cursor.at..<line.upperBound : line
+    let hasLevel = ["INFO: ", "WARNING: ", "ERROR: "].contains { (level: StaticString) in
+      bytes.has(level, at: cursor.at, end: cursor.end)
+    }
+    return isTimed || hasLevel || isRecord(bytes, cursor.at..<line.upperBound) ? cursor.at..<line.upperBound : line
   }
 }
