@@ -70,6 +70,10 @@ struct LineWriters {
         claimant =
           writers[index] ?? names.first { $0 != leader || isAgain }
           ?? (beat ?? .infinity > PatroniDefaults.lateRound ? names.first : nil)
+        // A leader that takes its own lock again has logged something since its last heartbeat.
+        let isLeaderGone =
+          !isAgain && beat ?? 0 > PatroniDefaults.lateRound && lines[max(0, index - 1)].agentName != nil
+        if claimant == nil, isLeaderGone { claimant = members.filter { $0 != leader }.only }
         writers[index] = claimant
         if claimant == nil { (leader, former) = (nil, leader ?? former) }
       case .leaderLost, .leaderReleased, .leaderDemoting, .leaderDemoted:
@@ -165,14 +169,19 @@ struct LineWriters {
         if let owner, episode.isStart { stopped.remove(owner) }
         if let owner, !episode.isStart { stopped.insert(owner) }
       }
-      if kind == .leaderAcquired { promoted = writers[index] }
+      if kind == .leaderAcquired {
+        promoted = writers[index]
+        // The next streams are those of its standbys.
+        if let promoted, standbys.count > 1 { standbys.remove(promoted) }
+      }
       if writers[index] == nil, Self.promoting.contains(kind) { writers[index] = promoted }
       if writers[index] == nil, Self.repairing.contains(kind) {
         writers[index] = repaired ?? members.filter { $0 != leaders[index] }.only
       }
       if writers[index] == nil, Self.replicating.contains(kind), line.event.role == .server {
         writers[index] =
-          standbys.only ?? started.flatMap { line.at.seconds(since: $0.at) < ServerTime.streamTrial ? $0.member : nil }
+          (standbys.isEmpty ? members.filter { $0 != leaders[index] }.only : standbys.only)
+          ?? started.flatMap { line.at.seconds(since: $0.at) < ServerTime.streamTrial ? $0.member : nil }
         lastTrouble = kind == .replicationStreaming ? lastTrouble : (writers[index], line.at)
       }
       let writer = writers[index]

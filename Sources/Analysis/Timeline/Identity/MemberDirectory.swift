@@ -167,6 +167,7 @@ extension MemberDirectory {
         ownerOfName[name] = member
       }
     }
+    ownerOfName.merge(containersOfAgents(by: contents)) { own, _ in own }
     for (index, source) in sources.enumerated() where contents[index].names.isEmpty && contents[index].isServers {
       // `pg1/patroni.log` and `pg1/postgresql.log` have the same source name, and the agent's log names the member.
       ownerOfSource[index] = ownerOfName[source.name] ?? source.nodeName(isAlone: isOneFile, known: known)
@@ -192,6 +193,29 @@ extension MemberDirectory {
       if sourceOfOwner[owner] == nil { sourceOfOwner[owner] = SourceID(index) }
       if index < sources.count, sources[index].isNamedByPrefix { add(alias: sources[index].name, of: owner) }
     }
+  }
+
+  /// By container, the member whose Patroni logs into a file while its PostgreSQL logs there.
+  private func containersOfAgents(by contents: [SourceContent]) -> [String: String] {
+    let named = sources.indices.filter { contents[$0].name != nil }
+    guard !named.contains(where: { sources[$0].isNamedByPrefix }), named.count < Self.most else { return [:] }
+    let agents = named.compactMap { contents[$0].name }.distinct
+    let containers = sources.indices.filter {
+      [.compose, .composeTimestamps].contains(sources[$0].framing) && contents[$0].isServers && !contents[$0].isAgents
+    }.map { sources[$0].name }.distinct
+    let numbers = Set(agents.compactMap(Self.number))
+    let areNumberedAlike =
+      agents.count > 1 && numbers.count == agents.count && containers.count == agents.count
+      && numbers == Set(containers.compactMap(Self.number))
+    return containers.reduce(into: [:]) { owners, container in
+      owners[container] =
+        agents.filter { container.isContainer(ofSource: $0) || container.isContainer(ofSource: $0 + "-1") }.only
+        ?? agents.first { areNumberedAlike && Self.number($0) == Self.number(container) }
+    }
+  }
+
+  private static func number(_ name: String) -> Int? {
+    name.split { !$0.isNumber }.last { $0.count < 4 }.flatMap { Int($0) }
   }
 
   /// What lines of agents and tools call the nodes.
@@ -306,7 +330,13 @@ extension MemberDirectory {
   /// Without lines of an agent, the host that a standby replicates from is the only name of its primary.
   private mutating func nameUpstreams(in events: [TimedEvent]) {
     for event in events.of([.replicationConnectFailed]) {
-      if let host = event[.host], host.contains(where: \.isLetter), !host.contains(":") { add(host) }
+      guard let host = event[.host], canonical(host) == nil, host.contains(where: \.isLetter), !host.contains(":")
+      else { continue }
+      if let container = members.filter({ $0.isContainer(ofSource: host) || $0 == host + "-1" }).only {
+        add(alias: host, of: container)
+      } else {
+        add(host)
+      }
     }
   }
 
@@ -352,7 +382,7 @@ extension MemberDirectory {
 
   /// A backend whose servers have just the members' numbers, such as `db1` and `db2` beside `pg1` and `pg2`, is theirs.
   private func membersByNumber(in events: [TimedEvent]) -> [String: String] {
-    func number(_ name: String) -> Int? { name.split { !$0.isNumber }.last { $0.count < 4 }.flatMap { Int($0) } }
+    let number = Self.number
     let byNumber = Dictionary(grouping: members, by: number)
     guard members.count > 1, byNumber.count == members.count, byNumber[nil] == nil else { return [:] }
     let backends = Dictionary(grouping: events.of([.proxyServerUp, .proxyServerDown])) { $0[.backend] ?? "" }

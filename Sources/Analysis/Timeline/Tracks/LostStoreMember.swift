@@ -48,7 +48,12 @@ public struct LostStoreMember: Sendable {
       member: nil,
       in: later
     )
-    back = met ?? life ?? Self.lastingStart(after: loss, occurrences)
+    // In a stream without names, any start may be this member's.
+    let isNameless =
+      lines.isEmpty && sources[loss.source]?.isNamedByPrefix == false && loss.event.unit == nil && loss.role == .runtime
+    let anyStart =
+      isNameless ? occurrences.of(.dcsStarting).after(index: loss.index).first { $0.source == loss.source } : nil
+    back = met ?? life ?? anyStart ?? Self.lastingStart(after: loss, occurrences)
   }
 
   /// The start of its unit, if that has not ended in the ten or more seconds since.
