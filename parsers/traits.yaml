@@ -356,8 +356,8 @@ traits:
   - trait: check_denied
     events: [proxy.server_down, proxy.check_failed]
     field: status
-    pattern: 'wrong status'
-    examples: ['Layer7 wrong status']
+    pattern: 'wrong status|Layer7 invalid response'
+    examples: ['Layer7 wrong status', 'Layer7 invalid response']
     near_misses: ['Layer7 timeout']
   - trait: missing_database
     events: [pooler.client_failed, pooler.login_failed]

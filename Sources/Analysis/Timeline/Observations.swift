@@ -66,6 +66,7 @@ public final class Observations: Sendable {
     directory = MemberDirectory(events: events, contents: contents, sources: sources, configured: configured)
     configuration = directory.configuration
     self.remarks = Self.placed(remarks, sources: sources, besides: foreignServices, directory)
+    TableOrder.sort(&events, directory)
     let untimed = UntimedRoutes(taking: &events, directory: directory)
     let occurrences = Occurrences(events, directory: directory)
     // Files without events of the cluster do not extend its log.
@@ -98,7 +99,7 @@ public final class Observations: Sendable {
       LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing, routine),
       from: first
     )
-    let coverage = LogCoverage(chronology, contents, sources: sources, routine: routine, whole: whole)
+    let coverage = LogCoverage(chronology, contents, sources: sources, routine: routine, timing: timing, whole: whole)
     self.coverage = coverage
     agents = Observations.each(directory) { AgentHistory(of: $0, in: occurrences, timing: timing, coverage: coverage) }
     servers = agents.reduce(into: [:]) { servers, agent in

@@ -48,7 +48,7 @@ struct Reservations {
       finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
       recreation, failingDisk, crashLoop, refusedReplication ?? lockedOutRole,
       failingContact, clientErrors,
-      untimedClientErrors,
+      untimedClientErrors, undatedFailover,
     ].compactMap(\.self)
     // Past trouble matters only if no incident tells it.
     return !incidents.isEmpty
@@ -118,6 +118,12 @@ struct Reservations {
   private var untimedClientErrors: Finding? {
     observations.untimedClientFailure.map {
       Finding(.openQuestion, by: [$0], "the log of the client \($0.source) ends in failures, and does not say when")
+    }
+  }
+
+  private var undatedFailover: Finding? {
+    observations.undatedFailover.map {
+      Finding(.openQuestion, by: [$0.by], "the proxy shows a failover from \($0.old) to \($0.new), without its time")
     }
   }
 

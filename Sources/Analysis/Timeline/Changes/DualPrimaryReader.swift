@@ -71,10 +71,14 @@ public struct DualPrimaryReader {
     let mayBeSkew = isApart || observations.leadership.terms.last(upTo: change.acquiredAt)?.lateBeat != nil
     let isProven = (oldSpan.to != nil || !mayBeSkew) && proof.earliest > (newSpan.began?.latest ?? newSpan.from) + doubt
     let isFrozen = isProven && mayHaveBeenFrozen(change.oldPrimary, at: newSpan.from)
+    let thaw = observations.agents[change.oldPrimary]?.signs.first(after: newSpan.from)?.at ?? proof.at
     return PrimaryOverlap(
       old: change.oldPrimary,
       new: change.newPrimary,
-      window: Window(from: isFrozen ? proof.at : newSpan.from, to: [oldSpan.to, newSpan.to].compactMap(\.self).min()),
+      window: Window(
+        from: isFrozen ? min(thaw, proof.at) : newSpan.from,
+        to: [oldSpan.to, newSpan.to].compactMap(\.self).min()
+      ),
       isProven: isProven,
       evidence: [newSpan.began, proof].compactMap { $0 }
     )
@@ -130,6 +134,13 @@ public struct DualPrimaryReader {
     guard let old = observations.servers[change.oldPrimary], let new = observations.servers[change.newPrimary],
       old.hasServerLog, new.hasServerLog
     else { return .unknown }
+    // The end of the promotion may be missing, so an old primary that ran on after the election rules nothing out.
+    let mayLackPromotion =
+      observations.coverage.routine.withoutRounds.contains(change.newPrimary)
+      || new.writableSpans.first(after: change.acquiredAt - Slack.stamp) == nil
+    if mayLackPromotion, [.primary, .unknown].contains(old.state(at: change.acquiredAt + Slack.stamp)) {
+      return .unknown
+    }
     guard let (oldSpan, newSpan) = spans(of: change) else {
       // One of the two never accepted writes, unless the old one did before its first line.
       guard let first = new.writableSpans.first else { return .excluded }
@@ -169,7 +180,13 @@ public struct DualPrimaryReader {
   /// Whether the logs of all members are present, and show that all but one never accepted writes.
   private func isAlone(during trouble: Window) -> Bool {
     let members = observations.directory.members
-    let standbys = members.filter { observations.servers[$0]?.writableSpans.isEmpty != false }
+    let standbys = members.filter { member in
+      observations.servers[member].map { $0.writableSpans.isEmpty && !$0.spans.isEmpty } ?? false
+    }
+    let checks = observations.proxies.transitions.within(trouble).filter(\.by.event.confirmsRole)
+    if checks.contains(where: { check in standbys.contains { observations.proxies.isForWrites(check, to: $0) } }) {
+      return false
+    }
     return members.count > 1 && members.allSatisfy { observations.directory.source(of: $0) != nil }
       && standbys.count >= members.count - 1 && standbys.allSatisfy { observations.covers($0, during: trouble) }
   }

@@ -127,6 +127,7 @@ extension DisturbanceFinder {
       return request?[.scheduledAt] == nil ? request ?? step : step
     }
     let completed = occurrences.first(.operatorCompleted, member: new.member, in: window.widened(bySeconds: Slack.peer))
-    return completed.map { requests.last ?? $0 }
+    let announced = new.began.flatMap { $0.announcesLeader && $0.action == .switchover ? $0 : nil }
+    return (completed ?? announced).map { requests.last ?? $0 }
   }
 }

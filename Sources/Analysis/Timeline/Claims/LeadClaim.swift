@@ -9,12 +9,12 @@ enum LeadClaim {
   /// It had led before this line.
   case held
   // Other witnesses, which count where that agent is not heard
-  case isNamed, isPromoted, isListed, passesCheck, failsCheck
+  case isNamed, isPromoted, isListed, isAnnounced, passesCheck, failsCheck
 
   static let kinds: [EventKind] =
     [
       .leaderAcquired, .bootstrapSucceeded, .agentHeartbeat, .agentLockOwner, .rewindStarted, .cloneStarted,
-      .cloneFailed, .rewindFailed,
+      .cloneFailed, .rewindFailed, .operatorAnswered,
       .promotionRequested, .timelineSelected, .serverReady, .clusterMemberListed, .proxyServerUp, .proxyServerDown,
     ] + ofPast
   static let ofPast: [EventKind] = [
@@ -38,6 +38,7 @@ enum LeadClaim {
     case .serverCrashRecovery where line.reason == .singleUser: about(line.member, .held)
     case .promotionRequested, .timelineSelected, .serverReady: about(line.member, .isPromoted)
     case .clusterMemberListed where line.statedRole == .leader: about(line.member, .isListed)
+    case .operatorAnswered where line.announcesLeader: about(line.member, .isAnnounced)
     case .proxyServerUp: about(line[.server].flatMap(directory.canonical), .passesCheck)
     case .proxyServerDown: about(line[.server].flatMap(directory.canonical), .failsCheck)
     default: nil
@@ -46,6 +47,12 @@ enum LeadClaim {
 }
 
 extension Occurrence {
+  /// Whether patronictl reports that a switchover or a failover has made the line's member the leader.
+  var announcesLeader: Bool {
+    kind == .operatorAnswered && [.switchover, .failover].contains(action) && self[.member] != nil
+      && self[.error] == nil
+  }
+
   var isLeadersBeat: Bool { kind == .agentHeartbeat && (statedRole == .leader || statedRole == .standbyLeader) }
 
   /// Whether an agent's line shows that it logs more than warnings; other lines without a level may be the rest of one.

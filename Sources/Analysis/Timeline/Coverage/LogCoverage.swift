@@ -20,8 +20,17 @@ public struct LogCoverage: Sendable {
   let routine: RoutineLines
   /// Where no source speaks although they did beside it, as between two excerpts that were joined.
   public let gaps: [Period]
+  /// Shorter times, too, that were cut out of all sources: a round of Patroni was due, and nothing stood still.
+  let cuts: [Period]
 
-  init(_ chronology: Chronology, _ contents: [SourceContent], sources: [Source], routine: RoutineLines, whole: Period) {
+  init(
+    _ chronology: Chronology,
+    _ contents: [SourceContent],
+    sources: [Source],
+    routine: RoutineLines,
+    timing: Timing,
+    whole: Period
+  ) {
     self.routine = routine
     let bySource = chronology.sightings.enumerated().map { index, times in
       Hearing(times: times, thinned: chronology.spoken[SourceID(index)] ?? [])
@@ -35,6 +44,11 @@ public struct LogCoverage: Sendable {
     gaps = all.silences(ofAtLeast: Self.shortestGap).filter { silence in
       all.isBusy(in: silence.lowerBound - silence.seconds...silence.lowerBound)
     }
+    cuts = all.silences(ofAtLeast: max(Horizon.task, timing.round + Slack.client)).filter(routine.isCut)
+  }
+
+  package func hasCut(in window: Window) -> Bool {
+    cuts.contains { window.overlaps(Window(from: $0.lowerBound, to: $0.upperBound)) }
   }
 
   // MARK: - One source
@@ -84,7 +98,9 @@ public struct LogCoverage: Sendable {
     let event = line.event
     if event.stamp != nil || event.outer != nil { return true }
     guard line.role != .operation else { return false }
-    let isEnclosed = whole.lowerBound < line.at && line.at < whole.upperBound && line.uncertainty < Self.shortestGap
+    // An exit gets the time of the line before it, which may be the first one.
+    let hasLineBefore = whole.lowerBound < line.at || line.latest > line.at + Slack.stamp
+    let isEnclosed = hasLineBefore && line.at < whole.upperBound && line.uncertainty < Self.shortestGap
     return isEnclosed || !times(of: line.source).isEmpty
   }
 

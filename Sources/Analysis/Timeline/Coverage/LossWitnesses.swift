@@ -51,7 +51,7 @@ struct LossWitnesses {
         member: member,
         in: later
       ),
-      observations.proxies.transitions.within(later).last { $0.member == member && $0.by[.code] != nil }?.by,
+      observations.proxies.transitions.within(later).last { $0.member == member && $0.by.event.isAnsweredCheck }?.by,
     ].compactMap(\.self)
   }
 

@@ -6,7 +6,8 @@ extension Observations {
   package func covers(_ member: String, during window: Window) -> Bool {
     guard isHeard(member), !coverage.routine.isSearchResult else { return false }
     if let start = lateStart(of: member), start > window.from + timing.round { return false }
-    guard let agent = agents[member], agent.logsRounds else { return true }
+    if coverage.hasCut(in: window) { return false }
+    guard let agent = agents[member], agent.logsRounds else { return wouldShowPromotions }
     // A standby that follows the same leader before and after a hole has not led in it.
     let hidesChange = coverage.routine.holes[member]?.filter(window.overlaps).contains { hole in
       let before = agent.lastRound(in: .upTo(hole.from))?[.leader]
@@ -19,7 +20,13 @@ extension Observations {
     return isLostStandby || silence.last.at + agent.pace.overdue >= window.to ?? lastAt
   }
 
-  /// Whether that holds for every member that has a log.
+  /// Where Patroni's heartbeats were filtered out, only another line about a role shows that those lines were kept.
+  private var wouldShowPromotions: Bool {
+    let roles: [EventKind] = [.agentHeartbeat, .leaderAcquired, .serverReady, .serverReadyReadOnly]
+    return !agents.values.contains(where: \.isHeard) || isExcerpt || occurrences.contains(roles, member: nil, in: nil)
+  }
+
+  /// Whether `covers` holds for every member that has a log.
   package func coversAllHeard(during window: Window) -> Bool {
     directory.members.allSatisfy { !isHeard($0) || covers($0, during: window) }
   }

@@ -9,6 +9,9 @@ struct RoutineLines: Sendable {
   let holes: [String: [Window]]
   /// Whether somebody has searched the log for trouble, so that it shows no start and no recovery.
   let isSearchResult: Bool
+  private let occurrences: Occurrences
+  /// The members that log a heartbeat at a steady pace.
+  private let steady: [String]
 
   private static let kinds: [EventKind] = [
     .agentHeartbeat, .agentLockOwner, .clientWriteSucceeded, .clientReadSucceeded, .serverCheckpoint, .serverReady,
@@ -24,9 +27,59 @@ struct RoutineLines: Sendable {
         && all.contains { $0.last == beat }
     }
     let areAllThinned = haveEnded ?? true || skipped > 0 && skipped >= kept
-    withoutRounds = Set(all.filter { areAllThinned || !$0.isVerbose || $0.skipped.count > $0.kept + 1 }.map(\.member))
     holes = Dictionary(uniqueKeysWithValues: all.map { ($0.member, $0.skipped) })
-    isSearchResult = whole.seconds > Horizon.series && !occurrences.contains(Self.kinds, member: nil, in: nil)
+    let isLong = whole.seconds > Horizon.series
+    // Whoever picks lines by hand leaves out what does not matter, while a filter or a cut takes no such care.
+    let ofMembers = occurrences.all.lazy.filter { $0.isWrittenByMember && $0.kind != .agentHeartbeat }
+    let mayBePicked = ofMembers.dropFirst(Self.mostPicked).isEmpty
+    let isFiltered = isLong && !mayBePicked && Self.lacksCompanions(occurrences)
+    isSearchResult = isFiltered || isLong && !occurrences.contains(Self.kinds, member: nil, in: nil)
+    withoutRounds = Set(
+      all.filter { isFiltered || areAllThinned || !$0.isVerbose || $0.skipped.count > $0.kept + 1 }.map(\.member)
+    )
+    self.occurrences = occurrences
+    steady = areAllThinned || isFiltered || mayBePicked ? [] : all.filter { $0.kept > 0 }.map(\.member)
+  }
+
+  /// Whether a silence of all sources was cut out: a Patroni logs on both sides, and has neither hung nor started.
+  func isCut(_ silence: LogCoverage.Period) -> Bool {
+    let before = Window(from: silence.lowerBound - PatroniDefaults.lateRound, to: silence.lowerBound + Slack.stamp)
+    let after = Window(from: silence.upperBound - Slack.stamp, to: silence.upperBound + PatroniDefaults.lateRound)
+    let edges = Window(from: silence.lowerBound, to: silence.upperBound).widened(bySeconds: Slack.step)
+    return steady.contains { member in
+      let lines = occurrences.list(ofMember: member)
+      return [before, after].allSatisfy { side in lines.within(side).contains { $0.role == .agent } }
+        && !occurrences.contains(.agentSlow, .agentStarted, .runtimeExited, member: member, in: edges)
+    }
+  }
+
+  /// Nobody picks so many lines of members by hand.
+  private static let mostPicked = 40
+
+  /// Whether a long log lacks, throughout, a message that PostgreSQL always writes beside one that is there.
+  private static func lacksCompanions(_ occurrences: Occurrences) -> Bool {
+    // Nobody searches for the postmaster's id, so here the server's other lines went to a file.
+    guard !occurrences.contains(.serverLaunched) else { return false }
+    let startOfStandby: [EventKind] = [.recoveryStandbyEntered, .serverStartFailed]
+    let companions: [(kind: EventKind, needs: [EventKind])] = [
+      (.serverReadyReadOnly, startOfStandby),
+      (.serverStarting, [.serverWasShutDown, .serverWasInterrupted, .serverStartFailed]),
+      (.serverWasShutDown, startOfStandby + [.serverReady]), (.serverWasInterrupted, startOfStandby + [.serverReady]),
+      (.recoveryCompleted, [.timelineSelected]), (.timelineSelected, [.serverReady, .serverStartFailed]),
+    ]
+    // The log may begin or end between the two.
+    let isMissing = companions.contains {
+      occurrences.of($0.kind).count > 1 && !occurrences.contains($0.needs, member: nil, in: nil)
+    }
+    // Patroni logs a standby that runs in every round, as it does the leader.
+    let roles = occurrences.of(.agentHeartbeat).lazy.map(\.statedRole)
+    let lacksStandbys =
+      !roles.isEmpty && roles.allSatisfy { $0 == .leader }
+      && occurrences.of(.replicationStreaming, .serverReadyReadOnly).contains { start in
+        let later = Window(from: start.at + Horizon.series, to: nil)
+        return start.member != nil && occurrences.contains(.agentLockOwner, member: start.member, in: later)
+      }
+    return isMissing || lacksStandbys
   }
 }
 

@@ -65,6 +65,9 @@ extension DisturbanceFinder {
 
   func poolerDowns() -> [Disturbance] {
     observations.poolers.downs.filter { down in
+      // A pooler in a member's container ends with that container.
+      let host = observations.directory.member(ofSource: down.by.source)
+      if let host, occurrences.contains(.runtimeExited, member: host, in: down.window) { return false }
       guard let member = observations.poolers.members[down.by.source] else { return !startsWithMember(down.by) }
       let around = down.window.widened(bySeconds: Slack.report)
       return [down.window.from, down.window.to ?? observations.lastAt].allSatisfy {

@@ -52,6 +52,14 @@ public struct ClusterListing {
     return timeline < newest
   }
 
+  /// Whether a row shows a replica on the leader's timeline without lag; before 3.0.4, Patroni has no word for that.
+  func hasCaughtUp(_ row: Occurrence) -> Bool {
+    guard members.contains(row), !members.contains(where: { $0.state == .streaming }), let leader = leaders.only,
+      leader != row, let timeline = row.integer(.timeline)
+    else { return false }
+    return row.state == .running && row.integer(.lag) == 0 && timeline == leader.integer(.timeline)
+  }
+
   /// Why no member accepts writes; nil if the listing does not say so.
   public var outage: String? {
     guard let name = leader, let state = Self.fault(of: leaders[0]) else { return nil }

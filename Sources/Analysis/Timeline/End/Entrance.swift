@@ -23,7 +23,12 @@ extension Observations {
     proxies.untimed.unexplained.map(untimedEvidence)
   }
 
-  /// The same for a loss that a new leader ended within a window.
+  /// A change of the primary that only a proxy without times shows.
+  package var undatedFailover: (old: String, new: String, by: Evidence)? {
+    proxies.untimed.undatedChange.map { ($0.down[.server] ?? "", $0.up[.server] ?? "", untimedEvidence($0.up)) }
+  }
+
+  /// A loss of the route that a new leader ended within a window.
   package func untimedRouteLoss(endedIn window: Window) -> Evidence? {
     proxies.untimed.explained.last { window.contains($0.ledAt) }.map { untimedEvidence($0.loss) }
   }

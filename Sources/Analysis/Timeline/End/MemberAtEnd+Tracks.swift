@@ -19,6 +19,15 @@ extension MemberAtEnd {
   /// A diverged member is listed as `running`, too, so that word decides nothing.
   private var listed: StateSpan<MemberEnd.Server>? {
     guard let row else { return nil }
+    // patronictl lists the members right after a switchover, while Patroni restarts the old leader.
+    let answer = occurrences.last(.operatorAnswered).flatMap {
+      $0.announcesLeader && $0.action == .switchover ? $0 : nil
+    }
+    if row.state == .stopped, let answer, occurrences.of(.clusterListed).after(index: answer.index).count == 1,
+      observations.leadership.terms.dropLast().last?.member == member
+    {
+      return StateSpan(.starting, .presumed(.lastLine), since: row)
+    }
     return switch row.state {
     case .streaming: StateSpan(.standby, .shown, since: row)
     case .startFailed, .restartFailed, .stopped, .crashed, .stopFailed: StateSpan(.down, .shown, since: row)

@@ -27,7 +27,7 @@ extension Observations {
       ?? leadership.terms.first { $0.member == member && $0.from > instant }?.from
     let later = Window(from: instant, to: nil)
     let listed = occurrences.last(.clusterMemberListed, member: member, in: later).flatMap {
-      $0.state == .streaming ? $0.at : nil
+      $0.state == .streaming || listing?.hasCaughtUp($0) == true ? $0.at : nil
     }
     if let shown = [stream, leads, listed].compactMap({ $0 }).min() { return shown }
     if directory.isMixed(member), let end = occurrences.of(Self.repairs, member: member, in: later).last,

@@ -19,7 +19,7 @@ struct BackendRoles {
   /// Only one server passes the check for the primary, so a backend that keeps several while another one with the same
   /// servers is down to one is for replicas.
   private func wide(among backends: [String: [Occurrence]]) -> some Sequence<String> {
-    func leavesOne(_ line: Occurrence) -> Bool { line[.code] == "503" && line.integer(.active) ?? 2 < 2 }
+    func leavesOne(_ line: Occurrence) -> Bool { line.event.deniesRole && line.integer(.active) ?? 2 < 2 }
     let wide = backends.filter { backend, changes in
       ProxyHistory.lastRole(in: backend) == nil && !changes.contains(where: leavesOne)
         && changes.adjacentPairs().contains { $0.integer(.active) ?? 0 > 1 && $1.at > $0.at + timing.failover }
@@ -58,7 +58,7 @@ struct BackendRoles {
     return !losses.isEmpty && areOfStandbys
       && !changes.contains { change in
         // A leader fails the check for replicas with 503; one that has just stepped down may pass it before it says so.
-        change.by[.code] != "503" && leads(change.member, at: change.at)
+        !change.by.event.deniesRole && leads(change.member, at: change.at)
           && leads(change.member, at: change.at + timing.slowRound)
       }
   }
@@ -73,7 +73,7 @@ struct BackendRoles {
   /// Whether another backend takes in the promoted member that this one drops.
   private func isHandedOver(_ change: ProxyTransition) -> Bool {
     let around = transitions.within(Window(from: change.at - timing.ttl, to: change.at + timing.ttl))
-    return change.by[.code] == "503"
+    return change.by.event.deniesRole
       && around.contains { $0.isUp && $0.member == change.member && $0.backend != change.backend }
   }
 

@@ -39,8 +39,10 @@ struct LeadWitnesses {
       logged[member] = first.at...max(first.at, last.at)
     }
     self.routine = routine
-    let checksRoles = occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0.shows(.checkDenied) }
-    let heard = occurrences.all.first { $0.isWrittenByMember && $0.member != nil }?.at
+    let checksRoles =
+      occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0.shows(.checkDenied) }
+      || proxies.transitions.contains { $0.by.event.confirmsRole && ProxyHistory.isForWrites($0.backend) }
+    let heard = occurrences.all.first { $0.isWrittenByMember && $0.member != nil && $0.event.isRecord }?.at
     let isLate = heard.map { $0 > (proxies.transitions.first?.at ?? $0) + timing.slowRound } ?? true
     proxyAlone = checksRoles && isLate ? Window(from: Window.always.from, to: heard) : nil
     let leaders = occurrences.of(.clusterMemberListed).count { $0.statedRole == .leader }
@@ -58,6 +60,11 @@ struct LeadWitnesses {
   func isOutranked(_ line: Occurrence, about member: String) -> Bool {
     let next = occurrences.first(.leaderAcquired, member: member, in: Window(from: line.at, to: line.at + Slack.step))
     return next?.index ?? -1 > line.index
+  }
+
+  /// Whether the member's own agent tells of its takeover in a later line.
+  func tellsTakeover(_ member: String, after line: Occurrence) -> Bool {
+    occurrences.last(.leaderAcquired, member: member).map { $0.index > line.index && $0.reason == .lock } ?? false
   }
 
   /// A leader's last heartbeat before a line, unless it has missed a round since.
@@ -219,6 +226,17 @@ struct LeadWitnesses {
   }
 
   // MARK: - Proxies
+
+  /// Whether the member that passes a check has no better word on it, and no agent goes on naming the old leader.
+  func isProxyBestWitness(of member: String, replacing old: String, at check: Occurrence) -> Bool {
+    let soon = Window(from: check.at + Slack.step, to: check.at + timing.failover)
+    let contradicts = Sign(.agentHeartbeat) { beat in
+      beat.member == old && beat.isLeadersBeat || beat[.leader] == old || beat.member == member && !beat.isLeadersBeat
+    }
+    let around = Window(from: check.at, to: check.at).widened(bySeconds: Self.race)
+    return logged[member]?.contains(check.at) != true && occurrences.first(contradicts, member: nil, in: soon) == nil
+      && !occurrences.contains(.leaderAcquired, .timelineSelected, member: member, in: around)
+  }
 
   /// After a start, a proxy marks all standbys DOWN, which shows no lost leader.
   func followsProxyStart(_ line: Occurrence) -> Bool {

@@ -49,6 +49,7 @@ struct TermResolver {
     case .held: break
     case .isPromoted: if !isLeader { promote(member, by: line) }
     case .isListed: if !isLeader { list(member, by: line) }
+    case .isAnnounced: if !isLeader, !witnesses.tellsTakeover(member, after: line) { begin(member, .implied, by: line) }
     case .passesCheck, .failsCheck: check(member, by: line)
     }
   }
@@ -144,17 +145,16 @@ struct TermResolver {
   /// A listing has no time and may be an old one, so another leader in it counts only if something shows it to be newer.
   private mutating func list(_ member: String, by row: Occurrence) {
     // Its agent tells when the member took over, which may be before a listing that was pasted above the log.
-    guard
-      witnesses.occurrences.last(.leaderAcquired, member: member).map({ $0.index < row.index || $0.reason != .lock })
-        ?? true
-    else { return }
+    guard !witnesses.tellsTakeover(member, after: row) else { return }
     guard let last = terms.last else {
       return terms.append(LeaderTerm(member: member, from: row.at, beginning: .found, began: row))
     }
-    guard terms.count == 1, last.beginning == .found, row.state == .running, witnesses.listsOneGroup else { return }
+    let isOnlyListed = last.began?.role == .operation || terms.count == 1 && last.beginning == .found
+    guard isOnlyListed, row.state == .running, witnesses.listsOneGroup else { return }
     let before = last.began.flatMap { $0.kind == .clusterMemberListed ? $0.integer(.timeline) : nil }
+    // A new leader is listed on the old timeline until its next round.
     let isNewer =
-      before.map { row.integer(.timeline) ?? 0 > $0 } ?? witnesses.hasStopped(last.member, in: .upTo(row.at))
+      before.map { row.integer(.timeline) ?? 0 >= $0 } ?? witnesses.hasStopped(last.member, in: .upTo(row.at))
     if isNewer { begin(member, .implied, by: row) }
   }
 
@@ -164,9 +164,10 @@ struct TermResolver {
     checks[backend, default: [:]][member] = line
     guard witnesses.proxyAlone?.contains(line.at) == true else {
       // The new primary may pass its check before the old one fails it.
-      guard let last = terms.last, let end = witnesses.logged.values.map(\.upperBound).max(), end < line.at,
-        line.integer(.active) == 1, checks[backend]?[last.member]?.kind == .proxyServerDown,
-        let (next, up) = checks[backend]?.filter(\.value.isPassedCheck).only, up.at >= last.from
+      guard let last = terms.last, (line.integer(.active) ?? 0) + (line.integer(.backup) ?? 0) == 1,
+        checks[backend]?[last.member]?.kind == .proxyServerDown,
+        let (next, up) = checks[backend]?.filter(\.value.event.confirmsRole).only, up.at >= last.from,
+        witnesses.isProxyBestWitness(of: next, replacing: last.member, at: up)
       else { return }
       return begin(next, .implied, by: up)
     }
@@ -199,7 +200,7 @@ struct TermResolver {
       in: Window(from: term.from, to: line.at)
     )
     let ups = checks.values.compactMap { $0[term.member]?.kind == .proxyServerDown ? $0[member] : nil }
-    return ups.filter { $0.isPassedCheck && $0.at > beat?.at ?? term.from }.min { $0.index < $1.index }
+    return ups.filter { $0.event.confirmsRole && $0.at > beat?.at ?? term.from }.min { $0.index < $1.index }
   }
 
   private mutating func begin(_ member: String, _ beginning: LeaderTerm.Beginning, by line: Occurrence?) {
@@ -223,8 +224,4 @@ struct TermResolver {
 extension LeaderTerm {
   /// Whether its own election is over, so that a race is one for its succession.
   func isSettled(at instant: Instant) -> Bool { beginning == .found || instant > from + LeadWitnesses.race }
-}
-
-extension Occurrence {
-  fileprivate var isPassedCheck: Bool { kind == .proxyServerUp && self[.code] == "200" }
 }

@@ -18,7 +18,13 @@ extension Observations {
     let losses = lines.filter(\.event.losesServer).map { ($0, contacts.after(index: $0.index).first?.at) }
     var spans = losses.uniqued(on: \.1).map { (evidence($0), Window(from: $0.at, to: $1 ?? coverage.end(of: $0))) }
     if let last = untimed.last, let start = agent.starts.last {
-      spans = last.losesServer ? [(untimedEvidence(last), Window(from: start.at, to: nil))] : []
+      // Without times, only a proxy that has not reached the member in any backend can be shown to miss it.
+      let isUpElsewhere = Dictionary(grouping: untimed) { $0[.backend] }.contains { $1.last?.kind == .proxyServerUp }
+      spans = last.losesServer && !isUpElsewhere ? [(untimedEvidence(last), Window(from: start.at, to: nil))] : []
+    }
+    // The line that marks it UP may have been cut out.
+    spans.removeAll { _, span in
+      coverage.routine.isSearchResult || coverage.hasCut(in: span)
     }
     return spans.flatMap { loss, span in
       agent.heartbeats.within(span).filter { $0.statedRole == .replica }.map {
@@ -57,5 +63,5 @@ extension Observations {
 
 extension Event {
   /// Whether a server is DOWN without having answered, and not by anybody's wish.
-  fileprivate var losesServer: Bool { kind == .proxyServerDown && self[.code] == nil && reason != .maintenance }
+  fileprivate var losesServer: Bool { kind == .proxyServerDown && !isAnsweredCheck && reason != .maintenance }
 }

@@ -116,6 +116,8 @@ public struct ClientHistory: Sendable {
         ClientRhythm(of: readsSucceeded, in: occurrences),
         bad: failedReads
       )
+    let edges = OutageEdges(occurrences, successes: writesSucceeded, coverage: coverage)
+    found = found.flatMap(edges.shownParts)
     if !outsiders.clients.isEmpty {
       let back = occurrences.last(.leaderAcquired, .serverReady, .proxyStarting, .poolerStarting)?.at
       found = found.compactMap { $0.limited(by: outsiders, startup: startup, lastReturn: back, logEnd: logEnd) }

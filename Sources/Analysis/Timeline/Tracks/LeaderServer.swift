@@ -1,5 +1,7 @@
 import Model
 
+import Model
+
 extension Observations {
   /// The one state of a leader's server throughout a time; without its own log, its standbys' streams stand in.
   package func server(ofLeader leader: String, throughout window: Window) -> MemberEnd.Server? {
@@ -8,6 +10,7 @@ extension Observations {
       else { return nil }
       let sides = [Window.upTo(window.from - Slack.tick), Window(from: window.from + Slack.tick, to: nil)]
       if sides.allSatisfy({ agents[leader]?.lastLead(in: $0) != nil }) { return .primary }
+      if isJustCutOff(leader, since: window.from) { return .unresponsive }
     }
     let around = window.widened(bySeconds: Slack.client)
     let standbys = directory.members.filter { $0 != leader }.map {
@@ -20,5 +23,13 @@ extension Observations {
     if isMissed, !isLogging(leader) { return .unresponsive }
     let isFollowed = standbys.contains { $0.breaks.isEmpty && servers[$0.name]?.hasServerLog == true }
     return isFollowed && lastFollowing(of: leader, in: Window(from: window.from, to: nil)) != nil ? .primary : nil
+  }
+
+  /// Whether the leader's requests to the DCS have failed since an instant, while a standby still reads the lock.
+  private func isJustCutOff(_ leader: String, since start: Instant) -> Bool {
+    let since = Window(from: start + Slack.stamp, to: nil)
+    return occurrences.contains(.dcsUnreachable, member: leader, in: since)
+      && agents[leader]?.lastLead(in: since) == nil
+      && lastFollowing(of: leader, in: since) != nil
   }
 }

@@ -15,6 +15,8 @@ public struct PoolerHistory: Sendable {
   /// The member of each pooler, if several have their own; writes then pass only the leader's.
   let members: [SourceID: String]
   private let loginsFailed: [Occurrence]
+  /// The logs of poolers that run apart from the members.
+  let sources: [SourceID]
 
   init(
     _ occurrences: Occurrences,
@@ -27,6 +29,9 @@ public struct PoolerHistory: Sendable {
       directory.source(of: member).flatMap { contents[$0]?.hasPooler == true ? ($0, member) : nil }
     }
     members = Set(hosts.map(\.0)).count > 1 ? Dictionary(hosts) { first, _ in first } : [:]
+    sources = contents.indices.map(SourceID.init).filter {
+      contents[$0]?.hasPooler == true && directory.member(ofSource: $0) == nil
+    }
     serverConnected = occurrences.of(.poolerServerConnected)
     serverClosed = occurrences.of(.poolerServerClosed)
     clientsFailed = occurrences.of(.poolerClientFailed)
@@ -64,7 +69,11 @@ public struct PoolerHistory: Sendable {
         let limit = occurrence.at - Slack.burst
         let isFirst = contents[occurrence.source]?.poolersFirstLine == occurrence.event.arrival
         let line = isFirst ? nil : seen[..<seen.partitioningIndex(where: { $0 >= limit })].last
-        guard let earlier = [line, clients.lastWrite(beforeReturnAt: occurrence.at)].compactMap(\.self).max() else {
+        guard
+          let earlier = [line, clients.lastWrite(beforeReturnAt: occurrence.at, isRestart: line != nil)].compactMap(
+            \.self
+          ).max()
+        else {
           continue
         }
         result.append((Window(from: earlier, to: occurrence.at), occurrence))
@@ -75,11 +84,13 @@ public struct PoolerHistory: Sendable {
 }
 
 extension ClientHistory {
-  /// The last write of a client that found the port closed until a program started, and then wrote again.
-  fileprivate func lastWrite(beforeReturnAt start: Instant) -> Instant? {
+  /// The last write of a client that failed until a program started, and then wrote again.
+  ///
+  /// Unless the program's own log shows a restart, only a closed port ties the failures to it.
+  fileprivate func lastWrite(beforeReturnAt start: Instant, isRestart: Bool) -> Instant? {
     outages.of(.write, overlapping: Window(from: start, to: start)).last { outage in
       outage.firstGood.map { $0.at <= start + Slack.report } == true
-        && outage.failures.last(upTo: start)?.shows(.portClosed) == true
+        && (isRestart || outage.failures.last(upTo: start)?.shows(.portClosed) == true)
     }?.lastGood?.at
   }
 }

@@ -162,7 +162,10 @@ public struct ProxyHistory: Sendable {
   /// Whether the name of a backend says that it is for replicas.
   public static func isForReads(_ backend: String) -> Bool { wordForReads(in: backend) != nil }
 
-  /// The word that says so; of several roles the last counts, as in `read_write` or `standby-site-primary`.
+  /// Whether the name of a backend says that it is for the primary.
+  static func isForWrites(_ backend: String) -> Bool { lastRole(in: backend).map(wordsForWrites.contains) ?? false }
+
+  /// The word that says that a backend is for replicas; of several roles the last counts, as in `read_write` or `standby-site-primary`.
   public static func wordForReads(in backend: String) -> String? {
     lastRole(in: backend).flatMap { wordsForReads.contains($0) ? $0 : nil }
   }
@@ -246,6 +249,16 @@ public struct ProxyHistory: Sendable {
 }
 
 extension Event {
+  /// Whether the member's agent has answered a check with another role than the backend wants.
+  ///
+  /// `tcp-check expect` logs no status code.
+  var deniesRole: Bool { self[.code].map { $0 == "503" } ?? shows(.checkDenied) }
+
+  /// Whether the member's agent has answered a check with the role that the backend wants.
+  var confirmsRole: Bool { kind == .proxyServerUp && (self[.code] == "200" || shows(.checkAsked)) }
+
+  var isAnsweredCheck: Bool { self[.code] != nil || deniesRole }
+
   /// Whether a proxy has no server left in the line's backend.
   var emptiesBackend: Bool {
     kind == .proxyNoServer

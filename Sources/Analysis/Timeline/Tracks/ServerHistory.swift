@@ -22,10 +22,20 @@ public struct ServerHistory: Sendable {
     let hasServerLog = all.contains { $0.role == .server && $0.event.isRecord && !others.contains($0.kind) }
     let isOwnWitness =
       hasServerLog && !coverage.routine.isSearchResult || occurrences.contains(.serverReadyReadOnly, member: member)
+    // A server's own file may begin late, as after a rotation or a rewind; until then its agent stands in.
+    let firstRecord = all.first { $0.role == .server && $0.event.isRecord && $0.hasOwnTime }
+    let heardFrom = firstRecord.flatMap { $0.source != agent.signs.first?.source ? $0.at - PatroniDefaults.ttl : nil }
+    // A stream alone may be a line of another member, which somebody pasted here.
+    func hasSteppedDown(before stream: Occurrence) -> Bool {
+      let around = Window(from: stream.at, to: stream.at).widened(bySeconds: Horizon.series)
+      return stream.hasOwnTime && !stream.isSaidByUpstream
+        && occurrences.contains(.leaderDemoting, .leaderDemoted, .serverRefusedWrite, member: member, in: around)
+    }
     func claim(_ line: Occurrence) -> Claim<ServerState>? {
+      if line.isStreaming, hasSteppedDown(before: line) { return .found(.recovery, over: [.down, .primary]) }
       // The line with which a promotion ends has none of the words that people search for.
-      coverage.routine.isSearchResult && line.kind == .timelineSelected
-        ? .becomes(.primary) : .of(line, hasServerLog: isOwnWitness)
+      return coverage.routine.isSearchResult && line.kind == .timelineSelected
+        ? .becomes(.primary) : .of(line, hasServerLog: isOwnWitness && line.at >= heardFrom ?? line.at)
     }
     let lines = ServerLines(among: all, agent: agent).lines
     let before = lines.first { claim($0)?.replaces(nil) == true }.flatMap { first in

@@ -271,7 +271,12 @@ extension Observations {
   public func isStoreWell(in span: Window) -> Bool {
     !store.withoutQuorum.contains { $0.window.overlaps(span) } && store.losses(around: span).isEmpty
       && store.memberStarts(in: span).isEmpty
-      && store.storeSources.contains { source in coverage.times(of: source).contains { span.contains($0) } }
+      && !coverage.routine.isSearchResult && !coverage.hasCut(in: span)
+      && store.storeSources.contains { source in
+        let times = coverage.times(of: source)
+        // A log that begins in the trouble, as after --tail, lacks the loss of the leader.
+        return times.first ?? lastAt <= span.from + Horizon.calm && times.contains(where: span.contains)
+      }
   }
 
   public func storeFailure(at loss: Occurrence) -> Occurrence? { occurrences.storeFailure(at: loss) }

@@ -24,9 +24,12 @@ struct UntimedRoutes: Sendable {
   private(set) var unexplained: Event?
   /// The losses that a member ended by becoming the leader at this time.
   private(set) var explained: [(loss: Event, ledAt: Instant)] = []
+  /// The last change of the primary that nothing but these lines shows.
+  private(set) var undatedChange: (down: Event, up: Event)?
 
   /// Leaves of these lines only those that still hold at the end.
   init(taking events: inout [TimedEvent], directory: MemberDirectory) {
+    undatedChange = RouteChanges(in: events).place(in: &events)
     let places = events.indices.filter { !events[$0].isPlaced && events[$0].event.role == .proxy }
     guard !places.isEmpty else { return }
     let leaders = events.of([.agentHeartbeat, .leaderAcquired, .bootstrapSucceeded]).filter {
@@ -86,7 +89,7 @@ struct UntimedRoutes: Sendable {
   private static func lostStandbys(in changes: [Event]) -> [Event] {
     Dictionary(grouping: changes) { $0[.server] }.values.compactMap { own in
       let isLost = own.contains { $0.kind == .proxyServerUp } && own.last?.kind == .proxyServerDown
-      return isLost && own.last?[.code] != "503" ? own.last : nil
+      return isLost && own.last?.deniesRole == false ? own.last : nil
     }
   }
 

@@ -87,6 +87,11 @@ package struct LineAnswer: Hashable, Sendable {
   package var missesUpstream: Bool {
     general?.events.contains { $0 == .replicationBroken || $0 == .replicationConnectFailed } ?? false
   }
+  /// Whether an agent only says that its server does not answer.
+  package var missesServer: Bool { rank == .symptom && general?.events == [.agentServerUnresponsive] }
+  /// Whether an agent says what it is busy with, such as a start.
+  package var namesTask: Bool { rule != nil && general?.events == [.agentTaskRunning] }
+
   package var advice: String? { allAdvice.first }
 
   /// The best first.

@@ -64,7 +64,7 @@ extension Observations {
 
   /// Whether a proxy leaves out a member that answered its check, and has had the other backend's role all along.
   private func isOfOtherRole(_ line: Occurrence) -> Bool {
-    guard line.kind == .proxyServerDown, line[.code] == "503", !line.emptiesBackend, let backend = line[.backend],
+    guard line.kind == .proxyServerDown, line.event.deniesRole, !line.emptiesBackend, let backend = line[.backend],
       let span = line[.server].flatMap(directory.canonical).flatMap({ servers[$0]?.spans.last }), span.from <= line.at
     else { return false }
     return span.state

@@ -45,7 +45,7 @@ struct BreakFinder {
     case .replicaTrouble: waitingCommits(in: disturbance)
     case .routing: whole(.route, .shown).map(fromCertainStart)
     case .proxyRestart: [stop(of: .proxy, in: disturbance)]
-    case .poolerDown: [stop(of: .pooler, in: disturbance)]
+    case .poolerDown: hasOtherPooler(during: disturbance) ? [] : [stop(of: .pooler, in: disturbance)]
     case .poolerFailing: failedLogins(in: disturbance)
     case .descriptorsExhausted where writer == .pooler: whole(.pooler, .presumed(.links))
     case .descriptorsExhausted where writer == .proxy: whole(.route, .presumed(.links))
@@ -54,6 +54,16 @@ struct BreakFinder {
     // The sessions that fill a pool or a server can still write, as can a leader without the DCS until it steps down.
     default: []
     }
+  }
+
+  /// Whether another pooler ran on, and no client is seen to miss the one that stopped.
+  private func hasOtherPooler(during stop: Disturbance) -> Bool {
+    let stopped = observations.poolers.downs.filter { $0.window.overlaps(stop.window) }.map(\.by.source)
+    let inside = stop.window.widened(bySeconds: -Slack.report)
+    return observations.clients.outages.of(.write, overlapping: stop.window).isEmpty
+      && observations.poolers.sources.contains {
+        !stopped.contains($0) && !observations.coverage.times(of: $0).within(inside).isEmpty
+      }
   }
 
   /// A line without a time may be as late as the next one that has one.

@@ -30,10 +30,12 @@ struct LostWritesReader {
     var all = ([facts.change] + earlier.prefix(mostChanges).map(Optional.some)).map {
       Self(facts: facts, change: $0).lostWrites(shortfall: shortfall, fall: fall)
     }
-    if earlier.count > mostChanges { all.append(Self(facts: facts, change: nil).unknown) }
+    // Lines that were cut out may tell of further writes, or of another change.
+    let isPartial = earlier.count > mostChanges || facts.coverage.hasCut(in: facts.draft.trouble)
+    if isPartial { all.append(Self(facts: facts, change: nil).unknown) }
     var worst = all.remove(at: all.indices.reduce(0) { all[$1].gravity > all[$0].gravity ? $1 : $0 })
     // Row counts cover the whole incident, while other counts cover one change.
-    let isWhole = shortfall != nil && worst.ofLoggedClients?.clients.count == 1
+    let isWhole = !isPartial && shortfall != nil && worst.ofLoggedClients?.clients.count == 1
     if !isWhole, all.contains(where: { $0.verdict != .none && $0.ofLoggedClients?.upper != 0 }) {
       worst.removeUpperBounds()
     }
