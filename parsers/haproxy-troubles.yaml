@@ -661,6 +661,7 @@ troubles:
     example: '[ALERT]    (1) : sendmsg()/writev() failed in logger #1: Resource temporarily unavailable (errno=11)'
   - id: logger_failed
     messages: [logger_failed]
+    rank: harmless
     says: HAProxy cannot reach a log target; lines are lost, but traffic is not affected.
     advice: Make the syslog daemon listen on the socket of the `log` line, inside the `chroot` if there is one (/var/lib/haproxy/dev/log). In a container use `log stdout local0`.
   - id: log_line_invalid

@@ -62,19 +62,17 @@ struct IncidentClassifier {
   /// Clients failed and no component reports why: the state of the primary decides, then the pooler's complaints.
   private var kindOfClientTrouble: IncidentKind {
     if primary == .unresponsive { return .primaryOutage }
-    if draft.has(.poolerFailing) { return .poolerOutage }
+    let mayBePooler = !hasPoolerLostServers
+    if draft.has(.poolerFailing), mayBePooler { return .poolerOutage }
     if isMisrouted { return .routingOutage }
-    if primary == .primary { return kindBeforePrimary }
-    return isPoolerComplaining ? .poolerOutage : .primaryOutage
+    if isPoolerComplaining, mayBePooler { return .poolerOutage }
+    return primary == .primary ? .routingOutage : .primaryOutage
   }
 
-  /// The primary worked, so the problem lies between the clients and it.
-  ///
-  /// A pooler that loses its servers is not at fault.
-  private var kindBeforePrimary: IncidentKind {
+  /// A pooler that loses its servers is a witness, and not at fault.
+  private var hasPoolerLostServers: Bool {
     let closed = observations.poolers.serverClosed.within(draft.trouble.widened(bySeconds: Slack.stamp))
-    let isCutOff = closed.contains { [.crashed, .connectFailed, .connectTimeout].contains($0.reason) }
-    return isPoolerComplaining && !isCutOff ? .poolerOutage : .routingOutage
+    return closed.contains { [.crashed, .connectFailed, .connectTimeout].contains($0.reason) }
   }
 
   private var primary: MemberEnd.Server? {

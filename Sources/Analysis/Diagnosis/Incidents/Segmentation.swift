@@ -79,6 +79,12 @@ struct Segmentation {
       ?? recent.last { isDuring(drafts[$0]) }
       ?? recent.last { index in
         guard let end = drafts[index].serviceEnd else { return false }
+        let hasNewLeader = !observations.leadership.terms.after(end + Slack.report).upTo(symptom.start).isEmpty
+        if hasNewLeader { return false }
+        // A proxy or a pooler that has started and serves clients does not explain their next outage.
+        let triggers = drafts[index].disturbances.filter { $0.isTrigger && !$0.isReplicas }
+        let isOfEntrance = !triggers.isEmpty && triggers.allSatisfy { [.poolerDown, .proxyRestart].contains($0.kind) }
+        if isOfEntrance, symptom.start > end + Horizon.calm { return false }
         // Trouble that lasts longer than both the quiet period and the incident is no after-effect.
         let isEcho =
           symptom.window.seconds.map { $0 <= max(quietPeriod, end.seconds(since: drafts[index].start)) }

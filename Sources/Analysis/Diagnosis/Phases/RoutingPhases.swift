@@ -82,7 +82,7 @@ extension PhaseReader {
   /// it still used.
   var readOnlyWindow: Phase? {
     if let early = earlyRouting { return early }
-    guard let refused = longestRefusal else { return nil }
+    guard let refused = longestRefusal, !isStray(refused) else { return nil }
     let first = refused.first
     let suspect = first.member ?? facts.oldPrimary
     let history = suspect.flatMap { facts.servers[$0] }
@@ -96,6 +96,12 @@ extension PhaseReader {
     return phase(.readOnlyWindow, member: member, from: from, to: end) {
       "Writes reached \(member ?? "a server") while it was in recovery."
     }
+  }
+
+  /// Whether most attempts between the first and the last refusal failed for another reason.
+  private func isStray(_ refused: Episode) -> Bool {
+    let failures = facts.clients.writesFailed.within(Window(from: refused.first.at, to: refused.last.at))
+    return refused.seconds > Horizon.trouble && failures.count > refused.count * 4
   }
 
   /// Writes worked between two outages, so refusals in both are not one window.

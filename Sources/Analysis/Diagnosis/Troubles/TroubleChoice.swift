@@ -17,7 +17,11 @@ package struct TroubleChoice {
     let isPaste = isPost || log.observations.isExcerpt
     self.isPaste = isPaste
     var (told, noise) = ([TroubleEpisode](), [TroubleEpisode]())
+    let tasks = log.troubles.filter { $0.isOpen && $0.answer.namesTask }
     for var trouble in log.troubles {
+      // A server that still starts does not answer, and the start says why.
+      let isExplained = tasks.contains { $0.member == trouble.member && trouble.latest <= $0.latest + Horizon.calm }
+      if trouble.answer.missesServer, isExplained { continue }
       let weight = log.weight(of: trouble, isPaste: isPaste)
       if weight != .full {
         (trouble.isMinor, trouble.isOpen) = (true, weight == .repeated && trouble.isOpen)
@@ -39,12 +43,12 @@ package struct TroubleChoice {
       $0.answer.rank != .harmless && !$0.isPassing && ($0.severity != .info || $0.answer.rule != nil)
         && !($0.isMinor && $0.isOpen && !isClear)
     }
-    let open = told.filter { $0.isOpen && !isPartOfRecovery($0) && !isEchoOfLoss($0) }
+    let open = told.filter { $0.isOpen && !isPartOfRecovery($0) && !isEchoOfLoss($0) && !isBackground($0) }
     guard let incident = openIncident ?? log.incidents.last else {
       return isPaste || !isClear && !hasCure ? open.first : open.first(where: listed.contains)
     }
     return openIncident.flatMap { reason(for: $0, among: open, hasCure: hasCure) }
-      ?? told.first { isNews($0, beside: incident) }
+      ?? told.first { isNews($0, beside: incident) && !isBackground($0) }
   }
 
   /// Whether it is a symptom that a rewind, or a start or takeover of the last seconds, is about to end.
@@ -59,6 +63,14 @@ package struct TroubleChoice {
     }
     return trouble.component.role == .server && trouble.answer.breaks != .server
       && incident.milestones.leaderElectedAt.map { log.observations.lastAt <= $0 + Slack.report } == true
+  }
+
+  /// Whether it breaks nothing, and came while all was well or at an unknown time, so that it explains no incident.
+  private func isBackground(_ trouble: TroubleEpisode) -> Bool {
+    guard !isPaste, let incident = openIncident, trouble.answer.isKnown, !trouble.answer.isLasting,
+      !trouble.answer.isGrave, !trouble.closesEntrance
+    else { return false }
+    return trouble.first.at == nil || trouble.isAside && trouble.began < incident.startedAt - Horizon.series
   }
 
   /// A second start may be one of a crash loop.
