@@ -78,6 +78,7 @@ struct Advice {
     let isExplained =
       incident.refusal != nil || context.isRouteLost || context.isRouteNew
       || has(.commitsWaiting, .connectionsExhausted, .poolExhausted)
+      || incident.kind == .primaryOutage && !isOver && has(.dcsUnreachable)
     return context.isLeaderHealthy && areClientsShutOut && !isEntranceBlamed && !isExplained
   }
 

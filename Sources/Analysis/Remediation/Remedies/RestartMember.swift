@@ -179,6 +179,15 @@ enum RestartMember: MemberRepair {
     return leader
   }
 
+  /// The leader, if it may have died seconds ago, so that this member alone would take over with its old data.
+  private static func leaderInDoubt(beside member: MemberOutlook, in advice: Advice) -> String? {
+    let context = advice.context
+    guard let leader = context.leader, leader != member.name, member.isAway, advice.areClientsShutOut, !context.isAsked,
+      [.routingOutage, .primaryOutage].contains(advice.incident.kind), !advice.has(.commitsWaiting)
+    else { return nil }
+    return context.members.contains { $0.name != leader && $0.condition.isAlive } ? nil : leader
+  }
+
   private static func risk(for member: MemberOutlook, state: RepairState, in advice: Advice) -> String? {
     if state.holdsUniqueWrites, !state.isLeader {
       return member.rejoinRisk
@@ -197,6 +206,11 @@ enum RestartMember: MemberRepair {
     if let leader = leaderToWaitFor(member, in: advice) {
       let clause = "when \(advice.commands.name(leader)) leads again"
       conditions.append(member.condition.isStopped ? .statedDecision(clause) : .decision(clause))
+    } else if let leader = leaderInDoubt(beside: member, in: advice) {
+      let name = advice.commands.name(leader)
+      conditions += [
+        .decision("if \(name) still runs"), .precaution("if \(name) is down, start it first: its data is newer"),
+      ]
     }
     if FixConfiguration.removesObstacle(of: member, in: advice) { conditions.append(.corrected) }
     if state.isOldPrimary, advice.context.manager == .repmgr {
