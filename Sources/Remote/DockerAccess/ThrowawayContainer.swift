@@ -14,7 +14,7 @@ package struct ThrowawayContainer {
     "PG_VERSION", "postmaster.opts", "backup_label", "backup_label.old", "global", "pg_wal", "pg_xlog",
   ]
 
-  /// Starts it. A copy and the reading may each take `seconds`; then it removes itself, even if failscope was killed.
+  /// A copy and the reading may each take `seconds`; then the container removes itself, even if failscope was killed.
   package init(for member: ContainerFacts, in project: ComposeProject, seconds: Int) throws(DockerError) {
     guard let original = project.surveys.map(\.container).first(where: { $0.facts.name == member.name }),
       let data = member.paths["DATA_DIRECTORY"]

@@ -1,6 +1,6 @@
 package import Model
 
-/// The last commit that a standby had replayed at its promotion. What the old primary confirmed later is lost.
+/// The last commit that a standby had replayed at its promotion; what the old primary confirmed later is lost.
 package struct ReplayEnd {
   /// The line in which the new primary logs it.
   package let line: Occurrence
