@@ -45,7 +45,7 @@ struct RoutineLines: Sendable {
   func isCut(_ silence: LogCoverage.Period) -> Bool {
     let before = Window(from: silence.lowerBound - PatroniDefaults.lateRound, to: silence.lowerBound + Slack.stamp)
     let after = Window(from: silence.upperBound - Slack.stamp, to: silence.upperBound + PatroniDefaults.lateRound)
-    let edges = Window(from: silence.lowerBound, to: silence.upperBound).widened(bySeconds: Slack.step)
+    let edges = Window(from: silence.lowerBound, to: silence.upperBound).widened(bySeconds: Slack.report)
     return steady.contains { member in
       let lines = occurrences.list(ofMember: member)
       return [before, after].allSatisfy { side in lines.within(side).contains { $0.role == .agent } }
