@@ -20,6 +20,15 @@ struct SecretTests {
       "pgbackrest --repo1-cipher-pass=s3cr3t", "AZURE_STORAGE_KEY=s3cr3t wal-g", "wal-g --password s3cr3t",
       "postgres://rep@srv:s3cr3t@srv/x", "db?user=a&password=s3cr3t;s3cr3t", "a=b;Password=x;s3cr3t;Port=1",
       "sshpass -p s3cr3t scp",
+      "404 for url: https://hooks.slack.com/services/T0/B0/s3cr3t",
+      "https://chat.example/api/webhooks/12/s3cr3t?wait=1",
+      "HTTPSConnectionPool(host='hooks.slack.com', port=443): Max retries exceeded with url: /services/T0/B0/s3cr3t (",
+      "curl https://api.example/bot1234:AAHs3cr3t-dqTcvCH1_vGWJxfSe/send",
+      #"{"url":"https:\/\/a.example\/hooks\/s3cr3t"}"#,
+      "+ echo *:5432:*:replicator:s3cr3t", "+ echo 'pg1:7001:shop:app:s3 cr3t'",
+      "wrote pg1:6432:shop:app:s3cr3t to a file",
+      "GET /probe?target=postgres%3A%2F%2Fapp%3As3cr3t%40pg1%2Fshop", "postgres%3A//app%3As3%20cr3t%40pg1",
+      "postgres%253A%252F%252Fapp%253As3cr3t%2540pg1", "dsn=host%3Dpg1%20password%3Ds3cr3t", "a%3Ab_password=s3cr3t",
       #"{"password" : "s3cr3t"}"#,
       "ALTER ROLE app PASSWORD 's3cr3t'", "CREATE USER app WITH PASSWORD E's3\\'cr3t'",
     ]
@@ -98,6 +107,9 @@ struct SecretTests {
       "STATEMENT:  START_REPLICATION SLOT \"pg2\" 0/3000000 TIMELINE 2",
       "[21:57:23] WRITE: ID=201, Data='Test data #76'",
       "Server postgres_primary/pg1 is DOWN, reason: Layer4 timeout, check duration: 3003ms.",
+      "GET http://etcd:2379/v2/keys/service/shop/leader", "https://s3.example/wal/00000001000000000000002A.lz4",
+      "https://10.0.0.1/api/v1/namespaces/db/pods/shop-pooler-7d9f8b6c5d-x2x4z?labelSelector=app%3Dspilo",
+      "10.0.0.1:5432:shop:app:LOG:  ready", "2001:5432:0:1:2:3:4:5", "pg1:5432: connection refused",
       "pg_basebackup --no-password pg1", "GET http://pg1:8008/a@b",
       "GET http://pg1:8008/patroni (timed out)", "checkpoint complete: wrote 5 buffers (0.0%)",
     ]
@@ -113,7 +125,8 @@ struct SecretTests {
       "://", "token", "invalid input ", "host=", "c-0x", "Key (", "select ", "'", "$a$b", "password='", "update ", "1:",
       "a.",
       "with recursive ", "parameter \"a.b\": ", "Changed a from ", "_command \"", "basic ", "key",
-      "-begin private key-----", "<pwd>", "[pwd,", "{pwd:a ", "name=pwd ", "https://",
+      "-begin private key-----", "<pwd>", "[pwd,", "{pwd:a ", "name=pwd ", "https://", "%3a", "%253a", ":*:", "hooks.",
+      "url: /",
     ]
   )
   func hostile(_ piece: String) {

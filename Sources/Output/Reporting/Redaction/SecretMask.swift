@@ -4,6 +4,8 @@ import Secrets
 struct SecretMask: Mask {
   /// Advice speaks of passwords and has placeholders for them, so only what a log can have put there is hidden.
   var isAdvice = false
+  /// How many layers of percent-encoding were taken off the text.
+  var encodings = 0
 
   func replacements(inWhole field: QuotedField, of text: ByteText) -> [Replacement]? { nil }
 
@@ -12,6 +14,7 @@ struct SecretMask: Mask {
   }
 
   func mask(_ text: ByteText, at keyword: Int, into replacements: inout [Replacement]) -> Int? {
+    if let end = mask(encodedWordIn: text, at: keyword, into: &replacements) { return end }
     let message =
       isAdvice
       ? nil : Self.secrets(inMessage: text, at: keyword) ?? Self.arguments(ofCommandIn: text, at: keyword).map { [$0] }
@@ -36,7 +39,7 @@ struct SecretMask: Mask {
   static let keywords: [StaticString] = Array(
     [
       SecretRule.secretWords, SecretRule.secretEndings, SecretRule.commandEndings, leads, phrases, commandLeads,
-      conditions,
+      conditions, pathLeads, passfileLeads, encodedSigns,
       loginOptions, ["://", "scram-sha-256$", "md5"],
     ]
     .joined()
@@ -53,8 +56,10 @@ struct SecretMask: Mask {
     if let lead = leads.first(where: { text.has($0, at: index) }) {
       return text.value(from: index + lead.utf8CodeUnitCount)
     }
-    return text[index] == .colon
+    let known =
+      text[index] == .colon
       ? token(ofAddressIn: text, at: index) ?? password(ofAddressIn: text, at: index) : hash(in: text, at: index)
+    return known ?? token(inPathOf: text, at: index) ?? password(ofPassfileEntryIn: text, at: index)
   }
 
   /// Those of curl, in a command or in a list of arguments.

@@ -159,22 +159,6 @@ struct SettingsLine {
       else { return nil }
       return unquoted(open..<end)
     }
-    var (start, count) = (content.lowerBound, 0)
-    for index in content {
-      guard text[index] > .blank, text[index] != .quote else { return nil }
-      guard text[index] == .colon, text.at(index - 1) != .backslash else { continue }
-      let field = text.bytes[start..<index]
-      // Times, IPv6 addresses and the output of grep have colons, too.
-      let fits =
-        switch count {
-        case 0: !text.has(".log", at: index - 4)
-        case 1: (4...5).contains(field.count) && field.allSatisfy(ByteText.isDigit)
-        default: field.first.map(ByteText.isDigit) == false
-        }
-      guard fits || field.elementsEqual("*".utf8) else { return nil }
-      (start, count) = (index + 1, count + 1)
-      if count == 4 { return start..<end }
-    }
-    return nil
+    return text.password(ofPassfileEntry: content).map { $0.lowerBound..<end }
   }
 }
