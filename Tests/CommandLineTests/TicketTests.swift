@@ -75,6 +75,30 @@ struct TicketTests {
     #expect(calls.map(\.status) == ["resolved"], "\(calls)")
   }
 
+  @Test("A ticket stays open until its lost member logs again", arguments: [false, true])
+  func deadMember(hasOldState: Bool) throws {
+    func nextDay(_ members: [String]) -> [String] {
+      (0..<6).flatMap { round in
+        members.map { name in
+          let role = name == "pg2" ? "the leader with the lock" : "a secondary, and following a leader (pg2)"
+          return "\(name) | 2025-08-12 09:00:\(round)0,000 INFO: no action. I am (\(name)), \(role)"
+        }
+      }
+    }
+    let desk = try Desk()
+    try desk.run(on: try Repository.text(failover).split(separator: "\n").map(String.init))
+    if hasOldState {
+      let state = try String(contentsOfFile: desk.scratch.path("tickets.json"), encoding: .utf8)
+      _ = try desk.scratch.write(state.replacing("\"lost\"", with: "\"unused\""), to: "tickets.json")
+    }
+    try desk.run(on: nextDay(["pg2", "pg3"]))
+    let whileDead = try desk.calls().map(\.status)
+    try desk.run(on: nextDay(["pg1", "pg2"]))
+    let afterReturn = try desk.calls().map(\.status)
+    #expect(whileDead == ["degraded"])
+    #expect(afterReturn == ["degraded", "resolved"])
+  }
+
   @Test func failuresLoseAndCloseNothing() throws {
     let desk = try Desk()
     let lines = try Repository.text(failover).split(separator: "\n").map(String.init)
