@@ -68,7 +68,7 @@ struct DivergedWALTests {
   }
 
   @Test func startOfAStoppedContainerNamesTheOption() throws {
-    let report = try report(DivergedWAL(member: "pg1", commits: nil, reason: DivergedWAL.stoppedContainer))
+    let report = try report(DivergedWAL.inStoppedContainer(of: "pg1"))
     #expect(report.plan?.first?.brief?.text.contains("--read-stopped") == true)
   }
 

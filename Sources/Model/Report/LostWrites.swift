@@ -114,15 +114,19 @@ public struct DivergedWAL: Codable, Hashable, Sendable {
   public var tables: [Table] = []
   /// The number of changed tables that are not listed.
   public var moreTables = 0
+  /// Whether it could be read if the user allowed a throwaway container; reports do not store this.
+  package private(set) var needsPermission = false
 
   package init(member: String, commits: Int?, reason: String? = nil) {
     (self.member, self.commits, self.reason, isComplete) = (member, commits, reason, reason == nil)
   }
 
-  package static let stoppedContainer = "its container does not run (see --read-stopped)"
-
-  /// Whether it could be read if the user allowed a throwaway container.
-  package var needsPermission: Bool { reason == Self.stoppedContainer }
+  /// The WAL of a member whose container does not run.
+  package static func inStoppedContainer(of member: String) -> DivergedWAL {
+    var wal = DivergedWAL(member: member, commits: nil, reason: "its container does not run (see --read-stopped)")
+    wal.needsPermission = true
+    return wal
+  }
 
   /// Nil if none was found in the part that could be read.
   package var hasCommits: Bool? {

@@ -20,12 +20,12 @@ struct WALInquiry {
   func readings(of members: [Member]) -> [DivergedWAL?] {
     guard let leader = Self.leader(among: members) else { return members.map { _ in nil } }
     let isAstray = members.map { $0.id != leader.id && $0.reply?.serverFacts?.isStreaming != true }
-    let isAnyReadable = zip(members, isAstray).contains { $1 && obstacle(toReading: $0) == nil }
+    let isAnyReadable = zip(members, isAstray).contains { $1 && unreadable($0) == nil }
     let lineage =
       isAnyReadable ? ask("lineage", Questions(patience: patience).lineage(of: leader), within: patience) : nil
     return zip(members, isAstray).map { member, isAstray in
       guard isAstray else { return nil }
-      if let obstacle = obstacle(toReading: member) { return .unread(on: member, obstacle) }
+      if let unread = unreadable(member) { return unread }
       guard let lineage else { return .unread(on: member, "\(leader.name)'s timeline history could not be read") }
       return reading(of: member, after: lineage, of: leader)
     }
@@ -39,11 +39,12 @@ struct WALInquiry {
     return primaries.filter { listed.isEmpty || holders.contains($0.name) }.only
   }
 
-  private func obstacle(toReading member: Member) -> String? {
+  /// Nil if the member's WAL can be read.
+  private func unreadable(_ member: Member) -> DivergedWAL? {
     switch member.site.container?.state {
-    case nil, "running": member.site.survey == nil ? "it could not be asked" : nil
-    case "removed": "its container was removed"
-    default: project == nil ? DivergedWAL.stoppedContainer : nil
+    case nil, "running": member.site.survey == nil ? .unread(on: member, "it could not be asked") : nil
+    case "removed": .unread(on: member, "its container was removed")
+    default: project == nil ? .inStoppedContainer(of: member.name) : nil
     }
   }
 
