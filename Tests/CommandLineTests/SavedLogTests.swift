@@ -91,6 +91,14 @@ struct SavedLogTests {
     #expect(try outline(lines.sorted()) == whole)
   }
 
+  @Test func clientLogBesideTheComposeLogCountsOnce() throws {
+    let scratch = try ScratchDirectory()
+    let own = try sample("seed-failover").filter { $0.hasPrefix("monitor") }.map { $0.drop { $0 != "|" }.dropFirst(2) }
+    let copy = try scratch.write(own.joined(separator: "\n") + "\n", to: "monitor.log")
+    let output = try runTool([BuiltProgram.executable.path, "--json", failover, copy]).output
+    #expect(try Report(json: Array(output.utf8)).incidents.first?.impact.failedWrites == 5)
+  }
+
   @Test(
     "A message that a member cannot follow brings its cure, behind any head",
     .sweep,

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 import Reading
 
@@ -21,6 +22,7 @@ extension Classified {
   /// The arrivals of a client's, proxy's or pooler's lines that an earlier input has under another name.
   private func savedTwice(in sources: [Source]) -> Set<Int> {
     let lines = events.filter { [.client, .proxy, .pooler].contains($0.role) && $0.stamp != nil }
+    guard Set(lines.lazy.map(\.source)).count > 1 else { return [] }
     var firstSeen: [Line: Int] = [:]
     var copies: Set<Int> = []
     for (source, own) in Dictionary(grouping: lines, by: \.source).sorted(by: { $0.key < $1.key }) {
@@ -42,14 +44,23 @@ extension Classified {
   /// A log in the data directory is copied by pg_rewind and pg_basebackup, and the copy goes on with a start.
   private func inheritedLines() -> [SourceID: Int] {
     let withAgents = Set(events.lazy.filter { $0.role == .agent }.map(\.source))
-    let records = events.filter {
-      $0.role == .server && $0.processID != nil && $0.stamp != nil && !withAgents.contains($0.source)
+    let records = events.indices.filter {
+      events[$0].role == .server && events[$0].processID != nil && events[$0].stamp != nil
+        && !withAgents.contains(events[$0].source)
     }
-    let logs = Dictionary(grouping: records, by: \.source)
+    let logs = Dictionary(grouping: records) { events[$0].source }
     guard logs.count > 1 else { return [:] }
+    // A copy begins with a line of another log, so most logs need no comparison of all their lines.
+    let beginnings = logs.values.map { Line(events[$0[0]]) }
+    let times = Set(beginnings.map(\.time))
+    let repeated = records.count {
+      times.contains(events[$0].stamp?.milliseconds) && beginnings.contains(Line(events[$0]))
+    }
+    guard repeated > logs.count else { return [:] }
     var holders: [Line: Set<SourceID>] = [:]
-    for line in records { holders[Line(line), default: []].insert(line.source) }
-    return logs.compactMapValues { own in
+    for place in records { holders[Line(events[place]), default: []].insert(events[place].source) }
+    return logs.compactMapValues { places in
+      let own = places.map { events[$0] }
       let shared = own.map { holders[Line($0)]?.count ?? 1 }
       guard shared.prefix(while: { $0 > 1 }).count >= Self.fewestCopies else { return nil }
       return own.indices.dropFirst().last { place in
@@ -65,8 +76,12 @@ extension Classified {
 
 /// The first line of a record, with its time, which its text may lack.
 private struct Line: Hashable {
-  let text: Substring
+  let text: [UInt8]
   let time: Int64?
 
-  init(_ event: Event) { (text, time) = (event.text.prefix { !$0.isNewline }, event.stamp?.milliseconds) }
+  init(_ event: Event) {
+    // Without a prefix, an ellipsis on the next line is read as the rest of a wrapped line.
+    text = Array(event.text.utf8.prefix { $0 != UInt8(ascii: "\n") }.trimmingSuffix { ". \r".utf8.contains($0) })
+    time = event.stamp?.milliseconds
+  }
 }
