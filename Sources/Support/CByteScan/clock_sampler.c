@@ -16,6 +16,8 @@ enum {
   /* The interval between readings in idle times; it doubles with each generation, as does the shortest silence. */
   SHORTEST_IDLE_STEP = 30000,
   IDLE_GENERATION = 128,
+  /* A stream of many clusters shares the allowance of so many sources; each keeps at least MOST_READINGS. */
+  SOURCES_WITH_ALLOWANCE = 16,
 };
 
 static const int64_t longest_step = (int64_t)1 << 40;
@@ -58,6 +60,7 @@ static struct clock_reading *emit(struct clock_sampler *clock, struct retention_
   clock->has_dropped = false;
   clock->last_emitted = time_of(reading);
   clock->emitted++;
+  retention->emitted++;
   return emitted;
 }
 
@@ -99,7 +102,8 @@ static inline bool is_due(struct clock_sampler *clock, struct retention_state *r
     flush(clock, retention);
   }
   const bool is_near = time <= clock->until && clock->remaining > 0 && time >= clock->until - 2 * retention->window;
-  if (!is_near && clock->emitted >= retention->readings) return false;
+  const bool is_crowded = retention->emitted >= SOURCES_WITH_ALLOWANCE * retention->readings && clock->emitted >= MOST_READINGS;
+  if (!is_near && (clock->emitted >= retention->readings || is_crowded)) return false;
   clock->remaining--;
   // A clock without a date is near again a day later, and only in order do the readings tell where lines were skipped.
   if (clock->pending.count > 0) flush(clock, retention);

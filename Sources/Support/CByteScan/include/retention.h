@@ -101,6 +101,8 @@ struct retention_state {
   /* How many routine lines, and readings of each source, are kept before buffering begins. */
   int64_t allowance;
   int64_t readings;
+  /* The number of readings that all sources have emitted. */
+  int64_t emitted;
   /* The bounds of the chosen period, or 0; they count as disturbances. */
   int64_t since, until;
   /* False if arrival order is not time order; the sampling step then doubles as the log grows. */
