@@ -51,12 +51,12 @@ extension Classified {
     let logs = Dictionary(grouping: records) { events[$0].source }
     guard logs.count > 1 else { return [:] }
     // A copy begins with a line of another log, so most logs need no comparison of all their lines.
-    let beginnings = logs.values.map { Line(events[$0[0]]) }
+    let beginnings = Set(logs.values.map { Line(events[$0[0]]) })
     let times = Set(beginnings.map(\.time))
     let repeated = records.count {
       times.contains(events[$0].stamp?.milliseconds) && beginnings.contains(Line(events[$0]))
     }
-    guard repeated > logs.count else { return [:] }
+    guard repeated > beginnings.count else { return [:] }
     var holders: [Line: Set<SourceID>] = [:]
     for place in records { holders[Line(events[place]), default: []].insert(events[place].source) }
     return logs.compactMapValues { places in
