@@ -29,6 +29,7 @@ struct SecretTests {
       "wrote pg1:6432:shop:app:s3cr3t to a file",
       "GET /probe?target=postgres%3A%2F%2Fapp%3As3cr3t%40pg1%2Fshop", "postgres%3A//app%3As3%20cr3t%40pg1",
       "postgres%253A%252F%252Fapp%253As3cr3t%2540pg1", "dsn=host%3Dpg1%20password%3Ds3cr3t", "a%3Ab_password=s3cr3t",
+      "found .pgpass:1:db1:5432:shop:app:s3cr3t",
       #"{"password" : "s3cr3t"}"#,
       "ALTER ROLE app PASSWORD 's3cr3t'", "CREATE USER app WITH PASSWORD E's3\\'cr3t'",
     ]

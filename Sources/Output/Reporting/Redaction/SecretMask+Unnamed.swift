@@ -61,7 +61,10 @@ extension SecretMask {
     let opening = text.at(start - 1)
     let ends: [UInt8] = [.lineFeed, ByteText.isQuote(opening) ? opening : .blank]
     let entry = start..<text.upTo(ends, from: start, within: 4 * longestHost)
-    guard let password = text.password(ofPassfileEntry: entry), password.lowerBound > index else { return nil }
+    // grep prints the file's name and the line's number before the host.
+    let host = entry.prefix(max(0, index - start)).last { text[$0] == .colon }.map { $0 + 1 } ?? start
+    let password = text.password(ofPassfileEntry: entry) ?? text.password(ofPassfileEntry: host..<entry.upperBound)
+    guard let password, password.lowerBound > index else { return nil }
     // A log_line_prefix may have such fields, too, and is followed by a level and its colon.
     return text.at(password.upperBound - 1) == .colon ? nil : password
   }
