@@ -92,7 +92,11 @@ extension CausalPairs {
     let promotions = bySource(marks(of: .serverReady))
     // A standby that was the primary meanwhile has not waited for another one's restart.
     func hasWaited(_ outage: Interruption) -> Bool {
-      promotions[source(outage.firstGood)]?.before(outage.firstGood).last ?? -1 < outage.firstBad ?? 0
+      // Nor has one that streams again at once: it may have been frozen, and noticed the loss long after the restart.
+      if let lost = outage.firstBad.flatMap(time), let back = time(outage.firstGood), back - lost < 1000 {
+        return false
+      }
+      return promotions[source(outage.firstGood)]?.before(outage.firstGood).last ?? -1 < outage.firstBad ?? 0
     }
     return interruptions(good: .replicationStreaming, bad: lostStreams)
       .mapValues { $0.filter(hasWaited) }
