@@ -100,7 +100,9 @@ extension Observations {
     guard let term = leadership.terms[..<next].last(where: { $0.member == member }), !term.isHandedOver else {
       return false
     }
-    return !canFollow(member, since: loss)
+    // It may have been repaired long before a later loss as a standby.
+    let replaced = leadership.terms.first(after: term.from)?.from ?? loss
+    return !canFollow(member, since: loss) && !canFollow(member, since: min(loss, replaced))
   }
 
   /// Whether Patroni has repaired a member's data, or found it to be behind the leader's timeline.

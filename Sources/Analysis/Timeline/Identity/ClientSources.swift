@@ -52,13 +52,17 @@ struct ClientSources: Sendable {
 private struct Service {
   private let promotions: [Instant]
   private let returns: [Instant]
+  private let handovers: [Instant]
 
   init(_ events: [TimedEvent]) {
     let kinds: [EventKind] = [.leaderAcquired, .serverReady, .proxyStarting, .proxyServerUp, .poolerStarting]
-    let lines = events.lazy.filter { kinds.contains($0.event.kind) && $0.isPlaced }
+    let lines = events.filter { (kinds.contains($0.event.kind) || $0.event.kind == .leaderDemoting) && $0.isPlaced }
     promotions = lines.filter { $0.event.kind == .leaderAcquired && $0.event.reason == .lock }.map(\.at)
+    handovers = (promotions + lines.filter { $0.event.kind == .leaderDemoting }.map(\.at)).sorted()
     let forReads = Set(lines.compactMap { $0.event[.backend] }).filter(ProxyHistory.isForReads)
-    returns = lines.filter { $0.event[.backend].map { forReads.contains($0) } != true }.map(\.at)
+    returns = lines.filter {
+      $0.event.kind != .leaderDemoting && $0.event[.backend].map { forReads.contains($0) } != true
+    }.map(\.at)
   }
 
   /// Nil for another service.
@@ -72,6 +76,7 @@ private struct Service {
       let runs = later.count { $0.shows(.namesDriver) }
       client.lastingFailure = retries >= ClientSources.fewestRetries || runs > 1 ? later.last : nil
     }
+    if outsider.use == .writes, !outsider.isTied, failsWithPrimary(lines) { return client }
     let isOpen = outsider.use == .unclear || outsider.use == .writes && !outsider.isTied
     guard isOpen, isFollowed(by: good, outsider, endsInError: lines.last != good.last) else {
       guard !outsider.isTied else { return client }
@@ -86,6 +91,17 @@ private struct Service {
     let isDoubtful = !outsider.isTied && lines.last != good.last && !hasFailedWithCluster
     (client.use, client.isPresumed) = (isDoubtful ? .unclear : .writes, outsider.use == .unclear)
     return client
+  }
+
+  /// Whether a run of its failures began just as the leader changed, which ties it to this cluster.
+  private func failsWithPrimary(_ lines: [TimedEvent]) -> Bool {
+    let runs = lines.chunked(on: \.event.kind.isClientFailure).dropFirst().filter { $0.0 }.map(\.1)
+    let tied = runs.count { run in
+      let first = run[run.startIndex].at
+      return run.count > 1 && !handovers.within(Window(from: first, to: first).widened(bySeconds: Slack.report)).isEmpty
+    }
+    // A service that fails all the time also does so at that moment.
+    return tied > 0 && runs.count <= 3 * tied
   }
 
   /// Whether successes paused until the service returned.

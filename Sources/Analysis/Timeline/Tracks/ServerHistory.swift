@@ -15,10 +15,12 @@ public struct ServerHistory: Sendable {
     let all = occurrences.list(ofMember: member)
     // Output of a tool in the agent's log has no time of its own and is no server log.
     // Nor does a log with nothing but such errors show when the server starts or is promoted.
-    let others: Set<EventKind> = [
+    var others: Set<EventKind> = [
       .serverProbed, .serverEndedSession, .timelineDiverged, .replicationWALMissing, .recoveryRestored,
       .faultAuthentication, .replicationAhead, .timelineEnded,
     ]
+    // A start that fails before the logging collector runs is printed in the agent's log.
+    if occurrences.contains(.serverLaunched, member: member) { others.insert(.serverStartFailed) }
     let hasServerLog = all.contains { $0.role == .server && $0.event.isRecord && !others.contains($0.kind) }
     let isOwnWitness =
       hasServerLog && !coverage.routine.isSearchResult || occurrences.contains(.serverReadyReadOnly, member: member)
