@@ -10,7 +10,7 @@ struct BriefReport {
 
   /// What a screen gives up until it fits, in this order; `--full` has all of it.
   private enum Cut: Comparable, CaseIterable {
-    case nothing, quotes, pastIncidents, asides, reasons, waits
+    case nothing, quotes, pastIncidents, asides, reasons, waits, openIncidents
   }
 
   private static let mostRows = 32
@@ -115,7 +115,11 @@ struct BriefReport {
     var page = TerminalPage(options: options)
     guard let main = summary.main, hasOverview else { return page }
     let newest = cut < .pastIncidents ? Self.newestIncidents : 0
-    let table = report.shortIncidentTable(newest: newest, most: Self.maxListedIncidents)
+    let table = report.shortIncidentTable(
+      newest: newest,
+      listsOpen: cut < .openIncidents,
+      most: Self.maxListedIncidents
+    )
     let omitted = report.incidents.count - 1 - table.rows.count
     if !table.rows.isEmpty { page.table(table) }
     if omitted > 0 {
@@ -211,11 +215,14 @@ extension Report {
   }
 
   /// The table in fewer columns, so that a title fits on its row.
-  fileprivate func shortIncidentTable(newest: Int, most count: Int) -> Table {
+  ///
+  /// Without `listsOpen`, only the state and the steps tell the members that other incidents have left broken.
+  fileprivate func shortIncidentTable(newest: Int, listsOpen: Bool, most count: Int) -> Table {
     let main = mainIncidentIndex
     let listed = rankedIndices.filter { index in
       let incident = incidents[index]
-      let matters = incident.status != .resolved || incident.impact.isDataHarmed || incident.impact.isLossSuspected
+      let isOpen = incident.status == .ongoing || listsOpen && incident.status == .degraded
+      let matters = isOpen || incident.impact.isDataHarmed || incident.impact.isLossSuspected
       return index != main && (matters || index >= incidents.count - newest)
     }
     let rows = listed.prefix(count).sorted().map { index in
