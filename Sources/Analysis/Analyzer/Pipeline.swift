@@ -107,7 +107,7 @@ struct Pipeline {
     let log = draft.log
     let entries = zip(draft.sources, log.coverage).map(SourceReports.Entry.init)
     let outlook =
-      options.keepsOutlook ? Outlook(of: log, sources: summaries(of: stretch), after: draft.past.chain) : nil
+      options.keepsOutlook ? Outlook(of: log, report, sources: summaries(of: stretch), after: draft.past.chain) : nil
     let result = AnalysisResult(
       report: report,
       timelines: options.keepsTimelines ? [log.observations.timeline(named: log.cluster.name, writes: log.writes)] : [],

@@ -61,7 +61,7 @@ struct DiagnosisStages {
   func risks(in lines: TroubleReader, besides incidents: [Incident], _ facts: [IncidentFacts], writes: WritesTrack)
     -> [RiskSpan]
   {
-    let spans = RiskReader(observations, lines).spans(after: options.earlierRisks)
+    let spans = RiskReader(observations, lines, besides: incidents).spans(after: options.earlierRisks)
     return spans.filter { present?.refutes($0) != true }.map { span in
       var span = span
       if let present, span.end == nil, present.isOver(span) == true { span.end = max(present.at, span.latest) }
@@ -85,6 +85,9 @@ struct DiagnosisStages {
     var grounds = Grounds()
     grounds.end = end
     grounds.incidents = incidents
+    for (incident, facts) in zip(incidents, facts) where facts.isOnProbation || facts.draft.lostMembers.isEmpty {
+      grounds.probations[incident.id] = facts.draft.probation?.clause
+    }
     if let end {
       let reservations = Reservations(
         observations: observations,
@@ -95,6 +98,9 @@ struct DiagnosisStages {
         doubt: whole.doubt
       )
       grounds.reservations = reservations.all
+      if !grounds.reservations.isEmpty {
+        (grounds.pastQuestions, grounds.clientQuestions) = (reservations.past, reservations.ofClients)
+      }
     }
     grounds.risks = risks.filter { $0.isIncident && $0.end == nil && present?.isOver($0) == nil }.map(\.reservation)
     grounds.calm = observations.calm

@@ -13,7 +13,7 @@ extension Advice {
       case .dcsContact: [.fixNetwork, .restoreDCS]
       case .entrance: [.restartProxy, .startPooler]
       case .route: [.restartProxy]
-      case .subscription, .damage, .storage, .slot, .replay, .configuration: []
+      case .subscription, .damage, .storage, .slot, .replay, .configuration, .repeatedError, .noAllClear: []
       }
     return plan.first { codes.contains($0.code) } ?? plan.first(where: step(for: span, ruleAdvice: ruleAdvice).repeats)
   }

@@ -8,6 +8,12 @@ package struct Grounds: Sendable {
   package var incidents: [Incident] = []
   /// Findings with the codes of `FindingCode.reservations`, besides the members' weaknesses.
   package var reservations: [Finding] = []
+  /// Those of the reservations whose trouble is over.
+  package var pastQuestions: [Finding] = []
+  /// Those of the reservations that a failing client gives.
+  package var clientQuestions: [Finding] = []
+  /// By the id of an incident that is open because its trouble may return, a clause that says so.
+  package var probations: [String: String] = [:]
   /// One for each lasting trouble that is not over.
   package var risks: [Finding] = []
   /// What a log without an incident shows, as a clause.

@@ -46,8 +46,11 @@ private struct Judge {
   var verdict: Verdict {
     if let verdict = end.present.flatMap(verdict(answering:)) { return verdict }
     let incidents = grounds.incidents
-    if let ongoing = incidents.last(where: { $0.status == .ongoing }) { return verdict(during: ongoing) }
-    if let degraded = incidents.last(where: { $0.status == .degraded }) { return verdict(lacking: degraded) }
+    // What is broken now comes before a trouble that has paused.
+    let current = incidents.filter { verdict(betweenRoundsOf: $0) == nil }
+    if let ongoing = current.last(where: { $0.status == .ongoing }) { return verdict(during: ongoing) }
+    if let degraded = current.last(where: { $0.status == .degraded }) { return verdict(lacking: degraded) }
+    if let paused = incidents.compactMap(verdict(betweenRoundsOf:)).last { return paused }
     // A cluster that has lost its writes by becoming a standby cluster has not recovered.
     if let last = incidents.last, !end.doWritesWork, case .standby(let isReplicating, let hadWrites) = end.kind,
       hadWrites || !isReplicating
@@ -69,8 +72,11 @@ private struct Judge {
     }
     if end.isAtWork, let unhealed = grounds.past?.unhealed { return verdict(lacking: unhealed) }
     if !end.isAtWork, let risk = grounds.risks.last, withoutService.status != .outage {
-      let service = obstacle.map { "Writes may not work: \($0)" } ?? "It is not known whether writes work"
-      return Verdict(.degraded, "\(risk.summary.capitalised) \(service).").titled(by: risk.evidence)
+      let doubt = writes == .fail ? "Writes do not work at the end of the log" : "It is not known whether writes work"
+      let service = obstacle.map { "Writes may not work: \($0)" } ?? doubt
+      let verdict = Verdict(.degraded, "\(risk.summary.capitalised) \(service).").titled(by: risk.evidence)
+      let isOnlyTrouble = report.incidents.only?.risk?.code == .repeatedError && obstacle == nil && writes == nil
+      return isOnlyTrouble ? verdict.explained(doubts: [Verdict.writesDoubt]) : verdict
     }
     if let objection = grounds.objections.first { return verdict(but: objection) }
     guard let clear = AllClear(end) else { return withoutService }
@@ -98,6 +104,13 @@ private struct Judge {
     if writes == .fail { return Verdict(.outage, "Writes fail: \(broken).") }
     let doubt = present.isStandbyCluster ? "The standby cluster may fall behind:" : "Writes may not work:"
     return Verdict(.degraded, (end.isAtWork ? "\(end.service), but" : doubt) + " \(broken).")
+  }
+
+  /// Nil unless the cluster works, and the incident's trouble is expected to return.
+  private func verdict(betweenRoundsOf incident: Incident) -> Verdict? {
+    guard end.isAtWork, incident.status != .resolved, let clause = grounds.probations[incident.id] else { return nil }
+    let service = "\(end.service), but \(clause)"
+    return Verdict(.degraded, service, because: incident).explained(service: service + ".")
   }
 
   private func verdict(during incident: Incident) -> Verdict {
@@ -169,7 +182,7 @@ private struct Judge {
   }
 
   private func verdict(but objection: Finding) -> Verdict {
-    let isOfClient = report.input.sources.contains { $0.client != nil && $0.name == objection.evidence.first?.source }
+    let isOfClient = grounds.clientQuestions.contains(objection) && !grounds.pastQuestions.contains(objection)
     let work =
       end.doWritesWork ? (isOfClient ? "A primary is running" : "Writes work") : "The standby cluster is replicating"
     let calm = report.incidents.isEmpty ? "The log shows no incident" : "The log shows no outage"

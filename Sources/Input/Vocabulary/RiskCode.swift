@@ -4,4 +4,7 @@ public enum RiskCode: String, Codable, CaseIterable, Hashable, Sendable {
   case dcsMember = "dcs_member"
   case dcsContact = "dcs_contact"
   case route, entrance
+  case repeatedError = "repeated_error"
+  /// Only in the alerts of `tail`: something else has ruled out an all-clear for minutes.
+  case noAllClear = "no_all_clear"
 }

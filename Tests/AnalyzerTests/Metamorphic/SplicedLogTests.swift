@@ -18,7 +18,7 @@ import Testing
     return (try Analyst.report(on: (lines + more[running...]).log()), kinds)
   }
 
-  @Test(arguments: [("samples/healthy", "samples/switchover", 5.0), ("samples/crash-loop", "samples/crash-loop", 660)])
+  @Test(arguments: [("samples/healthy", "samples/switchover", 5.0), ("samples/crash-loop", "samples/crash-loop", 960)])
   func eachKeepsItsIncidents(first: String, second: String, gap: Double) throws {
     let (report, kinds) = try spliced(first, second, gap: gap)
     #expect(report.incidents.map(\.kind) == kinds)

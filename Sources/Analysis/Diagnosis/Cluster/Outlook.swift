@@ -1,14 +1,19 @@
 package import Model
 
-/// What the live screen shows besides the report.
+/// What a live run needs besides the report.
 package struct Outlook: Sendable {
   package var chain: Chain
   package var lockWait: LockWait?
   /// By the incident's id, the phase that reports have only once it has ended.
   package var pendingPhases: [String: Phase] = [:]
+  package var concern: Concern?
+  /// Whether a member logs every few seconds, so that a silence of all logs means trouble.
+  package let hasHeartbeats: Bool
 
-  package init?(of log: CorrelatedLog, sources: [SourceSummary], after earlier: Chain?) {
+  package init?(of log: CorrelatedLog, _ report: Report, sources: [SourceSummary], after earlier: Chain?) {
     guard let end = log.grounds.end else { return nil }
+    concern = log.concern(in: report)
+    hasHeartbeats = log.observations.agents.values.contains(where: \.pace.isObserved)
     let programs = sources.flatMap { source in source.components.map { (source.source, $0) } }
     chain =
       ChainReader(

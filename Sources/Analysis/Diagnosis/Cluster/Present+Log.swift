@@ -25,7 +25,7 @@ extension Present {
     case .route: isRouteRestored(after: span)
     case .archiving: member(span.member)?.isArchivingFailing == true ? false : nil
     case .slot: primary?.hasLostSlot == true ? false : nil
-    case .subscription, .wraparound, .damage, .storage, .configuration: nil
+    case .subscription, .wraparound, .damage, .storage, .configuration, .repeatedError, .noAllClear: nil
     }
   }
 

@@ -16,7 +16,8 @@ extension Reservations {
 
   /// Three crashes of one server within an hour, if the log ends too soon after them to show that they are over.
   var crashLoop: Finding? {
-    guard let last = observations.episode(.sessionReset)?.last else { return nil }
+    let isTold = end.present == nil && incidents.contains { $0.isOnProbation && $0.crashLoop != nil }
+    guard !isTold, let last = observations.episode(.sessionReset)?.last else { return nil }
     let hour = Window(from: last.at - Horizon.memory, to: nil)
     let crashes = observations.episode(.sessionReset, of: last.member, in: hour)
     guard let crashes, let run = crashes.burst(of: 3, within: .infinity),

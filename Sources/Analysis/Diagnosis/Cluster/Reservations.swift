@@ -51,10 +51,18 @@ struct Reservations {
       untimedClientErrors, undatedFailover,
     ].compactMap(\.self)
     // Past trouble matters only if no incident tells it.
-    return !incidents.isEmpty
-      ? present
-      : listed + present
-        + [regainedLock, secondPromotion, pastStall, givenUpWaits, expiredLock, untimedRouteLoss].compactMap(\.self)
+    return incidents.isEmpty ? listed + present + unexplained : present
+  }
+
+  private var unexplained: [Finding] {
+    [regainedLock, secondPromotion, pastStall, givenUpWaits, expiredLock, untimedRouteLoss].compactMap(\.self)
+  }
+
+  /// Those that ask about trouble which has ended.
+  var past: [Finding] {
+    (unexplained + [clientErrors, undatedFailover].compactMap(\.self)).filter { finding in
+      finding.evidence.last?.at.map { observations.lastAt > $0 + Horizon.series } ?? true
+    }
   }
 
   func finding(_ code: FindingCode, by line: Occurrence?, _ clause: String?) -> Finding? {
@@ -97,6 +105,8 @@ struct Reservations {
   }
 
   // MARK: - The way of clients
+
+  var ofClients: [Finding] { [clientErrors, untimedClientErrors].compactMap(\.self) }
 
   private var clientErrors: Finding? {
     let open = writes.unexplained.last { run in

@@ -58,6 +58,9 @@ struct IncidentAnalyst: Sendable {
       timeline: facts.observations.story(of: facts.window, serviceEnd: facts.draft.serviceEnd),
       findings: findings
     )
+    if facts.isOnProbation, sequel?.end == nil {
+      (incident.status, incident.endedAt, incident.duration) = (.degraded, nil, nil)
+    }
     incident.otherOutages = accounts.others.isEmpty ? nil : accounts.others
     let interim = facts.draft.changes.dropLast().map {
       InterimLeader(member: Unnamed.name($0.newPrimary), from: $0.acquiredAt)

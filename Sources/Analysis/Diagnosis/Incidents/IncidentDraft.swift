@@ -10,6 +10,10 @@ public struct IncidentDraft: Hashable, Sendable {
   var outages: [WriteOutage] = []
   /// The outages of clients that belong to any incident.
   var assignedOutages: Set<Window> = []
+  /// Nil unless the trouble is expected to return.
+  var probation: Probation?
+  /// When the last of several joined incidents began.
+  private(set) var lastRoundAt: Instant?
 
   init(_ first: Disturbance, serviceEnd: Instant?) {
     disturbances = [first]
@@ -20,6 +24,13 @@ public struct IncidentDraft: Hashable, Sendable {
   mutating func add(_ disturbance: Disturbance) {
     disturbances.append(disturbance)
     start = min(start, disturbance.start)
+  }
+
+  /// Adds the next incident of the same trouble.
+  mutating func append(round: IncidentDraft) {
+    disturbances += round.disturbances
+    outages += round.outages
+    (serviceEnd, lastRoundAt) = (round.serviceEnd, round.start)
   }
 
   /// The same with only some of its problems; nil if none is left.

@@ -50,9 +50,9 @@ public struct IncidentFacts: Sendable {
     overlap = DualPrimaryReader(observations: observations).overlap(in: draft.changes)
     kind = refusal?.kind ?? IncidentClassifier(draft: deciding, observations: observations, overlap: overlap).kind
     (status, end) = draft.outcome(redundancyRestoredAt: milestones.redundancyRestoredAt, observations)
-    // Any later line may explain an incident that is not over, up to the next one.
+    // Any later line may explain an incident that is not over, up to the next one; one that returns outlasts others.
     let last = status == .resolved ? end?.advanced(bySeconds: Slack.step) : nil
-    let limit = max(next ?? observations.lastAt, end ?? start)
+    let limit = max((draft.lastRoundAt == nil ? next : nil) ?? observations.lastAt, end ?? start)
     window = Window(from: whole.start - Slack.stamp, to: min(last ?? observations.lastAt, limit))
   }
 
@@ -88,6 +88,9 @@ public struct IncidentFacts: Sendable {
   func reading(_ part: IncidentDraft, until next: Instant? = nil) -> IncidentFacts {
     IncidentFacts(draft: part, observations: observations, writesAtEnd: writesAtEnd, until: next ?? window.to)
   }
+
+  /// Whether only the expected return of its trouble keeps it open.
+  var isOnProbation: Bool { status == .resolved && draft.probation != nil }
 
   /// Whether there are client lines for this time.
   var hasClients: Bool { observations.clients.areThere(in: window) }
@@ -128,7 +131,7 @@ public struct IncidentFacts: Sendable {
 extension IncidentDraft {
   /// The incident without an outage of the next one, which may have seemed to prolong it: clients worked in between.
   fileprivate func ending(before next: Instant) -> IncidentDraft {
-    guard !isReplicaOnly, serviceEnd.map({ $0 > next }) ?? true else { return self }
+    guard !isReplicaOnly, lastRoundAt == nil, serviceEnd.map({ $0 > next }) ?? true else { return self }
     let own = all(.client).map(\.window)
     let later = assignedOutages.filter { $0.from >= next && !own.contains($0) }.map(\.from).min()
     guard let later, serviceEnd.map({ $0 > later }) ?? true, own.allSatisfy({ $0.to.map { $0 <= later } ?? false })

@@ -33,7 +33,8 @@ package struct OpenIncident: Sendable {
       }
     }
     losses = Dictionary(lost ?? incident.losses, uniquingKeysWith: max)
-    guard incident.status == .ongoing || !losses.isEmpty else { return nil }
+    let isOnProbation = analyst?.facts.isOnProbation ?? (incident.status == .degraded && incident.endedAt == nil)
+    guard incident.status == .ongoing || !losses.isEmpty || isOnProbation else { return nil }
   }
 
   package init?(stored incident: Incident) { self.init(incident, by: nil) }
@@ -54,7 +55,7 @@ package struct OpenIncident: Sendable {
     var sequel = Sequel(returns: next.returns, lastAt: later.observations.lastAt)
     sequel.doWritesFail = state.writes?.current == .fail
     if incident.status == .degraded {
-      sequel.end = next.losses.isEmpty ? next.returns.values.max() : nil
+      sequel.end = next.losses.isEmpty ? next.returns.values.max() ?? facts?.end ?? sequel.lastAt : nil
     } else if state.isAtWork, isOver(in: later) {
       let first = later.observations.firstAt
       let rest = later.incidents.last { $0.startedAt < first + later.observations.timing.failover }?.endedAt

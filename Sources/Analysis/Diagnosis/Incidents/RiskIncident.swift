@@ -6,7 +6,7 @@ extension RiskSpan {
   static let meanings: Glossary = """
     lasting_trouble: Something stays broken, although writes may work
       Archiving or a subscription keeps failing, data is damaged, a slot is lost, replay is paused, transaction IDs run
-      out, a configuration does not load, or the DCS or the proxy lacks a member.
+      out, a configuration does not load, the DCS or the proxy lacks a member, or a serious error keeps returning.
       Why it happens: Patroni repairs none of these, and its heartbeats go on as usual.
       In the logs: The incident cites the first and the last line; its `risk` says which trouble it is.
       What to do next: Take the incident's step. Where PostgreSQL does not log the repair, the step says how to note it.
@@ -44,7 +44,21 @@ extension RiskSpan {
         "clients may not reach it after a failover", .healthCheckFailure
       )
     case .entrance: ("the service \(name) \(be) stopped", "clients that use it reach no server", .unknown)
+    case .repeatedError where kind == .faultOutOfMemory || earlier?.rootCause.code == .outOfMemory:
+      ("memory \(verb("keeps", "kept")) running out on \(name)", "sessions fail", .outOfMemory)
+    case .repeatedError where refusesWrites:
+      (
+        "the primary \(name) \(verb("keeps", "kept")) refusing writes", "its sessions are read-only",
+        .configurationError
+      )
+    case .repeatedError, .noAllClear:
+      ("a serious error \(verb("keeps", "kept")) returning on \(name)", "its cause is not mended", .unknown)
     }
+  }
+
+  /// Whether its lines are those of a primary that refuses writes as read-only.
+  package var refusesWrites: Bool {
+    risk.code == .repeatedError && (kind == .serverRefusedWrite || earlier?.rootCause.code == .configurationError)
   }
 
   /// For those that no rule explains.
@@ -54,6 +68,8 @@ extension RiskSpan {
       "The proxy lost \(risk.subject), and did not mark it UP when it was at work again. It may have a new address."
     case .dcsContact: "The requests of \(risk.subject) to the DCS kept failing."
     case .dcsMember: "\(risk.subject) stopped, or the other members could not reach it."
+    case _ where refusesWrites:
+      "The leader itself refused writes as read-only, as it does with default_transaction_read_only."
     default: "\(risk.subject) stopped."
     }
   }
@@ -73,6 +89,8 @@ extension RiskSpan {
     else { return false }
     let concerned = risk.code == .slot || risk.code == .dcsMember ? facts.directory.canonical(risk.subject) : member
     if facts.draft.lostMembers.contains(where: { Unnamed.name($0) == concerned }) { return true }
+    // A trouble that returns may stay open for hours, and would hide all others.
+    guard facts.draft.probation == nil else { return false }
     // An upstream does not name the standby that misses WAL.
     guard !facts.draft.isReplicaOnly else { return risk.code == .slot && facts.draft.lostMembers.isEmpty }
     return began <= facts.draft.serviceEnd ?? began
@@ -83,7 +101,7 @@ extension RiskSpan {
   /// Without remedies; `meaning` is that of its most telling line.
   package func incident(in cluster: String?, meaning: String?) -> Incident {
     let (title, code) = (words.title.capitalised, words.cause)
-    let explanation = earlier?.rootCause.explanation ?? meaning ?? sign
+    let explanation = earlier?.rootCause.explanation ?? (refusesWrites ? nil : meaning) ?? sign
     let ending = end.map {
       "It was over by \($0.dateAndTime)\(expiresQuietly ? ", as no sign of it was left" : "")."
     }
@@ -106,13 +124,20 @@ extension RiskSpan {
       duration: end?.seconds(since: began),
       rootCause: cause,
       milestones: Milestones(faultAt: began),
-      impact: Impact(
-        lostWrites: LostWrites(verdict: .unknown, explanation: "These lines say nothing about lost writes."),
-        dualPrimary: .unknown
-      ),
+      impact: .unknown,
       findings: [finding]
     )
     incident.risk = risk
     return incident
+  }
+}
+
+extension Impact {
+  /// That of a lasting trouble.
+  package static var unknown: Impact {
+    Impact(
+      lostWrites: LostWrites(verdict: .unknown, explanation: "These lines say nothing about lost writes."),
+      dualPrimary: .unknown
+    )
   }
 }

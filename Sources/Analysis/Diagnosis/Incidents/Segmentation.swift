@@ -13,9 +13,6 @@ struct Segmentation {
   /// A member that appears later may be any other one and not the unnamed former primary, in seconds.
   private static let absence = 900.0
 
-  /// A server that crashes again within this time has met the same fault again, in seconds.
-  private static let crashLoop = 600.0
-
   func drafts(from disturbances: [Disturbance]) -> [IncidentDraft] {
     var drafts: [IncidentDraft] = []
     for trigger in disturbances where trigger.isTrigger {
@@ -32,7 +29,8 @@ struct Segmentation {
     }
     let outages = Set(disturbances.filter { $0.kind == .client }.map(\.window))
     for index in drafts.indices { drafts[index].assignedOutages = outages }
-    return withOutages(drafts.filter(isIncident).sorted { $0.start < $1.start })
+    let single = withOutages(drafts.filter(isIncident).sorted { $0.start < $1.start })
+    return Recurrence(observations: observations).joined(single)
   }
 
   /// Gives each outage to one incident: that of its lost primary, its client's failures, another link, or its time.
@@ -120,7 +118,7 @@ struct Segmentation {
     }
     guard let end = draft.serviceEnd else { return true }
     if disturbance.start <= end + Slack.stamp { return true }
-    if disturbance.isCrash, disturbance.start <= end + Self.crashLoop,
+    if disturbance.isCrash, disturbance.start <= end + Horizon.recurrence,
       let last = draft.disturbances.last(where: \.stopsWrites), last.isCrash, last.member == disturbance.member
     {
       return true
@@ -189,6 +187,7 @@ extension IncidentDraft {
   /// For a primary that was replaced several times, the last time: only a return after that restores it.
   func lossOf(_ member: String) -> Instant {
     if let change = changes.last(where: { $0.oldPrimary == member }) { return change.acquiredAt }
-    return disturbances.first { $0.member == member }?.start ?? start
+    let own = disturbances.lazy.filter { $0.member == member }.map(\.start)
+    return own.first { $0 >= lastRoundAt ?? $0 } ?? own.first ?? start
   }
 }

@@ -17,7 +17,11 @@ extension CorrelatedLog {
   func weight(of trouble: TroubleEpisode, isPaste: Bool) -> TroubleWeight {
     let answer = trouble.answer
     let isBurst = trouble.pace ?? .infinity < Horizon.delay
-    let isBreaking = answer.isLasting || answer.isGrave && (!answer.isOfSession || isBurst) || trouble.closesEntrance
+    let hasWorkResumed =
+      !isPaste && !trouble.isOpen && trouble.last.at != nil && grounds.end?.isAtWork == true
+      && observations.lastAt > trouble.latest + Horizon.series
+    let isGrave = answer.isGrave && (!answer.isOfSession || isBurst) && !hasWorkResumed
+    let isBreaking = answer.isLasting || isGrave || trouble.closesEntrance
     guard !isBreaking, !(trouble.isCited && !trouble.isAside),
       !grounds.objections.contains(where: { $0.evidence.contains(trouble.first) || $0.evidence.contains(trouble.last) })
     else { return .full }

@@ -23,6 +23,10 @@ enum FixKnownProblem: RemedyDefinition {
     guard case .refusal(.readOnly) = fault.kind, let member = fault.member.map(advice.context.member) else {
       return nil
     }
+    return allowingWrites(on: member, in: advice)
+  }
+
+  private static func allowingWrites(on member: MemberOutlook, in advice: Advice) -> Step {
     let reset = ["ALTER SYSTEM RESET default_transaction_read_only", "SELECT pg_reload_conf()"]
     let search = InspectCluster.answer(to: .readOnly, in: advice).map { [$0.command] } ?? []
     return Step(
@@ -58,6 +62,7 @@ enum FixKnownProblem: RemedyDefinition {
     var step = step(summary, urgency: .now, member: span.member, answers: [.atRisk])
     switch span.risk.code {
     case .replay where span.trouble?.answer.rank != .cause: return resumingReplay(on: member, in: advice)
+    case _ where span.refusesWrites: return allowingWrites(on: member, in: advice)
     case .configuration where span.trouble?.component.role == .server:
       let errors =
         "SELECT $$pg_hba.conf$$, line_number, error FROM pg_hba_file_rules WHERE error IS NOT NULL UNION ALL "

@@ -144,8 +144,14 @@ struct DisturbanceFinder {
       let changes = [leadership.terms.last?.from, found.member.flatMap { observations.servers[$0]?.spans.last?.from }]
       if changes.contains(where: { $0 ?? end > end }) { return false }
     }
-    if let member = found.member, !observations.isStandby(member), observations.harm(to: member) != nil { return true }
     guard let end = found.window.to else { return true }
+    if let member = found.member, !observations.isStandby(member), let harm = observations.harm(to: member) {
+      // A server that has run on since then and now lacks something else has a new problem.
+      let isOtherShortage =
+        [.faultDiskFull, .faultFileDescriptors, .faultConnectionsExhausted, .serverRefusedWrite].contains(harm.kind)
+        && harm.kind != found.evidence.last?.kind && found.isShortage && harm.at > end + Self.lull
+      if !isOtherShortage { return true }
+    }
     let age = observations.lastAt.seconds(since: end)
     let isRefusal = found.kind == .poolerFailing || found.kind == .poolExhausted
     guard isRefusal else {

@@ -14,8 +14,15 @@ public enum Horizon {
   public static let recent = 120.0
   /// Older lines say nothing about the present.
   public static let lately = 300.0
+  /// Trouble that returns within this time is the same incident.
+  public static let recurrence = 900.0 + Slack.report
   /// How far back the loss is looked for behind a change that nobody saw.
   public static let unseenChange = 1800.0
   /// No search goes back further, which keeps long logs linear.
   public static let memory = 3600.0
+
+  /// For how long trouble that has returned after these pauses must stay away to be over.
+  package static func probation(after pauses: [Double]) -> Double {
+    min(recurrence, max(lately, 3 * (pauses.max() ?? recurrence)))
+  }
 }

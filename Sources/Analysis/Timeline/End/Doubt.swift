@@ -1,5 +1,5 @@
 import Algorithms
-import Model
+package import Model
 
 extension Observations {
   /// The last line that puts a primary into doubt after its last sign of health; nil if there is none.
@@ -59,6 +59,13 @@ extension Observations {
       let proof = line.kind == .replicationSyncMissing ? started : saved
       return (!isOver || line == waits.last && goesOn(waits)) && (line.reason == .wraparound || line.index > proof)
     }
+  }
+
+  /// Whether a line shows that a server has saved data; Patroni's heartbeats go on while a disk is full.
+  package func hasWritten(_ member: String?, after instant: Instant) -> Bool {
+    let later = Window(from: instant, to: nil)
+    return occurrences.contains(.clientWriteSucceeded, in: later)
+      || occurrences.contains(.serverCheckpoint, .serverReady, .serverReadyReadOnly, member: member, in: later)
   }
 
   /// The refusals for want of connections that are more than a few sessions' bad luck or one role's own limit.

@@ -10,7 +10,7 @@ extension RiskReader {
     let entrances = [ComponentRole.proxy, .pooler].compactMap(observations.lostEntrance).map {
       RiskSign(risk: Risk(.entrance, of: $0[.name] ?? observations.name(of: $0.source)), line: $0)
     }
-    return ruled + stores + entrances + observations.directory.members.flatMap(signs)
+    return ruled + repeatedErrors + stores + entrances + observations.directory.members.flatMap(signs)
   }
 
   private var ruled: [RiskSign] {
@@ -30,7 +30,7 @@ extension RiskReader {
     } + observations.roundsUnseenByProxy(of: member)
   }
 
-  private func subject(of line: Occurrence, _ code: RiskCode) -> String {
+  func subject(of line: Occurrence, _ code: RiskCode) -> String {
     if code == .slot { return String((line[.slot] ?? "without a name").prefix(63)) }
     guard line.role.isOnNode else { return observations.name(of: line.source) }
     let node = Unnamed.name(line.member) ?? "the server"
@@ -43,7 +43,8 @@ extension RiskReader {
     let stated = troubles.repairs[risk.code] ?? []
     let shown: [Occurrence] =
       switch risk.code {
-      case .archiving, .subscription: []
+      case .archiving, .subscription, .noAllClear: []
+      case .repeatedError: own(occurrences.of(.serverReady, .serverReadyReadOnly))
       case .wraparound: observations.clients.writesSucceeded
       case .damage: own(occurrences.of(.cloneSucceeded, .bootstrapSucceeded))
       case .storage: own(occurrences.of(.cloneSucceeded, .serverCheckpoint))

@@ -5,12 +5,17 @@ package import Model
 package struct RiskReader {
   let observations: Observations
   let troubles: TroubleReader
+  /// The times whose errors an incident explains, in the order of their beginnings.
+  let incidents: [Window]
 
   /// Each takes a pass over its repairs, and names come from the log.
   private static let mostRisks = 64
 
-  package init(_ observations: Observations, _ troubles: TroubleReader) {
+  package init(_ observations: Observations, _ troubles: TroubleReader, besides incidents: [Incident]) {
     (self.observations, self.troubles) = (observations, troubles)
+    self.incidents = incidents.filter { $0.kind != .replicaOutage }.map {
+      Window(from: $0.startedAt - Horizon.trouble, to: $0.endedAt)
+    }.sorted { $0.from < $1.from }
   }
 
   /// In time order; `earlier` are the incidents of lines that were discarded.
@@ -49,6 +54,7 @@ package struct RiskReader {
     }
     var expiry = span.expiry
     if let task = next?.task, span.task != nil { expiry = span.latest + (task == span.task ? Horizon.lately : 0) }
+    if next != nil, span.risk.code == .repeatedError { expiry = span.latest + Horizon.recurrence }
     let now = next?.line.at ?? observations.lastAt
     var ended = span
     ended.end = [repair?.at, expiry.flatMap { $0 < now ? $0 : nil }].compacted().min()

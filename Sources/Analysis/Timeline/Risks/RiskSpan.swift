@@ -18,12 +18,18 @@ package struct RiskSpan: Sendable {
   /// False if another incident tells it, or if a few pasted lines are all that there is.
   package var isIncident = true
   private(set) var task: String?
+  /// The kind of its first line; nil if that was discarded.
+  package private(set) var kind: EventKind?
   /// Between its last lines, in seconds.
   private var pauses: [Double] = []
+  private var longestPause = 0.0
+  /// The kinds of its lines.
+  private var keys: Set<TroubleEpisode.Key?> = []
 
   init(_ sign: RiskSign, _ observations: Observations) {
     (risk, member, task, trouble) = (sign.risk, Unnamed.name(sign.line.member), sign.task, sign.trouble)
     (began, latest, evidence) = (sign.line.at, sign.line.at, [sign.origin ?? observations.evidence(sign.line)])
+    (keys, kind) = ([sign.trouble?.key], sign.line.kind)
   }
 
   init(_ risk: Risk, of incident: Incident) {
@@ -35,6 +41,8 @@ package struct RiskSpan: Sendable {
   mutating func add(_ sign: RiskSign, _ observations: Observations) {
     let pause = sign.line.at.seconds(since: latest)
     if pause > Slack.burst, sign.line.folded == nil { pauses = pauses.suffix(5) + [pause] }
+    longestPause = max(longestPause, pause / Double(1 + (sign.line.folded?.count ?? 0)))
+    if risk.code == .repeatedError { keys.insert(sign.trouble?.key) }
     (latest, task) = (max(latest, sign.line.at), sign.task ?? task)
     evidence = evidence.prefix(1) + [observations.evidence(sign.line)]
     if trouble?.answer.rank != .cause, sign.trouble?.answer.rank == .cause { trouble = sign.trouble }
@@ -46,6 +54,7 @@ package struct RiskSpan: Sendable {
     return switch risk.code {
     case .archiving, .subscription: latest + max(ServerTime.archiveRetry, longest) + ServerTime.archiveAttempts
     case .wraparound where latest > began + Slack.report: latest + max(Horizon.lately, 3 * longest)
+    case .repeatedError: latest + Horizon.probation(after: [longestPause])
     case .route where !hasLasted(until: latest): latest + PatroniDefaults.lateRound
     default: nil
     }
@@ -54,18 +63,19 @@ package struct RiskSpan: Sendable {
   /// A task has to go on failing, and a program to stay away for longer than a restart takes; other states count at once.
   func hasLasted(until now: Instant) -> Bool {
     switch risk.code {
-    case .archiving, .subscription, .dcsContact: latest >= began + Horizon.series
+    case .archiving, .subscription, .dcsContact, .repeatedError: latest >= began + Horizon.series
     case .route: latest >= began + Horizon.trouble
     case .dcsMember, .entrance: end ?? now >= began + Horizon.trouble
     // Patroni may resume it in its next round.
     case .replay: end ?? now >= began + PatroniDefaults.lateRound
-    case .wraparound, .damage, .storage, .slot, .configuration: true
+    case .wraparound, .damage, .storage, .slot, .configuration, .noAllClear: true
     }
   }
 
   /// Whether the lines of a rule are among its own.
   package func has(_ trouble: TroubleEpisode) -> Bool {
-    trouble.answer.risk == risk.code && trouble.member == member && (began...latest).contains(trouble.latest)
+    let isOwn = risk.code == .repeatedError ? keys.contains(trouble.key) : trouble.answer.risk == risk.code
+    return isOwn && trouble.member == member && (began...latest).contains(trouble.latest)
   }
 }
 

@@ -40,7 +40,9 @@ package struct LineAnswer: Hashable, Sendable {
     let quoted = all.first { $0.isQuoted && $0.rule.rank != .harmless }?.rule
     let hasStatement = line.role == .server && line.level ?? .info <= .error && details.contains(where: \.text.isEmpty)
     // The error of a statement may quote any text, while the server's own failures begin alike.
-    let isClientsText = hasStatement && line.kind == .remark && line[.error]?.hasPrefix("could not") == false
+    let endsInValue = line.role == .server && line.level == .error && line.text.utf8.last == UInt8(ascii: "\"")
+    let isClientsText =
+      (hasStatement || endsInValue) && line.kind == .remark && line[.error]?.hasPrefix("could not") == false
     let shared = isClientsText ? nil : all.first(where: \.rule.isReason)?.rule
     general = own.first { !$0.events.isEmpty && $0.signs.isEmpty && !$0.isUsers }
     var exact = own.first(where: \.isUsers) ?? sequence ?? own.first { $0.events.isEmpty || !$0.signs.isEmpty }

@@ -35,7 +35,7 @@ struct TroubleEnds {
       episode.isOpen = true
     } else if answer.isLasting, !episode.isOfUpstream {
       episode.isOpen =
-        (!isWorking || isLoop && answer.breaks == .replication) && !isOverruled(episode, isSettled: isSettled)
+        (!isWorking || isLoop && answer.breaks == .replication) && !isRefutedByTracks(episode, isSettled: isSettled)
     } else if observations.isExcerpt, lines.last != nil {
       episode.isOpen = !isSettled && (isLoop || !isWorking || answer.rank == .cause)
     } else {
@@ -55,7 +55,7 @@ struct TroubleEnds {
   }
 
   /// Whether the tracks have weighed its lines, and found the part working.
-  private func isOverruled(_ episode: TroubleEpisode, isSettled: Bool) -> Bool {
+  private func isRefutedByTracks(_ episode: TroubleEpisode, isSettled: Bool) -> Bool {
     guard episode.hasEvent, episode.answer.rule?.isUsers != true else { return false }
     guard !isSettled, let member = episode.key.member, episode.answer.general?.events == [.serverStartFailed] else {
       return isSettled
