@@ -165,8 +165,8 @@ struct TailHardshipTests {
   @Test("a webhook that never answers does not block the run")
   func hangingWebhook() throws {
     let listener = try SilentListener()
-    let run = try RunningProgram(["tail", "--webhook", "http://127.0.0.1:\(listener.port)/hook", "--format", "ndjson"])
-    try run.write(try Repository.text(failover))
+    let hook = "http://127.0.0.1:\(listener.port)/hook"
+    let run = try RunningProgram(["tail", failover, "-", "--webhook", hook, "--format", "ndjson"])
     #expect(run.waitFor("\"action\":\"opened\""))
     try run.write(Self.write(1))
     #expect(run.waitFor("ID=1,"))
@@ -176,6 +176,25 @@ struct TailHardshipTests {
     kill(run.process.processIdentifier, SIGINT)
     #expect(run.waitFor("\"type\":\"end\""))
     #expect(run.end(SIGINT) == 0)
+  }
+
+  @Test("a backlog that pauses in an old outage alerts nobody")
+  func pausedBacklog() throws {
+    let scratch = try ScratchDirectory()
+    let program = try scratch.writeProgram("#!/bin/sh\necho called >> '\(scratch.path("calls"))'\n", to: "page")
+    func heartbeats(_ minute: Int) -> String {
+      (0..<6).map { "pg1 | 2025-08-10 10:\(minute):\($0)0,000 INFO: no action. I am (pg1), the leader with the lock\n" }
+        .joined()
+    }
+    let full =
+      "pg1 | 2025-08-10 10:10:55.000 UTC [7] ERROR:  could not extend file \"base/5/1\": No space left on device\n"
+    let run = try RunningProgram(["tail", "--exec", program, "--format", "ndjson"])
+    try run.write(heartbeats(10) + full)
+    #expect(run.waitFor("\"action\":\"opened\""))
+    try run.write((11...30).map(heartbeats).joined())
+    try run.closeInput()
+    #expect(run.wait() == 0)
+    #expect(Self.contents(scratch.path("calls")).isEmpty)
   }
 
   /// Accepts connections, but never answers.

@@ -164,8 +164,7 @@ struct TailRestartTests {
       "#!/bin/sh\nsleep 300 &\necho $$ $! > '\(scratch.path("pids"))'\nwait\n",
       to: "page"
     )
-    let run = try RunningProgram(["tail", "--exec", program])
-    try run.write(try Repository.text(failover))
+    let run = try RunningProgram(["tail", "--exec", program, failover])
     var ids: [pid_t] = []
     let isStarted = run.waitUntil {
       let text = (try? String(contentsOfFile: scratch.path("pids"), encoding: .utf8)) ?? ""

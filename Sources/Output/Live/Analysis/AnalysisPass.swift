@@ -65,6 +65,10 @@ public struct AnalysisPass: Sendable {
       }
     }
     hidden.lockWait?.phase.member = outlook.lockWait?.phase.member.map { redactor.redacted($0) }
+    if let concern = outlook.concern {
+      hidden.concern?.summary = redactor.redacted(concern.summary)
+      hidden.concern?.member = concern.member.map { redactor.redacted($0) }
+    }
     for (id, phase) in outlook.pendingPhases {
       hidden.pendingPhases[id]?.member = phase.member.map { redactor.redacted($0) }
     }

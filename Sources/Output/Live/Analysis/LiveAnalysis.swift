@@ -40,6 +40,13 @@ public struct LiveAnalysis: ~Copyable {
   /// An earlier run's incidents, until a line shows which of them this run will find again; its journal may be lost.
   private var unplaced: [Incident]?
   private var silenceDetector = SilenceDetector()
+  private var statusWatch = StatusWatch()
+  /// Whether the logs have been up to date; one that was old from the start has not fallen silent.
+  private var wasCurrent = false
+  /// Uptime at which the latest event arrived.
+  private var lastEvent = -Double.infinity
+  /// Whether all heartbeats have stopped.
+  private var isSilent = false
   /// Uptime at which the latest pass began.
   private var passStart = -Double.infinity
 
@@ -132,7 +139,9 @@ public struct LiveAnalysis: ~Copyable {
     state.bytes = inputs.reduce(0) { $0 + $1.bytes }
     state.latest = clock.latest
     state.bufferedEvents = inputs.reduce(0) { $0 + $1.reportedTimes.count }
-    if hasNews { schedule.note(isNotable: isNotable || !state.open.isEmpty, uptime: uptime) }
+    guard hasNews else { return messages }
+    lastEvent = uptime
+    schedule.note(isNotable: isNotable || !state.open.isEmpty, uptime: uptime)
     return messages
   }
 
@@ -148,9 +157,11 @@ public struct LiveAnalysis: ~Copyable {
   /// `archive` has the closed incidents that began before `incidents`.
   public mutating func beginReplay(_ incidents: [TrackedIncident], after archive: IncidentArchive = IncidentArchive()) {
     state.archive = archive
-    tracker = IncidentTracker(incidents: incidents)
-    state.incidents = incidents
-    (replay, unplaced) = (.running, incidents.filter { !$0.isWithdrawn }.map(\.incident))
+    state.incidents = incidents.filter { !$0.incident.isOfStatus || !$0.isClosed }
+    tracker = IncidentTracker(incidents: state.incidents)
+    let earlier = state.incidents.filter { !$0.isWithdrawn }.map(\.incident)
+    statusWatch = StatusWatch(resuming: earlier.last(where: \.isOfStatus))
+    (replay, unplaced) = (.running, earlier.filter { !$0.isOfStatus })
   }
 
   /// Whether a pass should evict events before more lines are replayed.
@@ -189,6 +200,12 @@ public struct LiveAnalysis: ~Copyable {
     guard let latest = state.latest else { return }
     shift.note(latest, now: now, uptime: uptime)
     state.now = now.advanced(bySeconds: -shift.seconds)
+    let isStale = state.staleness != nil
+    wasCurrent = wasCurrent || !isStale
+    let hasStopped =
+      wasCurrent && isStale && uptime > lastEvent + Horizon.recent && state.outlook?.hasHeartbeats == true
+    if hasStopped != isSilent { schedule.note(isNotable: true, uptime: uptime) }
+    isSilent = hasStopped
   }
 
   // MARK: - Analysis passes
@@ -254,9 +271,23 @@ public struct LiveAnalysis: ~Copyable {
       return []
     case .catchingUp, nil: replay = nil
     }
-    let messages = tracker.update(with: outcome.result.report.incidents, settledBefore: history.boundary)
+    let report = outcome.result.report
+    watchStatus(of: report, concern: outcome.outlook?.concern)
+    let own = [statusWatch.incident].compactMap(\.self)
+    tracker.remove { $0.isOfStatus && $0.status == .resolved && $0.id != own.first?.id }
+    let messages = tracker.update(with: report.incidents + own, settledBefore: history.boundary)
     archive()
     return messages
+  }
+
+  private mutating func watchStatus(of report: Report, concern: Concern?) {
+    guard let last = report.input.lastAt else { return }
+    guard isSilent else {
+      return statusWatch.update(with: report, concern: concern, now: last, boundary: history.boundary)
+    }
+    // Without lines, the logs' clock stands still.
+    let silence = Concern("No member has logged since \(last.timeOfDay).", since: last, isSilence: true)
+    statusWatch.update(with: report, concern: silence, now: last + Horizon.recent, boundary: history.boundary)
   }
 
   /// Compresses old incidents whose end was reported.

@@ -98,7 +98,8 @@ public final class AlertSender: Sendable {
   /// Queues an alert; `age` is the seconds since an earlier run created it.
   public func send(_ alert: Alert, age: Double = 0) {
     let resolveDelay = min(policy.resolveDelay, max(policy.minimumResolveDelay, policy.resolveDelay - age))
-    add(alert, resolveDelay: alert.isOver && !alert.isWithdrawn ? resolveDelay : 0)
+    // An incident may vanish for a moment, as when a lost member logs its first line, so a withdrawal waits, too.
+    add(alert, resolveDelay: alert.isOver ? resolveDelay : 0)
   }
 
   /// Queues a reminder of an open incident, unless an alert about it is already queued.

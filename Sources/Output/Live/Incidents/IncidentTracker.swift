@@ -13,7 +13,7 @@ struct IncidentTracker: Sendable {
   ///
   /// Incidents that began before `boundary` have lost their events, so they only match by id.
   mutating func update(with reported: [Incident], settledBefore boundary: Instant) -> [LiveMessage] {
-    var messages: [LiveMessage] = []
+    var messages = revive(among: reported)
     let matches = matches(for: reported)
     let missing = Set(incidents.indices).subtracting(matches.compactMap { $0 })
     for (position, incident) in reported.enumerated() {
@@ -30,6 +30,20 @@ struct IncidentTracker: Sendable {
     let forgotten = missing.filter { incidents[$0].isArchived }
     if !forgotten.isEmpty { incidents = incidents.indices.filter { !forgotten.contains($0) }.map { incidents[$0] } }
     return messages
+  }
+
+  /// Opens the withdrawn incidents again that the report has once more, so that each keeps its alert.
+  private mutating func revive(among reported: [Incident]) -> [LiveMessage] {
+    incidents.indices.compactMap { index in
+      let id = incidents[index].incident.id
+      guard incidents[index].isWithdrawn, !incidents[index].isArchived,
+        reported.contains(where: { $0.id == id && $0.status != .resolved }),
+        !incidents.contains(where: { !$0.isWithdrawn && $0.incident.id == id })
+      else { return nil }
+      (incidents[index].isWithdrawn, incidents[index].isClosed, incidents[index].mergedInto) = (false, false, nil)
+      incidents[index].revision += 1
+      return .incident(IncidentNotice(action: .revised, incident: incidents[index]))
+    }
   }
 
   /// Whether the incident can no longer change.
@@ -60,8 +74,8 @@ struct IncidentTracker: Sendable {
   /// An ongoing incident overlaps all later ones, so the start time counts for more than the kind.
   private func distance(_ tracked: TrackedIncident, _ reported: Incident) -> Double? {
     if tracked.id == reported.id { return -1 }
-    guard [nil, tracked.incident.risk?.code].contains(reported.risk?.code), Self.overlap(tracked.incident, reported)
-    else { return nil }
+    let mayBecome = tracked.incident.isOfStatus || [nil, tracked.incident.risk?.code].contains(reported.risk?.code)
+    guard mayBecome, Self.overlap(tracked.incident, reported) else { return nil }
     let distance = abs(tracked.incident.startedAt.seconds(since: reported.startedAt))
     return tracked.incident.kind == reported.kind ? distance : distance + Self.kindPenalty
   }

@@ -64,7 +64,7 @@ struct ChainPanel {
 
   private func mark(_ health: Chain.Health) -> (text: String, style: Style) {
     switch health {
-    case .working: ("✓", screen.state.staleness == nil ? .good : .faint)
+    case .working: ("✓", screen.state.doubt == nil ? .good : .faint)
     case .broken: ("✗", .critical)
     case .unknown: ("?", .warning)
     }

@@ -120,11 +120,11 @@ public struct LiveScreen {
   private var title: [ScreenLine] {
     guard let report, let current else { return headline("failscope", .strong, "waiting for lines") }
     let clock = size.columns < 60 ? nil : (state.now ?? now).map { "\($0.timeOfDay.prefix(8)) \(zoneName)" }
-    guard let staleness = state.staleness else {
+    guard let doubt = state.doubt else {
       return headline(current.word, report.verdict.status.style, current.title, clock: clock)
         + (countdown.map { headline("".padded(to: current.word.count), .plain, $0) } ?? [])
     }
-    return headline("OLD", .warning, staleness, clock: clock)
+    return headline(state.staleness == nil ? "UNKNOWN" : "OLD", .warning, doubt, clock: clock)
       + headline("At that time:", .faint, "\(current.word)  \(current.title)")
   }
 

@@ -49,10 +49,19 @@ public struct LiveState: Sendable {
     return "Last recognised line \(durationText(age)) ago (\(latest.dateAndTime))"
   }
 
-  /// With stale logs, a healthy or recovered cluster counts as unknown.
+  /// The title of an open alert beside a report that gives an all-clear.
+  package var objection: String? {
+    guard [.healthy, .recovered].contains(report?.verdict.status) else { return nil }
+    return open.first(where: \.incident.isOfStatus)?.incident.title
+  }
+
+  /// Why the report may not show the cluster as it is now.
+  var doubt: String? { staleness ?? objection }
+
+  /// With stale logs or an open alert, a healthy or recovered cluster counts as unknown.
   public var status: VerdictStatus? {
     report.map {
-      staleness != nil && [.healthy, .recovered].contains($0.verdict.status) ? .unknown : $0.verdict.status
+      doubt != nil && [.healthy, .recovered].contains($0.verdict.status) ? .unknown : $0.verdict.status
     }
   }
 

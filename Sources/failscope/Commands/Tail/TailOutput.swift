@@ -85,7 +85,9 @@ struct TailOutput {
 
   /// Prints the state of the cluster at the end.
   func finish(_ state: LiveState, command: FullReportCommand) throws {
-    guard let report = state.report, case let verdict = report.verdict else { return }
+    guard let report = state.report else { return }
+    var verdict = report.verdict
+    if let objection = state.objection { (verdict.status, verdict.headline) = (.unknown, objection + ".") }
     let sentence = "\(verdict.status.rawValue): \(visible(StoreName(of: state.report).sentence(verdict.headline)))\n"
     if let screen {
       screen.end()

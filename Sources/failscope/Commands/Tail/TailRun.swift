@@ -22,6 +22,7 @@ struct TailRun: ~Copyable {
   /// The latest notice of each incident until the old lines are analysed: in half of them, any outage may seem to last.
   private var held: [String: IncidentNotice]? = [:]
   private var backlog = StreamBacklog()
+  private var gate = BacklogGate(startedAt: System.now)
   /// Whether the running pass has all old lines.
   private var isPassWhole = false
   private var isPassRunning = false
@@ -120,6 +121,7 @@ struct TailRun: ~Copyable {
   }
 
   private mutating func finishActions() {
+    if inputs.isFinished { act(on: gate.releaseAll()) }
     actions.finish(isComplete: inputs.isFinished)
     storage.bundles?.finish()
     storage.journal?.finish()
@@ -167,15 +169,19 @@ struct TailRun: ~Copyable {
     if let journal = storage.journal, inputs.identities.indices.contains(arrival.input) {
       journal.record(arrival, of: inputs.identities[arrival.input])
     }
+    func deliver(_ messages: [LiveMessage]) throws {
+      if inputs.isStream(arrival.input) { gate.note(messages, uptime: uptime) }
+      try emit(messages)
+    }
     switch arrival.event {
     case .bytes(let bytes):
       if bytes.count >= Self.largeRead { isBehind = true }
       let messages = analysis.feed(bytes, to: arrival.input, uptime: uptime)
       if held != nil, inputs.isStream(arrival.input) { backlog.note(messages, bytes: bytes.count, uptime: uptime) }
-      try emit(messages)
+      try deliver(messages)
       // A pipe has no end of file between two lines: it is empty if it is not readable.
-      if !System.isReadable(inputs.descriptors) { try emit(analysis.pause(arrival.input, uptime: uptime)) }
-    case .paused: try emit(analysis.pause(arrival.input, uptime: uptime))
+      if !System.isReadable(inputs.descriptors) { try deliver(analysis.pause(arrival.input, uptime: uptime)) }
+    case .paused: try deliver(analysis.pause(arrival.input, uptime: uptime))
     case .fileEnded: try emit(analysis.endFile(arrival.input, uptime: uptime))
     case .note(let note):
       analysis.warn(note)
@@ -186,19 +192,24 @@ struct TailRun: ~Copyable {
 
   private mutating func emit(_ messages: [LiveMessage]) throws {
     guard !messages.isEmpty else { return }
-    if let report = analysis.state.report {
-      for case .incident(var notice) in messages {
-        if held?[notice.incident.id]?.action == .opened, notice.action == .revised { notice.action = .opened }
-        if held == nil { act(on: notice, in: report) } else { held?[notice.incident.id] = notice }
+    for case .incident(let notice) in messages {
+      if held != nil {
+        let latest = notice.following(held?[notice.incident.id])
+        held?[notice.incident.id] = latest
+      } else if gate.admits(notice) {
+        act(on: [notice])
       }
     }
     let shown = held == nil ? messages : messages.filter { if case .event = $0 { true } else { false } }
     try output.write(shown, report: analysis.state.report)
   }
 
-  private mutating func act(on notice: IncidentNotice, in report: Report) {
-    actions.handle(notice, report: report, now: System.now)
-    storage.bundles?.note(notice.incident, uptime: System.uptime)
+  private mutating func act(on notices: [IncidentNotice]) {
+    guard let report = analysis.state.report else { return }
+    for notice in notices {
+      actions.handle(notice, report: report, now: System.now)
+      storage.bundles?.note(notice.incident, uptime: System.uptime)
+    }
   }
 
   /// Acts on what a pass has found; that with all old lines also releases the notices which it confirms.
@@ -258,7 +269,10 @@ struct TailRun: ~Copyable {
     lastHousekeeping = uptime
     analysis.watchSources(uptime: uptime, unreadableFiles: inputs.unreadableFiles)
     for input in inputs.takeDeleted() { analysis.suspend(input) }
-    if held == nil { actions.remind(analysis.state, uptime: uptime) }
+    if held == nil {
+      if !analysis.isFull { act(on: gate.release(now: System.now, uptime: uptime)) }
+      actions.remind(analysis.state, uptime: uptime)
+    }
     storage.keepLines(of: analysis.state.open)
     storage.bundles?.pack(uptime: uptime)
     for warning in storage.journal?.takeWarnings() ?? [] { actions.warnings.add(warning) }
