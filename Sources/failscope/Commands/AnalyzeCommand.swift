@@ -66,7 +66,7 @@ struct AnalyzeCommand: ParsableCommand {
     name: .customLong("what-if"),
     help: ArgumentHelp(
       "Calculate how long each write outage would have been with other settings: patroni.ttl=20,haproxy.inter=1s. "
-        + "Numbers without a unit are seconds, for HAProxy milliseconds. Can be repeated.",
+        + "A number without a unit has the unit of its setting. Can be repeated.",
       valueName: "settings"
     ),
     transform: OptionValues.hypotheses

@@ -132,6 +132,7 @@ struct CheckCommand: ParsableCommand {
       ("hosts", !hosts.isEmpty), ("--compose", compose), ("--sudo", sudo), ("--since", since != nil), ("--full", full),
       ("--output", output != nil), ("--format summary", format == .summary), ("--client", !clients.isEmpty),
       ("--redact", !redaction.redact.isEmpty), ("--show-secrets", redaction.showSecrets),
+      ("--read-stopped", readStopped),
     ]
     if let (name, _) = others.first(where: \.1) { throw ValidationError("--report does not work with \(name)") }
     guard !sources.isEmpty else {
