@@ -48,7 +48,7 @@ struct GoldenReportTests {
     #expect(golden.difference(from: outcome.output) == nil)
   }
 
-  @Test("the README's pipe, to which Compose prints no exit of a container")
+  @Test("a pipe, to which Compose prints no exit of a container")
   func piped() throws {
     let log = try Repository.text(failover).replacing(/.*exited with code.*\n/, with: "")
     let golden = GoldenText("Tests/CommandLineTests/Golden/seed-failover/piped.txt")
