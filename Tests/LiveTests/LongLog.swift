@@ -20,11 +20,17 @@ enum LongLog {
       .replacing("21:57:", with: clock(start).prefix(6)).replacing("21:58:", with: clock(start + 60).prefix(6))
     let agent = "INFO: no action. I am (pg1), a secondary, and following a leader (pg2)"
     let stream = "started streaming WAL from primary at 0/4000000 on timeline 3"
+    func calmRound(at second: Int) -> String {
+      let time = "2025-08-10 \(clock(start + second)),000"
+      return "pg2        | \(time) INFO: no action. I am (pg2), the leader with the lock\n"
+        + "pg1        | \(time) \(agent)\n" + writes(second..<second + 10)
+    }
     let text =
       recorded.trimmingCharacters(in: .newlines) + "\n" + writes(62..<80)
       + "pg1        | 2025-08-10 \(clock(start + 80)).000 UTC [50] LOG:  \(stream)\n" + writes(80..<85)
       + "pg1        | 2025-08-10 \(clock(start + 85)),000 \(agent)\n" + writes(85..<105)
-      + "pg1        | 2025-08-10 \(clock(start + 105)),000 \(agent)\n" + writes(105..<260)
+      + "pg1        | 2025-08-10 \(clock(start + 105)),000 \(agent)\n" + writes(105..<110)
+      + stride(from: 110, to: 260, by: 10).map(calmRound).joined()
     guard !number.isMultiple(of: 2) else { return text }
     return text.replacing("pg1", with: "pg#").replacing("pg2", with: "pg1").replacing("pg#", with: "pg2")
   }
