@@ -181,7 +181,11 @@ public struct DualPrimaryReader {
   private func isAlone(during trouble: Window) -> Bool {
     let members = observations.directory.members
     let standbys = members.filter { member in
-      observations.servers[member].map { $0.writableSpans.isEmpty && !$0.spans.isEmpty } ?? false
+      // A member that needed a rewind may have been a primary in lines that are missing.
+      guard let server = observations.servers[member],
+        !observations.occurrences.contains(.rewindSucceeded, member: member, in: Window(from: trouble.from, to: nil))
+      else { return false }
+      return server.writableSpans.isEmpty && !server.spans.isEmpty
     }
     let checks = observations.proxies.transitions.within(trouble).filter(\.by.event.confirmsRole)
     if checks.contains(where: { check in standbys.contains { observations.proxies.isForWrites(check, to: $0) } }) {
