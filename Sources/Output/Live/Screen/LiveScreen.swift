@@ -124,7 +124,8 @@ public struct LiveScreen {
       return headline(current.word, report.verdict.status.style, current.title, clock: clock)
         + (countdown.map { headline("".padded(to: current.word.count), .plain, $0) } ?? [])
     }
-    return headline(state.staleness == nil ? "UNKNOWN" : "OLD", .warning, doubt, clock: clock)
+    guard state.staleness != nil else { return headline("UNKNOWN", .warning, doubt, clock: clock) }
+    return headline("OLD", .warning, doubt, clock: clock)
       + headline("At that time:", .faint, "\(current.word)  \(current.title)")
   }
 
