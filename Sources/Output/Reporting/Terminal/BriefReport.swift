@@ -122,7 +122,8 @@ struct BriefReport {
     )
     let omitted = report.incidents.count - 1 - table.rows.count
     if !table.rows.isEmpty { page.table(table) }
-    if omitted > 0 {
+    // At the last cut, only the numbers of the incidents show that some are left out.
+    if omitted > 0, cut < .openIncidents {
       page.paragraph(
         "--full has \(countText(omitted, "more incident")).",
         indent: table.rows.isEmpty ? 0 : 2,
