@@ -51,6 +51,14 @@ import Testing
     #expect(ReadLine.read(Array(text.utf8), portions: [1]).map(\.payload) == Self.lines)
   }
 
+  @Test func restoresTheBlanksOfAnOfficeProgram() {
+    let pasted = "2022-08-30   05:44:12,407 INFO: no   action.&nbsp; i am the leader with the lock\n"
+    let line = "2022-08-30 05:44:12,407 INFO: no action.  i am the leader with the lock"
+    #expect(ReadLine.read(pasted).map(\.payload) == [line])
+    let statement = "2022-08-30 05:44:12.407 UTC [7] STATEMENT:  SELECT 'a&nbsp;   b'"
+    #expect(ReadLine.read(statement + "\n").map(\.payload) == [statement])
+  }
+
   @Test func restoresTheQuotesOfWindows1252() {
     let quotes: [UInt8: UInt8] = [0x22: 0x94, 0x27: 0x92]
     let bytes = (Self.lines.joined(separator: "\r\n") + "\r\n").utf8.map { quotes[$0] ?? $0 }

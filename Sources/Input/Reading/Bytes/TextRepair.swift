@@ -25,6 +25,10 @@ struct TextRepair: Sendable {
       rules.append((Array("&amp;".utf8), ampersand))
     }
     if holds([0xC2, 0xA0]) { rules.append(([0xC2, 0xA0], .blank)) }
+    // HTML keeps a second blank as an entity, and office programs turn each line break of its source into three blanks.
+    if holds(Array("&nbsp; ".utf8)), !Self.hasPairOfBlanks(text) {
+      rules += [(Array("&nbsp;".utf8), .blank), ([.blank, .blank, .blank], .blank)]
+    }
     // Screens such as that of k9s draw frames around a log, and psql can draw its tables so.
     let (bar, plainBar) = (Array("│".utf8), UInt8(ascii: "|"))
     if !holds([plainBar]), holds(bar) { rules.append((bar, plainBar)) }
@@ -51,6 +55,10 @@ struct TextRepair: Sendable {
       target += 1
     }
     return target
+  }
+
+  private static func hasPairOfBlanks(_ text: [UInt8]) -> Bool {
+    text.split { $0 != .blank }.contains { $0.count == 2 }
   }
 
   private static func isEscapedEverywhere(_ text: [UInt8], _ plain: UInt8) -> Bool {
