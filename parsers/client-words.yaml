@@ -4,13 +4,13 @@
 traits:
   - trait: says_failure
     events: [client.failed]
-    pattern: '(?i)(?<value>(?<![a-z])(?<!\d )(?<!no )(?:(?:err(?:ors?)?|fail(?:ed|ures?|s)?|exception|timeouts?)(?![a-z])(?!(?:/s|_\w+)?"?(?:[=:] *| +)(?:0(?:\.0+)?(?![\d.:])|null|<?nil|none|false|""))(?!=-?(?: |$))|fatal|critical|refused|timed out|deadline.exceeded|g[ai]v(?:e|ing) up|no (?:answer|response|reply)|unavailable|unreachable|could not|cannot|unable|not ok)[a-z ]{0,60}|(?<=\d )(?<![ ,(]0 )(?:fail(?:ed|ure)?|err(?:or)?|fatal|timeout|timed out)(?![a-z=])(?!(?:/s)?: *0)|(?-i:\b(?:DOWN|KO|NOK|[A-Z]\w+(?:Error|Exception))\b)|(?<=[=,"])down\b|\b(?:ok|success|up)"?[=:] *false|\b(?:rc|exit(?:[_ ]?code)?)"?[=: ]+[1-9]|^[^,;\t]{8,40}[,;\t]\K(?:0|false)(?=[,;\t]|$)|❌|✗|✘|✖|🔴)'
-    examples: ['21:57:31 FAIL', 'write #3 failed', 'write 4 timed out', 'level=error msg=insert', '{"ok":false}', '3,error,2.7', '❌ 4', 'OperationalError', '21:57:31 rc=2', '21:57:31,0,4.2']
-    near_misses: ['340.0 tps, 0 failed', '{"ok":true,"error":null}', 'ok err=<nil>', 'lat 2.1 err/s: 0.00', 'id=4 err= ms=3', 'failover test']
+    pattern: '(?i)(?<value>(?<![a-z])(?<!\d )(?<!no )(?:(?:err(?:ors?)?|fail(?:ed|ures?|s)?|exception|timeouts?)(?![a-z])(?!(?:/s|_\w+)?"?(?:[=:] *| +)(?:0(?:\.0+)?(?![\d.:])|null|<?nil|none|false|""))(?!=-?(?: |$))|fatal|critical|refused|timed out|deadline.exceeded|g[ai]v(?:e|ing) up|no (?:answer|response|reply)|unavailable|unreachable|could not|cannot|unable|not ok)[a-z ]{0,60}|(?<=\d )(?<![ ,(]0 )(?:fail(?:ed|ure)?|err(?:or)?|fatal|timeout|timed out)(?![a-z=])(?!(?:/s)?: *0)|(?-i:\b(?:DOWN|KO|NOK|[A-Z]\w+(?:Error|Exception))\b)|(?<=[=,"])down\b|\b(?:ok|success|up)"?[=:] *false|\b(?:rc|exit(?:[_ ]?code)?)"?[=: ]+[1-9]|^[^,;\t]{8,40}[,;\t]\K(?:0|false)(?=[,;\t]|$)|(?-i:\b(?:POST|PUT|PATCH) /)\S*(?: HTTP/\S+)?\W{1,4}5\d\d\b|❌|✗|✘|✖|🔴)'
+    examples: ['21:57:31 FAIL', 'write #3 failed', 'write 4 timed out', 'level=error msg=insert', '{"ok":false}', '3,error,2.7', '❌ 4', 'OperationalError', '21:57:31 rc=2', 'POST /orders 503 5001ms', '21:57:31,0,4.2']
+    near_misses: ['340.0 tps, 0 failed', '{"ok":true,"error":null}', 'ok err=<nil>', 'lat 2.1 err/s: 0.00', 'id=4 err= ms=3', 'failover test', 'POST /orders 201 512ms']
   - trait: says_success
     events: [client.succeeded, client.failed]
-    pattern: '(?i)(?<![a-z])(?<!not )(?:ok|succe(?:ss(?:ful(?:ly)?)?|eded)|inserted|updated|committed|wrote|written|saved|stored|acked|recovered|created|deleted|done|(?-i:UP|PASS|(?:INSERT|UPDATE|DELETE)(?=[:\]]| +[|-]| id))|(?:rc|exit(?:[_ ]?code)?)"?[=: ]+0)(?![a-z])|^[^,;\t]{8,40}[,;\t]true\b|✅|✓|✔|🟢'
-    examples: ['21:57:22 OK', 'inserted order 7', '✅ 4', 'UPDATE: order 7', 'rc=0']
+    pattern: '(?i)(?<![a-z])(?<!not )(?:ok|succe(?:ss(?:ful(?:ly)?)?|eded)|inserted|updated|committed|wrote|written|saved|stored|acked|recovered|created|deleted|done|(?-i:UP|PASS|(?:INSERT|UPDATE|DELETE)(?=[:\]]| +[|-]| id))|(?:rc|exit(?:[_ ]?code)?)"?[=: ]+0)(?![a-z])|^[^,;\t]{8,40}[,;\t]true\b|(?-i:\b(?:POST|PUT|PATCH) /)\S*(?: HTTP/\S+)?\W{1,4}2\d\d\b|✅|✓|✔|🟢'
+    examples: ['21:57:22 OK', 'inserted order 7', '✅ 4', 'UPDATE: order 7', 'rc=0', 'POST /orders 201 12ms']
     near_misses: ['inserting order 7', 'order not saved', 'token']
   - trait: says_write
     events: [client.succeeded, client.failed]
@@ -40,9 +40,9 @@ traits:
     near_misses: ['write ok']
   - trait: names_other_matter
     events: [client.succeeded, client.failed]
-    pattern: '(?i)redis|valkey|memcache|\bcache\b|kafka|rabbit|amqp|mongo|mysql|mariadb|elastic|smtp|\bs3\b|minio|gateway|upstream|https?://(?!.*\b(?:database|postgres))|send (?:\w+ )?(?:e-?)?mail|duplicate key|violates |deadlock detected|could not serialize|syntax error|exporter|scrap(?:e|ing)|:(?:6379|3306|9092|5672|27017)\b|(?-i:\b(?:GET|HEAD) /)'
-    examples: ['write failed: redis: connection refused', 'GET /health 200 OK', 'caller=postgres_exporter.go:731']
-    near_misses: ['write failed: timeout expired', 'POST https://shop/orders: database timeout']
+    pattern: '(?i)redis|valkey|memcache|\bcache\b|kafka|rabbit|amqp|mongo|mysql|mariadb|elastic|smtp|\bs3\b|minio|gateway|upstream|https?://(?!.*\b(?:database|postgres))|send (?:\w+ )?(?:e-?)?mail|duplicate key|violates |deadlock detected|could not serialize|syntax error|exporter|scrap(?:e|ing)|^(?!.*(?:err|fail|fatal|time.?out|retry|connect)).*\b(?:idle|sleeping|nothing to do|no (?:new |more )?(?:work|jobs?|tasks?|messages)|waiting for (?:new )?(?:work|jobs?|tasks?|messages)|queue (?:is )?empty)\b|:(?:6379|3306|9092|5672|27017)\b|(?-i:\b(?:GET|HEAD) /)'
+    examples: ['write failed: redis: connection refused', 'GET /health 200 OK', 'caller=postgres_exporter.go:731', 'queue is empty']
+    near_misses: ['write failed: timeout expired', 'POST https://shop/orders: database timeout', 'write failed, sleeping']
   - trait: names_driver
     events: [client.failed, client.write_failed, client.connect_failed]
     pattern: '^psql:|PG::|PSQLException|psycopg2?\.|Npgsql\.|SQLSTATE\[|: (?:connection )?timeout expired|query_wait_timeout'

@@ -33,7 +33,10 @@ struct ClientAttempts {
       $0.kind == .clientFailed && (!$0.shows(.namesOtherMatter) || $0.arrival > stop && $0.shows(.statementError))
     }
     let isRefusedByDatabase = stop < .max || own.count(where: \.isInWordsOfDatabase) > 2
-    let best = series.filter { $0.stops(during: errors.isEmpty ? own : errors) }.max { $0.rank < $1.rank }
+    func substitutes(for good: Successes) -> [Event] { good.substitutes(among: Array(all.values), besides: failed) }
+    let best =
+      series.filter { $0.stops(during: errors.isEmpty ? own : errors) }.max { $0.rank < $1.rank }
+      ?? series.first { !substitutes(for: $0).isEmpty }
 
     // Beside steady writes, the first failure in the words of a driver is enough.
     let isWriterRefused =
@@ -60,7 +63,7 @@ struct ClientAttempts {
       return
     }
     let failures = Self.failures(errors, own, beside: best)
-    kept = best.lines + failures
+    kept = best.lines + failures + substitutes(for: best)
     let hints = [Set(best.lines[0].traits.keys), best.isTotal ? shape.words : [], name].first {
       $0.contains(.saysWrite) || $0.contains(.saysRead)
     }
@@ -108,6 +111,8 @@ private struct Successes {
 
   /// The longest pause of a client that writes in bursts, in milliseconds.
   private static let betweenBursts: Int64 = 10_000
+  /// Fewer lines may be those with which a client ends or starts.
+  private static let fewestSubstitutes = 3
 
   init?(_ all: [Event]) {
     lines = all.filter { $0.time != nil }
@@ -144,6 +149,31 @@ private struct Successes {
 
   func isMissing(at place: Int) -> Bool {
     place == 0 || place == lines.count || Self.step(lines[place - 1], lines[place]) * 2 > rhythm * 3
+  }
+
+  /// The lines that repeat in place of these successes, and nowhere else. They are failures, whatever their words.
+  ///
+  /// `failures` are those that say so; beside them, other lines only tell of the same attempts.
+  func substitutes(among series: [[Event]], besides failures: [Event]) -> [Event] {
+    guard !isTotal else { return [] }
+    let explained = Set(failures.map(place))
+    let candidates = series.filter { other in
+      other.count > 1
+        && other.allSatisfy { line in
+          let saysNothing = line.kind == .clientSucceeded && !line.shows(.saysSuccess) && !line.shows(.goodTotal)
+          return saysNothing && line.time != nil && place(of: line) > 0 && isMissing(at: place(of: line))
+        }
+    }
+    let gaps = candidates.joined().sorted { $0.arrival < $1.arrival }.chunked(on: place)
+    return gaps.filter { !explained.contains($0.0) }.flatMap { place, gap -> [Event] in
+      let attempts = gap.chunked { Self.step($0, $1) <= AttemptCounter.moment }.compactMap(\.first)
+      guard attempts.count >= Self.fewestSubstitutes else { return [] }
+      // Without a word of success, only the numbers show that both kinds of lines are about attempts.
+      guard isWorded || LineTemplate(of: attempts[0]).countsOn(from: LineTemplate(of: lines[place - 1])) else {
+        return []
+      }
+      return attempts.map { $0.meaning(.clientFailed) }
+    }
   }
 
   /// A heartbeat goes on while attempts fail, and so does a line that announces each of them.

@@ -9,6 +9,9 @@ struct LineSeries {
   var record = -1
   /// The lines that were dropped since the last one that was kept.
   var skipped = 0
+  /// Its first and its latest line.
+  var ends: (first: LineTemplate, last: LineTemplate)?
+  private var first: Int64?
   private var last: Int64?
   private var rhythm: Int64 = 0
   private var steadySteps = 0
@@ -24,6 +27,13 @@ struct LineSeries {
   /// Whether it was steady, and its next line should have come.
   func isOverdue(at time: Int64) -> Bool { isSteady && time - (last ?? time) > patience }
 
+  /// Whether it has taken the place of a series of successes: one that says so, or whose count it continues.
+  func replaces(_ other: LineSeries, at time: Int64) -> Bool {
+    guard other.isOverdue(at: time), first ?? .min >= other.last ?? .max else { return false }
+    guard !other.isWorded, let own = ends?.first, let earlier = other.ends?.last else { return other.isWorded }
+    return own.countsOn(from: earlier)
+  }
+
   private var patience: Int64 { max(rhythm * 5 / 2, rhythm + 1500) }
 
   /// False if the line is too close to the one before to be kept.
@@ -31,7 +41,7 @@ struct LineSeries {
     (count, recent.lines) = (count + 1, recent.lines + 1)
     guard let time else { return true }
     guard let step = last.map({ abs(time - $0) }) else {
-      last = time
+      (first, last) = (time, time)
       return true
     }
     guard step >= Self.closest else { return false }

@@ -157,11 +157,15 @@ final class OutsideLog {
     else { return nil }
     defer { series[key] = own }
     if exchange(&own.record, with: record.number) == record.number { record = Record(number: record.number) }
+    own.ends = (own.ends?.first ?? template, template)
     var reading = dated(line)
     let isReturn = isWorded && total != 0 && exchange(&isFailing, with: false)
     if isWorded { endAttempt() }
     let isTelling = isWorded && own.count >= Self.proof && traits[.saysWrite] ?? traits[.namesPostgres] != nil
     shape.isClient = shape.isClient || isTelling || isWorded && reading.time.map(own.isOverdue) == true
+    if !shape.isClient, !isWorded, own.count >= Self.proof, let time = reading.time {
+      shape.isClient = series.values.contains { own.replaces($0, at: time) }
+    }
     if let total, !own.advances(to: total) { return (.clientFailed, reading, nil) }
     let isKept = own.add(at: reading.time)
     // Of a fast client's excerpt, thinning would leave too few lines to show a series.
