@@ -91,6 +91,21 @@ struct SavedLogTests {
     #expect(try outline(lines.sorted()) == whole)
   }
 
+  @Test func logWithAndWithoutTimestampsCountsOnce() throws {
+    let scratch = try ScratchDirectory()
+    let times = (10..<40).map { "2026-05-12 10:00:\($0).000" }
+    let lines = times.enumerated().map {
+      (10..<15).contains($0) ? "\($1) ERROR server closed the connection unexpectedly" : "\($1) INFO insert ok"
+    }
+    let stamped = zip(times, lines).map { "app | \($0.replacing(" ", with: "T"))000000Z \($1)\n" }
+    let paths = [
+      try scratch.write(lines.map { "app | \($0)\n" }.joined(), to: "plain.log"),
+      try scratch.write(stamped.joined(), to: "stamped.log"),
+    ]
+    let output = try runTool([BuiltProgram.executable.path, "--json"] + paths).output
+    #expect(try Report(json: Array(output.utf8)).incidents.first?.impact.failedWrites == 5)
+  }
+
   @Test func clientLogBesideTheComposeLogCountsOnce() throws {
     let scratch = try ScratchDirectory()
     let own = try sample("seed-failover").filter { $0.hasPrefix("monitor") }.map { $0.drop { $0 != "|" }.dropFirst(2) }

@@ -20,7 +20,9 @@ extension Classified {
     var (copies, copiedTimes) = (Set<Int>(), Set<Line>())
     var followsCopy = false
     for (position, event) in events.enumerated() {
-      let line = Line(writer: Self.writer(event.source, in: sources), text: event.text, outer: event.outer)
+      // A line with its own date is the same line with and without a collector's time.
+      let outer = event.stamp?.missing == .nothing ? nil : event.outer
+      let line = Line(writer: Self.writer(event.source, in: sources), text: event.text, outer: outer)
       if starts.contains(position) { save[line.writer] = position }
       var count = counts[line] ?? (0, 0, 0)
       if count.save != save[line.writer] ?? 0 { count = (max(count.earlier, count.now), 0, save[line.writer] ?? 0) }
