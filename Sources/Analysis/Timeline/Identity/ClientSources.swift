@@ -93,12 +93,16 @@ private struct Service {
     return client
   }
 
-  /// Whether a run of its failures began just as the leader changed, which ties it to this cluster.
+  /// Whether a run of its failures began just as the leader changed, or ended just after that, which ties it to this
+  /// cluster.
   private func failsWithPrimary(_ lines: [TimedEvent]) -> Bool {
     let runs = lines.chunked(on: \.event.kind.isClientFailure).dropFirst().filter { $0.0 }.map(\.1)
     let tied = runs.count { run in
-      let first = run[run.startIndex].at
-      return run.count > 1 && !handovers.within(Window(from: first, to: first).widened(bySeconds: Slack.report)).isEmpty
+      let (first, last) = (run[run.startIndex].at, run[run.endIndex - 1].at)
+      let beginning = Window(from: first, to: first).widened(bySeconds: Slack.report)
+      let end = Window(from: max(first, last - ProxyTime.checks), to: last + Slack.report)
+      let isRepaired = run.endIndex < lines.endIndex && !promotions.within(end).isEmpty
+      return run.count > 1 && (isRepaired || !handovers.within(beginning).isEmpty)
     }
     // A service that fails all the time also does so at that moment.
     return tied > 0 && runs.count <= 3 * tied

@@ -200,9 +200,12 @@ extension MemberDirectory {
     let named = sources.indices.filter { contents[$0].name != nil }
     guard !named.contains(where: { sources[$0].isNamedByPrefix }), named.count < Self.most else { return [:] }
     let agents = named.compactMap { contents[$0].name }.distinct
-    let containers = sources.indices.filter {
-      [.compose, .composeTimestamps].contains(sources[$0].framing) && contents[$0].isServers && !contents[$0].isAgents
-    }.map { sources[$0].name }.distinct
+    let unnamed = sources.indices.filter {
+      [.compose, .composeTimestamps].contains(sources[$0].framing) && !contents[$0].isAgents
+    }
+    // A container whose programs all log into files may have too few lines to show a server, unlike its siblings.
+    let stems = Set(unnamed.filter { contents[$0].isServers }.map { sources[$0].name.filter { !$0.isNumber } })
+    let containers = unnamed.map { sources[$0].name }.filter { stems.contains($0.filter { !$0.isNumber }) }.distinct
     let numbers = Set(agents.compactMap(Self.number))
     let areNumberedAlike =
       agents.count > 1 && numbers.count == agents.count && containers.count == agents.count
