@@ -74,17 +74,18 @@ extension Observations {
   /// The last leader, if everybody misses it at the end of the log.
   package var missedLeader: String? { leadership.terms.last.flatMap { isMissedByAll($0) ? $0.member : nil } }
 
-  /// Whether a standby has missed a leader since it was last seen, and so has the proxy or another standby.
+  /// Whether a standby has missed a leader since it was last seen, and so has the proxy, a client or another standby.
   func isMissedByAll(_ term: LeaderTerm) -> Bool {
     guard let last = agents[term.member]?.signs.last else { return false }
     let seen = max(last.at, lastSeen(term.member) ?? last.at)
     // Standbys that are cut off run into timeouts, and those of a new leader may still ask the old one.
     let since = max(seen, clients.writesSucceeded.last?.at ?? seen, term.from + timing.lateRound)
-    let refused =
-      episode(.unreachableUpstream, in: Window(from: since, to: nil))?.because(.refused, .other)?.members ?? []
+    let attempts = episode(.unreachableUpstream, in: Window(from: since, to: nil))
+    let refused = attempts?.because(.refused, .other, .dns, .noRoute)?.members ?? []
+    let isClientFailing = clients.writesFailed.last.map { $0.at > since } == true
     let hasLostStreams =
-      refused.count > 1
-      && refused.allSatisfy {
+      (refused.count > 1 || isClientFailing)
+      && refused.contains {
         occurrences.contains(.replicationBroken, member: $0, in: Window(from: seen, to: nil))
       }
     guard hasLostStreams || proxies.withoutServer.last.map({ $0.window.to == nil }) == true else { return false }

@@ -229,7 +229,11 @@ struct LeadWitnesses {
 
   /// Whether the member that passes a check has no better word on it, and no agent goes on naming the old leader.
   func isProxyBestWitness(of member: String, replacing old: String, at check: Occurrence) -> Bool {
-    let soon = Window(from: check.at + Slack.step, to: check.at + timing.failover)
+    var soon = Window(from: check.at + Slack.step, to: check.at + timing.failover)
+    // Once the member fails its check again, the old leader may be back.
+    if let down = proxies.firstDown(of: member, in: Window(from: check.at + timing.round, to: soon.to)) {
+      soon.to = max(soon.from, down.at)
+    }
     let contradicts = Sign(.agentHeartbeat) { beat in
       beat.member == old && beat.isLeadersBeat || beat[.leader] == old || beat.member == member && !beat.isLeadersBeat
     }

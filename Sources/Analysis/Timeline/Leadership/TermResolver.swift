@@ -84,6 +84,9 @@ struct TermResolver {
       let isBack = last.began != nil && terms.contains { $0.member == member }
       let hasPaused = witnesses.recentBeat(of: member, before: line) == nil
       if hasPaused ? isGone || isBack : isGone && !isFresh(last, at: line.at) { begin(member, .implied, by: line) }
+    } else if !isGone, witnesses.goesOnLeading(last.member, after: line) {
+      // A Patroni that has stood still reports the lock as it had read it before.
+      return
     } else if !witnesses.isLogging(member, at: line.at) || last.ended.map({ line.at > $0.at + ttl }) == true {
       begin(member, .implied, by: passedCheck(of: member, replacing: last, before: line) ?? line)
     } else if let log = witnesses.logged[member], line.at > log.upperBound + LeadWitnesses.race {
@@ -106,6 +109,8 @@ struct TermResolver {
     guard terms.isEmpty || !witnesses.isLogging(member, at: line.at), !witnesses.isOutranked(line, about: member),
       let promotion = witnesses.promotion(with: line)
     else { return }
+    // The output of pg_ctl has no time, so a proxy's lines tell the order of the promotions better.
+    if !line.hasTime, line.uncertainty > Slack.report, witnesses.proxies.untimed.undatedChange != nil { return }
     // Beside agents, only its end counts; a server that was started first may only have recovered.
     let isTakeover =
       promotion.kind == .promotionRequested || !terms.isEmpty || !witnesses.hasStarted(member, before: line)

@@ -7,6 +7,8 @@ import Model
 struct RouteChanges {
   /// The positions of the lines in which the primary fails its check, and a server passes it again.
   private var gaps: [(down: Int, up: Int)] = []
+  /// The same for each change of the server. The new one may pass its check before the old one fails it.
+  private var changes: [(down: Int, up: Int)] = []
 
   /// Takes only logs in which no member tells who leads.
   init(in events: [TimedEvent]) {
@@ -23,12 +25,22 @@ struct RouteChanges {
     // A proxy that starts takes all servers for UP, so the primary is the one that has passed, or that is left over.
     var (primary, down): (String?, Int?)
     var failed: [Event] = []
+    var overtaken: (server: String, at: Int)?
     for place in checks {
       let line = events[place].event
       if line.confirmsRole {
-        if let lost = down.take() { gaps.append((lost, place)) }
+        if let lost = down.take() {
+          gaps.append((lost, place))
+          if events[lost].event[.server] != line[.server] { changes.append((lost, place)) }
+        } else if let primary, primary != line[.server] {
+          overtaken = (primary, place)
+        }
         primary = line[.server]
       } else if line.kind == .proxyServerDown {
+        if let old = overtaken, old.server == line[.server], line.fields.integer(.active) == 1 {
+          changes.append((place, old.at))
+          overtaken = nil
+        }
         let isLeftOver = primary == nil && !line.deniesRole && failed.allSatisfy(\.deniesRole)
         if line.emptiesBackend, line[.server] == primary || isLeftOver { down = down ?? place }
         if primary == nil, failed.count < 64 { failed.append(line) }
@@ -38,11 +50,11 @@ struct RouteChanges {
 
   /// Dates the changes by the clients' outages; returns the last change if that is not possible.
   func place(in events: inout [TimedEvent]) -> (down: Event, up: Event)? {
-    guard let change = gaps.last(where: { events[$0.down].event[.server] != events[$0.up].event[.server] }) else {
-      return nil
-    }
+    guard let change = changes.last else { return nil }
     let outages = Self.outages(in: events)
-    guard outages.count == gaps.count else { return (events[change.down].event, events[change.up].event) }
+    guard outages.count == gaps.count, changes.allSatisfy({ $0.down < $0.up }) else {
+      return (events[change.down].event, events[change.up].event)
+    }
     for (gap, outage) in zip(gaps, outages) {
       for (place, at) in [(gap.down, outage.lowerBound), (gap.up, outage.upperBound)] {
         (events[place].at, events[place].isPlaced) = (at, true)
