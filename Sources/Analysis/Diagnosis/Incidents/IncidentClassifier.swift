@@ -19,12 +19,19 @@ struct IncidentClassifier {
     if draft.has(.descriptorsExhausted) { return kindByPlace }
     if draft.has(.poolerDown) || draft.has(.poolExhausted) { return .poolerOutage }
     if draft.has(.proxyRestart) { return .routingOutage }
-    if draft.has(.routing), isStoreGone { return .dcsOutage }
-    if draft.has(.routing) { return primary == .unresponsive ? .primaryOutage : .routingOutage }
+    if draft.has(.routing) || draft.has(.poolerFailing), isStoreGone { return .dcsOutage }
+    if draft.has(.routing) { return isPrimaryAtFault ? .primaryOutage : .routingOutage }
     return kindOfClientTrouble
   }
 
-  /// Whether the DCS had already lost its leader when the proxy lost its last server, and no primary has worked since.
+  /// Whether the proxy only witnessed the loss of the primary: standbys miss it, too, and no line shows it at work.
+  private var isPrimaryAtFault: Bool {
+    guard primary == nil else { return primary == .unresponsive }
+    return draft.all(.routing).contains { observations.isUpstreamLost(around: $0.start) }
+  }
+
+  /// Whether the DCS had already lost its leader when the proxy or pooler lost its last server, and no primary has
+  /// worked since.
   private var isStoreGone: Bool {
     let before = Window(from: draft.start - StoreTime.aftermath, to: draft.start)
     let spans = observations.store.withoutQuorum.map(\.window) + observations.store.unreachable.map(\.window)
@@ -71,8 +78,7 @@ struct IncidentClassifier {
 
   /// A pooler that loses its servers is a witness, and not at fault.
   private var hasPoolerLostServers: Bool {
-    let closed = observations.poolers.serverClosed.within(draft.trouble.widened(bySeconds: Slack.stamp))
-    return closed.contains { [.crashed, .connectFailed, .connectTimeout].contains($0.reason) }
+    observations.poolers.hasLostServers(in: draft.trouble.widened(bySeconds: Slack.stamp))
   }
 
   private var primary: MemberEnd.Server? {

@@ -26,6 +26,7 @@ struct OutageAccounts {
       let isShared =
         own.code == whole.code && own.member == whole.member
         || own.code == .unknown && Self.isEcho(outage, narrow, in: facts) && !Self.isLater(whole, than: outage)
+          && !Self.isRepaired(whole, before: outage, in: facts)
       let waits = CriticalPath(facts: narrow, outage: ImpactReader(facts: facts).window(of: outage), values: values)
       if outage.at == longest.from {
         rootCause = isShared ? whole : own
@@ -46,6 +47,14 @@ struct OutageAccounts {
   private static func isLater(_ cause: RootCause, than outage: WriteOutage) -> Bool {
     guard let end = outage.window.to, let first = cause.evidence.compactMap(\.at).min() else { return false }
     return first > end + Slack.stamp
+  }
+
+  /// A proxy or a pooler that has started and served clients does not explain their next outage.
+  private static func isRepaired(_ cause: RootCause, before outage: WriteOutage, in facts: IncidentFacts) -> Bool {
+    guard [.proxyRestart, .poolerRestart].contains(cause.code),
+      let back = facts.draft.outages.last(upTo: outage.at - Slack.tick)?.client?.firstGood
+    else { return false }
+    return outage.at > back.at + Horizon.delay
   }
 
   /// Whether it has no fault of its own, and follows an earlier one as closely as a pooler's next attempt.

@@ -1,6 +1,4 @@
-import Model
-
-import Model
+package import Model
 
 extension Observations {
   /// The one state of a leader's server throughout a time; without its own log, its standbys' streams stand in.
@@ -23,6 +21,13 @@ extension Observations {
     if isMissed, !isLogging(leader) { return .unresponsive }
     let isFollowed = standbys.contains { $0.breaks.isEmpty && servers[$0.name]?.hasServerLog == true }
     return isFollowed && lastFollowing(of: leader, in: Window(from: window.from, to: nil)) != nil ? .primary : nil
+  }
+
+  /// Whether a standby lost its stream, or failed to reach its upstream, about when a proxy's checks failed.
+  package func isUpstreamLost(around check: Instant) -> Bool {
+    let window = Window(from: check - ProxyTime.checks, to: check + ProxyTime.checks)
+    let kinds: [EventKind] = [.replicationBroken, .replicationConnectFailed, .replicationTerminated]
+    return occurrences.of(kinds, in: window).contains { $0.role == .server && !$0.isSaidByUpstream }
   }
 
   /// Whether the leader's requests to the DCS have failed since an instant, while a standby still reads the lock.

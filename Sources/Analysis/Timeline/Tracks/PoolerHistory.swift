@@ -41,6 +41,15 @@ public struct PoolerHistory: Sendable {
     downs = Self.downs(occurrences, clients, coverage, contents)
   }
 
+  /// Whether it lost or missed its servers, or turned clients away for want of one without a server refusing its login.
+  package func hasLostServers(in window: Window) -> Bool {
+    let closed = serverClosed.within(window)
+    if closed.contains(where: { [.crashed, .connectFailed, .connectTimeout].contains($0.reason) }) { return true }
+    // PgBouncer repeats this refusal for a while after one failed attempt, whose own line may be missing.
+    let isHoldingOff = clientsFailed.within(window).contains { $0.reason == .serverLogin && $0[.error] == nil }
+    return isHoldingOff && loginsFailed.within(Window(from: window.from - Horizon.series, to: window.to)).isEmpty
+  }
+
   /// Whether a client was rejected because its database does not exist, which says nothing about other databases.
   func lacksDatabase(_ client: Occurrence) -> Bool {
     guard client.reason == .serverLogin, client[.error] == nil else { return client.shows(.missingDatabase) }

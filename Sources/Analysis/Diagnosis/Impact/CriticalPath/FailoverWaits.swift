@@ -53,6 +53,10 @@ extension WaitList {
       return wait("Patroni on the old primary to release the leader lock") {
         "PostgreSQL could not be kept running or started there, so Patroni released the lock for another member."
       }.bounded(.crashRecovery, by: [timeout, advice(.loopWait)])
+    case .expired(let expiry) where facts.isAfterOnset(expiry.renewedAt - facts.timing.round):
+      return wait("the end of an earlier fault, and then for a new leader") {
+        "Writes had stopped while the old primary still renewed its lock."
+      }
     case .expired(let expiry):
       return wait("the leader lock to expire") {
         "The lost leader did not release its lock, which stays in the DCS until its ttl has passed."
