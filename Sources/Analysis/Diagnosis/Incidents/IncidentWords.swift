@@ -124,10 +124,12 @@ struct IncidentWords {
       return "\(answered)\(facts.crashLoop == nil || when.isEmpty ? "" : ", first")\(when)."
     }
     return switch facts.kind {
-    case .failover, .switchover, .replicaOutage: "\(head) began\(when)."
+    case .failover, .switchover:
+      "\(head) began\(when)." + (move == longMove ? "" : " The lead went\(longMove).")
+    case .replicaOutage: "\(head) began\(when)."
     case .splitBrain:
       "The incident began\(when); \(bothPrimaries ?? "two members") were \(isDualProven ? "" : "probably ")primary at "
-        + "the same time." + (facts.change == nil ? "" : " The lead went\(move).")
+        + "the same time." + (facts.change == nil ? "" : " The lead went\(longMove).")
     case .primaryOutage where rootCause.code == .diskFull: "\(head)\(when)."
     case .primaryOutage: lossOfPrimary(when)
     case .dcsOutage: "The DCS outage began\(when)" + (reaction.map { "; \($0)." } ?? ".")
@@ -143,9 +145,16 @@ struct IncidentWords {
   }
 
   /// From whom to whom leadership went, as far as the lines name them.
-  private var move: String {
+  private var move: String { move(naming: 4) }
+
+  /// A summary has room for more leaders than a title.
+  private var longMove: String { move(naming: 12) }
+
+  private func move(naming most: Int) -> String {
     switch (facts.oldPrimary, facts.newPrimary) {
-    case (_?, _?) where facts.draft.changes.count > 1: " " + stations.joined(separator: " → ")
+    case (_?, _?) where facts.draft.changes.count > 1: " " + stations(upTo: most).joined(separator: " → ")
+    case (nil, _?) where facts.draft.changes.count > 1:
+      " to " + stations(upTo: most).dropFirst().joined(separator: " → ")
     case (let old?, let new?): " \(old) → \(new)"
     case (nil, let new?): " to \(new)"
     case (let old?, nil): " from \(old)"
@@ -155,7 +164,7 @@ struct IncidentWords {
 
   /// The members that led one after the other, without those that lost the lock before their promotion; of many only
   /// the ends.
-  private var stations: [String] {
+  private func stations(upTo most: Int) -> [String] {
     let changes = facts.draft.changes
     var all = changes.prefix(1).map(\.oldPrimary)
     for (change, next) in changes.adjacentPairs() {
@@ -167,7 +176,7 @@ struct IncidentWords {
     }
     all += changes.suffix(1).map(\.newPrimary)
     let names = all.map { Unnamed.name($0) ?? "…" }
-    return names.count <= 4 ? names : names.prefix(2) + ["…"] + names.suffix(2)
+    return names.count <= most ? names : names.prefix(most / 2) + ["…"] + names.suffix(most / 2)
   }
 
   private var isDualProven: Bool { impact.dualPrimary == .proven }
