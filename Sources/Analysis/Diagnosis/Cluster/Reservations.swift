@@ -40,9 +40,9 @@ struct Reservations {
     guard end.present == nil else {
       return [lostSynchrony, recreation, failingDisk, crashLoop, lockedOutRole, clientErrors].compactMap(\.self)
     }
-    guard end.isAtWork else { return incidents.isEmpty ? listed : [] }
+    guard end.isAtWork else { return (incidents.isEmpty ? listed : []) + [undatedFailover].compactMap(\.self) }
     let present = [
-      namesakes, finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,
+      namesakes, finding(.partialView, by: nil, doubt), searchedStandby, failingPod, unfinishedCopy,
       finding(.partialView, by: observations.lock.spans.last?.latest, observations.disagreement),
       unmanagedLeader, weakDCS, lostSynchrony,
       finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
@@ -69,6 +69,12 @@ struct Reservations {
     clause.map {
       Finding(code, member: Unnamed.name(line?.member), by: line.map { [observations.evidence($0)] } ?? [], $0)
     }
+  }
+
+  /// A search may find the leader's heartbeats, but neither those of a standby nor its end.
+  private var searchedStandby: Finding? {
+    guard let member = observations.standbyMissingFromSearch else { return nil }
+    return finding(.partialView, by: nil, "the heartbeats of \(member) were filtered out of the log")
   }
 
   private var namesakes: Finding? {

@@ -105,7 +105,7 @@ extension FindingDetectors {
     guard facts.observations.restoration(of: member, after: facts.draft.lossOf(member)) == nil,
       facts.servers[member]?.finalState == .recovery,
       let last = facts.replication[member]?.lastBreak,
-      !facts.observations.isOvercome(last)
+      !facts.observations.isOvercome(last), !facts.observations.mayStreamUnseen(member, since: last.at)
     else { return nil }
     return facts.finding(.replicationBroken, .warning, member: member, by: [last]) {
       "\(member) is running but not replicating."
@@ -121,6 +121,8 @@ extension FindingDetectors {
     let span = Window(from: facts.draft.lossOf(member), to: facts.end)
     let wasUp = history.spans.within(span).allSatisfy { $0.state == .recovery }
     guard wasUp, history.state(at: span.from) == .recovery, let breaks else { return nil }
+    // Without a line about its return, this finding would have a standby restarted that may be streaming.
+    guard facts.isBack(member) || !facts.observations.mayStreamUnseen(member, since: breaks.last.at) else { return nil }
     return facts.finding(.replicationBroken, .warning, member: member, by: breaks.evidence) {
       "\(member) was running but not replicating for a while."
     }

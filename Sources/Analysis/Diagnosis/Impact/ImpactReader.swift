@@ -145,7 +145,7 @@ struct ImpactReader {
     let verdict = DualPrimaryReader(observations: facts.observations).verdict(
       on: facts.draft.changes,
       overlap: facts.overlap,
-      during: facts.draft.trouble
+      during: facts.draft.course
     )
     return strays.isEmpty || verdict == .proven ? verdict : .possible
   }

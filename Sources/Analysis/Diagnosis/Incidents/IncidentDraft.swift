@@ -45,6 +45,9 @@ public struct IncidentDraft: Hashable, Sendable {
   /// The time in which clients could not work.
   var trouble: Window { Window(from: start, to: serviceEnd) }
 
+  /// The same, with any change of the leader that came after clients worked again.
+  var course: Window { trouble.around(changes.map { Window(from: $0.faultAt, to: $0.acquiredAt) }) }
+
   /// The changes of the leader, in time order.
   public var changes: [LeadershipChange] { disturbances.compactMap { $0.change } }
 

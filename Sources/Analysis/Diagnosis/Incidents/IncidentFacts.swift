@@ -195,16 +195,30 @@ extension IncidentFacts {
     }
   }
 
+  /// Whether the lock could have expired between two readings, while the log of another member is missing.
+  private var isLockUnwatched: Bool {
+    // Without the DCS, nobody reads the lock, and nobody can take it.
+    guard kind != .dcsOutage else { return false }
+    let readings = observations.lock.shown
+    let during = readings.upTo(draft.trouble.to ?? observations.lastAt).after(start)
+    let around = readings.upTo(start).suffix(1) + during + readings.after(during.last?.from ?? start).prefix(1)
+    return around.adjacentPairs().contains { earlier, later in
+      let pause = Window(from: earlier.to ?? earlier.from, to: later.from)
+      return pause.overlaps(draft.trouble) && later.from > pause.from + observations.timing.ttl
+        && observations.directory.members.contains { $0 != oldPrimary && !observations.covers($0, during: pause) }
+    }
+  }
+
   /// Whether the log continues long enough after the loss to prove that no other member took over.
   var showsNoTakeover: Bool {
     let isCovered = observations.directory.members.contains { observations.covers($0, during: draft.trouble) }
-    guard isCovered, !mayHaveMissedLeader else { return false }
+    guard isCovered, !observations.mayLackAnyLine, !mayHaveMissedLeader, !isLockUnwatched else { return false }
+    if let oldPrimary, observations.proxies.hasRouted(besides: oldPrimary, in: draft.trouble) { return false }
     // A leader without a log that others first name after the loss may be the one that took over.
-    if let term = observations.leadership.terms.first, term.beginning == .found,
-      !observations.covers(term.member, during: Window(from: start, to: start)),
-      term.began?.at ?? start > start
-    {
-      return false
+    if let term = observations.leadership.terms.first, term.beginning == .found, term.began?.at ?? start > start {
+      let lostServer = draft.all(.routing).first?.evidence.first?[.server].flatMap(observations.directory.canonical)
+      if let lostServer, lostServer != term.member { return false }
+      if !observations.covers(term.member, during: Window(from: start, to: start)) { return false }
     }
     // In failsafe mode, every member has just confirmed the leader.
     if let confirmed = episode(.failsafe)?.last, status == .ongoing,

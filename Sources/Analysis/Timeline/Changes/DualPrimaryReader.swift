@@ -123,8 +123,9 @@ public struct DualPrimaryReader {
   public func verdict(on changes: [LeadershipChange], overlap: PrimaryOverlap?, during trouble: Window)
     -> DualPrimaryVerdict
   {
-    guard !changes.isEmpty else { return isAlone(during: trouble) ? .excluded : .unknown }
     if let overlap { return overlap.isProven ? .proven : .possible }
+    guard !observations.mayLackAnyLine, !observations.coverage.mayHaveCut(in: trouble) else { return .unknown }
+    guard !changes.isEmpty else { return isAlone(during: trouble) ? .excluded : .unknown }
     guard observations.coversAllHeard(during: trouble) else { return .unknown }
     let verdicts = changes.flatMap(rivalries).map(verdict)
     return [.possible, .unknown].first(where: verdicts.contains) ?? .excluded
@@ -141,6 +142,7 @@ public struct DualPrimaryReader {
     if mayLackPromotion, [.primary, .unknown].contains(old.state(at: change.acquiredAt + Slack.stamp)) {
       return .unknown
     }
+    if isPromotionMissing(of: change.oldPrimary, before: change.acquiredAt) { return .unknown }
     guard let (oldSpan, newSpan) = spans(of: change) else {
       // One of the two never accepted writes, unless the old one did before its first line.
       guard let first = new.writableSpans.first else { return .excluded }
@@ -156,6 +158,16 @@ public struct DualPrimaryReader {
     // An agent that finds the server down later does not show for how long it had run.
     let hadGoneOn = end.role != .agent || [.leaderDemoting, .leaderDemoted].contains(end.kind)
     return hadGoneOn ? .possible : .unknown
+  }
+
+  /// Whether a member has led although its server's last line before a takeover leaves it a standby.
+  private func isPromotionMissing(of member: String, before takeover: Instant) -> Bool {
+    guard let span = observations.servers[member]?.spans.last(upTo: takeover),
+      [.starting, .recovery, .promoting].contains(span.state)
+    else { return false }
+    let later = Window(from: span.from, to: takeover)
+    return observations.occurrences.contains(.timelineSelected, member: member, in: later)
+      || observations.agents[member]?.lastLead(in: later) != nil
   }
 
   /// The last span in which the old primary accepted writes before the new one did, and the first one of the new
@@ -191,7 +203,9 @@ public struct DualPrimaryReader {
     if checks.contains(where: { check in standbys.contains { observations.proxies.isForWrites(check, to: $0) } }) {
       return false
     }
-    return members.count > 1 && members.allSatisfy { observations.directory.source(of: $0) != nil }
+    // Without heartbeats, a member's promotion would show in too few lines to rely on.
+    let hasRounds = observations.isExcerpt || observations.coverage.routine.withoutRounds.isEmpty
+    return hasRounds && members.count > 1 && members.allSatisfy { observations.directory.source(of: $0) != nil }
       && standbys.count >= members.count - 1 && standbys.allSatisfy { observations.covers($0, during: trouble) }
   }
 

@@ -5,6 +5,13 @@ public import Model
 public struct LogCoverage: Sendable {
   public typealias Period = ClosedRange<Instant>
 
+  /// Why no source has a line although a round of Patroni was due.
+  enum Interruption {
+    case cut
+    /// The whole machine seems to have stood still, but a cut that ends as a member wakes up looks the same.
+    case standstill
+  }
+
   /// Three rounds of Patroni's default loop, in seconds: a cluster whose logs are there is not silent for longer.
   private static let longestPause = 30.0
   /// A silence of all sources is a gap from this length on, in seconds.
@@ -22,6 +29,7 @@ public struct LogCoverage: Sendable {
   public let gaps: [Period]
   /// Shorter times, too, that were cut out of all sources: a round of Patroni was due, and nothing stood still.
   let cuts: [Period]
+  private let standstills: [Period]
 
   init(
     _ chronology: Chronology,
@@ -44,11 +52,19 @@ public struct LogCoverage: Sendable {
     gaps = all.silences(ofAtLeast: Self.shortestGap).filter { silence in
       all.isBusy(in: silence.lowerBound - silence.seconds...silence.lowerBound)
     }
-    cuts = all.silences(ofAtLeast: max(Horizon.task, timing.round + Slack.client)).filter(routine.isCut)
+    let long = all.silences(ofAtLeast: max(Horizon.task, timing.round + Slack.client))
+    let byMeaning = Dictionary(grouping: long, by: routine.meaning)
+    (cuts, standstills) = (byMeaning[.cut] ?? [], byMeaning[.standstill] ?? [])
   }
 
-  package func hasCut(in window: Window) -> Bool {
-    cuts.contains { window.overlaps(Window(from: $0.lowerBound, to: $0.upperBound)) }
+  func hasCut(in window: Window) -> Bool { Self.has(cuts, in: window) }
+
+  /// Whether lines may be missing in a time, so that it cannot prove that no write was lost.
+  package func mayHaveCut(in window: Window) -> Bool { hasCut(in: window) || Self.has(standstills, in: window) }
+
+  private static func has(_ periods: [Period], in window: Window) -> Bool {
+    guard let next = periods[periods.partitioningIndex { $0.upperBound >= window.from }...].first else { return false }
+    return window.overlaps(Window(from: next.lowerBound, to: next.upperBound))
   }
 
   // MARK: - One source

@@ -71,6 +71,14 @@ struct LossWitnesses {
       || hasLed && (observations.leadership.terms.last?.member != member || observations.isLockFree || isLeaderless)
   }
 
+  /// The same in the result of a search, which may lack its return: the loss is recent, or others still fail to reach it.
+  var missItToEnd: Bool {
+    guard missItByName else { return false }
+    let lately = Window(from: observations.lastAt - observations.timing.failover, to: nil)
+    let failure = Sign(.candidatePeerUnreachable, .faultNameUnresolved, .replicationConnectFailed, if: namesIt)
+    return lately.contains(seenAt) || occurrences.first(failure, member: nil, in: lately) != nil
+  }
+
   /// Whether something broke as it would at the member's loss, or its own server went on without it.
   var missSomebodyLikeIt: Bool {
     let isServerHeard = observations.lastSign(of: member, upTo: observations.lastAt).map {

@@ -26,6 +26,18 @@ extension Observations {
     return !agents.values.contains(where: \.isHeard) || isExcerpt || occurrences.contains(roles, member: nil, in: nil)
   }
 
+  /// Whether somebody chose which lines to keep, and not even the heartbeats show throughout who led.
+  package var mayLackAnyLine: Bool {
+    let hasAllRounds = coverage.routine.withoutRounds.isEmpty && agents.values.contains(where: \.logsRounds)
+    return coverage.routine.isSelection && !isExcerpt && !hasAllRounds
+  }
+
+  /// A member whose Patroni logs without any heartbeat, in the result of a search that has found the leader's.
+  package var standbyMissingFromSearch: String? {
+    guard coverage.routine.isSearchResult, occurrences.contains(.agentHeartbeat) else { return nil }
+    return directory.members.first { agents[$0].map { $0.isHeard && $0.heartbeats.isEmpty } == true }
+  }
+
   /// Whether `covers` holds for every member that has a log.
   package func coversAllHeard(during window: Window) -> Bool {
     directory.members.allSatisfy { !isHeard($0) || covers($0, during: window) }
@@ -65,8 +77,18 @@ extension Observations {
     return coverage.routine.withoutRounds.contains(member) && hasPause ? .routine : nil
   }
 
-  /// Whether lines that would end a state that was last shown at this instant may have been filtered out.
+  /// A standby complains at each attempt. If its complaints stop in a log with lines missing, it may have succeeded.
+  package func mayStreamUnseen(_ member: String, since complaint: Instant) -> Bool {
+    if mayHaveEndedUnseen(since: complaint) { return true }
+    guard coverage.routine.withoutRounds.contains(member),
+      let last = occurrences.last(of: member, where: \.isWrittenByMember)
+    else { return false }
+    return last.at > complaint + timing.ttl
+  }
+
+  /// Whether lines that would end a state that was last shown at this instant may have been filtered or cut out.
   func mayHaveEndedUnseen(since instant: Instant) -> Bool {
     coverage.routine.isSearchResult && lastAt > instant + timing.ttl
+      || coverage.hasCut(in: Window(from: instant + Slack.tick, to: nil))
   }
 }

@@ -9,9 +9,11 @@ struct RoutineLines: Sendable {
   let holes: [String: [Window]]
   /// Whether somebody has searched the log for trouble, so that it shows no start and no recovery.
   let isSearchResult: Bool
+  /// Whether a search or a person has selected the lines, so that a missing one proves nothing.
+  let isSelection: Bool
   private let occurrences: Occurrences
   /// The members that log a heartbeat at a steady pace.
-  private let steady: [String]
+  private let steady: [Rounds]
 
   private static let kinds: [EventKind] = [
     .agentHeartbeat, .agentLockOwner, .clientWriteSucceeded, .clientReadSucceeded, .serverCheckpoint, .serverReady,
@@ -24,62 +26,48 @@ struct RoutineLines: Sendable {
     // If nobody keeps a pace, it is not the members that have all stopped, but their heartbeats.
     let haveEnded = occurrences.last(.agentHeartbeat).map { beat in
       kept == 0 && whole.upperBound > beat.at + PatroniDefaults.loopWait + PatroniDefaults.lateRound
-        && all.contains { $0.last == beat }
+        && all.contains { $0.signs.last == beat }
     }
     let areAllThinned = haveEnded ?? true || skipped > 0 && skipped >= kept
     holes = Dictionary(uniqueKeysWithValues: all.map { ($0.member, $0.skipped) })
     let isLong = whole.seconds > Horizon.series
     // Whoever picks lines by hand leaves out what does not matter, while a filter or a cut takes no such care.
-    let ofMembers = occurrences.all.lazy.filter { $0.isWrittenByMember && $0.kind != .agentHeartbeat }
-    let mayBePicked = ofMembers.dropFirst(Self.mostPicked).isEmpty
-    let isFiltered = isLong && !mayBePicked && Self.lacksCompanions(occurrences)
+    let mayBePicked = Self.mayBePicked(occurrences)
+    isSelection = isLong && SearchSigns(occurrences: occurrences, end: whole.upperBound).arePresent
+    let isFiltered = isSelection && !mayBePicked
     isSearchResult = isFiltered || isLong && !occurrences.contains(Self.kinds, member: nil, in: nil)
     withoutRounds = Set(
       all.filter { isFiltered || areAllThinned || !$0.isVerbose || $0.skipped.count > $0.kept + 1 }.map(\.member)
     )
     self.occurrences = occurrences
-    steady = areAllThinned || isFiltered || mayBePicked ? [] : all.filter { $0.kept > 0 }.map(\.member)
+    let isExcerpt = mayBePicked && kept < Self.mostPickedRounds
+    steady = areAllThinned || isFiltered || isExcerpt ? [] : all.filter { $0.kept > 0 }
   }
 
-  /// Whether a silence of all sources was cut out: a Patroni logs on both sides, and has neither hung nor started.
-  func isCut(_ silence: LogCoverage.Period) -> Bool {
-    let before = Window(from: silence.lowerBound - PatroniDefaults.lateRound, to: silence.lowerBound + Slack.stamp)
-    let after = Window(from: silence.upperBound - Slack.stamp, to: silence.upperBound + PatroniDefaults.lateRound)
-    let edges = Window(from: silence.lowerBound, to: silence.upperBound).widened(bySeconds: Slack.report)
-    return steady.contains { member in
-      let lines = occurrences.list(ofMember: member)
-      return [before, after].allSatisfy { side in lines.within(side).contains { $0.role == .agent } }
-        && !occurrences.contains(.agentSlow, .agentStarted, .runtimeExited, member: member, in: edges)
+  /// Why all sources are silent in a time; nil if no Patroni would have logged in it.
+  func meaning(of silence: LogCoverage.Period) -> LogCoverage.Interruption? {
+    let isClientHeard = [Window.upTo(silence.lowerBound), Window(from: silence.upperBound, to: nil)].allSatisfy {
+      occurrences.contains(.clientWriteSucceeded, .clientWriteFailed, in: $0)
     }
-  }
-
-  /// Nobody picks so many lines of members by hand.
-  private static let mostPicked = 40
-
-  /// Whether a long log lacks, throughout, a message that PostgreSQL always writes beside one that is there.
-  private static func lacksCompanions(_ occurrences: Occurrences) -> Bool {
-    // Nobody searches for the postmaster's id, so here the server's other lines went to a file.
-    guard !occurrences.contains(.serverLaunched) else { return false }
-    let startOfStandby: [EventKind] = [.recoveryStandbyEntered, .serverStartFailed]
-    let companions: [(kind: EventKind, needs: [EventKind])] = [
-      (.serverReadyReadOnly, startOfStandby),
-      (.serverStarting, [.serverWasShutDown, .serverWasInterrupted, .serverStartFailed]),
-      (.serverWasShutDown, startOfStandby + [.serverReady]), (.serverWasInterrupted, startOfStandby + [.serverReady]),
-      (.recoveryCompleted, [.timelineSelected]), (.timelineSelected, [.serverReady, .serverStartFailed]),
-    ]
-    // The log may begin or end between the two.
-    let isMissing = companions.contains {
-      occurrences.of($0.kind).count > 1 && !occurrences.contains($0.needs, member: nil, in: nil)
-    }
-    // Patroni logs a standby that runs in every round, as it does the leader.
-    let roles = occurrences.of(.agentHeartbeat).lazy.map(\.statedRole)
-    let lacksStandbys =
-      !roles.isEmpty && roles.allSatisfy { $0 == .leader }
-      && occurrences.of(.replicationStreaming, .serverReadyReadOnly).contains { start in
-        let later = Window(from: start.at + Horizon.series, to: nil)
-        return start.member != nil && occurrences.contains(.agentLockOwner, member: start.member, in: later)
+    let meanings = steady.compactMap { rounds -> LogCoverage.Interruption? in
+      guard let next = rounds.signs.first(after: silence.upperBound - Slack.stamp), !rounds.isStart(next) else {
+        return nil
       }
-    return isMissing || lacksStandbys
+      let resumption = Window(from: next.at, to: next.at + Slack.report)
+      guard occurrences.contains(.agentSlow, member: rounds.member, in: resumption) else { return .cut }
+      guard isClientHeard else { return nil }
+      // A client is silenced only with the whole machine, after which everything wakes at once.
+      return next.at <= silence.upperBound + Slack.step ? .standstill : .cut
+    }
+    return meanings.contains(.cut) ? .cut : meanings.first
+  }
+
+  private static let mostPickedRounds = 50
+
+  /// Nobody picks so many lines by hand: of the members, or of all programs of the cluster.
+  private static func mayBePicked(_ occurrences: Occurrences) -> Bool {
+    let lines = occurrences.all.lazy.filter { $0.role != .client && $0.kind != .agentHeartbeat }
+    return lines.filter(\.isWrittenByMember).dropFirst(40).isEmpty && lines.dropFirst(80).isEmpty
   }
 }
 
@@ -88,7 +76,8 @@ private struct Rounds {
   let member: String
   /// Whether it logs more than warnings.
   let isVerbose: Bool
-  let last: Occurrence
+  /// All its lines.
+  let signs: [Occurrence]
   /// How often a third heartbeat followed two at the same pace; a second one also follows any other message.
   private(set) var kept = 0
   /// The long pauses after which it went on as if there had been none.
@@ -104,11 +93,10 @@ private struct Rounds {
 
   /// Nil if the member has no line of Patroni.
   init?(of member: String, in occurrences: Occurrences) {
-    let signs = occurrences.list(ofMember: member).filter { $0.role == .agent }
-    guard let last = signs.last, last.component.name == ClusterManager.patroni.component else { return nil }
+    signs = occurrences.list(ofMember: member).filter { $0.role == .agent }
+    guard signs.last?.isPatronis == true else { return nil }
     self.member = member
     isVerbose = signs.contains(where: \.isVerbose)
-    self.last = last
     var pace: Double?
     // Before version 2.1, Patroni names the lock's owner in every round.
     for (beat, next) in signs.lazy.filter({ $0.kind != .agentLockOwner }).adjacentPairs()
@@ -125,5 +113,12 @@ private struct Rounds {
         skipped.append(Window(from: beat.at, to: next.at))
       }
     }
+  }
+
+  /// Whether a line after a pause is the first of a new process, which selects a server of the DCS without having lost one.
+  func isStart(_ line: Occurrence) -> Bool {
+    let first = signs.within(Window(from: line.at, to: line.at + Slack.report)).prefix(3)
+    if first.contains(where: { $0.kind == .agentStarted || $0.kind == .agentServerDown }) { return true }
+    return line.kind == .dcsReconnected && !first.contains { $0.kind == .dcsUnreachable }
   }
 }

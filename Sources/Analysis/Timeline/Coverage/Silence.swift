@@ -28,7 +28,9 @@ extension Observations {
     let witnesses = LossWitnesses(of: member, after: last, in: self)
     let isShared = agent.logsRounds && endsWithOthers(member, at: last.at)
     let meaning: Silence.Meaning =
-      if !agent.logsRounds {
+      if coverage.routine.isSearchResult {
+        witnesses.missItToEnd ? .witnessed : .cut
+      } else if !agent.logsRounds {
         witnesses.missItByName ? .witnessed : .cut
       } else if witnesses.haveSeenItSince {
         .cut

@@ -237,8 +237,10 @@ extension DisturbanceFinder {
   /// Whether a leader steps down because of the DCS; if it had been replaced before, it only notices that late.
   private func isOwnStep(_ step: Occurrence) -> Bool {
     guard step.isForWantOfStore else { return false }
-    return step.reason != .renewFailed
-      || leadership.leader(at: step.at) == step.member && observations.lostLock(before: step) == nil
+    guard step.reason == .renewFailed else { return true }
+    // A search may have left out the takeover, so only the DCS's own trouble shows that it was at fault.
+    if observations.coverage.routine.isSearchResult, !occurrences.hasStoreTrouble(around: step.at) { return false }
+    return leadership.leader(at: step.at) == step.member && observations.lostLock(before: step) == nil
   }
 
   /// A server that accepts writes while another member is the leader: promoted manually, or started without Patroni.

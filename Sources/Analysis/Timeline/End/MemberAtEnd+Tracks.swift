@@ -61,7 +61,7 @@ extension MemberAtEnd {
     if span.began?.role != .runtime, observations.mayHaveEndedUnseen(since: span.latest?.at ?? span.from) { return nil }
     switch span.state {
     case .down, .unknown:
-      if span.began?.role == .runtime, isHeard(after: span.from) { return presumed(.standby, .outdated) }
+      if let exit = span.began, exit.role == .runtime, isHeard(after: exit) { return presumed(.standby, .outdated) }
       return observations.leads(member, after: span.from)
         ? presumed(.primary, .others) : span.meaning(.down, .presumed(.lastLine))
     case .starting, .resetting, .stopping:
@@ -153,7 +153,10 @@ extension MemberAtEnd {
     if let file = occurrences.last(.recoveryRestored, member: member), file.index >= last.latest?.index ?? 0 {
       return StateSpan(.restoring, .presumed(.lastLine), since: file)
     }
-    return last.state == .broken ? last.meaning(.broken, .presumed(.lastLine)) : nil
+    guard last.state == .broken, !observations.mayStreamUnseen(member, since: last.latest?.at ?? last.from) else {
+      return nil
+    }
+    return last.meaning(.broken, .presumed(.lastLine))
   }
 
   /// A stream that began before the log; Patroni follows a new leader in the same words whether or not its server can.
@@ -188,7 +191,7 @@ extension MemberAtEnd {
     guard listed == nil, let own = observations.agents[member] else { return nil }
     let exit = occurrences.of(.runtimeExited, .agentStopping, member: member).last { !$0.isAgentKilled }
     if let exit, own.signs.last(where: { $0.kind != .agentStopping })?.index ?? -1 < exit.index,
-      exit.kind == .agentStopping || exit.isOfAgentUnit || !isHeard(after: exit.at)
+      exit.kind == .agentStopping || exit.isOfAgentUnit || !isHeard(after: exit)
     {
       return StateSpan(.stopped, .presumed(.lastLine), since: exit)
     }
@@ -208,8 +211,21 @@ extension MemberAtEnd {
   }
 
   /// Whether it has logged since its container ended, and so runs again although the lines of its start are missing.
-  private func isHeard(after exit: Instant) -> Bool {
-    lastLine.map { $0.hasTime && $0.event.cannotFollow && $0.at > exit + RuntimeTime.stopGrace } ?? false
+  private func isHeard(after exit: Occurrence) -> Bool {
+    if let lastLine, lastLine.hasTime, lastLine.event.cannotFollow, lastLine.at > exit.at + RuntimeTime.stopGrace {
+      return true
+    }
+    // An agent whose lines are all there tells itself what became of its server.
+    if let agent = observations.agents[member], agent.logsRounds, agent.signs.last?.index ?? -1 > exit.index {
+      return false
+    }
+    // A host goes on logging after the end of one unit, but a stopped container logs nothing.
+    guard exit.kind == .runtimeExited, exit.event.unit == nil, exit.reason != .unit,
+      let source = observations.directory.source(of: member),
+      exit[.name]?.isContainer(ofSource: observations.name(of: source)) == true,
+      let last = observations.coverage.times(of: source).last
+    else { return false }
+    return last > exit.latest + observations.timing.ttl
   }
 
   /// Whether the agent's last line is the reason for its exit.

@@ -22,9 +22,15 @@ extension Observations {
       // A store that answers questions may still refuse to be written.
       guard refusal == nil else { return true }
       let failure = occurrences.last(.dcsUnreachable, .leaderRenewFailed, member: member)
+      if let failure, mayHaveReachedStoreUnseen(member, since: failure.at) { return false }
       let answer = occurrences.last(.agentLockOwner, member: member)
       return answer?.index ?? -1 <= failure?.index ?? -1
     }
     return (refusal, cutOff, failures.contains { $0.kind == .dcsUnreachable && !$0.isAnswerOfStore })
+  }
+
+  /// Patroni logs an error in each round without the DCS, so where heartbeats are left out, a recovery is only silence.
+  private func mayHaveReachedStoreUnseen(_ member: String, since failure: Instant) -> Bool {
+    coverage.routine.withoutRounds.contains(member) && lastAt > failure + timing.slowRound
   }
 }

@@ -155,6 +155,15 @@ public struct ProxyHistory: Sendable {
     transitions.within(window).first { !$0.isUp && isForWrites($0, to: member) }
   }
 
+  /// Whether another member passed the check of a backend for writes in a time, so that it was a primary.
+  package func hasRouted(besides leader: String, in window: Window) -> Bool {
+    let writers = transitions.within(window).filter { $0.by.event.confirmsRole && !readBackends.contains($0.backend) }
+    return writers.contains { check in
+      check.member != nil && check.member != leader
+        && (Self.isForWrites(check.backend) || check.by.integer(.active) == 1)
+    }
+  }
+
   func isForWrites(_ transition: ProxyTransition, to member: String) -> Bool {
     transition.member == member && !readBackends.contains(transition.backend)
   }

@@ -31,6 +31,9 @@ struct TroubleEnds {
     let isLoop = observations.goesOn(lines) && (answer.isKnown || lines[0].event.isRecord)
     if answer.rank == .harmless || follows(stated[[answer.rule?.id ?? "", episode.last.source]]) {
       episode.isOpen = false
+    } else if lines.last?.kind == .replicationConnectFailed, observations.mayHaveEndedUnseen(since: latest) {
+      // A standby that still failed to connect would have logged it again.
+      episode.isOpen = false
     } else if answer.isLasting, answer.breaks == nil {
       episode.isOpen = true
     } else if answer.isLasting, !episode.isOfUpstream {

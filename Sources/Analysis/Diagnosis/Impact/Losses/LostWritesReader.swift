@@ -31,7 +31,7 @@ struct LostWritesReader {
       Self(facts: facts, change: $0).lostWrites(shortfall: shortfall, fall: fall)
     }
     // Lines that were cut out may tell of further writes, or of another change.
-    let isPartial = earlier.count > mostChanges || facts.coverage.hasCut(in: facts.draft.trouble)
+    let isPartial = earlier.count > mostChanges || facts.coverage.mayHaveCut(in: facts.draft.course)
     if isPartial { all.append(Self(facts: facts, change: nil).unknown) }
     var worst = all.remove(at: all.indices.reduce(0) { all[$1].gravity > all[$0].gravity ? $1 : $0 })
     // Row counts cover the whole incident, while other counts cover one change.
@@ -39,7 +39,22 @@ struct LostWritesReader {
     if !isWhole, all.contains(where: { $0.verdict != .none && $0.ofLoggedClients?.upper != 0 }) {
       worst.removeUpperBounds()
     }
-    return worst
+    guard worst.scope == .loggedClients, let back = Self.reversal(in: facts) else { return worst }
+    return Self(facts: facts, change: facts.change).found(.unknown, by: [back.began].compactMap(\.self)) {
+      "\(back.member) led again at \(back.from.timeOfDay) and may not have had the writes of the time between."
+    }
+  }
+
+  /// A later term of a lost primary that has not caught up, so that a count of rows on its successor proves nothing.
+  private static func reversal(in facts: IncidentFacts) -> LeaderTerm? {
+    guard let last = facts.change else { return nil }
+    let later = facts.leadership.terms.within(Window(from: last.acquiredAt + Slack.tick, to: facts.window.to))
+    return later.first { term in
+      guard let loss = facts.draft.changes.last(where: { $0.oldPrimary == term.member }), !loss.isPlanned,
+        term.member != last.newPrimary
+      else { return false }
+      return facts.replication[term.member]?.lastingStream(after: loss.acquiredAt).map { $0 > term.from } ?? true
+    }
   }
 
   private func lostWrites(shortfall: RowCounts.Shortfall?, fall: RowCounts.Shortfall?) -> LostWrites {
