@@ -35,7 +35,10 @@ struct OutageAccounts {
         others.append(OutageAccount(from: outage.at, cause: isShared ? whole : own, downtime: waits.segments()))
       }
     }
-    let causes = ([whole] + others.map(\.cause)).filter { $0.code != .unknown }
+    let worst = told.first { $0.at == longest.from }
+    let causes = ([whole] + others.map(\.cause)).filter { cause in
+      cause.code != .unknown && worst.map { Self.isRepaired(cause, before: $0, in: facts) } != true
+    }
     let further =
       causes.map { ContributingCause(code: .cause($0.code), explanation: $0.explanation) } + whole.contributing
     let main = rootCause
