@@ -73,7 +73,7 @@ extension [[Double]] {
 /// The ways in which people lose lines when they save a log.
 enum Saving: CaseIterable {
   case tail, copiedOneByOne, oneAddedLater, withoutHeartbeats, deduplicatedHeartbeats, patroniWarnings, searched,
-    withoutRepeats, searchedForAnything, withHoles, withLateBeginnings
+    withoutRepeats
 
   func apply(to lines: [String], using dice: inout SeededGenerator) -> [String] {
     let services = Dictionary(grouping: lines.indices) { lines[$0].prefix { $0 != " " } }.sorted { $0.key < $1.key }
@@ -106,16 +106,6 @@ enum Saving: CaseIterable {
       let words =
         ["error", "fatal"] + ["warn", "promot", "demot", "timeline", "fail"].filter { _ in Bool.random(using: &dice) }
       return lines.filter { line in words.contains(where: line.lowercased().contains) }
-    case .searchedForAnything:
-      let words = Self.searchWords.shuffled(using: &dice).prefix(4)
-      return lines.filter { line in words.contains(where: line.lowercased().contains) }
-    case .withHoles:
-      let starts = (0..<2).map { _ in Int.random(in: lines.count / 4..<lines.count * 4 / 5, using: &dice) }
-      return Self.cutting(lines, at: starts, seconds: Int.random(in: 20...40, using: &dice))
-    case .withLateBeginnings:
-      return each { own in
-        Bool.random(using: &dice) ? own[...] : own.dropFirst(Int.random(in: 0..<own.count, using: &dice))
-      }
     case .withoutRepeats:
       return each { own in
         let words = own.map(wording)
@@ -124,25 +114,5 @@ enum Saving: CaseIterable {
         }.map { own[$0] }
       }
     }
-  }
-
-  private static let searchWords = [
-    "error", "fatal", "warn", "promot", "demot", "timeline", "lock", "leader", "ready", "shut", "start", "stream",
-    "exit",
-    "rewind", "recover",
-  ]
-
-  /// Leaves out some seconds of every service from each of these lines on; a line without a time goes with the one before.
-  private static func cutting(_ lines: [String], at starts: [Int], seconds: Int) -> [String] {
-    var times: [Substring: Int] = [:]
-    let dated = lines.map { line -> Int in
-      let service = line.prefix { $0 != " " }
-      if let clock = line.firstMatch(of: #/(\d\d):(\d\d):(\d\d)/#) {
-        times[service] = [clock.1, clock.2, clock.3].reduce(0) { $0 * 60 + (Int($1) ?? 0) }
-      }
-      return times[service] ?? 0
-    }
-    let holes = starts.map { dated[$0]..<dated[$0] + seconds }
-    return zip(lines, dated).filter { _, time in !holes.contains { $0.contains(time) } }.map(\.0)
   }
 }

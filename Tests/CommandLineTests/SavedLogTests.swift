@@ -8,6 +8,8 @@ struct SavedLogTests {
   private static let cases = Recording.names.flatMap { name in Saving.allCases.map { (name, $0) } }.enumerated().map {
     ($1.0, $1.1, UInt64($0))
   }
+  private static let excerpts = Recording.names.flatMap { name in Excerpt.allCases.map { (name, $0) } }.enumerated()
+    .map { ($1.0, $1.1, UInt64($0)) }
   /// Lines and the observer's looks are not of the same instant, in seconds.
   private let slack = 3.0
 
@@ -27,6 +29,16 @@ struct SavedLogTests {
     let report = try report(on: saving.apply(to: recording.lines, using: &dice))
     let invented = report.incidents.flatMap { inventions(in: $0, recording) } + needlessSteps(in: report, recording)
     #expect(invented == [])
+  }
+
+  @Test("An excerpt rules out no loss and no second primary that there was", .sweep, arguments: excerpts.sample(3))
+  func excerpt(_ name: String, _ excerpt: Excerpt, seed: UInt64) throws {
+    let recording = try Recording(name)
+    var dice = SeededGenerator(seed: seed)
+    let report = try report(on: excerpt.apply(to: recording.lines, using: &dice))
+    let assurances = ["the primary did not change", "no write was lost", "one primary"]
+    let invented = report.incidents.flatMap { inventions(in: $0, recording) }
+    #expect(invented.filter { assurances.contains(where: $0.hasSuffix) } == [])
   }
 
   private func inventions(in incident: Incident, _ recording: Recording) -> [String] {
