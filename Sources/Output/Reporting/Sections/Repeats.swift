@@ -13,7 +13,7 @@ struct Repeats {
     mutating func add(_ answers: [Answer], of incident: Incident) {
       texts.formUnion(answers.map(\.text) + [Answers.failedRewind(in: incident)].compactMap(\.self))
       if answers.contains(where: { $0.topic == .loss }) { texts.insert(incident.impact.lostWrites.account) }
-      if incident.hasSeveralCauses {
+      if incident.tellsCauseByOutage {
         texts.formUnion(Answers.toldAccounts(of: incident).map { $0.cause.conclusion ?? $0.cause.explanation })
       }
       quoted.formUnion(answers.compactMap(\.line))

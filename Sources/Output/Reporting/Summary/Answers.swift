@@ -10,7 +10,7 @@ enum Answers {
   /// The root cause, or that of each outage, and a takeover that has no place in the timeline.
   static func cause(of incident: Incident) -> String {
     var sentences =
-      incident.hasSeveralCauses || !incident.rootCause.isTelling
+      incident.tellsCauseByOutage
       ? toldAccounts(of: incident).map {
         "At \(incident.timeText($0.from)): \($0.cause.conclusion ?? $0.cause.explanation)"
       }
@@ -140,6 +140,9 @@ extension Incident {
   var hasSeveralCauses: Bool {
     Set(outageAccounts.map(\.cause).filter(\.isTelling).map { [$0.code.rawValue, $0.member] }).count > 1
   }
+
+  /// Whether the row "Cause" gives the cause of each outage in place of the incident's.
+  var tellsCauseByOutage: Bool { hasSeveralCauses || !rootCause.isTelling }
 
   var hasNewLeader: Bool { [.failover, .switchover, .splitBrain].contains(kind) }
 
