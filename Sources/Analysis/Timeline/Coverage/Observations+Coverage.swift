@@ -77,7 +77,7 @@ extension Observations {
     return coverage.routine.withoutRounds.contains(member) && hasPause ? .routine : nil
   }
 
-  /// A standby complains at each attempt. If its complaints stop in a log with lines missing, it may have succeeded.
+  /// A standby complains at each attempt, so it may have succeeded if its complaints stop in a log with lines missing.
   package func mayStreamUnseen(_ member: String, since complaint: Instant) -> Bool {
     if mayHaveEndedUnseen(since: complaint) { return true }
     guard coverage.routine.withoutRounds.contains(member),

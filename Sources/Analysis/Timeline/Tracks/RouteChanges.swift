@@ -7,7 +7,7 @@ import Model
 struct RouteChanges {
   /// The positions of the lines in which the primary fails its check, and a server passes it again.
   private var gaps: [(down: Int, up: Int)] = []
-  /// The same for each change of the server. The new one may pass its check before the old one fails it.
+  /// The same for each change of the server, in which the new one may pass its check before the old one fails it.
   private var changes: [(down: Int, up: Int)] = []
 
   /// Takes only logs in which no member tells who leads.

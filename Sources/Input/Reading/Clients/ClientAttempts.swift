@@ -151,7 +151,7 @@ private struct Successes {
     place == 0 || place == lines.count || Self.step(lines[place - 1], lines[place]) * 2 > rhythm * 3
   }
 
-  /// The lines that repeat in place of these successes, and nowhere else. They are failures, whatever their words.
+  /// The lines that repeat only in place of these successes, which makes them failures whatever their words.
   ///
   /// `failures` are those that say so; beside them, other lines only tell of the same attempts.
   func substitutes(among series: [[Event]], besides failures: [Event]) -> [Event] {
