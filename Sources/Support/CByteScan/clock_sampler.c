@@ -7,6 +7,8 @@ enum {
   GAP = 3000,
   /* Readings after which the step doubles. */
   GENERATION = 2048,
+  /* Silences within a step after which the shortest one that is sampled grows by an eighth. */
+  SILENCE_GENERATION = 32,
   /* Longer pauses count as this long. */
   LONGEST_PAUSE = 3600000,
   /* The limit for buffered readings, and for those emitted after one disturbance. */
@@ -30,6 +32,8 @@ void clock_sampler_init(struct clock_sampler *clock) {
 void clock_sampler_restart(struct clock_sampler *clock) {
   clock->step = SHORTEST_STEP;
   clock->short_step = SHORTEST_SHORT_STEP;
+  clock->shortest_silence = GAP;
+  clock->silences = 0;
   clock->idle = 0;
   clock->idle_step = SHORTEST_IDLE_STEP;
 }
@@ -138,9 +142,17 @@ __attribute__((noinline)) static void sample_gap(
   sample(clock, retention, reading, is_edge);
 }
 
+/* Whether a pause ends here that a grown step would hide. The limit grows past the usual pause, so few readings are added. */
+static bool ends_hidden_silence(struct clock_sampler *clock, const struct clock_reading *reading) {
+  if (clock->step <= clock->shortest_silence || !has_time(reading) || !has_time(&clock->latest)) return false;
+  if (distance(time_of(reading), time_of(&clock->latest)) < clock->shortest_silence) return false;
+  if (++clock->silences % SILENCE_GENERATION == 0) clock->shortest_silence += clock->shortest_silence / 8;
+  return true;
+}
+
 void clock_sampler_add(struct clock_sampler *clock, struct retention_state *retention, const struct clock_reading *reading) {
   const int64_t pause = moved(clock, reading);
-  if (clock->latest.number == 0 || (pause >= GAP && pause >= clock->step)) {
+  if (clock->latest.number == 0 || (pause >= GAP && pause >= clock->step) || ends_hidden_silence(clock, reading)) {
     sample_gap(clock, retention, reading, pause);
   } else if (pause >= (reading->arrival == clock->latest.arrival + 1 ? clock->step : clock->short_step)) {
     sample(clock, retention, reading, false);

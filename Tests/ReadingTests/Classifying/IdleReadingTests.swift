@@ -85,6 +85,17 @@ struct IdleReadingTests {
     #expect((2..<5).contains(steps.max() ?? 0))
   }
 
+  @Test(arguments: [1, 5, 10])
+  func keepsBothEndsOfASilenceThatIsShorterThanTheStep(pace: Int) {
+    let folding = RoutineFolding(count: 4, window: 45_000, allowance: 0, readings: nil)
+    let end = 20_000 * pace
+    let resumption = end + pace + 3
+    let times = Array(stride(from: 0, through: end, by: pace)) + stride(from: resumption, to: end + 300, by: pace)
+    let found = readings(times.map { line($0) }, folding)
+    #expect(Set(seconds(found)).isSuperset(of: [end, resumption]))
+    #expect(found.first { seconds([$0]) == [resumption] }?.followsOthers == false)
+  }
+
   @Test func staysBoundedWhateverTheClockDoes() {
     var state: UInt64 = 7
     func random(_ limit: UInt64) -> Int {

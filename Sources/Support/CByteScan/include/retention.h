@@ -40,6 +40,9 @@ struct clock_sampler {
   /* How far a clock must move until the next sample; `short_step` applies after another source's line. */
   int64_t step;
   int64_t short_step;
+  /* From this length on, both ends of a pause between two lines are sampled; then the number of such pauses so far. */
+  int64_t shortest_silence;
+  int64_t silences;
   bool is_sampled;
   /* Whether readings were evicted since the last emitted one. */
   bool has_dropped;
@@ -122,12 +125,13 @@ void clock_sampler_restart(struct clock_sampler *clock);
 
 void clock_sampler_add(struct clock_sampler *clock, struct retention_state *retention, const struct clock_reading *reading);
 
-/* The fast path of `clock_sampler_add`; false if a clock has gone back, or far enough for a sample. */
+/* The fast path of `clock_sampler_add`; false if a clock has gone back, has paused, or is due for a sample. */
 static inline bool clock_sampler_skip(
   struct clock_sampler *clock, struct line_time own, const struct line_record *record, int64_t arrival
 ) {
   const uint64_t step = arrival == clock->latest.arrival + 1 ? clock->step : clock->short_step;
   if (own.kind == TIME_NONE || (uint64_t)own.milliseconds - clock->sampled[own.kind] >= step) return false;
+  if (own.milliseconds - clock->latest.own.milliseconds >= clock->shortest_silence) return false;
   if (record->outer.kind != TIME_NONE && (uint64_t)record->outer.milliseconds - clock->sampled[TIME_NONE] >= step) return false;
   clock->latest.own = own;
   clock->latest.outer = record->outer;
