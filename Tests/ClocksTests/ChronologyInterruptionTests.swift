@@ -122,6 +122,19 @@ import Testing
     #expect(clocks.allSatisfy { ($0.offset ?? 0) == 0 })
   }
 
+  @Test func aReturnAfterThePoolersLastFailureMovesNoClock() {
+    var log = LogWriter()
+    let pooler = log.source("pgbouncer", framing: .plain)
+    let server = log.source("pg1", input: 1, framing: .plain)
+    log.line(pooler, 0, event: .poolerLoginFailed, role: .pooler)
+    log.line(pooler, 15_000, event: .poolerServerConnected, role: .pooler)
+    log.line(pooler, 45_500, event: .poolerLoginFailed, role: .pooler)
+    log.line(server, 5000, event: .serverReady, role: .server)
+    log.line(server, 47_000, event: .serverWasInterrupted, role: .server)
+    log.line(server, 47_100, event: .serverReady, role: .server)
+    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
+  }
+
   /// The standby loses its connection just before the primary is down.
   @Test(arguments: [0, 7000, -7000, 90_000])
   func anEndOfStreamBindsBothMembers(skew: Int64) throws {

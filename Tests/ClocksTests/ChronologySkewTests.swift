@@ -95,6 +95,22 @@ import Testing
     #expect(clock.offset == 0 && lower <= 0 && upper >= 0 && upper - lower < 13)
   }
 
+  @Test func theRoundThatAFrozenLeaderFinishesMovesNoClock() {
+    var log = LogWriter()
+    let first = log.source("pg1", framing: .plain)
+    let second = log.source("pg2", input: 1, framing: .plain)
+    for time in [0, 10_000, 20_000, 70_000] as [Int64] {
+      log.line(first, time, fields: Fields([.name: "pg1", .role: "leader"]))
+    }
+    log.line(first, 70_200, event: .agentLockOwner, fields: Fields([.name: "pg1", .leader: "pg2"]))
+    for time in stride(from: Int64(0), through: 40_000, by: 10_000) {
+      log.line(second, time, fields: Fields([.name: "pg2", .leader: "pg1"]))
+    }
+    log.line(second, 52_000, event: .leaderAcquired)
+    log.line(second, 62_000, fields: Fields([.name: "pg2", .role: "leader"]))
+    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
+  }
+
   @Test func nothingBoundsAClock() {
     var log = LogWriter()
     let first = log.source("pg1", framing: .plain)

@@ -62,8 +62,8 @@ extension CausalPairs {
     var lastBad: Int?
     /// The first success after it.
     var firstGood: Int
-    /// The outage after it, if that one never ends.
-    var unfinished: (lastGood: Int, lastBad: Int)?
+    /// The last success before the next outage, if that one never ends.
+    var goodBeforeOpenOutage: Int?
   }
 
   private func clientInterruptions() -> [Int: [Interruption]] {
@@ -136,7 +136,7 @@ extension CausalPairs {
           bad = (bad?.first ?? line, line)
         }
       }
-      if let bad, let lastGood, let last = result.indices.last { result[last].unfinished = (lastGood, bad.last) }
+      if bad != nil, let last = result.indices.last { result[last].goodBeforeOpenOutage = lastGood }
       return result
     }
   }
@@ -154,8 +154,9 @@ extension CausalPairs {
   /// Whether a return lies in another outage than its partner as the clocks stand, so that the counts agree by chance.
   private func fitsOtherwise(_ returns: [Return], _ outages: [Interruption]) -> Bool {
     let ended: [(Int, Int)] = outages.map { ($0.lastGood ?? $0.firstBad ?? $0.firstGood, $0.firstGood) }
-    let open: [(Int, Int)] = outages.last?.unfinished.map { [($0.lastGood, $0.lastBad)] } ?? []
-    let spans = (ended + open).map { (from: time($0) ?? 0, to: time($1) ?? 0) }
+    var spans = ended.map { (from: time($0) ?? 0, to: time($1) ?? 0) }
+    // A witness that does not try again has no line after the return that ends its last outage.
+    if let lastGood = outages.last?.goodBeforeOpenOutage { spans.append((time(lastGood) ?? 0, .max)) }
     return returns.enumerated().contains { place, back in
       guard let ready = time(back.ready) else { return false }
       let home = spans.partitioningIndex { $0.to >= ready }

@@ -72,15 +72,26 @@ extension CausalPairs {
 
   /// Where each source begins to name another leader, in order.
   private func changesOfLeader() -> [[(old: Int, new: Int, leader: String)]] {
-    var last = [(mark: Int, leader: String)?](repeating: nil, count: table.sources.count)
+    var last = [(mark: Int, trusted: Int, leader: String)?](repeating: nil, count: table.sources.count)
     var changes = [[(old: Int, new: Int, leader: String)]](repeating: [], count: table.sources.count)
     for mark in marks(of: .agentHeartbeat, .agentLockOwner) {
       guard let leader = namedLeader(event(mark)) else { continue }
       let witness = source(mark)
-      if let before = last[witness], before.leader != leader { changes[witness].append((before.mark, mark, leader)) }
-      last[witness] = (mark, leader)
+      var trusted = mark
+      if let before = last[witness], before.leader != leader {
+        changes[witness].append((before.trusted, mark, leader))
+      } else if let before = last[witness], hasStoodStill(from: before.mark, to: mark) {
+        // A Patroni that wakes up finishes its round with what it had read before the pause.
+        trusted = before.mark
+      }
+      last[witness] = (mark, trusted, leader)
     }
     return changes
+  }
+
+  private func hasStoodStill(from earlier: Int, to later: Int) -> Bool {
+    guard event(later).folded == nil, let start = time(earlier), let end = time(later) else { return false }
+    return Double(end - start) / 1000 > PatroniDefaults.lateRound
   }
 
   /// A leader that was frozen still believes that it leads, so only a renewed lock counts.
