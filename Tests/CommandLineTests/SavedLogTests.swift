@@ -39,11 +39,7 @@ struct SavedLogTests {
     let assurances = ["the primary did not change", "no write was lost", "one primary"]
     let invented = report.incidents.flatMap { inventions(in: $0, recording) }
     let falseAssurances = invented.filter { assurances.contains(where: $0.hasSuffix) }
-    withKnownIssue("Two cuts in a short log pass for filtered heartbeats, and hide a failover") {
-      #expect(falseAssurances == [])
-    } when: {
-      name == "seed-23" && excerpt == .withHoles
-    }
+    #expect(falseAssurances == [])
   }
 
   private func inventions(in incident: Incident, _ recording: Recording) -> [String] {

@@ -213,6 +213,7 @@ extension IncidentFacts {
   var showsNoTakeover: Bool {
     let isCovered = observations.directory.members.contains { observations.covers($0, during: draft.trouble) }
     guard isCovered, !observations.mayLackAnyLine, !mayHaveMissedLeader, !isLockUnwatched else { return false }
+    if observations.hasLockMovedUnseen(during: draft.trouble) { return false }
     if let oldPrimary, observations.proxies.hasRouted(besides: oldPrimary, in: draft.trouble) { return false }
     // A leader without a log that others first name after the loss may be the one that took over.
     if let term = observations.leadership.terms.first, term.beginning == .found, term.began?.at ?? start > start {

@@ -43,6 +43,17 @@ extension Observations {
     return line.reason != .lostRace && lastAt.seconds(since: line.at) <= timing.ttl
   }
 
+  /// Whether the lock passed to another member in a pause of its readings, and no line tells when.
+  package func hasLockMovedUnseen(during window: Window) -> Bool {
+    let readings = lock.shown.upTo(window.to ?? lastAt)
+    guard let before = readings.last, let after = lock.shown.after(before.from).first, let line = after.began else {
+      return false
+    }
+    let isOtherHolder = before.state != .free && after.state != .free && before.state != after.state
+    let isDated = line.kind == .leaderAcquired && line.reason == .lock
+    return isOtherHolder && !isDated && before.to ?? before.from < window.to ?? lastAt
+  }
+
   /// Whether a member still held the lock when it would have expired without the DCS.
   public func isLockKept(after loss: Instant) -> Bool {
     lock.shown.last { $0.state != .free }?.to.map { $0 >= loss + timing.ttl } ?? false
