@@ -1282,7 +1282,7 @@ messages:
     versions: "all"
     origin: supervisor process.py
     heads: [supervisord_spawned]
-    pattern: '''(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4})'' with pid '
+    pattern: '''(?<name>[\w.-]{1,64})'' with pid '
     contains: ' with pid '
     event: runtime.state_changed
     set: {state: started}
@@ -1293,7 +1293,7 @@ messages:
     versions: "all"
     origin: supervisor process.py
     heads: [supervisord_stopped]
-    pattern: '(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4}) \(exit status '
+    pattern: '(?<name>[\w.-]{1,64}) \(exit status '
     contains: ' (exit status '
     event: runtime.state_changed
     set: {state: stopped}
@@ -1304,7 +1304,7 @@ messages:
     versions: "all"
     origin: supervisor process.py
     heads: [supervisord_exited]
-    pattern: '(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4}) \(exit status (?<code>\d+)'
+    pattern: '(?<name>[\w.-]{1,64}) \(exit status (?<code>\d+)'
     contains: ' (exit status '
     event: runtime.exited
     set: {reason: unit}
@@ -1315,7 +1315,7 @@ messages:
     versions: "all"
     origin: supervisor process.py
     heads: [supervisord_exited, supervisord_stopped]
-    pattern: '(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4}) \(terminated by SIGKILL'
+    pattern: '(?<name>[\w.-]{1,64}) \(terminated by SIGKILL'
     contains: ' (terminated by SIGKILL'
     event: runtime.exited
     set: {reason: unit, code: '137', signal: '9'}
@@ -1326,7 +1326,7 @@ messages:
     versions: "all"
     origin: supervisor process.py
     heads: [supervisord_exited, supervisord_stopped]
-    pattern: '(?<name>(?:patroni|etcd|haproxy|pgbouncer)[-_]?\d{0,4}) \(terminated by SIG(?!KILL)'
+    pattern: '(?<name>[\w.-]{1,64}) \(terminated by SIG(?!KILL)'
     contains: ' (terminated by SIG'
     event: runtime.exited
     set: {reason: unit}

@@ -59,6 +59,7 @@ public final class Observations: Sendable {
       chronology.events[$0]
     }
     if !remarks.isEmpty { chronology.events.removeAll { $0.event.kind == .remark } }
+    SupervisedPrograms.removeOthers(from: &chronology.events)
     var events: [TimedEvent]
     (events, foreignServices) = ForeignServices.removed(from: chronology.events, sources: sources)
     let outsiders = ClientSources(judging: &events, sources: sources, besides: foreignServices)

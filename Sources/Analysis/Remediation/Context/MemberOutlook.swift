@@ -123,9 +123,7 @@ extension MemberOutlook {
     )
     runtime.isSpilo = runtime.filling(dataDirectoryWord).hasPrefix("/home/postgres/pgdata/pgroot/")
     runtime.serverPort = observations.configuration.placeholders["PGPORT"]
-    runtime.supervised["patroni"] = observations.directory.source(of: name).flatMap {
-      observations.supervision(of: "patroni", in: $0)
-    }
+    runtime.supervised["patroni"] = observations.supervision(ofAgentOf: name)
     isListedOnOldTimeline = observations.listing?.isLeftBehind(name) == true
     (silence, cannotFollow) = (observations.silence(of: name)?.meaning, end.cannotFollow)
     isNameGuessed = observations.directory.isNamedByRole(name) && observations.agents[name]?.lastRound() == nil

@@ -4,11 +4,22 @@ package import Model
 extension Observations {
   /// Nil unless supervisord's lines in that source name the program.
   package func supervision(of program: String, in source: SourceID) -> Supervision? {
+    supervision(in: source) { $0[.name]?.contains(program) == true }
+  }
+
+  /// A program that is named after its member is that member's agent, in whichever file supervisord logs.
+  package func supervision(ofAgentOf member: String) -> Supervision? {
+    let isNamesake = Sign(.runtimeExited, .runtimeStateChanged) { $0.shows(.supervised) && $0[.name] == member }
+    if let line = occurrences.last(isNamesake, member: member, in: nil) {
+      return supervision(in: line.source) { $0[.name] == member }
+    }
+    return directory.source(of: member).flatMap { supervision(of: "patroni", in: $0) }
+  }
+
+  private func supervision(in source: SourceID, isOfProgram: (Occurrence) -> Bool) -> Supervision? {
     let lines = occurrences.of(.runtimeExited, .runtimeStateChanged).suffix(200)
     let own = lines.filter { $0.source == source && $0.shows(.supervised) }
-    guard let last = own.last(where: { $0[.name]?.contains(program) == true }), let name = last[.name] else {
-      return nil
-    }
+    guard let last = own.last(where: isOfProgram), let name = last[.name] else { return nil }
     // Only the line about supervisord's own exit names no program.
     let isSupervisorGone = own.last { $0[.name] == nil || $0.state == .started }.map { $0[.name] == nil } ?? false
     let isContainerGone = lines.contains {

@@ -106,7 +106,9 @@ extension [Occurrence] {
 extension Occurrence {
   /// Whether the line is a service manager's, about the agent's unit.
   var isOfAgentUnit: Bool {
-    guard role == .runtime, let name = self[.name], name.contains("patroni") else { return false }
+    guard role == .runtime, let name = self[.name] else { return false }
+    if name == member, shows(.supervised) { return true }
+    guard name.contains("patroni") else { return false }
     return reason == .unit || (kind == .runtimeStateChanged && member.map { name.contains($0) } != true)
   }
 

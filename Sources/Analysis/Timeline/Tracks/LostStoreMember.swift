@@ -25,7 +25,9 @@ public struct LostStoreMember: Sendable {
   ) {
     let peer = loss[.peer]
     let writer = loss.isEndOfStore || loss.role == .runtime && loss.event.unit != nil ? loss.source : nil
-    let found = writer.flatMap { sources[$0]?.name } ?? loss[.name] ?? peer.flatMap { names[$0] }
+    // supervisord's own file is named after no host.
+    let host = writer.flatMap { sources[$0]?.name }.flatMap { $0.hasPrefix("supervisor") ? nil : $0 }
+    let found = host ?? loss[.name] ?? peer.flatMap { names[$0] }
     let own = logs.keys.sorted().first {
       found?.isContainer(ofSource: $0) == true || writer != nil && loss.event.unit == $0
     }
