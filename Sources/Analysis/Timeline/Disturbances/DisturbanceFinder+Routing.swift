@@ -27,7 +27,8 @@ extension DisturbanceFinder {
   func proxyRestarts() -> [Disturbance] {
     var result: [Disturbance] = []
     for start in observations.proxies.starts {
-      guard let earlier = lastLogTime(of: start.source, before: start.at - Slack.burst) else { continue }
+      guard let earlier = lastLogTime(of: start.source, before: start.at - Slack.burst) ?? untimedEnd(before: start)
+      else { continue }
       if let last = result.last, last.window.widened(bySeconds: Slack.report).contains(start.at) { continue }
       let stops = observations.proxies.stops.filter {
         $0.source == start.source && $0.at <= start.at && start.at.seconds(since: $0.at) < RuntimeTime.restartDelay
@@ -44,6 +45,22 @@ extension DisturbanceFinder {
       result.append(Disturbance(.proxyRestart, in: Window(from: from, to: start.at), by: [stops.last, start]))
     }
     return result
+  }
+
+  /// When a proxy without times ended before a start, if the lines of other programs around both date them.
+  private func untimedEnd(before start: Occurrence) -> Instant? {
+    let container = observations.name(of: start.source)
+    let lifeOfProxy = Sign(.proxyStarting, .proxyStopping, .runtimeExited) { line in
+      let isOfProxy =
+        line.kind == .runtimeExited
+        ? line[.name]?.isContainer(ofSource: container) == true : line.source == start.source
+      return isOfProxy && line.index < start.index
+    }
+    let recent = Window(from: start.at - Horizon.memory, to: start.at)
+    guard let end = occurrences.last(lifeOfProxy, member: nil, in: recent), end.kind != .proxyStarting else {
+      return nil
+    }
+    return end.latest < start.earliest ? end.at : nil
   }
 
   /// Whether clients' writes stopped around a span; nil without client lines.

@@ -117,12 +117,17 @@ struct BreakFinder {
     let stop =
       disturbance.evidence.first { ![.poolerStarting, .proxyStarting].contains($0.kind) }
       ?? observations.exit(of: program, in: window)
+    var doubt = stop == nil ? window.seconds ?? 0 : 0
+    // A line without a time may lie anywhere between its neighbours.
+    if let stop, let start = disturbance.evidence.last, start.kind == .proxyStarting, !start.hasTime {
+      doubt = stop.latest.seconds(since: stop.at) + start.at.seconds(since: start.earliest)
+    }
     return LinkBreak(
       link: program == .proxy ? .route : .pooler,
       window: Window(from: stop?.at ?? window.from, to: window.to),
       basis: stop == nil ? .presumed(.silence) : .shown,
       by: stop ?? disturbance.evidence.first,
-      doubt: stop == nil ? window.seconds ?? 0 : 0
+      doubt: doubt
     )
   }
 
