@@ -85,9 +85,9 @@ extension Observations {
     guard last.component.name == ClusterManager.patroni.component else { return false }
     // Patroni reads who holds the lock at the beginning of a round, and tells the result within retry_timeout.
     if seconds > (last.kind == .agentLockOwner ? timing.retryTimeout : agent.pace.expiry) { return true }
-    // Lines without an event are signs of life, too.
-    return lastAt > (coverage.times(of: last.source).last ?? last.at) + agent.pace.overdue
-      || hasMissedEndOfStream(member)
+    // Lines without an event are signs of life, too, unless they may be those of a pooler in the same container.
+    let heard = poolers.sharedSources.contains(last.source) ? nil : coverage.times(of: last.source).last
+    return lastAt > (heard ?? last.at) + agent.pace.overdue || hasMissedEndOfStream(member)
   }
 
   /// Whether its primary lost a stream after its last line, which a standby that lives would have logged at once.

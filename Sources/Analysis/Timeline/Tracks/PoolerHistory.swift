@@ -14,6 +14,8 @@ public struct PoolerHistory: Sendable {
   public let failedAttempts: [FailedAttempt]
   /// The member of each pooler, if several have their own; writes then pass only the leader's.
   let members: [SourceID: String]
+  /// The logs that a pooler shares with a member.
+  let sharedSources: Set<SourceID>
   private let loginsFailed: [Occurrence]
   /// The logs of poolers that run apart from the members.
   let sources: [SourceID]
@@ -28,7 +30,8 @@ public struct PoolerHistory: Sendable {
     let hosts = directory.members.compactMap { member in
       directory.source(of: member).flatMap { contents[$0]?.hasPooler == true ? ($0, member) : nil }
     }
-    members = Set(hosts.map(\.0)).count > 1 ? Dictionary(hosts) { first, _ in first } : [:]
+    sharedSources = Set(hosts.map(\.0))
+    members = sharedSources.count > 1 ? Dictionary(hosts) { first, _ in first } : [:]
     sources = contents.indices.map(SourceID.init).filter {
       contents[$0]?.hasPooler == true && directory.member(ofSource: $0) == nil
     }
@@ -72,7 +75,7 @@ public struct PoolerHistory: Sendable {
         if occurrence.kind == .poolerStarting { result[result.count - 1].window.to = occurrence.at }
       } else if occurrence.kind == .poolerStopping {
         result.append((Window(from: occurrence.at, to: nil), occurrence))
-      } else {
+      } else if !isRestartOfMember(occurrence, occurrences) {
         // A start without an earlier end means that the process died, unless its log begins here.
         let seen = coverage.times(of: occurrence.source)
         let limit = occurrence.at - Slack.burst
@@ -89,6 +92,18 @@ public struct PoolerHistory: Sendable {
       }
     }
     return result
+  }
+
+  /// Whether the agent in the pooler's container had fallen silent or starts with it, so that the whole member was down.
+  private static func isRestartOfMember(_ start: Occurrence, _ occurrences: Occurrences) -> Bool {
+    let neighbours = occurrences.members.filter {
+      occurrences.last(.agentHeartbeat, member: $0)?.source == start.source
+    }
+    guard let member = neighbours.only else { return false }
+    let startUp = Window(from: start.at - Slack.report, to: start.at + Horizon.calm)
+    if occurrences.contains(.agentStarted, .agentServerDown, member: member, in: startUp) { return true }
+    let lastRound = Window(from: start.at - PatroniDefaults.lateRound, to: start.at)
+    return !occurrences.list(ofMember: member).within(lastRound).contains { $0.role == .agent }
   }
 }
 
