@@ -125,10 +125,21 @@ public struct DualPrimaryReader {
   {
     if let overlap { return overlap.isProven ? .proven : .possible }
     guard !observations.mayLackAnyLine, !observations.coverage.mayHaveCut(in: trouble) else { return .unknown }
+    if hasTwoWriters(during: trouble) { return .unknown }
     guard !changes.isEmpty else { return isAlone(during: trouble) ? .excluded : .unknown }
     guard observations.coversAllHeard(during: trouble) else { return .unknown }
     let verdicts = changes.flatMap(rivalries).map(verdict)
     return [.possible, .unknown].first(where: verdicts.contains) ?? .excluded
+  }
+
+  /// Whether an overlap that began with an earlier incident's change of the leader lasts into this time.
+  private func hasTwoWriters(during trouble: Window) -> Bool {
+    let later = trouble.from + Slack.stamp
+    let writers = observations.directory.members.filter { member in
+      !observations.leadership.outsiders.contains(member)
+        && [trouble.from, later].allSatisfy { observations.serverState(of: member, at: $0).isWritable }
+    }
+    return writers.count > 1
   }
 
   private func verdict(on change: LeadershipChange) -> DualPrimaryVerdict {

@@ -89,6 +89,14 @@ struct LeadWitnesses {
       && !occurrences.contains(.leaderAcquired, member: member, in: next)
   }
 
+  /// Whether a leader's heartbeat only ends a round from before a freeze, as its next reading of the lock shows at once.
+  func isRetracted(_ beat: Occurrence) -> Bool {
+    let soon = Window(from: beat.at, to: beat.at + Slack.step)
+    let next = occurrences.of(.agentLockOwner, member: beat.member, in: soon).after(index: beat.index).first
+    guard let next else { return false }
+    return next[.leader] != next[.name]
+  }
+
   /// Whether standbys go on naming a leader without a log, beside another one that has never followed it.
   func isFollowedOn(_ leader: String, beside other: String, after line: Occurrence) -> Bool {
     guard logged[leader] == nil, let start = logged[other]?.lowerBound else { return false }

@@ -73,7 +73,7 @@ struct TermResolver {
     let ttl = witnesses.timing.ttl
     let isGone = last.ended != nil || witnesses.recentBeat(of: last.member, before: line) == nil
     if isOwn {
-      if witnesses.isFollowedOn(last.member, beside: member, after: line) { return }
+      if witnesses.isRetracted(line) || witnesses.isFollowedOn(last.member, beside: member, after: line) { return }
       if witnesses.goesOnLeading(last.member, after: line) { rivalry = (member, terms.count) }
       if rivalry?.member == member, rivalry?.term == terms.count,
         !isGone || witnesses.goesOnLeading(last.member, after: line)
