@@ -206,14 +206,17 @@ extension MemberDirectory {
     // A container whose programs all log into files may have too few lines to show a server, unlike its siblings.
     let stems = Set(unnamed.filter { contents[$0].isServers }.map { sources[$0].name.filter { !$0.isNumber } })
     let containers = unnamed.map { sources[$0].name }.filter { stems.contains($0.filter { !$0.isNumber }) }.distinct
+    // Compose appends `-1` to the only container of each service.
+    let areServices = containers.allSatisfy { $0.hasSuffix("-1") }
+    func number(ofContainer name: String) -> Int? { Self.number(areServices ? String(name.dropLast(2)) : name) }
     let numbers = Set(agents.compactMap(Self.number))
     let areNumberedAlike =
       agents.count > 1 && numbers.count == agents.count && containers.count == agents.count
-      && numbers == Set(containers.compactMap(Self.number))
+      && numbers == Set(containers.compactMap(number(ofContainer:)))
     return containers.reduce(into: [:]) { owners, container in
       owners[container] =
         agents.filter { container.isContainer(ofSource: $0) || container.isContainer(ofSource: $0 + "-1") }.only
-        ?? agents.first { areNumberedAlike && Self.number($0) == Self.number(container) }
+        ?? agents.first { areNumberedAlike && Self.number($0) == number(ofContainer: container) }
     }
   }
 
