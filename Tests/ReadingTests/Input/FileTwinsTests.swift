@@ -25,6 +25,16 @@ import Testing
     #expect(plan.paths == ["pg1.log"])
   }
 
+  @Test(arguments: [("pg1", "pg2"), ("pg2", "pg1")])
+  func aLogInABaseBackupStaysThePrimarys(primary: String, standby: String) throws {
+    let start = "2026-11-23 01:51:05.000 UTC [28] LOG:  starting PostgreSQL 15.8\n"
+    let plan = try plan([
+      ("\(primary)/postgresql-0150.log", Self.log), ("\(standby)/postgresql-0150.log", Self.log),
+      ("\(standby)/postgresql-0151.log", start),
+    ])
+    #expect(Set(plan.paths) == ["\(primary)/postgresql-0150.log", "\(standby)/postgresql-0151.log"])
+  }
+
   @Test func filesThatDifferInTheirLastLineAreBothRead() throws {
     let plan = try plan([("pg1.log", Self.log + "a\n"), ("pg2.log", Self.log + "b\n")])
     #expect(plan.paths.count == 2 && plan.diagnostics.isEmpty)

@@ -8,9 +8,10 @@ struct DuplicateFiles {
     var holders = [Int?](repeating: nil, count: files.count)
     // Without times, two nodes may well log the same text.
     let timed = files.indices.filter { files[$0].showsTime }
+    let beforeStart = Self.pathsBeforeStart(among: files)
     // Sorted by content, a file directly precedes one that extends it, and sorting compares all neighbours.
     _ = timed.sorted { left, right in
-      let (isBefore, isBeginning) = Self.compare(files[left], files[right])
+      let (isBefore, isBeginning) = Self.compare(files[left], files[right], beforeStart: beforeStart)
       if isBeginning { holders[isBefore ? left : right] = isBefore ? right : left }
       return isBefore
     }
@@ -25,8 +26,20 @@ struct DuplicateFiles {
     }
   }
 
+  /// The files whose folders go on with a server's start, as after pg_basebackup has copied a data directory.
+  private static func pathsBeforeStart(among files: [PlannedFile]) -> Set<String> {
+    func folder(_ file: PlannedFile) -> [Substring] { file.path.split(separator: "/").dropLast() }
+    let byPath = files.sorted { $0.path < $1.path }
+    let pairs = zip(byPath, byPath.dropFirst()).filter { file, next in
+      folder(file) == folder(next) && beginsWithStart(next.firstBytes[...])
+    }
+    return Set(pairs.map(\.0.path))
+  }
+
   /// `isBeginning` says that the earlier file is a prefix of the later one.
-  private static func compare(_ one: PlannedFile, _ other: PlannedFile) -> (isBefore: Bool, isBeginning: Bool) {
+  private static func compare(_ one: PlannedFile, _ other: PlannedFile, beforeStart: Set<String>) -> (
+    isBefore: Bool, isBeginning: Bool
+  ) {
     var (left, right) = (one.firstBytes.prefix(PlannedFile.leastSize), other.firstBytes.prefix(PlannedFile.leastSize))
     if left == right, left.count == PlannedFile.leastSize {
       do throws(FileError) {
@@ -39,8 +52,11 @@ struct DuplicateFiles {
       }
     }
     guard left != right else {
-      // A copy tends to have the longer name.
-      return ((one.path.utf8.count, one.path) > (other.path.utf8.count, other.path), true)
+      // A copy tends to have the longer name. Of two numbered members, it is with the one that started afterwards.
+      func rank(_ path: String) -> (Int, String, Int, String) {
+        (path.utf8.count, path.filter { !$0.isNumber }, beforeStart.contains(path) ? 1 : 0, path)
+      }
+      return (rank(one.path) > rank(other.path), true)
     }
     let (shorter, longer) = left.count < right.count ? (left, right) : (right, left)
     let isBeginning = longer.starts(with: shorter) && !isInherited(shorter, before: longer.dropFirst(shorter.count))
@@ -49,7 +65,10 @@ struct DuplicateFiles {
 
   /// Whether the log of a running server goes on with a start, as on a member to which pg_rewind has copied it.
   private static func isInherited(_ shared: ArraySlice<UInt8>, before rest: ArraySlice<UInt8>) -> Bool {
-    rest.prefix { $0 != UInt8(ascii: "\n") }.contains("starting PostgreSQL".utf8)
-      && !shared.suffix(64).contains("is shut down".utf8)
+    beginsWithStart(rest) && !shared.suffix(64).contains("is shut down".utf8)
+  }
+
+  private static func beginsWithStart(_ log: ArraySlice<UInt8>) -> Bool {
+    log.prefix { $0 != UInt8(ascii: "\n") }.contains("starting PostgreSQL".utf8)
   }
 }
