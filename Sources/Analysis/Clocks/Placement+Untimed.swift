@@ -120,8 +120,8 @@ extension Placement {
 
   /// The time of the line that this one belongs to.
   ///
-  /// A tool's output follows the line that announces it, and HAProxy prints some messages both to its console and to
-  /// syslog.
+  /// A tool's output follows the line that announces it. HAProxy prints some messages both to its console and to syslog,
+  /// and pg_ctl reports a promotion just before the server does.
   private func besideItsLine(_ index: Int, _ ofSource: Neighbours, _ ofInput: Neighbours) -> Int64? {
     let candidates = [ofSource.before(index), ofSource.after(index)].compactMap { $0 }
     if let twin = candidates.first(where: { saysTheSame($0, index) }) { return times[twin]?.at }
@@ -140,6 +140,7 @@ extension Placement {
       return false
     }
     let (left, right) = (events[first], events[second])
+    if left.kind == .promotionRequested, right.kind == .promotionRequested { return true }
     return left.kind == right.kind && left.component == right.component
       && [Field.backend, .server, .frontend].allSatisfy { left[$0] == right[$0] }
       && (left[.backend] ?? left[.frontend]) != nil
