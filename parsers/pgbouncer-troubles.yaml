@@ -424,7 +424,7 @@ troubles:
     signs: ['sent cancel req | cancel request for | client gave up on cancel request | peer server was not necessary anymore']
     rank: harmless
     says: A client's request to cancel a query was passed on, or was no longer needed.
-    example: '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: app/app@10.0.0.9:60898 closing because: successfully sent cancel request (age=0s)'
+    example: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437743f0: app/app@10.0.0.5:5432 closing because: client gave up on cancel request, so we also give up forwarding to server (age=0s)'
   - id: client_left
     signs: ['^client disconnect | ^unclean server | ^replication client was closed | ^replication client disconnected | closing because: unexpected eof | pooler error: unexpected eof | ^close req | ^dead admin | ^failed to send auth req | ^failed to send welcome message | ^failed to ack SSL | ^failed to nak | unable to send protocol negotiation packet | Sending queue warning failed']
     rank: harmless

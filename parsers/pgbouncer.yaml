@@ -339,6 +339,14 @@ messages:
     examples:
       - line: '2025-08-10 21:57:22.191 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60872 closing because: client close request (age=0s)'
         real: true
+  - id: cancel_closed
+    meaning: A connection that only carried a request to cancel a query ended; no client was turned away.
+    versions: '1.12-1.25'
+    origin: objects.c
+    pattern: 'closing because: (?:cancel request for idle client|successfully sent cancel request) '
+    examples:
+      - line: '2026-12-29 08:57:19.747 UTC [1] LOG C-0x55cb5fbd4470: (nodb)/(nouser)@172.23.79.20:35962 closing because: cancel request for idle client (age=0s)'
+        real: true
   - id: client_vanished
     meaning: 'A client disconnected without ending its session: it gave up, died, or was a health probe.'
     versions: '1.12-1.25'

@@ -61,12 +61,15 @@ extension SettingsReader {
       }
     }
     guard let least else { return nil }
-    let value = least.seconds >= 0.95 ? "\(Int((least.seconds + 0.05).rounded(.down)))" : nil
+    let upper = least.seconds + Self.connectionDelay
+    let value = upper >= 1 ? "\(Int(upper.rounded(.down)))" : nil
     // The real value may be lower: an attempt needs a waiting client, and the pooler's next check of its pools.
     let lower = max(0, least.seconds - Slack.printedAge)
-    return observations.inferred(.serverLoginRetry, value, from: lower, to: least.seconds + Slack.echo, by: least.lines)
+    return observations.inferred(.serverLoginRetry, value, from: lower, to: upper, by: least.lines)
   }
 
+  /// An attempt is logged when it has connected, so a slow one shortens the pause after it by up to so many seconds.
+  private static let connectionDelay = 0.1
   /// After a longer pause, an attempt is no retry, in seconds.
   private static let longestPause = 300.0
 
