@@ -26,9 +26,10 @@ extension DisturbanceFinder {
   /// Starts of a proxy that had been running before.
   func proxyRestarts() -> [Disturbance] {
     var result: [Disturbance] = []
+    let startsAndEnds = occurrences.of(.proxyStarting, .proxyStopping, .runtimeExited)
     for start in observations.proxies.starts {
-      guard let earlier = lastLogTime(of: start.source, before: start.at - Slack.burst) ?? untimedEnd(before: start)
-      else { continue }
+      let lastLine = lastLogTime(of: start.source, before: start.at - Slack.burst)
+      guard let earlier = lastLine ?? untimedEnd(before: start, among: startsAndEnds) else { continue }
       if let last = result.last, last.window.widened(bySeconds: Slack.report).contains(start.at) { continue }
       let stops = observations.proxies.stops.filter {
         $0.source == start.source && $0.at <= start.at && start.at.seconds(since: $0.at) < RuntimeTime.restartDelay
@@ -48,20 +49,18 @@ extension DisturbanceFinder {
   }
 
   /// When a proxy without times ended before a start, if the lines of other programs around both date them.
-  private func untimedEnd(before start: Occurrence) -> Instant? {
+  private func untimedEnd(before start: Occurrence, among startsAndEnds: [Occurrence]) -> Instant? {
     let container = observations.name(of: start.source)
-    let lifeOfProxy = Sign(.proxyStarting, .proxyStopping, .runtimeExited) { line in
-      let isOfProxy =
-        line.kind == .runtimeExited
-        ? line[.name]?.isContainer(ofSource: container) == true : line.source == start.source
-      return isOfProxy && line.index < start.index
+    let previous = startsAndEnds.before(index: start.index).suffix(Self.mostEndsInBetween).last { line in
+      guard line.kind == .runtimeExited else { return line.source == start.source }
+      return line[.name]?.isContainer(ofSource: container) == true
     }
-    let recent = Window(from: start.at - Horizon.memory, to: start.at)
-    guard let end = occurrences.last(lifeOfProxy, member: nil, in: recent), end.kind != .proxyStarting else {
-      return nil
-    }
-    return end.latest < start.earliest ? end.at : nil
+    guard let end = previous, end.kind != .proxyStarting, end.latest < start.earliest else { return nil }
+    return start.at.seconds(since: end.at) <= Horizon.memory ? end.at : nil
   }
+
+  /// The search passes no more ends of other programs, which keeps a flood of starts linear.
+  private static let mostEndsInBetween = 64
 
   /// Whether clients' writes stopped around a span; nil without client lines.
   private func hurtsClients(from start: Instant, to end: Instant) -> Bool? {
