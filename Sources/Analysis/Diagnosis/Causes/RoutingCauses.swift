@@ -66,6 +66,13 @@ extension RootCauseReader {
       cause.earliest = end.earliest
       cause.support(0.5, by: [end]) { "Its log ends with its exit\(end.hasTime ? "" : ", and does not say when")." }
     }
+    let outages = facts.draft.outages
+    if cause.support.isEmpty, facts.observations.hasUndatedProxyRestarts, outages.allSatisfy(\.breaks.isEmpty),
+      let client = outages.first?.client, client.firstGood != nil
+    {
+      cause.guess = "the proxy was down"
+      cause.support(0.4, by: [client.failures.first]) { "Its log shows a restart, and does not say when." }
+    }
     return cause
   }
 

@@ -23,6 +23,13 @@ extension Observations {
     proxies.untimed.unexplained.map(untimedEvidence)
   }
 
+  /// Whether a proxy without times was restarted often enough to explain each outage that no change of the leader does.
+  package var hasUndatedProxyRestarts: Bool {
+    let outages = clients.outages.of(.write, overlapping: .always).count { !$0.isBeforeFirstUse }
+    let changes = leadership.terms.dropFirst().count
+    return proxies.untimed.restarts >= max(1, outages - changes)
+  }
+
   /// A change of the primary that only a proxy without times shows.
   package var undatedFailover: (old: String, new: String, by: Evidence)? {
     proxies.untimed.undatedChange.map { ($0.down[.server] ?? "", $0.up[.server] ?? "", untimedEvidence($0.up)) }

@@ -48,21 +48,43 @@ struct ClientSources: Sendable {
   }
 }
 
-/// When the cluster began to take writes again.
+/// When the cluster stopped taking writes, and when it began again.
 private struct Service {
   private let promotions: [Instant]
   private let returns: [Instant]
-  private let handovers: [Instant]
+  /// The lines that show the end of a primary's work, or of the way to it.
+  private let losses: [Instant]
+  /// The leader's last heartbeats before its silences.
+  private let lastRounds: [Instant]
+  private let undatedRestarts: Int
+
+  private static let signsOfLoss: [EventKind] = [
+    .leaderDemoting, .replicationBroken, .serverBackendCrashed, .proxyStopping, .poolerStopping,
+  ]
 
   init(_ events: [TimedEvent]) {
     let kinds: [EventKind] = [.leaderAcquired, .serverReady, .proxyStarting, .proxyServerUp, .poolerStarting]
-    let lines = events.filter { (kinds.contains($0.event.kind) || $0.event.kind == .leaderDemoting) && $0.isPlaced }
+    let lines = events.filter { kinds.contains($0.event.kind) && $0.isPlaced }
     promotions = lines.filter { $0.event.kind == .leaderAcquired && $0.event.reason == .lock }.map(\.at)
-    handovers = (promotions + lines.filter { $0.event.kind == .leaderDemoting }.map(\.at)).sorted()
+    losses = (promotions + events.filter { Self.signsOfLoss.contains($0.event.kind) && $0.isPlaced }.map(\.at)).sorted()
     let forReads = Set(lines.compactMap { $0.event[.backend] }).filter(ProxyHistory.isForReads)
-    returns = lines.filter {
-      $0.event.kind != .leaderDemoting && $0.event[.backend].map { forReads.contains($0) } != true
-    }.map(\.at)
+    returns = lines.filter { $0.event[.backend].map { forReads.contains($0) } != true }.map(\.at)
+    lastRounds = Self.lastRounds(in: events)
+    undatedRestarts = UntimedRoutes.restarts(in: events)
+  }
+
+  /// A frozen primary leaves no line, so only the standbys' heartbeats show that its own are missing.
+  private static func lastRounds(in events: [TimedEvent]) -> [Instant] {
+    var silent: [Instant] = []
+    var last: Instant?
+    for beat in events where beat.event.kind == .agentHeartbeat {
+      if let round = last, beat.event.folded == nil, beat.at > round + PatroniDefaults.lateRound {
+        silent.append(round)
+        last = nil
+      }
+      if beat.event.statedRole == .leader { last = beat.at }
+    }
+    return silent
   }
 
   /// Nil for another service.
@@ -93,19 +115,30 @@ private struct Service {
     return client
   }
 
-  /// Whether a run of its failures began just as the leader changed, or ended just after that, which ties it to this
-  /// cluster.
+  /// Whether its runs of failures begin and end with trouble of this cluster, which ties it to the cluster.
   private func failsWithPrimary(_ lines: [TimedEvent]) -> Bool {
     let runs = lines.chunked(on: \.event.kind.isClientFailure).dropFirst().filter { $0.0 }.map(\.1)
-    let tied = runs.count { run in
+    var tied = 0
+    var undated = 0
+    for run in runs where run.count > 1 {
       let (first, last) = (run[run.startIndex].at, run[run.endIndex - 1].at)
-      let beginning = Window(from: first, to: first).widened(bySeconds: Slack.report)
+      let isOver = run.endIndex < lines.endIndex
       let end = Window(from: max(first, last - ProxyTime.checks), to: last + Slack.report)
-      let isRepaired = run.endIndex < lines.endIndex && !promotions.within(end).isEmpty
-      return run.count > 1 && (isRepaired || !handovers.within(beginning).isEmpty)
+      if isPrimaryLost(around: first) || isOver && !promotions.within(end).isEmpty {
+        tied += 1
+      } else if isOver, run.count >= ClientSources.fewestRetries {
+        undated += 1
+      }
     }
+    if undated <= undatedRestarts { tied += undated }
     // A service that fails all the time also does so at that moment.
     return tied > 0 && runs.count <= 3 * tied
+  }
+
+  private func isPrimaryLost(around failure: Instant) -> Bool {
+    let moment = Window(from: failure, to: failure).widened(bySeconds: Slack.report)
+    let lastRound = Window(from: failure - PatroniDefaults.loopWait - ClientTime.timeout, to: failure)
+    return !losses.within(moment).isEmpty || !lastRounds.within(lastRound).isEmpty
   }
 
   /// Whether successes paused until the service returned.

@@ -26,9 +26,12 @@ struct UntimedRoutes: Sendable {
   private(set) var explained: [(loss: Event, ledAt: Instant)] = []
   /// The last change of the primary that nothing but these lines shows.
   private(set) var undatedChange: (down: Event, up: Event)?
+  /// How often a proxy was started again.
+  let restarts: Int
 
   /// Leaves of these lines only those that still hold at the end.
   init(taking events: inout [TimedEvent], directory: MemberDirectory) {
+    restarts = Self.restarts(in: events)
     undatedChange = RouteChanges(in: events).place(in: &events)
     let places = events.indices.filter { !events[$0].isPlaced && events[$0].event.role == .proxy }
     guard !places.isEmpty else { return }
@@ -63,6 +66,12 @@ struct UntimedRoutes: Sendable {
       }
     }
     events.removeAll { !$0.isPlaced && $0.event.role == .proxy && !lasting.contains($0.event.arrival) }
+  }
+
+  /// A reload forks a worker with a new process ID, while a container that starts again uses the same one.
+  static func restarts(in events: [TimedEvent]) -> Int {
+    let forks = events.filter { !$0.isPlaced && $0.event.kind == .proxyStarting && $0.event[.pid] != nil }
+    return forks.count - Set(forks.map { [$0.event.source: $0.event[.pid]] }).count
   }
 
   /// A neutral name is a backend for reads if members that never led, or several at once, pass its check.
