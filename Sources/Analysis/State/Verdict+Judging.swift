@@ -86,6 +86,15 @@ private struct Judge {
   private var writes: Writes? { end.writes?.current }
   private var obstacle: String? { if case .obstacle(let clause) = end.doubt { clause } else { nil } }
 
+  private var failingClients: [Finding] { grounds.clientQuestions.filter { !grounds.pastQuestions.contains($0) } }
+
+  /// Whether writes are only presumed to work, and a client's failures speak against that.
+  private var isWorkDoubted: Bool { end.doWritesWork && end.writes?.basis != .shown && !failingClients.isEmpty }
+
+  private static let onlyRunning = "A primary is running"
+
+  private var service: String { isWorkDoubted ? Self.onlyRunning : end.service }
+
   private var count: String {
     let count = (grounds.past?.retired ?? 0) + report.incidents.count
     return count == 1 ? "one incident" : "\(count) incidents"
@@ -152,7 +161,7 @@ private struct Judge {
     let lack = Lack(after: incident, in: report.cluster, end)
     func clause(_ broken: String) -> String {
       switch writes {
-      case .work: "Writes work, but \(broken)"
+      case .work: "\(isWorkDoubted ? Self.onlyRunning : "Writes work"), but \(broken)"
       case .fail: "Writes fail at the end of the log, and \(broken)"
       case nil where end.isLeaderUnlisted: "No leader is listed, and \(broken)"
       case nil:
@@ -167,7 +176,7 @@ private struct Judge {
       clause(lack.shown ?? lack.doubt.map { "the log does not show \($0)" } ?? report.cluster.lack),
       because: incident,
       leaving: alone
-    ).titled(lack.brief.map { (writes == .work ? "\(end.service), but \($0)" : clause($0)) + alone + "." })
+    ).titled(lack.brief.map { (writes == .work ? "\(service), but \($0)" : clause($0)) + alone + "." })
     if writes == nil, end.isLeaderUnlisted {
       let table = report.findings.first { $0.code == .leaderLost }?.evidence ?? []
       return verdict.titled(lack.brief == nil ? "No leader is listed." : nil, by: table)
@@ -175,16 +184,15 @@ private struct Judge {
     guard writes == .work || writes == nil && obstacle == nil else { return verdict }
     return verdict.explained(
       lack: lack.brief,
-      service: writes == nil ? nil : end.service + (lack.isLeaderAlone ? ", without a standby." : "."),
+      service: writes == nil ? nil : service + (lack.isLeaderAlone ? ", without a standby." : "."),
       doubts: (writes == nil ? [Verdict.writesDoubt] : [])
         + (lack.brief == nil ? [lack.doubt ?? "whether every member is back"] : [])
     )
   }
 
   private func verdict(but objection: Finding) -> Verdict {
-    let isOfClient = grounds.clientQuestions.contains(objection) && !grounds.pastQuestions.contains(objection)
-    let work =
-      end.doWritesWork ? (isOfClient ? "A primary is running" : "Writes work") : "The standby cluster is replicating"
+    let isDoubted = isWorkDoubted || failingClients.contains(objection)
+    let work = end.doWritesWork ? (isDoubted ? Self.onlyRunning : "Writes work") : "The standby cluster is replicating"
     let calm = report.incidents.isEmpty ? "The log shows no incident" : "The log shows no outage"
     let quiet = objection.code == .partialView || !end.isAtWork ? calm : work
     let opening = grounds.incidents.isEmpty ? quiet : "\(work) after \(count)"
@@ -192,7 +200,7 @@ private struct Judge {
     return Verdict(isAtRisk ? .degraded : .unknown, "\(opening), but \(objection.summary)")
       .titled(
         grounds.incidents.isEmpty && (quiet == calm || end.writes?.basis == .shown)
-          ? nil : "\(isOfClient ? work : end.service), but \(objection.summary)",
+          ? nil : "\(isDoubted ? work : end.service), but \(objection.summary)",
         by: objection.evidence
       )
   }

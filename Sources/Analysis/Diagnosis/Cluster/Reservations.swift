@@ -123,12 +123,15 @@ struct Reservations {
         == true || observations.goesOn(run)
         || run.last == writes.outages.last?.client?.failures.last
     }
-    guard let first = open?.first, let last = open?.last else { return nil }
+    guard let open, let first = open.first, let last = open.last else { return nil }
     let when = first.at == last.at ? "at" : "from \(first.at.timeOfDay) to"
     let clause =
       "the client \(observations.name(of: last.source)) failed \(when) \(last.at.timeOfDay), and no line of the cluster "
       + "explains all of that"
-    return finding(.openQuestion, by: last, clause)
+    var question = finding(.openQuestion, by: last, clause)
+    // The first screen shows warnings even if its title is about something else.
+    if observations.goesOn(open) { question?.severity = .warning }
+    return question
   }
 
   private var untimedClientErrors: Finding? {
