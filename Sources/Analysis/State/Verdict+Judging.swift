@@ -68,7 +68,8 @@ private struct Judge {
         unknownAfter: last,
         "The incident ended, but \(obstacle ?? "the log does not show \(doubt)")."
       )
-      return obstacle == nil ? verdict.explained(doubts: [Verdict.writesDoubt]) : verdict
+      guard let obstacle else { return verdict.explained(doubts: [Verdict.writesDoubt]) }
+      return verdict.titled("Writes may not work: \(obstacle).")
     }
     if end.isAtWork, let unhealed = grounds.past?.unhealed { return verdict(lacking: unhealed) }
     if !end.isAtWork, let risk = grounds.risks.last, withoutService.status != .outage {

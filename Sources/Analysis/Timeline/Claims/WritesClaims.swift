@@ -42,7 +42,8 @@ extension Observations {
   }
 
   private var closedRoute: StateSpan<Writes>? {
-    proxies.withoutServer.last.flatMap { $0.window.to == nil ? StateSpan(.fail, .presumed(.links), since: $0.by) : nil }
+    let emptied = proxies.withoutServer.last.flatMap { $0.window.to == nil ? $0.by : nil }
+    return (emptied ?? endOfOnlyProxy).map { StateSpan(.fail, .presumed(.links), since: $0) }
   }
 
   private var refusal: StateSpan<Writes>? {

@@ -8,8 +8,7 @@ extension DisturbanceFinder {
       // A proxy has no server until its first checks after a start; that is no outage, unless a client had got through.
       let learns = observations.proxies.starts.contains { start in
         let age = span.window.from.seconds(since: start.at)
-        return age >= -Slack.stamp && age < ProxyTime.checks
-          && lastLogTime(of: start.source, before: start.at - Slack.stamp) == nil
+        return age >= -Slack.stamp && age < ProxyTime.checks && isFirst(start)
           && observations.clients.writesSucceeded.within(Window(from: start.at, to: max(start.at, span.window.from)))
             .isEmpty
       }
@@ -21,6 +20,13 @@ extension DisturbanceFinder {
       guard !learns, !awaitsCreation else { return nil }
       return Disturbance(.routing, in: span.window, by: [span.by])
     }
+  }
+
+  /// Lines without times are in no source's coverage, so the earlier checks are looked up, too.
+  private func isFirst(_ start: Occurrence) -> Bool {
+    let before = start.at - Slack.stamp
+    let check = occurrences.last(.proxyServerUp, .proxyServerDown, in: .upTo(before))
+    return lastLogTime(of: start.source, before: before) == nil && check?.source != start.source
   }
 
   /// Starts of a proxy that had been running before.
@@ -101,10 +107,11 @@ extension DisturbanceFinder {
       && occurrences.of(.serverStarting, in: soon).contains { $0.source == line.source }
   }
 
-  /// A proxy or a pooler that ended for good, and that clients miss.
+  /// A proxy or a pooler that ended for good, and that clients miss or cannot do without.
   func lostEntrances() -> [Disturbance] {
     [ComponentRole.pooler, .proxy].compactMap { program in
-      guard let end = observations.lostEntrance(program), hurtsClients(from: end.at, to: observations.lastAt) == true
+      guard let end = observations.lostEntrance(program),
+        hurtsClients(from: end.at, to: observations.lastAt) ?? (end == observations.endOfOnlyProxy)
       else { return nil }
       return Disturbance(program == .proxy ? .proxyRestart : .poolerDown, in: Window(from: end.at, to: nil), by: [end])
     }

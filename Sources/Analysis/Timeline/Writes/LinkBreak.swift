@@ -119,8 +119,9 @@ struct BreakFinder {
       ?? observations.exit(of: program, in: window)
     var doubt = stop == nil ? window.seconds ?? 0 : 0
     // A line without a time may lie anywhere between its neighbours.
-    if let stop, let start = disturbance.evidence.last, start.kind == .proxyStarting, !start.hasTime {
-      doubt = stop.latest.seconds(since: stop.at) + start.at.seconds(since: start.earliest)
+    if let stop, !stop.hasTime { doubt += stop.latest.seconds(since: stop.at) }
+    if stop != nil, let start = disturbance.evidence.last, start.kind == .proxyStarting, !start.hasTime {
+      doubt += start.at.seconds(since: start.earliest)
     }
     return LinkBreak(
       link: program == .proxy ? .route : .pooler,

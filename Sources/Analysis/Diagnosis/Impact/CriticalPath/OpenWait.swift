@@ -7,6 +7,7 @@ struct OpenWait {
   var waitingFor: String {
     if let refusal = facts.refusal { return refusal.waitingFor }
     return switch facts.kind {
+    case .routingOutage where facts.draft.all(.proxyRestart).contains { $0.window.to == nil }: "the proxy to start"
     case .routingOutage
     where facts.proxies.withoutServer.last?.window.to.map { $0 > facts.start } == true
       && !facts.draft.has(.proxyRestart):
