@@ -133,6 +133,12 @@ extension BreakFinder {
       loss.basis = .presumed(.silence)
       loss.doubt = isWatched ? certainAt.seconds(since: trouble.from) : agent.pace.round
     }
+    // The host has accepted the proxy's check, so only the agent may be frozen, and clients write until it is dropped.
+    if loss.basis == .presumed(.silence), let sign, sign.shows(.checkAsked), sign.shows(.timedOut),
+      observations.hostFreeze(of: member, around: certainAt) == nil
+    {
+      loss.doubt = max(loss.doubt, min(sign.at, certainAt).seconds(since: trouble.from))
+    }
     // While the only member with a log was away, another one may have taken over as soon as the lock expired.
     let expiry = loss.window.from + observations.timing.ttl
     if observations.directory.members.filter(observations.isHeard) == [member],
