@@ -304,6 +304,17 @@ private struct Judge {
   }
 }
 
+extension Finding {
+  /// By then Patroni has turned to another member of the DCS, in seconds.
+  private static let aftermath = 30.0
+
+  /// The loss of one member of the DCS does not explain trouble that begins much later.
+  fileprivate func isSuperseded(by lines: [Notable]) -> Bool {
+    guard code == .dcsMemberLost, let loss = evidence.last?.at else { return false }
+    return lines.contains { $0.member != nil && $0.evidence.at ?? loss > loss + Self.aftermath }
+  }
+}
+
 extension Report {
   /// A critical line that nothing explains; one that is over still rules out that nothing has happened.
   fileprivate func problem(adding more: String = "") -> Verdict? {
@@ -316,8 +327,11 @@ extension Report {
   /// What the lines do show, where they do not show whether writes work.
   fileprivate func withoutState(_ otherwise: String) -> Verdict {
     guard incidents.isEmpty else { return Verdict(.unknown, otherwise) }
-    let trouble = findings.first { $0.severity != .info && ![.missingSource, .clockSkew].contains($0.code) }
     let lines = notable.filter { $0.severity != .info }
+    let trouble = findings.first { finding in
+      finding.severity != .info && ![.missingSource, .clockSkew].contains(finding.code)
+        && !finding.isSuperseded(by: lines)
+    }
     let line = (lines.first { $0.cause == true } ?? lines.first).map { ($0.placedMeaning, [$0.evidence]) }
     let harmless = findings.first { $0.code == .harmlessMessage }
     guard

@@ -43,10 +43,11 @@ extension AdviceContext {
     mayLeaderWriteUnwatched =
       [.silent, .detached].contains(lead?.agent?.value)
       && leader.flatMap { observations.servers[$0]?.finalState } == .primary
+    let takeover = observations.leadership.terms.dropFirst().last?.from
+    let restart = leader.flatMap { observations.servers[$0]?.writableSpans.dropFirst().last?.from }
     isLeaderNew =
-      observations.leadership.terms.dropFirst().last.map {
-        observations.lastAt < $0.from + observations.timing.lateRound
-      } ?? false
+      takeover.map { observations.lastAt < $0 + observations.timing.lateRound } == true
+      || restart.map { observations.lastAt < $0 + ServerTime.streamTrial } == true
     isPoolerHeard = observations.poolers.clientsFailed.last.map { observations.lastAt <= $0.at + Slack.step } ?? false
     leaderTimeline = leader.flatMap(observations.timelineID)
     isPaused = observations.isPaused

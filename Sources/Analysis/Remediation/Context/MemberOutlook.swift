@@ -20,6 +20,8 @@ struct MemberOutlook: Hashable, Sendable {
   var lockedRole: String?
   /// Whether its last attempt to replicate got no connection to the upstream.
   var cannotConnect = false
+  /// Whether its stream broke after the leader's last line.
+  var hasJustLostLeader = false
   /// Whether its last attempt to replicate failed because the upstream lacks something.
   var isStreamRefused = false
   /// What the upstream has lacked for longer than Patroni needs to create a slot.
@@ -106,6 +108,7 @@ extension MemberOutlook {
       missingRole: login?.value(of: .missingRole),
       lockedRole: login?.value(of: .lockedRole),
       cannotConnect: end.cannotConnect,
+      hasJustLostLeader: end.hasJustLostLeader,
       isStreamRefused: end.isStreamRefused,
       lackOfUpstream: end.lackOfUpstream,
       isRepairOrdered: end.isRepairOrdered,

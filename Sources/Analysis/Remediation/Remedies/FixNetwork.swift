@@ -181,13 +181,19 @@ enum FixNetwork: RemedyDefinition {
         && !advice.context.isLeaderNew
         && state.plan.subtracting(.salvage).isEmpty
     }.map { member in
-      Step(
+      let leader = advice.leaderName
+      let search =
+        if member.hasJustLostLeader {
+          "Check whether \(leader) still runs: \(member.name) has just lost it. If it does, check the network between them."
+        } else {
+          "Find out why \(member.name) gets no connection to \(leader): check \(doubt)the network and the firewall "
+            + "between them, and that primary_conninfo names the right server."
+        }
+      return Step(
         code: code,
         urgency: .now,
         member: member.name,
-        summary:
-          "Find out why \(member.name) gets no connection to \(advice.leaderName): check \(doubt)the network and the firewall "
-          + "between them, and that primary_conninfo names the right server. A restart of \(member.name) does not help.",
+        summary: "\(search) A restart of \(member.name) does not help.",
         commands: [member.runtime.runningHere("pg_isready --host=\(host)\(port)").reading],
         sequels: [
           Step.Sequel("to see where it connects", [advice.commands.query("SHOW primary_conninfo", on: member)])

@@ -85,7 +85,7 @@ enum InspectCluster: RemedyDefinition {
           "Check whether \(member.name) is back."
             + (member.hasServerLog ? "" : " If it does not stream, analyze its PostgreSQL log, too\(fetch).")
         } else if let leader = Unnamed.name(advice.context.leader), let follow = clause(names, "follows", "follow") {
-          "Check in a moment that \(follow) \(leader), which has only just taken over."
+          "Check in a moment that \(follow) \(leader), which has only just become the primary."
         } else {
           "Check in a moment that another member has taken over, and that all others follow it."
         }

@@ -17,6 +17,14 @@ extension MemberAtEnd {
     return last?.index ?? -1 > lastAnswer?.index ?? -1 && rewindObstacle == nil
   }
 
+  /// Whether its stream broke after the leader's last line, so that the leader may have died.
+  package var hasJustLostLeader: Bool {
+    guard let leader = term?.member, let heard = occurrences.last(of: leader, where: \.isWrittenByMember),
+      let loss = occurrences.last(.replicationBroken, member: member)
+    else { return false }
+    return loss.index > heard.index
+  }
+
   /// An error about its slot or its history shows a connection, too.
   private var lastAnswer: Occurrence? {
     let kinds: [EventKind] = [
