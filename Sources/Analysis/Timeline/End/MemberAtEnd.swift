@@ -109,7 +109,7 @@ public struct MemberAtEnd {
       ?? occurrences.of(.cloneFailed, member: member, in: words).last { $0.shows(.missingRole) }
   }
 
-  /// Whether a reinit or a rewind began after the last sign of trouble and did not fail.
+  /// Whether a reinit or a rewind began after the last sign of trouble, has not failed, and has not brought it back yet.
   public var isRepairOrdered: Bool {
     let last = lastTrouble
     let own = occurrences.of(.cloneStarted, .cloneSucceeded, .rewindStarted, .rewindSucceeded, member: member)
@@ -119,7 +119,11 @@ public struct MemberAtEnd {
     }
     // A reinit that patronictl has ordered shows only in these lines until it is done.
     let rounds = occurrences.of(.agentTaskRunning, member: member).filter { $0.action == .reinit }
-    return (own + orders + rounds).contains { $0.index > last }
+    guard let repair = (own + orders + rounds).max(by: { $0.index < $1.index }), repair.index > last else {
+      return false
+    }
+    let hasEnded = [.cloneSucceeded, .rewindSucceeded].contains(repair.kind)
+    return !hasEnded || observations.restoration(of: member, after: repair.at) == nil
   }
 
   /// The position of the last line that shows that the member needs new data, or of the last change of the leader.
