@@ -178,11 +178,26 @@ extension MemberAtEnd {
       default: true
       }
     }
-    guard let reported, !observations.mayHaveEndedUnseen(since: reported.at) else { return nil }
+    guard let reported = reported ?? rivalPromotion, !observations.mayHaveEndedUnseen(since: reported.at) else {
+      return nil
+    }
     if let row, row.index > reported.index, row.statedRole == .leader, row.state == .running { return nil }
     let healed = occurrences.last(.rewindSucceeded, .cloneSucceeded, member: member)
     let stream = observations.replication[member]?.lastingStream(after: reported.at)
     return (healed?.index ?? -1) < reported.index && stream == nil ? reported : nil
+  }
+
+  /// Its promotion to a timeline whose number the leader chose again later, if it has tried to stream since.
+  ///
+  /// Neither PostgreSQL nor Patroni reports this divergence, because both compare only the numbers.
+  private var rivalPromotion: Occurrence? {
+    guard let leader = term?.member, leader != member,
+      let own = occurrences.last(.timelineSelected, member: member),
+      let leaders = occurrences.last(.timelineSelected, member: leader),
+      own[.timeline] == leaders[.timeline], own.at + Slack.step < leaders.at,
+      observations.hasStartedStream(on: member, in: Window(from: leaders.at, to: nil))
+    else { return nil }
+    return own
   }
 
   // MARK: - Agent
