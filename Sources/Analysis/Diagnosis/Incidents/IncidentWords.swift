@@ -235,7 +235,7 @@ struct IncidentWords {
   }
 
   private var isReplicaShown: Bool {
-    let leader = facts.leadership.terms.last.flatMap { Unnamed.name($0.member) }
+    let leader = Unnamed.name(facts.leadership.leader(at: facts.start))
     guard let member = facts.subject, leader == nil else { return true }
     return facts.observations.isStandby(member)
       || facts.servers[member]?.spans.contains { $0.state == .recovery } != false

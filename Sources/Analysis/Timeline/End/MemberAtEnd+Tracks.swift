@@ -61,7 +61,10 @@ extension MemberAtEnd {
     if span.began?.role != .runtime, observations.mayHaveEndedUnseen(since: span.latest?.at ?? span.from) { return nil }
     switch span.state {
     case .down, .unknown:
-      if let exit = span.began, exit.role == .runtime, isHeard(after: exit) { return presumed(.standby, .outdated) }
+      if let exit = span.began, exit.role == .runtime, isHeard(after: exit) || isStartedUnheard(after: exit) {
+        return presumed(.standby, .outdated)
+      }
+      if let failure = span.began, hasStarted(after: failure) { return presumed(.standby, .outdated) }
       return observations.leads(member, after: span.from)
         ? presumed(.primary, .others) : span.meaning(.down, .presumed(.lastLine))
     case .starting, .resetting, .stopping:
@@ -77,6 +80,14 @@ extension MemberAtEnd {
     case .primary, .recovery, .promoting:
       return silence ?? presumed(span.state == .primary ? .primary : .standby, isOutdated(span) ? .outdated : .lastLine)
     }
+  }
+
+  /// Whether pg_isready shows a later start to have worked, which logs only to the server's own file.
+  private func hasStarted(after failure: Occurrence) -> Bool {
+    guard failure.kind == .serverStartFailed, observations.agents[member]?.isHeard != true,
+      let probe = occurrences.last(.serverProbed, member: member)
+    else { return false }
+    return probe.state == .accepting && probe.source == failure.source && probe.index > failure.index
   }
 
   /// Whether the lead has moved, or its agent has been away, since the server was last seen.
@@ -206,7 +217,7 @@ extension MemberAtEnd {
     guard listed == nil, let own = observations.agents[member] else { return nil }
     let exit = occurrences.of(.runtimeExited, .agentStopping, member: member).last { !$0.isAgentKilled }
     if let exit, own.signs.last(where: { $0.kind != .agentStopping })?.index ?? -1 < exit.index,
-      exit.kind == .agentStopping || exit.isOfAgentUnit || !isHeard(after: exit)
+      exit.kind == .agentStopping || exit.isOfAgentUnit || !isHeard(after: exit), !isStartedUnheard(after: exit)
     {
       return StateSpan(.stopped, .presumed(.lastLine), since: exit)
     }
@@ -241,6 +252,14 @@ extension MemberAtEnd {
       let last = observations.coverage.times(of: source).last
     else { return false }
     return last > exit.latest + observations.timing.ttl
+  }
+
+  /// Whether the service manager has started an agent again whose own lines go to another log.
+  private func isStartedUnheard(after exit: Occurrence) -> Bool {
+    guard observations.agents[member]?.isHeard != true else { return false }
+    let last = occurrences.of(.runtimeStateChanged, .runtimeExited, member: member).last(where: \.isOfAgentUnit)
+    guard let last else { return false }
+    return last.state == .started && last.index > exit.index
   }
 
   /// Whether the agent's last line is the reason for its exit.
