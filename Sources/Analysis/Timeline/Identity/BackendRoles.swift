@@ -14,6 +14,29 @@ struct BackendRoles {
     let neutral = Dictionary(grouping: transitions, by: \.backend).filter { ProxyHistory.lastRole(in: $0.key) == nil }
     return named.union(wide(among: lines.filter { !named.contains($0.key) }))
       .union(neutral.filter { heldOnlyStandbys($0.value) || admitsOnlyStandbys($0.value) }.keys)
+      .union(admittingSeveral.filter { neutral[$0] != nil })
+  }
+
+  /// The backends whose check two members pass while a third one passes another check, which those two never have.
+  ///
+  /// Two primaries may pass one check for a moment, but the new one has then been in the other backend as a standby.
+  private var admittingSeveral: Set<String> {
+    var passing: [String: Set<String>] = [:]
+    var backendsOfMember: [String: Set<String>] = [:]
+    var found: Set<String> = []
+    for change in transitions {
+      guard let member = change.member else { continue }
+      guard change.by.event.confirmsRole else {
+        passing[change.backend]?.remove(member)
+        continue
+      }
+      passing[change.backend, default: []].insert(member)
+      backendsOfMember[member, default: []].insert(change.backend)
+      guard let own = passing[change.backend], own.count == 2, own.allSatisfy({ backendsOfMember[$0]?.count == 1 })
+      else { continue }
+      if passing.values.contains(where: { $0.count == 1 }) { found.insert(change.backend) }
+    }
+    return found
   }
 
   /// Only one server passes the check for the primary, so a backend that keeps several while another one with the same

@@ -191,10 +191,16 @@ struct TermResolver {
       end(termOf: member, by: line)
     } else if terms.last?.member == member {
       terms[terms.count - 1].ended = nil
-    } else if !line.isUpWithoutCheck {
+    } else if !line.isUpWithoutCheck, !isLeaderPassing(besides: backend) {
       // Before members' logs that begin late, the first passed check may be that of the cluster's start.
       begin(member, terms.isEmpty && witnesses.proxyAlone?.to != nil ? .found : .implied, by: line)
     }
+  }
+
+  /// Whether the leader passes the check of another backend and fails this one's, which is then not for the primary.
+  private func isLeaderPassing(besides backend: String) -> Bool {
+    guard let leader = terms.last?.member, checks[backend]?[leader]?.kind == .proxyServerDown else { return false }
+    return terms.last?.ended == nil && checks.values.contains { $0[leader]?.event.confirmsRole == true }
   }
 
   /// The line in which a proxy saw a member become primary, which may be long before an agent names it.
