@@ -35,6 +35,21 @@ import Testing
     #expect(Set(plan.paths) == ["\(primary)/postgresql-0150.log", "\(standby)/postgresql-0151.log"])
   }
 
+  @Test(arguments: [("pg1", "pg2"), ("pg2", "pg1")])
+  func theLogsThatARewindCopiedStayTheSources(source: String, rewound: String) throws {
+    func start(_ minute: Int) -> String { "2026-11-23 01:\(minute):05.000 UTC [28] LOG:  starting PostgreSQL 15.8\n" }
+    let copied = (50...53).flatMap { minute in
+      [source, rewound].map { ("\($0)/postgresql-01\(minute).log", start(minute)) }
+    }
+    let unshared = [
+      ("\(rewound)/postgresql-0154.log", start(54)), ("pg1/patroni.log", Self.log + "a\n"),
+      ("pg2/patroni.log", Self.log + "b\n"),
+    ]
+    let plan = try plan(copied + unshared)
+    let own = (51...53).map { "\(source)/postgresql-01\($0).log" }
+    #expect(Set(plan.paths) == Set(own + unshared.map(\.0) + ["pg1/postgresql-0150.log"]))
+  }
+
   @Test func filesThatDifferInTheirLastLineAreBothRead() throws {
     let plan = try plan([("pg1.log", Self.log + "a\n"), ("pg2.log", Self.log + "b\n")])
     #expect(plan.paths.count == 2 && plan.diagnostics.isEmpty)

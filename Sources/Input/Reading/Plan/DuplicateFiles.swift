@@ -6,39 +6,81 @@ struct DuplicateFiles {
 
   init(_ files: [PlannedFile]) {
     var holders = [Int?](repeating: nil, count: files.count)
+    var isEqual = [Bool](repeating: false, count: files.count)
     // Without times, two nodes may well log the same text.
     let timed = files.indices.filter { files[$0].showsTime }
-    let beforeStart = Self.pathsBeforeStart(among: files)
+    let successors = Self.successors(among: files)
+    // After pg_basebackup has copied a data directory, its folder of logs goes on with a server's start.
+    let beforeStart = Set(
+      successors.filter { Self.beginsWithStart(files[$1].firstBytes[...]) }.map { files[$0.key].path }
+    )
     // Sorted by content, a file directly precedes one that extends it, and sorting compares all neighbours.
     _ = timed.sorted { left, right in
-      let (isBefore, isBeginning) = Self.compare(files[left], files[right], beforeStart: beforeStart)
-      if isBeginning { holders[isBefore ? left : right] = isBefore ? right : left }
+      let (isBefore, overlap) = Self.compare(files[left], files[right], beforeStart: beforeStart)
+      let (copy, holder) = isBefore ? (left, right) : (right, left)
+      if overlap != .none { (holders[copy], isEqual[copy]) = (holder, overlap == .equal) }
       return isBefore
     }
+    var kept = Array(files.indices)
+    var equals: [Int: [Int]] = [:]
+    for index in files.indices {
+      var isEqualToKept = true
+      while let next = holders[kept[index]] {
+        isEqualToKept = isEqualToKept && isEqual[kept[index]]
+        kept[index] = next
+      }
+      if isEqualToKept { equals[kept[index], default: []].append(index) }
+    }
+    let authors = Self.authors(of: equals, kept: kept, successors: successors, files)
     for (index, file) in files.enumerated() {
-      guard var holder = holders[index] else {
+      let holder = authors[kept[index]] ?? kept[index]
+      guard holder != index else {
         originals.append(file)
         continue
       }
-      while let next = holders[holder] { holder = next }
       let reason = "its lines are in \(files[holder].path) as well and are read once"
       diagnostics.append(InputDiagnostic(path: file.path, reason: reason, isLoss: false))
     }
   }
 
-  /// The files whose folders go on with a server's start, as after pg_basebackup has copied a data directory.
-  private static func pathsBeforeStart(among files: [PlannedFile]) -> Set<String> {
-    func folder(_ file: PlannedFile) -> [Substring] { file.path.split(separator: "/").dropLast() }
-    let byPath = files.sorted { $0.path < $1.path }
-    let pairs = zip(byPath, byPath.dropFirst()).filter { file, next in
-      folder(file) == folder(next) && beginsWithStart(next.firstBytes[...])
-    }
-    return Set(pairs.map(\.0.path))
+  /// For each file, the next one of its folder.
+  private static func successors(among files: [PlannedFile]) -> [Int: Int] {
+    func folder(_ index: Int) -> [Substring] { files[index].path.split(separator: "/").dropLast() }
+    let byPath = files.indices.sorted { files[$0].path < files[$1].path }
+    return Dictionary(uniqueKeysWithValues: zip(byPath, byPath.dropFirst()).filter { folder($0) == folder($1) })
   }
 
-  /// `isBeginning` says that the earlier file is a prefix of the later one.
+  /// Which of several equal files is the original, by the one that would be kept otherwise.
+  ///
+  /// pg_rewind copies a whole folder, so a log belongs to the same member as the next log that was copied.
+  private static func authors(of equals: [Int: [Int]], kept: [Int], successors: [Int: Int], _ files: [PlannedFile])
+    -> [Int: Int]
+  {
+    var authors: [Int: Int] = [:]
+    let shared = kept.enumerated().filter { $0.offset != $0.element }.flatMap { [$0.offset, $0.element] }
+    let later = Set(shared.compactMap { successors[$0] })
+    func name(_ index: Int) -> (Substring, Int) { (files[index].path.split(separator: "/").last ?? "", index) }
+    for (first, group) in equals.filter({ $0.value.count > 1 }).sorted(by: { name($0.key) > name($1.key) }) {
+      // The oldest log may have come back from a standby that got it with its base backup.
+      guard later.contains(first) else { continue }
+      let next = Dictionary(grouping: group.filter { successors[$0] != nil }) { successors[$0].map { kept[$0] } ?? $0 }
+      authors[first] = group.first { file in
+        guard let own = successors[file], next[kept[own], default: []].count > 1 else { return false }
+        return authors[kept[own]] ?? kept[own] == own
+      }
+    }
+    return authors
+  }
+
+  private enum Overlap {
+    case none
+    /// The earlier file is a prefix of the later one.
+    case beginning
+    case equal
+  }
+
   private static func compare(_ one: PlannedFile, _ other: PlannedFile, beforeStart: Set<String>) -> (
-    isBefore: Bool, isBeginning: Bool
+    isBefore: Bool, overlap: Overlap
   ) {
     var (left, right) = (one.firstBytes.prefix(PlannedFile.leastSize), other.firstBytes.prefix(PlannedFile.leastSize))
     if left == right, left.count == PlannedFile.leastSize {
@@ -48,7 +90,7 @@ struct DuplicateFiles {
           (left, right) = (try blocks.next() ?? [], try others.next() ?? [])
         } while left == right && !left.isEmpty
       } catch {
-        return (one.path < other.path, false)
+        return (one.path < other.path, .none)
       }
     }
     guard left != right else {
@@ -56,11 +98,11 @@ struct DuplicateFiles {
       func rank(_ path: String) -> (Int, String, Int, String) {
         (path.utf8.count, path.filter { !$0.isNumber }, beforeStart.contains(path) ? 1 : 0, path)
       }
-      return (rank(one.path) > rank(other.path), true)
+      return (rank(one.path) > rank(other.path), .equal)
     }
     let (shorter, longer) = left.count < right.count ? (left, right) : (right, left)
     let isBeginning = longer.starts(with: shorter) && !isInherited(shorter, before: longer.dropFirst(shorter.count))
-    return (left.lexicographicallyPrecedes(right), isBeginning)
+    return (left.lexicographicallyPrecedes(right), isBeginning ? .beginning : .none)
   }
 
   /// Whether the log of a running server goes on with a start, as on a member to which pg_rewind has copied it.
