@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 public typealias ServerSpan = StateSpan<ServerState>
@@ -27,6 +28,11 @@ public struct ServerHistory: Sendable {
     // A server's own file may begin late, as after a rotation or a rewind; until then its agent stands in.
     let firstRecord = all.first { $0.role == .server && $0.event.isRecord && $0.hasOwnTime }
     let heardFrom = firstRecord.flatMap { $0.source != agent.signs.first?.source ? $0.at - PatroniDefaults.ttl : nil }
+    let replaced = heardFrom == nil ? [] : Self.replacedParts(of: firstRecord?.source, among: all)
+    func isInServerLog(_ line: Occurrence) -> Bool {
+      let part = replaced[..<replaced.partitioningIndex { $0.lowerBound > line.index }].last
+      return line.at >= heardFrom ?? line.at && part?.contains(line.index) != true
+    }
     // A stream alone may be a line of another member, which somebody pasted here.
     func hasSteppedDown(before stream: Occurrence) -> Bool {
       let around = Window(from: stream.at, to: stream.at).widened(bySeconds: Horizon.series)
@@ -37,7 +43,7 @@ public struct ServerHistory: Sendable {
       if line.isStreaming, hasSteppedDown(before: line) { return .found(.recovery, over: [.down, .primary]) }
       // The line with which a promotion ends has none of the words that people search for.
       return coverage.routine.isSearchResult && line.kind == .timelineSelected
-        ? .becomes(.primary) : .of(line, hasServerLog: isOwnWitness && line.at >= heardFrom ?? line.at)
+        ? .becomes(.primary) : .of(line, hasServerLog: isOwnWitness && isInServerLog(line))
     }
     let lines = ServerLines(among: all, agent: agent).lines
     let before = lines.first { claim($0)?.replaces(nil) == true }.flatMap { first in
@@ -62,6 +68,19 @@ public struct ServerHistory: Sendable {
   public var spans: [ServerSpan] { track.spans }
   public var finalState: ServerState { track.last ?? .unknown }
   public func state(at instant: Instant) -> ServerState { spans.last(upTo: instant)?.state ?? .unknown }
+
+  /// The positions from the last line of a server's own file to each rewind, which may have deleted the lines in between.
+  private static func replacedParts(of file: SourceID?, among all: [Occurrence]) -> [Range<Int>] {
+    var parts: [Range<Int>] = []
+    var last: Int?
+    for line in all {
+      if line.source == file { last = line.index }
+      if line.kind == .rewindSucceeded, let from = last.take(), from < line.index {
+        parts.append(from + 1..<line.index)
+      }
+    }
+    return parts
+  }
 
   /// The state before the member's first line, as far as that line proves it.
   private static func stateFound(by line: Occurrence, among all: [Occurrence]) -> ServerState? {
