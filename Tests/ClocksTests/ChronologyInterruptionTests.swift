@@ -107,6 +107,50 @@ import Testing
     #expect(clocks.allSatisfy { ($0.offset ?? 0) == 0 })
   }
 
+  @Test func aReturnAfterAStandbysLastLossMovesNoClock() {
+    var log = LogWriter()
+    let primary = log.source("pg1", framing: .plain)
+    let standby = log.source("pg2", input: 1, framing: .plain)
+    log.line(primary, 1000, event: .replicationStreaming, role: .server)
+    log.line(primary, 58_000, event: .serverWasInterrupted, role: .server)
+    log.line(primary, 58_500, event: .serverReady, role: .server)
+    log.line(standby, 2000, event: .replicationStreaming, role: .server)
+    log.line(standby, 29_000, event: .replicationBroken, role: .server)
+    log.line(standby, 31_000, event: .replicationStreaming, role: .server)
+    log.line(standby, 56_000, event: .replicationBroken, role: .server)
+    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
+  }
+
+  @Test func aStreamFromAPrimaryThatIsStillInRecoveryMovesNoClock() {
+    var log = LogWriter()
+    let primary = log.source("pg1", framing: .plain)
+    let standby = log.source("pg2", input: 1, framing: .plain)
+    log.line(primary, 1000, event: .serverReady, role: .server)
+    log.line(primary, 60_000, event: .serverShutDown, role: .server)
+    log.line(primary, 64_000, event: .serverReadyReadOnly, role: .server)
+    log.line(primary, 75_000, event: .serverReady, role: .server)
+    log.line(standby, 2000, event: .replicationStreaming, role: .server)
+    log.line(standby, 59_900, event: .replicationBroken, role: .server)
+    log.line(standby, 65_000, event: .replicationStreaming, role: .server)
+    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
+  }
+
+  /// The pooler's one outage and the server's one return have nothing to do with each other.
+  @Test(arguments: [true, false])
+  func aServerHasTheClockOfThePatroniThatStartedIt(isLaunchLogged: Bool) {
+    var log = LogWriter()
+    let container = log.source("pg1", framing: .plain)
+    let server = log.source("postgresql", input: 1, framing: .plain)
+    log.line(server, 1000, event: .serverStarting, role: .server, process: 39)
+    log.line(server, 2000, event: .replicationStreaming, role: .server)
+    log.line(server, 200_000, event: .serverReady, role: .server)
+    if isLaunchLogged { log.line(container, 1100, event: .serverLaunched, fields: Fields([.pid: "39"])) }
+    log.line(container, 5000, event: .poolerServerConnected, role: .pooler)
+    log.line(container, 20_000, event: .poolerLoginFailed, role: .pooler)
+    log.line(container, 35_000, event: .poolerServerConnected, role: .pooler)
+    #expect(log.chronology().clocks.allSatisfy { abs($0.offset ?? 0) < 3 } == isLaunchLogged)
+  }
+
   @Test func aReturnDuringALaterOutageMovesNoClock() {
     var log = LogWriter()
     let primary = log.source("pg1", framing: .plain)

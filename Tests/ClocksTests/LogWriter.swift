@@ -46,6 +46,7 @@ struct LogWriter {
     var event: EventKind?
     var role: ComponentRole
     var fields: Fields
+    var process: Int?
   }
 
   /// 2026-11-23T01:50:00Z.
@@ -82,7 +83,8 @@ struct LogWriter {
     outer: Style? = nil,
     event: EventKind? = .agentHeartbeat,
     role: ComponentRole = .agent,
-    fields: Fields = Fields()
+    fields: Fields = Fields(),
+    process: Int? = nil
   ) {
     let now = Self.start + time
     lines.append(
@@ -94,7 +96,8 @@ struct LogWriter {
         outer: outer?.stamp(now + delay),
         event: event,
         role: role,
-        fields: fields
+        fields: fields,
+        process: process
       )
     )
   }
@@ -142,6 +145,7 @@ struct LogWriter {
             outer: line.outer,
             component: Component(name: "test", role: line.role),
             message: "test.message",
+            processID: line.process,
             fields: line.fields,
             text: "\(arrival)"
           )

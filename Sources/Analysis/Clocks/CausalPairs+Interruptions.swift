@@ -12,8 +12,14 @@ extension CausalPairs {
     let clients = clientInterruptions()
     let pools = poolerInterruptions()
     // Where the old primary came back as the primary.
-    let inPlace = servers.filter { back in
-      back.end.map { ![.replicationTerminated, .replicationBroken].contains(event($0).kind) } ?? false
+    let readOnly = bySource(marks(of: .serverReadyReadOnly))
+    let inPlace = servers.compactMap { back -> Return? in
+      guard let end = back.end, ![.replicationTerminated, .replicationBroken].contains(event(end).kind) else {
+        return nil
+      }
+      // Patroni starts it as a standby first, from which the others can stream already.
+      let start = readOnly[source(end)]?.before(back.ready).last.flatMap { $0 > end ? $0 : nil }
+      return Return(end: end, ready: start ?? back.ready)
     }
     return pairs(of: clients, with: servers + proxies + returns(of: .pooler))
       + pairs(of: pools, with: servers + proxies) + pairs(of: standbyInterruptions(), with: inPlace)
@@ -100,7 +106,15 @@ extension CausalPairs {
     }
     return interruptions(good: .replicationStreaming, bad: lostStreams)
       .mapValues { $0.filter(hasWaited) }
-      .mapValues { $0.map { Interruption(lastGood: $0.firstBad ?? $0.lastGood, firstGood: $0.firstGood) } }
+      .mapValues { outages in
+        outages.map {
+          Interruption(
+            lastGood: $0.firstBad ?? $0.lastGood,
+            firstGood: $0.firstGood,
+            goodBeforeOpenOutage: $0.goodBeforeOpenOutage
+          )
+        }
+      }
   }
 
   /// The silences of a client that otherwise writes regularly: its connection hung.

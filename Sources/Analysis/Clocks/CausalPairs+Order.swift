@@ -13,7 +13,7 @@ extension CausalPairs {
     }
     // A timeline's number tells its promotion from any other.
     return withoutUnrelated(leaderships(takers), areSeenByAll: true) + timelines() + demotions(takers)
-      + withoutUnrelated(interruptions() + endsOfStream(), areSeenByAll: false) + near
+      + withoutUnrelated(interruptions() + endsOfStream(), areSeenByAll: false) + near + launches()
   }
 
   // MARK: The leader lock
@@ -121,6 +121,39 @@ extension CausalPairs {
   }
 
   // MARK: Others
+
+  /// Patroni logs the process ID of the server that it starts, so the two logs are of one host and one clock.
+  ///
+  /// Containers reuse process IDs, so a pair must be the only one in its minutes. It outweighs pairs that are found by
+  /// counting outages, which may agree by chance.
+  private func launches() -> [CausalPair] {
+    func byProcess(_ kind: EventKind, _ process: (Event) -> Int?) -> [Int?: [Int]] {
+      Dictionary(grouping: marks(of: kind).sorted { time($0) ?? 0 < time($1) ?? 0 }) { process(event($0)) }
+    }
+    func only(of marks: [Int], near instant: Int64) -> Int? {
+      let reach = Int64(PatroniDefaults.longestSkew * 1000)
+      let later = marks[marks.partitioningIndex { time($0) ?? 0 >= instant - reach }...]
+      let near = later.prefix(2).filter { time($0) ?? 0 <= instant + reach }
+      return near.count == 1 ? near.first : nil
+    }
+    let starts = byProcess(.serverStarting, \.processID)
+    let launches = byProcess(.serverLaunched) { $0.fields.integer(.pid) }
+    let delays: ClosedRange<Int64> = -500...3000
+    return marks(of: .serverLaunched).compactMap { launch in
+      guard let process = event(launch).fields.integer(.pid), let launched = time(launch),
+        only(of: launches[process, default: []], near: launched) == launch,
+        let start = only(of: starts[process, default: []], near: launched), source(start) != source(launch),
+        let started = time(start), delays.contains(launched - started)
+      else { return nil }
+      return CausalPair(
+        earlier: start,
+        later: launch,
+        minimumDelay: delays.lowerBound,
+        maximumDelay: delays.upperBound,
+        weight: 12
+      )
+    }
+  }
 
   private func operatorRequests() -> [CausalPair] {
     matched(marks(of: .operatorRequested), marks(of: .operatorProceeding)) { $0[.action] }
