@@ -161,7 +161,10 @@ package struct WritesTrack: Sendable {
       outages[index].window = outages[index].window.around([Window(from: first.at, to: last.at)])
     }
     let isOver = isWithin && (reach?.to == nil || !observations.goesOn(run))
-    let isTelling = run.count > 2 || isUnclear && observations.isLastAttempt(run[run.count - 1])
+    let last = run[run.count - 1]
+    // The log may end before a client that has lost its connection has tried again.
+    let isFresh = observations.lastAt < last.at + ClientTime.timeout && run.contains { $0.shows(.connectionError) }
+    let isTelling = run.count > 2 || isFresh || isUnclear && observations.isLastAttempt(last)
     if !isOver, !isStarting, isTelling, !observations.clients.wouldShow(span) { unexplained.append(run) }
   }
 
