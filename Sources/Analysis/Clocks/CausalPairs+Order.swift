@@ -124,8 +124,8 @@ extension CausalPairs {
 
   /// Patroni logs the process ID of the server that it starts, so the two logs are of one host and one clock.
   ///
-  /// Containers reuse process IDs, so a pair must be the only one in its minutes. It outweighs pairs that are found by
-  /// counting outages, which may agree by chance.
+  /// Containers reuse process IDs, so the ID must be unique within five minutes. The pair outweighs pairs that are
+  /// found by counting outages, which may agree by chance.
   private func launches() -> [CausalPair] {
     func byProcess(_ kind: EventKind, _ process: (Event) -> Int?) -> [Int?: [Int]] {
       Dictionary(grouping: marks(of: kind).sorted { time($0) ?? 0 < time($1) ?? 0 }) { process(event($0)) }

@@ -82,7 +82,7 @@ extension MemberAtEnd {
     }
   }
 
-  /// Whether pg_isready shows a later start to have worked, which logs only to the server's own file.
+  /// Whether pg_isready shows that the server started after a failure; a successful start logs only to its own file.
   private func hasStarted(after failure: Occurrence) -> Bool {
     guard failure.kind == .serverStartFailed, observations.agents[member]?.isHeard != true,
       let probe = occurrences.last(.serverProbed, member: member)

@@ -17,7 +17,7 @@ struct BackendRoles {
       .union(admittingSeveral.filter { neutral[$0] != nil })
   }
 
-  /// The backends whose check two members pass while a third one passes another check, which those two never have.
+  /// The backends in which two members are UP that were never UP elsewhere, while another backend has one member.
   ///
   /// Two primaries may pass one check for a moment, but the new one has then been in the other backend as a standby.
   private var admittingSeveral: Set<String> {

@@ -73,7 +73,7 @@ private struct Service {
     undatedRestarts = UntimedRoutes.restarts(in: events)
   }
 
-  /// A frozen primary leaves no line, so only the standbys' heartbeats show that its own are missing.
+  /// A frozen leader logs nothing, so its silence is measured against the standbys' heartbeats.
   private static func lastRounds(in events: [TimedEvent]) -> [Instant] {
     var silent: [Instant] = []
     var last: Instant?

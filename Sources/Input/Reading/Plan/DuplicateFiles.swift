@@ -50,7 +50,7 @@ struct DuplicateFiles {
     return Dictionary(uniqueKeysWithValues: zip(byPath, byPath.dropFirst()).filter { folder($0) == folder($1) })
   }
 
-  /// Which of several equal files is the original, by the one that would be kept otherwise.
+  /// The original of each group of equal files; the key is the file that the sort has kept.
   ///
   /// pg_rewind copies a whole folder, so a log belongs to the same member as the next log that was copied.
   private static func authors(of equals: [Int: [Int]], kept: [Int], successors: [Int: Int], _ files: [PlannedFile])
