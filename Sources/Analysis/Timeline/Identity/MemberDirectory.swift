@@ -17,6 +17,7 @@ public struct MemberDirectory: Sendable {
   private var shared: [SourceID: SharedSource] = [:]
   private var firstSharedOfMember: [String: SourceID] = [:]
   private var mixed: Set<String> = []
+  private var copiedRuns = CopiedRuns()
   private let sources: [Source]
   private(set) var configuration = ConfiguredCluster()
 
@@ -39,13 +40,14 @@ public struct MemberDirectory: Sendable {
     if !contents.contains(where: \.isAgents) { nameUpstreams(in: events) }
     nameProxied(in: events)
     collectAliases(from: events)
+    copiedRuns = CopiedRuns(events, contents: contents, owner: member(ofSource:))
   }
 
   /// The member on whose node an event happened.
   func member(on event: Event) -> String? {
     switch event.role {
     case .agent, .server:
-      if let owner = member(ofSource: event.source) { return owner }
+      if let owner = member(ofSource: event.source) { return copiedRuns.author(of: event) ?? owner }
       let named = event.role == .agent ? event[.name].flatMap { canonical($0) } : nil
       return named ?? shared[event.source]?.member(at: event.arrival)
     case .runtime where event[.name] == "host" && event.outer == nil && event[.process] == nil:

@@ -28,7 +28,9 @@ public struct ServerHistory: Sendable {
     // A server's own file may begin late, as after a rotation or a rewind; until then its agent stands in.
     let firstRecord = all.first { $0.role == .server && $0.event.isRecord && $0.hasOwnTime }
     let heardFrom = firstRecord.flatMap { $0.source != agent.signs.first?.source ? $0.at - PatroniDefaults.ttl : nil }
-    let replaced = heardFrom == nil ? [] : Self.replacedParts(of: firstRecord?.source, among: all)
+    // A part of the server's log may be in another member's folder.
+    let files = Set(([firstRecord] + all.filter { $0.kind == .serverStarting }).compactMap { $0?.source })
+    let replaced = heardFrom == nil ? [] : Self.replacedParts(of: files, among: all)
     func isInServerLog(_ line: Occurrence) -> Bool {
       let part = replaced[..<replaced.partitioningIndex { $0.lowerBound > line.index }].last
       return line.at >= heardFrom ?? line.at && part?.contains(line.index) != true
@@ -69,12 +71,12 @@ public struct ServerHistory: Sendable {
   public var finalState: ServerState { track.last ?? .unknown }
   public func state(at instant: Instant) -> ServerState { spans.last(upTo: instant)?.state ?? .unknown }
 
-  /// The positions from the last line of a server's own file to each rewind, which may have deleted the lines in between.
-  private static func replacedParts(of file: SourceID?, among all: [Occurrence]) -> [Range<Int>] {
+  /// The positions from the last line of a server's own files to each rewind, which may have deleted the lines in between.
+  private static func replacedParts(of files: Set<SourceID>, among all: [Occurrence]) -> [Range<Int>] {
     var parts: [Range<Int>] = []
     var last: Int?
     for line in all {
-      if line.source == file { last = line.index }
+      if files.contains(line.source) { last = line.index }
       if line.kind == .rewindSucceeded, let from = last.take(), from < line.index {
         parts.append(from + 1..<line.index)
       }
