@@ -409,10 +409,19 @@ extension MemberDirectory {
     return found
   }
 
-  /// The only member whose name is a part of a server's name, such as `pg1` in `srv-pg1`.
+  /// The only member whose name is a part of a server's name, such as `pg-1` in `postgresql_pg-1_5432`.
   private func memberNamed(within server: String) -> String? {
-    let words = Set(server.split { !($0.isLetter || $0.isNumber) }.map(String.init))
-    return members.filter { words.contains($0) }.only
+    func words(_ name: String) -> [Substring] { name.split { !($0.isLetter || $0.isNumber) } }
+    // Compose appends `-1` to the only container of each service.
+    let areServices = members.count > 1 && members.allSatisfy { $0.hasSuffix("-1") }
+    let whole = words(server)
+    let named = members.map { (member: $0, words: Array(words($0).dropLast(areServices ? 1 : 0))) }
+      .filter { !$0.words.isEmpty && whole.contains($0.words) }
+    // `db` is only a part of `db-2`.
+    let longest = named.filter { one in
+      !named.contains { $0.words.count > one.words.count && $0.words.contains(one.words) }
+    }
+    return longest.only?.member
   }
 
   /// Adds a member unless its name is already known.

@@ -42,7 +42,10 @@ struct LeadWitnesses {
     let checksRoles =
       occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0.shows(.checkDenied) }
       || proxies.transitions.contains { $0.by.event.confirmsRole && ProxyHistory.isForWrites($0.backend) }
-    let heard = occurrences.all.first { $0.isWrittenByMember && $0.member != nil && $0.event.isRecord }?.at
+    // A second server is refused before it opens its log, so that line is no sign that the first one's log is here.
+    let heard = occurrences.all.first {
+      $0.isWrittenByMember && $0.member != nil && $0.event.isRecord && $0.reason != .lockFile
+    }?.at
     let isLate = heard.map { $0 > (proxies.transitions.first?.at ?? $0) + timing.slowRound } ?? true
     proxyAlone = checksRoles && isLate ? Window(from: Window.always.from, to: heard) : nil
     let leaders = occurrences.of(.clusterMemberListed).count { $0.statedRole == .leader }
@@ -248,6 +251,16 @@ struct LeadWitnesses {
     let around = Window(from: check.at, to: check.at).widened(bySeconds: Self.race)
     return logged[member]?.contains(check.at) != true && occurrences.first(contradicts, member: nil, in: soon) == nil
       && !occurrences.contains(.leaderAcquired, .timelineSelected, member: member, in: around)
+  }
+
+  /// Whether a promotion has no time of its own, and a proxy shows the change of the primary.
+  func isBetterDatedByProxy(_ promotion: Occurrence, of member: String) -> Bool {
+    guard !promotion.hasTime else { return false }
+    if promotion.uncertainty > Slack.report, proxies.untimed.undatedChange != nil { return true }
+    return proxyAlone != nil
+      && proxies.transitions.within(Window(from: promotion.earliest, to: nil)).contains {
+        $0.by.event.confirmsRole && proxies.isForWrites($0, to: member)
+      }
   }
 
   /// After a start, a proxy marks all standbys DOWN, which shows no lost leader.

@@ -110,7 +110,7 @@ struct TermResolver {
       let promotion = witnesses.promotion(with: line)
     else { return }
     // The output of pg_ctl has no time, so a proxy's lines tell the order of the promotions better.
-    if !line.hasTime, line.uncertainty > Slack.report, witnesses.proxies.untimed.undatedChange != nil { return }
+    if witnesses.isBetterDatedByProxy(line, of: member) { return }
     // Beside agents, only its end counts; a server that was started first may only have recovered.
     let isTakeover =
       promotion.kind == .promotionRequested || !terms.isEmpty || !witnesses.hasStarted(member, before: line)
