@@ -73,15 +73,15 @@ package struct EndState: Sendable {
       if let stream = member.replication, stream.value == .broken {
         return finding(.atRisk, stream) { "\(name) has not replicated since \($0)" }
       }
-      if let agent = member.agent, agent.value == .detached {
-        return finding(.atRisk, agent) { "\(agentName) on \(name) was killed at \($0), and no line shows it back" }
-      }
       if let agent = member.agent, agent.value == .failing {
         return finding(.atRisk, agent) { "\(name) has not worked as a standby since \($0)" }
       }
       if let contact = member.dcs {
         return finding(.atRisk, contact) { "\(name) has not reached the DCS since \($0), so it cannot take over" }
       }
+    }
+    if let agent = member.agent, agent.value == .detached {
+      return finding(.atRisk, agent) { "\(agentName) on \(name) was killed at \($0), and no line shows it back" }
     }
     if let agent = member.agent, agent.value == .silent {
       return finding(.openQuestion, agent) { "\(agentName) on \(name) has logged nothing since \($0)" }

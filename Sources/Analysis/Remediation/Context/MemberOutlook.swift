@@ -37,6 +37,8 @@ struct MemberOutlook: Hashable, Sendable {
   var isCutOff = false
   /// Whether its lines only stop, as those of a stopped and of a frozen member do alike.
   var mayBeFrozen = false
+  /// Whether its Patroni was killed, and no line shows it back.
+  var isAgentKilled = false
   var hasServerLog = true
   var lacksSpace = false
   /// Whether its stream has been broken for longer than a change of leader explains.
@@ -117,6 +119,7 @@ extension MemberOutlook {
       rewindObstacle: end.rewindObstacle,
       isCutOff: tracks.dcs != nil,
       mayBeFrozen: tracks.mayBeFrozen,
+      isAgentKilled: observations.lastingKill(of: name) != nil,
       hasServerLog: observations.servers[name]?.hasServerLog ?? false,
       lacksSpace: !condition.isGood && end.lacksSpace,
       isStreamBroken: tracks.replication.map {

@@ -26,14 +26,15 @@ enum RestartPatroni: RemedyDefinition {
   }
 
   private static func afterKill(in advice: Advice) -> Step? {
-    guard let name = advice.finding(.patroniKilled)?.member else { return nil }
+    let killedLeader = advice.context.leader.flatMap { advice.context.member($0).isAgentKilled ? $0 : nil }
+    guard let name = killedLeader ?? advice.finding(.patroniKilled)?.member else { return nil }
     let member = advice.context.member(name)
     guard !member.isAgentAlive, !member.condition.isStopped, !advice.plan(for: member).contains(.fence),
       member.condition != .streaming
     else { return nil }
     let restartsServer = member.runtime.kind != .host && member.runtime.supervised["patroni"] == nil
     var step = step(
-      "Start Patroni on \(name) again: PostgreSQL has been running without it.",
+      "Start Patroni on \(name) again: without it, nothing looks after PostgreSQL.",
       for: name,
       [member.runtime.restarting()],
       risk: (restartsServer ? "PostgreSQL restarts, too. " : "")

@@ -139,6 +139,11 @@ extension Observations {
       || resumed.contains { $0.index > occurrence.index }
   }
 
+  /// Whether a killed agent was started again at once, and then kept its lock for longer than a failover takes.
+  private func isOutlastedKill(_ line: Occurrence, lossAt loss: Instant) -> Bool {
+    line.isAgentKilled && loss > line.at + timing.failover && isRestarted(after: line)
+  }
+
   /// All lines that show that the member was lost or in trouble, in time order.
   fileprivate func signsOfLoss(of member: String, in window: Window) -> [Occurrence] {
     let failures: [EventKind] = [
@@ -146,7 +151,9 @@ extension Observations {
       .agentServerUnresponsive, .agentStopping, .runtimeExited, .faultDiskFull, .faultDataLost,
     ]
     let kinds = PrimaryLoss.steps + failures
-    let own = occurrences.list(ofMember: member).within(window).filter { kinds.contains($0.kind) || $0.isPanic }
+    let own = occurrences.list(ofMember: member).within(window).filter { line in
+      (kinds.contains(line.kind) || line.isPanic) && !isOutlastedKill(line, lossAt: window.to ?? lastAt)
+    }
     let containers = occurrences.of(.runtimeStateChanged, member: member, in: window).filter {
       [.stopping, .stopped, .killing, .killed, .oom, .paused, .disconnected].contains($0.state)
         || $0.isBoot && $0.event.outer != nil && agents[member]?.isInterrupted(by: $0) == true

@@ -34,9 +34,10 @@ extension Observations {
   private func writingClient(after loss: Instant?) -> StateSpan<Writes>? {
     let moved = leadership.terms.last.flatMap { $0.beginning == .found ? nil : $0.from }
     let good = clients.writesSucceeded.last { clients.outsiders.clients[$0.source]?.isPresumed != true }
+    let killed = leadership.terms.last.flatMap { lastingKill(of: $0.member) }?.at
     guard let good, isRecent(good), hasClients,
       coverage.silence(after: good) <= clients.longestPause,
-      [loss, moved, closedRoute?.from].compactMap(\.self).allSatisfy({ good.at > $0 })
+      [loss, moved, killed, closedRoute?.from].compactMap(\.self).allSatisfy({ good.at > $0 })
     else { return nil }
     return StateSpan(.work, .shown, since: good)
   }

@@ -11,12 +11,20 @@ extension Observations {
     return last.at.seconds(since: first.at) >= timing.failover - timing.round ? first : nil
   }
 
-  /// The kill of an agent that has logged nothing since, while the log went on.
+  /// The kill of an agent that has logged nothing since, unless its service manager has only just started it again.
   public func lastingKill(of member: String) -> Occurrence? {
     guard let span = agents[member]?.track.spans.last, span.state == .detached, let end = span.latest,
-      end.isAgentKilled,
-      lastAt.seconds(since: end.at) > timing.retryTimeout
+      end.isAgentKilled
     else { return nil }
-    return end
+    let isStarting = lastAt <= end.at + timing.retryTimeout && isRestarted(after: end)
+    return isStarting ? nil : end
+  }
+
+  /// Whether the service manager has started a killed agent again within a round.
+  func isRestarted(after kill: Occurrence) -> Bool {
+    let soon = Window(from: kill.at, to: kill.at + timing.round)
+    return occurrences.of(.runtimeStateChanged, member: kill.member, in: soon).contains { line in
+      line.isOfAgentUnit && [.starting, .started].contains(line.state)
+    }
   }
 }
