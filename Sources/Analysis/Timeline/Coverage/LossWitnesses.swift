@@ -61,6 +61,13 @@ struct LossWitnesses {
     seenAt > last.at + pace.overdue || observations.leads(member, after: last.at + pace.expiry)
   }
 
+  /// Whether the log ends before the lock of a lost leader would have expired, and no client has written in that time.
+  var mayHoldLockInVain: Bool {
+    let overdue = Window(from: last.at + pace.round, to: nil)
+    return hasLed && observations.lastAt <= last.at + pace.expiry
+      && observations.clients.writesSucceeded.within(overdue).isEmpty
+  }
+
   /// Whether a request to it or a check of it got no answer, or its lock has expired.
   var missItByName: Bool {
     let isLeaderless = occurrences.last(.agentHeartbeat, in: soon)?.statedRole == .leaderless

@@ -38,7 +38,7 @@ extension Observations {
         .shared
       } else if witnesses.missItByName || witnesses.missSomebodyLikeIt {
         .witnessed
-      } else if coverage.silence(after: last) <= Slack.stamp {
+      } else if coverage.silence(after: last) <= Slack.stamp, !witnesses.mayHoldLockInVain {
         .cut
       } else {
         isShared ? .shared : .unexplained
