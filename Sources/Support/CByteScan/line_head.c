@@ -303,6 +303,13 @@ static void take_pid(struct head_fit *fit, const uint8_t *start, const uint8_t *
   }
 }
 
+/* libpq quotes a server's message with its level after these words, which no prefix of a log has. */
+static bool is_quoted(const uint8_t *start, const uint8_t *level) {
+  static const char words[] = "failed: ";
+  const size_t count = sizeof words - 1;
+  return (size_t)(level - start) >= count && memcmp(level - count, words, count) == 0;
+}
+
 /* Finds the shortest text after which the remaining steps match. */
 static bool skip(struct head_matcher *m, const struct layout_step *step, const uint8_t *start) {
   if (step >= m->last) return false;
@@ -312,6 +319,7 @@ static bool skip(struct head_matcher *m, const struct layout_step *step, const u
   for (const uint8_t *p = start; p <= m->text.end; p++) {
     p = candidate(m, step, p, start);
     if (p >= m->text.end || m->budget-- <= 0) return false;
+    if (step->kind == LAYOUT_LEVEL && is_quoted(start, p)) return false;
     if (run_steps(m, step, p)) {
       m->fit->is_weak |= has_passed_level;
       take_pid(m->fit, start, p);
