@@ -8,7 +8,7 @@ struct ClientSources: Sendable {
     var by: TimedEvent
     /// Whether only its stopping with the primary suggests that it writes.
     var isPresumed = false
-    /// Its last line, if it has no times, had worked, and ends in attempts that keep failing.
+    /// Its last line, if it has no times and ends in attempts that keep failing.
     var lastingFailure: Event?
   }
 
@@ -91,7 +91,9 @@ private struct Service {
   func client(_ lines: [TimedEvent], saying outsider: Outsider) -> ClientSources.Client? {
     let good = lines.filter { !$0.event.kind.isClientFailure }
     var client = ClientSources.Client(use: outsider.use, by: good.first ?? lines[0])
-    if outsider.use == .untimed, let worked = good.map(\.event.arrival).max() {
+    // A client that logs only errors may work again, but only if the log shows something come back.
+    let worked = good.map(\.event.arrival).max() ?? (returns.isEmpty ? Int.min : nil)
+    if outsider.use == .untimed, let worked {
       // The sessions that a failover ends do not try again, while each run of psql does.
       let later = lines.map(\.event).filter { $0.arrival > worked }
       let retries = later.count { $0.kind != .clientWriteFailed || $0.reason == .readOnly }
