@@ -76,7 +76,7 @@ struct Advice {
       context.stoppedProxy != nil || context.isPoolerDown || context.poolerPause != nil
       || has(.proxyMissedPrimary) && !isOver
     let isExplained =
-      incident.refusal != nil || context.isRouteLost || context.isRouteNew
+      incident.refusal != nil || context.routeLoss != nil || context.isRouteNew
       || has(.commitsWaiting, .connectionsExhausted, .poolExhausted)
       || incident.kind == .primaryOutage && !isOver && has(.dcsUnreachable)
     return context.isLeaderHealthy && areClientsShutOut && !isEntranceBlamed && !isExplained

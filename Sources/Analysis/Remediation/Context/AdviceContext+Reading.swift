@@ -48,7 +48,7 @@ extension AdviceContext {
     isLeaderNew =
       takeover.map { observations.lastAt < $0 + observations.timing.lateRound } == true
       || restart.map { observations.lastAt < $0 + ServerTime.streamTrial } == true
-    isPoolerHeard = observations.poolers.clientsFailed.last.map { observations.lastAt <= $0.at + Slack.step } ?? false
+    isPoolerHeard = observations.isPoolerHeardAtEnd
     leaderTimeline = leader.flatMap(observations.timelineID)
     isPaused = observations.isPaused
     hasFailsafe = observations.failsafeSign != nil || isOn("failsafe_mode")
@@ -80,8 +80,9 @@ extension AdviceContext {
     }) {
       pooler = Runtime(kind: .container, name: halted.name, container: halted)
     }
+    routeLoss = RouteLoss(of: leader, in: observations)
     isRouteLost =
-      observations.proxies.withoutServer.contains { $0.window.to == nil }
+      routeLoss != nil
       && observations.leadership.terms.last.map { observations.lastAt > $0.from + ProxyTime.checks } ?? false
     let vacancies = observations.proxies.withoutServer
     let changes = [observations.leadership.terms.dropFirst().last?.from, vacancies.last?.window.to].compactMap(\.self)

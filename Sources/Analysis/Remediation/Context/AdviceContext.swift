@@ -47,7 +47,7 @@ public struct AdviceContext: Hashable, Sendable {
   var isLeaderUnlisted = false
   /// Whether the standbys may not have turned to it yet.
   var isLeaderNew = false
-  /// Whether the pooler answered a client in the last seconds, and so is not stopped.
+  /// Whether the pooler has logged in the last seconds, and so is not stopped.
   var isPoolerHeard = false
   var leaderTimeline: Int?
   var isPaused: Bool = false
@@ -79,6 +79,8 @@ public struct AdviceContext: Hashable, Sendable {
   var poolerPause: String?
   /// Whether the pooler ended and was not started again.
   var isPoolerDown: Bool = false
+  /// Why the proxy lost its last server for writes; nil if it has one at the end of the log.
+  var routeLoss: RouteLoss?
   /// Whether the proxy still has no server for writes, although its checks have had time to find the leader.
   var isRouteLost = false
   /// Whether the leader or the route to it is so new that a pooler may not have tried again.

@@ -207,8 +207,9 @@ enum FixNetwork: RemedyDefinition {
   /// A proxy that has no server although the leader works cannot reach Patroni's REST API.
   private static func towardsMembers(_ advice: Advice) -> Step? {
     guard advice.context.isRouteLost, !advice.context.store.needsRestoring, advice.context.stoppedProxy == nil,
-      !advice.isOver, advice.askedEntrances(.proxy).isEmpty,
-      advice.context.isLeaderHealthy, let leader = advice.context.leader
+      !advice.isOver, advice.askedEntrances(.proxy).isEmpty, advice.context.routeLoss != .disabled,
+      advice.context.isLeaderHealthy, let leader = advice.context.leader,
+      !advice.context.member(leader).isAgentKilled
     else { return nil }
     let (proxy, place) = (advice.context.proxy, advice.context.member(leader).runtime)
     let host = advice.commands.name(place.isDocker ? place.name : leader)
@@ -218,12 +219,15 @@ enum FixNetwork: RemedyDefinition {
       proxy.isDocker
       ? advice.commands.dueCheck ?? Command("\(proxy.docker) logs --tail 20 \(proxy.word)")
       : proxy.isRemote ? proxy.running(request) : Command(request, on: "the proxy's host")
+    let summary =
+      advice.context.routeLoss == .unanswered
+      ? "Find out why Patroni on \(leader) does not answer the proxy's health checks in time: PostgreSQL may hang."
+      : "Find out why the proxy's health checks do not reach \(leader), which accepts writes: check the network, "
+        + "firewall and Patroni's REST API."
     return Step(
       code: code,
       urgency: .now,
-      summary:
-        "Find out why the proxy's health checks do not reach \(leader), which accepts writes: check the network, "
-        + "firewall and Patroni's REST API.",
+      summary: summary,
       commands: [probe.reading],
       verify: ["the proxy marks \(leader) UP"],
       answers: [.noServerAvailable]

@@ -107,6 +107,12 @@ extension Observations {
       .source
   }
 
+  /// Whether a pooler has refused a client, or logged anything in a log of its own, in the last seconds.
+  package var isPoolerHeardAtEnd: Bool {
+    let times = poolers.sources.map { coverage.times(of: $0).last } + [poolers.clientsFailed.last?.at]
+    return times.compactMap(\.self).contains { lastAt <= $0 + Slack.step }
+  }
+
   /// The command that stopped a pooler's traffic, if nothing let it go on.
   public var openPause: Occurrence? {
     occurrences.of(.poolerPaused).last { !isPassed($0) && end(ofPause: $0) == nil }

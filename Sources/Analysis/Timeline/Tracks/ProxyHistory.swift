@@ -168,6 +168,11 @@ public struct ProxyHistory: Sendable {
     transition.member == member && !readBackends.contains(transition.backend)
   }
 
+  /// The member's last UP or DOWN in a backend for writes.
+  package func lastChange(forWritesTo member: String) -> ProxyTransition? {
+    transitions.last { isForWrites($0, to: member) }
+  }
+
   /// Whether the name of a backend says that it is for replicas.
   public static func isForReads(_ backend: String) -> Bool { wordForReads(in: backend) != nil }
 
