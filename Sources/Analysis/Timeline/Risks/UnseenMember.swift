@@ -20,7 +20,9 @@ extension Observations {
     if let last = untimed.last, let start = agent.starts.last {
       // Without times, only a proxy that has not reached the member in any backend can be shown to miss it.
       let isUpElsewhere = Dictionary(grouping: untimed) { $0[.backend] }.contains { $1.last?.kind == .proxyServerUp }
-      spans = last.losesServer && !isUpElsewhere ? [(untimedEvidence(last), Window(from: start.at, to: nil))] : []
+      // If the member is gone again, the last DOWN may be about that.
+      let isMissed = last.losesServer && !isUpElsewhere && agent.track.last == .running && !hasFallenSilent(member)
+      spans = isMissed ? [(untimedEvidence(last), Window(from: start.at, to: nil))] : []
     }
     // The line that marks it UP may have been cut out.
     spans.removeAll { _, span in
@@ -62,6 +64,8 @@ extension Observations {
 }
 
 extension Event {
-  /// Whether a server is DOWN without having answered, and not by anybody's wish.
-  fileprivate var losesServer: Bool { kind == .proxyServerDown && !isAnsweredCheck && reason != .maintenance }
+  /// Whether a server is DOWN without having accepted the check's connection, and not by anybody's wish.
+  fileprivate var losesServer: Bool {
+    kind == .proxyServerDown && !isAnsweredCheck && !shows(.checkAsked) && reason != .maintenance
+  }
 }
