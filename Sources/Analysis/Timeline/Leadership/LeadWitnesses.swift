@@ -267,4 +267,12 @@ struct LeadWitnesses {
   func followsProxyStart(_ line: Occurrence) -> Bool {
     proxies.starts.before(index: line.index).last.map { line.at < $0.at + Self.race } ?? false
   }
+
+  /// Whether all that a proxy has logged of a backend before a line is a first round of checks, which no server passed.
+  func followsFailedFirstRound(_ line: Occurrence) -> Bool {
+    let earlier = proxies.transitions.prefix { $0.by.index < line.index }.filter { $0.backend == line[.backend] }
+    guard let first = earlier.first, let last = earlier.last, !earlier.contains(where: \.isUp) else { return false }
+    let tookSeveralForUp = first.by.integer(.active) ?? 0 > 0
+    return tookSeveralForUp && last.by.integer(.active) == 0 && last.at <= first.at + Slack.report
+  }
 }

@@ -60,7 +60,7 @@ extension LeadWitnesses {
     switch term.beginning {
     case .bootstrap: return nil
     // A proxy that starts with the cluster waits for its first leader.
-    case .implied: return line.role == .proxy && followsProxyStart(line) ? nil : line
+    case .implied: return line.role == .proxy && (followsProxyStart(line) || followsFailedFirstRound(line)) ? nil : line
     case .acquired:
       // An agent that finds its own server writable goes on with it, as after its restart in a paused cluster.
       let isNew =
