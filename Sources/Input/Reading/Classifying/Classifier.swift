@@ -129,6 +129,10 @@ public struct Classifier: ~Copyable {
     }
     let found = recognizer.recognize(line.text, &events.sources[source], named: named)
     if found.head < 0, !found.isClaimed {
+      if let record = recognizer.timedProxyMessage(line.text) {
+        let rest = LineContext(text: record.text, reading: line.reading, program: line.program)
+        return finishLine(record, rest, whole: line)
+      }
       for start in ServerPrefix.ends(in: line.text.bytes.span) {
         let rest = LineContext(
           text: line.text.part(start..<line.text.count),

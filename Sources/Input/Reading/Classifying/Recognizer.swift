@@ -108,6 +108,19 @@ struct Recognizer: ~Copyable {
     return result
   }
 
+  /// A proxy's message behind nothing but a time, which is too little for a head unless the program is named.
+  mutating func timedProxyMessage(_ line: LineText) -> Recognition? {
+    var stamps = StampReader()
+    guard line.bytes.span.looksLike("0000-00-00T", at: 0, end: line.count),
+      let prefix = LinePattern.arrival.match(line.bytes.span, LineCursor(0..<line.count), &stamps),
+      !prefix.payload.isEmpty
+    else { return nil }
+    var found = headless(line.part(prefix.payload))
+    guard hasEvent(found), role(of: found.component) == .proxy else { return nil }
+    found.stamp = prefix.outer
+    return found
+  }
+
   /// Matches one head; `slot` is the message if it is already known.
   ///
   /// `isComplete` accepts a record with an open quote. `yields` defers a weak match, as another head may be better.
