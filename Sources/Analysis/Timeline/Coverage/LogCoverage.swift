@@ -53,7 +53,7 @@ public struct LogCoverage: Sendable {
       all.isBusy(in: silence.lowerBound - silence.seconds...silence.lowerBound)
     }
     let long = all.silences(ofAtLeast: max(Horizon.task, timing.round + Slack.client))
-    let byMeaning = Dictionary(grouping: long, by: routine.meaning)
+    let byMeaning = Dictionary(grouping: long) { routine.meaning(of: $0, hearings: bySource) }
     (cuts, standstills) = (byMeaning[.cut] ?? [], byMeaning[.standstill] ?? [])
   }
 

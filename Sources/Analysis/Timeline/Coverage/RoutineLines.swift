@@ -45,13 +45,17 @@ struct RoutineLines: Sendable {
   }
 
   /// Why all sources are silent in a time; nil if no Patroni would have logged in it.
-  func meaning(of silence: LogCoverage.Period) -> LogCoverage.Interruption? {
+  func meaning(of silence: LogCoverage.Period, hearings: [Hearing]) -> LogCoverage.Interruption? {
     let isClientHeard = [Window.upTo(silence.lowerBound), Window(from: silence.upperBound, to: nil)].allSatisfy {
       occurrences.contains(.clientWriteSucceeded, .clientWriteFailed, in: $0)
     }
     let meanings = steady.compactMap { rounds -> LogCoverage.Interruption? in
-      guard let next = rounds.signs.first(after: silence.upperBound - Slack.stamp), !rounds.isStart(next) else {
-        return nil
+      guard let next = rounds.signs.first(after: silence.upperBound - Slack.stamp) else { return nil }
+      if rounds.isStart(next) {
+        // A start explains no silence that the member's log has ended long before.
+        let firstRound = silence.upperBound...silence.upperBound + PatroniDefaults.loopWait
+        let isHeardAtOnce = hearings[next.source]?.isBusy(in: firstRound) == true
+        return isHeardAtOnce && next.at > firstRound.upperBound + PatroniDefaults.ttl ? .cut : nil
       }
       let resumption = Window(from: next.at, to: next.at + Slack.report)
       guard occurrences.contains(.agentSlow, member: rounds.member, in: resumption) else { return .cut }
