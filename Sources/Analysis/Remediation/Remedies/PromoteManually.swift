@@ -24,6 +24,8 @@ enum PromoteManually: SingleRemedy {
     // the DCS.
     let hasPrimary = context.isLeaderHealthy || context.members.contains { $0.condition == .primary }
     guard !hasPrimary, !context.isPaused, !context.store.isOut else { return nil }
+    // A member that renews the lock during its promotion may accept writes at any moment, or already does.
+    guard context.stuckPromotion == nil else { return nil }
     // No log shows which of several candidates is ahead.
     let positions = candidates.compactMap { context.present?.member($0.name)?.position }
     let foremost = positions.count == candidates.count ? zip(candidates, positions).max { $0.1 < $1.1 }?.0 : nil
