@@ -31,7 +31,10 @@ struct LostWritesReader {
       Self(facts: facts, change: $0).lostWrites(shortfall: shortfall, fall: fall)
     }
     // Lines that were cut out may tell of further writes, or of another change.
-    let isPartial = earlier.count > mostChanges || facts.coverage.mayHaveCut(in: facts.draft.course)
+    let course = facts.draft.course
+    let lastWrite = facts.clients.writesSucceeded.last(upTo: course.from)?.at
+    let mayHaveCut = facts.coverage.mayHaveCut(in: Window(from: lastWrite ?? course.from, to: course.to))
+    let isPartial = earlier.count > mostChanges || mayHaveCut
     if isPartial { all.append(Self(facts: facts, change: nil).unknown) }
     var worst = all.remove(at: all.indices.reduce(0) { all[$1].gravity > all[$0].gravity ? $1 : $0 })
     // Row counts cover the whole incident, while other counts cover one change.
