@@ -8,8 +8,8 @@ public struct LogCoverage: Sendable {
   /// Why no source has a line although a round of Patroni was due.
   enum Interruption {
     case cut
-    /// The whole machine seems to have stood still, but a cut that ends as a member wakes up looks the same.
-    case standstill
+    /// A standstill of the whole machine or a filter would leave the same lines as a cut.
+    case possibleCut
   }
 
   /// Three rounds of Patroni's default loop, in seconds: a cluster whose logs are there is not silent for longer.
@@ -29,7 +29,7 @@ public struct LogCoverage: Sendable {
   public let gaps: [Period]
   /// Shorter times, too, that were cut out of all sources: a round of Patroni was due, and nothing stood still.
   let cuts: [Period]
-  private let standstills: [Period]
+  private let possibleCuts: [Period]
 
   init(
     _ chronology: Chronology,
@@ -54,13 +54,13 @@ public struct LogCoverage: Sendable {
     }
     let long = all.silences(ofAtLeast: max(Horizon.task, timing.round + Slack.client))
     let byMeaning = Dictionary(grouping: long) { routine.meaning(of: $0, hearings: bySource) }
-    (cuts, standstills) = (byMeaning[.cut] ?? [], byMeaning[.standstill] ?? [])
+    (cuts, possibleCuts) = (byMeaning[.cut] ?? [], byMeaning[.possibleCut] ?? [])
   }
 
   func hasCut(in window: Window) -> Bool { Self.has(cuts, in: window) }
 
   /// Whether lines may be missing in a time, so that it cannot prove that no write was lost.
-  package func mayHaveCut(in window: Window) -> Bool { hasCut(in: window) || Self.has(standstills, in: window) }
+  package func mayHaveCut(in window: Window) -> Bool { hasCut(in: window) || Self.has(possibleCuts, in: window) }
 
   private static func has(_ periods: [Period], in window: Window) -> Bool {
     guard let next = periods[periods.partitioningIndex { $0.upperBound >= window.from }...].first else { return false }

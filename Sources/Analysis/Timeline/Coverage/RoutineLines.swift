@@ -14,6 +14,8 @@ struct RoutineLines: Sendable {
   private let occurrences: Occurrences
   /// The members that log a heartbeat at a steady pace.
   private let steady: [Rounds]
+  /// The long pauses of members that also keep a pace at times, which neither a log level nor deduplication leaves.
+  private let breaksInPace: [Window]
 
   private static let kinds: [EventKind] = [
     .agentHeartbeat, .agentLockOwner, .clientWriteSucceeded, .clientReadSucceeded, .serverCheckpoint, .serverReady,
@@ -42,10 +44,16 @@ struct RoutineLines: Sendable {
     self.occurrences = occurrences
     let isExcerpt = mayBePicked && kept < Self.mostPickedRounds
     steady = areAllThinned || isFiltered || isExcerpt ? [] : all.filter { $0.kept > 0 }
+    breaksInPace = isExcerpt ? [] : all.filter { $0.kept > 0 }.flatMap(\.skipped)
   }
 
   /// Why all sources are silent in a time; nil if no Patroni would have logged in it.
   func meaning(of silence: LogCoverage.Period, hearings: [Hearing]) -> LogCoverage.Interruption? {
+    if steady.isEmpty {
+      // In a short log, cuts can leave fewer regular rounds than pauses, as a filter does.
+      let middle = silence.lowerBound + silence.seconds / 2
+      return breaksInPace.contains { $0.contains(middle) } ? .possibleCut : nil
+    }
     let isClientHeard = [Window.upTo(silence.lowerBound), Window(from: silence.upperBound, to: nil)].allSatisfy {
       occurrences.contains(.clientWriteSucceeded, .clientWriteFailed, in: $0)
     }
@@ -61,7 +69,7 @@ struct RoutineLines: Sendable {
       guard occurrences.contains(.agentSlow, member: rounds.member, in: resumption) else { return .cut }
       guard isClientHeard else { return nil }
       // A client is silenced only with the whole machine, after which everything wakes at once.
-      return next.at <= silence.upperBound + Slack.step ? .standstill : .cut
+      return next.at <= silence.upperBound + Slack.step ? .possibleCut : .cut
     }
     return meanings.contains(.cut) ? .cut : meanings.first
   }
