@@ -125,11 +125,19 @@ public struct DualPrimaryReader {
   {
     if let overlap { return overlap.isProven ? .proven : .possible }
     guard !observations.mayLackAnyLine, !observations.coverage.mayHaveCut(in: trouble) else { return .unknown }
-    if hasTwoWriters(during: trouble) { return .unknown }
+    if hasTwoWriters(during: trouble) || hasUntoldLeader(during: trouble) { return .unknown }
     guard !changes.isEmpty else { return isAlone(during: trouble) ? .excluded : .unknown }
     guard observations.coversAllHeard(during: trouble) else { return .unknown }
     let verdicts = changes.flatMap(rivalries).map(verdict)
     return [.possible, .unknown].first(where: verdicts.contains) ?? .excluded
+  }
+
+  /// Whether a member without a term reads its own name in the lock, so that its takeover is in missing lines.
+  private func hasUntoldLeader(during trouble: Window) -> Bool {
+    observations.occurrences.of(.agentLockOwner, in: trouble).contains { line in
+      guard let member = line.member, let owner = line[.leader], owner == line[.name] else { return false }
+      return !observations.leadership.terms.upTo(line.at + Slack.report).contains { $0.member == member }
+    }
   }
 
   /// Whether an overlap that began with an earlier incident's change of the leader lasts into this time.
