@@ -14,8 +14,8 @@ struct RoutineLines: Sendable {
   private let occurrences: Occurrences
   /// The members that log a heartbeat at a steady pace.
   private let steady: [Rounds]
-  /// The long pauses of members that also keep a pace at times, which neither a log level nor deduplication leaves.
-  private let breaksInPace: [Window]
+  /// The long pauses of each member that also keeps a pace at times, which neither a log level nor deduplication leaves.
+  private let breaksInPace: [[Window]]
 
   private static let kinds: [EventKind] = [
     .agentHeartbeat, .agentLockOwner, .clientWriteSucceeded, .clientReadSucceeded, .serverCheckpoint, .serverReady,
@@ -44,7 +44,7 @@ struct RoutineLines: Sendable {
     self.occurrences = occurrences
     let isExcerpt = mayBePicked && kept < Self.mostPickedRounds
     steady = areAllThinned || isFiltered || isExcerpt ? [] : all.filter { $0.kept > 0 }
-    breaksInPace = isExcerpt ? [] : all.filter { $0.kept > 0 }.flatMap(\.skipped)
+    breaksInPace = isExcerpt ? [] : all.filter { $0.kept > 0 }.map(\.skipped)
   }
 
   /// Why all sources are silent in a time; nil if no Patroni would have logged in it.
@@ -52,7 +52,10 @@ struct RoutineLines: Sendable {
     if steady.isEmpty {
       // In a short log, cuts can leave fewer regular rounds than pauses, as a filter does.
       let middle = silence.lowerBound + silence.seconds / 2
-      return breaksInPace.contains { $0.contains(middle) } ? .possibleCut : nil
+      let isInBreak = breaksInPace.contains { pauses in
+        pauses[..<pauses.partitioningIndex { $0.from > middle }].last?.contains(middle) == true
+      }
+      return isInBreak ? .possibleCut : nil
     }
     let isClientHeard = [Window.upTo(silence.lowerBound), Window(from: silence.upperBound, to: nil)].allSatisfy {
       occurrences.contains(.clientWriteSucceeded, .clientWriteFailed, in: $0)
