@@ -17,6 +17,8 @@ import time
 from . import wire
 
 PERIOD = 0.1
+# TCP repeats an unanswered SYN ever more rarely, so one long attempt would notice a restarted proxy up to half a minute late.
+CONNECT_TIMEOUT = 1.0
 # One line, with a mark by which the recorder knows it where a server quotes it.
 MEMBER_QUERY = " ".join("""SELECT /* observer */ pg_is_in_recovery(),
  CASE WHEN pg_is_in_recovery() THEN (SELECT received_tli FROM pg_stat_wal_receiver)
@@ -193,7 +195,7 @@ class ProbeClient(Watcher):
         self.number += 1
         try:
             if self.connection is None:
-                handle = socket.create_connection(self.address, timeout=60)
+                handle = socket.create_connection(self.address, timeout=CONNECT_TIMEOUT)
                 self.connection = wire.Connection(handle, "probe", password=self.password, timeout=60)
             rows = self.connection.query(self.statement())
         except (OSError, wire.ServerError) as error:
