@@ -143,7 +143,7 @@ class Cluster:
         environment = {
             "PATRONI_NAME": member,
             "PATRONI_SCOPE": self.options.scope_of(member),
-            "PATRONI_ETCD3_HOSTS": ",".join(f"{name}:2379" for name in self.options.dcs),
+            **self.dcs_addresses(member),
             "PATRONI_RESTAPI_CONNECT_ADDRESS": f"{member}:8008",
             "PATRONI_POSTGRESQL_CONNECT_ADDRESS": f"{member}:5432",
             "PATRONI_SUPERUSER_USERNAME": "postgres",
@@ -159,6 +159,9 @@ class Cluster:
             environment |= {"LD_PRELOAD": programs.faketime(), "FAKETIME": skew, "FAKETIME_DONT_FAKE_MONOTONIC": "1",
                             "DONT_FAKE_MONOTONIC": "1"}
         return environment
+
+    def dcs_addresses(self, member: str) -> dict[str, str]:
+        return {"PATRONI_ETCD3_HOSTS": ",".join(f"{name}:2379" for name in self.options.dcs)}
 
     def dcs_environment(self, service):
         environment = configuration.read_environment(LAB / "conf/etcd.env") | {

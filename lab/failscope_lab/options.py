@@ -16,6 +16,8 @@ class Options:
     proxy: str = "haproxy"
     pooler: str = "pgbouncer"
     client: str = "monitor"
+    # A service that has nothing to do with the database; only the stacks of `chaos` can run one.
+    neighbour: str = ""
     subnet: str = "192.168.90"
     first_address: int = 11
     # What is pid 1 of a member's box: "container" (Patroni itself) or "host" (an init that outlives it).
@@ -40,8 +42,8 @@ class Options:
 
     @property
     def services(self):
-        """Every service in start order; a pooler or client without a name is left out."""
-        return [*self.dcs, *self.members, self.proxy, *filter(None, [self.pooler, self.client])]
+        """Every service in start order; a pooler, client or neighbour without a name is left out."""
+        return [*self.dcs, *self.members, self.proxy, *filter(None, [self.pooler, self.client, self.neighbour])]
 
     def address(self, service):
         return f"{self.subnet}.{self.first_address + [*self.services, 'observer'].index(service)}"

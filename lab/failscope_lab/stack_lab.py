@@ -6,7 +6,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from . import configuration, processes, stacks
+from . import configuration, processes, programs, stacks
 from .box import Box
 from .cluster import LAB, PASSWORDS, Cluster
 from .lab import Lab
@@ -50,8 +50,16 @@ class StackCluster(Cluster):
         log = {"PATRONI_LOG_DIR": "/var/lib/postgresql/patroni_log"} if self.stack.patroni_log == "files" else {}
         return super().member_environment(member) | log | {"PATRONI_NAME": self.stack.names[member]}
 
+    def dcs_addresses(self, member: str) -> dict[str, str]:
+        if self.stack.dcs == "consul":
+            return {"PATRONI_CONSUL_HOST": f"{stacks.consul_of(self.options, member)}:8500"}
+        return super().dcs_addresses(member)
+
     def make_box(self, service: str) -> Box:
         box = super().make_box(service)
+        if service in self.options.dcs and self.stack.dcs == "consul":
+            (box.etc / "consul.json").write_text(stacks.consul_configuration(self.stack, service))
+            box.command, box.environment = [str(programs.CONSUL), "agent", "-config-file=/etc/consul.json"], {}
         if service in self.options.members and self.stack.is_supervised:
             (box.etc / "supervisord.conf").write_text(self.conf("supervisord.conf").format(patroni=shlex.join(box.command)))
             box.command, box.user = ["supervisord", "-c", "/etc/supervisord.conf"], "root"
@@ -65,6 +73,8 @@ class StackCluster(Cluster):
 
     def client_program(self, service: str) -> tuple[list[str], dict[str, str]]:
         shutil.copytree(LAB / "clients", self.state / service / "etc/clients")
+        if service == self.options.neighbour:
+            return [programs.SYSTEM_PYTHON, "-u", "/etc/clients/neighbour.py", service, self.options.name], {}
         # One pipe keeps the order of a client's output and its errors, as `> file 2>&1` does.
         return ["sh", "-c", f"cd /etc/clients && exec {stacks.CLIENTS[self.stack.client].command} 2>&1"], self.client_environment()
 

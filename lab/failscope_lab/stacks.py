@@ -1,4 +1,5 @@
 """The stack that a seed chooses; weights that add up to 20, 21 or 24 are counts among 24 public Compose projects."""
+import json
 import random
 from dataclasses import dataclass, replace
 from typing import TypeVar
@@ -30,8 +31,11 @@ class Client:
 JAVA = f"java -Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp {':'.join(programs.JARS)}"
 IMPATIENT_CLIENTS = {f"impatient-{wording}": Client(f"{programs.SYSTEM_PYTHON} -u impatient.py {wording}", "readings")
                      for wording in ("terse", "prose", "logfmt", "rows")}
+TOTALS_CLIENTS = {f"totals-{wording}": Client(f"{programs.SYSTEM_PYTHON} -u totals.py {wording}", "samples", logs_successes=False)
+                  for wording in ("counters", "prose")}
 CLIENTS = {
     **IMPATIENT_CLIENTS,
+    **TOTALS_CLIENTS,
     "psql-ok-failed": Client("bash heartbeat.sh", "heartbeat"),
     "psql-below-date": Client("bash loop.sh", "test"),
     "psql-ticks": Client("bash ticks.sh", "ha_test"),
@@ -46,6 +50,8 @@ CLIENTS = {
 }
 CLIENT_WEIGHTS = {"": 8, "psql-ok-failed": 2, "psql-below-date": 1.5, "psql-ticks": 1.5, "pgbench": 1.5, "pgbench-epoch": 1.5,
                   "pgbench-reads": 2, "psycopg-logging": 2, "psycopg-json": 0.5, "psycopg-csv": 0.5, "jdbc-hikari": 2, "jdbc-plain": 1}
+# The services of lab/clients/neighbour.py.
+NEIGHBOURS = ["uploader", "indexer", "consumer"]
 SERVICES = {"patroni{}": 10, "patroni-{}": 3, "patroni-node{}": 2, "pg{}": 2, "pg-{}": 1, "pgnode0{}": 2, "db{}": 2, "postgres-{}": 2}
 BACKENDS = {("primary", "replicas"): 5, ("master", "replica"): 3, ("postgres_write", "postgres_read"): 4, ("pg_rw", "pg_ro"): 2,
             ("postgres", "standbys"): 4, ("production", "standby"): 2, ("pg_5000", "pg_5001"): 1}
@@ -94,6 +100,8 @@ class Stack:
     order: str
     patroni_log: str = "stdout"
     is_supervised: bool = False
+    dcs: str = "etcd"
+    consul_log_level: str = "INFO"
 
     @property
     def entrance(self) -> tuple[str, int]:
@@ -103,8 +111,9 @@ class Stack:
         first = self.options.members[0]
         client = f"{self.client} in {self.client_file or 'the stream'} ({self.client_zone})" if self.client else "no client"
         traits = {"supervisord": self.is_supervised, "Patroni log files": self.patroni_log == "files",
-                  "tcp-check": self.proxy.check == "tcp-check", "resolvers": self.proxy.resolves}
-        return (f"{len(self.names)} members ({self.names[first]} as {self.prefixes[first]}), {len(self.options.dcs)} etcd, "
+                  "tcp-check": self.proxy.check == "tcp-check", "resolvers": self.proxy.resolves,
+                  "Consul debug log": self.consul_log_level == "DEBUG", f"neighbour {self.options.neighbour}": self.options.neighbour}
+        return (f"{len(self.names)} members ({self.names[first]} as {self.prefixes[first]}), {len(self.options.dcs)} {self.dcs}, "
                 f"server log {self.server_log}, proxy log {self.proxy.log}{', read backend' if self.proxy.read_backend else ''}, "
                 f"pooler {self.pooler}, {client}, {self.order}" + "".join(f", {trait}" for trait, has in traits.items() if has))
 
@@ -144,13 +153,43 @@ def choose_varied(seed: int) -> Stack:
     stack = choose(seed)
     if seed < FIRST_VARIED_SEED:
         return stack
-    dice = random.Random(f"traits {seed}")
+    # Each variation has its own dice, so that adding one does not change a seed's other draws.
+    for name, vary in (("traits", vary_setup), ("totals", vary_client), ("neighbour", vary_neighbour), ("dcs", vary_dcs)):
+        stack = vary(stack, random.Random(f"{name} {seed}"))
+    return stack
+
+
+def vary_setup(stack: Stack, dice: random.Random) -> Stack:
     proxy = replace(stack.proxy, check=weighted(dice, {"httpchk": 3, "tcp-check": 2}), resolves=dice.random() < 0.5,
                     log=weighted(dice, {stack.proxy.log: 2, "missing-socket": 1}))
     return replace(
         stack, proxy=proxy, is_supervised=dice.random() < 0.4, patroni_log=weighted(dice, {"stdout": 2, "files": 1}),
         server_log=weighted(dice, {stack.server_log: 2, "data": 1}),
         client=dice.choice(list(IMPATIENT_CLIENTS)) if stack.client and dice.random() < 0.6 else stack.client)
+
+
+def vary_client(stack: Stack, dice: random.Random) -> Stack:
+    return replace(stack, client=dice.choice(list(TOTALS_CLIENTS))) if stack.client and dice.random() < 0.3 else stack
+
+
+def vary_neighbour(stack: Stack, dice: random.Random) -> Stack:
+    if dice.random() >= 0.4:
+        return stack
+    return with_services(stack, replace(stack.options, neighbour=dice.choice(NEIGHBOURS)))
+
+
+def vary_dcs(stack: Stack, dice: random.Random) -> Stack:
+    if dice.random() >= 0.3:
+        return stack
+    options = replace(stack.options, dcs=[service.replace("etcd", "consul") for service in stack.options.dcs])
+    return replace(with_services(stack, options), dcs="consul", consul_log_level=dice.choice(["INFO", "DEBUG"]))
+
+
+def with_services(stack: Stack, options: Options) -> Stack:
+    """A new service gets a prefix of the same form as the proxy's."""
+    pattern = stack.prefixes[options.proxy].replace(options.proxy, "{}")
+    prefixes = {service: stack.prefixes.get(service, pattern.format(service)) for service in options.services}
+    return replace(stack, options=options, prefixes=prefixes)
 
 
 def choose_names(dice: random.Random, options: Options) -> tuple[dict[str, str], dict[str, str]]:
@@ -168,6 +207,20 @@ def choose_proxy(dice: random.Random, members: list[str]) -> Proxy:
                  write_backend=write, read_backend=read if dice.random() < 13 / 21 else None,
                  servers=numbered(weighted(dice, {"{service}": 16, "postgresql_{service}_5432": 2, "srv{}": 3}), members),
                  method=weighted(dice, {"OPTIONS": 2, "GET": 1}), resolves=dice.random() < 0.3, logs_sessions=dice.random() < 0.5)
+
+
+def consul_configuration(stack: Stack, service: str) -> str:
+    servers = stack.options.dcs
+    return json.dumps({
+        "server": True, "bootstrap_expect": len(servers), "retry_join": [other for other in servers if other != service],
+        "retry_interval": "2s", "bind_addr": stack.options.address(service), "client_addr": "0.0.0.0",
+        # A box keeps its /tmp when it is restarted.
+        "data_dir": "/tmp/consul", "log_level": stack.consul_log_level, "disable_update_check": True})
+
+
+def consul_of(options: Options, member: str) -> str:
+    """Patroni takes only one address for Consul, so the members are spread over the servers."""
+    return options.dcs[options.members.index(member) % len(options.dcs)]
 
 
 def health_check(proxy: Proxy, role: str) -> list[str]:

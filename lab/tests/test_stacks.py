@@ -1,9 +1,12 @@
 import json
+import random
 import tempfile
 import unittest
 from dataclasses import asdict, replace
+from itertools import islice
 from pathlib import Path
 
+from clients import neighbour
 from failscope_lab import chaos, printing, scoring, stacks
 from failscope_lab.cluster import LAB
 from failscope_lab.journal import LIFECYCLE, Line
@@ -29,7 +32,7 @@ class Stacks(unittest.TestCase):
             self.assertTrue(files & set(client.command.split()), client)
 
     def test_every_service_has_a_prefix_of_its_own(self) -> None:
-        for stack in STACKS:
+        for stack in STACKS + VARIED:
             self.assertEqual(len(set(stack.prefixes.values())), len(stack.options.services))
 
     def test_the_proxy_leads_to_each_member_or_its_pooler(self) -> None:
@@ -51,8 +54,28 @@ class Variations(unittest.TestCase):
         self.assertEqual(chaos.repertoire(7, STACKS[7]), chaos.FAULTS)
 
     def test_each_trait_is_common(self) -> None:
-        for trait in ("supervisord", "Patroni log files", "server log data", "tcp-check", "resolvers", "missing-socket", "impatient"):
+        for trait in ("supervisord", "Patroni log files", "server log data", "tcp-check", "resolvers", "missing-socket", "impatient",
+                      "neighbour", "consul"):
             self.assertTrue(250 < sum(trait in str(stack) for stack in VARIED) < 600, trait)
+
+    def test_totals_neighbour_and_consul_leave_the_other_draws_alone(self) -> None:
+        for seed, stack in enumerate(VARIED, stacks.FIRST_VARIED_SEED):
+            plain = stacks.vary_setup(stacks.choose(seed), random.Random(f"traits {seed}"))
+            self.assertIn(stack.client, [plain.client, *stacks.TOTALS_CLIENTS])
+            self.assertEqual(len(stack.options.dcs), len(plain.options.dcs))
+            with_etcd = stacks.with_services(stack, replace(stack.options, dcs=plain.options.dcs, neighbour=""))
+            self.assertEqual(replace(with_etcd, client=plain.client, dcs="etcd", consul_log_level="INFO"), plain)
+
+    def test_every_neighbour_is_chosen_and_sometimes_fails(self) -> None:
+        self.assertEqual({stack.options.neighbour for stack in VARIED}, {"", *neighbour.WORDINGS})
+        self.assertTrue(30 < list(islice(neighbour.outcomes(random.Random(1)), 1000)).count(False) < 200)
+
+    def test_consul_servers_join_each_other_and_share_the_members(self) -> None:
+        stack = next(stack for stack in VARIED if stack.dcs == "consul" and len(stack.options.dcs) == len(stack.names) == 3)
+        first, *others = stack.options.dcs
+        settings = json.loads(stacks.consul_configuration(stack, first))
+        self.assertEqual((settings["bootstrap_expect"], settings["retry_join"]), (3, others))
+        self.assertEqual([stacks.consul_of(stack.options, member) for member in stack.names], stack.options.dcs)
 
     def test_the_proxy_checks_in_one_way(self) -> None:
         for stack in VARIED:
