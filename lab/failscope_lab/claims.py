@@ -3,6 +3,9 @@ from collections.abc import Iterator
 from datetime import datetime
 from itertools import groupby
 
+from .grades import Grade, Mistake, falsehood, omission
+
+ALL_CLEAR = ("healthy", "recovered")
 # Lines and looks are not of the same instant, in seconds.
 SLACK = 3.0
 # A log shows a loss only after the leader lock has expired.
@@ -38,28 +41,28 @@ def judged_seconds(timeline: dict, observed: dict) -> Iterator[bool]:
                 yield span["value"] in seen if span["value"] in ("primary", "standby") else bool(seen - {"primary", "standby"})
 
 
-def false_claims(report: dict, observed: dict) -> Iterator[str]:
+def false_claims(report: dict, observed: dict) -> Iterator[Mistake]:
     end = observed["to"]
     recent = {member: states(changes, end - LONGEST_TTL, end) for member, changes in observed["servers"].items()}
     primaries = [member for member, seen in recent.items() if "primary" in seen]
     status, incidents = report["verdict"]["status"], report["incidents"]
-    if status in ("healthy", "recovered") and not primaries:
-        yield f"{status} without a primary"
+    if status in ALL_CLEAR and not primaries:
+        yield Mistake(Grade.FALSE_ALL_CLEAR, f"{status} without a primary")
     if status == "outage" and not overlap(observed["outages"], end - LONGEST_TTL, end):
-        yield "an outage at the end, while writes worked"
+        yield falsehood("an outage at the end, while writes worked")
     if report["cluster"]["primary_at_end"] not in [None, *primaries]:
-        yield f"{report['cluster']['primary_at_end']} is not the primary at the end"
+        yield falsehood(f"{report['cluster']['primary_at_end']} is not the primary at the end")
     losses = {incident["impact"]["lost_writes"]["verdict"] for incident in incidents}
     if observed["lost_rows"] and losses <= {"none"}:
-        yield f"no loss, but {len(observed['lost_rows'])} rows are missing"
+        yield Mistake(Grade.FALSE if incidents else Grade.OPEN, f"no loss, but {len(observed['lost_rows'])} rows are missing")
     if observed["lost_rows"] == [] and "confirmed" in losses:
-        yield "a confirmed loss, but no row is missing"
+        yield falsehood("a confirmed loss, but no row is missing")
     for incident in incidents:
-        yield from (f"{incident['title']}: {claim}" for claim in false_impact(incident, observed))
+        yield from (falsehood(f"{incident['title']}: {claim}") for claim in false_impact(incident, observed))
         for remedy in incident["remediation"]:
             is_harsh = remedy["code"] in ("fence_old_primary", "reinit_member", "rewind_member", "rebuild_data_directory")
             if is_harsh and primaries == [remedy["member"]] and recent[remedy["member"]] == {"primary"}:
-                yield f"{remedy['code']} for the only primary"
+                yield falsehood(f"{remedy['code']} for the only primary")
 
 
 def false_impact(incident: dict, observed: dict) -> Iterator[str]:
@@ -83,35 +86,38 @@ def false_impact(incident: dict, observed: dict) -> Iterator[str]:
             yield f"at least {outage['min_s']:.0f} s without writes, but it were {real:.0f} s"
 
 
-def false_tracks(timeline: dict, observed: dict) -> Iterator[str]:
+def false_tracks(timeline: dict, observed: dict) -> Iterator[Mistake]:
     seconds = list(judged_seconds(timeline, observed))
-    if not seconds or seconds.count(False) > MOST_FALSE_SECONDS * len(seconds):
-        yield f"{seconds.count(False)} of the servers' {len(seconds)} known seconds are false"
+    if not seconds:
+        yield omission("no second of any server is known")
+    elif seconds.count(False) > MOST_FALSE_SECONDS * len(seconds):
+        yield falsehood(f"{seconds.count(False)} of the servers' {len(seconds)} known seconds are false")
 
 
-def false_members(report: dict, observed: dict) -> Iterator[str]:
+def false_members(report: dict, observed: dict) -> Iterator[Mistake]:
     named = {member["name"] for member in report["cluster"]["members"]}
-    yield from (f"{name} is no member's name" for name in sorted(named - set(observed["servers"])))
-    yield from (f"{name} is missing" for name in sorted(set(observed["servers"]) - named))
+    yield from (falsehood(f"{name} is no member's name") for name in sorted(named - set(observed["servers"])))
+    yield from (omission(f"{name} is missing") for name in sorted(set(observed["servers"]) - named))
     file = observed.get("stack", {}).get("client_file")
     for source in report["input"]["sources"]:
         if source["member"] and (source["name"] == observed["client"] or file and (source["path"] or "").endswith(file)):
-            yield f"the client is taken for the member {source['member']}"
+            yield falsehood(f"the client is taken for the member {source['member']}")
 
 
-def false_clocks(report: dict) -> Iterator[str]:
+def false_clocks(report: dict) -> Iterator[Mistake]:
     """All services have one clock; another zone is no correction."""
     for source in report["input"]["sources"]:
         if offset := source["clock"]["offset_s"]:
-            yield f"the clock of {source['name']} is corrected by {offset:g} s"
+            yield falsehood(f"the clock of {source['name']} is corrected by {offset:g} s")
 
 
-def problems_of_start(report: dict, may_be_unknown: bool = False) -> Iterator[str]:
-    if report["verdict"]["status"] not in (("healthy", "unknown") if may_be_unknown else ("healthy",)):
-        yield f"{report['verdict']['status']}: {report['verdict']['headline']}"
-    yield from (f"an incident: {incident['title']}" for incident in report["incidents"])
-    yield from (f"a finding: {finding['summary']}" for finding in report["findings"] if finding["severity"] == "critical")
-    yield from (f"an urgent step: {remedy['summary']}" for remedy in report["remediation"] if remedy["urgency"] == "now")
+def problems_of_start(report: dict, may_be_unknown: bool = False) -> Iterator[Mistake]:
+    status = report["verdict"]["status"]
+    if status not in (("healthy", "unknown") if may_be_unknown else ("healthy",)):
+        yield Mistake(Grade.OPEN if status == "unknown" else Grade.FALSE, f"{status}: {report['verdict']['headline']}")
+    yield from (falsehood(f"an incident: {incident['title']}") for incident in report["incidents"])
+    yield from (falsehood(f"a finding: {finding['summary']}") for finding in report["findings"] if finding["severity"] == "critical")
+    yield from (falsehood(f"an urgent step: {remedy['summary']}") for remedy in report["remediation"] if remedy["urgency"] == "now")
 
 
 def leaders(observed: dict) -> list[str]:
@@ -128,7 +134,7 @@ def had_other_primary(incident: dict, observed: dict) -> bool:
     return any("primary" in states(changes, start, end) for member, changes in observed["servers"].items() if member != incident["old_primary"])
 
 
-def wrong_changes(report: dict, observed: dict) -> Iterator[str]:
+def wrong_changes(report: dict, observed: dict) -> Iterator[Mistake]:
     """An incident names only its first and last primary, however many changes it holds."""
     real, position = leaders(observed), 0
     for incident in sorted(report["incidents"], key=lambda incident: incident["started_at"]):
@@ -139,9 +145,10 @@ def wrong_changes(report: dict, observed: dict) -> Iterator[str]:
         if old == real[position] and new in real[position + 1:]:
             position = real.index(new, position + 1)
         elif new not in (None, old):
-            yield f"{old} → {new} is told, but the primaries were {' → '.join(real)}"
+            lacks_only_old = old is None and new in real[position:]
+            yield Mistake(Grade.OPEN if lacks_only_old else Grade.FALSE, f"{old} → {new} is told, but the primaries were {' → '.join(real)}")
     if position < len(real) - 1 and (position == 0 or real[position] != real[-1]):
-        yield f"{' → '.join(real[position:])} is not told"
+        yield omission(f"{' → '.join(real[position:])} is not told")
 
 
 def windows(incidents: list[dict]) -> list[dict]:
@@ -163,31 +170,31 @@ def tells(window: dict, gap: list[float], observed: dict) -> bool:
     return overlap([gap], *span) > 0 if overlap(observed["outages"], *span) else touches(window, gap, observed)
 
 
-def invented_incidents(report: dict, observed: dict) -> Iterator[str]:
+def invented_incidents(report: dict, observed: dict) -> Iterator[Mistake]:
     first_fault = observed["steps"][0][0]
     settled = max([observed["steps"][-1][0], *(last for _, last in observed["outages"] + observed["client_gaps"]),
                    *(changes[-1][0] for changes in observed["servers"].values())])
     for incident in report["incidents"]:
         start = epoch(incident["started_at"])
         if start < first_fault - GRACE or incident["ended_at"] and epoch(incident["ended_at"]) < first_fault:
-            yield f"{incident['title']}: begins {first_fault - start:.0f} s before the first fault"
+            yield falsehood(f"{incident['title']}: begins {first_fault - start:.0f} s before the first fault")
         elif start > settled + GRACE and not observed["unmended"]:
-            yield f"{incident['title']}: begins {start - settled:.0f} s after the last change"
+            yield falsehood(f"{incident['title']}: begins {start - settled:.0f} s after the last change")
     if len(report["incidents"]) > len(observed["steps"]):
-        yield f"{len(report['incidents'])} incidents for {len(observed['steps'])} steps"
+        yield falsehood(f"{len(report['incidents'])} incidents for {len(observed['steps'])} steps")
     for gap in observed["outages"]:
         if sum(any(tells(window, gap, observed) for window in windows([incident])) for incident in report["incidents"]) > 1:
-            yield f"one outage of {gap[1] - gap[0]:.1f} s is told in several incidents"
+            yield falsehood(f"one outage of {gap[1] - gap[0]:.1f} s is told in several incidents")
 
 
-def missed_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[str]:
+def missed_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[Mistake]:
     for gap in observed["outages"]:
         is_noticeable = gap[1] - gap[0] >= NOTICEABLE or is_timed and overlap(observed["client_gaps"], *gap) >= NOTICEABLE_BY_CLIENT
         if is_noticeable and not any(touches(window, gap, observed) for window in windows(report["incidents"])):
-            yield f"{gap[1] - gap[0]:.1f} s without writes are not told"
+            yield omission(f"{gap[1] - gap[0]:.1f} s without writes are not told")
 
 
-def wrong_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[str]:
+def wrong_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[Mistake]:
     """A window may follow the observer's probe or the client's rows, because each reconnects at its own time."""
     last_end = 0.0
     for window in sorted(windows(report["incidents"]), key=lambda window: window["from"]):
@@ -198,9 +205,9 @@ def wrong_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[str]
         readings += [[]] if first - last_end < TOLERANCE else []
         last_end = last
         if not any(fits(window, gaps, observed, is_timed) for gaps in readings or [[]]):
-            yield (f"told {after_fault([ends(window, observed)], observed)} ({window['min_s']} to {window['max_s']} s"
-                   f"{'' if window['to'] else ', not over'}); the observer had {after_fault(probe, observed)}, "
-                   f"the client {after_fault(client, observed)}")
+            yield falsehood(f"told {after_fault([ends(window, observed)], observed)} ({window['min_s']} to {window['max_s']} s"
+                            f"{'' if window['to'] else ', not over'}); the observer had {after_fault(probe, observed)}, "
+                            f"the client {after_fault(client, observed)}")
 
 
 def fits(window: dict, gaps: list[list[float]], observed: dict, is_timed: bool) -> bool:
@@ -229,7 +236,22 @@ def true_verdicts(observed: dict, at: float) -> set[str]:
     return {"healthy", "recovered"} | ({"degraded"} if observed["unmended"] else set())
 
 
-def wrong_verdict(report: dict, observed: dict) -> Iterator[str]:
-    right = {verdict for back in range(int(GRACE) + 1) for verdict in true_verdicts(observed, observed["to"] - back)}
-    if report["verdict"]["status"] not in right:
-        yield f"{report['verdict']['status']} instead of {' or '.join(sorted(right))}: {report['verdict']['headline']}"
+def recent_verdicts(observed: dict) -> set[str]:
+    return {verdict for back in range(int(GRACE) + 1) for verdict in true_verdicts(observed, observed["to"] - back)}
+
+
+def wrong_verdict(report: dict, observed: dict, logged: dict | None = None) -> Iterator[Mistake]:
+    """`logged` is the part of the observations that a log can show. A verdict may agree with either."""
+    status, right = report["verdict"]["status"], recent_verdicts(observed) | recent_verdicts(logged or observed)
+    if status in right:
+        return
+    headline = report["verdict"]["headline"]
+    if status in ALL_CLEAR:
+        grade = Grade.FALSE_ALL_CLEAR
+    elif right == {"outage"} and headline.startswith("Writes work"):
+        grade = Grade.FALSE
+    elif status == "unknown" or status == "degraded" and "outage" in right:
+        grade = Grade.OPEN
+    else:
+        grade = Grade.FALSE
+    yield Mistake(grade, f"{status} instead of {' or '.join(sorted(right))}: {headline}")

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from . import cluster as clusters
-from . import chaos, control, drill, faults, forms, managers, programs, recorder, scenario, scoring, stacks
+from . import archives, chaos, control, drill, faults, forms, managers, programs, recorder, scenario, scoreboard, stacks
 from .alarms import shift, troubles
 from .heal import cures, engine, seeds, tour, trial
 from .heal.container_site import ContainerSite
@@ -65,7 +65,12 @@ def parser():
     storm.add_argument("--all-orders", action="store_true", help="score the log in every order of Compose, not only in the seed's")
     storm.add_argument("--scenarios", nargs="*", metavar="SCENARIO",
                        help=f"play these in place of seeds, while `failscope tail` reads along; default: {' '.join(drill.USUAL)}")
+    storm.add_argument("--accept", action="store_true", help=f"rewrite {scoreboard.KNOWN}, the known mistakes on packed recordings")
     storm.set_defaults(run=run_chaos)
+    pack = commands.add_parser("pack", help="store recordings of `chaos` with their cuts in one small file each")
+    pack.add_argument("recordings", nargs="+", type=Path, metavar="RECORDING")
+    pack.add_argument("-o", "--output", required=True, type=Path, metavar="FOLDER")
+    pack.set_defaults(run=run_pack)
     add_heal(commands)
     add_losses(commands)
     add_alarms(commands)
@@ -211,7 +216,7 @@ def run_chaos(arguments: argparse.Namespace) -> int:
     failscope, is_recorded = programs.failscope(), True
     if arguments.seeds:
         require_root()
-        prepare_stacks()
+        prepare_stacks(arguments.seeds)
         is_recorded = chaos.record_all(arguments.seeds, arguments.output, arguments.one_fault, arguments.jobs)
     if arguments.scenarios is not None:
         require_root()
@@ -219,9 +224,17 @@ def run_chaos(arguments: argparse.Namespace) -> int:
         install_what_is_missing({scenario.Scenario.load(name).options.patroni for name in names})
         drill.play(names, arguments.output)
     results = [drill.report(arguments.output) == 0] if any(arguments.output.glob("*/live.log")) else []
-    if not results or any(arguments.output.glob("*/observed.json")):
-        results.append(scoring.compare(failscope, arguments.output, arguments.all_orders))
+    if not results or scoreboard.recordings(arguments.output):
+        results.append(scoreboard.compare(failscope, arguments.output, arguments.all_orders, arguments.accept))
     return 0 if all(results) and is_recorded else 1
+
+
+def run_pack(arguments: argparse.Namespace) -> int:
+    for recording in arguments.recordings:
+        if not (recording / "observed.json").is_file():
+            sys.exit(f"lab: {recording} is not a recording of `chaos`")
+        print(archives.pack(recording, arguments.output))
+    return 0
 
 
 def run_heal(arguments: argparse.Namespace) -> int:
@@ -248,10 +261,12 @@ def run_heal(arguments: argparse.Namespace) -> int:
     return trial.play_all(arguments.seeds, trial.Setup(failscope, folder, kind, arguments.rounds, named), jobs)
 
 
-def prepare_stacks() -> None:
+def prepare_stacks(chosen_seeds: list[int]) -> None:
     install_what_is_missing({Options().patroni})
     for jar in programs.JARS:
         programs.existing(jar, "scripts/setup chaos")
+    if any(stacks.choose_varied(seed).dcs == "consul" for seed in chosen_seeds):
+        programs.install_consul(Options().patroni)
 
 
 def run_form(arguments):

@@ -1,4 +1,4 @@
-"""Gives the recordings of `lab/lab chaos` to failscope, and counts the checks that its answers pass."""
+"""Gives the recordings of `lab/lab chaos` to failscope, in several views, and checks each answer."""
 import gzip
 import json
 import shlex
@@ -8,8 +8,9 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from . import claims, printing, stacks, story
+from .grades import Mistake, Mistakes
 
-Mistakes = dict[str, list[str]]
+CUT_WITHOUT_CLIENT = "cut without the client"
 
 
 @dataclass(frozen=True)
@@ -37,11 +38,21 @@ class View:
     kind: str
     logs: Logs
     is_timed: bool = False
-    path: Path | None = None
+    # A shell command that prints the stream.
+    pipe: str = ""
+    order: str = ""
+    has_client: bool = False
+
+    def command(self, failscope: str) -> str:
+        return f"{self.pipe} | {shlex.join([failscope, 'analyze', *self.logs.inputs])}"
 
 
 def stream_path(folder: Path, stack: dict, order: str | None) -> Path:
     return folder / ("compose.log.gz" if order == stack.get("order") else f"orders/{order}.log.gz")
+
+
+def pipe(folder: Path, stack: dict, order: str) -> str:
+    return shlex.join(["zcat", str(stream_path(folder, stack, order))])
 
 
 def load(folder: Path, stack: dict, order: str | None) -> Logs:
@@ -63,10 +74,23 @@ def has_patroni_files(stack: dict) -> bool:
 
 def screens(folder: Path, stack: dict, order: str, name: str) -> Iterator[View]:
     """What a user gives failscope: first the pipe, and then the members' log files too."""
-    view = View(name, "whole", load(folder, stack, order), is_timed(stack, order), stream_path(folder, stack, order))
+    view = View(name, "whole", load(folder, stack, order), is_timed(stack, order), pipe(folder, stack, order), order, bool(stack["client"]))
     yield replace(view, name=f"{name} without Patroni", kind="indirect") if has_patroni_files(stack) else view
     if (folder / "files").is_dir():
         yield replace(view, name=f"{name} with files", logs=replace(view.logs, files=folder / "files"))
+
+
+def prefixed_lines(logs: Logs) -> list[tuple[str, bytes]]:
+    return [(line.split(b"|")[0].strip().decode(), line) for line in logs.stream.splitlines(keepends=True)]
+
+
+def cut_without_client(folder: Path, observed: dict) -> View:
+    """The cluster's own lines, always with Patroni's, so that the whole story can be required."""
+    stack, client = observed["stack"], observed["client"]
+    order = stack["order"]
+    stream = b"".join(line for prefix, line in prefixed_lines(load(folder, stack, order)) if prefix != client)
+    logs = Logs(stream, files=folder / "files" if has_patroni_files(stack) else None)
+    return View(CUT_WITHOUT_CLIENT, "whole", logs, pipe=f"{pipe(folder, stack, order)} | grep -v '^{client} *|'", order=order)
 
 
 def views(folder: Path, observed: dict, all_orders: bool) -> Iterator[View]:
@@ -74,14 +98,14 @@ def views(folder: Path, observed: dict, all_orders: bool) -> Iterator[View]:
     logs = load(folder, stack, stack.get("order"))
     if stack:
         for order in printing.ORDERS if all_orders else [stack["order"]]:
-            start = View("start", "start", load(folder / "start", stack, order), path=stream_path(folder / "start", stack, order))
+            start = View("start", "start", load(folder / "start", stack, order), pipe=pipe(folder / "start", stack, order))
             for view in (*screens(folder, stack, order, "whole"), start):
                 yield replace(view, name=f"{view.name}, {order}") if all_orders else view
     else:
         # Recordings of the stack of docker-compose.yml lack the start and the standbys' streams.
         yield View("whole", "part", logs)
     members = [stack["prefixes"][service] for service in stack["names"]] if stack else observed["servers"]
-    lines = [(line.split(b"|")[0].strip().decode(), line) for line in logs.stream.splitlines(keepends=True)]
+    lines = prefixed_lines(logs)
     files = folder / "files" if has_patroni_files(stack) else None
     if observed["client"]:
         yield View("no client", "part", Logs(b"".join(line for prefix, line in lines if prefix != observed["client"]), files=files))
@@ -94,8 +118,12 @@ def cases(folder: Path, observed: dict, all_orders: bool) -> Iterator[tuple[str,
     for path in sorted(folder.glob("cuts/*/observed.json")):
         seen = json.loads(path.read_text())
         at, step = seen["steps"][-1]
+        moment = f"({path.parent.name}, {seen['to'] - at:.0f} s after {step})"
         for view in screens(path.parent, seen["stack"], seen["stack"]["order"], "cut"):
-            yield f"{view.name} ({path.parent.name}, {seen['to'] - at:.0f} s after {step})", view, seen
+            yield f"{view.name} {moment}", view, seen
+        if seen["client"]:
+            # The client's last lines cannot be held against a screen that was not given them.
+            yield f"{CUT_WITHOUT_CLIENT} {moment}", cut_without_client(path.parent, seen), seen | {"client_tail": []}
 
 
 def judge(failscope: str, view: View, observed: dict) -> Mistakes:
@@ -114,10 +142,11 @@ def judge(failscope: str, view: View, observed: dict) -> Mistakes:
     if view.kind in ("whole", "part"):
         checks["tracks"] = claims.false_tracks(view.logs.ask(failscope, "timeline"), observed)
     if view.kind == "whole":
+        logged = story.without_unlogged_outages(observed, view.order, view.has_client)
         checks |= {"primaries": claims.wrong_changes(report, observed), "incidents": claims.invented_incidents(report, observed),
-                   "outage found": claims.missed_outages(report, observed, view.is_timed),
+                   "outage found": claims.missed_outages(report, logged, view.is_timed),
                    "outage timed" if view.is_timed else "outage bounded": claims.wrong_outages(report, observed, view.is_timed),
-                   "verdict": claims.wrong_verdict(report, observed)}
+                   "verdict": claims.wrong_verdict(report, observed, logged)}
     if view.kind == "indirect":
         checks |= indirect_checks(report, view, observed)
     # Older recordings lack what these checks need.
@@ -128,7 +157,7 @@ def judge(failscope: str, view: View, observed: dict) -> Mistakes:
     return {check: list(mistakes) for check, mistakes in checks.items()}
 
 
-def indirect_checks(report: dict, view: View, observed: dict) -> dict[str, Iterator[str]]:
+def indirect_checks(report: dict, view: View, observed: dict) -> dict[str, Iterator[Mistake]]:
     """Without Patroni's log, a report must tell what the other logs show, and may leave the verdict open."""
     stack = observed["stack"]
     checks = {"incidents": claims.invented_incidents(report, observed)}
@@ -137,7 +166,7 @@ def indirect_checks(report: dict, view: View, observed: dict) -> dict[str, Itera
     if view.is_timed:
         checks |= {"outage found": claims.missed_outages(report, observed, True), "outage timed": claims.wrong_outages(report, observed, True)}
     if report["verdict"]["status"] != "unknown":
-        checks["verdict"] = claims.wrong_verdict(report, observed)
+        checks["verdict"] = claims.wrong_verdict(report, observed, story.without_unlogged_outages(observed, view.order, view.has_client))
     return checks
 
 
@@ -148,35 +177,3 @@ def with_patroni_names(report: dict, stack: dict) -> dict:
         for alias in (service, stack["prefixes"][service], stack["proxy"]["servers"][service]):
             text = text.replace(json.dumps(alias), json.dumps(name))
     return json.loads(text)
-
-
-def compare(failscope: str, folder: Path, all_orders: bool = False) -> bool:
-    """Prints the mistakes on one recording, or on a folder of them; true if there are recordings and no mistakes."""
-    results: dict[str, list[Mistakes]] = {}
-    paths, wrong = sorted([*folder.glob("observed.json"), *folder.glob("*/observed.json")]), set()
-    for path in paths:
-        observed = json.loads(path.read_text())
-        print(f"{path.parent.name}: {'; '.join(step for _, step in observed['steps'])}")
-        if "summary" in observed:
-            print(f"  {observed['summary']}")
-        for label, view, seen in cases(path.parent, observed, all_orders):
-            try:
-                mistakes = judge(failscope, view, seen)
-            except (subprocess.SubprocessError, json.JSONDecodeError) as error:
-                mistakes = {"answer": [str(error)]}
-            results.setdefault(view.name, []).append(mistakes)
-            print(f"  {'WRONG' if any(mistakes.values()) else 'ok   '} {label}"
-                  + "".join(f"\n        {check}: {text}" for check, texts in mistakes.items() for text in texts))
-            if any(mistakes.values()):
-                wrong.add(path)
-                if view.path:
-                    print(f"        $ zcat {shlex.quote(str(view.path))} | {shlex.join([failscope, 'analyze', *view.logs.inputs])}")
-    print("\n" + "".join(f"{name}: {totals(runs)}\n" for name, runs in results.items())
-          + (f"{len(paths) - len(wrong)}/{len(paths)} recordings without a mistake" if paths else f"no recording in {folder}"))
-    return bool(paths) and not wrong
-
-
-def totals(runs: list[Mistakes]) -> str:
-    counts = [f"{check} {sum(run.get(check) == [] for run in runs)}/{sum(check in run for run in runs)}"
-              for check in sorted({check for run in runs for check in run})]
-    return f"{sum(not any(run.values()) for run in runs)}/{len(runs)} right ({', '.join(counts)})"

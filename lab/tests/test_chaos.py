@@ -1,6 +1,6 @@
 import unittest
 
-from failscope_lab import chaos, claims
+from failscope_lab import chaos, claims, grades
 
 OBSERVED = {"to": 100, "servers": {"a": [[0, "primary"], [20, "down"]], "b": [[0, "standby"], [30, "primary"]]},
             "outages": [[20, 30]], "two_primaries": [], "lost_rows": [7]}
@@ -33,7 +33,7 @@ class ChaosTest(unittest.TestCase):
                     "remediation": [{"code": "reinit_member", "member": "b"}],
                     "impact": {"lost_writes": {"verdict": "none"}, "dual_primary": "proven", "write_outage": outage}}
         report = {"verdict": {"status": "outage"}, "cluster": {"primary_at_end": "a"}, "incidents": [incident]}
-        self.assertEqual(list(claims.false_claims(report, OBSERVED)), [
+        self.assertEqual([mistake.text for mistake in claims.false_claims(report, OBSERVED)], [
             "an outage at the end, while writes worked", "a is not the primary at the end", "no loss, but 1 rows are missing",
             "T: two primaries are proven, but there was one", "T: at least 30 s without writes, but it were 10 s",
             "reinit_member for the only primary"])
@@ -86,10 +86,25 @@ class Checks(unittest.TestCase):
         for status in ("healthy", "recovered", "degraded", "outage", "unknown"):
             self.assertEqual(any(claims.wrong_verdict({"verdict": {"status": status, "headline": ""}}, self.RUN)), status != "degraded")
 
+    def test_a_verdict_is_open_only_if_it_says_less(self) -> None:
+        failing = self.RUN | {"outages": [[20, 100]]}
+        for status, run, word in [("outage", failing, "right"), ("unknown", failing, "open"), ("degraded", failing, "open"),
+                                  ("recovered", failing, "false all-clear"), ("outage", self.RUN, "false")]:
+            mistakes = list(claims.wrong_verdict({"verdict": {"status": status, "headline": ""}}, run))
+            self.assertEqual(grades.of_check(mistakes).word, word, status)
+        report = {"verdict": {"status": "degraded", "headline": "Writes work, but a is down."}}
+        self.assertEqual(grades.of_check(list(claims.wrong_verdict(report, failing))).word, "false")
+
+    def test_an_unnamed_primary_is_open_and_a_wrong_one_is_false(self) -> None:
+        for old, new, word in [("a", None, "open"), (None, "b", "open"), (None, "c", "false"), ("b", "a", "false")]:
+            (incident,) = self.report(new=new)["incidents"]
+            mistakes = list(claims.wrong_changes({"incidents": [incident | {"old_primary": old}]}, self.RUN))
+            self.assertEqual(grades.of_check(mistakes).word, word, (old, new))
+
     def test_a_client_is_no_member_and_no_clock_is_off(self) -> None:
         report = {"cluster": {"members": [{"name": name} for name in ("a", "b", "app")]},
                   "input": {"sources": [{"name": "app", "member": "app", "clock": {"offset_s": 7}}]}}
-        self.assertEqual([*claims.false_members(report, self.RUN), *claims.false_clocks(report)],
+        self.assertEqual([mistake.text for mistake in (*claims.false_members(report, self.RUN), *claims.false_clocks(report))],
                          ["app is no member's name", "the client is taken for the member app", "the clock of app is corrected by 7 s"])
 
     def test_a_start_is_healthy_and_has_no_incident(self) -> None:

@@ -42,5 +42,17 @@ class Story(unittest.TestCase):
         runs = [CALM | {"servers": {"a": [[0, "primary"]], "b": [[0, "standby"], [at, "primary"]]}} for at in (80, 95)]
         self.assertEqual([any(story.missed_failovers(report(), run)) for run in runs], [True, False])
 
+    def test_an_outage_is_excused_only_if_no_line_can_show_it(self) -> None:
+        for step, began, order, has_client, is_excused in [
+                ("kill pgbouncer", 50, "mixed", False, True), ("kill pgbouncer", 50, "mixed", True, False),
+                ("kill pgbouncer", 50, "follow", False, False), ("kill pgbouncer", 30, "mixed", False, False),
+                ("stop pgbouncer", 50, "mixed", False, False), ("kill lb", 50, "mixed", False, False)]:
+            run = CALM | {"stack": STACK | {"client": "pgbench"}, "steps": [[50, step]], "outages": [[began, 100]]}
+            self.assertEqual(story.without_unlogged_outages(run, order, has_client)["outages"], [] if is_excused else run["outages"])
+
+    def test_a_killed_proxy_does_not_excuse_the_time_without_a_primary(self) -> None:
+        for changes, end in [([[0, "standby"], [70, "primary"], [90, "primary"]], 70), ([[0, "primary"], [60, "down"]], 100)]:
+            self.assertEqual(story.logged_part([50, 100], [(50, 100)], CALM | {"servers": {"a": changes}}), [50, end])
+
     def test_without_patroni_a_member_may_have_another_name(self) -> None:
         self.assertEqual(scoring.with_patroni_names({"names": ["srv1", "demo-pg1", "app"]}, STACK), {"names": ["a", "a", "app"]})
