@@ -26,7 +26,9 @@ struct Recording {
   }
 
   private static let folder = Repository.root.appendingPathComponent("Tests/Chaos")
-  static let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []).sorted()
+  static let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []).filter {
+    $0.hasPrefix("seed-")
+  }.sorted()
 
   let lines: [String]
   let observed: Observed

@@ -15,7 +15,7 @@ struct SavedLog: Sendable, CustomTestStringConvertible {
 
   private static func folders(in parent: String) -> [String] {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: Repository.root.path + "/" + parent)) ?? []
-    return names.sorted().filter { !$0.hasSuffix(".md") }.map { "\(parent)/\($0)" }
+    return names.sorted().filter { !$0.hasSuffix(".md") && $0 != "varied" }.map { "\(parent)/\($0)" }
   }
 
   /// The same share of each file, as `head` and `tail` leave it.

@@ -19,7 +19,7 @@ struct SnapshotTests {
 
   private static let recordings = ["samples", "Tests/Chaos", "Tests/Alarms"].flatMap { parent in
     let names = (try? FileManager.default.contentsOfDirectory(atPath: parent)) ?? []
-    return names.sorted().filter { !$0.hasSuffix(".md") }.map { "\(parent)/\($0)" }
+    return names.sorted().filter { !$0.hasSuffix(".md") && $0 != "varied" }.map { "\(parent)/\($0)" }
   }
 
   private static let faults: [String: @Sendable (inout AnsweringStack) -> Void] = [

@@ -6,7 +6,9 @@ import TestSupport
 /// A real log from `Tests/Chaos`, as it stood at any moment while it was written.
 struct GrowingLog {
   private static let folder = Repository.root.appendingPathComponent("Tests/Chaos")
-  static let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []).sorted()
+  static let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []).filter {
+    $0.hasPrefix("seed-")
+  }.sorted()
 
   /// A line without a time has that of the line before it.
   private var lines: [(at: Instant, text: String)] = []
