@@ -60,6 +60,42 @@ struct PostTests {
     #expect(!outcome.output.isEmpty && !(outcome.output + outcome.errors).contains("hunter2"))
   }
 
+  @Test func nofailoverIsNotCorrectedDuringAnOutage() throws {
+    let file =
+      "scope: shop\nname: pg2\nrestapi:\n  listen: 0.0.0.0:8008\npostgresql:\n  data_dir: /data\ntags:\n  nofailover: true\n"
+    let proxy = """
+      listen primary
+        bind *:5000
+        mode tcp
+        option httpchk GET /primary
+        server pg1 pg1:5432 check port 8008
+        server pg2 pg2:5432 check port 8008
+
+      """
+    let scratch = try ScratchDirectory()
+    let rounds = (0...5).flatMap {
+      [
+        "pg1 | 2026-11-23 10:00:\($0)0,000 INFO: no action. I am (pg1), the leader with the lock",
+        "pg2 | 2026-11-23 10:00:\($0)1,000 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)",
+      ]
+    }
+    let refusals = (2...5).map {
+      "pg2 | 2026-11-23 10:01:\($0)1,000 INFO: following a different leader because I am not allowed to promote"
+    }
+    let paths = [
+      try scratch.write(
+        (rounds + ["pg1 exited with code 137"] + refusals + [""]).joined(separator: "\n"),
+        to: "compose.log"
+      ),
+      try scratch.write(file, to: "pg2/patroni.yml"), try scratch.write(proxy, to: "haproxy.cfg"),
+      try scratch.write(file.replacing("pg2", with: "pg1").replacing("true", with: "false"), to: "pg1/patroni.yml"),
+    ]
+    let report = try Report(json: Array(failscope("--format json \(paths.joined(separator: " "))").output.utf8))
+    func corrects(_ step: Remedy) -> Bool { step.code == .fixKnownProblem && step.summary.contains("nofailover") }
+    #expect(report.plan?.first?.code == .restartMember)
+    #expect(report.incidents.flatMap(\.remediation).filter(corrects).map(\.urgency) == [.soon])
+  }
+
   private let crash = """
     2026-11-23 10:00:00,000 INFO: no action. I am (pg1), the leader with the lock
     2026-11-23 10:00:05.000 UTC [10] LOG:  server process (PID 123) was terminated by signal 9: Killed
