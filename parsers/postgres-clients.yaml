@@ -193,8 +193,9 @@ messages:
   - id: connect_failed
     meaning: A client could not connect to the database.
     versions: libpq
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>connection to server (?:at|on) [^\n]{1,120}? failed: [^\n]{1,200}|could not connect to server: [^\n]{1,120}|could not translate host name [\\"]{1,3}[^"\n]{1,255}"{1,2} to address: [^\n"]{1,80})'
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>connection to server (?:at|on) [^\n]{1,120}? failed: [^\n]{1,200}|could not connect to server: [^\n]{1,120}|could not translate host name [\\"]{1,3}[^"\n]{1,255}"{1,2} to address: [^\n"]{1,80}|failed to resolve host \S{1,255}: \[Errno [^\n"]{1,80})'
     contains:
+      - 'failed to resolve host '
       - 'connection to server at '
       - 'connection to server on '
       - 'could not connect to server: '
@@ -202,6 +203,7 @@ messages:
     event: client.connect_failed
     examples:
       - {line: '2025-08-10 21:57:31,204 - shop.orders - ERROR - (psycopg2.OperationalError) could not connect to server: Connection refused', fields: {error: 'could not connect to server: Connection refused'}}
+      - {line: "2025-08-10 21:57:31,204 ERROR shop.orders failed to resolve host 'haproxy': [Errno -2] Name or service not known", fields: {error: "failed to resolve host 'haproxy': [Errno -2] Name or service not known"}}
       - {line: '2025-08-10 21:57:31,204 ERROR shop.orders connection to server at "haproxy" (192.168.100.7), port 5000 failed: timeout expired', fields: {error: 'connection to server at "haproxy" (192.168.100.7), port 5000 failed: timeout expired'}}
     near_misses:
       - '2025-08-10 21:57:31.204 UTC [33] FATAL:  could not connect to the primary server: connection to server at "pg1" (192.168.100.10), port 5432 failed: Connection refused'
