@@ -347,7 +347,10 @@ struct RemedyTests {
     let stopped = ClusterSample(condition: .down, isAgentAlive: false, dataDirectory: nil)
     let copy = try #require(stopped.failover(.timelineSplit).first(.salvageDivergedWrites))
     #expect(copy.commands.contains { $0.hasPrefix("# DATA_DIRECTORY: ") })
-    #expect(copy.commands.first == "docker cp -L pg1:DATA_DIRECTORY - > pg1-diverged-$(date +%F-%H%M%S).tar")
+    #expect(copy.commands.first == "docker cp pg1:DATA_DIRECTORY/PG_VERSION - > /dev/null")
+    #expect(
+      copy.commands.dropFirst().first == "docker cp -L pg1:DATA_DIRECTORY - > pg1-diverged-$(date +%F-%H%M%S).tar"
+    )
     #expect(!copy.commands.contains { $0.hasPrefix("docker exec pg1") })
   }
 

@@ -3,7 +3,7 @@ import Model
 
 /// Copies a member's data directory into an archive from which PostgreSQL can be started.
 struct DataCopy {
-  let commands: [Command]
+  private(set) var commands: [Command] = []
   /// What can make the copy unusable, as a sentence.
   private(set) var caveat: String?
 
@@ -12,24 +12,30 @@ struct DataCopy {
     let place = member.runtime
     let name = ShellWord.word(member.name.contains("/") ? nil : member.name, or: "MEMBER")
     func file(_ part: String) -> String { "\(name)-\(part)-$(date +%F-%H%M%S).tar" }
-    let directory = place.filling(member.dataDirectoryWord)
+    let own = place.filling(member.dataDirectoryWord)
+    let isGuessed = Placeholder.words.contains(own) && place.isDocker && place.removed == nil
+    let directory = isGuessed ? ShellWord.word(member.usualDataDirectory, or: own) : own
+    // The shell creates the archive before tar runs, so a wrong path would leave an empty file that looks like a copy.
+    if isGuessed {
+      commands = [Command("\(place.docker) cp \(place.word):\(directory)/PG_VERSION -").writing(to: "/dev/null")]
+    }
     // pg_wal and tablespaces often lie behind a link, and a reinit deletes its target.
     let options = "-chC \(directory) ."
     // The step before has stopped a second primary.
     let isContainerStopped = member.isHalted || place.isDocker && member.condition == .primary
     guard isContainerStopped else {
-      commands = [Self.archiving(options, at: place, into: file(state))]
+      commands += [Self.archiving(options, at: place, into: file(state))]
       // A replica that cannot follow changes no table, but Patroni may be starting or stopping it.
       if member.isAgentAlive, member.condition != .primary { caveat = "Repeat if tar fails." }
       return
     }
     let mounts = place.container?.mounts
     if place.removed != nil || mounts?.contains(where: { (directory + "/").hasPrefix($0 + "/") }) == true {
-      commands = [place.runningBeside("tar", options).writing(to: file(state))]
+      commands += [place.runningBeside("tar", options).writing(to: file(state))]
       return
     }
     // A new container would not see data that is on no volume, and docker cp follows only the link that it is given.
-    commands = [(directory, state), (directory + "/pg_wal", "wal")].map { path, part in
+    commands += [(directory, state), (directory + "/pg_wal", "wal")].map { path, part in
       Command("\(place.docker) cp -L \(place.word):\(path) -").writing(to: file(part))
     }
     caveat = "Copy any tablespaces, too."

@@ -98,6 +98,8 @@ extension CommandWriter {
   /// Shows whether the DCS works; where the log does not say how to ask it, Patroni's own configuration does.
   var storeHealth: [Command] {
     if context.isAsked, let check { return [check] }
+    // The log does not show in which container Consul's own tool would work.
+    if context.store.name == "consul", context.members.contains(where: \.runtime.isDocker), let check { return [check] }
     let health = StoreCommands.health(of: context.store)
     // Without certificates, etcdctl would call a healthy etcd unhealthy.
     guard context.store.scheme == "http", !health.contains(where: isIncomplete) else { return [look] }

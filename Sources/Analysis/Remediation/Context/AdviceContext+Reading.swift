@@ -16,6 +16,8 @@ extension AdviceContext {
     origin = observations.origin
     let ends = observations.directory.members.map(observations.end(of:))
     members = ends.map { MemberOutlook($0, in: observations, typed: typed.runtime) }
+    let usual = Set(members.compactMap(\.sharedDataDirectory)).only
+    for index in members.indices { members[index].usualDataDirectory = usual }
     checkArguments = observations.checkArguments(for: members.map(\.runtime))
     // Debian's unit patroni@15-shop reads /etc/patroni/15-shop.yml.
     if let unit = Set(members.map { $0.runtime.unit(of: "patroni") }).only, unit.hasPrefix("patroni@"),

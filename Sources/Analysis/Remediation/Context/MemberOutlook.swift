@@ -30,6 +30,8 @@ struct MemberOutlook: Hashable, Sendable {
   var isRepairOrdered = false
   /// Its data directory, if a line shows it.
   var dataDirectory: String?
+  /// The data directory that the other members have; only commands that read may rely on it.
+  var usualDataDirectory: String?
   /// The timeline and position after which its WAL differs from the leader's.
   var fork: ForkPoint?
   var rewindObstacle: RewindObstacle?
@@ -72,6 +74,14 @@ struct MemberOutlook: Hashable, Sendable {
   var isHalted: Bool {
     guard runtime.container?.state == nil else { return runtime.isHalted }
     return runtime.isDocker && isAway && !runtime.isStoppedBySupervisor("patroni")
+  }
+
+  /// Its data directory, unless the path is named or numbered after the member.
+  var sharedDataDirectory: String? {
+    guard let dataDirectory else { return nil }
+    let number = name.split { !$0.isNumber }.last.flatMap { Int($0) }
+    let isNumbered = dataDirectory.split { !$0.isNumber }.contains { Int($0) == number }
+    return isNumbered || dataDirectory.contains(name) ? nil : dataDirectory
   }
 
   /// The data directory as a word of a command.

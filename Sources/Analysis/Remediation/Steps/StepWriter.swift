@@ -94,7 +94,7 @@ struct StepWriter {
     let listed = context.manager == .patroni ? unknown.map(\.word).filter(["CLUSTER", "MEMBER"].contains) : []
     return (listed.isEmpty ? [] : ["Take \(listText(listed)) from patronictl list."])
       + unknown.filter { !listed.contains($0.word) }.map { "\($0.word) is \($0.place)." }
-      + (lacksFile(lines) ? ["patronictl may need -c FILE."] : [])
+      + (lacksFile(lines) ? ["patronictl may need -c FILE\(step.acts ? ", which the log lacks" : "")."] : [])
   }
 
   private var instruction: String {
