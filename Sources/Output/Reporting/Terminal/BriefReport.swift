@@ -10,7 +10,7 @@ struct BriefReport {
 
   /// What a screen gives up until it fits, in this order; `--full` has all of it.
   private enum Cut: Comparable, CaseIterable {
-    case nothing, quotes, pastIncidents, asides, reasons, waits, openIncidents
+    case nothing, quotes, pastIncidents, asides, reasons, waits, openIncidents, footer
   }
 
   private static let mostRows = 32
@@ -62,7 +62,9 @@ struct BriefReport {
     }
     let gain = summary.steps.allSatisfy(\.brief.hints.isEmpty) ? "asks the cluster" : "fills in values"
     page.append(rows)
-    page.blank()
+    // A last line that leads to a command always stays.
+    if cut == .footer, check == nil, options.restCommand == nil { return page }
+    if cut < .footer { page.blank() }
     // After `tail`, the last line leads to a command of its own.
     let more =
       if options.restCommand != nil {
