@@ -65,6 +65,18 @@ struct LeadWitnesses {
     return next?.index ?? -1 > line.index
   }
 
+  /// Whether the member's own agent follows a leader in its next round after a line, and did not lead before it.
+  ///
+  /// A DCS that replays its log may show a neighbour an earlier holder of the lock.
+  func follows(_ member: String, _ leader: String, around line: Occurrence) -> Bool {
+    let role = Sign(.agentHeartbeat, .leaderAcquired, .leaderRenewed, .leaderDemoted)
+    guard let next = occurrences.first(role, member: member, in: Window(from: line.at, to: line.at + timing.lateRound))
+    else { return false }
+    return [occurrences.last(role, member: member, in: .upTo(line.at)) ?? next, next].allSatisfy {
+      $0.kind == .agentHeartbeat && $0[.leader] == leader
+    }
+  }
+
   /// Whether the member's own agent tells of its takeover in a later line.
   func tellsTakeover(_ member: String, after line: Occurrence) -> Bool {
     occurrences.last(.leaderAcquired, member: member).map { $0.index > line.index && $0.reason == .lock } ?? false

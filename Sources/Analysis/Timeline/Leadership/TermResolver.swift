@@ -63,6 +63,7 @@ struct TermResolver {
   private mutating func name(_ member: String, by line: Occurrence, isOwn: Bool) {
     if line.member != member, witnesses.isOutranked(line, about: member) { return }
     guard let last = terms.last else { return begin(member, .found, by: line) }
+    if line.member != member, witnesses.follows(member, last.member, around: line) { return }
     if let race = witnesses.lostRace(after: lastNaming, upTo: line.at, against: last.member),
       last.isSettled(at: race.at),
       !witnesses.occurrences.contains(
