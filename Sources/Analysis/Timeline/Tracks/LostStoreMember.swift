@@ -21,7 +21,8 @@ public struct LostStoreMember: Sendable {
     _ occurrences: Occurrences,
     sources: [Source],
     logs: [String: [Occurrence]],
-    names: [String: String]
+    names: [String: String],
+    unreachable: [StoreHistory.Unreachable]
   ) {
     let peer = loss[.peer]
     let writer = loss.isEndOfStore || loss.role == .runtime && loss.event.unit != nil ? loss.source : nil
@@ -55,7 +56,37 @@ public struct LostStoreMember: Sendable {
       lines.isEmpty && sources[loss.source]?.isNamedByPrefix == false && loss.event.unit == nil && loss.role == .runtime
     let anyStart =
       isNameless ? occurrences.of(.dcsStarting).after(index: loss.index).first { $0.source == loss.source } : nil
-    back = met ?? life ?? anyStart ?? Self.lastingStart(after: loss, occurrences)
+    let unheardReturn =
+      lines.isEmpty
+      ? Self.containerStart(after: loss, occurrences) ?? Self.renewedUse(after: loss, occurrences, unreachable) : nil
+    back = met ?? life ?? anyStart ?? Self.lastingStart(after: loss, occurrences) ?? unheardReturn
+  }
+
+  /// The runtime's word is all there is about a DCS whose own log is not read, such as Consul.
+  private static func containerStart(after loss: Occurrence, _ occurrences: Occurrences) -> Occurrence? {
+    guard loss.event.unit == nil, let name = loss[.name] else { return nil }
+    let start = Sign(.runtimeStateChanged) { $0.index > loss.index && $0[.name] == name && $0.state == .started }
+    return occurrences.first(start, member: nil, in: Window(from: loss.at, to: nil))
+  }
+
+  /// The first heartbeat after a loss that by itself kept every agent from the DCS for longer than an election takes.
+  private static func renewedUse(
+    after loss: Occurrence,
+    _ occurrences: Occurrences,
+    _ unreachable: [StoreHistory.Unreachable]
+  )
+    -> Occurrence?
+  {
+    let aftermath = Window(from: loss.at, to: loss.latest + StoreTime.lossNoticed)
+    guard loss.role == .runtime, unreachable.contains(where: { aftermath.contains($0.window.from) }),
+      let beat = occurrences.first(.agentHeartbeat, in: Window(from: loss.latest + Slack.step, to: nil)),
+      !aftermath.contains(beat.at)
+    else { return nil }
+    // If several members were lost, the return of any of them may have restored the quorum.
+    let otherLoss = Sign(.runtimeExited) { $0[.name] != loss[.name] && StoreHistory.isStoreName($0[.name] ?? "") }
+    let isOnlyLoss =
+      occurrences.first(otherLoss, member: nil, in: .upTo(beat.at)) == nil && !occurrences.contains(.dcsPeerLost)
+    return isOnlyLoss && loss.event.unit == nil ? beat : nil
   }
 
   /// The start of its unit, if that has not ended in the ten or more seconds since.

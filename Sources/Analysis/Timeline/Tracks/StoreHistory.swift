@@ -31,12 +31,13 @@ public struct StoreHistory: Sendable {
     timing: Timing
   ) {
     storeSources = Set(contents.indices.filter { !contents[$0].stores.isEmpty }.map { SourceID($0) })
-    unreachable = Self.unreachableSpans(occurrences, timing)
+    let unreachable = Self.unreachableSpans(occurrences, timing)
+    self.unreachable = unreachable
     let lines = storeSources.isEmpty ? [] : occurrences.all.filter { $0.role == .dcs }
     let logs = Dictionary(grouping: lines) { sources[$0.source]?.name ?? "" }
     let witnesses = StoreWitnesses(occurrences, logs: logs, directory: directory)
     func loss(_ line: Occurrence) -> LostStoreMember {
-      LostStoreMember(line, occurrences, sources: sources, logs: logs, names: witnesses.names)
+      LostStoreMember(line, occurrences, sources: sources, logs: logs, names: witnesses.names, unreachable: unreachable)
     }
     let reported = Self.losses(occurrences, storeSources: storeSources, sources: sources).map(loss)
     let witnessed = witnesses.losses.map(loss).filter { loss in
