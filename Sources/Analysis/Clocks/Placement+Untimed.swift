@@ -126,6 +126,10 @@ extension Placement {
     let candidates = [ofSource.before(index), ofSource.after(index)].compactMap { $0 }
     if let twin = candidates.first(where: { saysTheSame($0, index) }) { return times[twin]?.at }
     let near = candidates.filter { distance($0, index) <= 4 }
+    // The line before a proxy's start is one of its previous run.
+    if event(at: index)?.kind == .proxyStarting, let next = ofSource.after(index), near.contains(next) {
+      return times[next]?.at
+    }
     let adjacent = near.filter { $0 == ofInput.before(index) || $0 == ofInput.after(index) }
     let nearest = (adjacent.isEmpty ? near : adjacent).min { distance($0, index) < distance($1, index) }
     return nearest.flatMap { times[$0]?.at }

@@ -10,6 +10,9 @@ struct RouteChanges {
   /// The same for each change of the server, in which the new one may pass its check before the old one fails it.
   private var changes: [(down: Int, up: Int)] = []
 
+  /// Whether the checks show which server is primary.
+  private var showsPrimary = false
+
   /// Takes only logs in which no member tells who leads.
   init(in events: [TimedEvent]) {
     let checks = events.indices.filter { place in
@@ -39,6 +42,7 @@ struct RouteChanges {
       } else if line.kind == .proxyServerDown {
         if let old = overtaken, old.server == line[.server], line.fields.integer(.active) == 1 {
           changes.append((place, old.at))
+          gaps.append((place, old.at))
           overtaken = nil
         }
         let isLeftOver = primary == nil && !line.deniesRole && failed.allSatisfy(\.deniesRole)
@@ -46,15 +50,17 @@ struct RouteChanges {
         if primary == nil, failed.count < 64 { failed.append(line) }
       }
     }
+    showsPrimary = primary != nil
   }
 
   /// Dates the changes by the clients' outages; returns the last change if that is not possible.
   func place(in events: inout [TimedEvent]) -> (down: Event, up: Event)? {
+    guard showsPrimary else { return nil }
+    // pg_ctl prints no time either, and the line before its message may be hours old.
+    defer { events.removeAll { $0.event.kind == .promotionRequested && $0.event.stamp ?? $0.event.outer == nil } }
     guard let change = changes.last else { return nil }
     let outages = Self.outages(in: events)
-    guard outages.count == gaps.count, changes.allSatisfy({ $0.down < $0.up }) else {
-      return (events[change.down].event, events[change.up].event)
-    }
+    guard outages.count == gaps.count else { return (events[change.down].event, events[change.up].event) }
     for (gap, outage) in zip(gaps, outages) {
       for (place, at) in [(gap.down, outage.lowerBound), (gap.up, outage.upperBound)] {
         (events[place].at, events[place].isPlaced) = (at, true)
@@ -62,7 +68,7 @@ struct RouteChanges {
       }
     }
     // The other lines about these gaps would seem to hold at the end of the log.
-    let (last, backend) = (gaps.last?.up ?? 0, events[change.up].event[.backend])
+    let (last, backend) = (gaps.last.map { max($0.down, $0.up) } ?? 0, events[change.up].event[.backend])
     events = events.enumerated().filter { $1.isPlaced || $0 > last || $1.event[.backend] != backend }
       .sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.map(\.element)
     return nil
@@ -73,7 +79,9 @@ struct RouteChanges {
     let kinds: [EventKind] = [.clientWriteSucceeded, .clientWriteFailed, .clientConnectFailed]
     let attempts = events.filter { $0.isPlaced && kinds.contains($0.event.kind) }
     let runs = attempts.trimming(while: \.event.kind.isClientFailure).split { !$0.event.kind.isClientFailure }
+    // While the proxy has two servers, every other attempt succeeds.
     return runs.map { (from: attempts[$0.startIndex].at, to: attempts[$0.endIndex].at) }
-      .filter { $0.to > $0.from + Slack.step }.map { $0.from...$0.to }
+      .filter { $0.to > $0.from + Slack.step }.chunked { $1.from < $0.to + Horizon.delay }
+      .map { $0[$0.startIndex].from...$0[$0.startIndex].to }
   }
 }
