@@ -133,6 +133,15 @@ struct AnswerTests {
     }
   }
 
+  @Test func proxyWithoutStatisticsHasLostAStandbyThatStaysDown() throws {
+    var stack = AnsweringStack()
+    stack.lines.append(
+      "100 haproxy haproxy Server replicas/pg2 is DOWN, reason: Layer4 timeout, check duration: 2001ms. 1 active and 0 backup servers left."
+    )
+    try expect(.degraded, "has lost pg2", pastes: ["docker restart shop-haproxy-1"], on: stack) { _ in }
+    try expect(.healthy, "pg2 streams", pastes: [], on: stack) { $0.answers.entrances[0].checked = ["pg1", "pg2"] }
+  }
+
   @Test func standbyThatLogsNothing() throws {
     try expect(.degraded, "pg2 cannot reach etcd", pastes: [check]) { $0.answers.members[1].reachesStore = false }
     try expect(.degraded, "on pg2 is frozen", pastes: ["docker exec shop-pg2-1 sh -c 'kill -CONT 42'"]) {

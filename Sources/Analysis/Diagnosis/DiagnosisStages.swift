@@ -74,7 +74,7 @@ struct DiagnosisStages {
     -> [RiskSpan]
   {
     let spans = RiskReader(observations, lines, besides: incidents).spans(after: options.earlierRisks)
-    return spans.filter { present?.refutes($0) != true }.map { span in
+    return spans.map { span in
       var span = span
       if let present, span.end == nil, present.isOver(span) == true { span.end = max(present.at, span.latest) }
       let isPasted =

@@ -12,8 +12,7 @@ extension Advice {
       case .dcsMember: [.restoreDCSMember, .restoreDCS]
       case .dcsContact: [.fixNetwork, .restoreDCS]
       case .entrance: [.restartProxy, .startPooler]
-      case .route: [.restartProxy]
-      case .subscription, .damage, .storage, .slot, .replay, .configuration, .repeatedError, .noAllClear: []
+      case .subscription, .damage, .storage, .slot, .replay, .configuration, .repeatedError, .route, .noAllClear: []
       }
     return plan.first { codes.contains($0.code) }
       ?? step(for: span, ruleAdvice: ruleAdvice).flatMap { plan.first(where: $0.repeats) }
@@ -21,10 +20,7 @@ extension Advice {
 
   /// `ruleAdvice` is the advice for the trouble's most telling line.
   func step(for span: RiskSpan, ruleAdvice: String?) -> GuardedStep? {
-    guard span.risk.code == .route else { return guarded(FixKnownProblem.step(for: span, ruleAdvice, in: self)) }
-    var step = RestartProxy.refresh(context.proxy, for: [span.risk.subject])
-    step.member = span.member
-    return guarded(step)
+    guarded(FixKnownProblem.step(for: span, ruleAdvice, in: self))
   }
 }
 

@@ -22,29 +22,10 @@ extension Present {
     case .dcsContact: member(span.risk.subject)?.usesStore
     case .entrance: entrances.isEmpty ? nil : entrances.allSatisfy(\.program.isRunning)
     case .replay: member(span.member).flatMap { $0.condition.isGood && $0.postgres.isRunning ? $0.replay == nil : nil }
-    case .route: isRouteRestored(after: span)
     case .archiving: member(span.member)?.isArchivingFailing == true ? false : nil
     case .slot: primary?.hasLostSlot == true ? false : nil
-    case .subscription, .wraparound, .damage, .storage, .configuration, .repeatedError, .noAllClear: nil
+    case .subscription, .wraparound, .damage, .storage, .configuration, .repeatedError, .route, .noAllClear: nil
     }
-  }
-
-  /// Whether the log only suggests it by a missing line, and the proxies' own answers say otherwise.
-  func refutes(_ span: RiskSpan) -> Bool {
-    span.risk.code == .route && span.end == nil && doProxiesSee(span.risk.subject) == true
-  }
-
-  private func doProxiesSee(_ name: String) -> Bool? {
-    let proxies = entrances.filter(\.program.isProxy)
-    guard !proxies.isEmpty, proxies.allSatisfy({ $0.checked.contains(name) || $0.way == .member(name) }) else {
-      return nil
-    }
-    return !proxies.contains { $0.lost.contains(name) }
-  }
-
-  private func isRouteRestored(after span: RiskSpan) -> Bool? {
-    let isRestarted = entrances.contains { $0.program.isProxy && $0.program.age.map { at - $0 > span.began } == true }
-    return doProxiesSee(span.risk.subject) ?? (isRestarted ? true : nil)
   }
 
   /// Whether the part that it breaks works; lines that keep coming may be about what was not asked.

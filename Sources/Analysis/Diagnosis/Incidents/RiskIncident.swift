@@ -6,7 +6,7 @@ extension RiskSpan {
   static let meanings: Glossary = """
     lasting_trouble: Something stays broken, although writes may work
       Archiving or a subscription keeps failing, data is damaged, a slot is lost, replay is paused, transaction IDs run
-      out, a configuration does not load, the DCS or the proxy lacks a member, or a serious error keeps returning.
+      out, a configuration does not load, the DCS lacks a member, or a serious error keeps returning.
       Why it happens: Patroni repairs none of these, and its heartbeats go on as usual.
       In the logs: The incident cites the first and the last line; its `risk` says which trouble it is.
       What to do next: Take the incident's step. Where PostgreSQL does not log the repair, the step says how to note it.
@@ -64,8 +64,6 @@ extension RiskSpan {
   /// For those that no rule explains.
   private var sign: String {
     switch risk.code {
-    case .route:
-      "The proxy lost \(risk.subject), and did not mark it UP when it was at work again. It may have a new address."
     case .dcsContact: "The requests of \(risk.subject) to the DCS kept failing."
     case .dcsMember: "\(risk.subject) stopped, or the other members could not reach it."
     case _ where refusesWrites:

@@ -52,9 +52,8 @@ extension Present {
       (entrance.lost, entrance.disabled) = (answer.lost.map(canonical), answer.disabled.map(canonical))
       (entrance.members, entrance.unreached) = (answer.members.map(canonical), renamed(answer.unreached))
       let checked = answer.checked.map(canonical)
-      entrance.checked = checked
       // Without its statistics, only its log tells this.
-      entrance.lost += observations.unresolvedMembers(ofProxy: answer.program.node).filter {
+      entrance.lost += observations.membersLost(byProxy: answer.program.node).filter {
         entrance.way != .member($0) && answer.program.isProxy && !checked.contains($0)
       }
       entrance.deadReadPorts = answer.deadReadPorts.mapValues { $0.map(canonical) }

@@ -28,7 +28,7 @@ enum RestartProxy: RemedyDefinition {
   }
 
   /// Makes a running proxy look up these members anew.
-  static func refresh(_ proxy: Runtime, for members: [String]) -> Step {
+  private static func refresh(_ proxy: Runtime, for members: [String]) -> Step {
     loading(proxy, by: proxy.reloadingProxy) {
       "\($0.capitalised) the proxy, so that it looks up \(listText(members)) anew."
     }

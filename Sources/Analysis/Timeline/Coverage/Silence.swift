@@ -88,6 +88,16 @@ extension Observations {
     // Lines without an event are signs of life, too, unless they may be those of a pooler in the same container.
     let heard = poolers.sharedSources.contains(last.source) ? nil : coverage.times(of: last.source).last
     return lastAt > (heard ?? last.at) + agent.pace.overdue || hasMissedEndOfStream(member)
+      || seconds > agent.pace.round + Slack.burst && isDroppedFromReads(member, after: last)
+  }
+
+  /// Whether a standby that had passed a proxy's checks has ceased to answer them.
+  private func isDroppedFromReads(_ member: String, after last: Occurrence) -> Bool {
+    guard last.statedRole == .replica,
+      let check = proxies.transitions.after(last.at).last(where: { $0.member == member })
+    else { return false }
+    return !check.isUp && proxies.readBackends.contains(check.backend) && !check.by.event.isAnsweredCheck
+      && ![.maintenance, .drain].contains(check.by.reason)
   }
 
   /// Whether its primary lost a stream after its last line, which a standby that lives would have logged at once.

@@ -27,7 +27,7 @@ extension RiskReader {
     guard let first = observations.agents[member]?.heartbeats.first else { return [] }
     return occurrences.of(.dcsUnreachable, member: member).after(index: first.index).map {
       RiskSign(risk: Risk(.dcsContact, of: member), line: $0)
-    } + observations.roundsUnseenByProxy(of: member)
+    }
   }
 
   func subject(of line: Occurrence, _ code: RiskCode) -> String {
@@ -43,7 +43,7 @@ extension RiskReader {
     let stated = troubles.repairs[risk.code] ?? []
     let shown: [Occurrence] =
       switch risk.code {
-      case .archiving, .subscription, .noAllClear: []
+      case .archiving, .subscription, .route, .noAllClear: []
       case .repeatedError: own(occurrences.of(.serverReady, .serverReadyReadOnly))
       case .wraparound: observations.clients.writesSucceeded
       case .damage: own(occurrences.of(.cloneSucceeded, .bootstrapSucceeded))
@@ -61,7 +61,6 @@ extension RiskReader {
             ?? [])
       case .dcsContact: occurrences.of(.agentHeartbeat, .leaderAcquired, member: member)
       case .dcsMember: returns(ofStoreMember: risk.subject)
-      case .route: observations.proxyContacts(with: risk.subject)
       case .entrance: occurrences.of(.proxyStarting, .poolerStarting, .clientWriteSucceeded)
       }
     return (shown + (risk.code == .slot ? stated : own(stated))).sorted { $0.precedes($1) }

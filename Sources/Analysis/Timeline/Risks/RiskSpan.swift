@@ -28,7 +28,7 @@ package struct RiskSpan: Sendable {
 
   init(_ sign: RiskSign, _ observations: Observations) {
     (risk, member, task, trouble) = (sign.risk, Unnamed.name(sign.line.member), sign.task, sign.trouble)
-    (began, latest, evidence) = (sign.line.at, sign.line.at, [sign.origin ?? observations.evidence(sign.line)])
+    (began, latest, evidence) = (sign.line.at, sign.line.at, [observations.evidence(sign.line)])
     (keys, kind) = ([sign.trouble?.key], sign.line.kind)
   }
 
@@ -55,7 +55,8 @@ package struct RiskSpan: Sendable {
     case .archiving, .subscription: latest + max(ServerTime.archiveRetry, longest) + ServerTime.archiveAttempts
     case .wraparound where latest > began + Slack.report: latest + max(Horizon.lately, 3 * longest)
     case .repeatedError: latest + Horizon.probation(after: [longestPause])
-    case .route where !hasLasted(until: latest): latest + PatroniDefaults.lateRound
+    // Only the stored state of an earlier version has it, and no line renews it.
+    case .route: latest
     default: nil
     }
   }
@@ -64,11 +65,10 @@ package struct RiskSpan: Sendable {
   func hasLasted(until now: Instant) -> Bool {
     switch risk.code {
     case .archiving, .subscription, .dcsContact, .repeatedError: latest >= began + Horizon.series
-    case .route: latest >= began + Horizon.trouble
     case .dcsMember, .entrance: end ?? now >= began + Horizon.trouble
     // Patroni may resume it in its next round.
     case .replay: end ?? now >= began + PatroniDefaults.lateRound
-    case .wraparound, .damage, .storage, .slot, .configuration, .noAllClear: true
+    case .wraparound, .damage, .storage, .slot, .configuration, .route, .noAllClear: true
     }
   }
 
@@ -86,6 +86,4 @@ struct RiskSign {
   var trouble: TroubleEpisode?
   /// What is being tried, such as a WAL file; if the next one fails, this one has succeeded.
   var task: String?
-  /// An earlier line without which this one would mean nothing.
-  var origin: Evidence?
 }

@@ -1,0 +1,37 @@
+import Model
+
+/// What `check` takes from the log of a proxy that has no statistics.
+extension Observations {
+  package func membersLost(byProxy node: String) -> [String] {
+    (unresolvedMembers(ofProxy: node) + directory.members.filter { isDownForReads($0, in: node) }).distinct
+  }
+
+  /// Whether a backend for standbys has had no connection to a member that has long been a standby again.
+  private func isDownForReads(_ member: String, in node: String) -> Bool {
+    let changes = proxies.transitions.filter { $0.member == member && name(of: $0.by.source) == node }
+    guard let last = changes.last, !last.isUp, last.by[.status]?.hasPrefix("Layer4") == true,
+      changes.last(where: { proxies.readBackends.contains($0.backend) })?.isUp == false,
+      proxies.starts.after(index: last.by.index).isEmpty,
+      let back = agents[member]?.firstRound(after: last.at), back.statedRole == .replica
+    else { return false }
+    return lastAt >= back.at + Horizon.trouble
+  }
+
+  /// The members whose names did not resolve at the last start of a proxy, and that it has not mentioned since.
+  private func unresolvedMembers(ofProxy node: String) -> [String] {
+    let lines = chronology.events.map(\.event).filter { $0.role == .proxy && name(of: $0.source) == node }.sorted {
+      $0.arrival < $1.arrival
+    }
+    return directory.members.filter { member in
+      guard
+        let last = lines.lastIndex(where: { isAbout(member, $0) || $0[.host].flatMap(directory.canonical) == member }),
+        lines[last].kind == .faultNameUnresolved
+      else { return false }
+      let afterStart = lines[last...].drop { $0.kind != .proxyStarting }.drop { $0.kind == .proxyStarting }
+      return lines[last].level == .warning && !afterStart.contains { $0.kind == .proxyStarting }
+        && !lines[(last + 1)...].contains { $0[.server] == lines[last][.server] }
+    }
+  }
+
+  private func isAbout(_ member: String, _ line: Event) -> Bool { line[.server].flatMap(directory.canonical) == member }
+}
