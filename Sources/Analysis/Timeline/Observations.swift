@@ -67,7 +67,11 @@ public final class Observations: Sendable {
     PoolerPause.removeRefused(from: &chronology.events)
     var events: [TimedEvent]
     (events, foreignServices) = ForeignServices.removed(from: chronology.events, sources: sources)
-    let outsiders = ClientSources(judging: &events, sources: sources, besides: foreignServices)
+    let outsiders = ClientSources(judging: &events, sources: sources, besides: foreignServices) { [chronology] own in
+      var without = chronology
+      without.events = own
+      return Observations(chronology: without, sources: sources, configured: configured)
+    }
     let contents = SourceContent.all(in: events, sources: sources)
     directory = MemberDirectory(events: events, contents: contents, sources: sources, configured: configured)
     configuration = directory.configuration

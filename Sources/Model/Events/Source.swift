@@ -44,6 +44,10 @@ public struct Outsider: Hashable, Sendable {
   public var use: ClientUse
   /// Whether its words, or the user, tie it to the database.
   public var isTied: Bool
+  /// Whether the tie is a driver's own error or answer, and more than a word that any service may use.
+  package var speaksPostgres = false
+  /// Whether the user has said what it is.
+  package var isGiven = false
 
   public init(_ use: ClientUse, isTied: Bool) {
     self.use = use

@@ -36,6 +36,8 @@ public enum ProxyTime {
   public static let connectAttempts = 60.0
   /// `server_connect_timeout`, and the line about it.
   public static let poolerAttempt = 15 + Slack.report
+  /// From the start of a primary until clients reach it through both.
+  public static let reconnection = checks + poolerAttempt
 }
 
 /// How long trouble in the DCS takes to show, in seconds.

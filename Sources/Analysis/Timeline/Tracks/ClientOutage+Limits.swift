@@ -12,6 +12,12 @@ extension ClientOutage {
     (outage.isByShape, outage.isCertain) = (true, !failures.isEmpty)
     guard let first = failures.first, let last = failures.last else { return outage }
     guard let firstGood else {
+      // Another client may still be writing.
+      if let lastGood, failures.allSatisfy({ $0.source != lastGood.source }),
+        logEnd <= lastGood.at + rhythm * 2 + Slack.stamp
+      {
+        return nil
+      }
       let isRepaired = lastReturn.map { $0 > window.from } ?? false
       let retries = failures.count { !$0.hasTime && $0.shows(.connectionError) }
       if last.shows(.goodTotal), isRepaired {

@@ -14,8 +14,6 @@ struct UntimedRoutes: Sendable {
 
   private(set) var source: SourceID?
   private(set) var readBackends: Set<String> = []
-  /// The servers that were marked UP or DOWN since the last start.
-  private(set) var checks: [Event] = []
   /// The place of each proxy's last start among the lines.
   private(set) var lastStarts: [SourceID: Int] = [:]
   /// Each proxy's last line about a new worker.
@@ -54,7 +52,6 @@ struct UntimedRoutes: Sendable {
       // Alerts and stops that a later check has followed are over.
       lasting.formUnion(run.suffix { $0[.backend] == nil }.filter { $0.kind.routine == .never }.map(\.arrival))
       let ofRun = Set(run.map(\.arrival))
-      self.checks += checks.filter { ofRun.contains($0.arrival) }
       for (backend, changes) in backends.sorted(by: { $0.key < $1.key }) {
         let current = changes.filter { ofRun.contains($0.arrival) }
         if readBackends.contains(backend) {
@@ -69,7 +66,7 @@ struct UntimedRoutes: Sendable {
   }
 
   /// A reload forks a worker with a new process ID, while a container that starts again uses the same one.
-  static func restarts(in events: [TimedEvent]) -> Int {
+  private static func restarts(in events: [TimedEvent]) -> Int {
     let forks = events.filter { !$0.isPlaced && $0.event.kind == .proxyStarting && $0.event[.pid] != nil }
     return forks.count - Set(forks.map { [$0.event.source: $0.event[.pid]] }).count
   }

@@ -70,14 +70,21 @@ extension Source {
   fileprivate var stem: [Substring] { name.lowercased().split { !$0.isLetter }.filter { $0.count > 1 } }
 
   private static let clusterWords = [
-    "pg", "postgres", "patroni", "spilo", "db", "node", "primary", "master", "replica", "standby", "etcd", "consul",
-    "zoo", "proxy", "bouncer", "pool", "lb", "keepalived", "vip", "syslog", "messages", "kern", "dmesg", "journal",
+    "pg", "postgres", "patroni", "spilo", "db", "node", "primary", "master", "replica", "standby", "etcd",
+    "proxy", "bouncer", "pool", "lb", "keepalived", "vip", "syslog", "messages", "kern", "dmesg", "journal",
   ]
+
+  /// No parser reads their own logs; Patroni's lines tell whether they work.
+  private static let unparsedStores = ["consul", "zoo"]
 
   /// A member that dies at its start has no line that a parser knows, so a name like the cluster's keeps its errors.
   fileprivate func isOtherService(besides stems: Set<[Substring]>, _ shape: SourceShape) -> Bool {
     let isContainer = isNamedByPrefix && [.compose, .composeTimestamps].contains(framing)
-    let isOwnFile = !isNamedByPrefix && path != "-" && shape.timedLines >= 20
+    let hasRun = shape.timedLines >= 20
+    let isOwnFile = !isNamedByPrefix && path != "-" && hasRun
+    if stem.contains(where: { Self.unparsedStores.contains(where: $0.contains) }) {
+      return (isContainer || isOwnFile) && !stems.contains(stem) && hasRun
+    }
     return (isContainer || isOwnFile) && !stems.contains(stem)
       && (["admin", "exporter"].contains(where: name.contains)
         || !stem.contains { Self.clusterWords.contains(where: $0.contains) })

@@ -41,9 +41,12 @@ struct ClientAttempts {
     // Beside steady writes, the first failure in the words of a driver is enough.
     let isWriterRefused =
       best?.isWrite == true && own.contains { $0.isInWordsOfDatabase && !$0.shows(.statementError) }
-    let isTied =
-      given != nil || isWriterRefused || !errors.isEmpty || isRefusedByDatabase
-      || lines.contains { $0.kind == .clientWriteSucceeded }
+    let speaksPostgres = !errors.isEmpty || lines.contains { $0.kind == .clientWriteSucceeded }
+    let isTied = given != nil || speaksPostgres || isWriterRefused || isRefusedByDatabase
+    defer {
+      outsider?.isGiven = given != nil
+      outsider?.speaksPostgres = speaksPostgres || best?.isOfBenchmark == true
+    }
     guard let best else {
       let isTimed = errors.count { $0.time != nil } * 2 > errors.count
       let untimed = lines.filter { line in
@@ -111,6 +114,8 @@ private struct Successes {
 
   /// The longest pause of a client that writes in bursts, in milliseconds.
   private static let betweenBursts: Int64 = 10_000
+  /// Totals at this pace date an outage as well as single writes do, in milliseconds.
+  private static let finestTotals: Int64 = 2500
   /// Fewer lines may be those with which a client ends or starts.
   private static let fewestSubstitutes = 3
 
@@ -132,6 +137,7 @@ private struct Successes {
   var isWrite: Bool { lines[0].kind == .clientWriteSucceeded || lines[0].shows(.saysWrite) }
   var isRead: Bool { !isWrite && (lines[0].kind == .clientReadSucceeded || lines[0].shows(.saysRead)) }
   var isTotal: Bool { lines[0].shows(.goodTotal) }
+  var isOfBenchmark: Bool { isTotal && lines[0].shows(.namesPostgres) }
   private var isWorded: Bool { lines[0].kind != .clientSucceeded || isTotal || lines[0].shows(.saysSuccess) }
 
   var rank: (Int, Int, Int, Int) {
@@ -178,7 +184,9 @@ private struct Successes {
 
   /// A heartbeat goes on while attempts fail, and so does a line that announces each of them.
   func stops(during failures: [Event]) -> Bool {
-    guard lines[0].kind == .clientSucceeded, !isTotal else { return true }
+    guard lines[0].kind == .clientSucceeded else { return true }
+    // A total does not say when in its period the writes succeeded, so failures with times are the better witness.
+    if isTotal { return rhythm <= Self.finestTotals || !failures.contains { $0.stamp != nil && !$0.shows(.goodTotal) } }
     let places = failures.map(place)
     guard places.count(where: isMissing) * 2 >= places.count else { return false }
     let inner = Set(places).count { $0 > 0 && $0 < lines.count }

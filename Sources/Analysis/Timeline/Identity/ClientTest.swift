@@ -1,0 +1,214 @@
+import Algorithms
+import Model
+
+/// Tests a source that only its words make a client against the stops that the cluster shows.
+struct ClientTest {
+  /// A time without successes that has failures, or is longer than the client's usual pause.
+  private struct Gap {
+    var lastGood: Instant?
+    var firstGood: Instant?
+    var failures: [Instant]
+    /// Whether some failures were only counted.
+    var isFolded = false
+  }
+
+  private let lines: [TimedEvent]
+  private let outsider: Outsider
+  private let destination: ClusterHosts.Destination
+  private let stops: ShownStops
+  private let successes: [Instant]
+  /// The usual time between two successes, in seconds.
+  private let rhythm: Double
+  private var gaps: [Gap] = []
+
+  init(
+    _ lines: [TimedEvent],
+    saying outsider: Outsider,
+    to destination: ClusterHosts.Destination,
+    against stops: ShownStops
+  ) {
+    self.destination = destination
+    (self.lines, self.outsider, self.stops) = (lines, outsider, stops)
+    successes = lines.filter { !$0.event.kind.isClientFailure }.map(\.at)
+    rhythm = successes.adjacentPairs().map { $1.seconds(since: $0) }.median ?? Slack.stamp
+    let longestPause = max(rhythm * 2, rhythm + Slack.printedAge)
+    var gap = Gap(failures: [])
+    for line in lines {
+      guard !line.event.kind.isClientFailure else {
+        gap.failures.append(line.at)
+        gap.isFolded = gap.isFolded || line.event.folded != nil
+        continue
+      }
+      gap.firstGood = line.at
+      let isLong = line.event.folded == nil && line.at > (gap.lastGood ?? line.at) + longestPause
+      if isLong || !gap.failures.isEmpty { gaps.append(gap) }
+      gap = Gap(lastGood: line.at, failures: [])
+    }
+    if !gap.failures.isEmpty { gaps.append(gap) }
+  }
+
+  /// Nil for another service.
+  var client: ClientSources.Client? {
+    var client = ClientSources.Client(use: outsider.use, by: lines.first { !$0.event.kind.isClientFailure } ?? lines[0])
+    if outsider.use == .untimed { client.lastingFailure = lastingFailure }
+    if outsider.isGiven { return client }
+    client.namesOtherHost = destination == .other
+    guard [.writes, .unclear].contains(outsider.use) else { return outsider.isTied ? client : nil }
+
+    if outsider.use == .writes, contradictions(in: stops.vacancies) > 0 {
+      guard outsider.speaksPostgres, let failure = lines.first(where: \.event.kind.isClientFailure) else { return nil }
+      (client.use, client.by, client.isContradicted) = (.errors, failure, true)
+      return client
+    }
+    let contradictions = contradictions(in: stops.blockades)
+    let (isConsistent, failsWithCluster) = (contradictions == 0, sharedFailures > contradictions)
+    let followsCluster = failsWithCluster || isConsistent && pausesWithCluster
+    let isTied =
+      outsider.speaksPostgres && destination != .other || failsWithCluster
+      || isConsistent && (blamesCluster || startsWithCluster || followsCluster && !endsInFailure)
+    guard isTied else {
+      // It may write to another database, so its lasting failure is a question and no outage.
+      client.use = .unclear
+      return isConsistent && mayFailWithCluster ? client : nil
+    }
+    if outsider.use == .unclear, followsCluster, waitsForEachPromotion {
+      (client.use, client.isPresumed) = (.writes, true)
+    }
+    return client
+  }
+
+  // MARK: - Contradiction
+
+  /// The number of periods in which it succeeded, and did not fail for even half as long.
+  ///
+  /// The edges are left out, as a write is logged after its commit, and perhaps by another clock.
+  private func contradictions(in periods: [Window]) -> Int {
+    let failing = runs.compactMap { run in run.lastGood.map { Window(from: $0, to: run.firstGood) } }
+    return periods.count { period in
+      let seconds = period.seconds ?? .infinity
+      guard seconds > 2 * Slack.step, successes.within(period.widened(bySeconds: -Slack.step)).count > 1 else {
+        return false
+      }
+      let own = failing[failing.partitioningIndex { $0.to ?? period.from >= period.from }...].prefix(
+        while: period.overlaps
+      )
+      return !own.contains { $0.seconds ?? .infinity >= seconds / 2 }
+    }
+  }
+
+  // MARK: - Ties
+
+  private var endsInFailure: Bool { lines.last?.event.kind.isClientFailure == true }
+
+  /// Whether it succeeds at a fixed pace, as a probe does.
+  private var isRegular: Bool {
+    let onTime = successes.adjacentPairs().count {
+      abs($1.seconds(since: $0) - rhythm) <= max(rhythm / 4, Slack.answer)
+    }
+    return onTime * 2 >= successes.count
+  }
+
+  /// Whether its last failures may be the cluster's: they go on, or it has had no trouble of its own before.
+  private var mayFailWithCluster: Bool {
+    guard endsInFailure, let last = lines.last else { return false }
+    return stops.logEnd <= last.at + rhythm + ClientTime.timeout || runs.dropLast().allSatisfy(failsWithStop)
+  }
+
+  /// The runs of failures of a client that had worked.
+  private var runs: [Gap] { gaps.filter { $0.lastGood != nil && !$0.failures.isEmpty } }
+
+  private var blamesCluster: Bool {
+    !runs.isEmpty && (destination == .cluster || outsider.isTied && destination != .other)
+  }
+
+  /// The number of its runs of failures that begin and end with a stop.
+  private var sharedFailures: Int {
+    let runs = runs
+    let (others, matched) = runs.filter { $0.failures.count > 1 || outsider.isTied }.partitioned(by: failsWithStop)
+    let undated = others.count { $0.firstGood != nil && $0.failures.count >= ClientSources.fewestRetries }
+    let tied = matched.count + (undated <= stops.undatedRestarts ? undated : 0)
+    // A service that fails all the time also does so at that moment.
+    return runs.count <= (isRegular || outsider.isTied ? 3 * tied : tied) ? tied : 0
+  }
+
+  /// Whether it failed from its start until the cluster first took writes.
+  private var startsWithCluster: Bool {
+    guard outsider.use == .writes, let gap = gaps.first, gap.lastGood == nil, let end = gap.firstGood else {
+      return false
+    }
+    return gap.failures.count > 1 && stops.opening?.contains(end) == true
+  }
+
+  /// Whether it waits without a line for as long as the cluster takes no writes, and seldom otherwise.
+  private var pausesWithCluster: Bool {
+    let closed = gaps.filter { $0.lastGood != nil && $0.firstGood != nil }
+    let (others, matched) = closed.partitioned(by: pausesWithOutage)
+    let long = others.count { $0.firstGood ?? .undated > ($0.lastGood ?? .undated) + ClientOutage.patience(rhythm) }
+    return !matched.isEmpty && (outsider.speaksPostgres || long < matched.count)
+  }
+
+  /// A reader goes on through a promotion.
+  private var waitsForEachPromotion: Bool {
+    guard let first = successes.first, let last = successes.last else { return false }
+    return stops.promotions.within(Window(from: first + Slack.stamp, to: last)).allSatisfy { promotion in
+      let gap = gaps[..<gaps.partitioningIndex { $0.lastGood ?? promotion > promotion }].last
+      return gap.map { promotion <= ($0.firstGood ?? promotion) + Slack.stamp } ?? false
+    }
+  }
+
+  // MARK: - One gap
+
+  /// The time from a client's first failure until the cluster logs the loss, in seconds.
+  ///
+  /// Only a driver's errors are sure enough to wait for the expiry of the leader lock.
+  private var notice: Double { outsider.speaksPostgres ? PatroniDefaults.ttl : Slack.report }
+
+  private func failsWithStop(_ gap: Gap) -> Bool {
+    guard let lastGood = gap.lastGood, let first = gap.failures.first, outsider.speaksPostgres || keepsTrying(in: gap)
+    else { return false }
+    let begun =
+      Self.stops(stops.outages, from: lastGood, to: first + notice)
+      + Self.stops(stops.signs, from: lastGood, to: first + Slack.report)
+    guard let end = gap.firstGood else { return !begun.isEmpty }
+    let repairs = Self.stops(stops.outages, from: lastGood, to: end).compactMap(\.end)
+    guard let repair = repairs.max() else { return !begun.isEmpty }
+    // Without the old primary's log, only the end of its outage has a time.
+    let delay = begun.isEmpty ? ProxyTime.checks : ProxyTime.reconnection
+    return Window(from: repair - Slack.step, to: repair + delay).contains(end)
+  }
+
+  /// Whether failures take the place of the successes throughout a gap, each after no more than a timeout.
+  private func keepsTrying(in gap: Gap) -> Bool {
+    let attempts = [gap.lastGood].compacted() + gap.failures + [gap.firstGood].compacted()
+    return gap.isFolded || attempts.adjacentPairs().allSatisfy { $1 <= $0 + rhythm + ClientTime.timeout + Slack.stamp }
+  }
+
+  private func pausesWithOutage(_ gap: Gap) -> Bool {
+    guard let lastGood = gap.lastGood, let end = gap.firstGood,
+      !stops.stackStops.contains(where: Window(from: lastGood, to: end).overlaps)
+    else { return false }
+    let delay = outsider.speaksPostgres ? PatroniDefaults.ttl : rhythm + Slack.step
+    return Self.stops(stops.outages, from: lastGood, to: lastGood + delay).contains { outage in
+      outage.end.map { Window(from: $0 - Slack.stamp, to: $0 + ProxyTime.reconnection).contains(end) } ?? false
+    }
+  }
+
+  /// The stops that may have begun between two instants.
+  private static func stops(_ all: [ShownStops.Stop], from start: Instant, to end: Instant) -> [ShownStops.Stop] {
+    all.within(Window(from: start - Horizon.series, to: end)).filter { start <= $0.certainAt + Slack.step }
+  }
+
+  // MARK: - Without times
+
+  /// The last line, if the log ends in attempts that keep failing.
+  private var lastingFailure: Event? {
+    let events = lines.map(\.event)
+    let lastSuccess = events.filter { !$0.kind.isClientFailure }.map(\.arrival).max()
+    // A client that logs only errors may work again, but only if the log shows something come back.
+    guard let worked = lastSuccess ?? (stops.showsReturn ? nil : Int.min) else { return nil }
+    // The sessions that a failover ends do not try again, while each run of psql does.
+    let later = events.filter { $0.arrival > worked }
+    let retries = later.count { $0.kind != .clientWriteFailed || $0.reason == .readOnly }
+    return retries >= ClientSources.fewestRetries || later.count { $0.shows(.namesDriver) } > 1 ? later.last : nil
+  }
+}

@@ -1,0 +1,61 @@
+import Model
+
+/// Tells by the host in a client's errors whether it connects to the cluster.
+struct ClusterHosts {
+  enum Destination {
+    case cluster, other, unknown
+  }
+
+  private let cluster: Observations
+  /// The services of proxies and poolers.
+  private let entrances: [String]
+
+  /// A client's errors repeat, so a few of them name all of its hosts.
+  private static let mostErrors = 20
+
+  init(_ cluster: Observations) {
+    self.cluster = cluster
+    let logs = Set(
+      cluster.chronology.events.lazy.map(\.event).filter { [.proxy, .pooler].contains($0.role) }.map(\.source)
+    )
+    entrances = logs.compactMap { cluster.sources[$0] }.filter(\.isOfCompose).map {
+      String($0.name.withoutReplicaNumber)
+    }
+  }
+
+  func destination(of lines: [TimedEvent]) -> Destination {
+    let errors = lines.map(\.event).filter(\.kind.isClientFailure).suffix(Self.mostErrors)
+    let words = Set(errors.flatMap { $0.text.split { !$0.isLetter && !$0.isNumber && $0 != "-" && $0 != "_" } })
+    if words.contains(where: { $0.first?.isLetter == true && isEntrance(String($0)) }) { return .cluster }
+    // Only in a Compose project are hosts named like their logs.
+    guard errors.first.flatMap({ cluster.sources[$0.source] })?.isOfCompose == true else { return .unknown }
+    let hosts = errors.compactMap { $0[.error].flatMap(Self.host) }
+    return hosts.isEmpty
+      || hosts.contains { host in mayBeOwn(host) || entrances.contains { $0.isContainer(ofSource: host) } }
+      ? .unknown : .other
+  }
+
+  private func isEntrance(_ host: String) -> Bool {
+    entrances.contains { $0 == host || $0.isContainer(ofSource: host) && mayBeOwn(host) }
+  }
+
+  /// A proxy need not log, and an address may be anybody's.
+  private func mayBeOwn(_ host: String) -> Bool {
+    let words: [Substring] = host.lowercased().split { !$0.isLetter }
+    return words.isEmpty || !Set(words).isDisjoint(with: ["localhost", "lb", "proxy", "pooler"])
+      || ComponentRole(entranceNamed: host) != nil || cluster.directory.canonical(host) != nil
+  }
+
+  /// The quoted host in an error of libpq or psycopg.
+  private static func host(in error: String) -> String? {
+    let parts = error.split { $0 == "\"" || $0 == "'" || $0 == "\\" }
+    guard parts.count > 1, ["server at ", "host name ", "resolve host "].contains(where: parts[0].hasSuffix) else {
+      return nil
+    }
+    return String(parts[1])
+  }
+}
+
+extension Source {
+  var isOfCompose: Bool { [.compose, .composeTimestamps].contains(framing) }
+}
